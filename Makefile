@@ -3,7 +3,7 @@
 SWIFT_FOLDERS = Package.swift Plugins Sources Tests Benchmarks
 
 # Suites that talk to servers, real or played: they wait most of the time, and all others compute.
-SERVERS = RealClusters|^(ServerConnectionTests|LabTests)\.|ConnectionPoolTests|HostCollectorTests|HostileNodeTests|ExtremeNumberTests|EscapeTests|SignalTests|ClockTests|MapTests|UncountedKeysTests|TLSRefusalTests|SimulatedClusterTests
+SERVERS = RealClusters|^(ServerConnectionTests|LabTests)\.|ConnectionPoolTests|HostCollectorTests|PackageReaderTests|HostileNodeTests|ExtremeNumberTests|EscapeTests|SignalTests|ClockTests|MapTests|UncountedKeysTests|TLSRefusalTests|SimulatedClusterTests
 
 # Tests that run at the same time, of those that compute and of those that wait.
 COMPUTING = 4

@@ -35,7 +35,7 @@ package struct LiveCollector: Sendable {
         var discovery = Discovery(seeds: seeds, parallel: access.parallel, lostNodes: lostNodes)
         // A cluster of thousands of dead addresses ends, too.
         let patience = visit.started + max(Self.patience, access.timeout * 20)
-        await withTaskGroup(of: Report.self) { group in
+        await withTaskGroup(of: DiscoveryEvent.self) { group in
             for seed in Set(seeds) { group.addTask { await interview(seed, seed: true, visit, patience) } }
             for name in discovery.names { group.addTask { .resolved(name, await access.addresses(behind: name)) } }
             group.addTask {
@@ -92,7 +92,7 @@ package struct LiveCollector: Sendable {
         seed: Bool,
         _ visit: Visit,
         _ patience: ContinuousClock.Instant
-    ) async -> Report {
+    ) async -> DiscoveryEvent {
         let hasWaited = await visit.pool.enter()
         if hasWaited, ContinuousClock.now > patience {
             await visit.pool.leave()
@@ -151,7 +151,7 @@ package struct LiveCollector: Sendable {
         return hello.flatMap(sender)
     }
 
-    private func lookAgain(_ sample: NodeSample, _ visit: Visit) async -> Report {
+    private func lookAgain(_ sample: NodeSample, _ visit: Visit) async -> DiscoveryEvent {
         let deadline = visit.started + access.timeout * Self.share
         let interview = NodeInterview(
             access: access,
@@ -171,7 +171,7 @@ package struct LiveCollector: Sendable {
         return .lookedAgain(again)
     }
 
-    private func probeBus(_ node: NodeSample, _ target: Endpoint, _ visit: Visit) async -> Report {
+    private func probeBus(_ node: NodeSample, _ target: Endpoint, _ visit: Visit) async -> DiscoveryEvent {
         // Where only the client port is forwarded, the bus port of the node is out of reach and yet may be open.
         guard !access.routes.leadsElsewhere(node.endpoint) || access.routes.leadsElsewhere(target) else {
             return .probed(nil)

@@ -14,7 +14,7 @@ package struct Diagnosis: Sendable {
     package let collection: [CollectionFact]
     /// User data that was seen and not stored.
     package let leftOut: [LeftOutFact]
-    /// Mutes that did not hold, and pods behind addresses, in words.
+    /// Mutes that did not hold, and names behind addresses, in words.
     package let notes: [String]
 
     package init(outcomes: [RuleOutcome], store: FactStore, policy: ReportPolicy = ReportPolicy()) throws {
@@ -50,7 +50,7 @@ package struct Diagnosis: Sendable {
         problems = Problem.group(findings.filter { !$0.isMuted })
         // All reports have one order: each cause with what follows from it, then what is muted.
         self.findings = problems.flatMap { $0.findings + $0.consequences } + findings.filter(\.isMuted)
-        notes = try mutes + store.pods(of: Set(findings.flatMap(\.nodes)))
+        notes = try mutes + store.names(of: Set(findings.flatMap(\.nodes)))
         collection = try store.collection()
         leftOut = try store.leftOut()
         let blind = collection.contains { [.denied, .unreachable, .timedOut].contains($0.status) }

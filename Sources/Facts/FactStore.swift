@@ -217,12 +217,18 @@ extension FactStore {
         }
     }
 
-    /// Which pods nodes are, in words.
-    package func pods(of nodes: Set<String>) throws -> [String] {
-        try read { db in
-            try Row.fetchAll(db, sql: "SELECT node, pod, machine FROM pod ORDER BY node").compactMap { row in
-                let (node, pod, machine): (String, String, String?) = (row["node"], row["pod"], row["machine"])
-                return nodes.contains(node) ? "\(node) is the pod \(pod)" + (machine.map { " on \($0)" } ?? "") : nil
+    /// The names by which operators know these nodes, one sentence each: pods, and names that nodes announce.
+    package func names(of nodes: Set<String>) throws -> [String] {
+        let sql = """
+            SELECT node, 'the pod ' || pod || coalesce(' on ' || machine, '') FROM pod
+            UNION ALL
+            SELECT node, value FROM config WHERE name = 'cluster-announce-human-nodename' AND value <> '' AND shadowed IS NULL
+            ORDER BY 1
+            """
+        return try read { db in
+            try Row.fetchAll(db, sql: sql).compactMap { row in
+                guard let node: String = row[0], nodes.contains(node) else { return nil }
+                return "\(node) is \(row[1] as String)"
             }
         }
     }

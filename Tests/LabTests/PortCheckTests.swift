@@ -25,7 +25,7 @@ struct PortCheckTests {
         let listeners = try ports.map(listen)
         defer { for listener in listeners { close(listener) } }
         for port in ports {
-            #expect(PortHolder.find(port)?.hasSuffix("(pid \(getpid()))") == true)
+            #expect(PortUser.find(port)?.hasSuffix("(pid \(getpid()))") == true)
         }
     }
 

@@ -86,7 +86,7 @@ struct ClientRecords: ~Copyable {
         case refused
     }
 
-    var reader = RESPReader()
+    var reader = RESPStream()
     private(set) var commands = CommandTable()
     var statistics = StatisticTable()
     private(set) var nodes = Slab<TrafficNode>()

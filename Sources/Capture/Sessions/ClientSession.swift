@@ -121,7 +121,7 @@ struct ClientSession {
     mutating func takeText(
         with bytes: UnsafeRawPointer,
         _ count: Int,
-        _ reader: inout RESPReader
+        _ reader: inout RESPStream
     ) -> (UnsafeRawPointer, Int) {
         reader.join(&request, bytes, count)
     }

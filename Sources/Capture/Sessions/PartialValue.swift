@@ -61,7 +61,7 @@ struct PartialValue {
 
     /// Continues it.
     @inline(never)
-    mutating func goOn(_ bytes: UnsafeRawPointer, _ count: Int, _ reader: inout RESPReader) -> Progress {
+    mutating func goOn(_ bytes: UnsafeRawPointer, _ count: Int, _ reader: inout RESPStream) -> Progress {
         let skipped = min(skip, count)
         skip -= skipped
         passed += skipped

@@ -1,7 +1,7 @@
 /// Which RDB versions servers write and read.
 ///
-/// From `src/rdb.h` of Redis 3.0 to 7.4 and Valkey 7.2 to 9.2, from files that Redis 6.2 to 8.2 and Valkey 8.1 to 9.1 wrote, and for
-/// Redis 8.6 from redis/redis#14819; December 2026. Redis 8.8 and 8.10 were not seen.
+/// From `src/rdb.h` of Redis 3.0 to 7.4 and Valkey 7.2 to 9.2, from files that Redis 6.2 to 8.8 and Valkey 8.1 to 9.1
+/// wrote; December 2026. Redis 8.10 was not seen.
 extension ServerVersion {
     /// The version that it writes, which is the newest that it reads; nil for a build of the tip.
     package var rdbVersion: Int? {
@@ -19,6 +19,7 @@ extension ServerVersion {
 
     private static let redisVersions: [(since: Int, rdb: Int)] = [
         (0, 6), (30_200, 7), (40_000, 8), (50_000, 9), (70_000, 10), (70_200, 11), (70_400, 12), (80_600, 13),
+        (80_800, 14),
     ]
     private static let valkeyVersions: [(since: Int, rdb: Int)] = [(0, 11), (90_000, 80), (90_200, 81)]
 }

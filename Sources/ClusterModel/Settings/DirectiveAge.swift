@@ -1,7 +1,7 @@
 /// Since when servers know a directive, for those that came after Redis 3.0.
 ///
-/// From `CONFIG GET *` of Redis 3.0 to 8.2 and Valkey 7.2 to 9.1, December 2026; directives that older servers take but do not list are
-/// left out.
+/// From `CONFIG GET *` of Redis 3.0 to 8.8 and Valkey 7.2 to 9.1, December 2026. Directives that older servers accept but
+/// do not list are left out. To add a new directive, add it here.
 package enum DirectiveAge {
     /// The first versions as numbers, 70000 for 7.0; nil for a directive that all know, or that nobody knows.
     package static func of(_ name: String) -> (redis: Int?, valkey: Int?)? {
@@ -15,6 +15,8 @@ package enum DirectiveAge {
         if version.flavour == .redis, let end = ends[name], version.number >= end { return false }
         return (version.flavour == .valkey ? age.valkey : age.redis).map { version.number >= $0 } ?? false
     }
+
+    static var names: [String] { Array(ages.keys) }
 
     /// First Redis that refuses a directive which older ones took.
     ///
@@ -108,6 +110,20 @@ package enum DirectiveAge {
         (80_000, nil, "cluster-compatibility-sample-ratio replica-full-sync-buffer-limit"),
         (80_200, 80_000, "cluster-slot-stats-enabled"),
         (80_200, nil, "vset-force-single-threaded-execution"),
+        // Listed by 8.6 and not by 8.2. Redis 8.4 was not run, and is assumed to know them.
+        (
+            80_400, nil,
+            """
+            aof-load-corrupt-tail-max-size cluster-slot-migration-handoff-max-lag-bytes
+            cluster-slot-migration-write-pause-timeout key-memory-histograms lookahead stream-idmp-duration
+            stream-idmp-maxsize
+            """
+        ),
+        (80_400, 90_000, "tls-auth-clients-user"),
+        (
+            80_800, nil,
+            "array-slice-size array-sparse-kmax array-sparse-kmin slowlog-entry-max-argc slowlog-entry-max-string-len"
+        ),
         (
             nil, 80_000,
             """
@@ -130,7 +146,6 @@ package enum DirectiveAge {
             """
             cluster-announce-client-port cluster-announce-client-tls-port cluster-databases
             cluster-slot-migration-log-max-len mptcp repl-mptcp slot-migration-max-failover-repl-bytes
-            tls-auth-clients-user
             """
         ),
         (nil, 90_100, "cluster-config-save-behavior hash-seed tls-auto-reload-interval"),

@@ -3,7 +3,7 @@
 extension SettingTable {
     /// A setting, the kind of its value, and its range or its words: what at least one of these servers takes.
     ///
-    /// Redis 6.2.14, Redis 7.0.15, Redis 8.2.3, Valkey 8.1.8, Valkey 9.1.2; 2026-12.
+    /// Redis 6.2.14, Redis 7.0.15, Redis 8.2.3, Redis 8.6.2, Redis 8.8.0, Valkey 8.1.8, Valkey 9.1.2; 2026-12.
     static let values = """
         acl-pubsub-default choice allchannels resetchannels
         aclfile text
@@ -20,6 +20,7 @@ extension SettingTable {
         activerehashing yes-no
         always-show-logo yes-no
         aof-disable-auto-gc yes-no
+        aof-load-corrupt-tail-max-size number 0 9223372036854775807
         aof-load-truncated yes-no
         aof-rewrite-cpulist text
         aof-rewrite-incremental-fsync yes-no
@@ -30,6 +31,9 @@ extension SettingTable {
         appendfilename text
         appendfsync choice everysec always no
         appendonly yes-no
+        array-slice-size number 256 65536
+        array-sparse-kmax number 0 256
+        array-sparse-kmin number 0 256
         auto-aof-rewrite-min-size bytes
         auto-aof-rewrite-percentage number 0 2147483647
         availability-zone text
@@ -68,8 +72,10 @@ extension SettingTable {
         cluster-require-full-coverage yes-no
         cluster-slave-no-failover yes-no
         cluster-slave-validity-factor number 0 2147483647
+        cluster-slot-migration-handoff-max-lag-bytes bytes
         cluster-slot-migration-log-max-len number 0 9223372036854775807
-        cluster-slot-stats-enabled yes-no
+        cluster-slot-migration-write-pause-timeout number 0 9223372036854775807
+        cluster-slot-stats-enabled text
         commandlog-execution-slower-than number -1 9223372036854775807
         commandlog-large-reply-max-len number 0 9223372036854775807
         commandlog-large-request-max-len number 0 9223372036854775807
@@ -102,6 +108,7 @@ extension SettingTable {
         io-threads-do-reads yes-no
         jemalloc-bg-thread yes-no
         key-load-delay number -2147483648 2147483647
+        key-memory-histograms yes-no
         latency-monitor-threshold number 0 9223372036854775807
         latency-tracking yes-no
         lazyfree-lazy-eviction yes-no
@@ -118,6 +125,7 @@ extension SettingTable {
         log-format choice legacy logfmt json
         log-timestamp-format choice legacy iso8601 milliseconds
         loglevel choice debug verbose notice warning nothing
+        lookahead number 1 2147483647
         lua-replicate-commands yes-no
         lua-time-limit number 0 9223372036854775807
         masterauth text
@@ -128,7 +136,7 @@ extension SettingTable {
         maxmemory bytes
         maxmemory-clients bytes-or-percent
         maxmemory-eviction-tenacity number 0 100
-        maxmemory-policy choice volatile-lru volatile-lfu volatile-random volatile-ttl allkeys-lru allkeys-lfu allkeys-random noeviction
+        maxmemory-policy choice volatile-lru volatile-lfu volatile-random volatile-ttl allkeys-lru allkeys-lfu allkeys-random noeviction volatile-lrm allkeys-lrm
         maxmemory-samples number 1 2147483647
         min-replicas-max-lag number 0 2147483647
         min-replicas-to-write number 0 2147483647
@@ -136,7 +144,7 @@ extension SettingTable {
         min-slaves-to-write number 0 2147483647
         mptcp yes-no
         no-appendfsync-on-rewrite yes-no
-        notify-keyspace-events letters Ag$lshzxeKEtmdn
+        notify-keyspace-events letters g$lshzxeAKEtmdnocaSTIV
         oom-score-adj choice no yes relative absolute
         pidfile text
         port number 0 65535
@@ -159,7 +167,7 @@ extension SettingTable {
         repl-backlog-size bytes
         repl-backlog-ttl number 0 9223372036854775807
         repl-disable-tcp-nodelay yes-no
-        repl-diskless-load choice disabled on-empty-db swapdb flush-before-load
+        repl-diskless-load choice disabled on-empty-db swapdb flushdb flush-before-load
         repl-diskless-sync yes-no
         repl-diskless-sync-delay number 0 2147483647
         repl-diskless-sync-max-replicas number 0 2147483647
@@ -196,10 +204,14 @@ extension SettingTable {
         slave-read-only yes-no
         slave-serve-stale-data yes-no
         slot-migration-max-failover-repl-bytes bytes -1 9223372036854775807
+        slowlog-entry-max-argc number 2 2147483647
+        slowlog-entry-max-string-len number 1 9223372036854775807
         slowlog-log-slower-than number -1 9223372036854775807
         slowlog-max-len number 0 9223372036854775807
         socket-mark-id number 0 4294967295
         stop-writes-on-bgsave-error yes-no
+        stream-idmp-duration number 1 86400
+        stream-idmp-maxsize number 1 10000
         stream-node-max-bytes bytes
         stream-node-max-entries number 0 9223372036854775807
         supervised choice upstart systemd auto no
@@ -210,7 +222,7 @@ extension SettingTable {
         tcp-keepalive number 0 2147483647
         timeout number 0 2147483647
         tls-auth-clients choice no yes optional
-        tls-auth-clients-user choice CN URI off
+        tls-auth-clients-user choice CN off URI
         tls-auto-reload-interval number 0 2147483647
         tls-ca-cert-dir text
         tls-ca-cert-file text

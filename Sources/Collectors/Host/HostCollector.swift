@@ -35,9 +35,12 @@ package struct HostCollector: Sendable {
             let disk = process.dataFolder.flatMap { disks.fact(process.node, $0, files.seen(by: process.pid), rights) }
             return (process: reader.fact(process.node, process.pid, machine, status), disk: disk)
         }
+        // Vulnerabilities are not reported for a practice cluster on loopback.
+        let isExposed = nodes.contains { !$0.endpoint.isOnlyLocal }
         return HostSample(
             hosts: [MachineReader(files: files).fact(machine, nodes: processes.count)],
             processes: looked.map(\.process),
+            packageFixes: isExposed ? PackageReader(files: files).fixes(of: looked.map(\.process)) : [],
             disks: looked.compactMap(\.disk),
             listeners: listeners.map { socket in
                 let owner = owners[socket.inode]
@@ -111,6 +114,7 @@ package struct HostCollector: Sendable {
 package struct HostSample: Sendable {
     var hosts: [HostFact] = []
     var processes: [HostProcessFact] = []
+    var packageFixes: [PackageFixFact] = []
     var disks: [DiskFact] = []
     var listeners: [ListenerFact] = []
     var holders: [ConnectionHolderFact] = []
@@ -130,6 +134,7 @@ package struct HostSample: Sendable {
     mutating func add(_ other: HostSample) {
         hosts += other.hosts
         processes += other.processes
+        packageFixes += other.packageFixes
         disks += other.disks
         listeners += other.listeners
         holders += other.holders
@@ -159,6 +164,7 @@ package struct HostSample: Sendable {
     func write(to writer: borrowing FactWriter) throws {
         try writer.add(hosts)
         try writer.add(processes)
+        try writer.add(packageFixes)
         try writer.add(disks)
         try writer.add(listeners)
         try writer.add(holders)

@@ -2,7 +2,7 @@ import ClusterModel
 import Facts
 
 /// What a task of the collector comes back with.
-enum Report: Sendable {
+enum DiscoveryEvent: Sendable {
     case interviewed(NodeSample)
     case lookedAgain(NodeSample)
     /// A Sentinel that watches a server, by the first digits of its id.
@@ -81,7 +81,7 @@ struct Discovery {
 
     var isFinished: Bool { openInterviews == 0 && openOthers == 0 }
 
-    mutating func take(_ report: Report) -> [Step] {
+    mutating func take(_ report: DiscoveryEvent) -> [Step] {
         switch report {
         case .interviewed(let sample):
             openInterviews -= 1

@@ -5,7 +5,7 @@ enum PortCheck {
     /// Throws for the first client or bus port that is taken.
     static func requireFree(_ ports: [Int]) throws(LabError) {
         for port in ports + ports.map({ $0 + LabPorts.busOffset }) where !isFree(port) {
-            throw LabError.portInUse(port: port, holder: PortHolder.find(port))
+            throw LabError.portInUse(port: port, holder: PortUser.find(port))
         }
     }
 

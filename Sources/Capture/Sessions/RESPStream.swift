@@ -2,7 +2,7 @@ import Glibc
 import RESP
 
 /// Finds the ends of requests and replies, and the words of a request; one for all connections.
-struct RESPReader: ~Copyable {
+struct RESPStream: ~Copyable {
     private(set) var skim = RESPSkim()
     private let words: UnsafeMutablePointer<RESPWord>
     /// Where a value that was cut is put together with what follows it.

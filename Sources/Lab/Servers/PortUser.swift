@@ -2,7 +2,7 @@ import Collectors
 import Foundation
 
 /// Finds the process that listens on a port, as far as this user may see.
-enum PortHolder {
+enum PortUser {
     /// For example `redis-server (pid 4711)`; nil when it belongs to somebody else.
     static func find(_ port: Int) -> String? {
         let files = FileTree()

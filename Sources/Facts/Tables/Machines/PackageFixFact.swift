@@ -1,0 +1,9 @@
+/// Vulnerabilities that the distribution has fixed in a running server, according to the changelog of its package.
+package struct PackageFixFact: Fact {
+    static let filledBy: [CollectorName] = [.host]
+
+    /// Address of the node.
+    package var node: String
+    /// The vulnerability, for example CVE-2026-21863.
+    package var cve: String
+}

@@ -1,0 +1,29 @@
+import Facts
+import Foundation
+import TestSupport
+import Testing
+
+@testable import Collectors
+
+@Suite struct PackageReaderTests {
+    @Test("each vulnerability of a changelog is listed once")
+    func changelog() {
+        let text = "* CVE-2026-81934: TLS.\n- Fixes CVE-2025-46817 / CVE-2025-49844 (CVE-2026-81934), no other CVE"
+        #expect(PackageReader.vulnerabilities(in: text) == ["CVE-2025-46817", "CVE-2025-49844", "CVE-2026-81934"])
+    }
+
+    @Test(
+        "the fixes of Debian's package count only for a process that runs its program",
+        .enabled(if: FileManager.default.fileExists(atPath: "/usr/share/doc/redis-tools/changelog.Debian.gz"))
+    )
+    func installed() async throws {
+        let server = try await RealServer.start("/usr/bin/redis-server")
+        let program = FileTree().link("/proc/\(server.process.pid)/exe")
+        let fixes = PackageReader(files: FileTree()).fixes(of: [
+            HostProcessFact(node: "h:1", machine: "h", pid: Int(server.process.pid), executable: program),
+            HostProcessFact(node: "h:2", machine: "h", pid: Int(getpid()), executable: program),
+        ])
+        await server.stop()
+        #expect(Set(fixes.map(\.node)) == ["h:1"])
+    }
+}

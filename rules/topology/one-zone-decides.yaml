@@ -1,0 +1,57 @@
+title: The loss of one availability zone would stop the cluster or a shard
+severity: warning
+applies: ">=8.0"
+for: cluster
+key: [zone]
+subjects: []
+sql: |
+  WITH master AS (
+    SELECT p.zone AS zone, NOT EXISTS (
+        SELECT 1 FROM member AS r JOIN placement AS q ON q.node = r.node WHERE r.master = p.node AND q.zone IS NOT p.zone
+      ) AND s.replicas > 0 AS confined
+    FROM placement AS p JOIN shard AS s ON s.master = p.node
+    WHERE p.owner = 1 AND (SELECT COUNT(DISTINCT o.zone) FROM placement AS o) > 1
+  )
+  SELECT zone, COUNT(*) AS here, (SELECT COUNT(*) FROM master) AS masters, SUM(confined) AS shards
+  FROM master WHERE zone IS NOT NULL
+  GROUP BY zone HAVING here * 2 >= masters OR shards > 0
+message: "zone {zone} has {here} of {masters} masters, and all nodes of {shards:plural(shard)}"
+impact: "nothing fails yet; if the zone goes down, replicas in the other zones cannot take over all its slots"
+explain: |
+  A failover needs a replica outside the lost zone, and the votes of more than half of the masters. Masters gather in one zone
+  by themselves, since they do not move back after maintenance. The zones are those of the setting availability-zone.
+explains: []
+evidence:
+  - { source: "INFO server", text: "availability_zone:{zone} on {here} of {masters} masters" }
+falsepositives:
+  - "With two zones, one of them always has half of the masters or more."
+references:
+  - "https://valkey.io/topics/cluster-spec/"
+fix:
+  - advice: |
+      Give each shard a replica outside {zone}. Then promote such replicas until fewer than half of the masters are left there:
+        redis-cli -u redis://REPLICA CLUSTER FAILOVER
+tests:
+  - name: two of three masters in one zone, and a whole shard in another
+    given:
+      placement:
+        - { node: "a:1", zone: a, owner: 1 }
+        - { node: "a:2", zone: a, owner: 1 }
+        - { node: "b:1", zone: b, owner: 1 }
+        - { node: "b:2", zone: b, owner: 0 }
+      shard: [{ master: "a:1", replicas: 0 }, { master: "a:2", replicas: 0 }, { master: "b:1", replicas: 1 }]
+      member: [{ node: "b:2", master: "b:1" }]
+    expect: [{ zone: a, here: 2, shards: 0 }, { zone: b, here: 1, shards: 1 }]
+  - name: spread over three zones
+    given:
+      placement:
+        - { node: "a:1", zone: a, owner: 1 }
+        - { node: "b:1", zone: b, owner: 1 }
+        - { node: "c:1", zone: c, owner: 1 }
+        - { node: "b:2", zone: b, owner: 0 }
+      shard: [{ master: "a:1", replicas: 1 }, { master: "b:1", replicas: 0 }, { master: "c:1", replicas: 0 }]
+      member: [{ node: "b:2", master: "a:1" }]
+    expect: []
+  - name: one zone by design
+    given: { placement: [{ node: "a:1", zone: a, owner: 1 }], shard: [{ master: "a:1", replicas: 1 }] }
+    expect: []
