@@ -2,16 +2,16 @@
 
 SWIFT_FOLDERS = Package.swift Plugins Sources Tests Benchmarks
 
-# Suites that talk to servers, real or played: they wait most of the time, and all others compute.
+# Suites that talk to servers, real or simulated: they mostly wait, while all others are CPU-bound.
 SERVERS = RealClusters|^(ServerConnectionTests|LabTests)\.|ConnectionPoolTests|HostCollectorTests|HostileNodeTests|ExtremeNumberTests|EscapeTests|SignalTests|ClockTests|MapTests|UncountedKeysTests|TLSRefusalTests|SimulatedClusterTests
 
-# Tests that run at the same time, of those that compute and of those that wait.
+# How many CPU-bound tests and how many waiting tests run in parallel.
 COMPUTING = 4
 WAITING = 8
 
 PREFIX = /usr/local
 
-# As a shell would call it: SwiftPM embeds all rules again where a single variable differs.
+# As a shell would call it: SwiftPM embeds all rules again if a single variable differs.
 SWIFT = env -u MAKELEVEL -u MAKEFLAGS -u MFLAGS -u MAKE_TERMOUT -u MAKE_TERMERR _="$$(command -v swift)" swift
 
 .PHONY: build share demo check test test-full golden chaos fuzz scale bench faults repairs pairs hostile machines asan tsan dist install \
@@ -21,7 +21,7 @@ build:
 	.ci/install
 	$(SWIFT) build
 
-# The manual page and the completions of the shells, from the same source as the help texts.
+# The manual page and shell completions, from the same source as the help texts.
 share: build
 	mkdir -p .build/share
 	for shell in bash zsh fish; do \
@@ -58,7 +58,7 @@ install:
 	test -x .build/dist/rcdoctor || .ci/dist
 	.ci/install-program .build/dist "$(DESTDIR)" "$(PREFIX)"
 
-# What is quick enough for after every change: all tests that need no server.
+# Quick enough to run after every change: all tests that need no server.
 check: lint
 	.ci/install
 	$(SWIFT) build --build-tests
@@ -68,11 +68,10 @@ test: check
 	.ci/servers
 	SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH=$(WAITING) $(SWIFT) test --skip-build --filter '$(SERVERS)'
 
-# All that is too slow for every change: the tests of the rules are tested (each condition of a query is taken out in
-# turn, and those that no test misses are printed), the parsers run under libFuzzer, a minute each, up to 1000 nodes are
-# scanned, every fault of the lab is injected, every odd state and a fresh cluster of every server beside them, and the
-# doctor is killed two hundred times in the middle of its repairs; then the suites under two sanitizers, and the package on
-# bare machines.
+# Everything too slow for every change: rules are mutation-tested (each condition of a query is removed in turn, and those
+# that no test covers are printed), the parsers run under libFuzzer, a minute each, up to 1000 nodes are scanned, every fault
+# of the lab is injected, every odd state and a fresh cluster of every server beside them, and rcdoctor is killed two hundred
+# times in the middle of its repairs; then the suites under two sanitizers, and the package on bare machines.
 test-full: test fuzz scale faults repairs pairs chaos hostile machines asan tsan try-deb
 	"$$(swift build --show-bin-path)/rcdoctor" rules mutate rules --at-most 16
 
@@ -81,7 +80,7 @@ golden:
 	$(SWIFT) build --build-tests
 	RCDOCTOR_UPDATE_GOLDEN=1 $(SWIFT) test --skip-build --filter Golden
 
-# The doctor is killed in the middle of its repairs, before and after every step of every procedure; nodes are frozen and
+# rcdoctor is killed in the middle of its repairs, before and after every step of every procedure; nodes are frozen and
 # crashed meanwhile; once more on a server with several databases.
 chaos:
 	RCDOCTOR_TEST_CHAOS=10 $(SWIFT) test --skip-build --filter FixChaos
@@ -92,7 +91,7 @@ chaos:
 fuzz:
 	.ci/fuzz $(or $(FUZZ_SECONDS),60)
 
-# Floods of nodes' answers that take long: a million lines, a hundred thousand of everything.
+# Slow tests with huge replies: a million lines, a hundred thousand of everything.
 # Six machines made of namespaces, each with an sshd; needs root.
 machines:
 	RCDOCTOR_TEST_MACHINES=1 $(SWIFT) test --skip-build --filter MachineScanTests
@@ -100,7 +99,7 @@ machines:
 hostile:
 	RCDOCTOR_TEST_HOSTILE=1 $(SWIFT) test --skip-build --filter HostileNodeTests
 
-# The suites under a sanitizer, in builds of their own.
+# The suites under a sanitizer, in separate builds.
 asan:
 	.ci/sanitize address
 
@@ -119,18 +118,18 @@ bench:
 	.ci/bench-capture
 	.ci/bench-slots
 
-# Every fault of the lab, injected into a fresh cluster, beside what redis-cli says, as a Markdown table; it goes into
-# docs/benchmarks.md too. FAULTS="--short", "--only NAME", "--slow", "--jobs 2", "--output FILE" and the like choose.
+# Every fault of the lab, injected into a fresh cluster, compared with what redis-cli says, as a Markdown table; it goes into
+# docs/benchmarks.md too. FAULTS="--short", "--only NAME", "--slow", "--jobs 2", "--output FILE" and the like are options.
 faults:
 	.ci/faults --readme docs/benchmarks.md $(FAULTS)
 
-# Every fault that can be repaired online, repaired, and proved without our rules, beside redis-cli --cluster fix on a
-# cluster that was broken in the same way; the table goes into docs/benchmarks.md too. About a minute each; FAULTS chooses here as
-# well, "--no-rival" leaves the other one out.
+# Every fault that can be repaired online, repaired, and verified without our rules, compared with redis-cli --cluster fix on a
+# cluster that was broken in the same way; the table goes into docs/benchmarks.md too. About a minute each; FAULTS applies
+# here as well, "--no-rival" skips redis-cli.
 repairs:
 	.ci/faults --repair --readme docs/benchmarks.md $(FAULTS)
 
-# Faults in pairs, repaired together, on four kinds of servers; the proof knows no rule. PAIRS="--pairs 150 --seed 2".
+# Faults in pairs, repaired together, on four kinds of servers; verified without rules. PAIRS="--pairs 150 --seed 2".
 pairs:
 	.ci/faults $(or $(PAIRS),--pairs 12)
 

@@ -124,32 +124,32 @@ extension TrafficSummary {
     private var missingClients: String? {
         if quality.respConnections == 0, quality.commands == 0, logins.isEmpty, strangers.isEmpty {
             return quality.tlsConnections > 0
-                ? "clients use TLS, which can't be read" : "the capture holds no connection of a client"
+                ? "clients use TLS, which can't be read" : "the capture has no client connections"
         }
         let isOneSided = !flows.contains { $0.kind == "resp" && !$0.isOneSided }
         if isOneSided, quality.respConnections > 0 {
-            return "the capture holds only one direction of the clients' connections"
+            return "the capture has only one direction of the client connections"
         }
         let isCut = quality.cutFrames * 10 > quality.frames && quality.unpaired * 2 > quality.commands
-        return isCut ? "the snap length cut the requests and replies: capture with tcpdump -s 0" : nil
+        return isCut ? "the snap length truncated requests and replies: capture with tcpdump -s 0" : nil
     }
 
     private var missingBus: String? {
         if quality.busMessages == 0 {
-            return "the capture holds nothing of the cluster bus: its ports are the client ports + 10000, for example "
+            return "the capture has no cluster bus traffic: bus ports are the client ports + 10000, for example "
                 + "tcpdump 'tcp portrange 7000-7005 or tcp portrange 17000-17005'"
         }
         let isCut = quality.busDamaged * 4 > quality.busMessages
         if isCut || !busNodes.isEmpty && !busNodes.contains(where: { $0.role != nil }) {
             return quality.cutFrames > 0
-                ? "the snap length cut the messages of the bus: capture with tcpdump -s 0"
-                : "packets are missing in the messages of the bus: lost on their way, or by the capture"
+                ? "the snap length truncated bus messages: capture with tcpdump -s 0"
+                : "bus packets are missing: dropped by the network or by the capture"
         }
         return nil
     }
 
     private var missingReplication: String? {
         resyncs.isEmpty && quality.replicationConnections == 0
-            ? "the capture holds no connection between a replica and its master" : nil
+            ? "the capture has no connection between a replica and its master" : nil
     }
 }

@@ -81,14 +81,14 @@ extension LiveSample {
             collector: .connect,
             status: .timedOut,
             detail:
-                "told of, but not asked: more than \(Discovery.most) nodes, or the time for them was over. Give a longer "
-                + "--timeout, or scan from a node that tells of fewer."
+                "listed, but not queried: more than \(Discovery.most) nodes, or time ran out. Use a longer "
+                + "--timeout, or scan from a node that lists fewer."
         )
         let cutShort = CollectionFact(
             node: "follow-up questions",
             collector: .connect,
             status: .timedOut,
-            detail: "follow-up questions were not asked to the end: interrupted."
+            detail: "follow-up questions were interrupted."
         )
         return (leftOut > 0 ? [unasked] : []) + (wasCutShort ? [cutShort] : []) + counted + uncounted
             + probes.map { probe in

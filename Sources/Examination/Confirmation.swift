@@ -24,7 +24,7 @@ enum Confirmation {
             node: "second look",
             collector: .connect,
             status: .timedOut,
-            detail: "the second look was interrupted. What was seen once may have passed, and is left out: \(ids)"
+            detail: "the second check was interrupted. Unconfirmed findings may be transient and are omitted: \(ids)"
         )
     }
 

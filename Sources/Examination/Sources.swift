@@ -89,7 +89,7 @@ package struct Sources: Sendable {
             sample = second
         } else {
             let wait = doubtful.compactMap(\.confirmMilliseconds).max() ?? 0
-            note("looking again in \(wait) ms: \(Set(doubtful.map(\.id)).sorted().joined(separator: ", "))")
+            note("checking again in \(wait) ms: \(Set(doubtful.map(\.id)).sorted().joined(separator: ", "))")
             try? await Task.sleep(for: .milliseconds(wait))
             // A look that was interrupted knows less than the first one.
             if Task.isCancelled { return nil }

@@ -52,7 +52,7 @@ struct SnapshotFile {
         var status = stat()
         guard stat(file.path, &status) == 0 else {
             if errno == ENOENT, lstat(file.path, &status) == 0 {
-                throw SnapshotError("\(file.path) is a link that leads nowhere")
+                throw SnapshotError("\(file.path) is a broken symbolic link")
             }
             throw SnapshotError(
                 errno == ENOENT
@@ -77,14 +77,14 @@ struct SnapshotFile {
 
     private static func requireFormat(_ db: Database) throws {
         guard try Int32.fetchOne(db, sql: "PRAGMA application_id") == FactStore.applicationID else {
-            throw SnapshotError("is not a snapshot of rcdoctor. Make one with: rcdoctor scan HOST:PORT --save FILE.rcd")
+            throw SnapshotError("is not an rcdoctor snapshot. Make one with: rcdoctor scan HOST:PORT --save FILE.rcd")
         }
         let format = try Int.fetchOne(db, sql: "PRAGMA user_version") ?? 0
         // 0: written before formats were counted, and the same as 1.
         guard format >= 0 else { throw SnapshotError("is damaged: it says that its format is \(format)") }
         guard format <= FactStore.formatVersion else {
             throw SnapshotError(
-                "was written by a later rcdoctor: its format is \(format), and this version reads up to "
+                "was written by a newer rcdoctor: its format is \(format), and this version reads up to "
                     + "\(FactStore.formatVersion). Update rcdoctor."
             )
         }

@@ -86,7 +86,7 @@ package struct History: Sendable {
         }
         guard known == Self.applicationID else { throw HistoryError("\(file.path) was not written by rcdoctor watch") }
         guard version <= Self.format else {
-            throw HistoryError("\(file.path) was written by a later rcdoctor. Update this one.")
+            throw HistoryError("\(file.path) was written by a newer rcdoctor. Update this one.")
         }
     }
 

@@ -8,7 +8,9 @@ final class HistoryLock: Sendable {
     init(_ history: URL) throws {
         let path = history.path + ".lock"
         descriptor = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
-        guard descriptor >= 0 else { throw HistoryError("\(path) can't be made: \(String(cString: strerror(errno)))") }
+        guard descriptor >= 0 else {
+            throw HistoryError("\(path) can't be created: \(String(cString: strerror(errno)))")
+        }
         guard flock(descriptor, LOCK_EX | LOCK_NB) == 0 else {
             close(descriptor)
             throw HistoryError("another watch of this cluster writes \(history.path)")

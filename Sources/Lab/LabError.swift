@@ -32,21 +32,21 @@ extension LabError: CustomStringConvertible {
         case .unreadableRecord(let path, let detail):
             "\(path) can't be read (\(detail)); stop its servers by hand, then remove the folder"
         case .otherPorts(let running, let asked):
-            "this lab has the ports \(running), not \(asked); end it first: rcdoctor lab down"
+            "this lab has the ports \(running), not \(asked); stop it first: rcdoctor lab down"
         case .otherKind(let running, let asked):
-            "this lab is of the kind \(running.rawValue), not \(asked.rawValue); end it first: rcdoctor lab down"
+            "this lab is of the kind \(running.rawValue), not \(asked.rawValue); stop it first: rcdoctor lab down"
         case .badPorts(let text):
             "'\(text)' is not a set of six ports between 1 and 55535; write --ports 9001-9006 (or six numbers with commas)"
         case .noServer:
             "neither redis-server nor valkey-server was found; install one (apt-get install redis-server) or give --server PATH"
         case .notExecutable(let path):
-            "\(path) is not a program that can be run; give the path of redis-server or valkey-server with --server"
+            "\(path) is not an executable; give the path of redis-server or valkey-server with --server"
         case .portInUse(let port, let holder):
             "port \(port) is in use by \(holder ?? "another process"); stop it or choose other ports with --ports"
         case .file(let path, let detail):
             "\(path): \(detail)"
         case .didNotStart(let port, let log, let said):
-            "the server on port \(port) did not start: \(said.isEmpty ? "it said nothing" : said); its log is \(log)"
+            "the server on port \(port) did not start: \(said.isEmpty ? "no output" : said); its log is \(log)"
         case .didNotEnd(let pid):
             "server \(pid) is still there after SIGKILL; look at it with: ps -p \(pid) -o stat,wchan,cmd"
         case .noAnswer(let node, let detail):
@@ -58,7 +58,7 @@ extension LabError: CustomStringConvertible {
         case .noCandidate(let fault, let missing):
             "\(fault) needs \(missing), and the lab has none now; start afresh: rcdoctor lab down, rcdoctor lab up"
         case .noEffect(let fault, let expected):
-            "\(fault) was injected, but within 10 s it did not come to this: \(expected); see: rcdoctor lab status"
+            "\(fault) was injected, but this state was not reached in 10 s: \(expected); see: rcdoctor lab status"
         case .hosts(let detail): detail
         }
     }

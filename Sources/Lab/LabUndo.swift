@@ -51,7 +51,7 @@ extension Lab {
         lines += extras.map { "\(endpoint($0))  removed" }
         for port in ports.all where process(port)?.isFrozen == true {
             signal(SIGCONT, port)
-            lines.append("\(endpoint(port))  goes on (kill -CONT)")
+            lines.append("\(endpoint(port))  resumed (kill -CONT)")
         }
         for port in ports.all { await ServerLimit.raise(process(port)) }
         return lines + (try await takeBack())
@@ -67,7 +67,7 @@ extension Lab {
             for undo in files.reversed() {
                 guard let file = undo.file, let text = undo.text else { continue }
                 try LabFile.write(text, to: folder.node(undo.port) + "/" + file)
-                lines.append("\(endpoint(undo.port))  \(file) as it was, restart")
+                lines.append("\(endpoint(undo.port))  \(file) restored, restart")
             }
             for port in Set(files.map(\.port)).sorted() { try await launch(port) }
             try await waitForAnswers(Set(files.map(\.port)).sorted())

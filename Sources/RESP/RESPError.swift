@@ -37,7 +37,7 @@ package struct RESPError: Error, Hashable, Sendable, CustomStringConvertible {
 extension RESPError.Reason: CustomStringConvertible {
     package var description: String {
         switch self {
-        case .unknownType(let byte): "\(Self.show(byte)) starts no RESP value"
+        case .unknownType(let byte): "\(Self.show(byte)) does not start a RESP value"
         case .streamedType(let byte): "a streamed value (\(Self.show(byte))), which no server release sends"
         case .invalidLength: "a length that is not a number"
         case .invalidNumber(let kind): "a \(kind) that is not a number"
@@ -45,10 +45,10 @@ extension RESPError.Reason: CustomStringConvertible {
         case .invalidVerbatim: "a verbatim string without its three letters and colon"
         case .nullNotEmpty: "a null with something after it"
         case .lineEndMissing: "no line end after the announced length"
-        case .strayLineEnd: "a carriage return or line feed alone"
+        case .strayLineEnd: "a bare carriage return or line feed"
         case .pushInsideValue: "a push message inside another value"
         case .unbalancedQuotes: "unbalanced quotes in an inline command"
-        case .tooDeep(let limit): "more than \(limit) aggregates inside each other"
+        case .tooDeep(let limit): "more than \(limit) nested aggregates"
         case .bulkTooLong(let limit): "a string of more than \(limit) bytes announced"
         case .tooManyElements(let limit): "more than \(limit) elements announced"
         case .tooManyBytes(let limit): "one value of more than \(limit) bytes"

@@ -47,7 +47,7 @@ enum CommandCheck {
         }
         let least = command.risk(words)
         if let risk, risk < least {
-            let message = "\(command.name) is \(least.rawValue), and the risk told here is only \(risk.rawValue)"
+            let message = "\(command.name) is \(least.rawValue), but the declared risk is only \(risk.rawValue)"
             problems.append(file.source.problem("\(fix).risk", message))
         }
         return problems

@@ -8,17 +8,17 @@ enum GraphCheck {
         for (index, id) in rule.explains.enumerated() {
             let path = "explains.\(index)"
             if id == rule.id {
-                problems.append(file.source.problem(path, "a rule does not explain itself"))
+                problems.append(file.source.problem(path, "a rule can't explain itself"))
             } else if graph.explains[id] == nil {
                 let hint = didYouMean(id, among: graph.ids).map { ", did you mean '\($0)'?" } ?? ""
                 problems.append(file.source.problem(path, "there is no rule '\(id)'\(hint)"))
             } else if rule.explains[..<index].contains(id) {
-                problems.append(file.source.problem(path, "'\(id)' stands here twice"))
+                problems.append(file.source.problem(path, "'\(id)' appears twice"))
             }
         }
         guard problems.isEmpty, let circle = graph.circle(through: rule.id) else { return problems }
         let words = circle.joined(separator: " → ")
         let place = rule.explains.firstIndex(of: circle[1]).map { "explains.\($0)" } ?? "explains"
-        return [file.source.problem(place, "the rule explains itself over others: \(words)")]
+        return [file.source.problem(place, "the rule explains itself through other rules: \(words)")]
     }
 }

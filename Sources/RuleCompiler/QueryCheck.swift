@@ -42,7 +42,7 @@ enum QueryCheck {
                 problems.append(at(token.start, file, "a parameter is written :name, not \(token.text)"))
             } else if !declared.contains(name) {
                 let hint = didYouMean(name, among: declared).map { ", did you mean ':\($0)'?" } ?? ""
-                problems.append(at(token.start, file, "':\(name)' is not declared below 'parameters'\(hint)"))
+                problems.append(at(token.start, file, "':\(name)' is not declared under 'parameters'\(hint)"))
             }
         }
         let used = tokens.parameters.map { $0.text.dropFirst() }
@@ -51,7 +51,7 @@ enum QueryCheck {
         }
         for parameter in file.rule.parameters where parameter.value == .null {
             let path = "parameters.\(parameter.name).default"
-            problems.append(file.source.problem(path, "the default of ':\(parameter.name)' is a number or a text"))
+            problems.append(file.source.problem(path, "the default of ':\(parameter.name)' must be a number or string"))
         }
         return problems
     }
@@ -72,7 +72,7 @@ enum QueryCheck {
                 column.type != .text
             else { return nil }
             let name = "\(table.name).\(column.name)"
-            return at(all[index + 4].start, file, "'\(name)' is a number, and a text is never equal to it")
+            return at(all[index + 4].start, file, "'\(name)' is a number, and never equals a string")
         }
     }
 

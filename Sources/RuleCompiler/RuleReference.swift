@@ -9,7 +9,7 @@ package enum RuleReference {
         let rules = rules.sorted { $0.id < $1.id }
         let areas = Dictionary(grouping: rules) { String($0.id.prefix { $0 != "/" }) }
         var text = "\(marker)\n\n# Rules\n\n\(rules.count) rules in \(areas.count) areas. "
-        text += "`rcdoctor explain AREA/NAME` tells more of each, offline.\n"
+        text += "`rcdoctor explain AREA/NAME` explains each one, offline.\n"
         for area in areas.keys.sorted() {
             let members = areas[area] ?? []
             text += "\n## \(area)\n\n| rule | severity | since | what |\n|---|---|---|---|\n"

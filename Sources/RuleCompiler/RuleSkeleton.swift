@@ -23,7 +23,7 @@ package enum RuleSkeleton {
             message: "{node:node} took {reply_ms:number} ms for its answers"
             impact: "every client waits as long"
             explain: |
-              Why this happens, how it is seen by hand, and what usually lies behind it.
+              Why this happens, how to check it by hand, and what usually causes it.
             # Rules whose findings follow from this one.
             explains: []
             evidence:

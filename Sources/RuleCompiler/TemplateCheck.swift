@@ -72,7 +72,7 @@ struct TemplateCheck {
             guard let formatter = placeholder.formatter, let wanted = formatter.type,
                 let known = types[placeholder.column] ?? nil, known != wanted
             else { continue }
-            let words = wanted == .text ? "a text" : "a whole number"
+            let words = wanted == .text ? "a string" : "a whole number"
             let message =
                 "':\(formatter.name)' wants \(words), and '\(placeholder.column)' is \(known.rawValue.lowercased())"
             problems.append(file.source.problem(path, offset: placeholder.offset, in: text, message))

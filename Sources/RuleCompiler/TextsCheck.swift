@@ -45,7 +45,7 @@ package struct TextsCheck {
         guard texts.fixes.count == rule.fixes.count else {
             return report(
                 "\(name).fix",
-                "'\(name)' has \(rule.fixes.count) items below fix, and \(texts.fixes.count) are translated"
+                "'\(name)' has \(rule.fixes.count) items under fix, and \(texts.fixes.count) are translated"
             )
         }
         for (index, fix) in rule.fixes.enumerated() {
@@ -76,9 +76,9 @@ package struct TextsCheck {
             let usual = model.placeholders.filter { $0.column == placeholder.column }.map(\.formatter)
             let isCount = usual.contains { if case .plural = $0 { true } else { false } }
             if case .plural = placeholder.formatter {
-                report(path, "plural bends English words; write {\(placeholder.column):number}")
+                report(path, "plural inflects English words; write {\(placeholder.column):number}")
             } else if !usual.contains(placeholder.formatter), !(isCount && placeholder.formatter == .number) {
-                report(path, "{\(placeholder.column)} is formatted otherwise in the rule's own text")
+                report(path, "{\(placeholder.column)} is formatted differently in the rule's own text")
             }
         }
     }

@@ -53,7 +53,7 @@ extension RuleReader {
     /// YAML 1.1 by Yams' own resolver, so that a quoted "1" stays a text.
     static func scalar(_ node: Node, _ context: YAMLContext) -> RuleScalar {
         guard node.scalar != nil else {
-            context.report("a cell is a number, a text or null", at: node)
+            context.report("a cell is a number, a string or null", at: node)
             return .null
         }
         if node.null != nil { return .null }

@@ -109,7 +109,7 @@ extension RuleReader {
     static func confirm(_ top: YAMLMapping) -> Int? {
         guard let milliseconds = top.milliseconds("confirm"), let node = top.node("confirm") else { return nil }
         if !(0...60_000).contains(milliseconds) {
-            top.context.report("the second look comes after 1m at most", at: node)
+            top.context.report("the second check runs after 1m at most", at: node)
         }
         return milliseconds
     }
@@ -128,7 +128,7 @@ extension RuleReader {
             if kind == nil {
                 let hint = didYouMean(word, among: names).map { ", did you mean '\($0)'?" } ?? ""
                 top.context.report(
-                    "'\(word)' is not a kind of subject; known are \(names.joined(separator: ", "))\(hint)",
+                    "'\(word)' is not a kind of subject; expected one of \(names.joined(separator: ", "))\(hint)",
                     at: value
                 )
             }
@@ -150,7 +150,7 @@ extension RuleReader {
         return pairs.compactMap { key, value in
             let name = top.context.string(key, "parameters")
             if name.wholeMatch(of: #/[a-z][a-z0-9_]*/#) == nil {
-                top.context.report("'\(name)' is not a name for a parameter; write lower_case", at: key)
+                top.context.report("'\(name)' is not a valid parameter name; write lower_case", at: key)
             }
             let path = top.path("parameters.\(name)")
             let known = ["default", "unit", "meaning"]

@@ -32,7 +32,7 @@ package enum SettingsReader {
         }
         let until = map.optionalString("until")
         if let until, until.wholeMatch(of: #/[0-9]{4}-[0-9]{2}-[0-9]{2}/#) == nil, let place = map.node("until") {
-            context.report("'\(until)' is not a day; write 2026-12-31", at: place)
+            context.report("'\(until)' is not a date; write 2026-12-31", at: place)
         }
         let count = map.node("count")
         if let count, count.int.map({ $0 < 1 }) ?? true {
@@ -59,7 +59,7 @@ package enum SettingsReader {
                 let names = Severity.allCases.map(\.rawValue)
                 let hint = didYouMean(word, among: names).map { ", did you mean '\($0)'?" } ?? ""
                 top.context.report(
-                    "'\(word)' is not a severity; known are \(names.joined(separator: ", "))\(hint)",
+                    "'\(word)' is not a severity; expected one of \(names.joined(separator: ", "))\(hint)",
                     at: value
                 )
                 continue

@@ -23,7 +23,7 @@ final class YAMLContext {
         let places = source.lines.indices.filter {
             $0 >= line - 1 && source.lines[$0].dropFirst(column - 1).hasPrefix("\(key):")
         }
-        report("the key '\(key)' stands here twice", line: (places.dropFirst().first ?? line - 1) + 1, column: column)
+        report("the key '\(key)' appears twice", line: (places.dropFirst().first ?? line - 1) + 1, column: column)
     }
 
     /// Remembers where a part of the rule stands.
@@ -41,7 +41,7 @@ final class YAMLContext {
 
     func string(_ node: Node, _ key: String) -> String {
         if let scalar = node.scalar { return scalar.string }
-        report("'\(key)' must be a text", at: node)
+        report("'\(key)' must be a string", at: node)
         return ""
     }
 }

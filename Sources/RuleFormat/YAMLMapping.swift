@@ -27,7 +27,7 @@ struct YAMLMapping {
                 let hint = didYouMean(name, among: known).map { ", did you mean '\($0)'?" } ?? ""
                 context.report("unknown key '\(name)'\(hint)", at: key)
             }
-            if !seen.insert(name).inserted { context.report("the key '\(name)' stands here twice", at: key) }
+            if !seen.insert(name).inserted { context.report("the key '\(name)' appears twice", at: key) }
         }
     }
 
@@ -80,7 +80,7 @@ struct YAMLMapping {
         if let choice = Choice(rawValue: text) { return choice }
         let names = Choice.allCases.map(\.rawValue)
         let hint = didYouMean(text, among: names).map { ", did you mean '\($0)'?" } ?? ""
-        context.report("'\(text)' is not a \(key); known are \(names.joined(separator: ", "))\(hint)", at: value)
+        context.report("'\(text)' is not a \(key); expected one of \(names.joined(separator: ", "))\(hint)", at: value)
         return nil
     }
 

@@ -52,7 +52,7 @@ struct EvaluationScope {
             if !hasCluster, table.filledBy.allSatisfy(CollectorName.ofClusters.contains) {
                 foreign[table.name] = Self.noCluster
             } else if !hasSentinels, table.filledBy == [.sentinel] {
-                foreign[table.name] = "it speaks about Sentinels, and none was found"
+                foreign[table.name] = "it applies to Sentinels, and none was found"
             } else {
                 unfillable[table.name] = sight.reasonWithout(table.filledBy)
             }
@@ -95,7 +95,7 @@ struct EvaluationScope {
         guard let newestVersion, let least = VersionBound(rule.applies), newestVersion < least.number else {
             return nil
         }
-        return "it speaks about servers \(rule.applies), and no node is that new"
+        return "it applies to servers \(rule.applies), and no node is that new"
     }
 
     private static let noCluster = "it is about clusters, and this is not one"
@@ -104,7 +104,7 @@ struct EvaluationScope {
     /// others fill.
     func topologyReason(_ rule: Rule) -> String? {
         if let topology = rule.topology, !topologies.contains(topology) {
-            return topology == .cluster ? Self.noCluster : "it speaks about servers outside of clusters"
+            return topology == .cluster ? Self.noCluster : "it applies to servers outside of clusters"
         }
         guard !foreign.isEmpty else { return nil }
         return (rule.reading ?? RuleReading(rule.sql)).decisive.lazy.compactMap { foreign[$0] }.first
@@ -129,7 +129,7 @@ private struct Sight {
         let tried = fillers.filter { !unused.contains($0) }
         guard !tried.isEmpty else { return Self.whatItNeeds(fillers) }
         if tried.allSatisfy(CollectorName.traffic.contains) {
-            return tried.compactMap { blind[$0] }.first ?? "the capture does not hold it"
+            return tried.compactMap { blind[$0] }.first ?? "the capture does not contain it"
         }
         let names = tried.map(\.rawValue).joined(separator: " and ")
         return "\(names) succeeded on no node: \(tried.compactMap { blind[$0] }.first ?? "no answer")"

@@ -102,7 +102,7 @@ package struct Template: Sendable, Hashable {
             return .secret(column: String(path[0]), name: String(path[1]))
         }
         guard let formatter = Formatter(String(halves[1])) else {
-            throw TemplateError("unknown formatter in {\(text)}; known are \(Formatter.names)", offset)
+            throw TemplateError("unknown formatter in {\(text)}; expected one of \(Formatter.names)", offset)
         }
         return .column(String(name), formatter)
     }

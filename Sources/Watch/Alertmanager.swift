@@ -81,7 +81,7 @@ package actor Alertmanager {
         } catch {
             isStale = true
             // It is tried again after the next look; the same trouble is told once.
-            if trouble != "\(error)" { complain("the Alertmanager takes no alerts: \(error)") }
+            if trouble != "\(error)" { complain("Alertmanager is not accepting alerts: \(error)") }
             trouble = "\(error)"
         }
     }

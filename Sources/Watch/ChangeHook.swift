@@ -56,7 +56,7 @@ package actor ChangeHook {
             }
             guard status != true else { return }
             complain(
-                status == nil ? "--on-change: the command was ended after a minute" : "--on-change: the command failed"
+                status == nil ? "--on-change: the command timed out after a minute" : "--on-change: the command failed"
             )
         } catch {
             complain("--on-change: the command can't be run: \(error)")

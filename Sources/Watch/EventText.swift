@@ -39,7 +39,7 @@ extension Event {
             label = say("explained", "已有原因")
         case .flapping:
             let times = say("\(count ?? 0) times in ten minutes", "十分钟内 \(count ?? 0) 次")
-            text += say(" (comes and goes: \(times))", "（反复出现：\(times)）")
+            text += say(" (flapping: \(times))", "（反复出现：\(times)）")
             if severity == nil { label = subject ?? "" }
         case .closed:
             label = say("closed", "已结束")

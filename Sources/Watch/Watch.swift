@@ -323,7 +323,7 @@ extension Watch {
             historyTrouble = nil
             return nil
         } catch {
-            return tell("the history can't be written, and the watch goes on: \(error)")
+            return tell("the history can't be written, but the watch continues: \(error)")
         }
     }
 

@@ -109,7 +109,7 @@ package final class WatchSite: Sendable {
             if request.path == "/" { return Self.file("login.html") }
             if request.path.hasPrefix("/page/") { return Self.file(String(request.path.dropFirst(6))) }
             return token == nil
-                ? HTTPResponse(403, "ask for this page by a loopback address")
+                ? HTTPResponse(403, "request this page at a loopback address")
                 : HTTPResponse(401, "send the token: Authorization: Bearer TOKEN")
         }
         do {
@@ -129,7 +129,7 @@ package final class WatchSite: Sendable {
         case "/live": return live(cluster)
         case "/clusters": return try Self.json(overview())
         case "/api":
-            guard let board = board(cluster) else { return HTTPResponse(404, "no such cluster has been looked at") }
+            guard let board = board(cluster) else { return HTTPResponse(404, "no such cluster has been scanned") }
             guard let report = board.round.report else { return HTTPResponse(503, "no node answers") }
             return Self.secure(HTTPResponse(type: "application/json", try JSONReport.data(report)))
         case "/past": return try past(cluster, request.query)
@@ -222,7 +222,7 @@ extension WatchSite {
             return state.nextReader
         }
         guard let number else { return HTTPResponse(503, "too many readers") }
-        continuation.yield((try? greeting(cluster)) ?? Data(": waiting for the first look\n\n".utf8))
+        continuation.yield((try? greeting(cluster)) ?? Data(": waiting for the first scan\n\n".utf8))
         // A reader who is gone shows when something is written.
         let heart = Task {
             while !Task.isCancelled {
@@ -273,7 +273,7 @@ extension WatchSite {
         }
         let time = Date(timeIntervalSince1970: seconds)
         guard let snapshot = try history.snapshot(at: time) else {
-            return HTTPResponse(404, "the history does not go back so far")
+            return HTTPResponse(404, "the history does not go back that far")
         }
         let report = try await recall(snapshot)
         return try Self.json(
@@ -363,7 +363,7 @@ extension WatchSite {
             return Date.now.timeIntervalSince(round.time) > every / .seconds(1) * 3 + 60
         }
         return late.isEmpty
-            ? HTTPResponse(200, "ok") : HTTPResponse(503, "no recent look at \(late.count) of \(names.count) clusters")
+            ? HTTPResponse(200, "ok") : HTTPResponse(503, "no recent scan of \(late.count) of \(names.count) clusters")
     }
 
     private func metrics() -> String {
@@ -372,16 +372,16 @@ extension WatchSite {
         for (name, board) in boards.sorted(by: { $0.key < $1.key }) {
             page.common = [("cluster", String(name.prefix(256)))]
             let round = board.round
-            page.gauge("rcdoctor_up", "1 if any node answered the last look.", [([], round.report == nil ? 0 : 1)])
+            page.gauge("rcdoctor_up", "1 if any node answered the last scan.", [([], round.report == nil ? 0 : 1)])
             page.counter(
                 "rcdoctor_looks_total",
-                "Looks at the cluster since the watch began.",
+                "Scans of the cluster since the watch began.",
                 [([], Double(board.looks))]
             )
-            page.counter("rcdoctor_failed_looks_total", "Looks that no node answered.", [([], Double(board.failures))])
+            page.counter("rcdoctor_failed_looks_total", "Scans that no node answered.", [([], Double(board.failures))])
             page.gauge(
                 "rcdoctor_last_look_timestamp_seconds",
-                "When the last look began.",
+                "When the last scan began.",
                 [([], round.time.timeIntervalSince1970.rounded(.down))]
             )
             var open: [String: (labels: [MetricPage.Label], count: Double)] = [:]
@@ -391,7 +391,7 @@ extension WatchSite {
             }
             page.gauge(
                 "rcdoctor_open_problems",
-                "Findings that two looks have confirmed, consequences left out.",
+                "Findings that two scans have confirmed, consequences left out.",
                 open.sorted { $0.key < $1.key }.map { ($0.value.labels, $0.value.count) }
             )
             if let report = round.report { PrometheusReport(report).write(to: &page) }
@@ -410,7 +410,7 @@ extension WatchSite {
             $0.lag.map(Double.init)
         }
         gauge("rcdoctor_node_commands_per_second", "Commands that the node runs.") { $0.operations }
-        gauge("rcdoctor_node_answer_seconds", "Time in which it answered all questions.") {
+        gauge("rcdoctor_node_answer_seconds", "Time it took to answer all queries.") {
             $0.latency.map { $0 / 1000 }
         }
     }

@@ -25,7 +25,7 @@ struct DiffCommand: AsyncParsableCommand {
             """
     )
 
-    @Option(help: ArgumentHelp("Print the result as terminal, json.", valueName: "format"))
+    @Option(help: ArgumentHelp("Print the result as terminal or json.", valueName: "format"))
     var format: Format = .terminal
 
     @Flag(name: .shortAndLong, help: "Also show findings that are in both, and each one by itself.")

@@ -116,7 +116,7 @@ struct ExaminationRun {
         if nodes.contains(where: { $0.state == .noPermission }) {
             throw Failure(
                 .authentication,
-                "the user of this scan lacks rights: \(words)\n          "
+                "the user of this scan lacks permissions: \(words)\n          "
                     + "Grant them on each node (NAME: that user): \(RightsAdvice.line(version: nil))"
             )
         }

@@ -34,7 +34,7 @@ struct FactsCommand: ParsableCommand {
             Self.index("Collected from nodes, machines and files", collected) + "\n"
                 + Self.index("Derived from these", FactCatalogue.derived) + "\n"
                 + Self.index("Captured traffic", FactCatalogue.collected.filter(\.isOfTraffic))
-                + "\n  rcdoctor facts TABLE shows its columns; rcdoctor query \"SELECT …\" asks the last scan.\n"
+                + "\n  rcdoctor facts TABLE shows its columns; rcdoctor query \"SELECT …\" queries the last scan.\n"
         )
     }
 

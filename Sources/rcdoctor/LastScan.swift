@@ -36,7 +36,7 @@ enum LastScan {
     /// A place that can't be written to is a warning: the scan itself is what counts.
     static func remember(_ store: FactStore) -> String? {
         guard let folder else {
-            Output.error("rcdoctor: neither XDG_STATE_HOME nor HOME is set, so this scan is not remembered for fix.")
+            Output.error("rcdoctor: neither XDG_STATE_HOME nor HOME is set, so this scan is not saved for fix.")
             return nil
         }
         do {
@@ -53,7 +53,7 @@ enum LastScan {
             for old in snapshots().dropLast(kept) { _ = unlink(old.path) }
             return file.path
         } catch {
-            Output.error("rcdoctor: this scan is not remembered for fix: \(error)")
+            Output.error("rcdoctor: this scan is not saved for fix: \(error)")
             return nil
         }
     }
@@ -90,7 +90,7 @@ enum LastScan {
             } catch {
                 throw Failure(
                     .unreadableInput,
-                    "the last scan can't be read: \(error). Name what you mean, a node or a snapshot, or delete that file."
+                    "the last scan can't be read: \(error). Name a node or a snapshot, or delete that file."
                 )
             }
         }

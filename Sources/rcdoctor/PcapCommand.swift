@@ -40,7 +40,7 @@ struct PcapCommand: AsyncParsableCommand {
     )
     var write: String?
 
-    @Option(help: ArgumentHelp("Only packets that match, in the language of tcpdump.", valueName: "bpf"))
+    @Option(help: ArgumentHelp("Only packets that match, in tcpdump syntax.", valueName: "bpf"))
     var filter: String?
 
     @Flag(help: "Keep names of keys.")
@@ -56,7 +56,7 @@ struct PcapCommand: AsyncParsableCommand {
         if interface != nil, !files.isEmpty { throw ValidationError("give captures or --interface, not both") }
         if interface == nil, duration != nil || write != nil {
             throw ValidationError(
-                "--duration and --write belong to --interface: rcdoctor pcap --interface lo --duration 30s"
+                "--duration and --write require --interface: rcdoctor pcap --interface lo --duration 30s"
             )
         }
         if files.count(where: { $0 == "-" }) > 1 { throw ValidationError("standard input can be read once only") }

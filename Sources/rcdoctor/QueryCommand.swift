@@ -9,14 +9,14 @@ import Rules
 struct QueryCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "query",
-        abstract: "Ask the facts of a scan, in SQL.",
+        abstract: "Query the facts of a scan with SQL.",
         discussion: """
               rcdoctor query "SELECT node, version, role FROM node"
               rcdoctor query incident.rcd "SELECT * FROM replica_link"
               rcdoctor facts            the tables
               rcdoctor facts node       the columns of one
 
-            Without a snapshot it asks the last scan that has the tables of the query.
+            Without a snapshot it queries the last scan with the tables it needs.
             """
     )
 
@@ -58,7 +58,7 @@ struct QueryCommand: ParsableCommand {
                     + "rcdoctor query FILE.rcd \"SELECT …\""
             )
         }
-        Output.error("asking the scan of \(scan.words)")
+        Output.error("querying the scan of \(scan.words)")
         return scan.file
     }
 

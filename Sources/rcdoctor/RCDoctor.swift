@@ -9,7 +9,7 @@ struct RCDoctor: AsyncParsableCommand {
         abstract: "Find out what is wrong with a Redis or Valkey cluster, and repair it.",
         discussion: """
               rcdoctor scan 10.0.0.11:7000     examine a cluster, from any of its nodes
-              rcdoctor watch 10.0.0.11:7000    the same all the time, with alerts
+              rcdoctor watch 10.0.0.11:7000    scan continuously, with alerts
               rcdoctor fix                     show how to repair it; changes nothing
               rcdoctor fix --apply             repair it, step by step
               rcdoctor lab up                  no cluster at hand? start one here

@@ -15,7 +15,7 @@ struct UpgradeCommand: AsyncParsableCommand {
 
     static let configuration = CommandConfiguration(
         commandName: "upgrade",
-        abstract: "Prepare an upgrade: what breaks, the way back, the order of restarts.",
+        abstract: "Prepare an upgrade: what breaks, how to roll back, the restart order.",
         discussion: """
               rcdoctor upgrade 10.0.0.11:7000 --to valkey-9.1
               rcdoctor upgrade 10.0.0.11:7000 --to redis-8.2.3 --ssh
@@ -37,13 +37,13 @@ struct UpgradeCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Path of the new server program on the machines, if it does not take the place of the old one.",
+            "Path of the new server program on the machines, if it does not replace the old one.",
             valueName: "path"
         )
     )
     var program: String?
 
-    @Option(help: ArgumentHelp("Print the result as terminal, json.", valueName: "format"))
+    @Option(help: ArgumentHelp("Print the result as terminal or json.", valueName: "format"))
     var format: Format = .terminal
 
     @Flag(name: .shortAndLong, help: "Show all evidence.")

@@ -22,7 +22,7 @@ import Testing
         let result = try Examining(cluster(), row: row).plan(AddUncoveredSlots())
         let step = try #require(result.steps.first)
         #expect(result.steps.lines == ["9001: CLUSTER ADDSLOTS 42 43"] && result.advice.isEmpty)
-        #expect(step.risk == .disruptive && step.title == "it holds keys of these slots")
+        #expect(step.risk == .disruptive && step.title == "it holds keys in these slots")
         #expect(step.undo.shown == "CLUSTER DELSLOTS 42 43")
         let slots = SlotSet(range: 42...43)
         #expect(step.guards == (9001...9006).map { Condition("127.0.0.1:\($0)", .slotsBelong(slots, to: nil)) })
@@ -36,7 +36,9 @@ import Testing
         cluster[9003].answers = false
         let result = try Examining(cluster, row: row).plan(AddUncoveredSlots())
         #expect(result.steps.isEmpty)
-        #expect(result.advice.first?.hasPrefix("slots 42-43: 127.0.0.1:9003 can't be asked and may own them.") == true)
+        #expect(
+            result.advice.first?.hasPrefix("slots 42-43: 127.0.0.1:9003 can't be queried and may own them.") == true
+        )
     }
 
     @Test("a replica that can't be asked owns nothing")

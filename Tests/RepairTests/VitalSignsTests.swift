@@ -42,8 +42,8 @@ import Testing
         after.known["h:4"]?.remove(try SampleCluster.id(9001))
         #expect(
             after.worsening(since: before, except: []) == [
-                "clients that ask h:2 are not served 383 slots any more (16001-16383)",
-                "h:3 has lost its link to its master", "h:4 does not know all members any more",
+                "clients of h:2 can no longer reach 383 slots (16001-16383)",
+                "h:3 has lost its link to its master", "h:4 no longer knows all members",
             ]
         )
         #expect(after.worsening(since: before, except: [.slots, .links, .members]).isEmpty)

@@ -110,7 +110,7 @@ import Testing
     func folded() throws {
         let page = try page(try PictureSamples.cluster(shards: 60))
         let fold = try #require(page.range(of: "<details class=\"well-shards\">"))
-        #expect(page.contains("58 shards that are well"))
+        #expect(page.contains("58 healthy shards"))
         let before = page[..<fold.lowerBound]
         #expect(before.contains("h2:2") && before.contains("h3:2") && !before.contains("Shard 5 "))
         #expect(!(try self.page(try PictureSamples.cluster(shards: 3))).contains("<details class=\"well-shards\""))

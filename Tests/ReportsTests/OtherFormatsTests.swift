@@ -16,7 +16,7 @@ import Testing
         #expect(text.contains("127.0.0.1:9004 INFO replication: master\\_link\\_status:down") == false)
         #expect(text.contains("127.0.0.1:9004 INFO replication: master_link_status:down"))
         #expect(text.contains("CONFIG SET masterauth <masterauth>"))
-        #expect(text.contains("**Follows from it:**\n\n- replication/link-down: "))
+        #expect(text.contains("**Consequences:**\n\n- replication/link-down: "))
         #expect(text.contains("## Not evaluated\n\n- z/unseen"))
     }
 

@@ -43,7 +43,7 @@ import Testing
                     node: "10.0.0.\(number):9001",
                     collector: .connect,
                     status: .timedOut,
-                    detail: "10.0.0.\(number):9001 was not asked to the end: interrupted."
+                    detail: "10.0.0.\(number):9001 was only partly queried: interrupted."
                 )
             }
         )

@@ -23,10 +23,10 @@ struct CompilerMistake: Sendable, CustomTestStringConvertible {
         Self("SELECT n.node", "SELEC n.node", "8:3", "near \"SELEC\": syntax error"),
         Self("FROM node AS n", "FROM nodes AS n", "9:8", "no such table 'nodes', did you mean 'node'?"),
         Self("n.state AS state", "n.stat AS state", "8:26", "no such column 'n.stat', did you mean 'state'?"),
-        Self("> :limit", "> :limit; DELETE FROM node", "10:59", "a rule is one query, and here begins another"),
+        Self("> :limit", "> :limit; DELETE FROM node", "10:59", "a rule is one query, and a second starts here"),
         Self("FROM node AS n", "FROM node AS n NATURAL JOIN info", "9:18", Self.hides("NATURAL")),
         Self("FROM node AS n", "FROM node AS n JOIN info USING (node)", "9:28", Self.hides("USING")),
-        Self("> :limit", "> :limt", "10:52", "':limt' is not declared below 'parameters', did you mean ':limit'?"),
+        Self("> :limit", "> :limt", "10:52", "':limt' is not declared under 'parameters', did you mean ':limit'?"),
         Self("> :limit", "> ?", "10:52", "a parameter is written :name, not ?"),
         Self("> :limit", "> 30", "6:3", "the query does not use ':limit'"),
         Self("AS ms", "AS state", "8:3", "two columns of the result are called 'state'"),
@@ -34,7 +34,7 @@ struct CompilerMistake: Sendable, CustomTestStringConvertible {
             "n.state = 'refused'",
             "n.seed = 'yes'",
             "10:18",
-            "'node.seed' is a number, and a text is never equal to it"
+            "'node.seed' is a number, and never equals a string"
         ),
         Self("FROM node AS n", "FROM sqlite_schema AS s, node AS n", "9:8", "'sqlite_schema' is not a fact table"),
     ]
@@ -70,12 +70,12 @@ struct CompilerMistake: Sendable, CustomTestStringConvertible {
             "14:12",
             "there is no rule 'b/othr', did you mean 'b/other'?"
         ),
-        Self("explains: [b/other]", "explains: [a/b]", "14:12", "a rule does not explain itself"),
-        Self("explains: [b/other]", "explains: [b/other, b/other]", "14:21", "'b/other' stands here twice"),
+        Self("explains: [b/other]", "explains: [a/b]", "14:12", "a rule can't explain itself"),
+        Self("explains: [b/other]", "explains: [b/other, b/other]", "14:21", "'b/other' appears twice"),
     ]
 
     private static let unknownFormatter =
-        "unknown formatter in {seconds:colour}; known are node, slots, duration, bytes, number, time, plural(word)"
+        "unknown formatter in {seconds:colour}; expected one of node, slots, duration, bytes, number, time, plural(word)"
 
     private static let commands = [
         Self("[CONFIG, SET,", "[CONFG, SET,", "16:51", "no server knows the command 'CONFG', did you mean 'CONFIG'?"),
@@ -101,13 +101,13 @@ struct CompilerMistake: Sendable, CustomTestStringConvertible {
             "[CONFIG, SET, timeout, \"0\"]",
             "[FLUSHALL]",
             "16:29",
-            "FLUSHALL is destructive, and the risk told here is only safe"
+            "FLUSHALL is destructive, but the declared risk is only safe"
         ),
         Self(
             "[CONFIG, SET, timeout, \"0\"]",
             "[CONFIG, SET, requirepass, x]",
             "16:29",
-            "CONFIG SET is disruptive, and the risk told here is only safe"
+            "CONFIG SET is disruptive, but the declared risk is only safe"
         ),
         Self("\"0\"] }", "\"0\"], undo: [PIN] }", "16:86", "no server knows the command 'PIN', did you mean 'PING'?"),
         Self(
@@ -148,12 +148,12 @@ struct CompilerMistake: Sendable, CustomTestStringConvertible {
 
     private static let head = [
         Self("\">=3.0\"", "\"3.0\"", "3:10", "'3.0' is not a range of versions; write \">=3.0\""),
-        Self("key: [node]", "key: [node]\nconfirm: 2m", "5:10", "the second look comes after 1m at most"),
+        Self("key: [node]", "key: [node]\nconfirm: 2m", "5:10", "the second check runs after 1m at most"),
         Self(
             "key: [node]",
             "key: [node]\nsubjects: { node: nod }",
             "5:19",
-            "'nod' is not a kind of subject; known are node, shard, slots, from, to, about, did you mean 'node'?"
+            "'nod' is not a kind of subject; expected one of node, shard, slots, from, to, about, did you mean 'node'?"
         ),
         Self(
             "key: [node]",
@@ -161,8 +161,8 @@ struct CompilerMistake: Sendable, CustomTestStringConvertible {
             "5:11",
             "a pair has one subject of kind 'from' and one of kind 'to'"
         ),
-        Self("  limit: {", "  Limit: {", "6:3", "'Limit' is not a name for a parameter; write lower_case"),
+        Self("  limit: {", "  Limit: {", "6:3", "'Limit' is not a valid parameter name; write lower_case"),
         Self("default: 30, ", "", "6:10", "the key 'default' is missing"),
-        Self("default: 30", "default: ~", "6:21", "the default of ':limit' is a number or a text"),
+        Self("default: 30", "default: ~", "6:21", "the default of ':limit' must be a number or string"),
     ]
 }

@@ -41,7 +41,7 @@ import Testing
         #expect(
             try checker.problems(in: rule).first?.description
                 == """
-                b.yaml:14:12: error: the rule explains itself over others: a/b → c/circle → a/b
+                b.yaml:14:12: error: the rule explains itself through other rules: a/b → c/circle → a/b
                     explains: [b/other]
                                ^
                 """

@@ -19,22 +19,22 @@ struct RuleMistake: Sendable, CustomTestStringConvertible {
     static let all = [
         RuleMistake("severity: error", "severty: error", "2:1", "unknown key 'severty', did you mean 'severity'?"),
         RuleMistake("impact:", "kubernetes: 1\nimpact:", "8:1", "unknown key 'kubernetes'"),
-        RuleMistake("impact:", "title: again\nimpact:", "8:1", "the key 'title' stands here twice"),
+        RuleMistake("impact:", "title: again\nimpact:", "8:1", "the key 'title' appears twice"),
         RuleMistake(
             "severity: error",
             "severity: eror",
             "2:11",
-            "'eror' is not a severity; known are notice, warning, error, critical, did you mean 'error'?"
+            "'eror' is not a severity; expected one of notice, warning, error, critical, did you mean 'error'?"
         ),
         RuleMistake(
             "severity: error",
             "severity: awful",
             "2:11",
-            "'awful' is not a severity; known are notice, warning, error, critical"
+            "'awful' is not a severity; expected one of notice, warning, error, critical"
         ),
         RuleMistake("key: [node]", "key: node", "4:6", "'key' must be a list"),
-        RuleMistake("key: [node]", "key: [[node]]", "4:7", "'key' must be a text"),
-        RuleMistake("impact: it gets worse", "impact: [a, b]", "8:9", "'impact' must be a text"),
+        RuleMistake("key: [node]", "key: [[node]]", "4:7", "'key' must be a string"),
+        RuleMistake("impact: it gets worse", "impact: [a, b]", "8:9", "'impact' must be a string"),
         RuleMistake("title: A node is unwell\n", "", "1:1", "the key 'title' is missing"),
         RuleMistake("key: [node]\n", "", "1:1", "the key 'key' is missing"),
         RuleMistake("key: [node]", "key: [node]\nconfirm: soon", "5:10", "'soon' is not a time; write 500ms, 2s or 1m"),
@@ -43,7 +43,7 @@ struct RuleMistake: Sendable, CustomTestStringConvertible {
             "risk: safe",
             "risk: sage",
             "11:29",
-            "'sage' is not a risk; known are safe, disruptive, destructive, manual, did you mean 'safe'?"
+            "'sage' is not a risk; expected one of safe, disruptive, destructive, manual, did you mean 'safe'?"
         ),
         RuleMistake("run: [PING]", "run: PING", "11:50", "'run' must be a list"),
         RuleMistake("run: [PING]", "rum: [PING]", "11:45", "unknown key 'rum', did you mean 'run'?"),
@@ -65,7 +65,7 @@ struct RuleMistake: Sendable, CustomTestStringConvertible {
             "expect: [{ node: \"h:1\" }]",
             "expect: [{ node: [] }]",
             "16:22",
-            "a cell is a number, a text or null"
+            "a cell is a number, a string or null"
         ),
         RuleMistake(
             "fix:\n",

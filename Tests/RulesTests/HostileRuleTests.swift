@@ -44,11 +44,11 @@ import Testing
             ("BEGIN IMMEDIATE", "a rule has no transactions"),
             ("SAVEPOINT s", "a rule has no transactions"),
             ("VACUUM INTO '/tmp/hostile-rule.db'", "a rule only reads"),
-            ("SELECT node FROM node; DROP TABLE node", "a rule is one query, and here begins another"),
+            ("SELECT node FROM node; DROP TABLE node", "a rule is one query, and a second starts here"),
             ("SELECT sql AS node FROM sqlite_master", "'sqlite_master' is not a fact table"),
             (
                 "WITH RECURSIVE n(node) AS (SELECT 1 UNION ALL SELECT node + 1 FROM n) SELECT node FROM n",
-                "a rule does not recurse"
+                "a rule may not recurse"
             ),
             ("", "there is no query"),
         ]
@@ -70,7 +70,7 @@ import Testing
     @Test("more rows than anybody reads break the rule")
     func rows() throws {
         let sql = "SELECT a.node AS node FROM node AS a, node AS b, node AS c"
-        #expect(try reason(sql) == "a/hostile: it gives more than 10000 rows")
+        #expect(try reason(sql) == "a/hostile: it returns more than 10000 rows")
     }
 
     @Test("rows with a flood of text break the rule")

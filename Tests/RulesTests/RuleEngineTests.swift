@@ -107,7 +107,7 @@ import Testing
         let status = try outcome(SampleRule.rule("a/b", applies: applies)) { store in
             try store.add([NodeFact.sample("h:1", version: applies == ">=7.0" ? 60_216 : 70_206)])
         }
-        #expect(reason(status) == (skipped ? "it speaks about servers \(applies), and no node is that new" : nil))
+        #expect(reason(status) == (skipped ? "it applies to servers \(applies), and no node is that new" : nil))
     }
 
     @Test("a rule that fails is broken, and the others go on")

@@ -14,7 +14,7 @@ struct CaptureDump {
             throw CaptureError(
                 .unopenable,
                 errno == EEXIST
-                    ? "\(path) exists already: name another file, nothing is overwritten"
+                    ? "\(path) already exists and is not overwritten: name another file"
                     : "\(path) can't be written: \(systemError(errno))"
             )
         }

@@ -61,7 +61,7 @@ struct CaptureInput: ~Copyable {
         let failed = decompressor?.finish(name, readToEnd: readToEnd)
         if let failed { file.trouble = failed }
         if readToEnd, file.frames == 0, file.trouble == nil {
-            file.trouble = CaptureError(.empty, "\(name) holds no packets. Was the filter of tcpdump right?")
+            file.trouble = CaptureError(.empty, "\(name) contains no packets. Check the tcpdump filter.")
         }
         return file
     }

@@ -119,7 +119,7 @@ extension CaptureError {
     static func cut(_ name: String, after frame: Int) -> CaptureError {
         CaptureError(
             .cut,
-            "\(name) is cut: it ends inside packet \(frame + 1). What stands before it was read; stop tcpdump with "
+            "\(name) is truncated inside packet \(frame + 1). Earlier packets were read; stop tcpdump with "
                 + "SIGINT, or write with -U."
         )
     }

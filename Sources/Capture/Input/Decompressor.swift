@@ -55,7 +55,7 @@ struct Decompressor {
         guard readToEnd, status != 0 else { return nil }
         return CaptureError(
             .cut,
-            "\(name) is cut or damaged: \(program) could not unpack it to its end. What stands before that was read."
+            "\(name) is truncated or damaged: \(program) could not unpack all of it. The intact part was read."
         )
     }
 }

@@ -70,12 +70,12 @@ package struct LiveCapture: Sendable {
         }
         engine.finish()
         if let words = dump?.close(), trouble == nil {
-            trouble = CaptureError(.cut, "\(file ?? "the capture") could not be written whole: \(words)")
+            trouble = CaptureError(.cut, "\(file ?? "the capture") was only partly written: \(words)")
         }
         guard packet.frame > 0 || trouble != nil else {
             throw CaptureError(
                 .empty,
-                "no packet passed on \(interface)\(filter == nil ? "" : " that the filter lets through"). Is it the "
+                "no packet was seen on \(interface)\(filter == nil ? "" : " that matches the filter"). Is it the "
                     + "interface that the nodes use? 'any' listens on all; nodes on this machine talk over 'lo'."
             )
         }

@@ -23,7 +23,7 @@ struct LiveHandle: ~Copyable {
         try PcapLibrary.require(for: "capturing on \(interface)")
         var words = [CChar](repeating: 0, count: Int(PCAP_ERRBUF_SIZE))
         guard let handle = pcap_create(interface, &words) else {
-            throw CaptureError(.unopenable, "\(interface) can't be listened on: \(Self.text(words))")
+            throw CaptureError(.unopenable, "cannot capture on \(interface): \(Self.text(words))")
         }
         pcap_set_snaplen(handle, Int32(Self.snapLength))
         pcap_set_timeout(handle, Self.wait)
@@ -42,7 +42,7 @@ struct LiveHandle: ~Copyable {
                 pcap_close(handle)
                 throw CaptureError(
                     .filter,
-                    "the filter '\(filter)' is wrong: \(reason). It is written as for tcpdump: 'tcp port 7000'."
+                    "the filter '\(filter)' is invalid: \(reason). Use tcpdump syntax: 'tcp port 7000'."
                 )
             }
             pcap_freecode(&program)
@@ -50,7 +50,7 @@ struct LiveHandle: ~Copyable {
         // A read of libpcap may wait for ever where nothing passes, so that it never waits here; `next` does.
         guard pcap_setnonblock(handle, 1, &words) == 0, pcap_get_selectable_fd(handle) >= 0 else {
             pcap_close(handle)
-            throw CaptureError(.unopenable, "\(interface) can't be listened on: \(Self.text(words))")
+            throw CaptureError(.unopenable, "cannot capture on \(interface): \(Self.text(words))")
         }
         let type = pcap_datalink(handle)
         // Files number raw IP in their own way.
@@ -88,16 +88,16 @@ struct LiveHandle: ~Copyable {
             CaptureError(
                 .unopenable,
                 "capturing on \(interface) needs the capability CAP_NET_RAW, which this process does not have. Run it with "
-                    + "sudo, or give it once to the program: sudo setcap cap_net_raw+ep RCDOCTOR"
+                    + "sudo, or grant it to the program once: sudo setcap cap_net_raw+ep RCDOCTOR"
             )
         case PCAP_ERROR_NO_SUCH_DEVICE:
             CaptureError(
                 .unopenable,
-                "there is no interface \(interface). 'ip link' names them; 'any' listens on all."
+                "there is no interface \(interface). 'ip link' lists them; 'any' listens on all."
             )
         case PCAP_ERROR_IFACE_NOT_UP:
             CaptureError(.unopenable, "\(interface) is down: ip link set \(interface) up")
-        default: CaptureError(.unopenable, "\(interface) can't be listened on: \(reason)")
+        default: CaptureError(.unopenable, "cannot capture on \(interface): \(reason)")
         }
     }
 

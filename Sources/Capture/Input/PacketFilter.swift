@@ -51,7 +51,7 @@ struct PacketFilter: ~Copyable {
             program.deallocate()
             throw CaptureError(
                 .filter,
-                "the filter '\(expression)' is wrong: \(words). It is written as for tcpdump: 'tcp port 7000'."
+                "the filter '\(expression)' is invalid: \(words). Use tcpdump syntax: 'tcp port 7000'."
             )
         }
         programs.append((link, program))

@@ -93,17 +93,17 @@ package enum SettingTable {
 
         var description: String {
             switch self {
-            case .text: "one word; with spaces in it, it needs quotes"
-            case .letters(let letters): "letters out of \(letters)"
+            case .text: "one word, quoted if it contains spaces"
+            case .letters(let letters): "letters from \(letters)"
             case .hostname: "a name of letters, digits, hyphens and dots"
-            case .octal: "rights such as 700"
+            case .octal: "a mode such as 700"
             case .yesNo: "yes or no"
             case .choice(let words): "one of " + words.joined(separator: ", ")
             case .number(let range) where range.upperBound >= Int(Int32.max):
-                range.lowerBound < -1 ? "a whole number" : "a whole number from \(range.lowerBound) on"
+                range.lowerBound < -1 ? "a whole number" : "a whole number, at least \(range.lowerBound)"
             case .number(let range): "a whole number from \(range.lowerBound) to \(range.upperBound)"
             case .bytes: "a size in bytes, such as 100mb or 2gb"
-            case .bytesOrPercent: "a size such as 100mb, or a share such as 5%"
+            case .bytesOrPercent: "a size such as 100mb, or a percentage such as 5%"
             }
         }
     }

@@ -31,14 +31,14 @@ package enum MigrationFailure: String, Sendable, CaseIterable {
 
     private var meaning: String {
         switch self {
-        case .unreachable: "the other node could not be connected to"
+        case .unreachable: "the other node was unreachable"
         case .silent: "it did not answer in time"
         case .login: "it refused the login"
-        case .right: "the user lacks a right there"
+        case .right: "the user lacks a permission there"
         case .memory: "it ran out of memory"
-        case .stream: "it could not take what was sent"
+        case .stream: "it could not process the data"
         case .ownership: "slots or roles changed meanwhile"
-        case .cancelled: "somebody called it off"
+        case .cancelled: "it was cancelled"
         case .disconnected: "the connection was lost, the other end knows why"
         case .other: "something else"
         }

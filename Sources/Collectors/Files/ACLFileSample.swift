@@ -22,7 +22,7 @@ struct ACLFileSample: Sendable {
                     file: file,
                     line: line,
                     kind: "bad-acl-line",
-                    text: "neither 'user NAME RULES' nor blank, or a user for the second time"
+                    text: "neither 'user NAME RULES' nor blank, or a duplicate user"
                 )
             } else if let line = content.databaseLine {
                 problem = ConfigProblemFact(
@@ -31,7 +31,7 @@ struct ACLFileSample: Sendable {
                     file: file,
                     line: line,
                     kind: "young-acl-rule",
-                    text: "a rule for databases (alldbs, resetdbs or db=), which no server before Valkey 9.1 takes"
+                    text: "a rule for databases (alldbs, resetdbs or db=), which no server before Valkey 9.1 accepts"
                 )
             }
         } catch {

@@ -46,7 +46,7 @@ struct ConfigLines: Sendable {
             return note(at, "include-cycle", "\(file) includes itself", missing: true)
         }
         guard above.count < Self.deepest, filesRead < Self.mostFiles else {
-            return note(at, "include-depth", "too many levels or files of include at \(file)", missing: true)
+            return note(at, "include-depth", "too many includes or include levels at \(file)", missing: true)
         }
         filesRead += 1
         if includer != nil { included.insert(real) }

@@ -68,7 +68,7 @@ struct DataFileSample: Sendable {
                 fact.serverVersion = header.serverVersion
                 if header.version >= 5, !RDBHeader.isWhole(end: tail) {
                     fact.state = "corrupt"
-                    fact.problem = "it does not end as an RDB does: it is truncated"
+                    fact.problem = "it has no RDB end marker: it is truncated"
                 }
             } else {
                 fact.state = "corrupt"
@@ -146,12 +146,12 @@ struct DataFileSample: Sendable {
         case .whole, .unknown: break
         case .truncated:
             fact.state = isLast ? "truncated" : "corrupt"
-            fact.problem = "its last command is cut off"
+            fact.problem = "its last command is truncated"
         case .junk:
             // Bytes of an RDB may look like the beginning of a command.
             guard !hasRDB || tail.count < fact.bytes ?? 0 else { return }
             fact.state = "corrupt"
-            fact.problem = "what stands at its end is not a command"
+            fact.problem = "it does not end with a command"
         }
     }
 

@@ -24,8 +24,8 @@ package struct FileCollector: Sendable {
         let reasons = configs.compactMap { $0.lines.trouble?.description }
         throw FileExaminationError(
             description: reasons.isEmpty
-                ? "no config file below \(targets.joined(separator: " ")). A node's file is called redis.conf or "
-                    + "valkey.conf, or has a directive port or cluster-enabled; name it with --conf FILE."
+                ? "no config file under \(targets.joined(separator: " ")). A node's file is called redis.conf or "
+                    + "valkey.conf, or has a port or cluster-enabled directive; name it with --conf FILE."
                 : reasons.joined(separator: "\n          ")
         )
     }

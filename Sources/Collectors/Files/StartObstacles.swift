@@ -10,7 +10,7 @@ struct StartObstacles {
         guard config.isReadable else { return }
         if config.clusterEnabled == true { judgeCluster() }
         if config.last("aclfile") != nil, config.text("aclfile") != nil, config.last("user") != nil {
-            note("user", "conflict", "lines user and an aclfile exclude each other")
+            note("user", "conflict", "user lines and an aclfile can't be combined")
         }
         if config.tlsPort != nil, config.isComplete, config.text("tls-cert-file") == nil {
             note("tls-port", "conflict", "tls-port needs tls-cert-file and tls-key-file")
@@ -20,7 +20,7 @@ struct StartObstacles {
 
     private mutating func judgeCluster() {
         if config.last("replicaof") != nil {
-            note("replicaof", "conflict", "replicaof is not allowed in cluster mode; roles stand in nodes.conf")
+            note("replicaof", "conflict", "replicaof is not allowed in cluster mode; roles are in nodes.conf")
         }
     }
 
@@ -31,19 +31,19 @@ struct StartObstacles {
         let data = config.dataFolder
         guard exists(data) else {
             if config.text("dir")?.hasPrefix("/") == true, exists(FilePath.folder(of: data)) {
-                note("dir", "missing-path", "the folder \(data) is not there")
+                note("dir", "missing-path", "the folder \(data) does not exist")
             }
             return
         }
         for name in ["aclfile", "tls-cert-file", "tls-key-file", "tls-ca-cert-file", "loadmodule"] {
             guard let value = config.last(name)?.directive.arguments.first, !value.isEmpty else { continue }
             let path = FilePath.absolute(value, in: data)
-            if !exists(path) { note(name, "missing-path", "the file \(path) is not there") }
+            if !exists(path) { note(name, "missing-path", "the file \(path) does not exist") }
         }
         for name in ["logfile", "unixsocket", "cluster-config-file"] {
             guard let value = config.text(name), value.contains("/") else { continue }
             let folder = FilePath.folder(of: FilePath.absolute(value, in: data))
-            if !exists(folder) { note(name, "missing-path", "the folder \(folder) of \(name) is not there") }
+            if !exists(folder) { note(name, "missing-path", "the folder \(folder) of \(name) does not exist") }
         }
     }
 

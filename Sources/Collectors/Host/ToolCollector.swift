@@ -88,7 +88,7 @@ package struct ToolCollector: Sendable {
     private static func number(_ version: String) -> Int? { ServerVersion(.redis, text: version)?.number }
 
     private static func firstLine(_ text: String) -> String {
-        let line = text.split(whereSeparator: \.isNewline).first.map(String.init) ?? "it says nothing"
+        let line = text.split(whereSeparator: \.isNewline).first.map(String.init) ?? "it prints nothing"
         return String(line.prefix(160))
     }
 

@@ -103,12 +103,12 @@ struct Uncounted: Error {
 
     /// What came in place of a number.
     init(_ node: String, _ reply: RESPValue) {
-        let refusal = reply.error.map(String.init(describing:)) ?? "no number of keys"
+        let refusal = reply.error.map(String.init(describing:)) ?? "no key count"
         self.init(Self.fact(node, CollectionStatus(refusal: refusal), refusal))
     }
 
     static func noConnection(_ node: String) -> Uncounted {
-        Uncounted(fact(node, .unreachable, "\(node) gave no connection to count its keys. \(consequence)"))
+        Uncounted(fact(node, .unreachable, "\(node) accepted no connection to count its keys. \(consequence)"))
     }
 
     private static func fact(_ node: String, _ status: CollectionStatus, _ detail: String) -> CollectionFact {
@@ -116,5 +116,5 @@ struct Uncounted: Error {
     }
 
     private static let consequence =
-        "So its keys were not counted, and keys in slots of others were not looked for there."
+        "So its keys were not counted, and it was not checked for keys in other nodes' slots."
 }

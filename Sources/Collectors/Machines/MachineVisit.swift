@@ -34,7 +34,7 @@ struct MachineVisit: Sendable {
                 if let trouble { throw trouble }
                 files.learn(questions, answers)
             }
-            throw ShellTrouble("its files lead from one to the next without an end")
+            throw ShellTrouble("its files reference each other endlessly")
         } catch {
             var sample = MachineSample()
             sample.host.refusals = nodes.map { .refused($0.name, error) }

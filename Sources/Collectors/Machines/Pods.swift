@@ -16,7 +16,7 @@ package struct Pods: Sendable {
         let question = ShellQuestion.output(["kubectl", "get", "pods", "-o", "json"] + options)
         let here = Endpoint(host: "localhost", port: 0)
         let answer = try await MachineAccess(.command([])).call([question], at: here, Routes(), within: .seconds(15))[0]
-        if answer.status == 127 { throw ShellTrouble("kubectl is not there") }
+        if answer.status == 127 { throw ShellTrouble("kubectl was not found") }
         // Warnings stand before and behind.
         guard let start = answer.bytes.firstIndex(of: UInt8(ascii: "{")),
             let end = answer.bytes.lastIndex(of: UInt8(ascii: "}")), answer.status == 0,

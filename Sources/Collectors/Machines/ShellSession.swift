@@ -147,7 +147,7 @@ struct ShellSession: Sendable {
                     }
                     if count > 0 { lastHeard = .now }
                     total += count
-                    guard total <= ShellSession.mostBytes else { return trouble("it said too much") }
+                    guard total <= ShellSession.mostBytes else { return trouble("its output was too large") }
                     cut()
                 }
             }

@@ -30,7 +30,7 @@ struct NodeInterview {
             if sample.state == .closed, await speaksTLS(deadline) {
                 sample.state = .tls
                 sample.detail =
-                    "\(endpoint) speaks TLS only. Give --tls, and --cacert with the certificate of its authority."
+                    "\(endpoint) speaks TLS only. Use --tls, and --cacert with its CA certificate."
             }
             sample.takeInsideName(access.routes)
             if seed, sample.endpoint == endpoint {
@@ -139,8 +139,8 @@ struct NodeInterview {
             guard !info.entries.isEmpty, sample.nodes?.nodes.isEmpty != true else {
                 sample.state = .notRedis
                 sample.detail =
-                    "\(endpoint) answers, but not as a server does: "
-                    + (info.entries.isEmpty ? "INFO has no field. " : "CLUSTER NODES tells of no node. ")
+                    "\(endpoint) answers, but not like a server: "
+                    + (info.entries.isEmpty ? "INFO has no field. " : "CLUSTER NODES lists no nodes. ")
                     + "Check that this is the client port of a server."
                 return
             }

@@ -345,7 +345,7 @@ extension NodeSample {
         guard let extra else { return (.notAsked, nil) }
         guard extra.asked.contains(question) else {
             switch question {
-            case _ where nodes == nil && question.isAboutCluster: return (.unsupported, "it is in no cluster")
+            case _ where nodes == nil && question.isAboutCluster: return (.unsupported, "it is not in a cluster")
             case .clientList where info?.integer("connected_clients") ?? 0 > ExtraQuestion.clientLimit:
                 return (.notAsked, "it has more than \(ExtraQuestion.clientLimit) clients")
             case .clusterSlots, .clusterShards: return (.notAsked, nil)

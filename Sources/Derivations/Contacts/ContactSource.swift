@@ -128,7 +128,7 @@ extension ContactSource {
             sql: """
                 SELECT r.node AS origin, r.master AS target, 'replication' AS purpose, 0 AS age_seconds,
                     'refused_step' AS result, r.master || ' rename-command' AS source,
-                    group_concat(upper(m.command), ' and ') || ' was renamed or taken away' AS text
+                    group_concat(upper(m.command), ' and ') || ' was renamed or disabled' AS text
                 FROM replica_link AS r JOIN missing_command AS m ON m.node = r.master AND m.command IN ('psync', 'replconf')
                 GROUP BY r.node
                 """

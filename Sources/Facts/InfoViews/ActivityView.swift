@@ -24,8 +24,8 @@ package struct ActivityView: InfoView {
                 from: "rejected_connections",
                 meaning: "Connections refused because of maxclients."
             ),
-            .integer("full_syncs", from: "sync_full", meaning: "Full syncs given to replicas."),
-            .integer("partial_syncs", from: "sync_partial_ok", meaning: "Partial syncs given."),
+            .integer("full_syncs", from: "sync_full", meaning: "Full syncs served to replicas."),
+            .integer("partial_syncs", from: "sync_partial_ok", meaning: "Partial syncs served."),
             .integer("partial_syncs_refused", from: "sync_partial_err", meaning: "Partial syncs refused."),
             .integer("expired_keys", from: "expired_keys", meaning: "Keys that expired."),
             .integer("evicted_keys", from: "evicted_keys", meaning: "Keys that were evicted."),
@@ -37,12 +37,12 @@ package struct ActivityView: InfoView {
             .integer(
                 "output_limit_disconnections",
                 from: "client_output_buffer_limit_disconnections",
-                meaning: "Clients cut off for their output buffer (7.4 on)."
+                meaning: "Clients dropped at the output buffer limit (7.4 on)."
             ),
             .integer(
                 "query_limit_disconnections",
                 from: "client_query_buffer_limit_disconnections",
-                meaning: "Clients cut off for their query buffer (7.4 on)."
+                meaning: "Clients dropped at the query buffer limit (7.4 on)."
             ),
             .integer("denied_logins", from: "acl_access_denied_auth", meaning: "Logins refused (7.2 on)."),
             .integer("denied_commands", from: "acl_access_denied_cmd", meaning: "Commands refused by ACL (7.2 on)."),
@@ -52,7 +52,7 @@ package struct ActivityView: InfoView {
                 meaning: "CPU time of the expire cycle, milliseconds."
             ),
             .real("cpu_system_seconds", from: "used_cpu_sys", meaning: "CPU time in the kernel."),
-            .real("cpu_user_seconds", from: "used_cpu_user", meaning: "CPU time of its own."),
+            .real("cpu_user_seconds", from: "used_cpu_user", meaning: "CPU time in user space."),
             .real(
                 "main_cpu_system_seconds",
                 from: "used_cpu_sys_main_thread",
@@ -61,7 +61,7 @@ package struct ActivityView: InfoView {
             .real(
                 "main_cpu_user_seconds",
                 from: "used_cpu_user_main_thread",
-                meaning: "Of that, the main thread on its own (6.2 on)."
+                meaning: "Of that, the main thread in user space (6.2 on)."
             ),
             .integer(
                 "eviction_exceeded_ms",
@@ -71,7 +71,7 @@ package struct ActivityView: InfoView {
             .integer(
                 "dumped_payloads_refused",
                 from: "dump_payload_sanitizations",
-                meaning: "Payloads of RESTORE that were checked deeply."
+                meaning: "RESTORE payloads that were deeply validated."
             ),
         ]
     )

@@ -10,7 +10,7 @@ package struct ClientLoadView: InfoView {
 
     package static let table = FactTable<Self>(
         "client_load",
-        "Clients of a node, in numbers.",
+        "Client counts of a node.",
         filledBy: [.info],
         columns: [
             .node,
@@ -27,13 +27,13 @@ package struct ClientLoadView: InfoView {
                 "biggest_output",
                 from: "client_recent_max_output_buffer",
                 "client_longest_output_list",
-                meaning: "Biggest output buffer of late, bytes; up to 4.0 the longest list."
+                meaning: "Largest recent output buffer, bytes; up to 4.0 the longest list."
             ),
             .integer(
                 "biggest_input",
                 from: "client_recent_max_input_buffer",
                 "client_biggest_input_buf",
-                meaning: "Biggest query buffer of late, bytes."
+                meaning: "Largest recent query buffer, bytes."
             ),
             .text(
                 "paused_reason",

@@ -14,8 +14,8 @@ package struct MemoryView: InfoView {
         filledBy: [.info],
         columns: [
             .node,
-            .integer("used_bytes", from: "used_memory", meaning: "Memory that the allocator has given out, bytes."),
-            .integer("peak_bytes", from: "used_memory_peak", meaning: "Most of it since the start, bytes."),
+            .integer("used_bytes", from: "used_memory", meaning: "Allocated memory, bytes."),
+            .integer("peak_bytes", from: "used_memory_peak", meaning: "Peak since startup, bytes."),
             .integer("rss_bytes", from: "used_memory_rss", meaning: "Resident memory of the process, bytes."),
             .integer("dataset_bytes", from: "used_memory_dataset", meaning: "Memory of the data itself, bytes."),
             .integer(
@@ -26,7 +26,7 @@ package struct MemoryView: InfoView {
             .integer("startup_bytes", from: "used_memory_startup", meaning: "Memory that an empty server uses, bytes."),
             .integer("limit_bytes", from: "maxmemory", meaning: "maxmemory, bytes; 0 for none."),
             .text("policy", from: "maxmemory_policy", meaning: "maxmemory-policy."),
-            .real("fragmentation", from: "mem_fragmentation_ratio", meaning: "Resident memory by used memory."),
+            .real("fragmentation", from: "mem_fragmentation_ratio", meaning: "Ratio of resident to used memory."),
             .integer(
                 "fragmentation_bytes",
                 from: "mem_fragmentation_bytes",

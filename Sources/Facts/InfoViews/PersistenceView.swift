@@ -18,7 +18,7 @@ package struct PersistenceView: InfoView {
             .integer(
                 "loading_eta_seconds",
                 from: "loading_eta_seconds",
-                meaning: "Seconds until it is loaded, by its own guess."
+                meaning: "Estimated seconds until it is loaded."
             ),
             .real("loading_percent", from: "loading_loaded_perc", meaning: "How much is loaded."),
             .integer("saving", from: "rdb_bgsave_in_progress", meaning: "1 while an RDB is written."),

@@ -10,7 +10,7 @@ package struct ProcessView: InfoView {
 
     package static let table = FactTable<Self>(
         "process",
-        "The server process of a node, by its own word.",
+        "The server process of a node, as it reports it.",
         filledBy: [.info],
         columns: [
             .node,
@@ -21,7 +21,7 @@ package struct ProcessView: InfoView {
             .text("system", from: "os", meaning: "Kernel and architecture."),
             .integer("word_bits", from: "arch_bits", meaning: "32 or 64."),
             .text("supervised", from: "process_supervised", meaning: "no, systemd or upstart."),
-            .integer("hz", from: "hz", meaning: "Beats of the server clock per second."),
+            .integer("hz", from: "hz", meaning: "Server timer ticks per second."),
             .integer("uptime_seconds", from: "uptime_in_seconds", meaning: "Seconds since the start."),
             .text("zone", from: "availability_zone", meaning: "Availability zone (Valkey 8 on)."),
             .integer("io_threads", from: "io_threads_active", meaning: "1 while the I/O threads work."),

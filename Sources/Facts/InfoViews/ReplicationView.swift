@@ -14,13 +14,13 @@ package struct ReplicationView: InfoView {
         filledBy: [.info],
         columns: [
             .node,
-            .text("role", from: "role", meaning: "master or slave, in the word of INFO."),
+            .text("role", from: "role", meaning: "master or slave, as in INFO."),
             .text("master_host", from: "master_host", meaning: "Host of its master."),
             .integer("master_port", from: "master_port", meaning: "Port of its master."),
             .text("link_status", from: "master_link_status", meaning: "up or down, for a replica."),
             .integer("syncing", from: "master_sync_in_progress", meaning: "1 while a full sync runs."),
             .integer("sync_left_bytes", from: "master_sync_left_bytes", meaning: "Bytes left of it; -1 if unknown."),
-            .integer("sync_read_bytes", from: "master_sync_read_bytes", meaning: "Bytes of it that came."),
+            .integer("sync_read_bytes", from: "master_sync_read_bytes", meaning: "Bytes received so far."),
             .integer(
                 "sync_silent_seconds",
                 from: "master_sync_last_io_seconds_ago",

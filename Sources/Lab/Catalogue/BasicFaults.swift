@@ -7,7 +7,7 @@ enum BasicFaults {
         LabFault(
             "masterauth-missing",
             "replication/masterauth-missing",
-            "masters require a password, replicas have none to give: replication stops (the tutorial's mistake)",
+            "masters require a password, replicas have none set: replication stops (the tutorial's mistake)",
             at: .all,
             needs: (1, 1),
             lockedMasters(replicasPresent: Secret("")) + brokenLinks
@@ -23,7 +23,7 @@ enum BasicFaults {
         LabFault(
             "masterauth-wrong",
             "replication/masterauth-wrong",
-            "replicas give their masters a wrong password: replication stops",
+            "replicas send their masters the wrong password: replication stops",
             at: .all,
             needs: (1, 1),
             lockedMasters(replicasPresent: LabPassword.other) + brokenLinks
@@ -74,7 +74,7 @@ enum BasicFaults {
         LabFault(
             "slot-migrating",
             "slots/slot-open-migrating-only",
-            "a slot is left half open: its owner thinks that it is moving it away",
+            "a slot is left half open: its owner has it marked as migrating",
             at: .master,
             needs: (2, 0),
             [.order(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}")]
@@ -82,7 +82,7 @@ enum BasicFaults {
         LabFault(
             "slot-importing",
             "slots/slot-open-importing-only",
-            "a slot is left half open: another master thinks that it is taking it over",
+            "a slot is left half open: another master has it marked as importing",
             at: .other,
             needs: (2, 0),
             [.order(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}")]
@@ -98,7 +98,7 @@ enum BasicFaults {
         LabFault(
             "slot-owner-dropped",
             "slots/slot-owner-dropped",
-            "a master drops one of its slots in its own view alone: its keys are answered by nobody",
+            "a master drops one of its slots in its own view only: no node serves its keys",
             at: .master,
             needs: (2, 0),
             [.order(.master, "CLUSTER", "DELSLOTS", "{slot}")]
@@ -114,7 +114,7 @@ enum BasicFaults {
         LabFault(
             "keys-in-unowned-slot",
             "slots/keys-in-unowned-slot",
-            "a key lies on a master that does not own its slot: no client can reach it",
+            "a key is on a master that does not own its slot: no client can reach it",
             at: .other,
             needs: (2, 0),
             [
@@ -139,7 +139,7 @@ enum BasicFaults {
         LabFault(
             "ghost-node",
             "topology/ghost-node",
-            "a replica is reset and has a new id: the others keep the old one for ever",
+            "a replica is reset and has a new id: the others keep the old one forever",
             // The old id has no address any more; what tells where it was is the master that misses it.
             at: .master,
             needs: (1, 1),
@@ -161,7 +161,7 @@ enum BasicFaults {
         LabFault(
             "cluster-mode-off",
             "topology/member-not-in-cluster-mode",
-            "a replica is restarted with cluster-enabled no: it serves as a lone server",
+            "a replica is restarted with cluster-enabled no: it runs standalone",
             at: .replica,
             settles: 1,
             needs: (1, 1),

@@ -3,7 +3,7 @@ enum ClientFaults {
         LabFault(
             "script-busy",
             "clients/script-busy",
-            "a script runs for ever: a master answers everything with BUSY, and nobody fails over",
+            "a script runs forever: a master answers everything with BUSY, and nobody fails over",
             at: .other,
             settles: 7,
             [.load(.other, every: nil, ["EVAL", "while true do end", "0"])]
@@ -11,7 +11,7 @@ enum ClientFaults {
         LabFault(
             "script-unkillable",
             "clients/script-unkillable",
-            "a script that had written ran on and on, and SCRIPT KILL was refused",
+            "a script that had written kept running, and SCRIPT KILL was refused",
             at: .master,
             settles: 5,
             [
@@ -26,7 +26,7 @@ enum ClientFaults {
         LabFault(
             "event-loop-blocked",
             "clients/event-loop-blocked",
-            "one command stopped a master for four seconds",
+            "one command blocked a master for four seconds",
             at: .other,
             settles: 5,
             [
@@ -45,14 +45,14 @@ enum ClientFaults {
         LabFault(
             "slowlog-off",
             "clients/slowlog-off",
-            "no node remembers slow commands",
+            "no node logs slow commands",
             at: .all,
             [.set(.all, "slowlog-log-slower-than", "-1")]
         ),
         LabFault(
             "latency-monitor-off",
             "clients/latency-monitor-off",
-            "a master has pauses, and nobody notes what from",
+            "a master stalls, and nothing records why",
             at: .other,
             [.many(.other, 6, "EVAL", HeavyWork.script(milliseconds: 150), "0")]
         ),
@@ -70,7 +70,7 @@ enum ClientFaults {
         LabFault(
             "hot-slot",
             "clients/hot-key-or-slot",
-            "clients ask for one key all the time (seen by servers that count for each slot: Valkey 8)",
+            "clients keep requesting one key (seen by servers with per-slot statistics: Valkey 8)",
             at: .master,
             slot: true,
             on: "valkey",
@@ -84,7 +84,7 @@ enum ClientFaults {
         LabFault(
             "maxclients-reached",
             "clients/maxclients-reached",
-            "all connections that a master allows are taken: it turns everybody away",
+            "a master has reached its connection limit: it rejects new clients",
             at: .other,
             settles: 2,
             [.set(.other, "maxclients", "40"), .load(.other, every: nil, connections: 60, ["PING"])]
@@ -106,7 +106,7 @@ enum ClientFaults {
         LabFault(
             "idle-connection-leak",
             "clients/idle-connection-leak",
-            "hundreds of connections to a master are open and silent, for an hour",
+            "hundreds of connections to a master are open and idle for an hour",
             at: .other,
             // An hour by the clock of the wall, which may run slower than the one that is waited by.
             settles: 3_720,
@@ -141,7 +141,7 @@ enum ClientFaults {
         LabFault(
             "lazyfree-off",
             "clients/lazyfree-off",
-            "a huge key was deleted at once, and its master stood still for it (4.0 on)",
+            "a huge key was deleted synchronously, which blocked its master (4.0 on)",
             at: .master,
             settles: 1,
             [.set(.all, "appendonly", "no"), .set(.all, "lazyfree-lazy-user-del", "no")] + HeavyWork.hugeKey

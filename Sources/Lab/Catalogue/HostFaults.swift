@@ -4,7 +4,7 @@ enum HostFaults {
         LabFault(
             "shards-on-one-host",
             "topology/master-and-replica-same-host",
-            "each master lives on one machine with its only replica (needs further addresses)",
+            "each master shares a machine with its only replica (needs extra addresses)",
             at: .masters,
             ask: .fromAfar,
             settles: 4,
@@ -16,7 +16,7 @@ enum HostFaults {
         LabFault(
             "majority-on-one-host",
             "topology/master-majority-on-one-host",
-            "two of three masters live on one machine (needs further addresses)",
+            "two of three masters run on one machine (needs extra addresses)",
             at: nil,
             ask: .fromAfar,
             settles: 4,
@@ -28,7 +28,7 @@ enum HostFaults {
         LabFault(
             "loopback-among-hosts",
             "topology/loopback-in-multihost",
-            "one node is announced as 127.0.0.1 in a cluster of several machines (needs further addresses)",
+            "one node is announced as 127.0.0.1 in a cluster of several machines (needs extra addresses)",
             at: .lastReplica,
             ask: .fromAfar,
             settles: 4,
@@ -37,7 +37,7 @@ enum HostFaults {
         LabFault(
             "bind-loopback-only",
             "network/bind-loopback-only",
-            "one node listens on loopback only, in a cluster of several machines (needs further addresses)",
+            "one node listens on loopback only, in a cluster of several machines (needs extra addresses)",
             at: .lastReplica,
             ask: .fromAfar,
             settles: 4,
@@ -49,7 +49,7 @@ enum HostFaults {
         LabFault(
             "protected-mode-denied",
             "auth/protected-mode-denied",
-            "a master in protected mode turns everybody away who comes from another machine (needs a further address)",
+            "a master in protected mode rejects all clients from other machines (needs an extra address)",
             at: .other,
             ask: .fromAfar,
             settles: 3,
@@ -60,7 +60,7 @@ enum HostFaults {
         LabFault(
             "protected-mode-off",
             "auth/protected-mode-off-no-auth",
-            "a master has neither password nor protected mode, and listens to the network (needs a further address)",
+            "a master has neither password nor protected mode, and listens on the network (needs an extra address)",
             at: .other,
             ask: .fromAfar,
             settles: 3,
@@ -69,7 +69,7 @@ enum HostFaults {
         LabFault(
             "open-to-everybody",
             "auth/default-user-open-and-exposed",
-            "a cluster in the network requires no password (needs further addresses)",
+            "a cluster on the network requires no password (needs extra addresses)",
             at: .all,
             ask: .fromAfar,
             settles: 3,
@@ -78,7 +78,7 @@ enum HostFaults {
         LabFault(
             "too-many-nodes-per-host",
             "host/too-many-nodes-per-host",
-            "more servers than processors on a machine (needs a further address)",
+            "more servers than processors on a machine (needs an extra address)",
             at: .all,
             settles: 3,
             [locked([.all], "10.77.0.1")]

@@ -12,7 +12,7 @@ enum LoadFaults {
         LabFault(
             "client-not-cluster-aware",
             "clients/client-not-cluster-aware",
-            "a client asks one master for everything and ignores where it is sent",
+            "a client asks one master for everything and ignores redirections",
             at: .other,
             settles: 5,
             [.load(.other, every: 0.02, rounds: 50, ["GET", "{key}"])]
@@ -28,7 +28,7 @@ enum LoadFaults {
         LabFault(
             "ask-tryagain-storm",
             "clients/ask-tryagain-storm",
-            "clients meet a half moved slot: every answer is ASK or TRYAGAIN",
+            "clients hit a half-migrated slot: every reply is ASK or TRYAGAIN",
             at: .master,
             settles: 5,
             [
@@ -60,7 +60,7 @@ enum LoadFaults {
         LabFault(
             "cpu-saturated",
             "clients/cpu-saturated",
-            "a master computes all the time",
+            "a master is CPU-bound",
             at: .other,
             settles: 8,
             [.load(.other, every: 0.001, ["EVAL", HeavyWork.script(milliseconds: 60), "0"])]
@@ -68,7 +68,7 @@ enum LoadFaults {
         LabFault(
             "expire-spikes",
             "clients/expire-or-evict-spikes",
-            "a huge key expires, and its master stands still to free it",
+            "a huge key expires, and its master blocks while freeing it",
             at: .master,
             settles: 3,
             [
@@ -90,7 +90,7 @@ enum LoadFaults {
         LabFault(
             "takeover-used",
             "operations/takeover-used",
-            "a replica took its master's place without asking anybody (CLUSTER FAILOVER TAKEOVER)",
+            "a replica replaced its master without an election (CLUSTER FAILOVER TAKEOVER)",
             at: .replica,
             settles: 4,
             [.order(.replica, "CLUSTER", "FAILOVER", "TAKEOVER")]

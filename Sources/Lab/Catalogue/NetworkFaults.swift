@@ -4,7 +4,7 @@ enum NetworkFaults {
         LabFault(
             "bus-blocked-one-way",
             "network/bus-port-blocked",
-            "a firewall drops what comes in at a replica's bus port; what it sends itself gets through",
+            "a firewall drops inbound traffic to a replica's bus port; outbound traffic gets through",
             at: .lastReplica,
             settles: 12,
             [.proxy(.lastReplica, .swallow)]
@@ -39,7 +39,7 @@ enum NetworkFaults {
         LabFault(
             "partition",
             "network/partition",
-            "one shard is cut off from the rest: both sides run and hear nothing of each other",
+            "one shard is cut off from the rest: both sides run but can't reach each other",
             at: nil,
             settles: 28,
             [
@@ -54,7 +54,7 @@ enum NetworkFaults {
         LabFault(
             "peer-link-broken",
             "network/peer-link-broken",
-            "two nodes do not hear each other, and all others hear both",
+            "two nodes can't reach each other, but all others reach both",
             at: .otherReplica,
             settles: 20,
             [
@@ -82,7 +82,7 @@ enum NetworkFaults {
         LabFault(
             "hostname-missing",
             "network/hostname-missing-or-stale",
-            "all nodes announce a host name but one (7.0 on)",
+            "all nodes but one announce a host name (7.0 on)",
             at: .master,
             settles: 3,
             [.set(.rest, "cluster-announce-hostname", "node-{port}.lab.example")]
@@ -90,7 +90,7 @@ enum NetworkFaults {
         LabFault(
             "bus-pubsub-flood",
             "network/bus-pubsub-flood",
-            "messages of PUBLISH drown the cluster bus",
+            "PUBLISH messages flood the cluster bus",
             at: .master,
             settles: 1,
             [.many(.master, 40_000, "PUBLISH", "news", "message")]

@@ -31,7 +31,7 @@ enum NodeFileFaults {
         LabFault(
             "nodes-conf-unwritable",
             "topology/nodes-conf-unwritable",
-            "a folder lies where a replica's nodes.conf was: the node ends at the next change",
+            "a folder has replaced a replica's nodes.conf: the node exits at the next change",
             at: .replica,
             [
                 .files(.replica, "nodes.conf is a folder now") { folder, _ in
@@ -44,7 +44,7 @@ enum NodeFileFaults {
         LabFault(
             "nodes-conf-stale",
             "topology/nodes-conf-stale",
-            "a master's nodes.conf was put back from an old copy, in which it has fewer slots",
+            "a master's nodes.conf was restored from an old copy, in which it has fewer slots",
             at: .other,
             [
                 .edit(.other, "nodes.conf", "its own line has one slot only") { text, run in
@@ -83,7 +83,7 @@ enum NodeFileFaults {
         LabFault(
             "replica-follows-nobody",
             "topology/replica-follows-dead-or-replica",
-            "a replica's nodes.conf names a master that never was: gossip makes it a dead member everywhere",
+            "a replica's nodes.conf names a master that never existed: gossip makes it a dead member everywhere",
             at: .replica,
             settles: 12,
             [
@@ -137,7 +137,7 @@ enum NodeFileFaults {
         LabFault(
             "cluster-mode-off-in-file",
             "config/cluster-mode-off",
-            "the config file of a node that stands still says cluster-enabled no",
+            "the config file of a stopped node says cluster-enabled no",
             at: .replica,
             ask: .files,
             [.stop(.replica), .lines(.replica, "cluster-enabled no")]

@@ -30,7 +30,7 @@ enum PersistenceFaults {
         LabFault(
             "aof-rewrite-failing",
             "persistence/aof-rewrite-failing",
-            "a master can't rewrite its AOF, which grows for ever",
+            "a master can't rewrite its AOF, which grows forever",
             at: .master,
             settles: 3,
             [
@@ -100,7 +100,7 @@ enum PersistenceFaults {
         LabFault(
             "loading-long",
             "persistence/loading-long",
-            "a replica reads its data for minutes after a restart",
+            "a replica takes minutes to load its data after a restart",
             at: .replica,
             settles: 2,
             [
@@ -135,7 +135,7 @@ enum PersistenceFaults {
         LabFault(
             "oom-noeviction",
             "memory/oom-noeviction",
-            "a master's memory limit is used up, and it may throw nothing away: writes get OOM",
+            "a master is at its memory limit and may not evict keys: writes get OOM",
             at: .other,
             settles: 2,
             [
@@ -146,7 +146,7 @@ enum PersistenceFaults {
         LabFault(
             "maxmemory-near",
             "memory/maxmemory-near",
-            "a master uses nearly all of the memory that it may",
+            "a master uses nearly all of its memory limit",
             at: .other,
             [.limitMemory(.other, timesUsed: 1.05)]
         ),
@@ -160,7 +160,7 @@ enum PersistenceFaults {
         LabFault(
             "evictions-running",
             "memory/evictions-running",
-            "a master throws keys away before their time to take in new ones",
+            "a master evicts keys to make room for new ones",
             at: .master,
             settles: 4,
             [
@@ -172,7 +172,7 @@ enum PersistenceFaults {
         LabFault(
             "volatile-policy-without-ttl",
             "memory/volatile-policy-without-ttl",
-            "only keys that expire may be thrown away, and none does: a full memory means OOM",
+            "only keys with a TTL may be evicted, and none has one: full memory means OOM",
             at: .master,
             [
                 .set(.all, "maxmemory-policy", "volatile-lru"), .many(.master, 1_000, "SET", "{tag}:{n}", "value"),
@@ -182,7 +182,7 @@ enum PersistenceFaults {
         LabFault(
             "client-buffers-heavy",
             "memory/client-buffers-heavy",
-            "clients ask for much and do not read it: their answers pile up in a master",
+            "clients request large replies and do not read them: they pile up on a master",
             at: .master,
             settles: 2,
             [
@@ -204,7 +204,7 @@ enum PersistenceFaults {
         LabFault(
             "script-cache-growth",
             "memory/script-cache-growth",
-            "clients put values into script texts: each one is kept for ever",
+            "clients put values into script bodies: each one is cached forever",
             at: .master,
             [.many(.master, 3_000, "EVAL", "return {n}", "0")]
         ),

@@ -25,7 +25,7 @@ enum ReplicationFaults {
         LabFault(
             "replication-link-down",
             "replication/replication-link-down",
-            "a master was started with PSYNC and SYNC renamed: its replica can't follow, and nothing says why",
+            "a master was started with PSYNC and SYNC renamed: its replica can't sync, and nothing says why",
             at: .replica,
             settles: 12,
             .restart(.master, .lines(.master, "rename-command PSYNC \"\"", "rename-command SYNC \"\""))
@@ -45,7 +45,7 @@ enum ReplicationFaults {
         LabFault(
             "full-sync-loop",
             "replication/full-sync-loop",
-            "a full sync never ends: the master cuts its replica off before, and begins again",
+            "a full sync never ends: the master disconnects its replica and starts over",
             at: .replica,
             settles: 16,
             [
@@ -59,7 +59,7 @@ enum ReplicationFaults {
         LabFault(
             "replica-buffer-limit-risky",
             "replication/replica-buffer-limit-risky",
-            "a master cuts replicas off at less than its backlog holds",
+            "a master drops replicas at a limit below its backlog size",
             at: .other,
             [.set(.other, "client-output-buffer-limit", "slave 262144 0 0")]
         ),
@@ -85,7 +85,7 @@ enum ReplicationFaults {
         LabFault(
             "repl-timeout-too-low",
             "replication/repl-timeout-too-low",
-            "a node gives a replication link up before the next ping can come",
+            "a node times out a replication link before the next ping is due",
             at: .other,
             [.set(.other, "repl-timeout", "5")]
         ),
@@ -108,14 +108,14 @@ enum ReplicationFaults {
         LabFault(
             "replica-announce-conflict",
             "replication/replica-announce-conflict",
-            "a replica gives its master another port than it announces to the cluster",
+            "a replica tells its master a different port than it announces to the cluster",
             at: .replica,
             [.set(.replica, "replica-announce-port", "7777")]
         ),
         LabFault(
             "min-replicas-unset",
             "replication/min-replicas-unset",
-            "a master takes writes without any replica, where the others want one at least (5.0 on)",
+            "a master accepts writes with no replica, while the others require at least one (5.0 on)",
             at: .master,
             [.set(.rest, "min-replicas-to-write", "1")]
         ),

@@ -22,7 +22,7 @@ enum SecurityFaults {
         LabFault(
             "acl-not-persisted",
             "auth/acl-not-persisted",
-            "a user was made on all nodes and written down on none: gone after a restart (6.0 on)",
+            "a user was created on all nodes and saved on none: gone after a restart (6.0 on)",
             at: .all,
             [.order(.all, "ACL", "SETUSER", "app", "on", ">tutorial", "~*", "+@read", undo: ["ACL", "DELUSER", "app"])]
         ),
@@ -36,7 +36,7 @@ enum SecurityFaults {
         LabFault(
             "auth-failure-burst",
             "auth/auth-failure-burst",
-            "a client with an old password tries to log in all the time (6.0 on)",
+            "a client with an old password keeps trying to log in (6.0 on)",
             at: .master,
             settles: 2,
             [.load(.master, every: 0.05, reconnects: true, ["AUTH", "app", "of-last-year"])]
@@ -44,7 +44,7 @@ enum SecurityFaults {
         LabFault(
             "dangerous-commands-open",
             "auth/dangerous-commands-open",
-            "a master allows DEBUG to everybody (7.0 on)",
+            "a master allows DEBUG for all clients (7.0 on)",
             at: .other,
             settles: 2,
             .restart(.other, .lines(.other, "enable-debug-command yes"))
@@ -60,7 +60,7 @@ enum SecurityFaults {
         LabFault(
             "tool-user-lacks-rights",
             "auth/tool-user-lacks-rights",
-            "the user whom everybody uses may not ask for settings (6.0 on)",
+            "the user that all clients use may not read settings (6.0 on)",
             at: nil,
             [.order(.all, "ACL", "SETUSER", "default", "-config", undo: ["ACL", "SETUSER", "default", "+config"])]
         ),
@@ -95,14 +95,14 @@ enum SecurityFaults {
         LabFault(
             "critical-config-drift",
             "config/critical-config-drift",
-            "one master throws keys away when memory is full, the others refuse writes",
+            "one master evicts keys when memory is full, the others refuse writes",
             at: .other,
             [.set(.other, "maxmemory-policy", "allkeys-lru")]
         ),
         LabFault(
             "coverage-drift",
             "config/coverage-or-reads-when-down-drift",
-            "one node serves on when slots are missing, the others do not",
+            "one node keeps serving when slots are missing, the others do not",
             at: .other,
             [.set(.other, "cluster-require-full-coverage", "no")]
         ),
@@ -116,7 +116,7 @@ enum SecurityFaults {
         LabFault(
             "no-config-file",
             "config/no-config-file",
-            "a replica was started by options alone: CONFIG REWRITE fails there",
+            "a replica was started with options only: CONFIG REWRITE fails there",
             at: .replica,
             settles: 3,
             [

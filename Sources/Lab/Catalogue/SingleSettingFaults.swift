@@ -4,7 +4,7 @@ enum SingleSettingFaults {
         LabFault(
             "announce-ip-wrong",
             "network/announce-ip-wrong",
-            "a master tells everybody an address at which nobody is: clients and replicas go astray (4.0 on)",
+            "a master announces a dead address: clients and replicas are misdirected (4.0 on)",
             at: .last,
             ask: .also(.last),
             settles: 8,
@@ -14,7 +14,7 @@ enum SingleSettingFaults {
         LabFault(
             "announce-port-wrong",
             "network/announce-port-wrong",
-            "a master tells everybody a client port at which nobody listens (4.0 on)",
+            "a master announces a client port that nothing listens on (4.0 on)",
             at: .last,
             ask: .also(.last),
             settles: 8,
@@ -24,7 +24,7 @@ enum SingleSettingFaults {
         LabFault(
             "announce-bus-port-wrong",
             "network/announce-bus-port-wrong",
-            "a replica tells the others a bus port at which nobody listens (4.0 on)",
+            "a replica announces a bus port that nothing listens on (4.0 on)",
             at: .lastReplica,
             settles: 3,
             needs: (1, 1),
@@ -41,7 +41,7 @@ enum SingleSettingFaults {
         LabFault(
             "min-replicas-blocks-writes",
             "replication/min-replicas-blocks-writes",
-            "a master wants two replicas in sync and has one: it refuses writes (5.0 on)",
+            "a master requires two replicas in sync and has one: it refuses writes (5.0 on)",
             at: .master,
             needs: (1, 1),
             [.set(.master, "min-replicas-to-write", "2")]
@@ -57,7 +57,7 @@ enum SingleSettingFaults {
         LabFault(
             "replica-writable",
             "replication/replica-writable",
-            "a replica takes writes of its own (5.0 on)",
+            "a replica accepts writes (5.0 on)",
             at: .lastReplica,
             needs: (1, 1),
             [.set(.lastReplica, "replica-read-only", "no")]
@@ -73,7 +73,7 @@ enum SingleSettingFaults {
         LabFault(
             "moved-empty-host",
             "network/moved-empty-host",
-            "a replica redirects clients without telling where to (7.0 on)",
+            "a replica redirects clients without saying where (7.0 on)",
             at: .lastReplica,
             needs: (1, 1),
             [.set(.lastReplica, "cluster-preferred-endpoint-type", "unknown-endpoint")]

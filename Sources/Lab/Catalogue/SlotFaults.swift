@@ -3,7 +3,7 @@ enum SlotFaults {
         LabFault(
             "slot-view-disagreement",
             "slots/slot-view-disagreement",
-            "a node drops a slot of another again and again: its map differs from all others",
+            "a node keeps dropping another node's slot: its map differs from all others",
             at: .other,
             settles: 1,
             [.load(.other, every: 0.02, ["CLUSTER", "DELSLOTS", "{slot}"])]
@@ -11,7 +11,7 @@ enum SlotFaults {
         LabFault(
             "slot-migration-interrupted",
             "slots/slot-migration-interrupted",
-            "a reshard was broken off: both sides have the slot open, and some of its keys have moved",
+            "a reshard was interrupted: both sides have the slot open, and some of its keys have moved",
             at: .master,
             slot: true,
             [
@@ -25,7 +25,7 @@ enum SlotFaults {
         LabFault(
             "slot-open-to-gone-node",
             "slots/slot-open-to-gone-node",
-            "the target of a slot's move has crashed",
+            "the target of a slot migration has crashed",
             at: .master,
             slot: true,
             settles: 9,
@@ -37,7 +37,7 @@ enum SlotFaults {
         LabFault(
             "migrate-busykey",
             "slots/migrate-busykey",
-            "a move stands still because the target has a key of that name already",
+            "a migration is stuck because the target already has a key of that name",
             at: .other,
             slot: true,
             [
@@ -51,7 +51,7 @@ enum SlotFaults {
         LabFault(
             "migrate-big-key-stall",
             "slots/migrate-big-key-stall",
-            "one huge key was moved: both sides stood still longer than half of the node timeout",
+            "one huge key was moved: both sides were blocked for more than half the node timeout",
             at: .master,
             settles: 2,
             [
@@ -91,14 +91,14 @@ enum SlotFaults {
         LabFault(
             "data-unbalanced",
             "slots/data-unbalanced",
-            "all keys have one hash tag: they lie on one master",
+            "all keys have one hash tag: they are on one master",
             at: .master,
             [.many(.master, 2_000, "SET", "{tag}:{n}", "value")]
         ),
         LabFault(
             "slot-already-busy",
             "slots/slot-already-busy",
-            "a server beside the cluster claims slots from an earlier life: it can't be added",
+            "a server outside the cluster has stale slot claims: it can't be added",
             at: .extra,
             ask: .also(.extra),
             [.extra(), .order(.extra, "CLUSTER", "ADDSLOTS", "1", "2", "3")]
@@ -106,7 +106,7 @@ enum SlotFaults {
         LabFault(
             "migrate-auth",
             "slots/migrate-auth",
-            "a move stands still because the target requires a password and MIGRATE gives none",
+            "a migration is stuck because the target requires a password and MIGRATE gives none",
             at: .master,
             settles: 1,
             [

@@ -32,7 +32,7 @@ enum TopologyFaults {
         LabFault(
             "too-few-masters",
             "topology/too-few-masters",
-            "only two masters own slots: none of them can be replaced when it fails",
+            "only two masters own slots: neither can be replaced when it fails",
             at: nil,
             settles: 4,
             [.give(to: .master, from: .last) { $0 }]
@@ -54,7 +54,7 @@ enum TopologyFaults {
         LabFault(
             "handshake-stuck",
             "topology/handshake-stuck",
-            "somebody keeps telling a master to meet an address at which nobody is",
+            "somebody keeps telling a master to meet a dead address",
             at: nil,
             settles: 2,
             [.load(.other, every: 0.5, ["CLUSTER", "MEET", "127.0.0.1", "7"])]
@@ -62,7 +62,7 @@ enum TopologyFaults {
         LabFault(
             "forgotten-node-returns",
             "topology/forgotten-node-returns",
-            "a replica is forgotten by all masters but one and goes on running: it will come back after a minute",
+            "a replica is forgotten by all masters but one and keeps running: it will come back after a minute",
             at: .lastReplica,
             settles: 85,
             [
@@ -125,7 +125,7 @@ enum TopologyFaults {
         LabFault(
             "failover-churn",
             "topology/failover-churn",
-            "two nodes take a shard from each other again and again",
+            "two nodes keep taking over a shard from each other",
             at: nil,
             settles: 14,
             [
@@ -150,7 +150,7 @@ enum TopologyFaults {
         LabFault(
             "manual-failover-timeout",
             "topology/manual-failover-timeout",
-            "an operator's CLUSTER FAILOVER is not answered by the master and is given up after five seconds",
+            "an operator's CLUSTER FAILOVER is not answered by the master and times out after five seconds",
             at: .replica,
             settles: 7,
             [.proxy(.master, .swallow, from: [.replica]), .wait(9), .order(.replica, "CLUSTER", "FAILOVER")]
@@ -158,7 +158,7 @@ enum TopologyFaults {
         LabFault(
             "create-with-hostnames",
             "slots/create-with-hostnames",
-            "a fresh node is told to meet another by its name, which CLUSTER MEET does not take",
+            "a fresh node is told to meet another by its name, which CLUSTER MEET does not accept",
             at: .extra,
             ask: .also(.extra),
             [.extra("cluster-enabled yes"), .tryOrder(.extra, "CLUSTER", "MEET", "localhost", "{master.port}")]

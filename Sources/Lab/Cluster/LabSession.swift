@@ -23,7 +23,7 @@ struct LabSession: Sendable {
             if replies.last?.error?.code != "NOAUTH" { return LabSession(endpoint: endpoint, connection: connection) }
         }
         await connection.close()
-        throw LabError.noAnswer(node: endpoint, detail: "it takes none of the lab's passwords")
+        throw LabError.noAnswer(node: endpoint, detail: "it accepts none of the lab's passwords")
     }
 
     /// Whether anything that speaks the protocol answers, with or without a password.

@@ -26,10 +26,10 @@ package struct LabHosts: Sendable {
 
     /// Makes the hosts and starts their servers, which form no cluster yet.
     package static func start(_ count: Int, in folder: LabFolder, server: String?) async throws -> LabHosts {
-        guard geteuid() == 0 else { throw LabError.hosts("hosts of their own are made of namespaces: run it as root") }
+        guard geteuid() == 0 else { throw LabError.hosts("lab hosts use namespaces: run it as root") }
         guard (3...50).contains(count) else { throw LabError.hosts("a lab has 3 to 50 hosts, not \(count)") }
         guard open(folder) == nil, !folder.hasRecord else {
-            throw LabError.hosts("there is a lab in \(folder.path) already; end it first: rcdoctor lab down")
+            throw LabError.hosts("there is already a lab in \(folder.path); stop it first: rcdoctor lab down")
         }
         let server = try ServerBinary.locate(server)
         let network = (0..<200).first { !FileManager.default.fileExists(atPath: "/sys/class/net/rcdoctor\($0)") } ?? 0
@@ -156,7 +156,7 @@ package struct HostFault: Sendable {
         HostFault(
             name: "host-disk-full",
             rule: "host/disk-nearly-full",
-            summary: "somebody's core file fills the disk with the data",
+            summary: "a core dump fills the data disk",
             script: """
                 on $host sh -c 'cat /dev/zero >/var/lib/redis/core.4711 2>/dev/null' || true
                 on $host sh -c 'for n in $(seq 50); do echo "SET key:$n x"; done | redis-cli -a tutorial --no-auth-warning -p 7000' >/dev/null
@@ -172,7 +172,7 @@ package struct HostFault: Sendable {
         HostFault(
             name: "host-out-of-memory",
             rule: "host/killed-for-memory",
-            summary: "the kernel has killed the server for want of memory",
+            summary: "the kernel's OOM killer has killed the server",
             script: """
                 stop $host
                 start_limited $host 25000000
@@ -216,7 +216,7 @@ package struct HostFault: Sendable {
         HostFault(
             name: "host-files-of-root",
             rule: "host/data-folder-unwritable",
-            summary: "somebody ran the server as root once, and its files are root's now",
+            summary: "somebody ran the server as root once, and root now owns its files",
             script: """
                 stop $host
                 on $host sh -c 'rm -f /var/log/redis/*; touch /var/log/redis/redis-server.log; chown -R root /var/lib/redis/*; chmod -R go-w /var/lib/redis'
@@ -226,7 +226,7 @@ package struct HostFault: Sendable {
         HostFault(
             name: "host-process-stopped",
             rule: "host/process-stopped",
-            summary: "a script stopped the process with SIGSTOP and never let it go on",
+            summary: "a script stopped the process with SIGSTOP and never resumed it",
             script: "on $host sh -c 'kill -STOP $(cat /run/redis/redis.pid)'"
         ),
         HostFault(
@@ -245,7 +245,7 @@ package struct HostFault: Sendable {
         HostFault(
             name: "host-no-inodes",
             rule: "persistence/disk-full",
-            summary: "thousands of empty files have used up the inodes of the disk with the data",
+            summary: "thousands of empty files have used up the inodes of the data disk",
             script: """
                 on $host sh -c 'mkdir /var/lib/redis/chunks; cd /var/lib/redis/chunks; seq 20000 | xargs touch 2>/dev/null' || true
                 on $host redis-cli -a tutorial --no-auth-warning -p 7000 BGSAVE >/dev/null
@@ -254,7 +254,7 @@ package struct HostFault: Sendable {
         HostFault(
             name: "host-disk-read-only",
             rule: "host/disk-fails",
-            summary: "the disk with the data is mounted read-only",
+            summary: "the data disk is mounted read-only",
             script: """
                 on $host mount -o remount,ro,force /var/lib/redis || on $host sh -c 'echo u >/dev/null; mount --bind -o ro /var/lib/redis /var/lib/redis; mount -o remount,bind,ro /var/lib/redis'
                 """
@@ -262,7 +262,7 @@ package struct HostFault: Sendable {
         HostFault(
             name: "host-route-elsewhere",
             rule: "network/sent-elsewhere",
-            summary: "a VPN has brought a route that leads packets for some nodes into its tunnel",
+            summary: "a VPN has added a route that sends packets for some nodes into its tunnel",
             script: """
                 on $host ip tuntap add dev tun0 mode tun
                 on $host ip link set tun0 up
@@ -272,7 +272,7 @@ package struct HostFault: Sendable {
         HostFault(
             name: "host-jumbo-frames",
             rule: "network/large-packets-lost",
-            summary: "two machines send jumbo frames, which the switch between them does not take",
+            summary: "two machines send jumbo frames, which the switch between them drops",
             script: """
                 for host in 1 4; do
                   on $host ip link set eth0 gso_max_segs 1; on $host ip link set eth0 mtu 9000
@@ -283,7 +283,7 @@ package struct HostFault: Sendable {
         HostFault(
             name: "host-packet-loss",
             rule: "network/packet-loss",
-            summary: "a bad port of the switch loses a quarter of what the machine sends",
+            summary: "a bad switch port loses a quarter of what the machine sends",
             script: """
                 nft "add table netdev $bridge"
                 nft "add chain netdev $bridge loss { type filter hook ingress device \"$bridge-$host\" priority 0; }"

@@ -11,7 +11,7 @@ enum LabFile {
                 attributes: [.posixPermissions: 0o700]
             )
         } catch {
-            throw LabError.file(path: path, detail: "can't be made: \(SystemReason.of(error))")
+            throw LabError.file(path: path, detail: "can't be created: \(SystemReason.of(error))")
         }
     }
 

@@ -42,13 +42,13 @@ enum NodeConfig {
         appendonly yes
         daemonize yes
 
-        # Reachable from this machine only; a daemon without a log would keep its reasons to itself.
+        # Reachable from this machine only; without a log, a daemon's errors are lost.
         # No file of a lab server grows beyond 64 MB, log and data alike.
         bind 127.0.0.1
         pidfile redis.pid
         logfile redis.log
 
-        # A replica's first copy begins at once, not after five seconds.
+        # A replica's first sync begins at once, not after five seconds.
         repl-diskless-sync-delay 0
 
         """

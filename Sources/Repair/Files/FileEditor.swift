@@ -8,7 +8,7 @@ enum FileEditor {
         case .rename(let line, let from, let to):
             guard let data = renamed(old, line, from, to) else {
                 throw JournalError(
-                    "\(step.file):\(line) is not the directive \(from) any more. Nothing was changed there."
+                    "\(step.file):\(line) is no longer the directive \(from). Nothing was changed there."
                 )
             }
             return data
@@ -17,7 +17,7 @@ enum FileEditor {
         case .copySecret(let name, let from, let place):
             let source = ConfigFile(bytes: try FileRepair.read(place))
             guard let secret = source.value(of: from)?.secret, !secret.isEmpty else {
-                throw JournalError("\(place) has no \(from) any more. Nothing was changed in \(step.file).")
+                throw JournalError("\(place) no longer has \(from). Nothing was changed in \(step.file).")
             }
             return Data(ConfigFile(bytes: old).setting(name, to: secret).bytes)
         case .rebuild(let peer, let port):

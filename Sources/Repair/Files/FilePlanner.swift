@@ -47,7 +47,7 @@ package enum FilePlanner {
             return make(finding, file, edit, "the same password for both, since a master may become a replica")
         case "topology/nodes-conf-corrupt":
             guard let peer = row["peer_file"]?.text, let port = row["port"]?.integer else { return nil }
-            let title = "what a peer remembers, from this node's place; the config epochs of the peer count"
+            let title = "a peer's view, adapted to this node; the peer's config epochs apply"
             return make(finding, file, .rebuild(peer: peer, port: Int(port)), title)
         default: return nil
         }

@@ -12,7 +12,7 @@ enum FileSwap {
         guard rename(temporary, real) == 0 else {
             let reason = String(cString: strerror(errno))
             unlink(temporary)
-            throw JournalError("cannot replace \(real): \(reason). It is as it was.")
+            throw JournalError("cannot replace \(real): \(reason). It is unchanged.")
         }
     }
 

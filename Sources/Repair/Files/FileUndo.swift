@@ -36,7 +36,7 @@ package struct FileUndo: Sendable {
             return restore.stamp == nil ? nil : "\(restore.backup) is gone"
         }
         if let stamp = restore.stamp, FileSwap.stamp(of: restore.file) != stamp {
-            return "\(restore.file) was changed since; compare it with \(restore.backup) and decide"
+            return "\(restore.file) has since changed; compare it with \(restore.backup) and decide"
         }
         do {
             try FileSwap.replace(restore.file, with: old)

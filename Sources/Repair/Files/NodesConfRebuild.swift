@@ -20,7 +20,7 @@ struct NodesConfRebuild {
         let candidates = peer.nodes.filter { $0.port == port && !$0.isMyself }
         guard candidates.count == 1, let own = candidates.first else {
             throw JournalError(
-                "\(peerFile) knows \(candidates.count) nodes at port \(port), so whose file is to be rebuilt is not sure. "
+                "\(peerFile) knows \(candidates.count) nodes at port \(port), so it is unclear whose file to rebuild. "
                     + "Nothing was changed."
             )
         }

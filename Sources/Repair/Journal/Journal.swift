@@ -60,8 +60,8 @@ package struct Journal: Sendable {
             try appendLine(entry)
         } catch {
             throw JournalError(
-                "the journal \(path) can't be written: \(SystemReason.of(error)). What it holds was done, perhaps its last "
-                    + "step, too, and nothing else; take it back with rcdoctor fix --undo \(path)"
+                "the journal \(path) can't be written: \(SystemReason.of(error)). What it lists was done, perhaps its last "
+                    + "step, too, and nothing else; undo it with rcdoctor fix --undo \(path)"
             )
         }
     }

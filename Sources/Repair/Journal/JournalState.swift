@@ -29,7 +29,7 @@ package struct JournalState: Sendable {
         // Steps of later rounds continue the numbers.
         guard let last = entries.lastIndex(where: { $0.event == .planned }), var plan = entries[last].plan else {
             throw JournalError(
-                "\(journal.path) holds no plan, so there is nothing to continue with. Run rcdoctor fix for a new one."
+                "\(journal.path) has no plan, so there is nothing to resume. Run rcdoctor fix for a new one."
             )
         }
         plan.steps = entries.compactMap(\.plan).flatMap(\.steps)

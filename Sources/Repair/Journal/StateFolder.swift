@@ -43,7 +43,7 @@ package enum StateFolder {
             )
         } catch {
             throw JournalError(
-                "the folder \(folder.path) can't be made: \(SystemReason.of(error)). Set XDG_STATE_HOME to one that can be written."
+                "the folder \(folder.path) can't be created: \(SystemReason.of(error)). Set XDG_STATE_HOME to a writable folder."
             )
         }
     }

@@ -21,7 +21,7 @@ extension RepairConnections {
             // Without one the file was not touched either.
             guard let old = try? await file(backup, at: node) else { return }
             guard try await file(step.file, at: node) == edited(old, step) else {
-                throw RepairFailure("\(step.file) was changed since; compare it with \(backup) and decide")
+                throw RepairFailure("\(step.file) has since changed; compare it with \(backup) and decide")
             }
             try await order(.restore(step.file, from: backup), at: node)
         case .start(let server):
@@ -33,7 +33,7 @@ extension RepairConnections {
             if let unit = server.unit { return try await order(.stop(unit: unit), at: node) }
             let reply = try await send(RESPCommand("INFO", "server"), to: node)
             guard let process = reply.string.flatMap({ InfoText($0).integer("process_id") }) else {
-                throw RepairFailure("\(node) does not tell its process")
+                throw RepairFailure("\(node) does not report its process")
             }
             try await order(.stop(process: process), at: node)
         }
@@ -43,7 +43,7 @@ extension RepairConnections {
 
     private func call(_ calls: [any ShellCall], at node: String) async throws(RepairFailure) -> [ShellAnswer] {
         guard let machines = nodesHere.contains(node) ? .here : access.machines else {
-            throw RepairFailure("this is done on the machine of \(node). Say how to get there: --ssh or --via COMMAND")
+            throw RepairFailure("this is done on the machine of \(node). Say how to reach it: --ssh or --via COMMAND")
         }
         guard let endpoint = endpoints[node] ?? Endpoint(node) else {
             throw RepairFailure("\(node) is not an address. Write HOST:PORT.")

@@ -42,7 +42,7 @@ struct ShellOrder: ShellCall {
           left=60
           while kill -0 "$1" 2>/dev/null; do
             left=$((left - 1))
-            if [ $left -eq 0 ]; then echo "it does not end"; return 1; fi
+            if [ $left -eq 0 ]; then echo "it does not exit"; return 1; fi
             sleep 1
           done
         }

@@ -67,7 +67,7 @@ extension Condition: CustomStringConvertible {
         case .forgotten(let id): "\(node) has forgotten \(id.short)"
         case .isMaster(let id): "\(node) sees \(id.short) as a master"
         case .answers: "\(node) answers"
-        case .admits(let user, let password): "\(node) lets \(user) in with \(password.shown)"
+        case .admits(let user, let password): "\(node) authenticates \(user) with \(password.shown)"
         case .stateOK: "\(node) says cluster_state:ok"
         }
     }

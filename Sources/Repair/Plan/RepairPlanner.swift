@@ -37,7 +37,7 @@ package struct RepairPlanner: Sendable {
         if let danger = examination.diagnosis.findings.first(where: { $0.rule.id == mergedClusters && !$0.isMuted }) {
             // Any change of roles or owners now may drop the only copy of what the losing side had.
             plan.steps = []
-            plan.advise(danger, "As long as two clusters are mixed up, nothing here is repaired by itself.")
+            plan.advise(danger, "While two clusters are mixed up, nothing here is repaired automatically.")
         }
         leaveTopology(&plan, examination)
         shareReplicas(&plan, examination)
@@ -128,7 +128,7 @@ package struct RepairPlanner: Sendable {
             guard let node = waiting[finding.id] else { continue }
             plan.advise(
                 finding,
-                "\(node) is needed elsewhere first. What is left for this one, the next rcdoctor fix tells."
+                "\(node) is needed elsewhere first. The next rcdoctor fix shows what is left for this one."
             )
         }
     }
@@ -215,7 +215,7 @@ package struct RepairPlanner: Sendable {
         let fileless = Set(steps.map(\.node))
         let text =
             "\(fileless.sorted().joined(separator: ", ")) \(fileless.count == 1 ? "runs" : "run") without a config file, so changes "
-            + "are gone after a restart. Write them into the file that is given at the next start."
+            + "are lost on restart. Add them to the file used for the next start."
         plan.advice.append(RepairPlan.Advice(rule: first.rule, finding: first.findings.first ?? "", text: text))
         plan.steps.removeAll { $0.run == rewrite && fileless.contains($0.node) }
     }

@@ -149,7 +149,7 @@ extension RepairStep {
 
     /// Writes the settings of a node down, after steps that changed them; undone last, when they are what they were.
     static func keep(_ finding: Finding, on node: NodeSample) -> RepairStep {
-        var step = RepairStep(finding, on: node, "keep it over a restart", .plain("CONFIG", "REWRITE"))
+        var step = RepairStep(finding, on: node, "persist the change", .plain("CONFIG", "REWRITE"))
         step.undo = step.run
         step.undoLast = true
         return step

@@ -29,7 +29,7 @@ package struct SavedPlan: Codable, Sendable {
         do {
             self = try JSONDecoder().decode(SavedPlan.self, from: data)
         } catch {
-            throw JournalError("\(path) is not a plan of rcdoctor fix --plan-out. Nothing was changed.")
+            throw JournalError("\(path) is not a plan from rcdoctor fix --plan-out. Nothing was changed.")
         }
         guard schema == 1 else {
             throw JournalError("\(path) was written by another version, \(tool). Make the plan again with --plan-out.")
@@ -58,12 +58,12 @@ package struct SavedPlan: Codable, Sendable {
             let (saved, now) = pair
             if saved.isSameWork(as: now) {
                 return
-                    "step \(number + 1), \(saved.run.shown) on \(saved.node), would need other guards or checks today"
+                    "step \(number + 1), \(saved.run.shown) on \(saved.node), would need different guards or checks now"
             }
             return "step \(number + 1) was \(saved.run.shown) on \(saved.node), and would be \(now.run.shown) on "
                 + "\(now.node) today"
         }
-        return "it has \(plan.steps.count) steps, today it would be \(today.steps.count)"
+        return "it has \(plan.steps.count) steps, now it would have \(today.steps.count)"
     }
 
     private static func deed(_ step: RepairStep) -> RepairStep {

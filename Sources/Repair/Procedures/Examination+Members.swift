@@ -48,7 +48,7 @@ extension Examination {
         let unseen = unseenMasters
         guard !unseen.isEmpty else { return nil }
         return
-            "\(unseen.joined(separator: ", ")) can't be asked and may own or hold what would be moved. Bring it back, or "
+            "\(unseen.joined(separator: ", ")) can't be queried and may own or hold what would be moved. Bring it back, or "
             + "remove it from the cluster, then run rcdoctor fix again."
     }
 
@@ -71,8 +71,8 @@ extension Examination {
         let names = silent.map { $0.endpoint?.description ?? $0.id.short }.sorted().joined(separator: ", ")
         return
             "\(names) can't be reached from here, \(silent.count) of \(owners.count) masters. This may be the smaller side "
-            + "of a split network, while the other side serves clients: owners, roles and members are not touched from here. "
-            + "Look from a machine that reaches them, and bring the network back."
+            + "of a network partition, while the other side serves clients: owners, roles and members are not touched from here. "
+            + "Scan from a machine that reaches them, and restore the network."
     }
 
     /// The address under which `other` can reach this node: the one over which members talk to it, else the one at which

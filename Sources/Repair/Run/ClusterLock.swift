@@ -112,7 +112,7 @@ package actor ClusterLock {
 
     private static func refusal(_ holder: LockHolder) -> String {
         let since = Date(timeIntervalSince1970: Double(holder.since) / 1000).formatted(.iso8601)
-        return "another rcdoctor fix is at work on this cluster: process \(holder.processID) on \(holder.host), since "
+        return "another rcdoctor fix is running on this cluster: process \(holder.processID) on \(holder.host), since "
             + "\(since). Wait for it, then run again. Nothing was changed."
     }
 

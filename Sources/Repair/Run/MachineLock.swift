@@ -24,7 +24,7 @@ package struct MachineLock: ~Copyable {
         guard flock(descriptor, LOCK_EX | LOCK_NB) == 0 else {
             close(descriptor)
             throw JournalError(
-                "another rcdoctor fix is at work on this cluster (lock \(path)). Wait for it, then run again. "
+                "another rcdoctor fix is running on this cluster (lock \(path)). Wait for it, then run again. "
                     + "Nothing was changed."
             )
         }

@@ -119,7 +119,7 @@ actor RepairConnections {
             Endpoint(host: host, port: 1).isOnlyLocal, !localNodes.contains(node)
         else { return }
         throw RepairFailure(
-            "\(words.name) was not sent: \(node) is on another machine, where \(host) leads to itself. Name the nodes by the "
+            "\(words.name) was not sent: \(node) is on another machine, where \(host) points to itself. Name the nodes by the "
                 + "addresses that they have for each other"
         )
     }

@@ -80,7 +80,7 @@ package struct RepairCourse: Sendable {
                     // What can't be seen is not gone.
                     let state = view.sample.nodes.first { $0.name == planned.node }?.state
                     guard state == .answered || state == .busy || planned.machine != nil else {
-                        let reason = "\(planned.node) can't be asked any more"
+                        let reason = "\(planned.node) can no longer be queried"
                         report(.failed(number: number, planned, reason: reason, wasRun: false))
                         failed.formUnion(planned.findings)
                         continue
@@ -111,7 +111,7 @@ package struct RepairCourse: Sendable {
             guard let fresh = try await look(until: due, within: .milliseconds(limit)) else { return await stop() }
             (view, isStale) = (fresh, false)
             for left in fresh.diagnosis.findings where due[left.id] != nil {
-                let reason = "carried out, but after \(limit / 1000) s it is still so: \(left.message)"
+                let reason = "carried out, but after \(limit / 1000) s the problem remains: \(left.message)"
                 report(.failed(number: last.number, last.step, reason: reason, wasRun: true))
                 failed.insert(left.id)
             }

@@ -127,7 +127,7 @@ package struct RepairExecutor: Sendable {
         if before != nil, step.move != nil { return nil }
         for condition in step.guards {
             do throws(RepairFailure) {
-                if try await !connections.holds(condition) { return "guard failed: it is not so that \(condition)" }
+                if try await !connections.holds(condition) { return "guard failed: expected that \(condition)" }
             } catch {
                 return "guard failed: \(error)"
             }
@@ -208,20 +208,20 @@ package struct RepairExecutor: Sendable {
         if let settle = step.settle { try? await Task.sleep(for: .milliseconds(settle)) }
         for condition in step.checks where await !connections.await(condition, within: .milliseconds(step.checkWithin))
         {
-            if Task.isCancelled { return "carried out; interrupted before it was so that \(condition)" }
-            return "carried out, but after \(step.checkWithin / 1000) s it is not so that \(condition)"
+            if Task.isCancelled { return "carried out; interrupted before confirming that \(condition)" }
+            return "carried out, but after \(step.checkWithin / 1000) s it is not true that \(condition)"
         }
         guard let lasting = step.lastsFor else { return nil }
         try? await Task.sleep(for: .milliseconds(lasting))
         for condition in step.checks where (try? await connections.holds(condition)) == false {
-            return "carried out, but \(lasting / 1000) s later it was not so any more that \(condition)"
+            return "carried out, but \(lasting / 1000) s later it was no longer true that \(condition)"
         }
         return nil
     }
 
     private func takeBack(_ step: RepairStep, _ number: Int) async throws -> (isBack: Bool, words: String) {
         guard let back = UndoStep(entry(.begin, step, number), isCertain: true), !step.undoLast else {
-            return (false, "there is no way back")
+            return (false, "it can't be undone")
         }
         if let problem = await back.takeBack(connections, remembersPasswords: true) {
             return (false, "it could not be undone: \(problem)")

@@ -94,11 +94,11 @@ package struct UndoStep: Sendable {
         _ progress: @escaping @Sendable (String) -> Void = { _ in }
     ) async -> String? {
         if needsOldPassword, !remembersPasswords {
-            return "the old password is in no journal; set it by hand: \(words.shown)"
+            return "the old password is not in the journal; set it by hand: \(words.shown)"
         }
         do throws(RepairFailure) {
             for node in needsEmpty where try await !connections.holds(Condition(node, .noKeys)) {
-                return "\(node) holds keys; taking this back would lose them"
+                return "\(node) holds keys; undoing this would lose them"
             }
             if let move {
                 try await SlotMover(connections: connections, move: move, report: progress).run()

@@ -41,7 +41,7 @@ struct VitalSigns: Sendable {
         func note(_ sign: Sign, _ text: String?) {
             if let text, !expected.contains(sign) { words.append(text) }
         }
-        note(.nodes, Self.list(Set(before.nodes.keys).subtracting(nodes.keys)).map { "\($0) does not answer any more" })
+        note(.nodes, Self.list(Set(before.nodes.keys).subtracting(nodes.keys)).map { "\($0) no longer answers" })
         note(.slots, lostSlots(since: before))
         note(.keys, lostKeys(since: before, merged: merged))
         note(.links, lostLinks(since: before))
@@ -55,7 +55,7 @@ struct VitalSigns: Sendable {
         }
         guard let worst = lost.max(by: { ($0.slots.count, $1.node) < ($1.slots.count, $0.node) }), !worst.slots.isEmpty
         else { return nil }
-        return "clients that ask \(worst.node) are not served \(worst.slots.count) slots any more (\(worst.slots))"
+        return "clients of \(worst.node) can no longer reach \(worst.slots.count) slots (\(worst.slots))"
     }
 
     /// Clients delete keys meanwhile, and keys expire: what these can account for is not loss.
@@ -81,7 +81,7 @@ struct VitalSigns: Sendable {
         let forgetful = before.known.filter { node, ids in
             known[node].map { !ids.intersection(living).subtracting($0).isEmpty } ?? false
         }
-        return Self.list(Set(forgetful.keys)).map { "\($0) does not know all members any more" }
+        return Self.list(Set(forgetful.keys)).map { "\($0) no longer knows all members" }
     }
 
     /// Keys of the cluster's masters; what a node holds that nobody else knows is out of every client's reach.

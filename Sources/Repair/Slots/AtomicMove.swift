@@ -29,7 +29,7 @@ struct AtomicMove {
         let reply = try await connections.send(RESPCommand("CLUSTER", arguments: words), to: source)
         guard reply.isOK, let job = try await jobs().first(where: { $0.slots == Set(left) }) else { return false }
         if let failure = try await end(of: job.name) {
-            report("\(source) gave its own migration up (\(failure)); the keys are moved one by one")
+            report("\(source) aborted its own migration (\(failure)); the keys are moved one by one")
             return false
         }
         return true
@@ -41,7 +41,7 @@ struct AtomicMove {
     private func end(of name: String) async throws(RepairFailure) -> String? {
         while true {
             guard let job = try await jobs().first(where: { $0.name == name }) else {
-                return "it is not listed any more"
+                return "it is no longer listed"
             }
             if !job.isRunning { return job.state == "success" ? nil : "\(job.state) \(job.message)" }
             if Task.isCancelled { throw try await callOff(job) }
@@ -57,11 +57,11 @@ struct AtomicMove {
         // HELP names an argument ALL, which 9.1 does not take.
         let reply = try await connections.send(RESPCommand("CLUSTER", "CANCELSLOTMIGRATIONS"), to: source)
         if let error = reply.error { return RepairFailure("interrupted: \(goesOn) (\(error))") }
-        return RepairFailure("interrupted: the migration was called off, and all its slots are still \(source)'s")
+        return RepairFailure("interrupted: the migration was cancelled, and all its slots are still \(source)'s")
     }
 
     private var goesOn: String {
-        "\(source) continues its migration by itself; CLUSTER GETSLOTMIGRATIONS there tells how it ends"
+        "\(source) continues its migration by itself; CLUSTER GETSLOTMIGRATIONS there shows the result"
     }
 
     private func isSupported() async throws(RepairFailure) -> Bool {

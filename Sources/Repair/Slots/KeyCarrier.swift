@@ -186,7 +186,7 @@ struct KeyCarrier {
         }
         guard error.description.contains("BUSYKEY"), let key = batch.keys.first else {
             throw RepairFailure(
-                "\(source) could not move a key to \(target): \(error). Slots that stand open now are finished by the "
+                "\(source) could not move a key to \(target): \(error). Slots left open are finished by the "
                     + "next rcdoctor fix, or by --resume"
             )
         }
@@ -213,7 +213,7 @@ struct KeyCarrier {
                 database: database
             )
             if let error = replies.last?.error {
-                throw RepairFailure("\(source) could not drop an equal copy: \(error)")
+                throw RepairFailure("\(source) could not drop an identical copy: \(error)")
             }
         }
         return CarriedKeys(merged: 1)

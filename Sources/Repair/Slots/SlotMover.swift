@@ -37,7 +37,7 @@ struct SlotMover {
         while done < todo.count {
             if Task.isCancelled {
                 try await handingOver?.value.get()
-                throw RepairFailure("interrupted: \(done) of \(todo.count) slots are done, and none stands open")
+                throw RepairFailure("interrupted: \(done) of \(todo.count) slots are done, and none is open")
             }
             let slots = Array(todo[done..<min(done + Self.window, todo.count)])
             done += slots.count
@@ -99,7 +99,7 @@ struct SlotMover {
         return RepairFailure(
             "\(source) and \(target) both hold \(keys.count) keys with different values, in slots \(slots). Neither copy was "
                 + "touched; all others were moved. CLUSTER GETKEYSINSLOT \(slot) 100 names them; compare them with DUMP and "
-                + "delete the copy that does not count with DEL. On \(other), in one session of redis-cli: \(opening)ASKING "
+                + "delete the unwanted copy with DEL. On \(other), in one redis-cli session: \(opening)ASKING "
                 + "before each DUMP and DEL. Then run rcdoctor fix again"
         )
     }
@@ -247,7 +247,7 @@ struct SlotMover {
             try await tell(slots, "ADDSLOTS")
         }
         throw RepairFailure(
-            "clients go on writing to slots \(move.slots) at \(source), which \(target) owns. Stop them, then run rcdoctor "
+            "clients keep writing to slots \(move.slots) at \(source), which \(target) owns. Stop them, then run rcdoctor "
                 + "fix again"
         )
     }

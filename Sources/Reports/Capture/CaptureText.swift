@@ -78,7 +78,7 @@ struct CaptureText {
             )
         }
         let unpaired = quality.number("unpaired")
-        if unpaired > 0 { list.append("\(Formatter.plural(unpaired, "request")) whose reply can't be told") }
+        if unpaired > 0 { list.append("\(Formatter.plural(unpaired, "request")) whose reply can't be matched") }
         func note(_ column: String, _ word: String, _ rest: String) {
             if quality.number(column) > 0 { list.append("\(Formatter.plural(quality.number(column), word)) \(rest)") }
         }
@@ -86,9 +86,9 @@ struct CaptureText {
         note("one_sided", "connection", "with one direction only")
         note("cut_frames", "frame", "cut by the snap length")
         note("duplicates", "packet", "captured twice")
-        note("retransmissions", "segment", "sent again")
+        note("retransmissions", "segment", "retransmitted")
         note("fragments", "IP fragment", "left out")
-        note("unknown_links", "frame", "of a link type that is not known")
+        note("unknown_links", "frame", "of an unknown link type")
         note("time_reversals", "frame", "older than the one before")
         note("bus_damaged", "bus message", "cut or damaged")
         for file in overview.files {
@@ -195,7 +195,7 @@ struct CaptureText {
         }
         rows += overview.passwords.map { secret in
             [
-                "password", Formatter.grouped(secret.number("count")), secret.text("command"), "sent in clear",
+                "password", Formatter.grouped(secret.number("count")), secret.text("command"), "sent in plain text",
                 "frame \(Formatter.grouped(secret.number("first_frame")))",
             ]
         }

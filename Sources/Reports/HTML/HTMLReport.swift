@@ -43,7 +43,7 @@ package struct HTMLReport {
         </main>
         <footer>rcdoctor \(HTML.text(report.toolVersion)) · \
         \(language.say(.rules(report.diagnosis.outcomes.count))) · \
-        \(language.either("no passwords are in this page", "本页不含任何密码"))</footer>
+        \(language.either("this page has no passwords", "本页不含任何密码"))</footer>
         <script nonce="\(nonce)">\(String(decoding: PageFiles.script, as: UTF8.self))</script>
         </body>
         </html>

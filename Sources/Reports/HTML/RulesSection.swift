@@ -31,7 +31,7 @@ struct RulesSection {
             <p>\(language.say(.ended(tally)))</p>
             \(table(language.either("Not evaluated", "未评估"), language == .english ? ["rule", "because"] : ["规则", "原因"], skipped))
             \(table(
-                language.either("What could not be asked", "无法询问的内容"),
+                language.either("What could not be queried", "无法询问的内容"),
                 language == .english ? ["node", "question", "status", "detail"] : ["节点", "问题", "状态", "详情"],
                 refusals
             ))

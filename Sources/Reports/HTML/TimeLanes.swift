@@ -38,7 +38,7 @@ struct TimeLanes {
                 """
         }
         let words = kinds.map { "\($0.key.replacing("_", with: " ")) \($0.value.count)" }.joined(separator: ", ")
-        let title = language.either("Line of time", "时间线")
+        let title = language.either("Timeline", "时间线")
         return """
             <h3>\(title)</h3><div class="wide" tabindex="0" role="region" aria-label="\(title)">\
             <svg class="timeline" viewBox="0 0 \(Self.width) \(kinds.count * Self.laneHeight + 2)" role="img" \

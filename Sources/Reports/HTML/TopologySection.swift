@@ -30,7 +30,7 @@ struct TopologySection {
         let shards = Array(picture.shards.enumerated())
         guard shards.count > Self.most else { return grid(shards) }
         let (unwell, well) = (shards.filter { !isWell($0.element) }, shards.filter { isWell($0.element) })
-        let summary = language.either("\(well.count) shards that are well", "\(well.count) 个正常的分片")
+        let summary = language.either("\(well.count) healthy shards", "\(well.count) 个正常的分片")
         let isOpen = unwell.isEmpty ? " open" : ""
         return grid(unwell)
             + "<details class=\"well-shards\"\(isOpen)><summary>\(summary)</summary>\(grid(well))</details>"
@@ -96,7 +96,7 @@ struct TopologySection {
     private func looseNode(_ node: PictureNode) -> String {
         """
         <li><span class="dot \(node.health.rawValue)">\(Self.mark(node.health))</span> \(HTML.name(node.address)) \
-        \(HTML.text(node.role)), \(HTML.text(node.state.replacing("_", with: " ")))\(node.isMember || node.role == "sentinel" ? "" : ", no member")</li>
+        \(HTML.text(node.role)), \(HTML.text(node.state.replacing("_", with: " ")))\(node.isMember || node.role == "sentinel" ? "" : ", not a member")</li>
         """
     }
 

@@ -13,7 +13,7 @@ struct ViewSection {
         }
         let body =
             matrix.subjects.isEmpty
-            ? "<p>\(language.either("All \(matrix.leftOut) members are well in every view.", "全部 \(matrix.leftOut) 个成员在所有视图中都正常。"))</p>"
+            ? "<p>\(language.either("All \(matrix.leftOut) members are healthy in every view.", "全部 \(matrix.leftOut) 个成员在所有视图中都正常。"))</p>"
             : """
             <div class="wide" tabindex="0" role="region" aria-label="\(title)"><table class="views"><thead><tr>\
             <td></td>\(head)</tr></thead><tbody>\(rows.joined(separator: "\n"))</tbody></table></div>
@@ -34,14 +34,14 @@ struct ViewSection {
 
     private var legend: String {
         language.either(
-            "A row is what a node believes of the others; nodes that agree share a row.",
+            "Each row is a node's view of the others; nodes that agree share a row.",
             "一行是一个节点对其他节点的看法；看法相同的节点合为一行。"
         )
     }
 
     private var leftOut: String {
         language.either(
-            "\(matrix.leftOut) members that are well in every view have no column.",
+            "\(matrix.leftOut) members that are healthy in every view have no column.",
             "\(matrix.leftOut) 个在所有视图中都正常的成员没有列出。"
         )
     }

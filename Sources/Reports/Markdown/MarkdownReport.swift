@@ -63,7 +63,7 @@ package struct MarkdownReport {
         }
         if !problem.consequences.isEmpty {
             let list = problem.consequences.map { "- \(Markdown.plain("\($0.rule.id): \($0.message)"))" }
-            blocks.append(language.either("**Follows from it:**", "**连带后果：**") + "\n\n" + list.joined(separator: "\n"))
+            blocks.append(language.either("**Consequences:**", "**连带后果：**") + "\n\n" + list.joined(separator: "\n"))
         }
         return blocks
     }

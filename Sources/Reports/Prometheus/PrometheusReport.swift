@@ -37,7 +37,7 @@ package struct PrometheusReport {
         if cluster.topology == .cluster {
             page.gauge(
                 "rcdoctor_cluster_slots_served",
-                "Slots with a living owner.",
+                "Slots with a live owner.",
                 [([], Double(cluster.slotsServed))]
             )
         }
@@ -52,10 +52,10 @@ package struct PrometheusReport {
             Severity.allCases.map { ([("severity", $0.rawValue)], Double(diagnosis.count($0))) }
         )
         page.gauge("rcdoctor_finding", "Findings of a rule on a node.", findings)
-        page.gauge("rcdoctor_rules", "Rules by how they fared.", rules)
+        page.gauge("rcdoctor_rules", "Rules by outcome.", rules)
         page.gauge(
             "rcdoctor_rule_status",
-            "1 for how each rule fared.",
+            "1 for each rule's outcome.",
             diagnosis.outcomes.map { ([("rule", $0.rule.id), ("status", Self.status($0))], 1) }
         )
     }

@@ -15,7 +15,7 @@ struct VerboseDetails {
 
     private var story: String {
         guard let facts = report.facts, let events = try? LogStory(facts).events, !events.isEmpty else { return "" }
-        let title = style.language.either("what the logs tell of the last hours", "各节点日志中最近几小时的事件")
+        let title = style.language.either("log events of the last few hours", "各节点日志中最近几小时的事件")
         return "  \(title)\n"
             + events.map { event in
                 let times = event.count > 1 ? " (\(event.count)×)" : ""

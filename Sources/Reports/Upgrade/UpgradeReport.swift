@@ -21,10 +21,10 @@ package struct UpgradeReport {
     package var text: String {
         let head = TerminalHead(report: report, style: style, verbose: false).line + "\n"
         guard !plan.from.isEmpty else {
-            return head + line(say("All of them run \(plan.target) already.", "它们都已经是 \(plan.target)。"), indent: 2)
+            return head + line(say("All of them already run \(plan.target).", "它们都已经是 \(plan.target)。"), indent: 2)
         }
         var text = head + "  " + style.bold("\(old) \(style.arrow) \(plan.target)") + "\n"
-        text += entry(say("first", "首先"), trouble) + entry(say("way back", "退路"), wayBack)
+        text += entry(say("first", "首先"), trouble) + entry(say("rollback", "退路"), wayBack)
         for problem in report.diagnosis.problems where Self.isAboutUpgrades(problem) {
             text += "\n" + ProblemBlock(problem, report.fixes, style, verbose: verbose).text
         }
@@ -57,7 +57,7 @@ package struct UpgradeReport {
             )
         case .byReplication:
             return say(
-                "servers with \(old) read no files of \(plan.target), but can sync from new masters while repl-diskless-sync is yes and "
+                "servers with \(old) can't read files from \(plan.target), but can sync from new masters while repl-diskless-sync is yes and "
                     + "nothing new is used, such as expiry of hash fields. Move dump.rdb and the append-only files of a replica away before you start the old "
                     + "program there; then the same order.",
                 "\(old) 读不了 \(plan.target) 的文件，但只要 repl-diskless-sync 为 yes，且没有用到新功能（例如哈希字段过期），旧版本的从节点仍能从新的主节点同步。"
@@ -65,7 +65,7 @@ package struct UpgradeReport {
             )
         case .backupOnly:
             return say(
-                "none after the first failover: servers with \(old) read neither files nor replication of \(plan.target). Copy dump.rdb of each master "
+                "none after the first failover: servers with \(old) can't load files or replicate from \(plan.target). Copy dump.rdb of each master "
                     + "after a BGSAVE, before you begin.",
                 "第一次故障转移之后就没有退路：\(old) 既读不了 \(plan.target) 的文件，也不能从它同步。开始之前在每个主节点上执行 BGSAVE，并复制 dump.rdb。"
             )
@@ -77,14 +77,14 @@ package struct UpgradeReport {
         var text = line(
             say(
                 "\(Formatter.plural(Int64(restarts), "restart")), \(Formatter.plural(Int64(failovers), "failover")). "
-                    + "Install \(plan.target) first. The last command of each step ends when the next one may begin.",
+                    + "Install \(plan.target) first. The last command of each step waits until the next can begin.",
                 "\(restarts) 次重启，\(failovers) 次故障转移。先安装 \(plan.target)。每一步的最后一条命令结束后，才能开始下一步。"
             ),
             indent: 2
         )
         if plan.needsPassword {
             text += line(
-                say("Put the password into REDISCLI_AUTH before.", "先把密码放入环境变量 REDISCLI_AUTH。"),
+                say("Put the password in REDISCLI_AUTH first.", "先把密码放入环境变量 REDISCLI_AUTH。"),
                 indent: 2
             )
         }
@@ -107,7 +107,7 @@ package struct UpgradeReport {
         case .takesOver(let master): say("takes over from \(master)", "接替 \(master)")
         case .replaced:
             say("one of its replicas takes over, and clients must follow", "由它的一个从节点接替，客户端必须跟着切换")
-        case .formerMaster: say("a replica by now", "现在是从节点")
+        case .formerMaster: say("now a replica", "现在是从节点")
         case .alone:
             say("no replica can take over: clients wait until it is back", "没有从节点能接替：恢复之前客户端只能等待")
         case .sentinel: "Sentinel"

@@ -37,22 +37,22 @@ extension Phrase {
         case .fired(let count): "\(count) fired"
         case .machinesUnseen(let count, let all, let rules):
             "\(count == all ? "the nodes' machines" : "\(count) of \(all) machines"), with logs, files and kernel "
-                + "(\(Self.count(rules, "rule"))). To look there, too: --ssh"
+                + "(\(Self.count(rules, "rule"))). To include them: --ssh"
         case .notEvaluatedCount(let count): "\(count) not evaluated"
         case .broken(let count): "\(count) broken"
         case .notEvaluated: "not evaluated"
         case .brokenRule: "broken"
-        case .capturesAreNotJudged: "Captures are shown and not judged yet: what was seen stands above."
+        case .capturesAreNotJudged: "Captures are shown but not evaluated yet: see above."
         case .nothingFoundButIncomplete: "Nothing was found, but not everything could be examined."
         case .noProblems: "No problems found."
         case .problems(let severity, let count):
             Self.count(count, severity == .critical ? "critical problem" : severity.rawValue)
         case .consequences(let count): Self.count(count, "consequence")
         case .knownFindings(let count): "\(Self.count(count, "known finding")) not counted"
-        case .namedByVerbose: "(-v names them)"
+        case .namedByVerbose: "(-v lists them)"
         case .known: "known"
         case .note: "note"
-        case .rightsWanted: "To have everything examined, on each node (NAME: the user of this scan):"
+        case .rightsWanted: "To examine everything, run on each node (NAME: the user of this scan):"
         case .saved: "saved"
         case .next: "next:"
         case .showsThePlan: "show the repair plan, changes nothing"

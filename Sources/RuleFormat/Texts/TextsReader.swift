@@ -18,7 +18,7 @@ package enum TextsReader {
             let name = context.string(key, "name")
             guard let map = YAMLMapping(value, context, path: name, known: keys) else { continue }
             context.remember(name, key)
-            if texts[name] != nil { context.report("the rule '\(name)' stands here twice", at: key) }
+            if texts[name] != nil { context.report("the rule '\(name)' appears twice", at: key) }
             texts[name] = RuleTexts(
                 title: map.string("title"),
                 message: map.string("message"),

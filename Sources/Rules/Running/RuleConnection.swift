@@ -121,7 +121,7 @@ package final class RuleConnection {
             let isSomething = code != SQLITE_OK || next != nil
             sqlite3_finalize(next)
             if isSomething {
-                throw RuleSQLError(message: "a rule is one query, and here begins another", offset: place)
+                throw RuleSQLError(message: "a rule is one query, and a second starts here", offset: place)
             }
             guard end > place else { return }
             place = end

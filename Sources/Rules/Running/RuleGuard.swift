@@ -52,7 +52,7 @@ final class RuleGuard {
             return allowsReading(first.lowercased(), second)
         case SQLITE_FUNCTION:
             return Self.functions.contains(second.lowercased()) || refuse("a rule may not call \(second)()")
-        case SQLITE_RECURSIVE: return refuse("a rule does not recurse")
+        case SQLITE_RECURSIVE: return refuse("a rule may not recurse")
         case SQLITE_ATTACH, SQLITE_DETACH: return refuse("a rule may not attach another database")
         case SQLITE_PRAGMA: return refuse("a rule may not use PRAGMA")
         case SQLITE_INSERT, SQLITE_UPDATE, SQLITE_DELETE:

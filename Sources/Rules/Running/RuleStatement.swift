@@ -52,7 +52,7 @@ package final class RuleStatement {
             guard code == SQLITE_ROW else { throw connection.lastError() }
             if rows.count == budget.rows {
                 if budget.cutsRows { return rows }
-                throw RuleSQLError(message: "it gives more than \(budget.rows) rows")
+                throw RuleSQLError(message: "it returns more than \(budget.rows) rows")
             }
             let cells = columns.indices.map { cell(Int32($0), &characters) }
             guard characters <= budget.characters else {

@@ -14,11 +14,11 @@ extension ConnectionError: CustomStringConvertible {
         case .hostUnreachable:
             "can't be reached: there is no route to the host. Check the address, the network and the firewall."
         case .unresolvable(let host):
-            "can't be looked up: \(host) has no address. Correct the name, or use the IP address."
-        case .tls(let fault): "does not talk TLS with us: \(fault)."
+            "can't be resolved: \(host) has no address. Correct the name, or use the IP address."
+        case .tls(let fault): "failed the TLS handshake: \(fault)."
         case .handshakeTimedOut:
             "accepts connections but did not answer the TLS handshake within \(wait). "
-                + "The server is frozen, or the port is a plain one: try without --tls."
+                + "The server is frozen, or the port does not use TLS: try without --tls."
         case .closedByPeer: closing
         case .replyTimedOut:
             "accepts connections but answered \(replies.count) of \(asked) commands within \(wait). "
@@ -27,14 +27,14 @@ extension ConnectionError: CustomStringConvertible {
         case .protocolViolation(let offset, let what):
             "does not speak RESP: byte \(offset): \(what). Check that this is the client port of a server."
         case .tooMuchSaid:
-            "was disconnected: it sent more than \(ReplyQueue.batchBytes >> 20) MB for \(asked) commands, or went on unasked. "
+            "was disconnected: it sent more than \(ReplyQueue.batchBytes >> 20) MB for \(asked) commands, or unsolicited data. "
                 + "Check that this is the client port of a server."
         case .wouldWrite(let command):
-            "was not sent \(command): it could change something, and this was to be a look only."
+            "was not sent \(command): it could change something, and this connection is read-only."
         case .tooManyFileDescriptors:
-            "could not be asked: this process may open no more files. Raise the limit with ulimit -n."
-        case .cancelled: "was not asked to the end: interrupted."
-        case .alreadyClosed: "can't be asked any more: the connection was closed. Connect again."
+            "could not be asked: this process can't open more files. Raise the limit with ulimit -n."
+        case .cancelled: "was only partly queried: interrupted."
+        case .alreadyClosed: "can no longer be queried: the connection was closed. Connect again."
         case .other(let text): "could not be asked: \(text)."
         }
     }
@@ -44,7 +44,7 @@ extension ConnectionError: CustomStringConvertible {
         let start = "closed the connection\(progress)"
         guard let serverSaid else {
             // What a TLS port does with a plain command.
-            let hint = replies.isEmpty && !usesTLS ? "If the port wants TLS, give --tls. " : ""
+            let hint = replies.isEmpty && !usesTLS ? "If the port requires TLS, use --tls. " : ""
             return "\(start). \(hint)It may have been stopped or restarted, or killed this client: look at its log."
         }
         return "\(start), saying “\(serverSaid)”. \(remedy(serverSaid.description))"

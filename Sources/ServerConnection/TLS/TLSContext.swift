@@ -36,7 +36,7 @@ package struct TLSContext: Sendable {
         } catch {
             let path = options.keyFile ?? options.authorityFolder ?? options.authorityFile ?? ""
             let option = options.keyFile != nil ? "--key" : "--cacertdir"
-            throw .unusableFile(option: option, path: path, why: "it does not fit the certificate or can't be read")
+            throw .unusableFile(option: option, path: path, why: "it does not match the certificate or can't be read")
         }
     }
 

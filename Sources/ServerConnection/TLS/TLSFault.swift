@@ -29,15 +29,15 @@ extension TLSFault: CustomStringConvertible {
         case .notYetValid(let day): "its certificate is not valid before \(day): compare the clocks"
         case .unknownAuthority(let issuer):
             "its certificate is signed by \(issuer), which is not trusted here: "
-                + "name the authority's certificate with --cacert"
+                + "pass the CA certificate with --cacert"
         case .wrongHost(let expected, let names):
             "its certificate is for \(names.isEmpty ? "no host at all" : names.joined(separator: ", ")), "
                 + "not for \(expected): connect by that name or give it with --sni"
         case .notTLS: "it answered, but not in TLS: this is a plain port, leave --tls out or use the tls-port"
         case .clientCertificateRequired:
-            "it wants to see a client certificate: give --cert and --key (or set tls-auth-clients no there)"
+            "it requires a client certificate: use --cert and --key (or set tls-auth-clients no there)"
         case .clientCertificateRefused(let alert):
-            "it refused our certificate (\(alert)): use one that its tls-ca-cert-file vouches for"
+            "it refused our certificate (\(alert)): use one that its tls-ca-cert-file trusts"
         case .noCommonVersion: "no TLS version in common: compare tls-protocols there"
         case .closedDuringHandshake:
             "it closed the connection during the handshake: the port may be a plain one, or too many clients connected"

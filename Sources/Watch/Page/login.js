@@ -5,5 +5,5 @@ document.getElementById('form').addEventListener('submit', async event => {
   const token = document.getElementById('token').value;
   const answer = await fetch('/login', { headers: { Authorization: `Bearer ${token}` } });
   if (answer.ok) location.reload();
-  else document.getElementById('answer').textContent = 'This is not the token.';
+  else document.getElementById('answer').textContent = 'Invalid token.';
 });

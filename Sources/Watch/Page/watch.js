@@ -52,7 +52,7 @@
     showVerdict(at('verdict'), scene.verdict);
     const [first] = scene.problems;
     const quiet = {
-      incomplete: 'Nothing found, but not everything could be looked at.', unreachable: 'No node could be examined.',
+      incomplete: 'Nothing found, but not everything could be examined.', unreachable: 'No node could be examined.',
     };
     at('headline').textContent = first
       ? first + (scene.problems.length > 1 ? ` – and ${scene.problems.length - 1} more` : '')
@@ -168,7 +168,7 @@
       picture.append(drawn('text', { class: 'name', x, y: y + 16 }, lane.rule));
     });
     if (rows.length === 0 && past.events.length === 0) {
-      picture.append(drawn('text', { x: width / 2, y: 15, 'text-anchor': 'middle' }, 'nothing happened in this time'));
+      picture.append(drawn('text', { x: width / 2, y: 15, 'text-anchor': 'middle' }, 'nothing happened in this period'));
     }
     if (shown !== null) {
       const x = place(shown, width);
@@ -230,7 +230,7 @@
           ...(event.more ? [` (and ${event.more} more like it)`] : [])));
       button.addEventListener('click', () => show(seconds(event.time) + 1));
       return element('li', {}, button);
-    }) : [element('li', { class: 'empty' }, 'Nothing in this time.')]));
+    }) : [element('li', { class: 'empty' }, 'Nothing in this period.')]));
   };
 
   const draw = () => { drawChart(); drawCurves(); drawEvents(); };
@@ -304,7 +304,7 @@
     if (shown !== null) return;
     const age = Math.max(0, Math.round(until() - last));
     at('pulse').className = isLost ? 'lost' : 'live';
-    at('pulse').textContent = isLost ? 'no connection to the watch' : last ? `live, looked ${age} s ago` : 'waiting for the first look';
+    at('pulse').textContent = isLost ? 'no connection to the watch' : last ? `live, scanned ${age} s ago` : 'waiting for the first scan';
   };
   setInterval(pulse, 1000);
 

@@ -16,7 +16,7 @@ struct FixCommand: AsyncParsableCommand {
         discussion: """
               rcdoctor fix                        the plan for what was scanned last
               rcdoctor fix 10.0.0.11:7000         the plan for this cluster
-              rcdoctor fix --apply                carry it out, after a question
+              rcdoctor fix --apply                apply it, after confirmation
               rcdoctor fix ./redis-cluster        edits of config files, with backups
               rcdoctor fix --ssh                  also starts servers, on their machines
               rcdoctor fix --only RULE            the part that repairs one finding
@@ -60,7 +60,7 @@ struct FixCommand: AsyncParsableCommand {
     )
     var host = true
 
-    @Flag(help: "Carry out the plan, after a question.")
+    @Flag(help: "Apply the plan, after confirmation.")
     var apply = false
 
     @Flag(help: "Answer yes. Not enough for destructive steps.")
@@ -101,7 +101,7 @@ struct FixCommand: AsyncParsableCommand {
         let modes = [apply && !resume ? "--apply" : nil, undo ? "--undo" : nil, resume ? "--resume" : nil].compactMap(
             \.self
         )
-        guard modes.count <= 1 else { throw ValidationError("\(modes.joined(separator: " and ")) exclude each other") }
+        guard modes.count <= 1 else { throw ValidationError("\(modes.joined(separator: " and ")) can't be combined") }
         if planOut != nil, apply || undo || resume || plan != nil {
             throw ValidationError(
                 "--plan-out only writes the plan; it excludes --apply, --undo, --resume and --plan"

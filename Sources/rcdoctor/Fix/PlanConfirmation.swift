@@ -51,7 +51,7 @@ struct PlanConfirmation {
             let way = word == "yes" ? "Add --yes." : "Look at the steps, then add --confirm \(word)."
             throw Failure(
                 .fixFailed,
-                "this asks before it starts, and there is no terminal. \(way) Nothing was changed."
+                "this needs confirmation, but there is no terminal. \(way) Nothing was changed."
             )
         }
         Output.error(question)

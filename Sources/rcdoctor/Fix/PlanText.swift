@@ -74,7 +74,7 @@ struct PlanText {
         guard !isComplete else { return nothing }
         return nothing
             + say(
-                "Not everything could be looked at. What, and why:  rcdoctor scan \(name)\n",
+                "Not everything could be examined. For details:  rcdoctor scan \(name)\n",
                 "并非所有内容都能检查。缺什么、为什么：rcdoctor scan \(name)\n"
             )
     }

@@ -21,7 +21,7 @@ enum StepText {
             return TerminalText.clean(text)
         case .dropped(let number, let step):
             return TerminalText.clean(
-                "  \(number)  -  \(step.node)   \(command(step))   not needed any more\n"
+                "  \(number)  -  \(step.node)   \(command(step))   no longer needed\n"
             )
         case .progress(let number, let step, let words):
             return TerminalText.clean("  \(number)     \(step.node)   \(words)\n")

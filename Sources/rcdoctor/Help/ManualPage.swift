@@ -41,7 +41,7 @@ struct ManualPage {
         let groups = Self.shared.filter { title in arguments.contains { $0.sectionTitle == title } }
         if !groups.isEmpty {
             let names = groups.map { "\($0.uppercased()) OPTIONS" }.joined(separator: ", ")
-            text += ".PP\n" + Roff.filled("It also takes what stands below \(names).") + "\n"
+            text += ".PP\n" + Roff.filled("It also takes the options under \(names).") + "\n"
         }
         for child in visible(command.subcommands) { text += section(child, path: "\(path) \(child.commandName)") }
         return text
@@ -116,7 +116,7 @@ struct ManualPage {
         Its language (English or Chinese) and its characters.
         .TP
         \\fBXDG_STATE_HOME\\fR, \\fBXDG_CONFIG_HOME\\fR
-        Where scans are remembered, and where settings are looked for.
+        Where scans are stored, and where settings are looked for.
         .SH FILES
         .TP
         \\fI.rcdoctor.yaml\\fR, \\fI$XDG_CONFIG_HOME/rcdoctor/config.yaml\\fR

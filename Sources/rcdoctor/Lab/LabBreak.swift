@@ -16,7 +16,7 @@ struct LabBreak: AsyncParsableCommand {
     @Argument(help: "Name of the fault, for example masterauth-missing.", completion: Completions.faults)
     var fault: String
 
-    @Option(help: ArgumentHelp("Which host is hit, in a lab of hosts (default: 2).", valueName: "number"))
+    @Option(help: ArgumentHelp("The host to break, in a lab of hosts (default: 2).", valueName: "number"))
     var host: Int?
 
     func run() async throws {

@@ -4,7 +4,7 @@ import ArgumentParser
 struct LabCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "lab",
-        abstract: "Practise on a cluster of this machine.",
+        abstract: "Practise on a local cluster.",
         discussion: """
               rcdoctor lab up                        start six servers, form a cluster
               rcdoctor lab up --sentinel             a master, two replicas, three Sentinels

@@ -20,7 +20,7 @@ struct LabForming {
         plan.steps.removeAll { $0.rule != "topology/cluster-not-formed" }
         guard !plan.steps.isEmpty else {
             let reason = plan.advice.first?.text
-            throw FormingFailure(reason ?? "the nodes are no empty cluster nodes; see rcdoctor lab status")
+            throw FormingFailure(reason ?? "the nodes are not empty cluster nodes; see rcdoctor lab status")
         }
         // Nobody takes the forming of a practice cluster back, so its journal is kept only if it fails.
         let folder = FileManager.default.temporaryDirectory.appending(path: "rcdoctor-lab-\(UUID().uuidString)")

@@ -7,7 +7,7 @@ struct LabHeal: AsyncParsableCommand {
         commandName: "heal",
         abstract: "Undo a fault from outside: settings, load, stopped and frozen servers.",
         discussion: """
-            What is still wrong inside the cluster afterwards is for rcdoctor fix.
+            Use rcdoctor fix for anything still wrong inside the cluster.
             """
     )
 
@@ -19,7 +19,7 @@ struct LabHeal: AsyncParsableCommand {
             let lines = try await broken.healBefore()
             for line in lines { print(line) }
             let start = try await Lab.start(in: lab.folder)
-            for port in start.woken { print("127.0.0.1:\(port)  goes on (kill -CONT)") }
+            for port in start.woken { print("127.0.0.1:\(port)  resumed (kill -CONT)") }
             for port in start.started { print("127.0.0.1:\(port)  started") }
             if start.woken.isEmpty, start.started.isEmpty, lines.isEmpty {
                 print("all six servers run; for the rest: rcdoctor fix")

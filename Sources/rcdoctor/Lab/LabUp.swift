@@ -29,7 +29,7 @@ struct LabUp: AsyncParsableCommand {
     )
     var server: String?
 
-    @Option(help: ArgumentHelp("Instead: so many machines with a server each, as root.", valueName: "number"))
+    @Option(help: ArgumentHelp("Instead: this many machines with a server each, as root.", valueName: "number"))
     var hosts: Int?
 
     private var kind: LabKind? { sentinel ? .sentinel : replicated ? .replicated : nil }
@@ -75,7 +75,7 @@ struct LabUp: AsyncParsableCommand {
             return "the lab is up: a master with 2 replicas\(sentinels) on 127.0.0.1:\(start.lab.ports)"
         }
         if !isFormed { return "the lab is up: 3 masters, 3 replicas on 127.0.0.1:\(start.lab.ports)" }
-        if changed.isEmpty { return "the lab is running already on 127.0.0.1:\(start.lab.ports)" }
+        if changed.isEmpty { return "the lab is already running on 127.0.0.1:\(start.lab.ports)" }
         return "the lab is complete again: started or woke \(changed.map(String.init).joined(separator: ", "))"
     }
 }

@@ -82,7 +82,7 @@ extension ConnectionFlags {
     private static func nodePassword(_ entry: String) throws -> (Endpoint, Secret) {
         let parts = entry.split(separator: "=", maxSplits: 1)
         guard parts.count == 2, let node = Endpoint(parts[0]) else {
-            throw Failure(.usage, "--node-password wants HOST:PORT=FILE, where FILE holds the password")
+            throw Failure(.usage, "--node-password expects HOST:PORT=FILE, where FILE holds the password")
         }
         guard let text = try? String(contentsOfFile: String(parts[1]), encoding: .utf8) else {
             throw Failure(.unreadableInput, "--node-password: cannot read \(parts[1])")

@@ -22,7 +22,7 @@ struct ConnectionFlags: ParsableArguments {
 
     @Option(
         name: [.customShort("a"), .customLong("pass")],
-        help: ArgumentHelp("Password; better in REDISCLI_AUTH.", valueName: "password")
+        help: ArgumentHelp("Password; prefer REDISCLI_AUTH.", valueName: "password")
     )
     var password: String?
 
@@ -47,7 +47,7 @@ struct ConnectionFlags: ParsableArguments {
     @Option(
         parsing: .singleValue,
         help: ArgumentHelp(
-            "Reach nodes elsewhere than they say: HOST=HOST or HOST:PORT=HOST:PORT. May be repeated.",
+            "Translate announced addresses: HOST=HOST or HOST:PORT=HOST:PORT. May be repeated.",
             valueName: "inside=outside"
         )
     )
@@ -86,7 +86,7 @@ struct ConnectionFlags: ParsableArguments {
     @Option(help: ArgumentHelp("Deadline for each node, in seconds. Default: 3.", valueName: "seconds"))
     var timeout: Double?
 
-    @Option(help: ArgumentHelp("How many connections are open at once, at most.", valueName: "number"))
+    @Option(help: ArgumentHelp("Maximum number of concurrent connections.", valueName: "number"))
     var parallel = 64
 
     @Option(
@@ -105,7 +105,7 @@ struct ConnectionFlags: ParsableArguments {
         if let timeout, !(0.1...3600).contains(timeout) {
             throw ValidationError("--timeout \(timeout): give a time between 0.1 and 3600 seconds")
         }
-        guard !(ipv4 && ipv6) else { throw ValidationError("-4 and -6 exclude each other") }
+        guard !(ipv4 && ipv6) else { throw ValidationError("-4 and -6 can't be combined") }
         guard port.map({ (1...65535).contains($0) }) ?? true else {
             throw ValidationError("-p \(port ?? 0): a port is a number from 1 to 65535")
         }

@@ -15,23 +15,23 @@ struct MachineFlags: ParsableArguments {
     @Option(help: ArgumentHelp("Log in as this user.", valueName: "user"))
     var sshUser: String?
 
-    @Option(help: ArgumentHelp("Another ssh configuration than yours.", valueName: "file"), completion: .file())
+    @Option(help: ArgumentHelp("An alternative ssh config file.", valueName: "file"), completion: .file())
     var sshConfig: String?
 
     @Option(
         help: ArgumentHelp(
-            "Another way than ssh: a program that starts the sh it is given, with {host} and {port} of the node.",
+            "Instead of ssh: a program that starts the sh it is given, with {host} and {port} of the node.",
             valueName: "command"
         )
     )
     var via: String?
 
-    @Flag(help: "Look as root, by sudo without a password.")
+    @Flag(help: "Run as root, using passwordless sudo.")
     var sudo = false
 
     @Flag(
         help:
-            "The nodes are pods of Kubernetes: look into them with kubectl exec, and ask kubectl about their restarts."
+            "The nodes are Kubernetes pods: inspect them with kubectl exec, and ask kubectl about their restarts."
     )
     var kubernetes = false
 
@@ -63,12 +63,12 @@ struct MachineFlags: ParsableArguments {
     private func way() async throws -> MachineAccess? {
         guard kubernetes else {
             guard namespace == nil, selector == nil else {
-                throw Failure(.usage, "-n and -l say which pods are meant: give --kubernetes, too")
+                throw Failure(.usage, "-n and -l select pods: add --kubernetes")
             }
             return try directWay()
         }
         guard !ssh, sshUser == nil, sshConfig == nil, via == nil else {
-            throw Failure(.usage, "give --kubernetes, --ssh or --via, only one of them")
+            throw Failure(.usage, "give only one of --kubernetes, --ssh and --via")
         }
         do {
             return MachineAccess(.pods(try await Pods(namespace: namespace, selector: selector)), usesSudo: sudo)
@@ -86,7 +86,7 @@ struct MachineFlags: ParsableArguments {
             return MachineAccess(.command(words), usesSudo: sudo)
         }
         guard ssh || sshUser != nil || sshConfig != nil else {
-            if sudo { throw Failure(.usage, "--sudo says how other machines are looked at: give --ssh, too") }
+            if sudo { throw Failure(.usage, "--sudo applies to other machines: add --ssh") }
             return nil
         }
         return MachineAccess(.ssh(user: sshUser, config: sshConfig), usesSudo: sudo)

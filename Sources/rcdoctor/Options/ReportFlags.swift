@@ -51,7 +51,7 @@ struct ReportFlags: ParsableArguments {
     @OptionGroup var words: LanguageFlags
 
     func validate() throws {
-        guard !(brief && verbose) else { throw ValidationError("--brief and --verbose exclude each other") }
+        guard !(brief && verbose) else { throw ValidationError("--brief and --verbose can't be combined") }
     }
 
     /// The files of `--report`, checked before anything is asked of any node.
@@ -61,7 +61,7 @@ struct ReportFlags: ParsableArguments {
             guard parts.count == 2, let format = Format(rawValue: parts[0]) else {
                 throw Failure(
                     .usage,
-                    "--report wants FORMAT=FILE with one of the formats \(Format.names), not '\(entry)'"
+                    "--report expects FORMAT=FILE with one of the formats \(Format.names), not '\(entry)'"
                 )
             }
             return (format, parts[1])

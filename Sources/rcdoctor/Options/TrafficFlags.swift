@@ -15,7 +15,7 @@ struct TrafficFlags: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             """
-            Capture on this machine for so long before the nodes are asked (root, or CAP_NET_RAW); with --ssh, on \
+            Capture on this machine for this long before querying the nodes (root, or CAP_NET_RAW); with --ssh, on \
             those of all nodes at the same time.
             """,
             valueName: "time"

@@ -19,7 +19,7 @@ enum PseudonymFile {
             try JSONEncoder().encode(result.pseudonyms).write(to: file, options: .atomic)
             try FileManager.default.setAttributes([.posixPermissions: 0o600], ofItemAtPath: file.path)
         } catch {
-            Output.error("rcdoctor: the pseudonyms are not remembered for the next snapshot: \(error)")
+            Output.error("rcdoctor: the pseudonyms are not saved for the next snapshot: \(error)")
         }
         return result.examination
     }

@@ -40,7 +40,7 @@ struct ReportWriter {
             } catch {
                 throw Failure(
                     .internalError,
-                    "cannot write the report \(path): \(SystemReason.of(error)). What stood there stands there still."
+                    "cannot write the report \(path): \(SystemReason.of(error)). Any existing file is unchanged."
                 )
             }
         }

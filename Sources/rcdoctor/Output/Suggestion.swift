@@ -44,7 +44,7 @@ enum Suggestion {
         let place = path.isEmpty ? "" : " of 'rcdoctor \(path.joined(separator: " "))'"
         let hint =
             didYouMean(word, among: known).map { "Did you mean '\((path + [$0]).joined(separator: " "))'?" }
-            ?? "Known are \(known.joined(separator: ", "))."
+            ?? "Expected one of \(known.joined(separator: ", "))."
         return Failure(.usage, "there is no subcommand '\(word)'\(place). \(hint)")
     }
 }

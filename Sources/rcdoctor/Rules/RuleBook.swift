@@ -98,9 +98,9 @@ struct RuleBook {
     private mutating func refuseCircles() {
         while let (id, circle) = circle() {
             let words = circle.joined(separator: " → ")
-            Output.error("rcdoctor: the rule \(id) is left out: it explains itself over others: \(words)")
+            Output.error("rcdoctor: the rule \(id) is left out: it explains itself through other rules: \(words)")
             rules.removeAll { $0.id == id }
-            unreadable.append(.unreadable(id, "it explains itself over others: \(words)"))
+            unreadable.append(.unreadable(id, "it explains itself through other rules: \(words)"))
         }
     }
 

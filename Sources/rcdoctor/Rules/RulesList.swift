@@ -22,7 +22,7 @@ struct RulesList: ParsableCommand {
         let rules = try RuleBook(flags, language: words.language).rules.filter {
             area == nil || $0.id.hasPrefix((area ?? "") + "/")
         }
-        guard !rules.isEmpty else { throw Failure(.usage, "there is no rule of the area '\(area ?? "")'") }
+        guard !rules.isEmpty else { throw Failure(.usage, "there is no rule in the area '\(area ?? "")'") }
         let width = rules.map(\.id.count).max() ?? 0
         for rule in rules {
             let id = rule.id + String(repeating: " ", count: width - rule.id.count)

@@ -33,7 +33,7 @@ struct RulesMutate: ParsableCommand {
             alive += result.survivors.count
             for survivor in result.survivors { Output.result("\(survivor.problem)\n") }
         }
-        Output.result("\(conditions) conditions in \(sources.files.count) rules: \(alive) that no test misses\n")
+        Output.result("\(conditions) conditions in \(sources.files.count) rules: \(alive) that no test covers\n")
         if let atMost, alive > atMost { throw ExitCode(ExitStatus.findings.rawValue) }
     }
 }

@@ -27,7 +27,7 @@ struct RulesNew: ParsableCommand {
         }
         let file = URL(fileURLWithPath: dir).appending(path: "\(id).yaml")
         guard !FileManager.default.fileExists(atPath: file.path) else {
-            throw Failure(.usage, "there is a file \(file.path) already")
+            throw Failure(.usage, "\(file.path) already exists")
         }
         do {
             let folder = file.deletingLastPathComponent()

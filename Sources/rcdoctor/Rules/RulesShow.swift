@@ -34,7 +34,7 @@ struct RulesShow: ParsableCommand {
             "key        \(rule.key.isEmpty ? "none: one finding for the cluster" : rule.key.joined(separator: ", "))\n"
         let subjects = rule.subjects.map { "\($0.column) (\($0.kind.rawValue))" }
         text += "subjects   \(subjects.isEmpty ? "none: the whole cluster" : subjects.joined(separator: ", "))\n"
-        if let confirm = rule.confirmMilliseconds { text += "confirm    looked at again after \(confirm) ms\n" }
+        if let confirm = rule.confirmMilliseconds { text += "confirm    checked again after \(confirm) ms\n" }
         for parameter in rule.parameters {
             let unit = parameter.unit.isEmpty ? "" : " \(parameter.unit)"
             text += "parameter  \(parameter.name) = \(FactWords.of(parameter.value))\(unit). \(parameter.meaning)\n"

@@ -29,7 +29,7 @@ struct SettingsFiles {
             do throws(RuleProblems) {
                 settings = settings.merged(with: try SettingsReader.read(text, file: path))
             } catch {
-                throw Failure(.unreadableInput, "the settings are wrong:\n\(error.description)")
+                throw Failure(.unreadableInput, "the settings are invalid:\n\(error.description)")
             }
         }
         return settings

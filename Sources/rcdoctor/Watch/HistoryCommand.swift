@@ -16,7 +16,7 @@ struct HistoryCommand: AsyncParsableCommand {
               rcdoctor history 10.0.0.11:7000 --since 2h
               rcdoctor history --at 03:10            the whole report as of then
               rcdoctor history --at 03:10 --save night.rcd
-              rcdoctor history --diff 03:00..03:20   what was different
+              rcdoctor history --diff 03:00..03:20   what changed
 
             Reads what rcdoctor watch has written on this machine; no node is asked.
             Times are local: 03:10, "2026-12-17 03:10", or how long ago: 2h, 3d.
@@ -72,7 +72,7 @@ struct HistoryCommand: AsyncParsableCommand {
                 if let history = try histories.last(where: { try $0.nodes().contains(target) }) { return history }
                 throw Failure(
                     .unreadableInput,
-                    "nobody has watched a cluster with \(target). Begin: rcdoctor watch \(target)"
+                    "nobody has watched a cluster with \(target). Run: rcdoctor watch \(target)"
                 )
             }
             if let latest = histories.last { return latest }
@@ -81,7 +81,7 @@ struct HistoryCommand: AsyncParsableCommand {
         } catch {
             throw Failure(.unreadableInput, "the history can't be read: \(error)")
         }
-        throw Failure(.unreadableInput, "no cluster was watched yet. Begin: rcdoctor watch HOST:PORT")
+        throw Failure(.unreadableInput, "no cluster was watched yet. Run: rcdoctor watch HOST:PORT")
     }
 
     private func list(_ events: [Event], _ growth: [Growth], _ watches: [ClosedRange<Date>], _ range: Range<Date>) {
@@ -108,7 +108,7 @@ struct HistoryCommand: AsyncParsableCommand {
             Output.result(event.line(style))
         }
         for gap in rest { tell(gap) }
-        if events.isEmpty { Output.result("Nothing happened in this time.\n") }
+        if events.isEmpty { Output.result("Nothing happened in this period.\n") }
         for entry in growth.prefix(20) {
             let what = entry.counter.replacing("_", with: " ")
             Output.result(

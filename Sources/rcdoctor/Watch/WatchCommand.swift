@@ -17,7 +17,7 @@ struct WatchCommand: AsyncParsableCommand {
 
     static let configuration = CommandConfiguration(
         commandName: "watch",
-        abstract: "Examine a cluster all the time: what changed, when, and why.",
+        abstract: "Examine a cluster continuously: what changed, when, and why.",
         discussion: """
               rcdoctor watch 10.0.0.11:7000
               rcdoctor watch 10.0.0.11:7000 --listen 127.0.0.1:9188
@@ -26,10 +26,10 @@ struct WatchCommand: AsyncParsableCommand {
               rcdoctor history            what happened while nobody was there
 
             Prints a line when a problem begins or ends, and when a role, a slot
-            owner, a member or a setting changes; JSON lines into a pipe. Scans
+            owner, a member or a setting changes; JSON lines when piped. Scans
             more often while something is wrong.
 
-            Ctrl-C or SIGTERM end it, with exit status 0.
+            Ctrl-C or SIGTERM stops it, with exit status 0.
             """
     )
 
@@ -37,7 +37,7 @@ struct WatchCommand: AsyncParsableCommand {
     var every: TimeSpan = TimeSpan(seconds: 10)
 
     @Option(
-        help: ArgumentHelp("How events are printed: terminal, or json, the default into a pipe.", valueName: "format")
+        help: ArgumentHelp("How events are printed: terminal, or json, the default when piped.", valueName: "format")
     )
     var format: Format?
 
@@ -52,7 +52,7 @@ struct WatchCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "When something critical begins, keep the packets of this time before it (root, or CAP_NET_RAW).",
+            "When something critical begins, keep this much of the preceding traffic (root, or CAP_NET_RAW).",
             valueName: "time"
         )
     )

@@ -29,10 +29,10 @@ struct WatchedCluster {
         var names: Set<String> = []
         return try entries.map { entry in
             guard let name = entry["name"] as? String, names.insert(name).inserted else {
-                throw refused("each cluster needs a name of its own")
+                throw refused("each cluster needs a unique name")
             }
             if let odd = entry.keys.first(where: { !keys.contains($0) }) {
-                throw refused("\(name) has '\(odd)'. Known are \(keys.sorted().joined(separator: ", ")).")
+                throw refused("\(name) has '\(odd)'. Expected one of \(keys.sorted().joined(separator: ", ")).")
             }
             let nodes = entry["nodes"] as? [String] ?? []
             let seeds = try Target.all(nodes).map(\.endpoint)

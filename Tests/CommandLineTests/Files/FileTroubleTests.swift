@@ -56,7 +56,7 @@ import Testing
             let empty = cluster.folder.file("empty")
             try FileManager.default.createDirectory(atPath: empty, withIntermediateDirectories: true)
             let none = try await cluster.doctor("scan", empty)
-            #expect(none.exit == 66 && none.errors.contains("no config file below \(empty)"), "\(none.text)")
+            #expect(none.exit == 66 && none.errors.contains("no config file under \(empty)"), "\(none.text)")
             let missing = try await cluster.doctor("scan", "--conf", "/nowhere/redis.conf")
             #expect(missing.exit == 66 && missing.errors.contains("/nowhere/redis.conf"), "\(missing.text)")
             let mixed = try await cluster.doctor("scan", cluster.path, "no address")

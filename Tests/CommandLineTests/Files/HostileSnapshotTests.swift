@@ -34,10 +34,10 @@ import Testing
             ),
             (try write("cut.rcd", bytes.prefix(bytes.count / 3)), "is not a readable snapshot"),
             (try write("empty.rcd", Data()), "is empty"), (huge, "MB"),
-            (try change("other.rcd", 68, [0, 0, 0, 1]), "is not a snapshot of rcdoctor"),
-            (try change("later.rcd", 60, [0, 0, 0, 99]), "later rcdoctor"),
+            (try change("other.rcd", 68, [0, 0, 0, 1]), "is not an rcdoctor snapshot"),
+            (try change("later.rcd", 60, [0, 0, 0, 99]), "newer rcdoctor"),
             (try change("odd.rcd", 60, [255, 255, 255, 255]), "its format is -1"),
-            (try link("nowhere.rcd", to: "/nowhere/at/all"), "leads nowhere"),
+            (try link("nowhere.rcd", to: "/nowhere/at/all"), "broken symbolic link"),
             (try link("loop.rcd", to: folder.file("loop.rcd")), "can't be read"),
             (try link("device.rcd", to: "/dev/zero"), "is not a regular file"),
         ]

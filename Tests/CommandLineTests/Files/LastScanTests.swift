@@ -29,7 +29,7 @@ extension RealClusters {
 
                 let nodes = try await cluster.doctor("query", "SELECT node FROM node")
                 #expect(nodes.output.contains(cluster.names[1]), "\(nodes.text)")
-                #expect(nodes.errors.contains("asking the scan of \(cluster.names[0])"), "\(nodes.text)")
+                #expect(nodes.errors.contains("querying the scan of \(cluster.names[0])"), "\(nodes.text)")
                 let flows = try await cluster.doctor("query", "SELECT * FROM flow")
                 #expect(
                     flows.errors.contains("big-reply") && flows.output.split(separator: "\n").count > 1,
@@ -81,7 +81,7 @@ extension RealClusters {
                 let chinese = try await cluster.doctor(["fix", "--lang", "zh"], environment: password)
                 #expect(chinese.output.contains("即 \(cluster.names[0]) 的 requirepass"), "\(chinese.text)")
                 #expect(
-                    !chinese.output.contains("目的  let") && !chinese.output.contains("keep it over"),
+                    !chinese.output.contains("目的  let") && !chinese.output.contains("persist the change"),
                     "\(chinese.text)"
                 )
             }

@@ -237,7 +237,7 @@ import Testing
             (try write(Array("#!/bin/sh\n# no capture".utf8), "text.pcap", folder), "not a capture"),
             (folder.file("absent.pcap"), "can't be opened"),
             (try write(CaptureBuilder().pcap(), "none.pcap", folder), "no packets"),
-            (try write(Array(capture().pcap().dropLast(3)), "cut.pcap", folder), "is cut"),
+            (try write(Array(capture().pcap().dropLast(3)), "cut.pcap", folder), "is truncated"),
         ]
         for (file, words) in cases {
             let run = try await pcap([file], in: folder)

@@ -76,7 +76,7 @@ import Testing
             let wrong = try await scan(folder, ["--lang", "fr"])
             #expect(wrong.exit == 64 && wrong.errors.contains("--lang"))
             let both = try await scan(folder, ["--brief", "--verbose"])
-            #expect(both.exit == 64 && both.errors.contains("exclude each other"))
+            #expect(both.exit == 64 && both.errors.contains("can't be combined"))
         }
     }
 }

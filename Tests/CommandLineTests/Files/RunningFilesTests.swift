@@ -104,7 +104,7 @@ extension RealClusters {
                 let empty = cluster.folder.file("empty")
                 try FileManager.default.createDirectory(atPath: empty, withIntermediateDirectories: true)
                 let none = try await cluster.doctor("scan", empty, "127.0.0.1:1")
-                #expect(none.exit == 69 && none.errors.contains("no config file below \(empty)"), "\(none.text)")
+                #expect(none.exit == 69 && none.errors.contains("no config file under \(empty)"), "\(none.text)")
                 let gone = try await cluster.doctor("scan", cluster.path, "127.0.0.1:1")
                 #expect(gone.exit == 69 && gone.errors.contains("127.0.0.1:1"), "\(gone.text)")
             }

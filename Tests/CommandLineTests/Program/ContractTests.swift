@@ -78,7 +78,7 @@ extension RealClusters {
                     environment: ["XDG_STATE_HOME": cluster.members[0].configFile]
                 )
                 #expect(scan.exit == 0)
-                #expect(scan.errors.contains("this scan is not remembered for fix"))
+                #expect(scan.errors.contains("this scan is not saved for fix"))
                 #expect(try ScanReport(scan).verdict == "healthy")
             }
         }

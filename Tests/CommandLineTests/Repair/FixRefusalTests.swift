@@ -8,7 +8,7 @@ extension RealClusters {
     /// Repairs whose first way is refused, and what becomes of the others.
     @Suite(.serialized) struct FixRefusalTests {
         @Test(
-            "a script that has written can't be ended: a replica takes over, and other faults are repaired as well"
+            "a script that has written can't be killed: a replica takes over, and other faults are repaired as well"
         )
         func unkillableScript() async throws {
             try await TestCluster.with(settings: ["lua-time-limit 200"]) { cluster in

@@ -145,7 +145,7 @@ extension RealClusters {
                 mkdir(cluster.folder.file("ours/ours"), 0o700)
                 try cluster.folder.write(rule, to: "ours/ours/mistake.yaml")
                 let fix = try await cluster.apply("--rules", cluster.folder.file("ours"), "--only", "ours/mistake")
-                #expect(fix.exit == 3 && fix.output.contains("are not served"), "\(fix.text)")
+                #expect(fix.exit == 3 && fix.output.contains("can no longer reach"), "\(fix.text)")
                 #expect(fix.output.contains("it was undone"), "\(fix.text)")
                 #expect(try cluster.view(of: owner).myself?.slots.contains(5) == true)
                 try await cluster.waitUntilSettled()

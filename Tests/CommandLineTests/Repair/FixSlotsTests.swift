@@ -111,7 +111,7 @@ extension RealClusters {
                 // What it says to do can be done at the node that does not own the slot.
                 let opening = "CLUSTER SETSLOT \(slot) IMPORTING \(try cluster.id(of: owner))"
                 #expect(
-                    fix.output.contains("On \(other.name), in one session of redis-cli: first \(opening), then ASKING")
+                    fix.output.contains("On \(other.name), in one redis-cli session: first \(opening), then ASKING")
                 )
                 let words = opening.split(separator: " ").map(String.init)
                 let replies = try other.askAll([words, ["ASKING"], ["GET", key + "diff"]])

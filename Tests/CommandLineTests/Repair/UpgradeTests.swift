@@ -41,7 +41,7 @@ extension RealClusters {
                 #expect(upgrade.steps.allSatisfy { $0.wait.hasPrefix("until redis-cli -u redis://") })
 
                 let scan = try await cluster.doctor(["scan", cluster.names[0], "-v"])
-                #expect(scan.text.contains("what the logs tell of the last hours"), "\(scan.text)")
+                #expect(scan.text.contains("log events of the last few hours"), "\(scan.text)")
             }
         }
     }

@@ -40,7 +40,7 @@ extension RealClusters {
 
                 let refused = try await cluster.doctor("scan", cluster.names[0], "--user", "few", password: "fewpw")
                 #expect(refused.exit == 77)
-                #expect(refused.text.contains("lacks rights"), "\(refused.text)")
+                #expect(refused.text.contains("lacks permissions"), "\(refused.text)")
                 #expect(!refused.text.contains("another password"))
 
                 // The advised line, as it is printed, makes the scan complete.

@@ -53,7 +53,7 @@ extension RealClusters {
                 try cluster.writeKeys(1)
                 let refused = try await cluster.doctor("fix", "--undo", "--yes")
                 #expect(refused.exit == 3)
-                #expect(refused.output.contains("holds keys; taking this back would lose them"))
+                #expect(refused.output.contains("holds keys; undoing this would lose them"))
                 #expect(try cluster.lostKeys(["key:0"]).isEmpty)
 
                 for master in cluster.members { try master.order("FLUSHALL") }

@@ -72,7 +72,7 @@ extension RealClusters {
                 #expect(Set(broken.keys) == Set((texts.keys + ["unreadable"]).map { "bad/\($0)" }), "\(broken)")
                 #expect(broken["bad/attach"]?.contains("a rule may not attach another database") == true)
                 #expect(broken["bad/hangs"]?.contains("it was stopped after 1.0 s") == true)
-                #expect(broken["bad/floods"]?.contains("it gives more than 10000 rows") == true)
+                #expect(broken["bad/floods"]?.contains("it returns more than 10000 rows") == true)
                 #expect(report.cluster.reachable == 3 && report.rules.clean > 80)
                 #expect(run.errors.contains("unreadable.yaml:"), "the mistake is told with its place")
                 let words = try await cluster.doctor(
@@ -83,7 +83,7 @@ extension RealClusters {
                     cluster.folder.file("evil")
                 )
                 #expect(
-                    words.output.contains("8 broken") && words.output.contains("bad/recurses: a rule does not recurse")
+                    words.output.contains("8 broken") && words.output.contains("bad/recurses: a rule may not recurse")
                 )
             }
         }

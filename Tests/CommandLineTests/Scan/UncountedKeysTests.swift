@@ -28,7 +28,7 @@ import Testing
             let fix = try await folder.doctor([
                 "fix", node.endpoint.description, "--no-host", "--timeout", "3", "--only", "slots/keys-in-unowned-slot",
             ])
-            #expect(fix.exit == 2 && fix.output.contains("Not everything could be looked at"), "\(fix.text)")
+            #expect(fix.exit == 2 && fix.output.contains("Not everything could be examined"), "\(fix.text)")
         }
     }
 

@@ -8,7 +8,7 @@ package enum ContactPurpose: String, Sendable, CaseIterable {
         case .replication: "to copy its data, as its replica"
         case .bus: "to exchange pings with it, as a member of the cluster"
         case .redirect: "to reach it where the cluster sends clients"
-        case .watch: "to see whether it lives, as a Sentinel"
+        case .watch: "to monitor it, as a Sentinel"
         }
     }
 
@@ -29,7 +29,7 @@ package enum ContactRung: String, Sendable, CaseIterable, Comparable {
         case .tls: "both agree on TLS"
         case .server: "the server answers"
         case .login: "it accepts user and password"
-        case .rights: "the user may do what it wants"
+        case .rights: "the user has permission"
         case .step: "the protocol's own step is granted"
         case .data: "data flows"
         }

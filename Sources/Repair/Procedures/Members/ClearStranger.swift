@@ -69,7 +69,7 @@ struct ClearStranger: Procedure {
         var step = RepairStep(
             finding,
             on: node,
-            "give up slots that it claims from an earlier life; it is empty",
+            "give up its stale slot claims; it is empty",
             .plain("CLUSTER", "FLUSHSLOTS"),
             risk: .disruptive
         )

@@ -23,7 +23,7 @@ struct ForgetNode: Procedure {
             heir.nodes?.myself?.slots.isEmpty == false
         {
             return ProcedureResult(advice: [
-                "\(heir.name) came back under a new id with the old data; it is forgotten together with repairing that."
+                "\(heir.name) came back under a new id with the old data; it is forgotten as part of that repair."
             ])
         }
         return ProcedureResult(steps: Self.steps(id, finding, examination))

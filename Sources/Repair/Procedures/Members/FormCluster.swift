@@ -32,7 +32,7 @@ struct FormCluster: Procedure {
         for (index, endpoint) in layout.nodes.enumerated() {
             guard let node = samples[endpoint] else { continue }
             var step = base(
-                "a config epoch of its own",
+                "a unique config epoch",
                 node.name,
                 .plain("CLUSTER", "SET-CONFIG-EPOCH", String(index + 1))
             )
@@ -53,12 +53,12 @@ struct FormCluster: Procedure {
             guard let first = samples[layout.nodes[0]], let node = samples[endpoint] else { continue }
             guard let address = examination.address(of: node, for: first) else {
                 return ProcedureResult(advice: [
-                    "\(first.name) can't reach \(node.name) under this address. Name every node by the address that the "
+                    "\(first.name) can't reach \(node.name) at this address. Name every node by the address that the "
                         + "others reach it at."
                 ])
             }
             let words = [CommandWord].plain("CLUSTER", "MEET", address.host, String(address.port))
-            steps.append(base("make the node known", first.name, words + busPort(of: node)))
+            steps.append(base("introduce the node", first.name, words + busPort(of: node)))
         }
         if var last = steps.popLast() {
             last.checks = names.map { .init($0, .knows(ids)) }

@@ -21,14 +21,14 @@ struct CopyAgain: Procedure {
         else { return ProcedureResult() }
         let modern = "replica-ignore-maxmemory"
         let name = replica.config?[modern] == nil ? "slave-ignore-maxmemory" : modern
-        var setting = RepairStep(finding, on: replica, "leave it to the master which keys are dropped")
+        var setting = RepairStep(finding, on: replica, "leave key eviction to the master")
         setting.run = .plain("CONFIG", "SET", name, "yes")
         setting.undo = .plain("CONFIG", "SET", name, "no")
-        var copy = RepairStep(finding, on: replica, "copy all data from its master again", risk: .disruptive)
+        var copy = RepairStep(finding, on: replica, "do a full sync from its master", risk: .disruptive)
         // With a history of its own the master grants it no partial sync.
         copy.first = [.plain("REPLICAOF", "NO", "ONE")]
         copy.run = .plain("REPLICAOF", host, String(port))
-        copy.loses = "it answers no reads while it loads the copy"
+        copy.loses = "it serves no reads while it loads the data"
         copy.settle = 1000
         copy.checks = [Condition(replica.name, .linkUp)]
         copy.checkWithin = 120_000

@@ -22,8 +22,8 @@ struct FailoverElsewhere: Procedure {
         let machines = Set(examination.formed.map(\.machine)).count
         guard machines * most >= owners.count else {
             return ProcedureResult(advice: [
-                "\(owners.count) masters live on \(machines) machines, and on so few one of them always holds the majority. "
-                    + "Start replicas of \(here.map(\.name).joined(separator: ", ")) on a further machine, then run rcdoctor "
+                "\(owners.count) masters run on \(machines) machines, and on so few one of them always holds the majority. "
+                    + "Start replicas of \(here.map(\.name).joined(separator: ", ")) on another machine, then run rcdoctor "
                     + "fix again."
             ])
         }
@@ -56,7 +56,7 @@ struct FailoverElsewhere: Procedure {
         var step = RepairStep(
             finding,
             on: replica,
-            "take over from \(master.name), which lives with too many other masters",
+            "take over from \(master.name), whose machine has too many masters",
             .plain("CLUSTER", "FAILOVER"),
             risk: .disruptive
         )

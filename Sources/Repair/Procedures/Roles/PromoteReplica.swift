@@ -51,9 +51,9 @@ struct PromoteReplica: Procedure {
         )
         let offsets = candidates.map { "\($0.0.name) \($0.1)" }.joined(separator: ", ")
         step.loses =
-            "writes that \(master) had and this replica (offset \(offset)) has not are lost; offsets: \(offsets)"
+            "writes that \(master) had and this replica (offset \(offset)) lacks are lost; offsets: \(offsets)"
             + (hasMajority
-                ? "" : ". No vote is taken: never while the other side of a split network may serve clients")
+                ? "" : ". No vote is taken: never while the other side of a network partition may serve clients")
         step.guards = [Condition(best.name, .follows(replica: id, master: line.id))]
         step.checks = examination.formed.map { Condition($0.name, .slotsBelong(line.slots, to: id)) }
         step.checkWithin = 30_000

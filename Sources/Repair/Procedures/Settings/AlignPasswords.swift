@@ -40,7 +40,7 @@ struct AlignPasswords: Procedure {
             result.steps.append(setRequirepass(change, reference, finding))
         }
         for change in changes where change.refusesReference {
-            let title = "take the password that its requirepass says; its user default has another one"
+            let title = "apply the password in its requirepass; its default user has a different one"
             result.steps.append(addPassword(change, reference, finding, title))
         }
         // CONFIG REWRITE keeps everything that runs, so it is for those alone that were changed.
@@ -81,7 +81,7 @@ struct AlignPasswords: Procedure {
         _ change: NodeChange,
         _ reference: Reference,
         _ finding: Finding,
-        _ title: String = "take the usual password beside its own, until all have it"
+        _ title: String = "accept the common password and its own, until all have it"
     ) -> RepairStep {
         var step = base(change, finding, title, ["ACL", "SETUSER", "default"], .safe)
         step.run.append(reference.marked(">"))
@@ -94,7 +94,7 @@ struct AlignPasswords: Procedure {
         var step = base(
             change,
             finding,
-            "ask clients for the same password as the others",
+            "require the same password as the others",
             ["CONFIG", "SET", "requirepass"],
             .disruptive
         )
@@ -107,7 +107,7 @@ struct AlignPasswords: Procedure {
     }
 
     private func rewrite(_ change: NodeChange, _ finding: Finding) -> RepairStep {
-        var step = base(change, finding, "keep it over a restart", ["CONFIG", "REWRITE"], .safe)
+        var step = base(change, finding, "persist the change", ["CONFIG", "REWRITE"], .safe)
         step.undo = .plain("CONFIG", "REWRITE")
         step.undoLast = true
         return step
@@ -144,18 +144,18 @@ struct AlignPasswords: Procedure {
         let count = examination.vault.all("requirepass").count
         guard count < 2, !open.isEmpty else {
             return
-                "the nodes have \(count) different passwords. Say which one all are to have: run again with it in "
+                "the nodes have \(count) different passwords. Choose one for all of them: run again with it in "
                 + "REDISCLI_AUTH, without --user, and with --node-password HOST:PORT=FILE for each node that has another one."
         }
         let (asks, does) = (open.count == 1 ? "asks" : "ask", locked.count == 1 ? "does" : "do")
         return
-            "\(open.joined(separator: ", ")) \(asks) for no password, \(locked.joined(separator: ", ")) \(does). Decide which it "
-            + "shall be: the same requirepass and masterauth on every node, or none on any."
+            "\(open.joined(separator: ", ")) \(asks) for no password, \(locked.joined(separator: ", ")) \(does). Choose "
+            + "one: the same requirepass and masterauth on every node, or none on any."
     }
 
     private static func noConfigFile(_ nodes: [String]) -> String {
         "\(nodes.joined(separator: ", ")) \(nodes.count == 1 ? "runs" : "run") without a config file, so CONFIG REWRITE can't keep "
-            + "the change. Write these two lines into the file that is given at the next start, with the password in place of "
+            + "the change. Add these two lines to the file used for the next start, with the password in place of "
             + "the dots: requirepass ...  and  masterauth ..."
     }
 }

@@ -19,7 +19,7 @@ struct AlignSetting: Procedure {
         guard let node = examination.member(finding.row["node"]?.text), let name = finding.row["name"]?.text,
             let value = finding.row["value"]?.text, let usual = finding.row["usual"]?.text
         else { return ProcedureResult() }
-        var step = RepairStep(finding, on: node, "give it the value of the others", risk: .disruptive)
+        var step = RepairStep(finding, on: node, "match the other nodes", risk: .disruptive)
         step.run = .plain("CONFIG", "SET", name, usual)
         step.undo = .plain("CONFIG", "SET", name, value)
         step.goneWithin = 10_000
@@ -30,7 +30,7 @@ struct AlignSetting: Procedure {
         if Self.matterOfTaste.contains(finding.row["kind"]?.text ?? "") {
             for index in result.steps.indices { result.steps[index].isOptional = true }
             result.advice = [
-                "\(node.name) has \(name) '\(value)', most others '\(usual)'. If that is not meant to be so: rcdoctor fix --only "
+                "\(node.name) has \(name) '\(value)', most others '\(usual)'. If that is not intended: rcdoctor fix --only "
                     + "\(finding.rule.id) --apply"
             ]
         }

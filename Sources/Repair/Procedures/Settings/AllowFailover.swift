@@ -21,7 +21,7 @@ struct AllowFailover: Procedure {
             var step = RepairStep(
                 finding,
                 on: node,
-                "let it stand for election",
+                "allow it to fail over",
                 .plain("CONFIG", "SET", setting, "no")
             )
             step.undo = .plain("CONFIG", "SET", setting, "yes")

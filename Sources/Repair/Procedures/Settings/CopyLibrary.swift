@@ -21,7 +21,7 @@ struct CopyLibrary: Procedure {
             var step = RepairStep(
                 finding,
                 on: node,
-                "load the library as \(holder.name) has it",
+                "copy the library from \(holder.name)",
                 .plain("FUNCTION", "LOAD") + [.libraryCode(node: holder.name, library: library)]
             )
             step.undo = .plain("FUNCTION", "DELETE", library)
@@ -31,7 +31,7 @@ struct CopyLibrary: Procedure {
             result.steps[result.steps.count - 1].goneWithin = 10_000
         } else if finding.row["different"]?.integer != 0 {
             result.advice.append(
-                "some masters have other code under the name \(library). Decide which one is right, and load that on "
+                "some masters have different code under the name \(library). Decide which one is right and load it on "
                     + "every master: FUNCTION LOAD REPLACE"
             )
         }

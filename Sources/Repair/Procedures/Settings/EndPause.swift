@@ -15,7 +15,7 @@ struct EndPause: Procedure {
         guard let node = examination.member(finding.row["node"]?.text),
             (node.info.flatMap { ServerVersion(info: $0) }?.number ?? 0) >= 60_200
         else { return ProcedureResult() }
-        var step = RepairStep(finding, on: node, "let its clients go on", .plain("CLIENT", "UNPAUSE"))
+        var step = RepairStep(finding, on: node, "unpause its clients", .plain("CLIENT", "UNPAUSE"))
         step.goneWithin = 10_000
         return ProcedureResult(steps: [step])
     }

@@ -26,7 +26,7 @@ struct GrantReplication: Procedure {
         }
         var steps: [RepairStep] = []
         for node in nodes where node.hasUser(user) == false {
-            var step = RepairStep(finding, on: node, "create the user as \(holder.name) has it")
+            var step = RepairStep(finding, on: node, "copy the user from \(holder.name)")
             step.run = .plain("ACL", "SETUSER", user) + [.aclRules(node: holder.name, user: user)]
             step.undo = .plain("ACL", "DELUSER", user)
             steps.append(step)

@@ -19,7 +19,7 @@ struct KeepRunning: Procedure {
         guard let node = examination.member(finding.row["node"]?.text), finding.causedBy == nil,
             finding.row["is_new"]?.integer == 1 || isOnlyFileWithOtherPassword(finding, examination)
         else { return ProcedureResult() }
-        var step = RepairStep(finding, on: node, "keep what runs over a restart", .plain("CONFIG", "REWRITE"))
+        var step = RepairStep(finding, on: node, "persist the running settings", .plain("CONFIG", "REWRITE"))
         step.goneWithin = 10_000
         return ProcedureResult(steps: [step])
     }

@@ -21,7 +21,7 @@ struct LowerMinReplicas: Procedure {
         // Without any replica the limit does what it is there for.
         guard replicas > 0, replicas < wanted else { return ProcedureResult() }
         let name = node.config?["min-replicas-to-write"] == nil ? "min-slaves-to-write" : "min-replicas-to-write"
-        var step = RepairStep(finding, on: node, "ask for the \(replicas) replicas that the shard has")
+        var step = RepairStep(finding, on: node, "require the \(replicas) replicas that the shard has")
         step.run = .plain("CONFIG", "SET", name, String(replicas))
         step.undo = .plain("CONFIG", "SET", name, String(wanted))
         step.risk = .disruptive

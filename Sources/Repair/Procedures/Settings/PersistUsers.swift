@@ -10,7 +10,7 @@ enum PersistUsers {
         var step = RepairStep(
             finding,
             on: node,
-            "keep it over a restart",
+            "persist the change",
             hasFile ? .plain("ACL", "SAVE") : .plain("CONFIG", "REWRITE")
         )
         step.undo = step.run

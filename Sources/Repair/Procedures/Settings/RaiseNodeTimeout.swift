@@ -21,7 +21,7 @@ struct RaiseNodeTimeout: Procedure {
         let setting = "cluster-node-timeout"
         for node in examination.formed {
             guard let value = node.config?[setting]?.text, let current = Int(value), current < wanted else { continue }
-            let title = "outlast pauses such as this one; a dead master is replaced later by as much"
+            let title = "tolerate pauses like this one; a dead master is replaced that much later"
             var step = RepairStep(finding, on: node, title, .plain("CONFIG", "SET", setting, String(wanted)))
             step.undo = .plain("CONFIG", "SET", setting, value)
             step.guards = [Condition(node.name, .config(name: setting, oneOf: [.text(value)]))]

@@ -18,7 +18,7 @@ struct StopScript: Procedure {
         var step = RepairStep(
             rule: finding.rule.id,
             findings: [finding.id],
-            title: "end the script",
+            title: "kill the script",
             node: node,
             run: way.split(separator: " ").map { .text(String($0)) },
             risk: .disruptive
@@ -29,7 +29,7 @@ struct StopScript: Procedure {
         let line = examination.formed.lazy.compactMap { other in
             other.nodes?.nodes.first { $0.endpoint == endpoint && $0.isMaster && !$0.slots.isEmpty }
         }.first
-        let why = "if its script has written and can't be ended"
+        let why = "if its script has written and can't be killed"
         guard let line, var takeover = PromoteReplica.takeover(from: line, why, finding, examination),
             takeover.risk < .destructive
         else {

@@ -27,7 +27,7 @@ struct TellSentinels: Procedure {
             let version = sentinel.info.flatMap { ServerVersion(info: $0) }
             guard let version, version.number < 70_000 else { return [told] }
             let reset = [CommandWord].plain("SENTINEL", "RESET", name)
-            return [told, RepairStep(finding, on: sentinel, "let it connect again", reset)]
+            return [told, RepairStep(finding, on: sentinel, "make it reconnect", reset)]
         }
         guard !steps.isEmpty else { return ProcedureResult() }
         steps[steps.count - 1].goneWithin = 30_000

@@ -21,7 +21,7 @@ struct AddUncoveredSlots: Procedure {
         let unseen = examination.unseenMasters
         guard unseen.isEmpty else {
             return ProcedureResult(advice: [
-                "slots \(text): \(unseen.joined(separator: ", ")) can't be asked and may own them. "
+                "slots \(text): \(unseen.joined(separator: ", ")) can't be queried and may own them. "
                     + "Bring it back, or remove it from the cluster, then run rcdoctor fix again."
             ])
         }
@@ -31,7 +31,7 @@ struct AddUncoveredSlots: Procedure {
             return ProcedureResult(advice: [
                 "slots \(text): as many as a master has. If it still runs and the others have forgotten it, name it as well: "
                     + "rcdoctor fix \(owner) HOST:PORT. Whoever gets its slots meanwhile gets them without their keys, and it "
-                    + "deletes these when it hears of that. If it is gone for good: CLUSTER ADDSLOTSRANGE on a master."
+                    + "deletes those when it finds out. If it is gone for good: CLUSTER ADDSLOTSRANGE on a master."
             ])
         }
         var step = RepairStep(
@@ -67,7 +67,7 @@ struct AddUncoveredSlots: Procedure {
             let held = examination.sample.slotKeys.filter { $0.node == name && $0.keys > 0 && slots.contains($0.slot) }
             let set = SlotSet(held.map { $0.slot...$0.slot })
             return examination.move(.keys, set, from: holder, to: owner).map {
-                examination.moveStep(finding, "bring its keys of these slots to \(owner.name)", $0)
+                examination.moveStep(finding, "move its keys in these slots to \(owner.name)", $0)
             }
         }
     }
@@ -79,9 +79,9 @@ struct AddUncoveredSlots: Procedure {
 
     private func reason(_ finding: Finding) -> String {
         switch finding.row["owner_reason"]?.text {
-        case "keys": "it holds keys of these slots"
+        case "keys": "it holds keys in these slots"
         case "neighbours": "it owns the slots on both sides"
-        case "one_neighbour": "it owns the slots beside them"
+        case "one_neighbour": "it owns adjacent slots"
         default: "it has the fewest slots"
         }
     }

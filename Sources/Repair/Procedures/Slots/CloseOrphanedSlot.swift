@@ -37,7 +37,7 @@ struct CloseOrphanedSlot: Procedure {
         var step = RepairStep(
             finding,
             on: node,
-            "close the slot; no living master but its owner holds keys of it",
+            "close the slot; no live master but its owner holds keys of it",
             .plain("CLUSTER", "SETSLOT", String(slot), "STABLE")
         )
         if half.direction == .migrating, node.nodes?[half.peer] != nil {

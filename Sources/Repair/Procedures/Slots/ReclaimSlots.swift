@@ -82,7 +82,7 @@ struct ReclaimSlots: Procedure {
         _ finding: Finding,
         _ examination: Examination
     ) -> RepairStep {
-        var step = RepairStep(finding, on: heir, "take the slot whose keys it has already")
+        var step = RepairStep(finding, on: heir, "take the slot whose keys it already has")
         step.run = .plain("CLUSTER", "SETSLOT", String(slot), "NODE", id.text)
         step.checks = views(examination).map { Condition($0, .slotsBelong(SlotSet(range: slot...slot), to: id)) }
         step.checkWithin = 20_000

@@ -26,7 +26,7 @@ struct SendKeysHome: Procedure {
             guard let move = examination.move(.keys, shared, from: node, to: owner) else { continue }
             var step = examination.moveStep(
                 finding,
-                "bring the keys to the owner of their slots, then close the slots",
+                "move the keys to the owner of their slots, then close the slots",
                 move
             )
             step.loses = "nothing; but keys that clients have deleted at the owner since then come back"

@@ -42,7 +42,7 @@ struct SettleOwners: Procedure {
                 slots.filter { (examination.keys(in: $0, at: observer.name) ?? 0) > 0 }.map { $0...$0 }
             )
             if !held.isEmpty, let move = examination.move(.keys, held, from: observer, to: owner) {
-                var step = examination.moveStep(finding, "bring its keys of these slots to \(owner.name)", move)
+                var step = examination.moveStep(finding, "move its keys in these slots to \(owner.name)", move)
                 step.checks = held.map { Condition(observer.name, .keysInSlot($0, 0)) }
                 steps.append(step)
             }
@@ -85,7 +85,7 @@ struct SettleOwners: Procedure {
             result.steps.append(bump(finding, winner))
         }
         if let move = examination.move(.keys, slots, from: loser, to: winner), let id = winner.id {
-            var step = examination.moveStep(finding, "bring its keys to \(winner.name), then give way", move)
+            var step = examination.moveStep(finding, "move its keys to \(winner.name), then give way", move)
             // Two that do not know each other can claim the same slots for long, and who does not know has no say.
             let seers = examination.formed.filter { $0.nodes?[id] != nil }
             step.checks = seers.map { Condition($0.name, .slotsBelong(slots, to: id)) }
@@ -108,7 +108,7 @@ struct SettleOwners: Procedure {
     }
 
     private func bump(_ finding: Finding, _ node: NodeSample) -> RepairStep {
-        var step = RepairStep(finding, on: node, "a new config epoch, which all have to believe", risk: .disruptive)
+        var step = RepairStep(finding, on: node, "a new config epoch, which all nodes must accept", risk: .disruptive)
         step.run = .plain("CLUSTER", "BUMPEPOCH")
         return step
     }

@@ -19,7 +19,7 @@ struct ShareSlots: Procedure {
         let open = masters.contains { $0.nodes?.myself?.openSlots.isEmpty == false }
         guard !open, masters.count > 1 else {
             return ProcedureResult(
-                advice: open ? ["Slots stand open. Finish their moves first, then run rcdoctor fix again."] : []
+                advice: open ? ["Slots are open. Finish their moves first, then run rcdoctor fix again."] : []
             )
         }
         var result = ProcedureResult()

@@ -122,7 +122,7 @@ import Testing
             if scan.exit == 99 || scan.errors.contains("unshare") { return }
             #expect(scan.exit == 1 && scan.output.contains("config/unknown-directive"), "\(scan.text)")
             #expect(
-                scan.errors.contains("not remembered for fix") && scan.errors.contains("No space left on device"),
+                scan.errors.contains("not saved for fix") && scan.errors.contains("No space left on device"),
                 "\(scan.text)"
             )
             for option in ["--save \"$2/a.rcd\"", "--report json=\"$2/a.json\""] {

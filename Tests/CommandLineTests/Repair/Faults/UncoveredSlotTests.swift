@@ -51,7 +51,7 @@ extension RealClusters {
                 masters[2].freeze()
                 let fix = try await cluster.apply()
                 #expect(fix.exit == 1)
-                #expect(fix.output.contains("\(masters[2].name) can't be asked and may own them"))
+                #expect(fix.output.contains("\(masters[2].name) can't be queried and may own them"))
                 #expect(try cluster.view(of: masters[0]).nodes.allSatisfy { !$0.slots.contains(0) })
                 masters[2].thaw()
             }

@@ -76,7 +76,7 @@ extension RealClusters {
                 }
                 fix.process.signal(SIGINT)
                 let run = try await fix.end()
-                #expect(run.exit == 130 && run.text.contains("was called off"), "\(run.text)")
+                #expect(run.exit == 130 && run.text.contains("was cancelled"), "\(run.text)")
                 #expect(try cluster.members.map { try slots(of: $0, cluster) } == before)
                 #expect(try cluster.lostKeys(keys).isEmpty)
                 let jobs = try cluster.members.flatMap { try $0.ask("CLUSTER", "GETSLOTMIGRATIONS").array ?? [] }

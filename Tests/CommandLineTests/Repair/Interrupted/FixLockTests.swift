@@ -17,7 +17,7 @@ extension RealClusters {
                     #expect(fix.exit == 3)
                     #expect(
                         fix.errors.contains(
-                            "another rcdoctor fix is at work on this cluster: process 4711 on db7.example, since 2025-11-24T"
+                            "another rcdoctor fix is running on this cluster: process 4711 on db7.example, since 2025-11-24T"
                         ),
                         "\(fix.text)"
                     )

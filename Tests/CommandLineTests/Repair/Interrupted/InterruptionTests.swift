@@ -41,7 +41,7 @@ extension RealClusters {
                 scan.process.signal(SIGINT)
                 let run = try await scan.end()
                 #expect(run.exit == 130)
-                #expect(run.text.contains("the second look was interrupted"), "\(run.text)")
+                #expect(run.text.contains("the second check was interrupted"), "\(run.text)")
                 #expect(
                     run.text.contains("network/announce-bus-port-wrong") && !run.text.contains("ERROR"),
                     "\(run.text)"
@@ -54,7 +54,7 @@ extension RealClusters {
             try await withSlowRepair { cluster, repair in
                 let second = try await cluster.apply(password: password)
                 #expect(second.exit == 3)
-                #expect(second.errors.contains("another rcdoctor fix is at work on this cluster"), "\(second.text)")
+                #expect(second.errors.contains("another rcdoctor fix is running on this cluster"), "\(second.text)")
                 #expect(repair.process.isRunning, "the first one still waits for the link")
                 repair.process.signal(SIGKILL)
                 #expect(try await repair.end().exit == -Int(SIGKILL))
