@@ -1,4 +1,4 @@
-title: ACL users are not what the file says
+title: ACL users differ from the file
 severity: warning
 applies: ">=6.0"
 key: [node]
@@ -13,13 +13,13 @@ sql: |
   FROM (SELECT * FROM acl_difference AS a ORDER BY a.user, a.aspect) AS d
   LEFT JOIN config AS c ON c.node = d.node AND c.origin = 'live' AND c.name = 'aclfile' AND c.value <> ''
   GROUP BY d.node
-message: "{node:node} holds {users:plural(user)} otherwise than {file}: {what}"
-impact: "after the next restart those users are gone, back, or have other rights or passwords, while the other nodes go on as before"
+message: "{node:node} has {users:plural(user)} out of sync with {file}: {what}"
+impact: "after the next restart those users are gone, back, or have different permissions or passwords, while the other nodes are unchanged"
 explain: |
-  ACL SETUSER and ACL DELUSER change the running node only. At its start a node loads its users from the aclfile, or from the
-  lines user of its config file if it has no aclfile. ACL SAVE writes the first, CONFIG REWRITE the second; nothing does it
-  by itself, and nothing tells other nodes.
-  A user for replication that is only in memory is the worst of it: after the restart the replica is refused.
+  ACL SETUSER and ACL DELUSER change the running node only. At startup a node loads its users from the aclfile, or from the
+  user lines of its config file if it has no aclfile. ACL SAVE writes the first, CONFIG REWRITE the second; nothing does it
+  automatically, and nothing tells other nodes.
+  A replication user that is only in memory is the worst case: after the restart the replica is refused.
 explains: []
 evidence:
   - { source: "{node:node} ACL LIST", text: "{what}" }
@@ -31,7 +31,7 @@ references:
   - "redis/redis#9554"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"
 fix:
-  - title: "write the users down"
+  - title: "save the users"
     risk: safe
     procedure: keep-users
   - advice: |

@@ -1,4 +1,4 @@
-title: A user has other rights on one node than on the rest
+title: A user's permissions differ on one node
 severity: error
 applies: ">=6.0"
 key: [node, user]
@@ -40,7 +40,7 @@ sql: |
     -- Groups that share nothing but their Sentinels need not be alike.
     AND (SELECT COUNT(*) FROM node AS g JOIN member AS t ON t.node = g.node AND t.role = 'master' WHERE g.cluster_enabled = 0) < 2
 message: "user {user} is {how} on {node:node}: {nodes} of {asked} nodes agree on another state"
-impact: "clients of that user fail with NOPERM or WRONGPASS as soon as their keys, or a failover, lead them to this node"
+impact: "clients of that user fail with NOPERM or WRONGPASS as soon as their keys, or a failover, send them to this node"
 explain: |
   ACL users are not shared by the cluster. ACL SETUSER changes the node that it is sent to and no other: not the other
   masters, not even the node's own replicas. An application that logs in everywhere then works on most slots and fails on
@@ -55,7 +55,7 @@ evidence:
   - { source: "{node:node} ACL LIST", text: "user {user}: {how}" }
   - { source: "{example:node} ACL LIST", text: "user {user}: as on {nodes:plural(node)}" }
 falsepositives:
-  - "The user is being rolled out node by node at this moment."
+  - "The user is being rolled out node by node right now."
   - "The default user differs by its password only: that is password-differs-between-nodes."
 references:
   - "redis/redis#6738"
@@ -63,10 +63,10 @@ references:
   - "redis/redis#9554"
 fix:
   - advice: |
-      Take the right line from a node that has it (it holds hashes, no passwords), and replay it on {other}:
+      Copy the correct line from a node that has it (it holds hashes, not passwords), and replay it on {other}:
         redis-cli -u redis://{holder} ACL LIST
         redis-cli -u redis://{other} ACL SETUSER {user} reset RULES-OF-THAT-LINE
-      Then keep it over a restart, with the first where the node has an aclfile and the second where it has none:
+      Then persist it, with the first command if the node has an aclfile, otherwise the second:
         redis-cli -u redis://{other} ACL SAVE
         redis-cli -u redis://{other} CONFIG REWRITE
       If the user is not wanted anywhere: ACL DELUSER {user} on {holder}

@@ -18,7 +18,7 @@ sql: |
     CASE WHEN MIN(a.node) IS NOT NULL AND MAX(u.user) IS NULL
         THEN CASE WHEN MAX(n.uptime_seconds) < 86400 THEN 'there is no such user; one that was not saved is lost in a restart'
           ELSE 'there is no such user' END
-      WHEN MAX(u.is_on) = 0 THEN 'the user is switched off'
+      WHEN MAX(u.is_on) = 0 THEN 'the user is disabled'
       ELSE 'the password is wrong' END AS why,
     CASE WHEN MIN(a.node) IS NOT NULL AND MAX(u.user) IS NULL THEN l.node END AS without,
     CASE WHEN MAX(u.is_on) = 0 THEN l.node END AS off_on,
@@ -38,11 +38,11 @@ sql: |
   -- A person mistypes a password a few times; a program with an old one fails at every connect.
   HAVING SUM(l.count) >= 20
 message: "{client_host} can't log in to {node:node} as {user}: {why}"
-impact: "whatever runs there does not work, {failures:number} tries, the last {age_seconds:duration} ago; or somebody tries passwords"
+impact: "that client does not work: {failures:number} attempts, the last {age_seconds:duration} ago; or someone is guessing passwords"
 explain: |
-  ACL LOG keeps the last refusals with user, address and count. Twenty failures of one host within an hour are no typing
-  error: usually one instance of an application was not restarted after a change of passwords, or its user exists on some
-  nodes only, or was made with ACL SETUSER and never saved. If nobody knows the host, somebody is trying passwords.
+  ACL LOG keeps the last refusals with user, address and count. Twenty failures from one host within an hour are not a
+  typo: usually one instance of an application was not restarted after a password change, or its user exists on some
+  nodes only, or was created with ACL SETUSER and never saved. If nobody knows the host, somebody is guessing passwords.
 explains: []
 evidence:
   - { source: "{node:node} ACL LOG", text: "reason=auth, user {user}, {failures:number} times from {client_host}" }
@@ -55,12 +55,12 @@ references:
   - "https://redis.io/docs/latest/commands/acl-log/"
 fix:
   - advice: |
-      Make the user again, with the rights that it had, and keep it: ACL SAVE where there is an aclfile, else CONFIG REWRITE:
+      Recreate the user with its old permissions, and persist it: ACL SAVE if there is an aclfile, else CONFIG REWRITE:
         redis-cli -u redis://{without} ACL SETUSER {user} on '>PASSWORD' '~KEYS*' '&*' +@all -@dangerous
         redis-cli -u redis://{without} ACL SAVE         or CONFIG REWRITE
-      If the user is still needed, switch it on:
+      If the user is still needed, enable it:
         redis-cli -u redis://{off_on} ACL SETUSER {user} on
-      Look at who it is, and give that client the right password:
+      Identify the client and give it the right password:
         redis-cli -u redis://{strict} ACL LOG 20
       If nobody knows {client_host}, block it in the firewall.
 tests:
@@ -82,7 +82,7 @@ tests:
       acl_log: [{ node: "h:9001", reason: auth, user: shop, client_host: 10.0.0.7, count: 22, age_seconds: 1.0 }]
       collection: [{ node: "h:9001", collector: ACL LIST, status: ok }]
       acl_user: [{ node: "h:9001", origin: live, user: shop, is_on: 0 }]
-    expect: [{ node: "h:9001", off_on: "h:9001", why: the user is switched off }]
+    expect: [{ node: "h:9001", off_on: "h:9001", why: the user is disabled }]
   - name: somebody mistyped it, another ran a forbidden command, a third did so yesterday
     given:
       acl_log:

@@ -15,8 +15,8 @@ sql: |
   GROUP BY u.node, u.user
   -- One connection is an operator at work; a pool is an application.
   HAVING COUNT(*) >= 3
-message: "{node:node}: {kind} gives dangerous commands to clients: {what}"
-impact: "a stolen or mistaken client can crash the server, load code into it, or delete all data"
+message: "{node:node}: {kind} exposes dangerous commands to clients: {what}"
+impact: "a compromised or buggy client can crash the server, load code into it, or delete all data"
 explain: |
   The category @dangerous holds what no application needs: CONFIG, DEBUG, FLUSHALL, KEYS, MODULE, SHUTDOWN and the
   like. enable-debug-command and enable-module-command open the two worst of them to all clients (from 7.0 on they are off
@@ -35,7 +35,7 @@ fix:
   - advice: |
       For a user, on every node, then ACL SAVE or CONFIG REWRITE:
         redis-cli -u redis://{node} ACL SETUSER {login} -@dangerous
-      For a setting: remove it from the config file and restart the node; it can't be changed while it runs.
+      For a setting: remove it from the config file and restart the node; it can't be changed at runtime.
 tests:
   - name: DEBUG is open to all
     given: { config: [{ node: "h:9001", name: enable-debug-command, value: "yes", origin: live }] }

@@ -9,8 +9,8 @@ sql: |
   JOIN placement AS p ON p.node = n.node AND p.loopback = 0
   LEFT JOIN config AS m ON m.node = n.node AND m.name = 'protected-mode' AND m.origin = 'live'
   WHERE n.state = 'answered' AND n.auth_required = 0
-message: "{node:node} takes commands from the network without a password"
-impact: "whoever reaches that address can read and delete everything, change the configuration and write files as the server's user"
+message: "{node:node} accepts commands from the network without a password"
+impact: "anyone who reaches that address can read and delete everything, change the configuration and write files as the server's user"
 explain: |
   The default user has no password, and the node answered on an address that other machines can reach. Attackers scan whole
   networks for this: with CONFIG SET dir and SAVE, or a module, such a server becomes a shell on the machine.
@@ -24,8 +24,8 @@ evidence:
   - { node: node, config: requirepass }
   - { node: node, config: bind }
 falsepositives:
-  - "A laboratory on loopback addresses."
-  - "A network that nobody else is in, by plan: mute it with that reason."
+  - "A lab on loopback addresses."
+  - "A deliberately isolated network: mute it with that reason."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/"
 fix:
@@ -34,7 +34,7 @@ fix:
         1. on all nodes:  CONFIG SET masterauth PASSWORD
         2. on all nodes:  CONFIG SET requirepass PASSWORD
         3. on all nodes:  CONFIG REWRITE
-      Clients need the password from step 2 on. "rcdoctor scan" afterwards tells whether every replica can log in at
+      Clients need the password from step 2 on. "rcdoctor scan" then shows whether every replica can log in to
       every node that may become its master.
 tests:
   - name: an open node on the network

@@ -1,4 +1,4 @@
-title: A node takes another password than the rest
+title: A node's password differs from the rest
 severity: critical
 applies: ">=3.0"
 key: [node]
@@ -27,8 +27,8 @@ sql: |
     END AS how,
     CASE WHEN n.state IN ('wrong_password', 'no_password') THEN n.detail END AS answer,
     CASE
-      WHEN n.state = 'no_password' OR p.is_set > r.is_set THEN 'asks for a password, and other nodes ask for none'
-      ELSE 'does not take the same password as the other nodes'
+      WHEN n.state = 'no_password' OR p.is_set > r.is_set THEN 'requires a password, and other nodes do not'
+      ELSE 'does not accept the same password as the other nodes'
     END AS difference
   FROM member AS m
   JOIN node AS n ON n.node = m.node
@@ -44,11 +44,11 @@ sql: |
     -- Groups that share nothing but their Sentinels need not be alike.
     AND (SELECT COUNT(*) FROM node AS g JOIN member AS t ON t.node = g.node AND t.role = 'master' WHERE g.cluster_enabled = 0) < 2
 message: "{node:node} {difference}"
-impact: "clients fail as soon as they are redirected to or from this node, and replication between it and the others breaks at the next connect"
+impact: "clients fail as soon as they are redirected to or from this node, and replication between it and the others breaks at the next reconnect"
 explain: |
   Every node keeps its own password: CONFIG SET requirepass changes one node, not the cluster. Clients of a cluster are
   redirected from node to node and log in everywhere with the same password, so one deviating node fails them on its
-  share of the slots only. Replicas log in to their master with one masterauth, which must open every node.
+  share of the slots only. Replicas log in to their master with one masterauth, which must work on every node.
   The cluster bus uses no password, so the node is alive and CLUSTER NODES looks fine. Other tools call it down or say
   that its slots are not covered. That is wrong, and a "fix" that hands its slots to other masters loses its data.
   By hand: redis-cli with the usual password answers PONG on the other nodes. Here it answers WRONGPASS, "invalid
@@ -66,7 +66,7 @@ evidence:
   - { node: node, config: masterauth }
 falsepositives:
   - "All nodes have the same password, or none has one."
-  - "No password was given to rcdoctor and every node wants one: that says nothing about differences."
+  - "No password was given to rcdoctor and every node requires one: that says nothing about differences."
   - "The node has no password at all while the others have one: that is password-not-on-every-node."
   - "A node whose default user got its password by ACL shows an empty requirepass and still requires a password."
 references:
@@ -78,9 +78,9 @@ fix:
     risk: disruptive
     procedure: align-passwords
   - advice: |
-      If this node refuses the password that rcdoctor was given, rcdoctor needs the one it takes: name it with
-      --node-password {node}=FILE, where FILE holds it, and run fix again. Do not run redis-cli --cluster fix meanwhile: it takes the
-      node for lost and may give its slots away.
+      If this node refuses the password that rcdoctor was given, rcdoctor needs the one it accepts: pass it with
+      --node-password {node}=FILE, where FILE holds it, and run fix again. Do not run redis-cli --cluster fix meanwhile: it considers the
+      node lost and may reassign its slots.
       If nobody knows its password, stop the node, set requirepass and masterauth in its config file, and start it again.
 tests:
   - name: one of three masters was changed, and answers because rcdoctor knows its password

@@ -21,7 +21,7 @@ sql: |
   WHERE p.is_set = 0 AND r.is_set = 1 AND n.auth_required IS NOT 1
     -- Groups that share nothing but their Sentinels need not be alike.
     AND (SELECT COUNT(*) FROM node AS g JOIN member AS t ON t.node = g.node AND t.role = 'master' WHERE g.cluster_enabled = 0) < 2
-message: "{node:node} lets everybody in without a password, unlike the other nodes"
+message: "{node:node} accepts clients without a password, unlike the other nodes"
 impact: "clients that send the password are refused there, everybody else is not, and no node with a masterauth can replicate from it"
 explain: |
   CONFIG SET requirepass changes one node, not the cluster. Where it was set on the masters only, the replicas stay open:
@@ -39,7 +39,7 @@ evidence:
   - { node: node, config: masterauth }
 falsepositives:
   - "No node has a password."
-  - "The default user has its password from ACL SETUSER: requirepass is empty, and a password is wanted all the same."
+  - "The default user has its password from ACL SETUSER: requirepass is empty, and a password is still required."
   - "Most masters have no password and one node has one: that is password-differs-between-nodes, on that node."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/"

@@ -1,4 +1,4 @@
-title: A password is not what the config file says
+title: A password differs from the config file
 severity: warning
 applies: ">=3.0"
 key: [node, name]
@@ -8,7 +8,7 @@ sql: |
     CASE WHEN live.is_set = 0 THEN 'not set' WHEN written.is_set = 1 THEN 'another one' ELSE 'set' END AS running,
     CASE WHEN written.is_set = 1 THEN 'set' ELSE 'not set' END AS in_file,
     CASE WHEN live.is_set = 0 THEN 'the running server has none, the file has one'
-      WHEN written.is_set = 1 THEN 'the running server has another one than the file'
+      WHEN written.is_set = 1 THEN 'the running server and the file have different ones'
       ELSE 'only the running server has it' END AS what,
     live.is_set = 1 AND written.is_set = 0 AS is_new
   FROM config_difference AS d
@@ -16,12 +16,12 @@ sql: |
   JOIN secret AS live ON live.node = d.node AND live.name = d.name AND live.origin IS NULL
   JOIN secret AS written ON written.node = d.node AND written.name = d.name AND written.origin = r.origin
   WHERE d.secret = 1 AND d.name IN ('requirepass', 'masterauth')
-message: "the {name} of {node:node} changes with its next restart: {what}"
-impact: "after a restart clients or replicas are locked out, or everybody is let in; replication stops without a word"
+message: "the {name} of {node:node} changes at its next restart: {what}"
+impact: "after a restart clients or replicas are locked out, or anyone can connect; replication stops silently"
 explain: |
-  CONFIG SET requirepass and masterauth hold until the process ends. A node that restarts takes what its config file says,
-  while the others keep theirs: then the passwords of the cluster no longer fit together.
-  By hand: CONFIG GET on the running node beside the line of the file. rcdoctor compares the two without storing them.
+  CONFIG SET requirepass and masterauth last until the process exits. A node that restarts takes what its config file says,
+  while the others keep theirs: then the passwords of the cluster no longer match.
+  By hand: CONFIG GET on the running node versus the line in the file. rcdoctor compares the two without storing them.
 explains:
   - config/masterauth-missing-in-file
 evidence:
@@ -29,11 +29,11 @@ evidence:
   - { source: "{place}", text: "{name} {in_file}" }
 falsepositives:
   - "A password change is under way and the files are written last, or by other means."
-  - "The password comes with an option on the command line or from an aclfile; with an aclfile requirepass is not judged."
+  - "The password comes from an option on the command line or from an aclfile; with an aclfile requirepass is not checked."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/"
 fix:
-  - title: "write the passwords down"
+  - title: "persist the passwords"
     risk: safe
     procedure: keep-running
   - advice: |

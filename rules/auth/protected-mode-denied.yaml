@@ -1,4 +1,4 @@
-title: A node refuses everybody from outside by protected mode
+title: A node in protected mode refuses remote connections
 severity: error
 applies: ">=3.2"
 key: [node]
@@ -18,7 +18,7 @@ sql: |
   WHERE n.state = 'protected' OR c.target IS NOT NULL OR i.node IS NOT NULL
   GROUP BY n.node
 message: "{node:node} runs in protected mode and refuses connections from other machines"
-impact: "no client on another machine can use it, and no replica there can sync from it; the cluster bus goes on working"
+impact: "no client on another machine can use it, and no replica there can sync from it; the cluster bus keeps working"
 explain: |
   protected-mode is on by default: as long as the server has no bind directive and no password for the default user, it
   answers only connections from its own machine, with -DENIED for all others. The cluster bus is not
@@ -38,11 +38,11 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/"
 fix:
   - advice: |
-      On the machine of {node} itself, where the server answers, set passwords and keep them:
+      On the machine of {node} itself, where the server answers, set passwords and persist them:
         redis-cli -p PORT CONFIG SET masterauth PASSWORD
         redis-cli -p PORT CONFIG SET requirepass PASSWORD
         redis-cli -p PORT CONFIG REWRITE
-      Give the same two to all other nodes of the cluster.
+      Set the same two on all other nodes of the cluster.
 tests:
   - name: a member answers DENIED
     given:

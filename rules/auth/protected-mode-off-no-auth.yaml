@@ -14,19 +14,19 @@ sql: |
     AND b.value NOT IN ('127.0.0.1', '127.0.0.1 ::1', '127.0.0.1 -::1', '::1', 'localhost')
     AND NOT (b.value LIKE '127.%' AND b.value NOT LIKE '% %')
 message: "{node:node} has protected-mode no, no password, and listens on {bind}"
-impact: "the last guard against strangers is off: whoever reaches a listening address can run any command"
+impact: "the last safeguard is off: anyone who reaches a listening address can run any command"
 explain: |
   protected-mode makes a server without a password refuse connections from other machines. It is often switched off to get
   a replica or a container to connect, which trades a clear error for an open server. With a password for the default user
-  protected mode has no effect, and nothing speaks against leaving it on.
+  protected mode has no effect, and there is no harm in leaving it on.
 explains: []
 evidence:
   - { node: node, config: protected-mode }
   - { node: node, config: bind }
   - { node: node, config: requirepass }
 falsepositives:
-  - "A laboratory that listens on loopback only."
-  - "A container whose port is published to nobody but its own network."
+  - "A lab that listens on loopback only."
+  - "A container whose port is published only to its own network."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/"
 fix:

@@ -1,4 +1,4 @@
-title: A command that the doctor, or the cluster's own tools, need was renamed or taken away
+title: A command that rcdoctor or the cluster tools need was renamed or disabled
 severity: warning
 applies: ">=3.0"
 key: [node, what]
@@ -12,11 +12,11 @@ sql: |
     -- Elsewhere it is a way to protect a server, and what can't be seen for it is said anyway.
     AND n.cluster_enabled IS NOT 0
 message: "{node:node} does not know {what}, which its version has"
-impact: "redis-cli --cluster, operators and this doctor can't see or repair this node; some report it as missing"
+impact: "redis-cli --cluster, operators and rcdoctor can't see or repair this node; some report it as missing"
 explain: |
-  rename-command in the config file gives a command another name or takes it away. It was the way to protect dangerous
-  commands before users had rights of their own (ACL, 6.0 on). A renamed CLUSTER or CONFIG breaks every tool that has to
-  look after the cluster: redis-cli --cluster check calls such a node "not available" and its slots "not covered".
+  rename-command in the config file gives a command another name or disables it. It was the way to protect dangerous
+  commands before users had permissions (ACL, 6.0+). A renamed CLUSTER or CONFIG breaks every tool that manages
+  the cluster: redis-cli --cluster check calls such a node "not available" and its slots "not covered".
   With ACL the same protection needs no renaming: the application's user gets -@dangerous, and the tools keep a user
   that may do what they need.
 explains: []
@@ -24,14 +24,14 @@ evidence:
   - { source: "{node:node} {what}", text: "{detail}" }
 falsepositives:
   - "A server older than the command, which never had it."
-  - "A user who lacks the right: the refusal is NOPERM then."
+  - "A user who lacks the permission: the refusal is then NOPERM."
 references:
   - "redis/redis#14514"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"
 fix:
   - advice: |
       Remove the rename-command line from the config file of {node} and restart it, replicas first; it can't be changed
-      while the server runs. Give the applications' user -@dangerous instead:
+      at runtime. Give the applications' user -@dangerous instead:
         redis-cli -u redis://{node} ACL SETUSER APPLICATION -@dangerous
 tests:
   - name: CONFIG was taken away

@@ -33,7 +33,7 @@ auth-failure-burst:
   words:
     "there is no such user; one that was not saved is lost in a restart": 没有这个用户；没有保存的用户在重启后会丢失
     "there is no such user": 没有这个用户
-    "the user is switched off": 该用户已停用
+    "the user is disabled": 该用户已停用
     "the password is wrong": 密码错误
   impact: 那里的应用无法工作，已尝试 {failures:number} 次，最近一次在 {age_seconds:duration}前；也可能是有人在试密码
   explain: "ACL LOG 保存最近的拒绝记录，包括用户、地址和次数。同一台主机一小时内失败二十次，不会是输错密码：多半是修改密码后，应用有一个实例没有重启，用户只存在于部分节点，或者用 ACL SETUSER 创建后从未保存。如果没有人认识这台主机，就是有人在试密码。"
@@ -83,8 +83,8 @@ known-cve-version:
       撤销：把 - 换成 +。服务器程序是 {executable}：如果它来自发行版，看看该软件包是否已修复：
       >
   words:
-    "holes closed on 24 July 2026": 2026 年 7 月 24 日修复的漏洞
-    "a client that is logged in can take over the server": 已登录的客户端可以控制服务器
+    "vulnerabilities fixed on 24 July 2026": 2026 年 7 月 24 日修复的漏洞
+    "an authenticated client can take over the server": 已登录的客户端可以控制服务器
 password-differs-between-nodes:
   title: 某个节点的密码与其他节点不同
   message: "{node:node} {difference}"
@@ -96,8 +96,8 @@ password-differs-between-nodes:
       如果这个节点拒绝 rcdoctor 所用的密码，请把它接受的密码告诉 rcdoctor：用 --node-password {node}=FILE 指明，FILE 里是密码，然后再次执行 fix。期间不要运行 redis-cli --cluster fix：它会把这个节点当作丢失，并可能把它的槽分给别人。
       如果没有人知道它的密码，就停掉节点，在配置文件中设置 requirepass 和 masterauth，再启动它。
   words:
-    "asks for a password, and other nodes ask for none": 要求密码，而其他节点不要求
-    "does not take the same password as the other nodes": 接受的密码与其他节点不同
+    "requires a password, and other nodes do not": 要求密码，而其他节点不要求
+    "does not accept the same password as the other nodes": 接受的密码与其他节点不同
 password-not-on-every-node:
   title: 其他节点都有密码，而某个节点没有
   message: "{node:node} 不需要密码就放行所有人，与其他节点不同"
@@ -117,7 +117,7 @@ password-not-persisted:
       >
   words:
     "the running server has none, the file has one": 运行中的服务器没有密码，而文件中有
-    "the running server has another one than the file": 运行中的服务器与文件中的密码不同
+    "the running server and the file have different ones": 运行中的服务器与文件中的密码不同
     "only the running server has it": 只有运行中的服务器有密码
 protected-mode-denied:
   title: 某个节点因保护模式而拒绝所有外部连接
@@ -159,7 +159,7 @@ tls-certificate-expiring:
       （6.2 起；一次设置多项需 7.0 起。）查看它出示的证书：openssl s_client -connect {node}
   words:
     "has expired": 已过期
-    "ends soon": 即将到期
+    "expires soon": 即将到期
 tls-mismatch:
   title: 节点之间有的使用 TLS，有的不使用
   message: "{node:node} 的 {name} 为 {value}，{nodes:number} 个节点为 {usual}"
@@ -176,7 +176,7 @@ tls-refused:
   impact: 校验证书的客户端连不上；启用 tls-cluster 或 tls-replication 时，其他节点也连不上
   words:
     "its certificate has expired": 它的证书已过期
-    "its certificate comes from an authority that is not trusted here": 它的证书由这里不信任的机构签发
+    "its certificate is from a CA that is not trusted here": 它的证书由这里不信任的机构签发
     "its certificate is for another host": 它的证书属于另一台主机
     "it does not trust the certificate that the others accept": 它不信任其他节点接受的证书
     "the TLS handshake fails": TLS 握手失败

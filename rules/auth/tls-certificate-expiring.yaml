@@ -1,18 +1,18 @@
-title: A TLS certificate ends soon
+title: A TLS certificate expires soon
 severity: error
 applies: ">=6.0"
 key: [node]
 subjects: [node]
 sql: |
   SELECT c.node AS node, c.days_left AS days_left, c.valid_until AS valid_until,
-    CASE WHEN c.days_left < 0 THEN 'has expired' ELSE 'ends soon' END AS how
+    CASE WHEN c.days_left < 0 THEN 'has expired' ELSE 'expires soon' END AS how
   FROM certificate AS c
   -- A month is what it takes where certificates are ordered by hand; automatic renewal happens earlier.
   WHERE c.days_left < 30
 message: "the certificate of {node:node} {how}: it is valid until {valid_until}"
 impact: "from that moment clients that verify it can't connect, and with tls-cluster or tls-replication neither can the other nodes"
 explain: |
-  A certificate has an end, and nothing in the cluster warns about it. Links that are open stay open, so on the day itself
+  A certificate expires, and nothing in the cluster warns about it. Links that are open stay open, so on the day itself
   little happens: the trouble comes with each reconnect, restart and failover, node by node.
   A new certificate needs no restart from 6.2 on: put the files in place and set the directive again, then new
   connections use it.
@@ -20,19 +20,19 @@ explains: []
 evidence:
   - { source: "TLS handshake with {node:node}", text: "valid until {valid_until}, {days_left:plural(day)} left" }
 falsepositives:
-  - "The certificate is renewed by a program a few days before its end, by plan."
+  - "The certificate is renewed automatically a few days before it expires."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"
 fix:
   - advice: |
-      Put the new certificate and key where the old ones are, or beside them, and have the server read them:
+      Put the new certificate and key where the old ones are, or next to them, and have the server load them:
         redis-cli --tls -u rediss://{node} CONFIG SET tls-cert-file FILE tls-key-file FILE
         redis-cli --tls -u rediss://{node} CONFIG REWRITE
-      (6.2 on; several settings at once from 7.0 on.) Check what it shows: openssl s_client -connect {node}
+      (6.2+; several settings at once from 7.0 on.) Check what it serves: openssl s_client -connect {node}
 tests:
   - name: ten days left
     given: { certificate: [{ node: "h:9001", valid_until: "2026-12-03T00:00:00Z", days_left: 10 }] }
-    expect: [{ node: "h:9001", days_left: 10, how: ends soon }]
+    expect: [{ node: "h:9001", days_left: 10, how: expires soon }]
   - name: it has expired, and we came in with --insecure
     given: { certificate: [{ node: "h:9001", valid_until: "2026-11-21T00:00:00Z", days_left: -2 }] }
     expect: [{ how: has expired }]

@@ -1,4 +1,4 @@
-title: Some nodes speak TLS to each other and some do not
+title: Some nodes use TLS with each other and some do not
 severity: critical
 applies: ">=6.0"
 key: [node, name]
@@ -25,7 +25,7 @@ impact: "this node can't talk to the others on that channel: its links break at 
 explain: |
   tls-cluster decides whether the cluster bus uses TLS, tls-replication whether replicas speak TLS to their masters. There is
   no negotiation: a node that speaks TLS and one that does not cannot understand each other on that channel. Links that were
-  made before the change live on, so the break shows up with the next restart or network hiccup.
+  made before the change stay up, so the break shows up with the next restart or network hiccup.
   CLUSTER SLOTS also gives clients the port that fits this setting: a node in the wrong mode announces port 0 or the plain
   port, and clients with TLS can't connect.
 explains:
@@ -41,7 +41,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"
 fix:
   - advice: |
-      Make it the same on all nodes. If TLS is meant, and {node} has its certificate, key and CA configured:
+      Make it the same on all nodes. If TLS is intended, and {node} has its certificate, key and CA configured:
         redis-cli -u redis://{node} CONFIG SET {name} {usual}
         redis-cli -u redis://{node} CONFIG REWRITE
       Both settings need tls-port (or, for outgoing links, at least the certificates) on that node.

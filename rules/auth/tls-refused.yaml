@@ -7,7 +7,7 @@ sql: |
   SELECT c.target AS node, c.purpose AS purpose, c.rung AS rung, c.result AS result, c.source AS source, c.text AS text,
     CASE c.result
       WHEN 'tls_expired' THEN 'its certificate has expired'
-      WHEN 'tls_untrusted' THEN 'its certificate comes from an authority that is not trusted here'
+      WHEN 'tls_untrusted' THEN 'its certificate is from a CA that is not trusted here'
       WHEN 'tls_wrong_name' THEN 'its certificate is for another host'
       WHEN 'tls_distrusts' THEN 'it does not trust the certificate that the others accept'
       ELSE CASE WHEN c.text LIKE '%speaks TLS only%' THEN 'it speaks TLS only, unlike the others' ELSE 'the TLS handshake fails' END
@@ -17,11 +17,11 @@ sql: |
     AND EXISTS (SELECT 1 FROM node AS n WHERE n.state = 'answered')
     -- That Sentinels don't speak TLS is a finding of its own.
     AND NOT EXISTS (SELECT 1 FROM broken_contact AS w WHERE w.purpose = 'watch' AND w.target = c.target)
-message: "no connection with {node:node}: {how}"
+message: "no connection to {node:node}: {how}"
 impact: "clients that verify certificates can't connect; with tls-cluster or tls-replication neither can the other nodes"
 explain: |
-  The same certificates and options open the other nodes, so it is this node that differs: an expired certificate, one that was renewed by
-  another authority, or an old tls-ca-cert-file that does not know the new authority. Open connections live on, so the node drops out of
+  The same certificates and options work on the other nodes, so it is this node that differs: an expired certificate, one that was renewed by
+  another CA, or an old tls-ca-cert-file that does not know the new CA. Open connections stay up, so the node drops out of
   the cluster link by link.
   By hand: openssl s_client -connect HOST:PORT -CAfile CA shows the certificate and what is wrong with it.
 explains:
@@ -42,9 +42,9 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"
 fix:
   - advice: |
-      Put the right files in place on that machine, both authorities in one file while certificates change, and have the server read them:
+      Put the right files in place on that machine, both CAs in one file during a rotation, and have the server load them:
         redis-cli --tls -u rediss://{node} CONFIG SET tls-cert-file FILE tls-key-file FILE tls-ca-cert-file FILE
-      (from its own machine, or by a restart, if it lets nobody in).
+      (from its own machine, or by a restart, if it refuses all clients).
 tests:
   - name: an expired certificate
     given:

@@ -1,4 +1,4 @@
-title: The user of this scan may not ask everything
+title: The user for this scan lacks permissions
 severity: notice
 applies: ">=6.0"
 key: [what]
@@ -9,12 +9,12 @@ sql: |
   JOIN node AS n ON n.node = c.node AND n.state = 'answered'
   WHERE c.status = 'denied'
   GROUP BY c.collector
-message: "{what} was refused on {nodes:plural(node)}: rules that need it could not look"
-impact: "what these commands would have shown stays unknown; the rules concerned are listed as not evaluated"
+message: "{what} was refused on {nodes:plural(node)}: rules that need it could not run"
+impact: "what these commands would have shown stays unknown; the affected rules are listed as not evaluated"
 explain: |
-  The user that rcdoctor logged in as lacks a right. That is not a fault of the cluster, but a clean report then means less
-  than it seems. The rights that rcdoctor needs are all for reading; the end of the report prints the one ACL line that
-  gives them.
+  The user that rcdoctor logged in as lacks a permission. That is not a fault of the cluster, but a clean report then means less
+  than it seems. The permissions that rcdoctor needs are all read-only; the end of the report prints the one ACL line that
+  grants them.
 explains: []
 evidence:
   - { source: "{node:node} {what}", text: "{detail}" }
@@ -23,7 +23,7 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"
 fix:
-  - advice: "Give the user the ACL line that stands at the end of the report, on every node, then ACL SAVE or CONFIG REWRITE."
+  - advice: "Give the user the ACL line at the end of the report, on every node, then ACL SAVE or CONFIG REWRITE."
 tests:
   - name: CONFIG GET is refused on two nodes
     given:

@@ -1,4 +1,4 @@
-title: Clients are sent to and fro between two nodes of an open slot
+title: Clients bounce between the two nodes of an open slot
 severity: warning
 applies: ">=6.2"
 for: cluster
@@ -13,12 +13,12 @@ sql: |
   WHERE e.error IN ('ASK', 'TRYAGAIN')
   GROUP BY e.node
   HAVING SUM(COALESCE(r.per_second, e.per_second)) > 10
-message: "{node:node} answers {per_second:plural(request)} a second with ASK or TRYAGAIN ({open_slots:plural(slot)} open)"
-impact: "each takes another round trip; TRYAGAIN fails until the slot is closed, since the keys of one command lie on both nodes"
+message: "{node:node} answers {per_second:plural(request)} per second with ASK or TRYAGAIN ({open_slots:plural(slot)} open)"
+impact: "each takes another round trip; TRYAGAIN fails until the slot is closed, since the keys of one command are split across both nodes"
 explain: |
-  While a slot moves, its keys lie partly here, partly there. A key that is gone already is answered with ASK: try there, this once. A command
-  with several keys of which some have moved gets TRYAGAIN. In a reshard that goes on this lasts moments for each slot. If
-  it lasts for minutes, the mover is gone and the slot stands open.
+  While a slot moves, its keys are split between two nodes. A key that has already moved is answered with ASK: try there, this once. A command
+  with several keys of which some have moved gets TRYAGAIN. In a running reshard this lasts moments for each slot. If
+  it lasts for minutes, the migrating tool is gone and the slot is left open.
   By hand: errorstat_ASK and errorstat_TRYAGAIN in INFO errorstats twice, CLUSTER NODES shows the open slot in brackets.
 explains: []
 evidence:
@@ -26,12 +26,12 @@ evidence:
   - { node: node, info: errorstat_TRYAGAIN }
 falsepositives:
   - "A reshard that makes progress: it is over soon."
-  - "An old story: only what happens now counts."
+  - "Past errors: only what happens now counts."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Bring the move to an end, or take it back; rcdoctor fix does so where it finds an interrupted one:
+      Finish the migration or undo it; rcdoctor fix does so where it finds an interrupted one:
         redis-cli --cluster fix {node}
 tests:
   - name: a slot that stands open

@@ -18,19 +18,19 @@ sql: |
     AND s.command NOT IN ('keys', 'scan', 'eval', 'evalsha', 'fcall', 'cluster|nodes', 'cluster|slots', 'cluster|shards', 'monitor')
   GROUP BY s.node, s.kind, s.command
 message: "{node:node} has very large keys: {what}, {keys} of them, the largest with {size:number} {unit} or more"
-impact: "reading, deleting, expiring or moving such a key stops the node; a reshard that meets it times out, and one slot can't be split"
+impact: "reading, deleting, expiring or moving such a key blocks the node; a reshard that reaches it times out, and one slot can't be split"
 explain: |
   A key lives in one slot of one node, however large it grows, and most commands touch all of it. DEL frees element by element,
-  MIGRATE sends it in one piece while both nodes stand still, a replica's buffer must hold it whole.
-  Redis 8.0 on counts keys by size (INFO keysizes), Valkey 8.1 on logs large requests and replies (COMMANDLOG). For other versions
-  redis-cli --bigkeys and --memkeys look at all keys, best on a replica.
+  MIGRATE sends it in one piece while both nodes are blocked, a replica's buffer must hold it whole.
+  Redis 8.0+ counts keys by size (INFO keysizes), Valkey 8.1+ logs large requests and replies (COMMANDLOG). For other versions
+  redis-cli --bigkeys and --memkeys look at all keys, ideally on a replica.
 explains:
   - clients/slow-commands
   - slots/migrate-big-key-stall
 evidence:
   - { source: "{node:node} INFO keysizes or COMMANDLOG GET", text: "{what}: {keys}, up to {size} {unit}" }
 falsepositives:
-  - "Large strings that are written once and read seldom do little harm."
+  - "Large strings that are written once and rarely read do little harm."
 references:
   - "redis/redis#6999"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"

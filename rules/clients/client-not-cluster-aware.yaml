@@ -1,4 +1,4 @@
-title: A client asks the wrong node again and again
+title: A client keeps asking the wrong node
 severity: error
 applies: ">=6.2"
 for: cluster
@@ -18,8 +18,8 @@ sql: |
       WHEN r.node IS NOT NULL THEN r.per_second > 10 AND r.difference * 20 > COALESCE(c.difference, 0)
       ELSE e.per_second > 10 AND e.count * 20 > a.commands
     END
-message: "{node:node} redirects {per_second:plural(request)} a second with MOVED"
-impact: "each such request takes two round trips and a new connection, or fails if the client does not know MOVED at all"
+message: "{node:node} redirects {per_second:plural(request)} per second with MOVED"
+impact: "each such request takes two round trips and a new connection, or fails if the client does not handle MOVED at all"
 explain: |
   A cluster client keeps a map of slots and asks the right node at once; MOVED tells it that the map is old, and it fetches a new one. So
   after a reshard or failover there is a handful of MOVED and then silence. A steady stream means a client without cluster support,
@@ -30,18 +30,18 @@ evidence:
   - { node: node, info: errorstat_MOVED }
   - { node: node, info: total_commands_processed }
 falsepositives:
-  - "Some seconds after a reshard or a failover: this rule looks twice."
-  - "An old story: the counter runs from the start, and only what happens now counts."
+  - "Some seconds after a reshard or a failover: this rule checks twice."
+  - "Past errors: the counter runs from startup, and only what happens now counts."
 references:
   - "StackExchange/StackExchange.Redis#248"
   - "redis/go-redis#917"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      See who it is; the library's name stands in lib-name (7.2 on):
+      Identify the client; the library name is in lib-name (7.2+):
         redis-cli -u redis://{node} CLIENT LIST TYPE normal
-      Use the cluster class of the library (RedisCluster, JedisCluster, NewClusterClient, …), redis-cli -c, and give its user the
-      right to ask for the map: ACL SETUSER NAME +cluster|slots +cluster|shards +cluster|nodes
+      Use the cluster class of the library (RedisCluster, JedisCluster, NewClusterClient, …), redis-cli -c, and allow its user to fetch the
+      slot map: ACL SETUSER NAME +cluster|slots +cluster|shards +cluster|nodes
 tests:
   - name: a benchmark without cluster mode
     given:

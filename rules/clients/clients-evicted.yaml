@@ -1,4 +1,4 @@
-title: A node cuts off clients because they use too much memory
+title: A node disconnects clients because they use too much memory
 severity: error
 applies: ">=7.0"
 key: [node]
@@ -12,8 +12,8 @@ sql: |
   WHERE i.field = 'evicted_clients' AND i.value <> '0'
     -- Now, or more than one a minute since the start.
     AND (r.difference > 0 OR CAST(i.value AS INTEGER) * 60 > n.uptime_seconds)
-message: "{node:node} has cut off {evicted:plural(client)}: together they use more than maxmemory-clients allows"
-impact: "these clients lose their connection in the middle of their work, connect again and are cut off again"
+message: "{node:node} has disconnected {evicted:plural(client)}: together they use more than maxmemory-clients allows"
+impact: "these clients lose their connection mid-operation, reconnect and are disconnected again"
 explain: |
   maxmemory-clients limits the memory of all connections together: unread answers, unfinished requests, tracking tables. Above it the
   server closes those that use most. That protects the data from a few greedy clients; set too low it hits everybody.
@@ -25,12 +25,12 @@ evidence:
   - { node: node, info: evicted_clients }
   - { node: node, config: maxmemory-clients }
 falsepositives:
-  - "A few greedy clients long ago: the counter runs from the start."
+  - "A few greedy clients long ago: the counter runs from startup."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
   - advice: |
-      See who uses the memory (tot-mem), and repair that client, or raise the limit; 5% means a share of maxmemory:
+      See who uses the memory (tot-mem), and fix that client, or raise the limit; 5% means a share of maxmemory:
         redis-cli -u redis://{node} CLIENT LIST
         redis-cli -u redis://{node} CONFIG SET maxmemory-clients 5%
 tests:

@@ -38,16 +38,16 @@ sql: |
       AND r.timeout_ms > (SELECT MAX(o.node_timeout_ms) FROM node AS o WHERE o.state = 'answered') / 2 + 1500
   )
   SELECT t.node AS node, t.actions AS actions, t.seconds AS seconds, SUM(t.waiting) AS waiting,
-    CASE t.actions WHEN 'write' THEN 'writes wait' ELSE 'everything waits' END AS effect
+    CASE t.actions WHEN 'write' THEN 'writes are blocked' ELSE 'all commands are blocked' END AS effect
   FROM (SELECT * FROM told UNION ALL SELECT * FROM seen UNION ALL SELECT * FROM tried UNION ALL SELECT * FROM silent) AS t
   GROUP BY t.node
 message: "clients of {node:node} are paused: {effect}"
-impact: "requests hang until the pause ends or the client gives up; the cluster bus goes on, so nobody takes over"
+impact: "requests hang until the pause ends or the client gives up; the cluster bus still works, so there is no failover"
 explain: |
-  CLIENT PAUSE makes the server put requests aside: all of them, or writes only (6.2 on). Tools for failovers and migrations use it and may
-  die before they lift it; a pause with a long timeout then stays. Valkey 8.1 says so in INFO clients; elsewhere it shows by clients that
-  are blocked in a command which never blocks, or by a node that answers its peers and nobody else.
-  By hand: paused_reason in INFO clients, CLIENT LIST with flag b beside cmd=set.
+  CLIENT PAUSE makes the server hold requests: all of them, or writes only (6.2+). Tools for failovers and migrations use it and may
+  die before they lift it; a pause with a long timeout then stays. Valkey 8.1 says so in INFO clients; elsewhere it shows as clients that
+  are blocked in a command which never blocks, or as a node that answers its peers and nobody else.
+  By hand: paused_reason in INFO clients, CLIENT LIST with flag b and cmd=set.
 explains:
   - topology/node-unresponsive
   - replication/replica-lagging
@@ -67,13 +67,13 @@ fix:
     risk: safe
     procedure: end-pause
   - advice: |
-      End the pause, on 6.2 and later (a pause of everything lets CLIENT UNPAUSE wait as well before 7.0; then only its end helps):
+      End the pause, on 6.2 and later (before 7.0 a full pause also blocks CLIENT UNPAUSE, so you must wait it out):
         redis-cli -u redis://{node} CLIENT UNPAUSE
 tests:
   - name: writes are paused, and nobody has tried one yet
     given:
       probe: [{ kind: pause, node: "h:9001", result: write }]
-    expect: [{ node: "h:9001", effect: writes wait, waiting: 0 }]
+    expect: [{ node: "h:9001", effect: writes are blocked, waiting: 0 }]
   - name: it says so itself
     given: { client_load: [{ node: "h:9001", paused_reason: client_pause, paused_actions: write, paused_ms: 90000 }] }
     expect: [{ node: "h:9001", actions: write, seconds: 90 }]
@@ -82,13 +82,13 @@ tests:
       client:
         - { node: "h:9001", kind: normal, flags: b, command: set }
         - { node: "h:9001", kind: normal, flags: b, command: set }
-    expect: [{ node: "h:9001", waiting: 2, effect: writes wait }]
+    expect: [{ node: "h:9001", waiting: 2, effect: writes are blocked }]
   - name: it answers its peers and not us
     given:
       node: [{ node: "h:9001", state: unresponsive }, { node: "h:9002", state: answered, node_timeout_ms: 2000 }]
       member: [{ node: "h:9001", fail_votes: 0, pfail_votes: 0, disconnected_votes: 0, observers: 5 }]
       run: [{ kind: live, timeout_ms: 5000 }]
-    expect: [{ node: "h:9001", effect: everything waits }]
+    expect: [{ node: "h:9001", effect: all commands are blocked }]
   - name: a manual failover, clients that wait by themselves, no pause
     given:
       client_load:

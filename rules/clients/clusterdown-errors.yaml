@@ -15,24 +15,24 @@ sql: |
   SELECT COUNT(*) AS nodes, SUM(r.count) AS count, MIN(r.node) AS node, SUM(r.state = 'fail') AS failed
   FROM refusing AS r
   HAVING COUNT(*) > 0
-message: "{nodes:plural(node)} answer clients with CLUSTERDOWN, for example {node:node} ({count:number} times since the start)"
-impact: "requests fail; with cluster-require-full-coverage yes, the default, one slot that is not served stops all of them"
+message: "{nodes:plural(node)} answer clients with CLUSTERDOWN, for example {node:node} ({count:number} times since startup)"
+impact: "requests fail; with cluster-require-full-coverage yes, the default, one unserved slot stops all of them"
 explain: |
   A node answers CLUSTERDOWN when its own view says that the cluster is down: a slot has no owner, the owner of a slot is marked fail
   and not replaced (with full coverage required), or it sees less than half of the masters. Right after a start a node says so
-  for two seconds too. The counter proves that clients met it.
+  for two seconds too. The counter proves that clients got it.
   By hand: errorstat_CLUSTERDOWN in INFO errorstats, cluster_state in CLUSTER INFO.
 explains: []
 evidence:
   - { node: node, info: errorstat_CLUSTERDOWN }
   - { source: "CLUSTER INFO", text: "cluster_state:fail on {failed} of these nodes" }
 falsepositives:
-  - "Of the past: the cluster is up and nobody is refused any more (the counter runs from the start)."
+  - "In the past: the cluster is up and nobody is refused any more (the counter runs from startup)."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Repair what the other findings say about slots and masters; this one goes with it. See each node's view:
+      Repair the other findings about slots and masters; this one then clears. See each node's view:
         redis-cli --cluster call {node} CLUSTER INFO
 tests:
   - name: two nodes are down in their own view and were asked

@@ -1,4 +1,4 @@
-title: Clients are answered with errors all the time
+title: Clients keep getting error replies
 severity: error
 applies: ">=6.2"
 key: [node, error]
@@ -7,27 +7,27 @@ confirm: 2s
 sql: |
   WITH known(error, meaning) AS (
     VALUES
-      ('WRONGTYPE', 'the key holds another type than the command works on'),
-      ('EXECABORT', 'a transaction was given up, because a command in it was refused'),
+      ('WRONGTYPE', 'the key holds the wrong type for the command'),
+      ('EXECABORT', 'a transaction was aborted because a command in it was refused'),
       ('NOGROUP', 'a stream or its consumer group does not exist (any more)'),
-      ('BUSYGROUP', 'a consumer group is created that exists already'),
-      ('NOPROTO', 'the client wants a protocol version that the server does not speak'),
-      ('UNBLOCKED', 'a blocked client was released by force'),
-      ('DENIED', 'protected mode turns clients from other machines away'),
+      ('BUSYGROUP', 'the consumer group to create already exists'),
+      ('NOPROTO', 'the client requests a protocol version that the server does not support'),
+      ('UNBLOCKED', 'a blocked client was forcibly unblocked'),
+      ('DENIED', 'protected mode rejects clients from other machines'),
       ('MISCONF', 'it can''t save its data and refuses writes'),
       ('NOREPLICAS', 'too few replicas are in sync for a write'),
       ('MASTERDOWN', 'a replica without its master refuses reads'),
       ('OOM', 'its memory limit is reached'),
-      ('NOPERM', 'the user lacks a right'),
+      ('NOPERM', 'the user lacks a permission'),
       ('ERR', 'the command does not exist here, or its arguments are wrong')
   )
   SELECT r.node AS node, k.error AS error, CASE
       WHEN k.error <> 'ERR' THEN k.meaning
-      WHEN f.command IN ('select', 'move', 'swapdb') THEN 'clients ask for a database that is not there; a cluster has number 0 only, unless set otherwise'
+      WHEN f.command IN ('select', 'move', 'swapdb') THEN 'clients select a database that does not exist; a cluster has only database 0, unless set otherwise'
       WHEN f.command LIKE 'fcall%' THEN 'the function is not loaded there'
       WHEN f.command IN ('auth', 'hello') THEN 'clients send a password, and none is set'
       WHEN f.command LIKE 'eval%' THEN 'a script fails'
-      WHEN f.command IS NOT NULL THEN 'its arguments do not fit the command or the value'
+      WHEN f.command IS NOT NULL THEN 'its arguments are invalid for the command or the value'
       ELSE k.meaning END AS meaning,
     COALESCE(UPPER(REPLACE(f.command, '|', ' ')), 'clients') AS asked, CAST(r.difference AS INTEGER) AS now, r.window_ms AS window_ms, e.count AS count,
     f.command AS command
@@ -50,21 +50,21 @@ sql: |
     AND CASE WHEN r.window_ms < 1000 THEN r.difference > 0 OR e.per_second > 0.5
     ELSE r.difference >= CASE k.error WHEN 'ERR' THEN 10 ELSE 5 END END
 message: "{node:node} answers {asked} with {error}: {meaning}"
-impact: "whatever these clients want does not happen, and many programs only log it"
+impact: "these requests fail, and many applications only log it"
 explain: |
-  Each error names its reason by its first word. Servers count them (INFO errorstats), and which commands fail most
-  (INFO commandstats). A rise while rcdoctor looks means that it goes on now.
+  Each error names its reason in its first word. Servers count them (INFO errorstats), and which commands fail most
+  (INFO commandstats). A rise during the scan means it is still happening.
 explains: []
 evidence:
   - { source: "{node:node} INFO errorstats", text: "errorstat_{error}:count={count}, {now:number} of them within {window_ms:number} ms" }
   - { source: "{node:node} INFO commandstats", text: "fails most: {command}" }
 falsepositives:
-  - "A program that tries whether something exists, and expects the error."
+  - "A program that tests whether something exists, and expects the error."
 references:
   - "https://redis.io/docs/latest/commands/info/"
 fix:
   - advice: |
-      See which client sends what, for a second:
+      Watch for a second which client sends what:
         redis-cli -u redis://{node} MONITOR | head -1000
         redis-cli -u redis://{node} CLIENT LIST
 tests:
@@ -90,7 +90,7 @@ tests:
       rate: [{ node: "h:1", name: errorstat_ERR, difference: 40, per_second: 20, window_ms: 2000 }]
       error_stat: [{ node: "h:1", error: ERR, count: 900 }]
       command_stat: [{ node: "h:1", command: select, calls: 890, failed: 890, rejected: 0 }, { node: "h:1", command: get, calls: 890, failed: 20, rejected: 0 }]
-    expect: [{ node: "h:1", asked: SELECT, meaning: "clients ask for a database that is not there; a cluster has number 0 only, unless set otherwise" }]
+    expect: [{ node: "h:1", asked: SELECT, meaning: "clients select a database that does not exist; a cluster has only database 0, unless set otherwise" }]
   - name: a mistake by hand
     given:
       rate: [{ node: "h:1", name: errorstat_WRONGTYPE, difference: 1, per_second: 0.5, window_ms: 2000 }]

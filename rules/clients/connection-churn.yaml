@@ -24,18 +24,18 @@ sql: |
     END
     -- Replicas that are turned away come again at once; what turns them away is a finding of its own.
     AND a.node NOT IN (SELECT l.master FROM replica_link AS l WHERE l.status = 'down')
-message: "{node:node} takes {per_second:plural(new connection)} a second, for few commands each"
+message: "{node:node} accepts {per_second:plural(new connection)} per second, for few commands each"
 impact: "making a connection costs more than a command, with TLS a hundred times more; ports and file descriptors run out"
 explain: |
-  Clients should keep their connections. A new one for each request (scripts, PHP without pconnect, functions in the cloud, a pool that
+  Clients should keep their connections. A new one for each request (scripts, PHP without pconnect, cloud functions, a pool that
   is too small or closes too soon, health checks that are too eager) makes the node accept, log in and close instead of serving.
-  By hand: total_connections_received beside total_commands_processed in INFO stats, twice.
+  By hand: total_connections_received versus total_commands_processed in INFO stats, twice.
 explains: []
 evidence:
   - { node: node, info: total_connections_received }
   - { node: node, info: total_commands_processed }
 falsepositives:
-  - "A burst when an application starts: this rule looks twice."
+  - "A burst when an application starts: this rule checks twice."
   - "Health checks and this scan: a few connections a second."
 references:
   - "redis/redis#5699"

@@ -1,4 +1,4 @@
-title: The main thread of a node has no time left
+title: The main thread of a node is saturated
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -32,12 +32,12 @@ sql: |
     AND c.duration_us = (SELECT MAX(o.duration_us) FROM command_stat AS o WHERE o.node = s.node)
   WHERE s.used > 0.9
   GROUP BY s.node
-message: "the main thread of {node:node} is busy for {percent} % of the time ({commands_per_second:plural(command)} a second), most of it with {command}"
-impact: "every client waits in line; pings of the cluster bus do too, and the others may suspect the node"
+message: "the main thread of {node:node} is busy {percent} % of the time ({commands_per_second:plural(command)} per second), mostly with {command}"
+impact: "all clients wait, as do cluster bus pings, and the others may suspect the node"
 explain: |
-  All commands run in one thread, on one processor. When that is full, more clients only wait longer. Few expensive commands do it as
+  All commands run in one thread, on one processor. When that is saturated, more clients only wait longer. A few expensive commands do it as
   well as many cheap ones; commands_per_second tells which. I/O threads take over reading and writing, not the commands.
-  By hand: used_cpu_user_main_thread and used_cpu_sys_main_thread in INFO cpu twice (6.2 on), top -H on the host.
+  By hand: used_cpu_user_main_thread and used_cpu_sys_main_thread in INFO cpu twice (6.2+), top -H on the host.
 explains:
   - topology/node-slow
   - clients/slow-commands
@@ -47,13 +47,13 @@ evidence:
   - { node: node, info: used_cpu_sys_main_thread }
   - { node: node, info: instantaneous_ops_per_sec }
 falsepositives:
-  - "A moment's burst: this rule looks at two seconds."
+  - "A brief burst: this rule looks at two seconds."
   - "Other threads or a child that saves: they are not counted."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice: |
-      See what the time goes for (usec_per_call, usec), then lighten those commands, move slots to other masters, or read from replicas:
+      See where the time goes (usec_per_call, usec), then optimize those commands, move slots to other masters, or read from replicas:
         redis-cli -u redis://{node} INFO commandstats
         redis-cli -u redis://{node} SLOWLOG GET 20
         redis-cli --cluster reshard {node}

@@ -1,4 +1,4 @@
-title: Clients use keys of different slots in one command
+title: Clients use keys from different slots in one command
 severity: warning
 applies: ">=6.2"
 for: cluster
@@ -11,25 +11,25 @@ sql: |
   LEFT JOIN rate AS r ON r.node = e.node AND r.name = 'errorstat_CROSSSLOT'
   -- Ten and more, and one each minute or one just now.
   WHERE e.error = 'CROSSSLOT' AND e.count >= 10 AND (e.count * 60 > n.uptime_seconds OR r.difference > 0)
-message: "{node:node} has refused {count:plural(command)} in {uptime_seconds:duration} because their keys lie in different slots"
-impact: "these requests fail, always: it is a fault of the application, not of the cluster"
+message: "{node:node} has refused {count:plural(command)} in {uptime_seconds:duration} because their keys are in different slots"
+impact: "these requests always fail: the bug is in the application, not the cluster"
 explain: |
-  A command with several keys (MGET, SUNION, RENAME, a transaction, a script) runs on one node, so all its keys must lie in one slot.
-  Of a key with braces only the part between the first pair is hashed (a hash tag), so that keys which share it go together.
-  Applications that were written for one server meet this after the move to a cluster.
+  A command with several keys (MGET, SUNION, RENAME, a transaction, a script) runs on one node, so all its keys must be in one slot.
+  In a key with braces only the part between the first pair is hashed (a hash tag), so that keys which share it go together.
+  Applications that were written for one server hit this after the move to a cluster.
   By hand: errorstat_CROSSSLOT in INFO errorstats, CLUSTER KEYSLOT for each key.
 explains: []
 evidence:
   - { node: node, info: errorstat_CROSSSLOT }
 falsepositives:
-  - "A few while something was tried out."
+  - "A few during testing."
 references:
   - "redis/redis#7154"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
       Give keys that belong together a common hash tag, or send one command for each key (cluster clients do that for MGET and DEL
-      if asked). Which commands fail, from 6.2 on, rejected_calls of:
+      if asked). Since 6.2, rejected_calls shows which commands fail:
         redis-cli -u redis://{node} INFO commandstats
 tests:
   - name: a hundred in half an hour

@@ -1,4 +1,4 @@
-title: One command stopped a node for so long that the cluster noticed
+title: A command blocked a node long enough for the cluster to notice
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -19,12 +19,12 @@ sql: |
   JOIN node AS n ON n.node = s.node
   WHERE s.age_seconds <= 3600 AND s.ms * 2 >= n.node_timeout_ms
   GROUP BY s.node
-message: "{node:node} stood still for {longest_ms:number} ms, {age_seconds:duration} ago: {what}; the node timeout is {node_timeout_ms:number} ms"
+message: "{node:node} was blocked for {longest_ms:number} ms, {age_seconds:duration} ago: {what}; the node timeout is {node_timeout_ms:number} ms"
 impact: "nobody was served meanwhile; with cluster-node-timeout {node_timeout_ms:number} ms that is enough for the others to suspect it and to start a failover"
 explain: |
-  One thread serves all clients and the cluster bus. While a command runs nothing else does, pings of the others included. A node
+  One thread serves all clients and the cluster bus. While a command runs nothing else does, pings from the others included. A node
   that is silent for cluster-node-timeout is marked fail by a majority, and its replica takes over; when the command is done the node
-  comes back as a replica, and writes that it took last are lost.
+  comes back as a replica, and its last writes are lost.
   Commands that can do that: KEYS, FLUSHALL without ASYNC, DEL of a huge key, SORT, SUNION, LRANGE 0 -1 of long lists, long scripts.
   By hand: SLOWLOG GET (the third field, in microseconds), LATENCY LATEST, and "fail" in the log of the others at that time.
 explains:
@@ -37,20 +37,20 @@ explains:
   - clients/latency-monitor-off
   - clients/lazyfree-off
 evidence:
-  - { source: "{node:node} SLOWLOG GET, LATENCY LATEST", text: "{what} took {longest_ms} ms, {age_seconds:duration} ago; {times} such in the last hour" }
+  - { source: "{node:node} SLOWLOG GET, LATENCY LATEST", text: "{what} took {longest_ms} ms, {age_seconds:duration} ago; {times} like it in the last hour" }
   - { node: node, config: cluster-node-timeout }
 falsepositives:
-  - "An hour and longer ago."
+  - "It was an hour or more ago."
   - "Blocking commands (BLPOP, XREAD BLOCK): waiting is not running, and SLOWLOG does not list it."
 references:
   - "redis/redis#2820"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice: |
-      See who sent it, and take the command away from users that do not need it (6.0 on):
+      See who sent it, and revoke the command from users that do not need it (6.0+):
         redis-cli -u redis://{node} SLOWLOG GET 10
         redis-cli -u redis://{node} ACL SETUSER NAME -@dangerous
-      SCAN instead of KEYS, UNLINK instead of DEL, FLUSHALL ASYNC. If such pauses are the machine's, raise cluster-node-timeout on all nodes:
+      SCAN instead of KEYS, UNLINK instead of DEL, FLUSHALL ASYNC. If the machine causes the pauses, raise cluster-node-timeout on all nodes:
         redis-cli --cluster set-timeout {node} 15000
 tests:
   - name: four seconds at a timeout of two

@@ -1,4 +1,4 @@
-title: Expiry or eviction stops a node
+title: Expiry or eviction stalls a node
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -13,17 +13,17 @@ sql: |
     WHERE n.uptime_seconds >= 600 AND a.expire_cycle_ms * 100 > n.uptime_seconds * 1000 * 15
   )
   SELECT s.node AS node, MIN(s.what) AS what, MAX(s.ms) AS longest_ms,
-    CASE WHEN MIN(s.what) LIKE 'eviction%' THEN 'it is full, and evicts keys to make room' ELSE 'very many keys expire at the same time' END AS how, a.expired_keys AS expired, a.evicted_keys AS evicted,
+    CASE WHEN MIN(s.what) LIKE 'eviction%' THEN 'it is full, and evicts keys to make room' ELSE 'many keys expire at the same time' END AS how, a.expired_keys AS expired, a.evicted_keys AS evicted,
     a.expire_cycle_ms AS expire_cycle_ms
   FROM spike AS s
   LEFT JOIN activity AS a ON a.node = s.node
   GROUP BY s.node
-message: "{node:node} stands still for moments while it gets rid of keys ({what}): {how}"
+message: "{node:node} stalls briefly while it removes keys ({what}): {how}"
 impact: "commands wait meanwhile, and latency comes in waves"
 explain: |
-  Keys that have expired are searched ten times a second, as long as more than a tenth or a quarter of a sample has. When very many
-  keys get the same time to live at once (a mass import, a daily job) they end together, and the server spends a quarter of its
-  time on them. Evictions at maxmemory happen within commands, and a big one stops them all.
+  The server looks for expired keys ten times a second, as long as more than a tenth or a quarter of a sample has expired. When very many
+  keys get the same TTL at once (a mass import, a daily job) they expire together, and the server spends a quarter of its
+  time on them. Evictions at maxmemory happen within commands, and a big one blocks them all.
   By hand: LATENCY LATEST (with latency-monitor-threshold set), expire_cycle_cpu_milliseconds and expired_stale_perc in INFO stats.
 explains:
   - topology/node-slow
@@ -40,7 +40,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice: |
-      Spread the times to live (add a random part), and free in the background:
+      Spread the TTLs (add random jitter), and free in the background:
         redis-cli -u redis://{node} CONFIG SET lazyfree-lazy-expire yes
         redis-cli -u redis://{node} CONFIG SET lazyfree-lazy-eviction yes
         redis-cli -u redis://{node} CONFIG REWRITE

@@ -1,4 +1,4 @@
-title: The limit of open files is below what clients may need
+title: The open file limit is below what clients may need
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -15,7 +15,7 @@ message: "{node:node} may open {file_limit:number} files, has {open_files:number
 impact: "new clients, replicas and cluster links are refused although maxclients is not reached"
 explain: |
   Every connection is an open file: clients, replicas, and two for each other node of the cluster. The server tries to raise
-  its limit at the start. If it may not, it lowers maxclients and says so in its log, where nobody looks.
+  its limit at startup. If it can't, it lowers maxclients and says so in its log, where nobody looks.
 explains: []
 evidence:
   - { source: "/proc/PID/limits of {node:node}", text: "Max open files {file_limit:number}" }
@@ -27,7 +27,7 @@ references:
   - "redis/redis#7401"
 fix:
   - advice: |
-      In the service file LimitNOFILE=65535, or in /etc/security/limits.conf for the server's user, then restart it. Until
+      Set LimitNOFILE=65535 in the service file, or in /etc/security/limits.conf for the server's user, then restart it. Until
       then, as root:
         prlimit --pid PID --nofile=65535
 tests:

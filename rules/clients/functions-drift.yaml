@@ -33,18 +33,18 @@ sql: |
   LEFT JOIN function_library AS c ON c.name = u.name AND c.node = a.node
   WHERE c.node IS NULL OR c.code_no <> u.code_no
   GROUP BY u.name
-message: "library {library} is on {holders} of {masters} masters ({holder:node}); {lacking} lack it, {different} have other code, for example {node:node}"
+message: "library {library} is on {holders} of {masters} masters ({holder:node}); {lacking} lack it, {different} have different code, for example {node:node}"
 impact: "FCALL works for some keys and fails for others, depending on the slot"
 explain: |
-  Functions (7.0 on) live on the nodes as data does: FUNCTION LOAD reaches one master and its replicas, nobody tells the other masters.
-  Each master needs the same libraries. New masters get them from redis-cli --cluster add-node, from nobody else.
-  By hand: FUNCTION LIST WITHCODE on each master. redis-cli --cluster check does not look.
+  Functions (7.0+) live on the nodes as data does: FUNCTION LOAD reaches one master and its replicas, nobody tells the other masters.
+  Each master needs the same libraries. New masters get them only from redis-cli --cluster add-node.
+  By hand: FUNCTION LIST WITHCODE on each master. redis-cli --cluster check does not check this.
 explains:
   - clients/commands-refused
 evidence:
   - { source: "FUNCTION LIST", text: "{library}: the same on {holders} of {masters} masters, not on {lacking}, different on {different}" }
 falsepositives:
-  - "A roll-out that is under way: this rule looks twice."
+  - "A roll-out that is under way: this rule checks twice."
   - "Replicas get libraries from their master."
 references:
   - "redis/redis#9899"
@@ -55,7 +55,7 @@ fix:
     risk: safe
     procedure: copy-library
   - advice: |
-      Copy the libraries that are missing; APPEND refuses to overwrite one that is there:
+      Copy the missing libraries; APPEND refuses to overwrite an existing one:
         redis-cli -u redis://{holder} FUNCTION DUMP | head -c -1 | redis-cli -u redis://{node} -x FUNCTION RESTORE
       Undo there: FUNCTION DELETE {library}. If the code differs, decide which one is right and load that everywhere:
         redis-cli --cluster-only-masters --cluster call {holder} FUNCTION LOAD REPLACE "$(cat LIBRARY.lua)"

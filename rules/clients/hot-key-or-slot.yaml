@@ -1,4 +1,4 @@
-title: One slot costs a node most of its time
+title: One slot takes most of a node's time
 severity: warning
 applies: ">=8.0"
 key: [node, slot]
@@ -20,7 +20,7 @@ sql: |
   -- Half of the time goes to one of many slots, and the node is really busy: a tenth of its life and more.
   WHERE s.cpu_us * 2 > t.us AND n.slots_owned >= 10 AND t.us > n.uptime_seconds * 100000
 message: "slot {slot} takes {percent} % of the command time of {node:node} ({keys:plural(key)} in it, {slots_owned} slots in all)"
-impact: "the node is as fast as that one slot; more nodes or a rebalance do not help, since a slot can't be split"
+impact: "the node is limited by that one slot; more nodes or a rebalance do not help, since a slot can't be split"
 explain: |
   Keys with the same hash tag, or one key that everybody asks for, are served by one thread of one node. The others idle.
   CLUSTER SLOT-STATS (Valkey 8.0, Redis 8.2) counts the processor time for each slot. To find the key behind it, capture some
@@ -38,7 +38,7 @@ references:
 fix:
   - advice: |
       A hot key: keep a copy in the clients (client-side caching), read from replicas (READONLY), or split it into several keys.
-      A hot hash tag: make the tag finer, so that its keys spread over slots. To take the neighbours out of its way, move the other slots:
+      A hot hash tag: make the tag finer, so that its keys spread over slots. To isolate the slot, move the other slots:
         redis-cli --cluster reshard {node}
 tests:
   - name: one slot of many

@@ -18,8 +18,8 @@ sql: |
   FROM idle AS i
   LEFT JOIN client_load AS l ON l.node = i.node
   WHERE (i.idle >= 200 OR i.idle * 4 > l.limit_clients) AND i.idle * 2 > i.clients
-message: "{idle:number} of {clients:number} connections to {node:node} have said nothing for an hour, most of them from {client_host}"
-impact: "each costs memory and a file descriptor; a client that leaks connections ends at maxclients"
+message: "{idle:number} of {clients:number} connections to {node:node} have been idle for an hour, most of them from {client_host}"
+impact: "each costs memory and a file descriptor; a client that leaks connections will hit maxclients"
 explain: |
   Connections that nobody closes pile up: an application that opens a pool for each request, clients behind a firewall that drops idle
   flows silently, instances that were killed. The server closes none by itself: timeout is 0 by default. tcp-keepalive (300
@@ -27,17 +27,17 @@ explain: |
   By hand: CLIENT LIST, field idle.
 explains: []
 evidence:
-  - { source: "{node:node} CLIENT LIST", text: "{idle} of {clients} idle for an hour and longer, the longest for {longest_seconds:duration}" }
+  - { source: "{node:node} CLIENT LIST", text: "{idle} of {clients} idle for an hour or more, the longest for {longest_seconds:duration}" }
   - { node: node, config: timeout }
   - { node: node, info: maxclients }
 falsepositives:
-  - "Pools that are kept warm: fewer than 200 and than a quarter of maxclients, or most of them in use."
+  - "Pools that are kept warm: fewer than 200 and under a quarter of maxclients, or most of them in use."
   - "Subscribers and replicas are silent by nature and not counted."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
   - advice: |
-      Fix the client at {client_host}. Until then let the server close what was silent for an hour:
+      Fix the client at {client_host}. Until then let the server close connections idle for an hour:
         redis-cli -u redis://{node} CONFIG SET timeout 3600
         redis-cli -u redis://{node} CONFIG REWRITE
       Undo: CONFIG SET timeout 0

@@ -12,7 +12,7 @@ sql: |
   -- It is off by default, which is not a fault as long as nothing is slow.
   HAVING COUNT(*) >= 5
 message: "{node:node} had {times:plural(pause)} over 100 ms in the last hour, and its latency monitor is off"
-impact: "pauses that no command causes (fork, fsync, expiry, eviction) are recorded nowhere"
+impact: "pauses not caused by commands (fork, fsync, expiry, eviction) are not recorded"
 explain: |
   The latency monitor records events that took longer than latency-monitor-threshold milliseconds, with their kind; LATENCY DOCTOR
   explains them. It is off by default and costs nearly nothing.
@@ -25,13 +25,13 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency-monitor/"
 fix:
-  - title: record events of 100 ms and more
+  - title: record events of 100 ms or more
     risk: safe
     on: node
     run: [CONFIG, SET, latency-monitor-threshold, "100"]
     undo: [CONFIG, SET, latency-monitor-threshold, "0"]
     check: { gone_within: 10s }
-  - { title: keep it over a restart, risk: safe, on: node, run: [CONFIG, REWRITE] }
+  - { title: persist the change, risk: safe, on: node, run: [CONFIG, REWRITE] }
 tests:
   - name: five pauses
     given:

@@ -22,11 +22,11 @@ sql: |
       ELSE 'lazyfree-lazy-expire' END
   WHERE f.ms >= 100
   GROUP BY f.node
-message: "{node:node} stood still for up to {longest_ms:number} ms while it freed memory ({what}), which another thread could do"
-impact: "nobody is served while a key with millions of elements is taken apart"
+message: "{node:node} was blocked for up to {longest_ms:number} ms while it freed memory ({what}), which another thread could do"
+impact: "nobody is served while a key with millions of elements is freed"
 explain: |
-  Freeing a large key takes as long as it has elements. From 4.0 on a thread in the background can do it: UNLINK and FLUSHALL ASYNC do so
-  always, DEL, expiry, eviction and overwriting only if lazyfree-lazy-* says yes. Valkey 8 has yes by default, Redis has no.
+  Freeing a large key takes time proportional to its size. From 4.0 on a background thread can do it: UNLINK and FLUSHALL ASYNC always do,
+  DEL, expiry, eviction and overwriting only if lazyfree-lazy-* says yes. Valkey 8 has yes by default, Redis has no.
 explains:
   - topology/node-slow
 evidence:
@@ -40,7 +40,7 @@ references:
   - "https://redis.io/docs/latest/commands/unlink/"
 fix:
   - advice: |
-      Let the thread do it, on all nodes:
+      Free in the background, on all nodes:
         redis-cli -u redis://{node} CONFIG SET lazyfree-lazy-user-del yes
         redis-cli -u redis://{node} CONFIG SET lazyfree-lazy-expire yes
         redis-cli -u redis://{node} CONFIG SET lazyfree-lazy-eviction yes

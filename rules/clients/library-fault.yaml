@@ -1,4 +1,4 @@
-title: A client library with a known fault is connected
+title: A client library with a known bug is connected
 severity: warning
 applies: ">=7.2"
 key: [library]
@@ -7,9 +7,9 @@ sql: |
   -- Versions from `low` to `high`, where at least so many connections come from one host to one node; December 2026.
   WITH known(library, low, high, connections, what, bug, fixed) AS (
     VALUES
-      ('go-redis*', 90500, 90504, 1, 'may give a request the answer to another one', 'CVE-2025-29923', '9.5.5'),
-      ('go-redis*', 90600, 90602, 1, 'may give a request the answer to another one', 'CVE-2025-29923', '9.6.3'),
-      ('go-redis*', 90700, 90701, 1, 'may give a request the answer to another one', 'CVE-2025-29923', '9.7.3'),
+      ('go-redis*', 90500, 90504, 1, 'may return the reply to a different request', 'CVE-2025-29923', '9.5.5'),
+      ('go-redis*', 90600, 90602, 1, 'may return the reply to a different request', 'CVE-2025-29923', '9.6.3'),
+      ('go-redis*', 90700, 90701, 1, 'may return the reply to a different request', 'CVE-2025-29923', '9.7.3'),
       ('redis-py *', 50000, 79999, 100, 'leaks connections each time its asyncio cluster client refreshes the slot map',
         'redis/redis-py#3572', '8.0.0')
   ),
@@ -28,8 +28,8 @@ sql: |
 message: "{library} {what} ({bug}): {connections:plural(connection)}, for example from {host} to {node:node}"
 impact: "the application gets wrong data, or the server runs out of connections; no server can prevent it"
 explain: |
-  Libraries tell the server their name and version (CLIENT SETINFO, since 2023). A few releases have faults that look like faults of the server.
-  go-redis reads answers in the wrong order on a connection whose greeting timed out; redis-py before 8.0 forgets its open connections.
+  Libraries tell the server their name and version (CLIENT SETINFO, since 2023). A few releases have bugs that look like server problems.
+  go-redis reads replies in the wrong order on a connection whose handshake timed out; redis-py before 8.0 forgets its open connections.
 explains: []
 evidence:
   - { source: "{node} CLIENT LIST", text: "{library}" }

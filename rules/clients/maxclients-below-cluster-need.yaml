@@ -1,4 +1,4 @@
-title: maxclients leaves hardly a place beside the cluster's own connections
+title: maxclients barely covers the cluster's own connections
 severity: error
 applies: ">=6.0"
 for: cluster
@@ -14,11 +14,11 @@ sql: |
   -- Three places for replicas that come, operators and this scan.
   WHERE CAST(c.value AS INTEGER) < 2 * (n.known_nodes - 1) + COALESCE(p.replicas, 0) + 3
 message: "{node:node} allows {max_clients:plural(connection)}; the cluster bus needs {bus_connections} of them, replicas {replicas}"
-impact: "once it restarts, or the others do, its clients, its replicas and every operator are locked out for good"
+impact: "once it restarts, or the others do, its clients, its replicas and every operator are locked out permanently"
 explain: |
-  From 6.0 on maxclients counts the links of the cluster bus as well: two for each other node. Those that exist are kept, so a value that
-  is too small shows only later: when connections are opened again, the bus is first. What is left for clients is maxclients less
-  2 × (nodes - 1) less the replicas. CONFIG SET cannot help then, because nobody gets in.
+  From 6.0 on maxclients counts the links of the cluster bus as well: two for each other node. Existing connections are kept, so a value that
+  is too small shows only later: when connections are opened again, the bus comes first. What is left for clients is maxclients minus
+  2 × (nodes - 1) minus the replicas. CONFIG SET cannot help then, because nobody can connect.
   By hand: CONFIG GET maxclients, cluster_connections in INFO clients.
 explains:
   - clients/maxclients-reached
@@ -36,7 +36,7 @@ fix:
       Raise it now, while this connection is open:
         redis-cli -u redis://{node} CONFIG SET maxclients 10000
         redis-cli -u redis://{node} CONFIG REWRITE
-      Undo: CONFIG SET maxclients {max_clients}. If nobody gets in any more, set it in the config file and restart the node.
+      Undo: CONFIG SET maxclients {max_clients}. If nobody can connect, set it in the config file and restart the node.
 tests:
   - name: eleven places, ten for the bus and one for a replica
     given:

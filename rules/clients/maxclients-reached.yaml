@@ -6,8 +6,8 @@ subjects: [node]
 sql: |
   SELECT n.node AS node, n.port AS port, l.connected AS connected, COALESCE(l.limit_clients, CAST(c.value AS INTEGER)) AS limit_clients,
     n.detail AS detail,
-    CASE WHEN n.state = 'max_clients' THEN 'refuses new connections, this scan too'
-      ELSE 'refuses clients now (' || CAST(r.difference AS INTEGER) || ' while this scan looked)' END AS how,
+    CASE WHEN n.state = 'max_clients' THEN 'refuses new connections, including this scan'
+      ELSE 'refuses clients now (' || CAST(r.difference AS INTEGER) || ' during this scan)' END AS how,
     COALESCE('; ' || h.connections || ' of ' || h.total || ' connections belong to ' || COALESCE(h.program || ' on ', '') || h.client_host, '')
       AS holder,
     -- Where nobody is let in, the limit can be told from the connections that there are.
@@ -23,9 +23,9 @@ sql: |
   WHERE n.state = 'max_clients'
     OR r.difference > 0 AND COALESCE(l.connected * 10 >= COALESCE(l.limit_clients, CAST(c.value AS INTEGER)) * 9, 1)
 message: "{node:node} has reached maxclients{difference} and {how}{holder}"
-impact: "whoever is connected is served, everybody else is locked out: clients, replicas, operators and tools"
+impact: "existing connections work, new ones are locked out: clients, replicas, operators and tools"
 explain: |
-  maxclients bounds connections of clients and, from 6.0 on, of the cluster bus together. Above it a new connection gets "ERR max number of
+  maxclients limits connections of clients and, from 6.0 on, of the cluster bus together. Above it a new connection gets "ERR max number of
   clients + cluster connections reached" and is closed. The node is healthy and keeps its place in the cluster, so no failover
   helps; other tools call it unreachable, or its slots uncovered.
   By hand: connected_clients, cluster_connections and rejected_connections in INFO, over a connection that is open already.
@@ -42,21 +42,21 @@ evidence:
   - { node: node, info: cluster_connections }
   - { node: node, config: maxclients }
 falsepositives:
-  - "Connections refused in the past (rejected_connections counts from the start)."
-  - "A limit of open files that is lower (see clients/fd-limit-too-low) has the same effect for other reasons."
+  - "Connections refused in the past (rejected_connections counts from startup)."
+  - "A lower open file limit (see clients/fd-limit-too-low) has the same effect for other reasons."
 references:
   - "redis/redis#7401"
   - "redis/redis#7444"
 fix:
   - advice: |
-      See who holds the connections. On its machine that works even while the server takes no more:
+      See who holds the connections. On its machine that works even while the server refuses new ones:
         ss -Htnp state established "sport = :{port}" | tr -s ' ' | cut -d' ' -f4 | sed 's/:[0-9]*$//' | sort | uniq -c | sort -rn | head
-      One host or program with most of them leaks connections, or has too large a pool: restart and correct it. From a
-      connection that gets through, cut off what is idle and see the names of the clients:
+      A host or program with most of them leaks connections, or has too large a pool: restart and fix it. From a
+      working connection, close idle ones and list the client names:
         redis-cli -u redis://{node} CONFIG SET timeout 300
         redis-cli -u redis://{node} CLIENT LIST
       If the limit is lower than on other nodes, or all of them are needed, raise it: CONFIG SET maxclients 20000, then CONFIG REWRITE. If the server refuses
-      that, it may open too few files (ulimit -n): set LimitNOFILE in its unit and restart it.
+      that, its open file limit is too low (ulimit -n): set LimitNOFILE in its unit and restart it.
 tests:
   - name: protected mode turns somebody away, and there is room
     given:
@@ -71,7 +71,7 @@ tests:
     expect: [{ node: "h:1", holder: "; 196 of 200 connections belong to python3 on 10.0.0.9" }]
   - name: the scan itself was refused
     given: { node: [{ node: "h:9001", state: max_clients, detail: "ERR max number of clients + cluster connections reached" }] }
-    expect: [{ node: "h:9001", how: "refuses new connections, this scan too" }]
+    expect: [{ node: "h:9001", how: "refuses new connections, including this scan" }]
   - name: the scan got the last place
     given:
       node: [{ node: "h:9001", state: answered }]

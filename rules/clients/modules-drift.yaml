@@ -1,4 +1,4 @@
-title: A module is not loaded on every node, or not in the same version
+title: A module is missing or has a different version on some nodes
 severity: error
 applies: ">=4.0"
 key: [module]
@@ -30,10 +30,10 @@ sql: |
     AND (SELECT COUNT(*) FROM node AS g JOIN member AS t ON t.node = g.node AND t.role = 'master' WHERE g.cluster_enabled = 0) < 2
   GROUP BY u.name
 message: "module {module} {version} is on {holders} of {nodes} nodes; {lacking} lack it, {different} have another version, for example {node:node}"
-impact: "its commands fail on some nodes, and a node that lacks it can't load an RDB or full sync with its data types: it ends itself"
+impact: "its commands fail on some nodes, and a node that lacks it can't load an RDB or full sync with its data types: it exits"
 explain: |
   Modules add commands and data types. A replica without the module of its master can't read what it gets; a master without it refuses
-  commands for its slots. After a failover or a reshard keys land where nobody understands them.
+  commands for its slots. After a failover or a reshard keys land on nodes that can't read them.
   By hand: MODULE LIST on each node.
 explains:
   - clients/commands-refused
@@ -42,7 +42,7 @@ evidence:
   - { source: "MODULE LIST", text: "{module} {version} on {holders} of {nodes} nodes, not on {lacking}, another version on {different}" }
 falsepositives:
   - "A rolling upgrade: nodes that have not been restarted yet have the old version."
-  - "Redis 8 brings modules of its own: only nodes of one version are compared."
+  - "Redis 8 ships its own modules: only nodes of one version are compared."
 references:
   - "https://redis.io/docs/latest/develop/reference/modules/"
 fix:

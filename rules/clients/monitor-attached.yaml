@@ -1,4 +1,4 @@
-title: Somebody watches every command of a node with MONITOR
+title: A client is running MONITOR on a node
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -10,22 +10,22 @@ sql: |
   WHERE c.kind = 'monitor' AND COALESCE(c.own, 0) = 0
   GROUP BY c.node
 message: "{monitors:plural(client)} of {node:node} run MONITOR, from {client_host}, for {age_seconds:duration}"
-impact: "every command is sent to each of them: throughput falls by half and more, and what they do not read fills the memory"
+impact: "every command is sent to each of them: throughput falls by half or more, and what they do not read fills the memory"
 explain: |
-  MONITOR shows all commands of all clients, with keys, values and arguments. It is a tool for a look of some seconds. Forgotten in a
-  terminal or in an exporter it costs more than the work itself, and passes user data on.
+  MONITOR shows all commands of all clients, with keys, values and arguments. It is meant to run for a few seconds. Forgotten in a
+  terminal or in an exporter it costs more than the work itself, and exposes user data.
   By hand: CLIENT LIST, flag O.
 explains:
   - topology/node-slow
 evidence:
-  - { source: "{node:node} CLIENT LIST", text: "id={client_id} addr={client_host} flags=O, {waiting_bytes:bytes} wait for it" }
+  - { source: "{node:node} CLIENT LIST", text: "id={client_id} addr={client_host} flags=O, {waiting_bytes:bytes} pending" }
 falsepositives:
   - "Somebody is looking right now, and will stop."
 references:
   - "https://redis.io/docs/latest/commands/monitor/"
 fix:
   - advice: |
-      Cut it off (it can connect again), and use SLOWLOG, LATENCY or a capture (rcdoctor pcap) instead:
+      Disconnect it (it can reconnect), and use SLOWLOG, LATENCY or a capture (rcdoctor pcap) instead:
         redis-cli -u redis://{node} CLIENT KILL ID {client_id}
 tests:
   - name: forgotten in a terminal

@@ -1,4 +1,4 @@
-title: Clients try to write on a replica
+title: Clients try to write to a replica
 severity: warning
 applies: ">=6.2"
 for: cluster
@@ -13,9 +13,9 @@ sql: |
 message: "{node:node} has refused {count:plural(write)} with READONLY in {uptime_seconds:duration} (it is a {role} now)"
 impact: "these writes fail; the client does not learn where the master is"
 explain: |
-  A replica answers a plain request for a key with MOVED. A connection that said READONLY is served reads of its master's
+  A replica answers a plain request for a key with MOVED. A connection that sent READONLY is served reads of its master's
   slots; writes in scripts and transactions on such a connection are refused with READONLY. Clients that keep a
-  connection over a failover, or that send writes over their connections for reads, meet it.
+  connection across a failover, or that send writes over their read connections, hit this.
   By hand: errorstat_READONLY in INFO errorstats.
 explains: []
 evidence:
@@ -26,7 +26,7 @@ references:
   - "https://redis.io/docs/latest/commands/readonly/"
 fix:
   - advice: |
-      Let the client send writes to the master and refresh its map after a READONLY error. Who is connected:
+      Make the client send writes to the master and refresh its map after a READONLY error. Who is connected:
         redis-cli -u redis://{node} CLIENT LIST TYPE normal
 tests:
   - name: a hundred in half an hour

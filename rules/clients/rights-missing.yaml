@@ -1,4 +1,4 @@
-title: A client's user lacks a right that it keeps asking for
+title: A client keeps getting permission errors
 severity: error
 applies: ">=6.0"
 key: [node, user, reason]
@@ -16,8 +16,8 @@ sql: |
   GROUP BY l.node, l.user, l.reason
   -- A person tries a command a few times; a program does so at every request, and for each key there is an entry of its own.
   HAVING MAX(l.count) >= 20 OR l.reason <> 'command' AND SUM(l.count) >= 20
-message: "{node:node} refused user {user} {refusals:number} times, last {age_seconds:duration} ago: it has no right to the {what} that it uses"
-impact: "these requests fail (NOPERM); a cluster client that may not ask CLUSTER SLOTS can't even start"
+message: "{node:node} refused user {user} {refusals:number} times, last {age_seconds:duration} ago: it lacks permission for the {what} it uses"
+impact: "these requests fail (NOPERM); a cluster client that may not run CLUSTER SLOTS can't even start"
 explain: |
   The user exists and is logged in, but its rules do not allow the command, the key or the channel. From 7.0 on new users have
   no channels, unless acl-pubsub-default says otherwise: "+@all" is about commands only. Cluster clients need more than the
@@ -36,7 +36,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"
 fix:
   - advice: |
-      Give the user what it needs, on every node, and keep it:
+      Give the user what it needs, on every node, and persist it:
         redis-cli -u redis://{node} ACL LOG 10
         redis-cli -u redis://{node} ACL SETUSER {user} {grant}
         redis-cli -u redis://{node} ACL SAVE         or CONFIG REWRITE where there is no aclfile

@@ -10,17 +10,17 @@ sql: |
       WHEN n.detail LIKE '%module%' THEN 'CLIENT KILL'
       ELSE 'SCRIPT KILL' END AS way_out,
     CASE WHEN s.live_replicas > 0
-      THEN 'CLUSTER FAILOVER FORCE at a replica and then SHUTDOWN NOSAVE here'
+      THEN 'CLUSTER FAILOVER FORCE on a replica and then SHUTDOWN NOSAVE here'
       ELSE 'SHUTDOWN NOSAVE, which loses what was written since the last save' END AS last_resort
   FROM node AS n
   LEFT JOIN member AS m ON m.node = n.node
   LEFT JOIN shard AS s ON s.master = n.node
   WHERE n.state = 'busy'
 message: "{node:node} is busy with a script and answers BUSY to everything else"
-impact: "nobody is served, and no replica takes over, as the process lives. {way_out} ends the script unless it has written (UNKILLABLE); then only its own end helps, or {last_resort}"
+impact: "nobody is served, and no replica takes over, as the process is alive. {way_out} kills the script unless it has written (UNKILLABLE); then wait for it to finish, or use {last_resort}"
 explain: |
   Scripts and functions run in the one thread that serves everybody. After busy-reply-threshold (lua-time-limit before 7.0; 5 seconds)
-  the server looks up from the script now and then: it answers pings of the bus, and to clients it says "BUSY Redis is busy
+  the server yields from the script now and then: it answers bus pings, and tells clients "BUSY Redis is busy
   running a script". Only SCRIPT KILL, FUNCTION KILL and SHUTDOWN NOSAVE still work. A script that has written already can't be
   killed (UNKILLABLE), since half of its writes would stay.
   By hand: any command is answered with BUSY; peers show no fail flag.
@@ -36,23 +36,23 @@ explains:
 evidence:
   - { source: "{node:node}", text: "{detail}" }
 falsepositives:
-  - "A node that says nothing at all is frozen, or in the first seconds of a script."
+  - "A node that does not reply at all is frozen, or in the first seconds of a script."
 references:
   - "https://redis.io/docs/latest/develop/programmability/"
   - "https://redis.io/docs/latest/commands/script-kill/"
 fix:
-  - title: "end the script"
+  - title: "kill the script"
     risk: disruptive
     procedure: stop-script
   - advice: |
-      Stop the script; clients that wait for it get an error, and the node goes on:
+      Stop the script; clients waiting for it get an error, and the node resumes:
         redis-cli -u redis://{node} {way_out}
-      If it answers UNKILLABLE, the script has written, and only its own end helps, or that of the process. In a cluster let a
+      If it answers UNKILLABLE, the script has written: wait for it to finish, or stop the process. In a cluster let a
       replica take over first, in redis-cli at the replica: CLUSTER FAILOVER FORCE.
       Stop the process and start it again. With an AOF only the script's own writes are lost, without one everything since the last save:
         redis-cli -u redis://{node} SHUTDOWN NOSAVE
         systemctl start redis-server          or          redis-server /path/to/redis.conf
-      Then find out who runs it, and bound its loops.
+      Then find out who runs it, and limit its loops.
 tests:
   - name: an endless EVAL
     given:

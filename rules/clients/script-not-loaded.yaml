@@ -9,25 +9,25 @@ sql: |
   FROM rate AS r
   JOIN error_stat AS e ON e.node = r.node AND e.error = 'NOSCRIPT'
   WHERE r.name = 'errorstat_NOSCRIPT' AND r.difference >= 2
-message: "{node:node} answers EVALSHA with NOSCRIPT: {now:number} times within {window_ms:number} ms, {count:number} since its start"
+message: "{node:node} answers EVALSHA with NOSCRIPT: {now:number} times within {window_ms:number} ms, {count:number} since startup"
 impact: "these calls fail, every time, until somebody loads the script there"
 explain: |
   EVALSHA calls a script by its hash, which the server must have in its cache. The cache belongs to the node: it is empty after a restart,
   and a replica that becomes master has only the scripts that it was sent. A client has to answer NOSCRIPT with EVAL or SCRIPT LOAD; one
-  that loads its scripts once, at its start, fails from the next failover on.
+  that loads its scripts once, at startup, fails from the next failover on.
   By hand: errorstat_NOSCRIPT in INFO errorstats keeps rising.
 explains: []
 evidence:
   - { node: node, info: errorstat_NOSCRIPT }
 falsepositives:
-  - "A client that meets a new node and loads the script then: the counter rises once for each script."
+  - "A client that reaches a new node and then loads the script: the counter rises once for each script."
 references:
   - "https://redis.io/docs/latest/develop/programmability/eval-intro/"
 fix:
   - advice: |
-      Load the scripts on every master, from the application's own source, and let the client fall back to EVAL on NOSCRIPT:
+      Load the scripts on every master, from the application's own source, and make the client fall back to EVAL on NOSCRIPT:
         redis-cli -u redis://{node} SCRIPT LOAD "$(cat script.lua)"
-      Functions (7.0 on) are replicated and survive restarts.
+      Functions (7.0+) are replicated and survive restarts.
 tests:
   - name: every call fails
     given:

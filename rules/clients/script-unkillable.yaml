@@ -1,4 +1,4 @@
-title: A script could not be stopped, because it had written already
+title: A script could not be killed because it had already written
 severity: warning
 applies: ">=6.2"
 key: [node]
@@ -11,10 +11,10 @@ sql: |
   WHERE e.error = 'UNKILLABLE' AND e.count > 0
   GROUP BY e.node
 message: "{node:node} has refused to kill a script {count} times in {uptime_seconds:duration}, because the script had written"
-impact: "as long as such a script runs, its slots are served by nobody; only its end, a forced failover or a kill of the process helps"
+impact: "as long as such a script runs, its slots are not served; you can only wait, force a failover or kill the process"
 explain: |
-  SCRIPT KILL works as long as the script has not written. After the first write the server refuses with UNKILLABLE, for a half-done
-  script would break the promise that scripts are atomic. The counter tells that somebody met this.
+  SCRIPT KILL works as long as the script has not written. After the first write the server refuses with UNKILLABLE, because a half-done
+  script would break the guarantee that scripts are atomic. The counter shows that this happened.
   A script that may run long must bound its work: a LIMIT on what it reads, and several calls instead of one.
   By hand: errorstat_UNKILLABLE in INFO errorstats.
 explains: [clients/event-loop-blocked]
@@ -23,14 +23,14 @@ evidence:
   - { node: node, config: busy-reply-threshold }
 falsepositives:
   - "The script has been fixed since: CONFIG RESETSTAT clears the counter."
-  - "The node is busy now: then it answers nothing but BUSY, and script-busy speaks of it."
+  - "The node is busy now: then it answers nothing but BUSY, and script-busy reports it."
 references:
   - "https://redis.io/docs/latest/commands/script-kill/"
 fix:
   - advice: |
-      Find the script in the slow log, and let it do less in one call:
+      Find the script in the slow log, and make it do less per call:
         redis-cli -u redis://{node} SLOWLOG GET 10
-      When it happens again, at a replica of this node: CLUSTER FAILOVER FORCE, and then here SHUTDOWN NOSAVE.
+      When it happens again, on a replica of this node: CLUSTER FAILOVER FORCE, and then here SHUTDOWN NOSAVE.
 tests:
   - name: it was tried twice
     given:

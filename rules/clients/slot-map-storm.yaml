@@ -1,4 +1,4 @@
-title: Clients ask for the slot map all the time
+title: Clients keep requesting the slot map
 severity: warning
 applies: ">=7.0"
 for: cluster
@@ -27,9 +27,9 @@ sql: |
   -- Fifty a second since the start, or twenty clients that have just asked.
   WHERE a.calls > 50 * MAX(10, n.uptime_seconds) OR k.clients >= :clients
 message: "{node:node} has been asked for the slot map {calls:number} times, {per_second} times a second"
-impact: "the answer is large and made again each time, so that little is left of the processor for requests"
+impact: "the reply is large and rebuilt each time, leaving little CPU for requests"
 explain: |
-  A client needs the map at its start, and after a reshard or failover. Thousands of clients that refresh it at each error, or open a new cluster
+  A client needs the map at startup, and after a reshard or failover. Thousands of clients that refresh it at each error, or open a new cluster
   client for each request, keep a node busy with nothing else. It grows with the number of nodes times that of clients.
   By hand: cmdstat_cluster|slots, |shards and |nodes in INFO commandstats, twice.
 explains:
@@ -44,8 +44,8 @@ references:
   - "redis/rueidis#589"
 fix:
   - advice: |
-      Keep one cluster client for the life of the application, and let it refresh its map at most every few seconds, with some chance in the
-      interval. See who asks:
+      Keep one cluster client for the life of the application, and let it refresh its map at most every few seconds, with some
+      jitter. See who asks:
         redis-cli -u redis://{node} CLIENT LIST TYPE normal | grep cmd=cluster
 tests:
   - name: a hundred a second

@@ -1,4 +1,4 @@
-title: A command takes long again and again
+title: A command is repeatedly slow
 severity: warning
 applies: ">=3.0"
 key: [node, command]
@@ -16,11 +16,11 @@ sql: |
   GROUP BY s.node, s.command
   HAVING COUNT(*) >= 3 OR MAX(s.duration_us) >= 1000000
   ORDER BY s.node, SUM(s.duration_us) DESC
-message: "{node:node} needed up to {longest_ms:number} ms for {command} ({times:plural(time)} over 100 ms in the last hour)"
-impact: "everybody else waits meanwhile: the node serves all clients in one thread"
+message: "{node:node} took up to {longest_ms:number} ms for {command} ({times:plural(time)} over 100 ms in the last hour)"
+impact: "other clients wait meanwhile: the node serves all clients in one thread"
 explain: |
   Commands differ by a factor of a million in what they cost. KEYS, SMEMBERS, HGETALL, LRANGE 0 -1, SORT, SUNIONSTORE and scripts grow with
-  the data; what was harmless at first becomes slow with the years. The slow log keeps commands that ran longer than
+  the data; what was harmless at first becomes slow over time. The slow log keeps commands that ran longer than
   slowlog-log-slower-than, without the time they waited.
   By hand: SLOWLOG GET 128.
 explains:
@@ -36,11 +36,11 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice: |
-      SAVE stops all clients of {saver} until the file is written; BGSAVE does the same in the background. See who sends it:
+      SAVE blocks all clients of {saver} until the file is written; BGSAVE does the same in the background. See who sends it:
         redis-cli -u redis://{saver} SLOWLOG GET 20
-      See the calls with their arguments and senders; replace them by SCAN, HSCAN, ranges with a limit, or smaller keys:
+      See the calls with their arguments and senders; replace them with SCAN, HSCAN, ranges with a limit, or smaller keys:
         redis-cli -u redis://{slow} SLOWLOG GET 20
-      Reads from {slow} that may be a little old can go to replicas.
+      Reads from {slow} that may be slightly stale can go to replicas.
 tests:
   - name: five times in an hour
     given:

@@ -1,4 +1,4 @@
-title: Clients are cut off because they read too slowly
+title: Clients are disconnected for reading too slowly
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -7,19 +7,19 @@ sql: |
   SELECT e.node AS node, COALESCE(e.recent_count, e.count) AS times, e.age_seconds AS age_seconds, e.text AS text,
     CASE WHEN e.text LIKE '%flags=P%' THEN 'subscribers' ELSE 'clients' END AS who,
     CASE WHEN e.text LIKE '%flags=P%' THEN e.node END AS pubsub_on, CASE WHEN e.text NOT LIKE '%flags=P%' THEN e.node END AS normal_on,
-    CASE WHEN l.hard_bytes > 0 THEN 'it sets a limit for ordinary clients, and their answers are larger' ELSE 'they read too slowly' END AS why,
+    CASE WHEN l.hard_bytes > 0 THEN 'it sets a limit for normal clients, and their replies exceed it' ELSE 'they read too slowly' END AS why,
     CASE WHEN l.hard_bytes > 0 THEN e.node END AS limited_on
   FROM log_event AS e
   JOIN node AS n ON n.node = e.node
   -- There is none by default.
   LEFT JOIN output_limit AS l ON l.node = e.node AND l.kind = 'normal' AND e.text NOT LIKE '%flags=P%'
   WHERE e.kind = 'client-buffer-overflow' AND e.age_seconds < 600 AND e.since_start IS NOT 0
-message: "{node:node} has cut off {who} {times:plural(time)} within ten minutes: {why} (client-output-buffer-limit)"
-impact: "subscribers lose the messages that they had not read, and others their answers"
+message: "{node:node} has disconnected {who} {times:plural(time)} within ten minutes: {why} (client-output-buffer-limit)"
+impact: "subscribers lose unread messages, and other clients lose replies"
 explain: |
   What a client has not fetched yet waits in the server's memory. If that is more than client-output-buffer-limit allows, the server closes
   the connection: for subscribers above 32 MB at once, or above 8 MB for 60 seconds.
-  By hand: "overcoming of output buffer limits" in the log; client_output_buffer_limit_disconnections in INFO stats (7.0 on).
+  By hand: "overcoming of output buffer limits" in the log; client_output_buffer_limit_disconnections in INFO stats (7.0+).
 explains: []
 evidence:
   - { source: "{node:node} log", text: "{text}" }
@@ -31,11 +31,11 @@ references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
   - advice: |
-      Let the clients read faster: no slow work between two messages, fewer or smaller messages, or streams instead of PUBLISH. For short bursts raise the limit of subscribers:
+      Make the clients read faster: no slow work between messages, fewer or smaller messages, or streams instead of PUBLISH. For short bursts raise the limit for subscribers:
         redis-cli -u redis://{pubsub_on} CONFIG SET client-output-buffer-limit "pubsub 256mb 64mb 60"
-      Ordinary clients wait for each answer, so they have no limit by default:
+      Normal clients wait for each reply, so they have no limit by default:
         redis-cli -u redis://{limited_on} CONFIG SET client-output-buffer-limit "normal 0 0 0"
-      See who it is, and ask for less at once (SCAN, LRANGE in parts):
+      Identify the client, and ask for less at once (SCAN, LRANGE in chunks):
         redis-cli -u redis://{normal_on} CLIENT LIST TYPE normal
 tests:
   - name: a subscriber that does much between two messages
@@ -48,7 +48,7 @@ tests:
       node: [{ node: "h:1", state: answered }]
       log_event: [{ node: "h:1", file: /l, kind: client-buffer-overflow, count: 90, recent_count: 12, age_seconds: 4, text: "Client id=6 age=0 flags=N omem=1053552" }]
       output_limit: [{ node: "h:1", kind: normal, hard_bytes: 1048576 }, { node: "h:1", kind: pubsub, hard_bytes: 33554432 }]
-    expect: [{ node: "h:1", who: clients, limited_on: "h:1", why: "it sets a limit for ordinary clients, and their answers are larger" }]
+    expect: [{ node: "h:1", who: clients, limited_on: "h:1", why: "it sets a limit for normal clients, and their replies exceed it" }]
   - name: yesterday
     given:
       node: [{ node: "h:1", state: answered }]

@@ -1,4 +1,4 @@
-title: The slow log is switched off
+title: The slow log is disabled
 severity: notice
 applies: ">=3.0"
 key: [node]
@@ -27,15 +27,15 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/commands/slowlog/"
 fix:
-  - title: "log what takes longer than 10 ms, the last 128 of them"
+  - title: "log the last 128 commands slower than 10 ms"
     risk: safe
     on: node
     run: [CONFIG, SET, "{name}", "{wanted}"]
     undo: [CONFIG, SET, "{name}", "{value}"]
     check: { gone_within: 10s }
-  - { title: "keep it over a restart of {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
+  - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
   - advice: |
-      Log what takes longer than 10 ms:
+      Log commands slower than 10 ms:
         redis-cli -u redis://{node} CONFIG SET slowlog-log-slower-than 10000
         redis-cli -u redis://{node} CONFIG SET slowlog-max-len 128
         redis-cli -u redis://{node} CONFIG REWRITE

@@ -1,4 +1,4 @@
-title: Consumers of a stream acknowledge nothing
+title: Stream consumers never acknowledge messages
 severity: warning
 applies: ">=5.0"
 key: [node]
@@ -10,9 +10,9 @@ sql: |
   LEFT JOIN command_stat AS a ON a.node = r.node AND a.command IN ('xack', 'xackdel') AND a.calls > 0
   WHERE r.command = 'xreadgroup' AND r.calls >= 100 AND a.node IS NULL
 message: "clients of {node:node} have read from streams {reads:plural(time)} with XREADGROUP, and never acknowledged anything with XACK"
-impact: "each message stays in the list of pending ones: memory grows, and after a restart consumers may get all of them again"
+impact: "each message stays in the pending list: memory grows, and after a restart consumers may get all of them again"
 explain: |
-  XREADGROUP notes for each message who has it, until that consumer says XACK. A program that forgets this works, and leaks a little with each
+  XREADGROUP records who has each message until that consumer sends XACK. A program that forgets this works, and leaks a little with each
   message.
   By hand: XPENDING STREAM GROUP; xack in INFO commandstats.
 explains: []
@@ -24,7 +24,7 @@ references:
   - "https://redis.io/docs/latest/commands/xreadgroup/"
 fix:
   - advice: |
-      Look how many wait, and acknowledge each message once its work is done (or read with NOACK, if it may be lost):
+      Check how many are pending, and acknowledge each message once it is processed (or read with NOACK, if it may be lost):
         redis-cli -u redis://{node} XPENDING STREAM GROUP
         redis-cli -u redis://{node} XACK STREAM GROUP ID
 tests:

@@ -50,8 +50,8 @@ clients-paused:
       结束暂停，6.2 及以后版本（7.0 之前，如果暂停了全部命令，CLIENT UNPAUSE 也会被挂起，那时只能等暂停结束）：
       >
   words:
-    "writes wait": 写入被挂起
-    "everything waits": 一切都被挂起
+    "writes are blocked": 写入被挂起
+    "all commands are blocked": 一切都被挂起
 clusterdown-errors:
   title: 客户端收到集群已下线的应答
   message: "{nodes:number} 个节点用 CLUSTERDOWN 应答客户端，例如 {node:node}（启动以来 {count:number} 次）"
@@ -66,24 +66,24 @@ commands-refused:
   message: "{node:node} 用 {error} 应答 {asked}：{meaning}"
   impact: 这些客户端想做的事没有发生，而许多程序只是把它记入日志
   words:
-    the key holds another type than the command works on: 键的类型与命令不符
-    "a transaction was given up, because a command in it was refused": 事务中有命令被拒绝，整个事务被放弃
+    the key holds the wrong type for the command: 键的类型与命令不符
+    "a transaction was aborted because a command in it was refused": 事务中有命令被拒绝，整个事务被放弃
     a stream or its consumer group does not exist (any more): 流或它的消费者组不存在（或已不存在）
-    a consumer group is created that exists already: 要创建的消费者组已经存在
-    the client wants a protocol version that the server does not speak: 客户端要求的协议版本服务器不支持
-    a blocked client was released by force: 被阻塞的客户端被强制释放
-    protected mode turns clients from other machines away: 保护模式拒绝来自其他机器的客户端
+    the consumer group to create already exists: 要创建的消费者组已经存在
+    the client requests a protocol version that the server does not support: 客户端要求的协议版本服务器不支持
+    a blocked client was forcibly unblocked: 被阻塞的客户端被强制释放
+    protected mode rejects clients from other machines: 保护模式拒绝来自其他机器的客户端
     "it can't save its data and refuses writes": 它无法保存数据，因此拒绝写入
     too few replicas are in sync for a write: 同步的从节点太少，不能写入
     a replica without its master refuses reads: 失去主节点的从节点拒绝读取
     its memory limit is reached: 已达到内存上限
-    the user lacks a right: 用户缺少权限
+    the user lacks a permission: 用户缺少权限
     clients: 客户端
-    "clients ask for a database that is not there; a cluster has number 0 only, unless set otherwise": 客户端要用的数据库不存在；除非另有设置，集群只有 0 号数据库
+    "clients select a database that does not exist; a cluster has only database 0, unless set otherwise": 客户端要用的数据库不存在；除非另有设置，集群只有 0 号数据库
     the function is not loaded there: 那里没有加载这个函数
     "clients send a password, and none is set": 客户端发送了密码，而这里没有设置密码
     a script fails: 脚本执行失败
-    its arguments do not fit the command or the value: 参数与命令或值不符
+    its arguments are invalid for the command or the value: 参数与命令或值不符
     "the command does not exist here, or its arguments are wrong": 这里没有这个命令，或参数有误
   explain: "每个错误的第一个词就是原因。服务器对它们计数（INFO errorstats），也对失败最多的命令计数（INFO commandstats）。rcdoctor 观察期间仍在增加，说明问题正在发生。"
   fix:
@@ -132,7 +132,7 @@ expire-or-evict-spikes:
   title: 过期或淘汰使节点停顿
   message: "{node:node} 在清除键（{what}）时会停顿：{how}"
   words:
-    very many keys expire at the same time: 大量键同时到期
+    many keys expire at the same time: 大量键同时到期
     "it is full, and evicts keys to make room": 它已满，要淘汰键来腾出空间
   impact: 期间命令只能等待，延迟一阵一阵地升高
   explain: "服务器每秒查找十次过期的键，只要抽样中过期的键超过十分之一或四分之一，就继续查找。大量键同时设置相同的过期时间（批量导入、每日任务），就会同时到期，服务器会把四分之一的时间花在它们身上。达到 maxmemory 时，淘汰在执行命令的过程中进行，淘汰一个大键会使所有命令停顿。手动查看：LATENCY LATEST（需设置 latency-monitor-threshold），以及 INFO stats 中的 expire_cycle_cpu_milliseconds 和 expired_stale_perc。"
@@ -207,7 +207,7 @@ library-fault:
   fix:
     - 把 {host} 上应用使用的库升级到 {fixed} 或更高版本。
   words:
-    "may give a request the answer to another one": 可能把别的请求的应答交给某个请求
+    "may return the reply to a different request": 可能把别的请求的应答交给某个请求
     "leaks connections each time its asyncio cluster client refreshes the slot map": 的 asyncio 集群客户端每次刷新槽映射都会泄漏连接
 maxclients-below-cluster-need:
   title: maxclients 除集群自身的连接外几乎没有余量
@@ -233,7 +233,7 @@ maxclients-reached:
       只有当全部都需要时才调大上限：CONFIG SET maxclients 20000，然后 CONFIG REWRITE。如果服务器拒绝，说明它能打开的文件太少（ulimit -n）：在它的服务单元中设置 LimitNOFILE 并重启。
   words:
     ", which is much lower here than on other nodes,": "（这里的值远小于其他节点）"
-    "refuses new connections, this scan too": 拒绝新连接，包括本次扫描
+    "refuses new connections, including this scan": 拒绝新连接，包括本次扫描
 modules-drift:
   title: 模块没有在所有节点上加载，或版本不同
   message: "模块 {module} {version} 存在于 {nodes} 个节点中的 {holders} 个；{lacking} 个没有，{different} 个是其他版本，例如 {node:node}"
@@ -280,7 +280,7 @@ script-busy:
   message: "{node:node} 正忙于一个脚本，对其他一切应答 BUSY"
   impact: "没有人得到服务；由于进程还活着，没有从节点接管。{way_out} 可以结束脚本，除非它已经写入过数据（UNKILLABLE）；那时只能等它自己结束，或者{last_resort}"
   words:
-    CLUSTER FAILOVER FORCE at a replica and then SHUTDOWN NOSAVE here: 在从节点上执行 CLUSTER FAILOVER FORCE，再在这里执行 SHUTDOWN NOSAVE
+    CLUSTER FAILOVER FORCE on a replica and then SHUTDOWN NOSAVE here: 在从节点上执行 CLUSTER FAILOVER FORCE，再在这里执行 SHUTDOWN NOSAVE
     "SHUTDOWN NOSAVE, which loses what was written since the last save": 执行 SHUTDOWN NOSAVE，上次保存之后写入的数据会丢失
   explain: "脚本和函数在服务所有人的那个线程中运行。超过 busy-reply-threshold（7.0 之前是 lua-time-limit；5 秒）后，服务器会不时暂停脚本来应答总线的 ping，并对客户端应答 “BUSY Redis is busy running a script”。这时只有 SCRIPT KILL、FUNCTION KILL 和 SHUTDOWN NOSAVE 有效。已经写入过的脚本不能被杀死（UNKILLABLE），否则会留下一半的写入。"
   fix:
@@ -329,7 +329,7 @@ slow-readers-cut-off:
   words:
     "subscribers": 订阅者
     they read too slowly: 它们读取太慢
-    "it sets a limit for ordinary clients, and their answers are larger": 它对普通客户端设了上限，而它们的应答更大
+    "it sets a limit for normal clients, and their replies exceed it": 它对普通客户端设了上限，而它们的应答更大
     "clients": 客户端
   fix:
     - |
@@ -376,8 +376,8 @@ writes-to-replica:
   title: 客户端向现在是从节点的服务器写入
   message: "客户端向 {node:node} 写入，而它是 {master:node} 的从节点，已拒绝 {count:number} 次写入：{how}"
   words:
-    "they take it for the master": 它们把它当作主节点
-    "it was made the master by hand, and the Sentinels took that back": 有人手动把它变成主节点，而 Sentinel 撤销了这一改变
+    "they treat it as the master": 它们把它当作主节点
+    "it was promoted by hand, and the Sentinels reverted that": 有人手动把它变成主节点，而 Sentinel 撤销了这一改变
   impact: 在客户端得知谁是主节点之前，这些写入都会失败
   explain: "故障转移之后，旧的主节点回来时是从节点。如果客户端的设置中写死了它的地址，而不是向 Sentinel 查询，也不使用跟随主节点的域名，就会继续向它写入，并得到 READONLY。手动查看：INFO errorstats 中的 errorstat_READONLY 不断增加；ROLE 说明谁是主节点。"
   fix:

@@ -11,10 +11,10 @@ sql: |
   WHERE c.command IN ('wait', 'waitaof') AND c.flags GLOB '*b*' AND c.idle_seconds >= 3
   GROUP BY c.node
 message: "{clients:plural(client)} of {node:node} hang in WAIT, the longest for {seconds:duration}; it has {replicas:plural(replica)}"
-impact: "each of them blocks its connection, and with a timeout of 0 for ever"
+impact: "each of them blocks its connection, and with a timeout of 0 forever"
 explain: |
-  WAIT holds a client until so many replicas have its writes, or until its timeout. If it asks for more replicas than are connected, nothing
-  can end it but the timeout, and 0 means none. That often begins when a replica fails, or where code written for two replicas meets a
+  WAIT blocks a client until that many replicas have its writes, or until its timeout. If it asks for more replicas than are connected, nothing
+  can end it but the timeout, and 0 means none. That often begins when a replica fails, or where code written for two replicas runs on a
   cluster with one.
   By hand: CLIENT LIST shows cmd=wait and the flag b.
 explains: []
@@ -22,12 +22,12 @@ evidence:
   - { source: "{node:node} CLIENT LIST", text: "{clients} with cmd=wait, blocked" }
   - { node: node, info: connected_slaves }
 falsepositives:
-  - "A replica that is behind: the clients go on as soon as it has caught up."
+  - "A replica that is behind: the clients resume as soon as it has caught up."
 references:
   - "https://redis.io/docs/latest/commands/wait/"
 fix:
   - advice: |
-      Let the application ask for as many replicas as there are, with a timeout, and look at what WAIT answers. Those that hang now:
+      Make the application wait for only the replicas that exist, with a timeout, and check what WAIT returns. Currently blocked:
         redis-cli -u redis://{node} CLIENT LIST TYPE normal
         redis-cli -u redis://{node} CLIENT UNBLOCK ID
 tests:

@@ -1,4 +1,4 @@
-title: Clients write to a server that is a replica now
+title: Clients write to a server that is now a replica
 severity: error
 applies: ">=6.2"
 for: replication
@@ -7,8 +7,8 @@ subjects: { node: node, master: about }
 confirm: 2s
 sql: |
   SELECT e.node AS node, e.count AS count, m.master AS master, s.node AS sentinel, s.name AS name,
-    CASE WHEN l.node IS NULL THEN 'they take it for the master'
-      ELSE 'it was made the master by hand, and the Sentinels took that back' END AS how,
+    CASE WHEN l.node IS NULL THEN 'they treat it as the master'
+      ELSE 'it was promoted by hand, and the Sentinels reverted that' END AS how,
     l.node AS promoted, CASE WHEN l.node IS NOT NULL THEN s.node END AS asked, l.text AS text, l.age_seconds AS age_seconds,
     (SELECT MIN(c.host) FROM client AS c WHERE c.node = e.node AND c.kind = 'normal' AND c.sentinel IS NULL AND c.own IS NOT 1) AS client_host
   FROM error_stat AS e
@@ -23,7 +23,7 @@ message: "clients write to {node:node}, a replica of {master:node}, which has re
 impact: "these writes fail until the clients learn who the master is"
 explain: |
   After a failover the old master comes back as a replica. Clients that have its address in their settings, instead of asking a Sentinel or
-  a name that follows the master, go on writing to it and get READONLY.
+  a name that follows the master, keep writing to it and get READONLY.
   By hand: errorstat_READONLY in INFO errorstats rises; ROLE tells who the master is.
 explains: []
 evidence:
@@ -32,17 +32,17 @@ evidence:
   - { node: node, info: role }
   - { source: "{node:node} CLIENT LIST", text: "clients from {client_host}" }
 falsepositives:
-  - "Some writes in the seconds of a failover."
+  - "Some writes during a failover."
 references:
   - "https://redis.io/docs/latest/develop/reference/sentinel-clients/"
 fix:
   - advice: |
-      If {promoted} is to be the master, tell the Sentinels so: they promote the replica with the lowest replica-priority above 0.
+      If {promoted} should be the master, tell the Sentinels: they promote the replica with the lowest replica-priority above 0.
         redis-cli -u redis://{promoted} CONFIG SET replica-priority 1
         redis-cli -u redis://{asked} SENTINEL FAILOVER {name}
-      Let the clients ask the Sentinels for the master whenever they connect, and after a READONLY error:
+      Make the clients ask the Sentinels for the master whenever they connect, and after a READONLY error:
         redis-cli -u redis://{sentinel} SENTINEL GET-MASTER-ADDR-BY-NAME {name}
-      Until then, and without Sentinels, give them the address {master}. Who is connected:
+      Until then, or without Sentinels, give them the address {master}. Who is connected:
         redis-cli -u redis://{node} CLIENT LIST TYPE normal
 tests:
   - name: the address of the old master stands in the settings
@@ -60,7 +60,7 @@ tests:
       member: [{ id: aa, node: "h:1", role: replica, master: "h:2" }]
       sentinel_master: [{ node: "h:26379", name: main, master: "h:2" }]
       log_event: [{ node: "h:1", file: /l, kind: told-to-lead, count: 1, age_seconds: 40, text: MASTER MODE enabled }]
-    expect: [{ node: "h:1", promoted: "h:1", how: "it was made the master by hand, and the Sentinels took that back" }]
+    expect: [{ node: "h:1", promoted: "h:1", how: "it was promoted by hand, and the Sentinels reverted that" }]
   - name: over since the failover
     given:
       error_stat: [{ node: "h:1", error: READONLY, count: 214 }]

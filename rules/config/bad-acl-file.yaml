@@ -1,4 +1,4 @@
-title: An aclfile has a line that no server takes
+title: An aclfile has an invalid line
 severity: error
 applies: ">=3.0"
 key: [node, file]
@@ -14,10 +14,10 @@ sql: |
 message: "{file}:{line} is {text}"
 impact: "the server refuses to start with this file, and ACL LOAD refuses all of it"
 explain: |
-  An aclfile holds one user in each line, "user NAME RULES", and nothing else: no comments. A server that meets another line
-  at its start says "Aborting startup because of ACL errors" and exits; ACL LOAD on a running one changes nothing at all.
+  An aclfile holds one user per line, "user NAME RULES", and nothing else: no comments. A server that finds any other line
+  at startup says "Aborting startup because of ACL errors" and exits; ACL LOAD on a running one changes nothing at all.
   The line is not quoted here, since it may hold a password.
-  ACL SAVE of Valkey 9.1.0 adds alldbs to every user; older servers refuse such a file, so the way back from an upgrade is closed.
+  ACL SAVE of Valkey 9.1.0 adds alldbs to every user; older servers refuse such a file, so you can't downgrade with it.
 explains:
   - host/server-ends-at-start
   - topology/shard-down
@@ -33,7 +33,7 @@ references:
 fix:
   - advice: |
       Correct or delete the line: sed -n {line}p {file}
-      On a server that runs, this shows whether all is well, and changes nothing if it is not:
+      On a running server, this checks the file, and changes nothing if it is invalid:
         redis-cli -u redis://{node} ACL LOAD
 tests:
   - name: a comment

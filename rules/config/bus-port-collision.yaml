@@ -1,11 +1,11 @@
-title: A cluster bus port is taken or impossible
+title: A cluster bus port is in use or invalid
 severity: error
 applies: ">=3.0"
 key: [file, bus_port, other_file]
 subjects: [node, other]
 sql: |
   SELECT bus.node AS node, bus.file AS file, bus.port AS bus_port, bus.source AS place,
-    NULL AS other, NULL AS other_file, NULL AS other_place, 'lies above 65535, the highest port there is' AS trouble
+    NULL AS other, NULL AS other_file, NULL AS other_place, 'is above 65535, the highest valid port' AS trouble
   FROM config_port AS bus
   WHERE bus.use = 'bus' AND bus.port > 65535
   UNION ALL
@@ -24,16 +24,16 @@ message: "the bus port {bus_port} of {file} {trouble}"
 impact: "a server that can't open its bus port exits; Redis 3.0 may even start and listen where no other node finds it"
 explain: |
   Each node of a cluster listens twice: on its port for clients, and on the cluster bus, where the nodes talk to each
-  other. The bus port stands nowhere in a usual config file: it is the client port + 10000 (with tls-cluster yes, the TLS
-  port + 10000), or the value of cluster-port, which Redis 7.0 brought. So 9001 takes 19001 as well, and a second node on
+  other. The bus port does not appear in a typical config file: it is the client port + 10000 (with tls-cluster yes, the TLS
+  port + 10000), or the value of cluster-port, added in Redis 7.0. So 9001 takes 19001 as well, and a second node on
   port 19001 collides with it. The highest port is 65535, so without cluster-port the highest client port is 55535.
   The server says "Failed listening on port 19001 (cluster), aborting" or "Redis port number too high", and where it runs
   as a daemon without a logfile nobody sees that.
 explains:
   - network/bus-port-out-of-range
 evidence:
-  - { source: "{place}", text: "leads to the bus port {bus_port}" }
-  - { source: "{other_place}", text: "{other} wants that port" }
+  - { source: "{place}", text: "implies bus port {bus_port}" }
+  - { source: "{other_place}", text: "{other} needs that port" }
 falsepositives:
   - "The files belong to different machines: say so with cluster-announce-ip or an address in bind, and they are told apart."
   - "Two files with the same client port have the same bus port too: config/port-used-twice says so once."
@@ -42,8 +42,8 @@ references:
   - "src/cluster.c"
 fix:
   - advice: |
-      Choose ports that are less than 10000 apart from each other and not above 55535, for example 7000 to 7005: change
-      the line at {place}. From Redis 7.0 on the bus port can be named instead, in {file}:
+      Choose ports that are less than 10000 apart and not above 55535, for example 7000 to 7005: change
+      the line at {place}. From Redis 7.0 on the bus port can be set instead, in {file}:
         cluster-port FREE_PORT
       Nodes of a running cluster learn a new bus port only by CLUSTER MEET 127.0.0.1 PORT BUS_PORT.
 tests:

@@ -1,4 +1,4 @@
-title: A file among those of a cluster does not switch cluster mode on
+title: One config file of a cluster does not enable cluster mode
 severity: error
 applies: ">=3.0"
 key: [node, file]
@@ -11,14 +11,14 @@ sql: |
   ) AS others ON others.enabled > others.disabled
   WHERE f.cluster_enabled = 0 AND f.readable = 1
     AND NOT EXISTS (SELECT 1 FROM config AS r WHERE r.origin = f.file AND r.name = 'replicaof' AND r.value <> '')
-message: "{file} does not say cluster-enabled yes, unlike {enabled:plural(other file)} beside it"
-impact: "the server starts as a lone one: it opens no bus port, can't be introduced to the cluster, and answers CLUSTER commands with an error"
+message: "{file} does not set cluster-enabled yes, unlike {enabled:plural(other file)} next to it"
+impact: "the server starts standalone: it opens no bus port, can't join the cluster, and answers CLUSTER commands with an error"
 explain: |
-  A server is either in cluster mode or not, from its start on; CONFIG SET can't change that. Without cluster-enabled yes
+  A server is either in cluster mode or not, from startup; CONFIG SET can't change that. Without cluster-enabled yes
   it has no node id, no nodes.conf and no bus port, and answers CLUSTER MEET with "ERR This instance has cluster support
   disabled". redis-cli --cluster create stops at this node.
   The directive is often lost when a file is copied from a single server, sits in an include that is not included, or
-  stands twice: the last one counts.
+  appears twice: the last one wins.
 explains: []
 evidence:
   - { source: "{file}", text: "no cluster-enabled yes" }
@@ -30,9 +30,9 @@ references:
   - "src/server.c"
 fix:
   - advice: |
-      Add this line to {file} and restart the server (cluster mode can't be switched on while it runs):
+      Add this line to {file} and restart the server (cluster mode can't be enabled at runtime):
         cluster-enabled yes
-      It must hold no more than database 0; keys in others are not served in cluster mode.
+      It must use only database 0; keys in others are not served in cluster mode.
 tests:
   - name: one of three was forgotten
     given:

@@ -9,28 +9,28 @@ sql: |
   FROM config_drift AS d
   WHERE d.name IN ('cluster-require-full-coverage', 'cluster-allow-reads-when-down', 'cluster-allow-pubsubshard-when-down')
 message: "{node:node} has {name} {value}, {nodes_usual} of {nodes} nodes have {usual}"
-impact: "when a shard fails, some nodes go on serving and others refuse everything: clients see half a cluster"
+impact: "when a shard fails, some nodes keep serving and others refuse everything: clients see half a cluster"
 explain: |
   cluster-require-full-coverage decides whether a node refuses all commands when any slot is down;
   cluster-allow-reads-when-down and cluster-allow-pubsubshard-when-down soften that for reads and for sharded channels. Each
-  node decides by its own value. While the cluster is whole the difference shows nowhere; in an outage the answer to the
+  node decides by its own value. While the cluster is healthy the difference is invisible; in an outage the answer to the
   same command depends on the node that gets it.
 explains:
   - config/running-differs-from-file
 evidence:
   - { node: node, config: "{name}" }
 falsepositives:
-  - "The setting is being changed node by node at this moment."
+  - "The setting is being changed node by node right now."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
-  - title: "give {node} the value of the others"
+  - title: "set {node} to the same value as the others"
     risk: safe
     on: node
     run: [CONFIG, SET, "{name}", "{usual}"]
     undo: [CONFIG, SET, "{name}", "{value}"]
     check: { gone_within: 5s }
-  - { title: "keep it over a restart of {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
+  - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
 tests:
   - name: one node serves without full coverage
     given:

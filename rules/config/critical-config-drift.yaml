@@ -31,25 +31,25 @@ explain: |
   value that was changed on one node in an emergency, or a file that was copied before a change, stays different until
   somebody notices.
   It matters because roles move. A replica with less memory, another eviction policy, no persistence or smaller buffers
-  takes over with just these settings, at the worst moment.
+  takes over with exactly these settings, at the worst moment.
   Settings that belong to one node (ports, addresses, folders, names of files, passwords) are not compared here.
 explains:
   - config/running-differs-from-file
 evidence:
   - { node: node, config: "{name}" }
 falsepositives:
-  - "Nodes of different size by plan, or replicas that alone write to disk: mute it with the name of the setting."
-  - "The setting is being changed node by node at this moment."
+  - "Nodes of different size by design, or persistence on replicas only: mute it with the name of the setting."
+  - "The setting is being changed node by node right now."
   - "Half of the nodes have one value and half the other: no majority says which is meant."
 references:
   - "valkey-io/valkey#1193"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"
 fix:
-  - title: "give {node} the value of the others"
+  - title: "set {node} to the same value as the others"
     risk: disruptive
     procedure: align-setting
   - advice: |
-      Decide which value is meant. To give {node} the one that the others have:
+      Decide which value is intended. To give {node} the one that the others have:
         redis-cli -u redis://{node} CONFIG SET {name} '{usual}'
         redis-cli -u redis://{node} CONFIG REWRITE
       If its own value is the right one, set that on the other nodes in the same way.

@@ -1,4 +1,4 @@
-title: A server leaves the supervisor that starts it
+title: A server detaches from its supervisor
 severity: error
 applies: ">=3.0"
 key: [source]
@@ -17,11 +17,11 @@ sql: |
       -- Under a supervisor that it knows, a server does not go into the background whatever daemonize says.
       AND NOT (s.type = 'notify' AND LOWER(COALESCE(s.supervised, v.value, 'no')) IN ('systemd', 'auto'))
 message: "{source} (Type={type}) starts {node:node} with daemonize {daemonize}"
-impact: "the service is taken for dead or for never started: it is killed or restarted again and again, beside a server that nobody watches"
+impact: "the service is considered dead or never started: it is repeatedly killed or restarted while the server runs unsupervised"
 explain: |
-  With daemonize yes a server goes into the background and the process that was started ends. A service of Type=simple, exec or notify takes that for the
-  end of the server; one of Type=forking waits for just that, and gives up after its timeout if it does not come. Each restart on top of it meets a port
-  and a nodes.conf that are taken.
+  With daemonize yes a server goes into the background and the original process exits. A service of Type=simple, exec or notify treats that as the
+  server exiting; one of Type=forking waits for exactly that, and gives up after its timeout if it does not come. Each restart then finds the port
+  and nodes.conf in use.
 explains: []
 evidence:
   - { source: "{source}", text: "Type={type}" }
@@ -32,7 +32,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/admin/"
 fix:
   - advice: |
-      Let the service hold the server, in {file}:
+      Keep the server in the foreground, in {file}:
         daemonize no
         supervised systemd
       and in {source}: Type=notify. Then: systemctl daemon-reload

@@ -1,4 +1,4 @@
-title: Two nodes are to work in one folder
+title: Two nodes share a data folder
 severity: error
 applies: ">=3.0"
 key: [file, other_file]
@@ -10,10 +10,10 @@ sql: |
   WHERE f.cluster_enabled = 1 AND g.cluster_enabled = 1
     -- Without dir the folder is that of the shell, and the files alone do not tell it.
     AND EXISTS (SELECT 1 FROM config AS c WHERE c.origin IN (f.file, g.file) AND c.name = 'dir')
-message: "{file} and {other_file} both make {folder} the folder of their node"
-impact: "whatever has one name in both is overwritten: nodes.conf, dumps, the append-only folder"
+message: "{file} and {other_file} both use {folder} as their data folder"
+impact: "files with the same name are overwritten: nodes.conf, dumps, the AOF folder"
 explain: |
-  A node keeps nodes.conf, its RDB and its AOF in its folder: dir, else the folder in which it is started. Two nodes in one folder can live together only if
+  A node keeps nodes.conf, its RDB and its AOF in its folder: dir, else the folder in which it is started. Two nodes in one folder can coexist only if
   every one of those names differs, cluster-config-file, dbfilename, appendfilename and, from 7.0 on, appenddirname; forgetting one costs data. The
   tutorial's way, a folder for each node, has no such trap.
 explains:

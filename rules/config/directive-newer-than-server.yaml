@@ -30,15 +30,15 @@ message: "{file}:{line}: {server} does not know the directive {name}"
 impact: "that server refuses to start with this file, so the node will be missing after its next restart"
 explain: |
   A server stops at the first directive that it does not know. Files that were written for a newer version, or for the other of Redis and Valkey, look
-  right and don't work. Old spellings go on working in new servers; the other way round they don't, so slave-priority is
+  right and don't work. Old spellings keep working in new servers; the other way round they don't, so slave-priority is
   understood by all and replica-priority from 5.0 on.
 explains: []
 evidence:
   - { source: "{file}:{line}", text: "{name}" }
   - { source: "{server}", text: "is older: {redis_since}, {valkey_since}" }
 falsepositives:
-  - "The file is meant for another server than the one in the search path of this machine."
-  - "A vendor has taken the directive over into an older version."
+  - "The file is meant for a different server than the one in the search path of this machine."
+  - "A vendor has backported the directive to an older version."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"
 fix:

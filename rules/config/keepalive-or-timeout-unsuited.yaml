@@ -1,4 +1,4 @@
-title: Dead client connections are never noticed, or living ones are cut
+title: Dead client connections are never noticed, or live ones are closed
 severity: notice
 applies: ">=3.0"
 key: [node, name]
@@ -6,8 +6,8 @@ subjects: [node]
 sql: |
   SELECT c.node AS node, c.name AS name, c.value AS value,
     CASE c.name WHEN 'timeout' THEN '0' ELSE '300' END AS wanted, l.connected AS connected,
-    CASE c.name WHEN 'timeout' THEN 'it closes idle connections after so many seconds, those of pools too'
-      ELSE 'connections of hosts that vanished stay for ever' END AS how
+    CASE c.name WHEN 'timeout' THEN 'it closes idle connections after that many seconds, pooled ones too'
+      ELSE 'connections from dead hosts stay open forever' END AS how
   FROM config AS c
   LEFT JOIN client_load AS l ON l.node = c.node
   WHERE c.shadowed IS NULL
@@ -17,18 +17,18 @@ sql: |
       OR (c.name = 'timeout' AND CAST(c.value AS INTEGER) BETWEEN 1 AND 59)
     )
 message: "{node:node} has {name} {value}: {how}"
-impact: "connections of hosts that vanished pile up to maxclients, or pools find their spare connections cut"
+impact: "connections from dead hosts pile up to maxclients, or pools lose their idle connections"
 explain: |
-  tcp-keepalive lets the kernel try silent connections from time to time; with 0 a client whose host lost power stays
-  connected for ever and counts against maxclients. The default is 300 seconds.
-  timeout closes clients that say nothing for so long. A value below a minute cuts the spare connections of every pool: the
-  next command on them fails, and the pool connects again, again and again. 0, the default, never cuts.
+  tcp-keepalive lets the kernel probe idle connections from time to time; with 0 a client whose host lost power stays
+  connected forever and counts against maxclients. The default is 300 seconds.
+  timeout closes clients that are idle for that long. A value below a minute closes the idle connections of every pool: the
+  next command on them fails, and the pool keeps reconnecting. 0, the default, never closes them.
 explains:
   - config/critical-config-drift
 evidence:
   - { node: node, config: "{name}" }
 falsepositives:
-  - "A load balancer in front cuts idle connections anyway, and the value follows it by plan."
+  - "A load balancer in front closes idle connections anyway, and the value follows it by design."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
@@ -38,9 +38,9 @@ fix:
     run: [CONFIG, SET, "{name}", "{wanted}"]
     undo: [CONFIG, SET, "{name}", "{value}"]
     check: { gone_within: 5s }
-  - { title: "keep it over a restart of {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
+  - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
   - advice: |
-      On every node alike:
+      On every node:
         redis-cli -u redis://{node} CONFIG SET tcp-keepalive 300
         redis-cli -u redis://{node} CONFIG SET timeout 0
         redis-cli -u redis://{node} CONFIG REWRITE

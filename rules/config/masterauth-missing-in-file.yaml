@@ -1,4 +1,4 @@
-title: A config file has one of the two passwords
+title: A config file has only one of the two passwords
 severity: warning
 applies: ">=3.0"
 key: [file]
@@ -20,7 +20,7 @@ sql: |
       WHERE c.name IN ('masteruser', 'aclfile') AND c.value <> '' AND c.origin IS NOT NULL
     )
 message: "{file} sets {present} but not {absent}"
-impact: "as soon as this node and its master or replicas disagree about the password, replication stops without a word, and the copy grows old"
+impact: "as soon as this node and its master or replicas disagree about the password, replication stops silently, and the replica goes stale"
 explain: |
   requirepass is the password that a node demands from everybody who connects. masterauth is the password that it sends
   when it connects to its master as a replica. In a cluster every node can be either: a failover turns a replica into
@@ -28,14 +28,14 @@ explain: |
   With requirepass alone the node is locked out of every master that has the same password: its log repeats "NOAUTH
   Authentication required". With masterauth alone it is open to everybody, and once it is a master itself, the others
   send it a password that it does not know, get an error for it and give up.
-  Nothing warns of this at start: CLUSTER NODES and cluster_state look healthy, as the bus knows no password.
+  Nothing warns of this at start: CLUSTER NODES and cluster_state look healthy, as the bus uses no password.
 explains: []
 evidence:
   - { source: "{place}", text: "{present} <set>" }
   - { source: "{file}", text: "no {absent}" }
 falsepositives:
   - "Users come from an aclfile, the default user has its password in a user line, or the replica logs in as a masteruser: then this rule is silent."
-  - "The file could not be read completely: the other password may stand in the part that is missing."
+  - "The file could not be read completely: the other password may be in the missing part."
 references:
   - "redis/redis#4667"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
@@ -44,7 +44,7 @@ fix:
       Write both lines, with the same password, into the file of every node of the cluster, here into {file}:
         masterauth PASSWORD
         requirepass PASSWORD
-      A node that runs already takes them at once, masterauth on all nodes first:
+      A running node applies them immediately, masterauth on all nodes first:
         redis-cli -u redis://{node} CONFIG SET masterauth PASSWORD
         redis-cli -u redis://{node} CONFIG SET requirepass PASSWORD
 tests:

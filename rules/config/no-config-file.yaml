@@ -1,4 +1,4 @@
-title: A node can't keep what it is told
+title: A node can't persist config changes
 severity: warning
 applies: ">=3.0"
 for: cluster
@@ -15,12 +15,12 @@ sql: |
     ON w.node = e.node AND w.file = e.file AND w.kind = 'config-rewritten' AND w.last_at > e.last_at
   WHERE n.state = 'answered' AND n.cluster_enabled = 1
     AND (n.config_file = '' OR e.kind IS NOT NULL AND w.kind IS NULL)
-message: "{node:node} can't write its settings down: {why}"
-impact: "whatever is set or repaired while it runs, passwords among it, is gone after its next restart"
+message: "{node:node} can't persist its settings: {why}"
+impact: "runtime changes and repairs, including passwords, are lost at its next restart"
 explain: |
   CONFIG REWRITE writes the running settings into the file with which the server was started. Without such a file the answer is
-  "The server is running without a config file", and a file or folder that the server's user may not write gives an error of
-  the system. A container that starts the server with options alone is the usual case.
+  "The server is running without a config file", and a file or folder that the server's user may not write gives a system
+  error. A container that starts the server with options alone is the usual case.
 explains: []
 evidence:
   - { source: "{node:node} INFO server", text: "{word}" }
@@ -31,9 +31,9 @@ references:
   - "https://redis.io/docs/latest/commands/config-rewrite/"
 fix:
   - advice: |
-      Start the server with a file of its own, which its user may write, and whose folder too:
+      Start the server with its own file; its user must be able to write the file and its folder:
         redis-server /etc/redis/PORT.conf
-      If {file} is there: ls -ld on it and its folder shows who may write.
+      If {file} exists: ls -ld on it and its folder shows who may write.
 tests:
   - name: started with options alone
     given: { node: [{ node: "h:9001", state: answered, cluster_enabled: 1, config_file: "" }] }

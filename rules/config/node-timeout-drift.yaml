@@ -1,4 +1,4 @@
-title: A node has another node timeout than the rest
+title: The node timeout differs on one node
 severity: error
 applies: ">=3.0"
 for: cluster
@@ -9,32 +9,32 @@ sql: |
   FROM config_drift AS d
   WHERE d.name = 'cluster-node-timeout'
 message: "{node:node} waits {timeout_ms:number} ms before it suspects a node, {nodes:plural(node)} wait {usual_ms:number} ms"
-impact: "this node accuses healthy nodes, or keeps silent about dead ones, and failovers start early or late"
+impact: "this node suspects healthy nodes, or fails to report dead ones, and failovers start early or late"
 explain: |
   cluster-node-timeout is how long a node may stay silent before the others suspect it. A master is marked fail when most
   masters suspect it within a window of twice that time, and a replica stands for election when its data is not older than
   a multiple of it. All these windows are counted with each node's own value, so they only fit together if it is the same
   everywhere.
   A node with a much smaller value suspects nodes during every pause of theirs. A node with a much larger one withholds its
-  vote, and a shard stays down longer than it need.
+  vote, and a shard stays down longer than necessary.
   The value is not gossiped: each node has its own, from its own file. By hand: CONFIG GET cluster-node-timeout on each.
 explains:
   - config/running-differs-from-file
 evidence:
   - { node: node, config: cluster-node-timeout }
 falsepositives:
-  - "The value is being changed node by node at this moment."
+  - "The value is being changed node by node right now."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
   - "src/cluster.c (cluster_legacy.c from 7.2 on)"
 fix:
-  - title: "give {node} the timeout of the others"
+  - title: "set {node} to the same timeout as the others"
     risk: safe
     on: node
     run: [CONFIG, SET, cluster-node-timeout, "{usual_ms}"]
     undo: [CONFIG, SET, cluster-node-timeout, "{timeout_ms}"]
     check: { gone_within: 5s }
-  - { title: "keep it over a restart of {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
+  - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
 tests:
   - name: one of three
     given:

@@ -18,18 +18,18 @@ impact: "the slots of a dead master stay down for at least that long, and usuall
 explain: |
   A node is suspected after cluster-node-timeout of silence and marked fail when most masters agree; only then may a
   replica stand for election. With a timeout of minutes a dead master means minutes of errors for its slots.
-  Very long values are mostly left over from a move of big keys or a slow start, during which somebody raised them.
+  Very long values are usually left over from a move of big keys or a slow start, during which somebody raised them.
 explains:
   - config/running-differs-from-file
 evidence:
   - { node: node, config: cluster-node-timeout }
 falsepositives:
-  - "The value is meant: pauses of that length are normal here, and a late failover is the lesser evil."
+  - "The value is intended: pauses of that length are normal here, and a late failover is the lesser evil."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      If nothing speaks for it, go back to the default of 15 seconds on every node:
+      Unless you need it, go back to the default of 15 seconds on every node:
         redis-cli --cluster call {node} CONFIG SET cluster-node-timeout 15000
         redis-cli --cluster call {node} CONFIG REWRITE
 tests:

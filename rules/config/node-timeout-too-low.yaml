@@ -1,4 +1,4 @@
-title: The node timeout is shorter than pauses that happened
+title: The node timeout is shorter than observed pauses
 severity: warning
 applies: ">=3.0"
 for: cluster
@@ -27,12 +27,12 @@ sql: |
   WHERE n.state = 'answered'
     -- Suspicion needs one timeout of silence; a pause of half of it leaves no room for the network and the next pause.
     AND w.pause_ms * 2 > n.node_timeout_ms
-message: "{node:node} stood still for {pause_ms:number} ms ({what}), and the node timeout is {timeout_ms:number} ms"
+message: "{node:node} stalled for {pause_ms:number} ms ({what}), and the node timeout is {timeout_ms:number} ms"
 impact: "the next pause like that can get this node marked fail and replaced, although it is healthy"
 explain: |
   A server works in one thread: while it runs one slow command, forks for a save or waits for the disk, it answers neither
   clients nor the cluster bus. If the silence reaches cluster-node-timeout, the others mark the node fail and a replica
-  takes over. The old master comes back a moment later, and writes that it took meanwhile are lost.
+  takes over. The old master comes back a moment later, and writes that it accepted meanwhile are lost.
   The timeout has to be at least twice the longest pause that is normal for this data. Or the pause has to go: a huge key
   that is deleted at once, KEYS or a long script, a fork of a large process with transparent huge pages.
 explains:
@@ -41,19 +41,19 @@ evidence:
   - { source: "{node:node} {source}", text: "{what}: {pause_ms:number} ms" }
   - { node: node, config: cluster-node-timeout }
 falsepositives:
-  - "The pause was a single event, say a debugger or a migration of the machine: SLOWLOG RESET and LATENCY RESET forget it."
+  - "The pause was a single event, say a debugger or a migration of the machine: SLOWLOG RESET and LATENCY RESET clear it."
 references:
   - "redis/redis#2820"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
-  - title: "outlast such pauses, on every node"
+  - title: "tolerate such pauses, on every node"
     risk: safe
     procedure: raise-node-timeout
   - advice: |
       Find out what paused the node first:
         redis-cli -u redis://{node} SLOWLOG GET 10
         redis-cli -u redis://{node} LATENCY LATEST
-      If such pauses are normal here, raise the timeout to at least twice the pause, on every node alike:
+      If such pauses are normal here, raise the timeout to at least twice the pause, on every node:
         redis-cli --cluster call {node} CONFIG SET cluster-node-timeout MILLISECONDS
         redis-cli --cluster call {node} CONFIG REWRITE
       A longer timeout means a later failover: a dead master is replaced after about that time.

@@ -1,4 +1,4 @@
-title: Config files have passwords that do not open the other nodes
+title: Config files have passwords that do not match the other nodes
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -37,17 +37,17 @@ sql: |
   -- One wrong password does not fit all the others; theirs fit one another, and are right.
   WHERE m.targets * 2 > (SELECT COUNT(*) - 1 FROM stopped)
   GROUP BY m.file
-message: "the {name} of {node:node} in {place} does not fit the passwords of {targets:plural(other node)}, for example {target:node}"
-impact: "started like this they can't follow one another: copies stay empty or old, and a failover does not work"
+message: "the {name} of {node:node} in {place} does not match the passwords of {targets:plural(other node)}, for example {target:node}"
+impact: "with these files they can't replicate: replicas stay empty or stale, and failover does not work"
 explain: |
-  masterauth is what a node sends to its master, requirepass what the master wants to hear. In a cluster any node may become the
+  masterauth is what a node sends to its master, requirepass what the master expects. In a cluster any node may become the
   replica of another, so all files need the same two lines. The cluster bus uses no password: CLUSTER NODES and cluster_state look
   healthy, and only the log repeats "Unable to AUTH to MASTER".
   The passwords themselves are compared and never stored.
 explains:
   - config/masterauth-missing-in-file
 evidence:
-  - { source: "{place}", text: "{name} <set>, another one than elsewhere" }
+  - { source: "{place}", text: "{name} <set>, different from the others" }
 falsepositives:
   - "Files of two clusters in one folder."
 references:

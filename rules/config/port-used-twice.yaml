@@ -1,4 +1,4 @@
-title: Two nodes are to listen on one port
+title: Two nodes use the same port
 severity: error
 applies: ">=3.0"
 key: [file, other_file, port]
@@ -9,8 +9,8 @@ sql: |
     -- One file that all include gives them all one port, and replaces the ports of their own.
     IIF(b.source = a.source, a.source, NULL) AS shared, a.overrides AS own_place,
     COUNT(DISTINCT b.file) + 1 AS files,
-    CASE WHEN b.source = a.source AND a.overrides IS NOT NULL THEN ', as a file that they include overrides their own'
-      WHEN b.source = a.source THEN ', as a file that they include sets it'
+    CASE WHEN b.source = a.source AND a.overrides IS NOT NULL THEN ', as an included file overrides their own'
+      WHEN b.source = a.source THEN ', as an included file sets it'
       WHEN COUNT(DISTINCT b.file) > 1 THEN ', and so do others' ELSE '' END AS how,
     MIN(a.file || ' ' || b.file) AS first
   FROM config_port AS a
@@ -37,7 +37,7 @@ explain: |
 explains: [config/bus-port-collision, config/data-folder-shared]
 evidence:
   - { source: "{place}", text: "port {port}" }
-  - { source: "{own_place}", text: "another port, which does not count: the last line does" }
+  - { source: "{own_place}", text: "another port, ignored: the last line wins" }
   - { source: "{other_place}", text: "port {port}" }
 falsepositives:
   - "The files belong to different machines: say so with cluster-announce-ip or an address in bind, and they are told apart."
@@ -46,7 +46,7 @@ references:
   - "src/server.c"
 fix:
   - advice: |
-      Take the line out of {shared}, or put the line include above the port of each file.
+      Remove the line from {shared}, or put the include line above the port in each file.
       Give each node on {host} a port of its own: change the line at {place} or the one at {other_place}, to a port
       whose number + 10000 is free as well. "grep -rn ^port" over the files shows what is taken,
       "ss -ltn" on the machine what is in use.
@@ -109,4 +109,4 @@ tests:
         - { node: "h:9001", file: /c/1/redis.conf, host: h, port: 9001, use: client, source: "/c/common.conf:2", overrides: "/c/1/redis.conf:1" }
         - { node: "h:9001", file: /c/2/redis.conf, host: h, port: 9001, use: client, source: "/c/common.conf:2", overrides: "/c/2/redis.conf:1" }
         - { node: "h:9001", file: /c/3/redis.conf, host: h, port: 9001, use: client, source: "/c/common.conf:2", overrides: "/c/3/redis.conf:1" }
-    expect: [{ port: 9001, file: /c/1/redis.conf, shared: "/c/common.conf:2", files: 3, how: ", as a file that they include overrides their own" }]
+    expect: [{ port: 9001, file: /c/1/redis.conf, shared: "/c/common.conf:2", files: 3, how: ", as an included file overrides their own" }]

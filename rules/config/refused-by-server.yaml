@@ -1,4 +1,4 @@
-title: A config file has a line at which a server stops
+title: A config file has a line that the server rejects
 severity: error
 applies: ">=3.0"
 key: [node, origin, file, line]
@@ -13,10 +13,10 @@ sql: |
 message: "{file}:{line}: {text}"
 impact: "the server refuses to start with this file, so the node will be missing after its next restart"
 explain: |
-  A server reads its config file line by line, and exits at the first one that it does not take: a value of another kind or out of
-  range, a unit that it does not know (maxmemory takes kb, mb and gb), a quote that is not closed, an include that is not
-  there. Afterwards it exits if lines exclude each other (replicaof in cluster mode) or a folder or file is missing. A node that runs already is not disturbed; the mistake waits for the next restart.
-  What servers take is known from their own answers, Redis 6.2 to 8.2 and Valkey 8.1 to 9.1; a value that one of them takes is right.
+  A server reads its config file line by line, and exits at the first one that it rejects: a value of the wrong type or out of
+  range, an unknown unit (maxmemory takes kb, mb and gb), an unclosed quote, a missing
+  include. Afterwards it exits if lines conflict (replicaof in cluster mode) or a folder or file is missing. A running node is unaffected; the mistake waits for the next restart.
+  What servers accept is known from their own answers, Redis 6.2 to 8.2 and Valkey 8.1 to 9.1; a value that one of them accepts is valid.
 explains:
   - config/passwords-differ-in-files
   - config/masterauth-missing-in-file
@@ -26,7 +26,7 @@ evidence:
   - { source: "{file}:{line}", text: "{text}" }
 falsepositives:
   - "A copy of the file without what it includes."
-  - "A server that is newer than these and takes more."
+  - "A server that is newer than these and accepts more."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"
   - "src/config.c"

@@ -10,10 +10,10 @@ sql: |
   JOIN config AS c ON c.origin = f.file AND c.node = f.node AND c.name = 'dir'
   WHERE f.cluster_enabled = 1 AND c.value NOT LIKE '/%' AND c.value NOT IN ('', '.', './')
 message: "{place}: dir {value} is relative to the folder in which the server is started"
-impact: "started elsewhere it finds neither its data nor its nodes.conf: it comes up empty, with a new id, as a stranger to its cluster"
+impact: "started elsewhere it finds neither its data nor its nodes.conf: it comes up empty, with a new id, unknown to its cluster"
 explain: |
-  dir is taken from the current folder of the shell or service that starts the server. After a reboot that is often another one
-  than on the day of the installation. Then nodes.conf is "missing", a new node id is made up, and the old one stays behind in the cluster as a
+  dir is taken from the current folder of the shell or service that starts the server. After a reboot that often differs from the one
+  used at installation. Then nodes.conf is "missing", a new node id is generated, and the old one stays behind in the cluster as a
   ghost. An absolute path has no such surprise.
 explains: []
 evidence:
@@ -25,7 +25,7 @@ references:
   - "redis/redis#6391"
 fix:
   - advice: |
-      Write the whole path into {file}:
+      Use an absolute path in {file}:
         dir {data_folder}
 tests:
   - name: a relative folder

@@ -1,4 +1,4 @@
-title: A shard has no replica, and no other may send one
+title: A shard has no replica, and none can migrate to it
 severity: notice
 applies: ">=3.0"
 for: cluster
@@ -20,11 +20,11 @@ sql: |
   LEFT JOIN config AS a ON a.node = d.master AND a.name = 'cluster-allow-replica-migration' AND a.origin = 'live'
   WHERE o.live_replicas = 0 AND o.master_alive = 1
     AND (a.value = 'no' OR CAST(b.value AS INTEGER) >= d.replicas)
-message: "{master:node} has no replica, {donor:node} has {replicas}, and replica migration is off or held back"
+message: "{master:node} has no replica, {donor:node} has {replicas}, and replica migration is off or blocked"
 impact: "the spare replica stays where it is not needed, and a failure of {master:node} takes its slots down"
 explain: |
   A cluster can move a replica by itself to a master that lost its last one. It does so only if
-  cluster-allow-replica-migration is yes (6.2 on) and the master that gives one keeps at least cluster-migration-barrier
+  cluster-allow-replica-migration is yes (6.2+) and the master that gives one keeps at least cluster-migration-barrier
   replicas. Somebody switched that off or set the barrier very high, which is right while nodes are being removed and wrong
   afterwards.
   Replica migration serves only masters that once had a replica: for a master that never had one, move it by hand.
@@ -34,7 +34,7 @@ evidence:
   - { node: donor, config: cluster-migration-barrier }
   - { node: donor, config: cluster-allow-replica-migration }
 falsepositives:
-  - "Nodes are being removed just now, and replicas are to stay where they are."
+  - "Nodes are being removed right now, and replicas should stay where they are."
 references:
   - "redis/redis#5285"
   - "redis/redis#13244"

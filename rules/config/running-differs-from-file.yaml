@@ -8,37 +8,37 @@ sql: |
     GROUP_CONCAT(d.name || ' ' || CASE d.running WHEN '' THEN '""' ELSE d.running END, ', ') AS running,
     GROUP_CONCAT(d.name || ' ' || CASE d.written WHEN '' THEN '""' ELSE d.written END, ', ') AS written,
     GROUP_CONCAT(d.name, ', ') AS names,
-    CASE MIN(d.lost_on_restart) WHEN 1 THEN 'they were changed while it ran and never written'
-      ELSE 'they were changed while it ran, or the file was edited since' END AS why,
+    CASE MIN(d.lost_on_restart) WHEN 1 THEN 'they were changed at runtime and never saved'
+      ELSE 'they were changed at runtime, or the file was edited since' END AS why,
     -- What the file never had was set while it ran; what it has otherwise may have been edited since.
     MIN(COALESCE(d.lost_on_restart, d.line IS NULL)) AS is_new
   FROM (SELECT * FROM config_difference AS c WHERE c.secret = 0 ORDER BY c.name) AS d
   JOIN runs_from AS r ON r.node = d.node
   GROUP BY d.node
 message: "{node:node} runs with {settings:plural(setting)} that {file} does not have: {names}"
-impact: "after the next restart it behaves otherwise than now, mostly at the worst moment"
+impact: "it behaves differently after the next restart, usually at the worst moment"
 explain: |
   CONFIG SET changes a running server and nothing else. A restart, a crash or a supervisor brings back what the file says.
   The other way round, a line that was edited in the file waits for the next start.
-  The values are compared after units, old names (slave-*) and the order of words are evened out; a line that is missing
-  stands for the default. A restart that nobody planned is not a moment to find out which of the two was meant.
+  The values are compared after units, old names (slave-*) and the word order are normalized; a missing line
+  stands for the default. An unplanned restart is a bad time to find out which of the two was meant.
 explains: []
 evidence:
   - { source: "{node:node} CONFIG GET", text: "{running}" }
   - { source: "{file}", text: "{written}" }
 falsepositives:
-  - "The server is started with options on its command line, which win over the file each time."
-  - "An operator changed a setting for the hour, on purpose."
+  - "The server is started with options on its command line, which override the file each time."
+  - "An operator changed a setting temporarily, on purpose."
 references:
   - "https://redis.io/docs/latest/commands/config-rewrite/"
 fix:
-  - title: "write the running values down"
+  - title: "persist the running values"
     risk: safe
     procedure: keep-running
   - advice: |
       If the running values are the right ones ({why}):
         redis-cli -u redis://{node} CONFIG REWRITE
-      If the file is right, set each of them back: CONFIG SET NAME VALUE.
+      If the file is right, revert each one: CONFIG SET NAME VALUE.
 tests:
   - name: set while running, never written
     given:

@@ -15,9 +15,9 @@ sql: |
   JOIN node AS o ON o.node = r.node AND o.node <> n.node AND o.config_file <> ''
   GROUP BY n.node
 message: "{node:node} was started {uptime_seconds:duration} ago without a config file, unlike {other:node}: {how}"
-impact: "passwords, limits and the folder of its data are not those of the group; replicas may copy an empty data set"
+impact: "passwords, limits and the data folder differ from the group's; replicas may copy an empty data set"
 explain: |
-  A server that is started by hand as "redis-server --port 6379" reads no file, not even the one in /etc. It listens at the right port, and
+  A server that is started by hand as "redis-server --port 6379" reads no file, not even the one in /etc. It listens on the right port, and
   everything else is the default.
   By hand: config_file in INFO server is empty.
 explains:
@@ -41,7 +41,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"
 fix:
   - advice: |
-      It has {keys:plural(key)} now. If these are not the data of the group, stop it without a save, before its replicas copy them, and start it with its file:
+      It has {keys:plural(key)} now. If this is not the group's data, stop it without saving, before its replicas copy it, and start it with its file:
         redis-cli -u redis://{node} SHUTDOWN NOSAVE
         redis-server /path/to/redis.conf          or          systemctl start redis-server
 tests:

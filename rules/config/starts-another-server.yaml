@@ -1,4 +1,4 @@
-title: The config file of a node starts another server now
+title: A node's config file now starts a different server
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -14,10 +14,10 @@ sql: |
   LEFT JOIN config_file AS f ON f.file = s.config_file AND f.node = s.node
   WHERE s.config_port <> n.port
 message: "{node:node} does not run on {machine}: {how}, and {file} starts a server on port {port}{mode}"
-impact: "the node is missing for the cluster, however often its service is started"
+impact: "the node is missing from the cluster, however often its service is started"
 explain: |
-  When a package is upgraded and the question about changed config files is answered with "install the maintainer's version", the file of the
-  node is gone; the same happens with a deployment that writes its template again. The service runs, and nothing looks wrong on the machine.
+  When a package is upgraded and the question about changed config files is answered with "install the maintainer's version", the node's file
+  is gone; the same happens with a deployment that reapplies its template. The service runs, and nothing looks wrong on the machine.
 explains:
   - host/server-not-started
   - host/server-ends-at-start
@@ -46,7 +46,7 @@ references:
   - "https://www.debian.org/doc/debian-policy/ap-pkg-conffiles.html"
 fix:
   - advice: |
-      Look for the former file beside it (packages keep it as .dpkg-old or .rpmsave), and put it back on {machine}:
+      Look for the old file next to it (packages keep it as .dpkg-old or .rpmsave), and restore it on {machine}:
         ls -l {changed}*
       Remove the drop-in, or correct the config file that it names:
         rm {drop_in} && systemctl daemon-reload

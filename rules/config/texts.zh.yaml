@@ -19,7 +19,7 @@ bus-port-collision:
       >
       运行中的集群节点只能通过 CLUSTER MEET 127.0.0.1 PORT BUS_PORT 得知新的总线端口。
   words:
-    "lies above 65535, the highest port there is": 超过了 65535（最大的端口号）
+    "is above 65535, the highest valid port": 超过了 65535（最大的端口号）
 cluster-mode-off:
   title: 集群的配置文件中有一个没有打开集群模式
   message: "{file} 没有写 cluster-enabled yes，与旁边的 {enabled:number} 个文件不同"
@@ -81,8 +81,8 @@ keepalive-or-timeout-unsuited:
   title: 失效的客户端连接不会被发现，或者仍在用的连接会被切断
   message: "{node:node} 的 {name} 为 {value}：{how}"
   words:
-    "it closes idle connections after so many seconds, those of pools too": 空闲这么多秒的连接会被关闭，包括连接池中的
-    "connections of hosts that vanished stay for ever": 已消失的主机的连接会一直保留
+    "it closes idle connections after that many seconds, pooled ones too": 空闲这么多秒的连接会被关闭，包括连接池中的
+    "connections from dead hosts stay open forever": 已消失的主机的连接会一直保留
   impact: 消失的主机留下的连接会一直堆到 maxclients，或者连接池发现备用连接被切断
   explain: "tcp-keepalive 让内核不时探测空闲的连接；设为 0 时，如果客户端所在的主机断电，它的连接会永远保留，并计入 maxclients。默认值是 300 秒。timeout 会关闭空闲超过这一时间的客户端。小于一分钟的值会切断所有连接池中的备用连接：下一条命令失败，连接池重新连接，如此反复。默认值 0 表示从不切断。"
   fix:
@@ -159,8 +159,8 @@ port-used-twice:
   title: 两个节点将监听同一个端口
   message: "{file} 和 {other_file} 都使用端口 {port}{how}"
   words:
-    ", as a file that they include overrides their own": ，因为它们包含的一个文件覆盖了各自的端口
-    ", as a file that they include sets it": ，由它们包含的一个文件设置
+    ", as an included file overrides their own": ，因为它们包含的一个文件覆盖了各自的端口
+    ", as an included file sets it": ，由它们包含的一个文件设置
     ", and so do others": ，还有其他文件
   impact: 后启动的服务器会退出，集群的节点比计划少
   explain: "机器上的一个端口只能属于一个进程。第二个想使用它的服务器会报 “Could not create server TCP listening socket: Address already in use” 并退出。如果 daemonize 为 yes 又没有 logfile，就没有人看得到这条信息：shell 显示成功，CLUSTER NODES 却少了一个节点。通常是复制了目录，却忘了修改端口。没有 port 指令的文件使用 6379。"
@@ -209,8 +209,8 @@ running-differs-from-file:
       >
       如果文件是对的，就逐项改回：CONFIG SET NAME VALUE。
   words:
-    "they were changed while it ran and never written": 它们是在运行中修改的，从未写入文件
-    "they were changed while it ran, or the file was edited since": 它们是在运行中修改的，或者文件后来被编辑过
+    "they were changed at runtime and never saved": 它们是在运行中修改的，从未写入文件
+    "they were changed at runtime, or the file was edited since": 它们是在运行中修改的，或者文件后来被编辑过
 unknown-directive:
   title: 配置文件中有任何服务器都不认识的指令
   message: "{file}:{line}：没有服务器认识指令 {text}{hint}"
@@ -232,7 +232,7 @@ wrong-unit:
     "bytes, as it has no unit such as mb": 字节，因为没有写 mb 之类的单位
     "seconds, not milliseconds": 秒，不是毫秒
     "every write is refused, or every key is evicted at once": 每次写入都被拒绝，或每个键都立即被淘汰
-    "a replication link that hangs is noticed hours later": 停住的复制连接要几小时后才会被发现
+    "a hung replication link is noticed hours later": 停住的复制连接要几小时后才会被发现
     "healthy nodes are marked failed all the time, and masters are replaced for no reason": 健康的节点不断被标记为失败，主节点无故被取代
   fix:
     - |

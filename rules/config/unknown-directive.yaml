@@ -12,11 +12,11 @@ message: "{file}:{line}: no server knows the directive {text}{hint}"
 impact: "the server refuses to start with this file, so the node will be missing after its next restart"
 explain: |
   A server reads its config file line by line, and stops at the first directive that it does not know: "*** FATAL CONFIG
-  FILE ERROR *** Bad directive or wrong number of arguments". A node that runs already is not disturbed; the mistake
+  FILE ERROR *** Bad directive or wrong number of arguments". A running node is unaffected; the mistake
   waits for the next restart, which is often the one after a failure.
-  The names compared with are those of Redis 3.0 to 8.2 and Valkey 7.2 to 9.1 as of December 2026, old spellings such as
-  slave-priority included. What looks like a directive and is near to none of them may come from a newer server, and is no
-  finding. Directives of modules have a dot in their names and are not judged. The name is shown only where it can
+  The known names are those of Redis 3.0 to 8.2 and Valkey 7.2 to 9.1 as of December 2026, old spellings such as
+  slave-priority included. What looks like a directive but resembles none of them may come from a newer server, and is not
+  reported. Module directives have a dot in their names and are not checked. The name is shown only where it can
   hardly be a password that slipped onto a line of its own.
 explains:
   - topology/failover-stuck

@@ -12,7 +12,7 @@ sql: |
   SELECT MIN(c.node) AS node, COUNT(*) AS nodes, c.name AS name, CAST(c.value AS INTEGER) AS value, m.unit AS unit,
     COALESCE(c.file || ':' || c.line, 'CONFIG GET ' || c.name) AS place,
     CASE c.name WHEN 'maxmemory' THEN 'every write is refused, or every key is evicted at once'
-      WHEN 'repl-timeout' THEN 'a replication link that hangs is noticed hours later'
+      WHEN 'repl-timeout' THEN 'a hung replication link is noticed hours later'
       ELSE 'healthy nodes are marked failed all the time, and masters are replaced for no reason' END AS effect
   FROM config AS c
   JOIN meaning AS m ON m.name = c.name AND CAST(c.value AS INTEGER) BETWEEN m.low AND m.high
@@ -54,10 +54,10 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"
 fix:
   - advice: |
-      Set what was meant on each of these nodes, and write it down:
+      Set the intended value on each of these nodes, and persist it:
         redis-cli -u redis://{node} CONFIG SET {name} VALUE
         redis-cli -u redis://{node} CONFIG REWRITE
-      Where a node does not run, change the line in its config file.
+      If a node is down, change the line in its config file.
 tests:
   - name: seconds were meant
     given:

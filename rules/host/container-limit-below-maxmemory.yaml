@@ -10,11 +10,11 @@ sql: |
   WHERE m.limit_bytes > 0
     -- Buffers, fragmentation and the copies of a save come on top of maxmemory.
     AND p.cgroup_limit_bytes < m.limit_bytes * 1.1
-message: "{node:node} may use {maxmemory_bytes:bytes} by maxmemory, and its control group ends at {limit_bytes:bytes}"
-impact: "the kernel kills the server before it would evict a single key or refuse a write"
+message: "{node:node} may use {maxmemory_bytes:bytes} (maxmemory), but its cgroup limit is {limit_bytes:bytes}"
+impact: "the kernel kills the server before it evicts a single key or refuses a write"
 explain: |
   maxmemory counts the data and most buffers. The process needs more: fragmentation, replication buffers, the copies made
-  while a save runs. If the container's limit is not clearly above maxmemory, the limit is met first, and then the kernel
+  while a save runs. If the container's limit is not clearly above maxmemory, the limit is hit first, and then the kernel
   kills the server instead of the server evicting keys.
 explains: []
 evidence:

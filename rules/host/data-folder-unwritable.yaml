@@ -1,4 +1,4 @@
-title: A server has no right to its own files
+title: A server can't access its own files
 severity: critical
 applies: ">=3.0"
 key: [node]
@@ -18,10 +18,10 @@ sql: |
   FROM missing AS m
   GROUP BY m.node
 message: "{node:node} runs as {user} and may not {right} {path}"
-impact: "a server that can't open its log, its data or nodes.conf ends at once; one that runs can't save and ends at the next change in the cluster"
+impact: "a server that can't open its log, its data or nodes.conf exits at once; a running one can't save and exits at the next cluster change"
 explain: |
   A cluster node writes nodes.conf whenever a role, an address or an epoch changes, and exits if it can't. Its dumps and AOF
-  go into the same folder. Mostly the server was started once as root, or the folder was restored from a backup, and
+  go into the same folder. Usually the server was started once as root, or the folder was restored from a backup, and
   belongs to somebody else now.
 explains:
   - topology/failover-stuck
@@ -48,12 +48,12 @@ evidence:
   - { source: "{path}", text: "{user} may not {right} it" }
   - { source: "{path}", text: "belongs to {owner}" }
 falsepositives:
-  - "Extended rights (ACL of the file system) may allow what owner, group and mode do not."
+  - "File system ACLs may allow what owner, group and mode do not."
 references:
   - "src/cluster.c (clusterSaveConfig)"
 fix:
   - advice: |
-      Give them back to the server's user, then start it if it does not run:
+      Make the server's user their owner, then start it if it is down:
         chown -R {user} $(echo {paths} | tr , ' ')
 tests:
   - name: the server can't start for it

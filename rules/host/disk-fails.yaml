@@ -1,4 +1,4 @@
-title: The disk with a server's data is not there, or not to be written
+title: A server's data disk is missing or not writable
 severity: critical
 applies: ">=3.0"
 key: [node]
@@ -8,7 +8,7 @@ sql: |
     CASE WHEN d.unmounted IS NOT NULL THEN 'is not mounted' WHEN k.kind IS NOT NULL THEN 'has errors'
       WHEN d.read_only = 1 THEN 'is mounted read-only' ELSE 'is read-only for its service alone' END AS what,
     COALESCE(k.source, e.file) AS source, COALESCE(k.text, e.text) AS text,
-    CASE WHEN d.unmounted IS NOT NULL THEN '/etc/fstab wants a disk on ' || d.unmounted ELSE d.device || ' ' || COALESCE(d.kind, '') || CASE d.read_only WHEN 1 THEN ' ro' ELSE '' END END AS mount,
+    CASE WHEN d.unmounted IS NOT NULL THEN '/etc/fstab expects a disk on ' || d.unmounted ELSE d.device || ' ' || COALESCE(d.kind, '') || CASE d.read_only WHEN 1 THEN ' ro' ELSE '' END END AS mount,
     CASE WHEN d.unmounted IS NOT NULL THEN 'mount ' || d.unmounted WHEN k.kind IS NULL AND d.read_only = 1 THEN 'mount -o remount,rw ' || d.path END AS command,
     CASE WHEN k.kind IS NOT NULL THEN 'dmesg | tail; smartctl -a ' || d.device END AS look,
     CASE WHEN d.unmounted IS NULL AND k.kind IS NULL AND d.read_only IS NOT 1 THEN 'systemctl edit ' || COALESCE(s.unit, 'UNIT') END AS service
@@ -21,11 +21,11 @@ sql: |
   LEFT JOIN log_event AS e ON e.node = d.node AND e.since_start = 1 AND e.text LIKE '%read-only file system%' AND (s.node IS NOT NULL OR e.age_seconds < 86400)
   WHERE d.unmounted IS NOT NULL OR d.read_only = 1 OR k.kind IS NOT NULL OR e.kind IS NOT NULL
   GROUP BY d.node
-message: "the disk with the data of {node:node} ({path} on {machine}) {what}"
-impact: "nothing is saved; a node that can't write its nodes.conf ends at the next change in the cluster, and one on an empty folder has lost its data and its id"
+message: "the data disk of {node:node} ({path} on {machine}) {what}"
+impact: "nothing is saved; a node that can't write its nodes.conf exits at the next cluster change, and one on an empty folder has lost its data and its id"
 explain: |
   A file system with errors is made read-only by the kernel, so that it is not damaged further. A disk that is missing in /etc/fstab, or fails
-  there at the start of the machine, leaves an empty folder on which the server starts like a new one.
+  there at boot, leaves an empty folder on which the server starts like a new one.
 explains:
   - topology/failover-stuck
   - topology/orphaned-master
@@ -63,7 +63,7 @@ references:
   - "https://man7.org/linux/man-pages/man5/fstab.5.html"
 fix:
   - advice: |
-      First see whether the disk is in good order, and save what it holds:
+      First check that the disk is healthy, and back up its contents:
         {look}
       Then, on {machine}, as root; restart the server if it started on an empty folder:
         {command}

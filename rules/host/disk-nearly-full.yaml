@@ -1,12 +1,12 @@
-title: The disk has too little room for the next save
+title: The disk has too little space for the next save
 severity: error
 applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
   SELECT d.node AS node, d.path AS path, d.free_bytes AS free_bytes, m.used_bytes AS used_bytes, d.total_bytes AS total_bytes,
-    CASE WHEN d.largest_holder IS NOT NULL THEN ', taken by ' || d.largest_file || ', which was deleted and is still held open by ' || d.largest_holder
-      WHEN d.largest_bytes * 2 > d.total_bytes THEN ', taken by ' || d.largest_file ELSE '' END AS hog,
+    CASE WHEN d.largest_holder IS NOT NULL THEN ', used by ' || d.largest_file || ', which was deleted and is still held open by ' || d.largest_holder
+      WHEN d.largest_bytes * 2 > d.total_bytes THEN ', used by ' || d.largest_file ELSE '' END AS hog,
     CASE WHEN d.largest_holder IS NOT NULL THEN 'ls -l /proc/*/fd 2>/dev/null | grep deleted' END AS open_files,
     d.largest_file AS largest_file, d.largest_bytes AS largest_bytes
   FROM disk AS d
@@ -17,8 +17,8 @@ sql: |
 message: "{node:node} has {free_bytes:bytes} left in {path} and {used_bytes:bytes} of data{hog}"
 impact: "the next save or AOF rewrite fails; with stop-writes-on-bgsave-error the node then refuses all writes"
 explain: |
-  A save writes a new file beside the old one and swaps them when it is complete; an AOF rewrite does the same. So the disk
-  needs room for about twice the data. When it runs full, saves fail, and from then on the server refuses writes (MISCONF)
+  A save writes a new file next to the old one and swaps them when it is complete; an AOF rewrite does the same. So the disk
+  needs room for about twice the data. When it fills up, saves fail, and from then on the server refuses writes (MISCONF)
   or, with an AOF, stops altogether. A node that can't write is not failed over, because it answers its peers.
 explains:
   - persistence/rdb-save-failing
@@ -28,14 +28,14 @@ evidence:
   - { source: "statvfs {path}", text: "{free_bytes:bytes} of {total_bytes:bytes} free" }
   - { source: "{largest_file}", text: "{largest_bytes:bytes}" }
 falsepositives:
-  - "A small database on a small disk with room enough."
+  - "A small database on a small disk with enough space."
 references:
   - "redis/redis#12012"
 fix:
   - advice: |
-      Make room in {path} or move the data: old dumps, old AOF files and logs that nobody needs are the usual finds.
+      Free space in {path} or move the data: old dumps, old AOF files and logs are the usual culprits.
         du -xh --max-depth=2 {path} | sort -h | tail
-      The room of a deleted file comes back when the program that has it open ends:
+      A deleted file's space is freed when the process that holds it open exits:
         {open_files}
 tests:
   - name: less than twice the data

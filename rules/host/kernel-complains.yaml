@@ -1,4 +1,4 @@
-title: The kernel of a machine reports trouble
+title: A machine's kernel reports problems
 severity: warning
 applies: ">=3.0"
 key: [machine, kind]
@@ -6,11 +6,11 @@ subjects: [node]
 sql: |
   WITH known(kind, meaning, remedy) AS (
     VALUES
-      ('conntrack-full', 'its firewall drops packets, because it keeps track of too many connections', 'Raise net.netfilter.nf_conntrack_max.'),
-      ('neighbours-full', 'its table of neighbours is full, and packets to others are lost', 'Raise net.ipv4.neigh.default.gc_thresh3.'),
-      ('hung-task', 'processes wait for a disk for minutes', 'Look at the disk or the storage network.'),
-      ('denied', 'AppArmor or SELinux forbids a server something', 'Allow it in the profile, or put the files where the profile wants them.'),
-      ('lockup', 'its processors stood still', 'Look at the hypervisor: the machine gets no processor time.'),
+      ('conntrack-full', 'its firewall drops packets, because it tracks too many connections', 'Raise net.netfilter.nf_conntrack_max.'),
+      ('neighbours-full', 'its neighbour table is full, and packets to others are lost', 'Raise net.ipv4.neigh.default.gc_thresh3.'),
+      ('hung-task', 'processes wait for a disk for minutes', 'Check the disk or the storage network.'),
+      ('denied', 'AppArmor or SELinux denies a server access', 'Allow it in the profile, or put the files where the profile expects them.'),
+      ('lockup', 'its CPUs stalled', 'Check the hypervisor: the machine gets no CPU time.'),
       ('file-max', 'it has too many open files', 'Raise fs.file-max.')
   )
   SELECT k.machine AS machine, k.kind AS kind, MIN(p.node) AS node, k.text AS text, k.source AS source, k.count AS times, k.age_seconds AS age_seconds,
@@ -22,7 +22,7 @@ sql: |
   WHERE k.age_seconds < 3600 AND (k.kind <> 'denied' OR k.text LIKE '%redis%' OR k.text LIKE '%valkey%')
   GROUP BY k.machine, k.kind
 message: "the kernel of {machine} reports that {meaning}, last {age_seconds:duration} ago"
-impact: "whatever else is reported about this machine may follow from it"
+impact: "it may be the cause of other findings on this machine"
 explain: |
   The kernel's log has what a server can't know: packets that were dropped, disks that don't answer, files that a security module forbids.
   By hand: dmesg -T, or journalctl -k.
@@ -46,7 +46,7 @@ references:
   - "https://docs.kernel.org/admin-guide/index.html"
 fix:
   - advice: |
-      {remedy} The whole story, on {machine}:
+      {remedy} For details, on {machine}:
         dmesg -T | tail -50
 tests:
   - name: a security module forbids something

@@ -1,4 +1,4 @@
-title: The kernel killed a server for want of memory
+title: The kernel ran out of memory and killed a server
 severity: critical
 applies: ">=3.0"
 key: [node]
@@ -14,11 +14,11 @@ sql: |
       AND e.kind IN ('stopped', 'aof-corrupt', 'rdb-corrupt', 'nodes-conf-corrupt', 'nodes-conf-in-use', 'port-in-use', 'crash')
   )
   GROUP BY s.node
-message: "the kernel of {machine} killed {node:node} for want of memory, and nobody started it again"
-impact: "the node is gone until it is started, and will be killed again if nothing else changes"
+message: "the kernel of {machine} ran out of memory and killed {node:node}, which was not restarted"
+impact: "the node is down until it is started, and will be killed again if nothing else changes"
 explain: |
-  When memory runs out, of the machine or of the group that a server runs in, the kernel kills a process, mostly the largest.
-  The server has no chance to write a word about it: its log ends in the middle. The kernel does, in its own log.
+  When memory runs out on the machine or in the server's cgroup, the kernel kills a process, usually the largest.
+  The server has no chance to log it: its log ends abruptly. The kernel does, in its own log.
 explains:
   - topology/failover-stuck
   - topology/orphaned-master
@@ -35,11 +35,11 @@ explains:
 evidence:
   - { source: "{machine} {source}", text: "{text}" }
 falsepositives:
-  - "The server was started once more since, and ended for another reason."
+  - "The server was started again since, and exited for another reason."
 references:
   - "https://docs.kernel.org/admin-guide/mm/concepts.html"
 fix:
-  - title: "start it as it was started before"
+  - title: "start it the same way as before"
     risk: disruptive
     procedure: start-server
   - advice: |

@@ -1,4 +1,4 @@
-title: A limit of the system keeps a server from its work
+title: A server has hit a system limit
 severity: error
 applies: ">=3.0"
 key: [node, what]
@@ -13,7 +13,7 @@ sql: |
   ),
   hit AS (
     SELECT p.node AS node, CASE WHEN p.tasks >= p.task_limit - 1 THEN p.task_limit ELSE p.process_limit END AS amount,
-      CASE WHEN p.tasks >= p.task_limit - 1 THEN 'tasks in its control group (TasksMax, pids.max)' ELSE 'processes of its user (ulimit -u)' END AS what,
+      CASE WHEN p.tasks >= p.task_limit - 1 THEN 'tasks in its cgroup (TasksMax, pids.max)' ELSE 'processes of its user (ulimit -u)' END AS what,
       'it can''t fork, so it can''t save' AS effect, f.file AS source, f.text AS text,
       CASE WHEN p.tasks >= p.task_limit - 1 THEN 'Raise it: TasksMax=infinity in the service file, --pids-limit of the container.'
         ELSE 'Raise it: LimitNPROC=65535 in the service file, or nproc in /etc/security/limits.conf.' END AS remedy,
@@ -22,34 +22,34 @@ sql: |
     JOIN failure AS f ON f.node = p.node AND f.kind = 'fork-failed' AND f.text LIKE '%temporarily unavailable%'
     WHERE COALESCE(p.process_limit, p.task_limit) IS NOT NULL
     UNION ALL
-    SELECT p.node, p.file_size_limit, 'bytes in one file (ulimit -f)', 'its saves end there', f.file, f.text,
+    SELECT p.node, p.file_size_limit, 'bytes in one file (ulimit -f)', 'its saves fail at that size', f.file, f.text,
       'Raise it: LimitFSIZE=infinity in the service file, or fsize in /etc/security/limits.conf.',
       'prlimit --pid ' || p.pid || ' --fsize=unlimited:unlimited'
     FROM host_process AS p
     JOIN failure AS f ON f.node = p.node AND (f.text LIKE '%too large%' OR f.text LIKE '%signal 25%')
     WHERE p.file_size_limit IS NOT NULL
     UNION ALL
-    SELECT p.node, p.address_limit, 'bytes of address space (ulimit -v)', 'it gets no memory for a save', f.file, f.text,
+    SELECT p.node, p.address_limit, 'bytes of address space (ulimit -v)', 'it can''t allocate memory for a save', f.file, f.text,
       'Raise it: LimitAS=infinity in the service file, or as in /etc/security/limits.conf.',
       'prlimit --pid ' || p.pid || ' --as=unlimited:unlimited'
     FROM host_process AS p
     JOIN failure AS f ON f.node = p.node AND f.text LIKE '%cannot allocate memory%'
     WHERE p.address_limit IS NOT NULL
     UNION ALL
-    SELECT p.node, p.processor_limit, 'percent of one processor (CPUQuota, cpu.max)', 'it stands still again and again until it gets its next share',
-      'cpu.stat of its control group', 'it had to wait in ' || p.throttled_percent || ' % of the periods',
+    SELECT p.node, p.processor_limit, 'percent of one CPU (CPUQuota, cpu.max)', 'it is repeatedly throttled until its next time slice',
+      'cpu.stat of its cgroup', 'it was throttled in ' || p.throttled_percent || ' % of the periods',
       'Raise it: CPUQuota= in the service file, --cpus of the container, limits.cpu of the pod.', NULL
     FROM host_process AS p
     WHERE p.processor_limit < 100 AND p.throttled_percent >= 10
     UNION ALL
-    SELECT MIN(p.node), h.tracked_connections_most, 'connections that its firewall keeps track of (nf_conntrack_max)', 'packets of further ones are dropped',
-      'nf_conntrack_count', h.tracked_connections || ' now', 'Raise it, and keep it in /etc/sysctl.d:', 'sysctl -w net.netfilter.nf_conntrack_max=1048576'
+    SELECT MIN(p.node), h.tracked_connections_most, 'connections tracked by its firewall (nf_conntrack_max)', 'packets of new ones are dropped',
+      'nf_conntrack_count', h.tracked_connections || ' now', 'Raise it, and persist it in /etc/sysctl.d:', 'sysctl -w net.netfilter.nf_conntrack_max=1048576'
     FROM host AS h JOIN host_process AS p ON p.machine = h.machine
     WHERE h.tracked_connections * 20 > h.tracked_connections_most * 19
     GROUP BY h.machine
     UNION ALL
-    SELECT c.origin, h.local_ports, 'ports for its own connections (ip_local_port_range)', 'it can''t connect to others', c.source, c.text,
-      'Widen the range, and keep it in /etc/sysctl.d:', 'sysctl -w net.ipv4.ip_local_port_range="32768 60999"'
+    SELECT c.origin, h.local_ports, 'ports for outgoing connections (ip_local_port_range)', 'it can''t connect to others', c.source, c.text,
+      'Widen the range, and persist it in /etc/sysctl.d:', 'sysctl -w net.ipv4.ip_local_port_range="32768 60999"'
     FROM broken_contact AS c
     JOIN host_process AS p ON p.node = c.origin
     JOIN host AS h ON h.machine = p.machine
@@ -62,11 +62,11 @@ sql: |
   JOIN host_process AS p ON p.node = x.node
   GROUP BY x.node, x.what
 message: "{machine} allows {node:node} only {amount:number} {what}: {effect}"
-impact: "what the server can't do fails again and again; after a failed save a master refuses writes"
+impact: "the affected operations keep failing; after a failed save a master refuses writes"
 explain: |
-  The system answers a server that wants more than it may have with an error, which the server repeats in its log and does not understand:
-  "fork: Resource temporarily unavailable" is a limit of processes, "File too large" one of file sizes. Limits come from the service file,
-  /etc/security/limits.conf, the container and the kernel; what a process has stands in /proc/PID/limits.
+  A server that exceeds a system limit gets an error, which it logs without explanation:
+  "fork: Resource temporarily unavailable" is a process limit, "File too large" a file size limit. Limits come from the service file,
+  /etc/security/limits.conf, the container and the kernel; those of a process are in /proc/PID/limits.
 explains:
   - persistence/rdb-save-failing
   - persistence/aof-rewrite-failing

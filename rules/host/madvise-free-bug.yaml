@@ -18,26 +18,26 @@ sql: |
       OR c.value IS NOT NULL
     )
   GROUP BY h.machine, h.kernel, h.architecture
-message: "{machine} runs Linux {kernel} on {architecture}, in which memory given back with MADV_FREE may lose its contents after a fork"
+message: "{machine} runs Linux {kernel} on {architecture}, in which memory released with MADV_FREE may lose its contents after a fork"
 impact: "an RDB or a full sync may contain zeros instead of data, and nobody notices until it is loaded"
 explain: |
-  On 64-bit ARM older kernels lost the mark that a page was written to when the page had been released lazily before and the process
+  On 64-bit ARM older kernels lost a page's dirty bit when the page had been released lazily before and the process
   forked: the child's and the parent's copies could be thrown away. The server frees memory that way and forks for every save.
-  Servers from 6.2.1 on test for it at the start and refuse to run, unless ignore-warnings ARM64-COW-BUG is set.
+  Servers from 6.2.1 on test for it at startup and refuse to run, unless ignore-warnings ARM64-COW-BUG is set.
 explains: []
 evidence:
   - { source: "{machine} /proc/sys/kernel/osrelease", text: "{kernel}" }
   - { node: node, config: ignore-warnings }
 falsepositives:
-  - "Kernels of distributions that carry the fix back under an old number: the server's own test at the start is the proof."
-  - "Other processors are not concerned."
+  - "Distribution kernels that backport the fix under an old number: the server's own startup test is the proof."
+  - "Other processors are not affected."
 references:
   - "src/syscheck.c (checkLinuxMadvFreeForkBug)"
   - "redis/redis#8405"
 fix:
   - advice: |
-      Upgrade the kernel (5.4.80, 5.9.12, 5.10 or later) and reboot the machines one by one, then take ARM64-COW-BUG out of ignore-warnings.
-      The test by hand, 7.0 on: redis-server --check-system
+      Upgrade the kernel (5.4.80, 5.9.12, 5.10 or later) and reboot the machines one by one, then remove ARM64-COW-BUG from ignore-warnings.
+      To test by hand (7.0+): redis-server --check-system
 tests:
   - name: an old kernel
     given:

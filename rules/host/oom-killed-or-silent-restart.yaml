@@ -1,4 +1,4 @@
-title: The kernel has killed processes for want of memory
+title: The kernel ran out of memory and killed processes
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -9,7 +9,7 @@ sql: |
   )
   SELECT p.node AS node, p.machine AS machine, p.cgroup_limit_bytes AS limit_bytes, p.started_seconds AS started_seconds,
     CASE WHEN p.cgroup_oom_kills > 0 AND p.cgroup_limit_bytes IS NOT NULL THEN p.cgroup_oom_kills ELSE h.oom_kills END AS kills,
-    CASE WHEN p.cgroup_oom_kills > 0 AND p.cgroup_limit_bytes IS NOT NULL THEN 'in its control group'
+    CASE WHEN p.cgroup_oom_kills > 0 AND p.cgroup_limit_bytes IS NOT NULL THEN 'in its cgroup'
       ELSE 'on this machine, and the node was started later than its neighbours' END AS place
   FROM host_process AS p
   JOIN eldest AS e ON e.machine = p.machine
@@ -18,11 +18,11 @@ sql: |
     -- A restart that nobody ordered: the neighbours have been running for an hour longer.
     OR (h.oom_kills > 0 AND e.seconds - p.started_seconds > 3600 AND h.uptime_seconds - p.started_seconds > 3600)
 message: "{node:node} has run for {started_seconds:duration}; the kernel has killed {kills:plural(process)} {place}"
-impact: "a server that is killed loses what it had not written yet, and without persistence comes back empty and its replicas with it"
+impact: "a server that is killed loses what it had not written yet, and without persistence comes back empty, which empties its replicas"
 explain: |
-  When memory runs out, of the machine or of the container or service that a server runs in, the kernel kills a process,
-  mostly the largest, which is the server, and mostly during a save, when fork needs memory besides. A supervisor starts it
-  again at once, so that all anybody sees is a short gap and a small uptime.
+  When memory runs out on the machine or in the container or service that a server runs in, the kernel kills a process,
+  usually the largest, which is the server, and usually during a save, when fork needs extra memory. A supervisor restarts it
+  at once, so that all anybody sees is a short gap and a small uptime.
   maxmemory must leave room below the limit for buffers, fragmentation and the copies made during a save.
 explains:
   - host/recent-restarts
@@ -32,7 +32,7 @@ evidence:
   - { node: node, info: uptime_in_seconds }
 falsepositives:
   - "Another program in the same group or on the same machine was killed."
-  - "All nodes of the machine have run equally long: then none of them was."
+  - "All nodes on the machine have the same uptime: then none of them was killed."
 references:
   - "redis/redis#11902"
 fix:

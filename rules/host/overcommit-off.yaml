@@ -1,4 +1,4 @@
-title: A fork may be refused for want of memory that nobody needs
+title: A fork may be refused over memory that it never uses
 severity: warning
 applies: ">=3.0"
 key: [machine]
@@ -16,8 +16,8 @@ message: "on {machine} the largest server has {largest_bytes:bytes}, {available_
 impact: "BGSAVE, BGREWRITEAOF and full syncs fail with \"Can't save in background: fork: Cannot allocate memory\""
 explain: |
   To save, a server forks. The child shares its parent's memory, so a fork needs little, but the kernel counts as if all of
-  it were needed again. With vm.overcommit_memory 0 or 2 it refuses the fork when that sum is not there, although it never
-  would be used. With 1 it does not count.
+  it were needed again. With vm.overcommit_memory 0 or 2 it refuses the fork when that much is not available, although it would never
+  be used. With 1 it does not check.
 explains: []
 evidence:
   - { source: "{machine} /proc/sys/vm/overcommit_memory", text: "{overcommit}" }

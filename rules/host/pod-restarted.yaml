@@ -1,4 +1,4 @@
-title: Kubernetes had to start a server again
+title: Kubernetes had to restart a server
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -8,11 +8,11 @@ sql: |
     p.reason AS reason, p.exit_code AS exit_code, COALESCE(p.age_seconds, 0) AS age_seconds
   FROM pod AS p
   WHERE p.restarts > 0 AND p.reason <> 'Completed' AND COALESCE(p.age_seconds, 0) < 86400
-message: "the server of the pod {pod} ended {age_seconds:duration} ago: {reason}"
+message: "the server in pod {pod} exited {age_seconds:duration} ago: {reason}"
 impact: "its connections were interrupted, and only what it had written to its disk is left"
 explain: |
-  Kubernetes starts a container again when it ends, and remembers only the last reason. OOMKilled: it used more memory than its
-  limit; copies made during a save count, too. Error: the server ended by itself, and its log says why.
+  Kubernetes restarts a container when it exits, and remembers only the last reason. OOMKilled: it used more memory than its
+  limit; copies made during a save count, too. Error: the server exited by itself, and its log says why.
 explains:
   - host/recent-restarts
   - host/oom-killed-or-silent-restart
@@ -23,14 +23,14 @@ evidence:
   - { source: "kubectl get pods", text: "{pod}: {restarts:plural(restart)}, last {reason}" }
   - { source: "kubectl get pods", text: "exit code {exit_code}" }
 falsepositives:
-  - "Somebody ended the server on purpose, and it gave an exit code other than 0."
+  - "Somebody stopped the server on purpose, and it exited with a nonzero code."
 references:
   - "https://kubernetes.io/docs/tasks/configure-pod-container/assign-memory-resource/"
 fix:
   - advice: |
-      See what it said last:
+      Read its last output:
         kubectl logs -n {namespace} {pod} -c {container} --previous
-      If it was OOMKilled, lower maxmemory to about 60 % of the limit of the container, or raise the limit.
+      If it was OOMKilled, lower maxmemory to about 60 % of the container limit, or raise the limit.
 tests:
   - name: killed for its memory
     given:

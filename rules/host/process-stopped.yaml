@@ -1,4 +1,4 @@
-title: A server's process was stopped and not continued
+title: A server's process was stopped and not resumed
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -7,14 +7,14 @@ sql: |
   SELECT p.node AS node, p.machine AS machine, p.pid AS pid,
     CASE WHEN p.stopped = 1 THEN 'by a signal or a debugger' ELSE 'with its container or service' END AS how,
     CASE WHEN p.stopped = 1 THEN 'kill -CONT ' || p.pid ELSE 'docker unpause CONTAINER          or          systemctl thaw UNIT' END AS command,
-    CASE WHEN p.stopped = 1 THEN 'State: T (stopped)' ELSE 'its control group is frozen' END AS state
+    CASE WHEN p.stopped = 1 THEN 'State: T (stopped)' ELSE 'its cgroup is frozen' END AS state
   FROM host_process AS p
   WHERE p.stopped = 1 OR p.frozen = 1
-message: "{node:node} stands still: its process {pid} on {machine} was stopped {how}, and nobody let it go on"
-impact: "clients hang on it; the others mark it as failed, and replace it if it is a master with a fit replica"
+message: "{node:node} is frozen: its process {pid} on {machine} was stopped {how}, and never resumed"
+impact: "clients hang on it; the others mark it as failed, and replace it if it is a master with an eligible replica"
 explain: |
   A process that got SIGSTOP keeps its connections and its port and does nothing. Scripts that take snapshots of disks or machines do
-  that on purpose, and leave it so when they fail before their SIGCONT. A debugger or gcore that was left, and docker pause, have the same effect.
+  that on purpose, and leave it stopped when they fail before their SIGCONT. A debugger or gcore left attached, and docker pause, have the same effect.
 explains:
   - topology/node-down
   - topology/replica-node-down
@@ -42,12 +42,12 @@ explains:
 evidence:
   - { source: "{machine} /proc/{pid}/status", text: "{state}" }
 falsepositives:
-  - "Somebody takes a snapshot at this moment."
+  - "Somebody is taking a snapshot right now."
 references:
   - "https://man7.org/linux/man-pages/man7/signal.7.html"
 fix:
   - advice: |
-      Let it go on, on {machine} (end the debugger first if one holds it: TracerPid in /proc/{pid}/status is its process); a master that was replaced meanwhile becomes a replica then:
+      Resume it on {machine} (quit the debugger first if one is attached: TracerPid in /proc/{pid}/status is its process); a master that was replaced meanwhile then becomes a replica:
         {command}
 tests:
   - name: a snapshot script without its SIGCONT, and a paused container

@@ -1,4 +1,4 @@
-title: A node was restarted lately, the others were not
+title: A node was restarted recently, the others were not
 severity: notice
 applies: ">=3.0"
 key: [node]
@@ -18,10 +18,10 @@ sql: |
   WHERE l.seconds < 3600 AND t.seconds > 86400
     AND (SELECT COUNT(*) FROM life AS o WHERE o.seconds < 3600) * 4 <= t.nodes
 message: "{node:node} was started {uptime_seconds:duration} ago, most others {typical_seconds:duration} ago"
-impact: "if nobody restarted it on purpose, it crashed or was killed, and will again"
+impact: "if nobody restarted it on purpose, it crashed or was killed, and it will recur"
 explain: |
-  A supervisor starts a server again within seconds after a crash, and all that anybody sees is a small uptime and perhaps a failover. The
-  log ends without "User requested shutdown" then: with a crash report of the server, or in the middle, when the kernel killed it.
+  A supervisor restarts a server within seconds after a crash, and all that anybody sees is a small uptime and perhaps a failover. The
+  log ends without "User requested shutdown" then: with a crash report of the server, or abruptly, when the kernel killed it.
   By hand: uptime_in_seconds in INFO server, the log of the node, journalctl -k for "Out of memory".
 explains: []
 evidence:
@@ -29,12 +29,12 @@ evidence:
   - { node: node, info: run_id }
 falsepositives:
   - "A planned restart, also a rolling one of all nodes."
-  - "A young cluster: all nodes are young."
+  - "A new cluster: all nodes started recently."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/debugging/"
 fix:
   - advice: |
-      Look why, on its host:
+      Find out why, on its host:
         journalctl -u redis-server --since "2 hours ago"; journalctl -k | grep -i -e oom -e "killed process"
 tests:
   - name: one of six

@@ -1,4 +1,4 @@
-title: A server crashed and was started again
+title: A server crashed and was restarted
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -8,14 +8,14 @@ sql: |
   WITH known(pattern, bug, remedy) AS (
     VALUES
       ('*slot_stats*network_bytes_out*', 'valkey-io/valkey#1912', 'Set cluster-slot-stats-enabled no, or upgrade Valkey 8.0.'),
-      ('*isPausedActions(PAUSE_ACTION_REPLICA)*', 'valkey-io/valkey#1921', 'A module writes while a failover pauses clients: ask its makers.')
+      ('*isPausedActions(PAUSE_ACTION_REPLICA)*', 'valkey-io/valkey#1921', 'A module writes while a failover pauses clients: ask its authors.')
   )
   SELECT n.node AS node, COALESCE(c.file, s.file) AS file, COALESCE(c.count, s.recent_count) AS times, COALESCE(c.age_seconds, s.age_seconds) AS age_seconds,
     COALESCE(a.text, g.text, c.text, CASE WHEN q.kind IS NOT NULL THEN 'something tells it to shut down each time (SIGTERM or SHUTDOWN)'
-      ELSE 'its log ends without a word each time, so something kills it' END) AS text, COALESCE(k.bug, 'unknown') AS bug,
-    CASE WHEN c.kind IS NULL THEN 'was started again and again' ELSE 'crashed' END AS what,
-    CASE WHEN c.kind IS NULL THEN 'Find out who ends it: a watchdog, a health check or a cron job, monit, keepalived or systemd with a limit of time. Their logs have the same times:'
-      ELSE COALESCE(k.remedy, 'Look the message up in the issues of the project, upgrade to the newest release of this version, and report it if it is new.') END AS remedy,
+      ELSE 'its log ends abruptly each time, so something kills it' END) AS text, COALESCE(k.bug, 'unknown') AS bug,
+    CASE WHEN c.kind IS NULL THEN 'was restarted repeatedly' ELSE 'crashed' END AS what,
+    CASE WHEN c.kind IS NULL THEN 'Find out what stops it: a watchdog, a health check or a cron job, monit, keepalived or systemd with a timeout. Their logs show the same times:'
+      ELSE COALESCE(k.remedy, 'Search the project''s issues for the message, upgrade to the newest release of this version, and report it if it is new.') END AS remedy,
     CASE WHEN c.kind IS NULL THEN 'grep -E "User requested|Received SIG|is starting" ' || s.file ELSE 'grep -n -A 60 "BUG REPORT START" ' || c.file END AS command,
     COALESCE(a.text, g.text, c.text, q.text, s.text) AS last_line
   FROM node AS n
@@ -33,9 +33,9 @@ sql: |
 message: "{node:node} {what}, {times:plural(time)}, last {age_seconds:duration} ago: {text}"
 impact: "each time its clients lose their connections, and what was not saved or replicated is gone; it will happen again"
 explain: |
-  A supervisor starts a server again within seconds, and all that is left is a crash report in its log: the check that failed ("==> file:line …
-  is not true") or the signal, and the command that ran. Several starts without a report mean that something ends it: a signal or SHUTDOWN
-  stands in its log, kill -9 does not.
+  A supervisor restarts a server within seconds, and all that is left is a crash report in its log: the check that failed ("==> file:line …
+  is not true") or the signal, and the command that ran. Several starts without a report mean that something stops it: a signal or SHUTDOWN
+  shows in its log, kill -9 does not.
 explains:
   - host/recent-restarts
   - topology/failover-churn
@@ -75,7 +75,7 @@ tests:
     given:
       node: [{ node: "h:1", state: answered }]
       log_event: [{ node: "h:1", file: /l, kind: started, count: 50, recent_count: 6, age_seconds: 60, text: "is starting" }]
-    expect: [{ what: was started again and again, times: 6, text: "its log ends without a word each time, so something kills it" }]
+    expect: [{ what: was restarted repeatedly, times: 6, text: "its log ends abruptly each time, so something kills it" }]
   - name: a watchdog restarts it
     given:
       node: [{ node: "h:1", state: answered }]

@@ -1,4 +1,4 @@
-title: A server ends as soon as it is started
+title: A server exits on startup
 severity: critical
 applies: ">=3.0"
 key: [node]
@@ -18,19 +18,19 @@ sql: |
     SELECT e.node AS node FROM said AS e UNION SELECT s.node FROM stopped_server AS s WHERE s.taken_by IS NOT NULL
   ),
   reason AS (
-    SELECT d.node AS node, COALESCE(s.machine, 'its machine') AS machine, COALESCE(a.text, e.text, 'nothing of it') AS text,
+    SELECT d.node AS node, COALESCE(s.machine, 'its machine') AS machine, COALESCE(a.text, e.text, 'nothing relevant') AS text,
       COALESCE(e.file, s.log_file, 'FILE') AS file, COALESCE(e.kind, 'port-in-use') AS kind,
-      CASE WHEN s.taken_for IS NOT NULL THEN 'an outgoing connection of another program has its port:'
-        WHEN s.taken_by IS NOT NULL THEN 'another program has its port:'
-        WHEN e.text LIKE '%assign requested address%' THEN 'an address of its bind was not on the machine when it was started'
-        WHEN e.text LIKE '%unix socket%' THEN 'it can''t make its unixsocket'
-        ELSE 'it ends as soon as it is started' END AS why,
+      CASE WHEN s.taken_for IS NOT NULL THEN 'an outgoing connection of another program uses its port:'
+        WHEN s.taken_by IS NOT NULL THEN 'another program uses its port:'
+        WHEN e.text LIKE '%assign requested address%' THEN 'a bind address was missing from the machine at startup'
+        WHEN e.text LIKE '%unix socket%' THEN 'it can''t create its unixsocket'
+        ELSE 'it exits on startup' END AS why,
       CASE WHEN s.taken_by IS NULL THEN '' ELSE ' ' || s.taken_by || ', process ' || s.taken_pid || ', port ' || s.taken_port END AS holder,
       CASE WHEN s.taken_for IS NOT NULL THEN 'Restart that program, and keep the server''s ports out of the range for outgoing connections (also in /etc/sysctl.d):'
-        WHEN s.taken_by IS NOT NULL THEN 'End that program, or give it another port:'
-        WHEN e.text LIKE '%assign requested address%' THEN 'See whether the address is there now. So that the server waits for it at the next boot, add After= and Wants=network-online.target to its unit:'
-        WHEN e.text LIKE '%unix socket%' THEN 'Create the folder that its config file names for unixsocket, for the user of the server. What lies in /run is gone after each boot: RuntimeDirectory= in its unit makes it again:'
-        ELSE 'Read the end of its log, and fix what it names:' END AS remedy,
+        WHEN s.taken_by IS NOT NULL THEN 'Stop that program, or give it another port:'
+        WHEN e.text LIKE '%assign requested address%' THEN 'See whether the address exists now. To make the server wait for it at the next boot, add After= and Wants=network-online.target to its unit:'
+        WHEN e.text LIKE '%unix socket%' THEN 'Create the folder that its config file names for unixsocket, for the server''s user. Files in /run are lost at each boot: RuntimeDirectory= in its unit recreates it:'
+        ELSE 'Read the end of its log, and fix what it reports:' END AS remedy,
       CASE WHEN s.taken_for IS NOT NULL THEN 'sysctl -w net.ipv4.ip_local_reserved_ports=' || n.port || ',' || COALESCE(n.bus_port, n.port + 10000)
         WHEN s.taken_by IS NOT NULL THEN 'ps -fp ' || s.taken_pid
         WHEN e.text LIKE '%assign requested address%' THEN 'ip -br address'
@@ -48,11 +48,11 @@ sql: |
       AND (s.node IS NOT NULL OR r.kind IS NOT NULL AND e.kind NOT IN ('port-too-high', 'nodes-conf-unwritable'))
   )
   SELECT * FROM reason
-message: "{node:node} does not run on {machine}: {why}{holder}; the last that it said: {text}"
+message: "{node:node} is not running on {machine}: {why}{holder}; its last message: {text}"
 impact: "the node is missing until that is fixed, however often it is started"
 explain: |
-  A server that can't have its port, its files or its memory says why in its log, and exits. Where systemd starts it, what it
-  said before it opened its log stands in the journal of its unit.
+  A server that can't get its port, its files or its memory says why in its log, and exits. If systemd starts it, output from
+  before it opened its log is in the journal of its unit.
 explains:
   - host/server-not-started
   - topology/failover-stuck
@@ -83,7 +83,7 @@ tests:
     given:
       stopped_server: [{ node: "h:9001", machine: m }]
       log_event: [{ node: "h:9001", file: /l, kind: port-in-use, count: 1, since_start: 1, text: "bind: Address already in use" }]
-    expect: [{ node: "h:9001", kind: port-in-use, why: it ends as soon as it is started }]
+    expect: [{ node: "h:9001", kind: port-in-use, why: it exits on startup }]
   - name: an agent's connection got its bus port, and a web server has the other's
     given:
       stopped_server:
@@ -101,7 +101,7 @@ tests:
         - { node: "h:9001", file: /l, kind: listen-failed, line: 8, count: 1, since_start: 1, text: "Could not create server TCP listening socket 10.0.0.2:9001: bind: Cannot assign requested address" }
         - { node: "h:9001", file: /l, kind: last-word, line: 9, count: 1, since_start: 1, text: "Failed listening on port 9001 (TCP), aborting." }
         - { node: "h:9002", file: /l, kind: last-word, line: 9, count: 1, since_start: 1, text: "Failed opening Unix socket: bind: No such file or directory" }
-    expect: [{ node: "h:9001", kind: listen-failed, why: an address of its bind was not on the machine when it was started }, { node: "h:9002", why: "it can't make its unixsocket" }]
+    expect: [{ node: "h:9001", kind: listen-failed, why: a bind address was missing from the machine at startup }, { node: "h:9002", why: "it can't create its unixsocket" }]
   - name: it happened before the last start, to another node, or is nothing to end for
     given:
       stopped_server: [{ node: "h:9001", machine: m }, { node: "h:9002", machine: m }]

@@ -1,4 +1,4 @@
-title: Nobody started a server again
+title: A server was not restarted
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -8,7 +8,7 @@ sql: |
     h.uptime_seconds AS uptime_seconds, e.text AS text,
     CASE WHEN s.silent_seconds + 3 > h.uptime_seconds THEN 'the machine was booted'
       WHEN e.kind IS NOT NULL THEN 'it was told to shut down'
-      ELSE 'it was killed: its log ends without a word' END AS what,
+      ELSE 'it was killed: its log ends abruptly' END AS what,
     MIN(s.silent_seconds, h.uptime_seconds) AS seconds,
     CASE WHEN s.unit IS NULL THEN 'redis-server ' || COALESCE(s.config_file, 'FILE') ELSE 'systemctl enable --now ' || s.unit END AS start
   FROM stopped_server AS s
@@ -23,12 +23,12 @@ sql: |
           'last-word', 'stopped')
         AND o.text NOT LIKE 'Server initialized%' AND o.text NOT LIKE 'Configuration loaded%' AND o.text NOT LIKE '%just started'
     )
-message: "{node:node} does not run on {machine} ({what}), and nobody has started it for {seconds:duration}"
-impact: "the node is missing, and whatever it has to take over"
+message: "{node:node} is not running on {machine} ({what}), and nobody has started it for {seconds:duration}"
+impact: "the node is missing, and cannot take over anything"
 explain: |
-  A server that ends in order says so in its log ("Redis is now ready to exit, bye bye"), and a machine that was booted has run
-  for a shorter time than the log is silent. One that is killed (kill -9, or the kernel for want of memory) has no last word. Mostly the service is not enabled, so that the system does not start it, or
-  somebody stopped it for work on the machine and forgot it.
+  A server that shuts down cleanly says so in its log ("Redis is now ready to exit, bye bye"), and a machine that was booted has run
+  for a shorter time than the log has been silent. One that is killed (kill -9, or the OOM killer) logs nothing. Usually the service is not enabled, so the system does not start it, or
+  somebody stopped it for maintenance and forgot it.
 explains:
   - replication/replication-link-down
   - replication/replica-refuses-stale-reads
@@ -46,12 +46,12 @@ evidence:
   - { source: "{machine} {log_file}", text: "silent for {silent_seconds:duration}" }
   - { source: "{machine} {log_file}", text: "{text}" }
 falsepositives:
-  - "Somebody works on the machine at this moment."
-  - "It was tried, but the server ended before it opened its log: then its config file says why."
+  - "Somebody is working on the machine right now."
+  - "A start was attempted, but the server exited before it opened its log: then its config file says why."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/install/install-stack/linux/"
 fix:
-  - title: "start it as it was started before"
+  - title: "start it the same way as before"
     risk: disruptive
     procedure: start-server
   - advice: |
@@ -74,7 +74,7 @@ tests:
       stopped_server: [{ node: "h:9001", machine: m, log_file: /l, silent_seconds: 50 }]
       host: [{ machine: m, uptime_seconds: 600 }]
       log_event: [{ node: "h:9001", file: /l, kind: stopped, count: 1, since_start: 0, text: x }]
-    expect: [{ node: "h:9001", what: "it was killed: its log ends without a word" }]
+    expect: [{ node: "h:9001", what: "it was killed: its log ends abruptly" }]
   - name: it crashed, another log says why it ended, or nobody knows its log
     given:
       stopped_server:

@@ -9,10 +9,10 @@ sql: |
   JOIN host_process AS p ON p.machine = h.machine
   WHERE h.clocksource IN ('xen', 'hpet', 'acpi_pm', 'jiffies')
   GROUP BY h.machine, h.clocksource, h.clocksources
-message: "{machine} keeps time by {clocksource}, which costs a system call for each look at the clock"
-impact: "every command looks at the clock several times: throughput drops by a tenth or more"
+message: "{machine} uses clocksource {clocksource}, which costs a system call per clock read"
+impact: "every command reads the clock several times: throughput drops by a tenth or more"
 explain: |
-  A server looks at the clock for every command. With the clock sources tsc, kvm-clock and arch_sys_counter that is a few
+  A server reads the clock for every command. With the clock sources tsc, kvm-clock and arch_sys_counter that is a few
   instructions; with xen, hpet and acpi_pm it is a call into the kernel or a slow device.
 explains: []
 evidence:
@@ -23,9 +23,9 @@ references:
   - "src/syscheck.c"
 fix:
   - advice: |
-      If tsc is among the available ones ({clocksources}), as root:
+      If tsc is available ({clocksources}), as root:
         echo tsc > /sys/devices/system/clocksource/clocksource0/current_clocksource
-      and clocksource=tsc on the kernel's command line to keep it.
+      and clocksource=tsc on the kernel's command line to persist it.
 tests:
   - name: an old virtual machine
     given:

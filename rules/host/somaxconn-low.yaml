@@ -1,4 +1,4 @@
-title: The kernel cuts the servers' queue of new connections
+title: The kernel caps the servers' listen backlog
 severity: notice
 applies: ">=3.0"
 key: [machine]
@@ -10,8 +10,8 @@ sql: |
   JOIN config AS c ON c.node = p.node AND c.name = 'tcp-backlog' AND c.origin = 'live'
   WHERE CAST(c.value AS INTEGER) > h.somaxconn
   GROUP BY h.machine, h.somaxconn
-message: "servers on {machine} ask for a queue of {backlog} new connections and get {somaxconn}"
-impact: "when many clients connect at once, after a failover for one, some get timeouts although the server has room"
+message: "servers on {machine} request a backlog of {backlog} connections but get {somaxconn}"
+impact: "when many clients connect at once, as after a failover, some get timeouts although the server has capacity"
 explain: |
   A new connection waits in a queue until the server accepts it. tcp-backlog says how long that queue may be, but the
   kernel never allows more than net.core.somaxconn. After a failover or a restart all clients of an application connect in

@@ -49,7 +49,7 @@ oom-killed-or-silent-restart:
       看看被杀死的是什么，然后把 maxmemory 降到内存的约 60%，或者增加内存：
       >
   words:
-    "in its control group": 在它的控制组中
+    "in its cgroup": 在它的控制组中
     "on this machine, and the node was started later than its neighbours": 在这台机器上，而且该节点比其他节点启动得晚
 overcommit-off:
   title: fork 可能因并不真正需要的内存而被拒绝
@@ -121,7 +121,7 @@ server-not-started:
   words:
     the machine was booted: 机器重启过
     it was told to shut down: 它被要求关闭
-    "it was killed: its log ends without a word": 它被杀死了，日志突然中断
+    "it was killed: its log ends abruptly": 它被杀死了，日志突然中断
   explain: "正常退出的服务器会在日志中写下 “Redis is now ready to exit, bye bye”；如果是机器重启过，机器的运行时间会比日志沉默的时间短。多半是服务没有设为开机自启（systemctl enable），或者有人为维护机器而停止了它，之后忘了启动。"
   fix:
     - 按原来的方式启动它
@@ -132,16 +132,16 @@ server-ends-at-start:
   title: 服务器一启动就退出
   message: "{node:node} 没有在 {machine} 上运行：{why}{holder}；最后的输出是：{text}"
   words:
-    "an outgoing connection of another program has its port:": 另一个程序的对外连接占用了它的端口：
-    "another program has its port:": 另一个程序占用了它的端口：
-    an address of its bind was not on the machine when it was started: 启动时，bind 中的某个地址还不在这台机器上
-    "it can't make its unixsocket": 它无法创建 unixsocket
-    it ends as soon as it is started: 它一启动就退出
-    "End that program, or give it another port:": 结束那个程序，或让它改用其他端口：
-    "Read the end of its log, and fix what it names:": 查看它的日志末尾，解决其中指出的问题：
+    "an outgoing connection of another program uses its port:": 另一个程序的对外连接占用了它的端口：
+    "another program uses its port:": 另一个程序占用了它的端口：
+    a bind address was missing from the machine at startup: 启动时，bind 中的某个地址还不在这台机器上
+    "it can't create its unixsocket": 它无法创建 unixsocket
+    it exits on startup: 它一启动就退出
+    "Stop that program, or give it another port:": 结束那个程序，或让它改用其他端口：
+    "Read the end of its log, and fix what it reports:": 查看它的日志末尾，解决其中指出的问题：
     "Restart that program, and keep the server's ports out of the range for outgoing connections (also in /etc/sysctl.d):": 重启那个程序，并把服务器的端口从对外连接的端口范围中排除（也写入 /etc/sysctl.d）：
-    "See whether the address is there now. So that the server waits for it at the next boot, add After= and Wants=network-online.target to its unit:": 看看这个地址现在是否存在。要让服务器下次开机时等待它，在单元文件中加入 After= 和 Wants=network-online.target：
-    "Create the folder that its config file names for unixsocket, for the user of the server. What lies in /run is gone after each boot: RuntimeDirectory= in its unit makes it again:": 为服务器的用户创建配置文件中 unixsocket 所在的目录。/run 中的内容每次开机后都会消失；在单元文件中设置 RuntimeDirectory= 会重新创建它：
+    "See whether the address exists now. To make the server wait for it at the next boot, add After= and Wants=network-online.target to its unit:": 看看这个地址现在是否存在。要让服务器下次开机时等待它，在单元文件中加入 After= 和 Wants=network-online.target：
+    "Create the folder that its config file names for unixsocket, for the server's user. Files in /run are lost at each boot: RuntimeDirectory= in its unit recreates it:": 为服务器的用户创建配置文件中 unixsocket 所在的目录。/run 中的内容每次开机后都会消失；在单元文件中设置 RuntimeDirectory= 会重新创建它：
   impact: 在问题解决之前，无论启动多少次，该节点都不可用
   explain: "服务器得不到所需的端口、文件或内存时，会在日志中写明原因，然后退出。由 systemd 启动时，它在打开日志之前输出的内容保存在该单元的 journal 中。"
   fix:
@@ -171,13 +171,13 @@ server-crashed:
       >
   words:
     "crashed": 崩溃了
-    "was started again and again": 反复被启动，已有
+    "was restarted repeatedly": 反复被启动，已有
     "something tells it to shut down each time (SIGTERM or SHUTDOWN)": 每次都有什么让它关闭（SIGTERM 或 SHUTDOWN）
-    "its log ends without a word each time, so something kills it": 每次日志都突然中断，说明有东西杀死它
-    "Find out who ends it: a watchdog, a health check or a cron job, monit, keepalived or systemd with a limit of time. Their logs have the same times:": 查出是谁在结束它：看门狗、健康检查、cron 任务、monit、keepalived，或带时间限制的 systemd。它们的日志里有相同的时间：
+    "its log ends abruptly each time, so something kills it": 每次日志都突然中断，说明有东西杀死它
+    "Find out what stops it: a watchdog, a health check or a cron job, monit, keepalived or systemd with a timeout. Their logs show the same times:": 查出是谁在结束它：看门狗、健康检查、cron 任务、monit、keepalived，或带时间限制的 systemd。它们的日志里有相同的时间：
     "Set cluster-slot-stats-enabled no, or upgrade Valkey 8.0.": 把 cluster-slot-stats-enabled 设为 no，或升级 Valkey 8.0。
-    "A module writes while a failover pauses clients: ask its makers.": 有模块在故障转移暂停客户端时写入：请联系模块的作者。
-    "Look the message up in the issues of the project, upgrade to the newest release of this version, and report it if it is new.": 在项目的 issue 中查找这条信息，升级到这个版本的最新发行版；如果是新问题，请报告。
+    "A module writes while a failover pauses clients: ask its authors.": 有模块在故障转移暂停客户端时写入：请联系模块的作者。
+    "Search the project's issues for the message, upgrade to the newest release of this version, and report it if it is new.": 在项目的 issue 中查找这条信息，升级到这个版本的最新发行版；如果是新问题，请报告。
 process-stopped:
   title: 服务器的进程被停住，没有人让它继续
   message: "{node:node} 停住了：它在 {machine} 上的进程 {pid} {how}，之后没有人让它继续"
@@ -195,26 +195,26 @@ limit-reached:
   message: "{machine} 只允许 {node:node} 使用 {amount:number} {what}：{effect}"
   impact: 服务器做不了的事会一再失败；保存失败后，主节点拒绝写入
   words:
-    "tasks in its control group (TasksMax, pids.max)": 个控制组任务（TasksMax、pids.max）
+    "tasks in its cgroup (TasksMax, pids.max)": 个控制组任务（TasksMax、pids.max）
     "processes of its user (ulimit -u)": 个该用户的进程（ulimit -u）
     "it can't fork, so it can't save": 它无法 fork，所以无法保存
     "Raise it: TasksMax=infinity in the service file, --pids-limit of the container.": 提高它：服务文件中的 TasksMax=infinity，或容器的 --pids-limit。
     "Raise it: LimitNPROC=65535 in the service file, or nproc in /etc/security/limits.conf.": 提高它：服务文件中的 LimitNPROC=65535，或 /etc/security/limits.conf 中的 nproc。
     "bytes in one file (ulimit -f)": 字节的单个文件（ulimit -f）
-    its saves end there: 它的保存到此为止
+    its saves fail at that size: 它的保存到此为止
     "Raise it: LimitFSIZE=infinity in the service file, or fsize in /etc/security/limits.conf.": 提高它：服务文件中的 LimitFSIZE=infinity，或 /etc/security/limits.conf 中的 fsize。
     "bytes of address space (ulimit -v)": 字节的地址空间（ulimit -v）
-    it gets no memory for a save: 它得不到保存所需的内存
+    it can't allocate memory for a save: 它得不到保存所需的内存
     "Raise it: LimitAS=infinity in the service file, or as in /etc/security/limits.conf.": 提高它：服务文件中的 LimitAS=infinity，或 /etc/security/limits.conf 中的 as。
-    "percent of one processor (CPUQuota, cpu.max)": "% 的单个处理器时间（CPUQuota、cpu.max）"
-    it stands still again and again until it gets its next share: 它一再停住，直到得到下一份时间
+    "percent of one CPU (CPUQuota, cpu.max)": "% 的单个处理器时间（CPUQuota、cpu.max）"
+    it is repeatedly throttled until its next time slice: 它一再停住，直到得到下一份时间
     "Raise it: CPUQuota= in the service file, --cpus of the container, limits.cpu of the pod.": 提高它：服务文件中的 CPUQuota=、容器的 --cpus，或 pod 的 limits.cpu。
-    "connections that its firewall keeps track of (nf_conntrack_max)": 条由防火墙跟踪的连接（nf_conntrack_max）
-    packets of further ones are dropped: 更多连接的数据包会被丢弃
-    "Raise it, and keep it in /etc/sysctl.d:": 提高它，并写进 /etc/sysctl.d：
-    "ports for its own connections (ip_local_port_range)": 个供它自己发起连接的端口（ip_local_port_range）
+    "connections tracked by its firewall (nf_conntrack_max)": 条由防火墙跟踪的连接（nf_conntrack_max）
+    packets of new ones are dropped: 更多连接的数据包会被丢弃
+    "Raise it, and persist it in /etc/sysctl.d:": 提高它，并写进 /etc/sysctl.d：
+    "ports for outgoing connections (ip_local_port_range)": 个供它自己发起连接的端口（ip_local_port_range）
     it can't connect to others: 它无法连接其他节点
-    "Widen the range, and keep it in /etc/sysctl.d:": 扩大范围，并写进 /etc/sysctl.d：
+    "Widen the range, and persist it in /etc/sysctl.d:": 扩大范围，并写进 /etc/sysctl.d：
   explain: "服务器想要的超过允许的数量时，系统会返回错误；服务器只是把它写进日志，并不明白其中的含义：“fork: Resource temporarily unavailable” 是进程数的限制，“File too large” 是文件大小的限制。这些限制来自服务文件、/etc/security/limits.conf、容器和内核；进程实际的限制见 /proc/PID/limits。"
   fix:
     - |
@@ -243,17 +243,17 @@ kernel-complains:
   message: "{machine} 的内核报告：{meaning}，最近一次在 {age_seconds:duration} 前"
   impact: 关于这台机器的其他问题都可能由此而来
   words:
-    "its firewall drops packets, because it keeps track of too many connections": 防火墙跟踪的连接过多，因而丢弃数据包
-    "its table of neighbours is full, and packets to others are lost": 邻居表已满，发往其他机器的数据包丢失
+    "its firewall drops packets, because it tracks too many connections": 防火墙跟踪的连接过多，因而丢弃数据包
+    "its neighbour table is full, and packets to others are lost": 邻居表已满，发往其他机器的数据包丢失
     processes wait for a disk for minutes: 有进程等待磁盘长达数分钟
-    AppArmor or SELinux forbids a server something: AppArmor 或 SELinux 禁止了服务器的某个操作
-    its processors stood still: 处理器曾经停住
+    AppArmor or SELinux denies a server access: AppArmor 或 SELinux 禁止了服务器的某个操作
+    its CPUs stalled: 处理器曾经停住
     it has too many open files: 打开的文件过多
     Raise net.netfilter.nf_conntrack_max.: 提高 net.netfilter.nf_conntrack_max。
     Raise net.ipv4.neigh.default.gc_thresh3.: 提高 net.ipv4.neigh.default.gc_thresh3。
-    Look at the disk or the storage network.: 查看磁盘或存储网络。
-    "Allow it in the profile, or put the files where the profile wants them.": 在配置中允许它，或把文件放到配置允许的位置。
-    "Look at the hypervisor: the machine gets no processor time.": 查看虚拟机管理程序：这台机器得不到处理器时间。
+    Check the disk or the storage network.: 查看磁盘或存储网络。
+    "Allow it in the profile, or put the files where the profile expects them.": 在配置中允许它，或把文件放到配置允许的位置。
+    "Check the hypervisor: the machine gets no CPU time.": 查看虚拟机管理程序：这台机器得不到处理器时间。
     Raise fs.file-max.: 提高 fs.file-max。
   explain: "内核的日志里有服务器无从知道的事：被丢弃的数据包、没有应答的磁盘、被安全模块禁止的文件。手动查看：dmesg -T 或 journalctl -k。"
   fix:

@@ -1,4 +1,4 @@
-title: A server's memory lies in transparent huge pages
+title: A server's memory is in transparent huge pages
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -9,14 +9,14 @@ sql: |
   -- Little memory forks quickly in any case, and some of jemalloc's own is always huge where the kernel may choose.
   WHERE p.huge_bytes > 256 * 1024 * 1024
     AND p.huge_pages_off IS NOT 1
-message: "{huge_bytes:bytes} of {node:node} lie in transparent huge pages on {machine}"
-impact: "after each fork a single write copies 2 MB in place of 4 kB: saves cost far more memory, and latency spikes follow"
+message: "{huge_bytes:bytes} of {node:node} are in transparent huge pages on {machine}"
+impact: "after each fork a single write copies 2 MB instead of 4 kB: saves cost far more memory, and latency spikes follow"
 explain: |
   When a server saves, it forks, and parent and child share all memory until one of them writes to a page. With
   transparent huge pages a page is 2 MB, so the first write after the fork copies 512 times as much. Latency jumps for the
   length of each save, and memory use can double.
-  Servers from 6.2 on switch huge pages off for themselves (disable-thp yes), which is seen here: only memory that really
-  lies in huge pages counts.
+  Servers from 6.2 on switch huge pages off for themselves (disable-thp yes), which this rule allows for: only memory that is
+  actually in huge pages counts.
 explains: []
 evidence:
   - { source: "{machine} /proc/PID/smaps_rollup", text: "AnonHugePages {huge_bytes:bytes} of {rss_bytes:bytes} resident" }
@@ -27,7 +27,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/admin/"
 fix:
   - advice: |
-      On {machine}, as root, now and at each start of the machine; then restart the server, replicas first:
+      On {machine}, as root, now and at every boot; then restart the server, replicas first:
         echo madvise > /sys/kernel/mm/transparent_hugepage/enabled
 tests:
   - name: half of a large server

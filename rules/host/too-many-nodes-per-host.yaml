@@ -13,7 +13,7 @@ sql: |
   -- On loopback it is a laboratory, and meant to be small.
   HAVING MIN(l.loopback) = 0
 message: "{machine} runs {nodes} servers on {cpus:plural(processor)}"
-impact: "under load the servers take each other's time, saves most of all, and a pause of one looks like a failure to the others"
+impact: "under load the servers compete for CPU, especially during saves, and a pause of one looks like a failure to the others"
 explain: |
   A server uses one processor for commands and another one while it saves. With more servers than processors they wait for
   each other, latency grows, and pauses can reach the node timeout.
@@ -21,12 +21,12 @@ explains: []
 evidence:
   - { source: "{machine}", text: "{nodes} servers of this cluster, {cpus:plural(processor)}" }
 falsepositives:
-  - "A laboratory on loopback."
+  - "A lab on loopback."
   - "Servers that are nearly idle."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
-  - advice: "Move some of the servers to other machines, or keep at most one for each processor and spread their saves over time."
+  - advice: "Move some of the servers to other machines, or keep at most one per CPU and stagger their saves."
 tests:
   - name: six on two processors
     given:

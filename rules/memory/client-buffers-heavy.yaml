@@ -1,4 +1,4 @@
-title: Buffers of clients take much of the memory
+title: Client buffers use much of the memory
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -21,13 +21,13 @@ sql: |
       SELECT MIN(c.client_id) FROM client AS c
       WHERE c.node = m.node AND c.output_bytes = h.biggest AND h.biggest > 0 AND c.kind IN ('normal', 'pubsub', 'monitor')
     ) AS client_id,
-    CASE WHEN COALESCE(h.biggest, 0) * 2 < MAX(COALESCE(m.clients_bytes, 0), COALESCE(h.bytes, 0)) THEN 'many together'
+    CASE WHEN COALESCE(h.biggest, 0) * 2 < MAX(COALESCE(m.clients_bytes, 0), COALESCE(h.bytes, 0)) THEN 'spread over many'
       ELSE COALESCE((
         SELECT CASE c.kind WHEN 'monitor' THEN 'one runs MONITOR and does not read' WHEN 'pubsub' THEN 'one subscriber does not read'
-          ELSE 'one does not read its answers' END
+          ELSE 'one does not read its replies' END
         FROM client AS c
         WHERE c.node = m.node AND c.output_bytes = h.biggest AND c.kind IN ('normal', 'pubsub', 'monitor')
-      ), 'many together') END AS how,
+      ), 'spread over many') END AS how,
     -- As CONFIG SET takes it: a tenth of the memory for one client.
     COALESCE((
       SELECT MAX(CASE c.kind WHEN 'pubsub' THEN 'pubsub' ELSE 'normal' END) FROM client AS c
@@ -42,11 +42,11 @@ sql: |
       MAX(COALESCE(m.clients_bytes, 0), COALESCE(h.bytes, 0)) * 4 > m.used_bytes
       OR (m.limit_bytes > 0 AND MAX(COALESCE(m.clients_bytes, 0), COALESCE(h.bytes, 0)) * 10 > m.limit_bytes)
     )
-message: "{node:node} holds {buffer_bytes:bytes} in buffers for its clients, of {used_bytes:bytes} in all: {how}"
-impact: "buffers count against maxmemory: keys are evicted or writes refused because some client does not read its answers"
+message: "{node:node} holds {buffer_bytes:bytes} in client buffers, of {used_bytes:bytes} in all: {how}"
+impact: "buffers count against maxmemory: keys are evicted or writes refused because a client does not read its replies"
 explain: |
-  Answers that a client does not fetch wait in the server's memory. Ordinary clients have no limit by default
-  (client-output-buffer-limit normal 0 0 0), so one KEYS or LRANGE of a huge list over a slow line, a MONITOR, or a subscriber that hangs
+  Replies that a client does not read wait in the server's memory. Normal clients have no limit by default
+  (client-output-buffer-limit normal 0 0 0), so one KEYS or LRANGE of a huge list over a slow link, a MONITOR, or a subscriber that hangs
   can fill a node. Thousands of connections with a big query buffer each do the same.
   By hand: CLIENT LIST, fields omem, tot-mem and qbuf; mem_clients_normal in INFO memory.
 explains:
@@ -60,15 +60,15 @@ explains:
 evidence:
   - { node: node, info: mem_clients_normal }
   - { node: node, config: client-output-buffer-limit }
-  - { source: "{node:node} CLIENT LIST", text: "id={client_id}, a client from {client_host}, lets {biggest_bytes:bytes} wait" }
+  - { source: "{node:node} CLIENT LIST", text: "id={client_id}, a client from {client_host}, has {biggest_bytes:bytes} pending" }
 falsepositives:
-  - "Little: less than 32 MB is left alone, or 8 MB where maxmemory is below 128 MB."
+  - "Small buffers: less than 32 MB is ignored, or 8 MB where maxmemory is below 128 MB."
   - "Replicas' buffers are another matter."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
   - advice: |
-      Look who it is, cut that one off, and set a bound, which cuts off the next one (from 7.0 on maxmemory-clients bounds all together):
+      Find the client, disconnect it, and set a limit to catch the next one (since 7.0, maxmemory-clients limits the total):
         redis-cli -u redis://{node} CLIENT LIST
         redis-cli -u redis://{node} CLIENT KILL ID {client_id}
         redis-cli -u redis://{node} CONFIG SET client-output-buffer-limit "{bound}"

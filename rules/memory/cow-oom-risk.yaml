@@ -1,4 +1,4 @@
-title: The next save may need more memory than there is
+title: The next save may need more memory than is free
 severity: warning
 applies: ">=4.0"
 key: [node]
@@ -23,9 +23,9 @@ message: "the last save of {node:node} copied {copied_bytes:bytes}, and {free_by
 impact: "the next save may end with the kernel killing the server or its child"
 explain: |
   A save is made by a child process that shares the memory with its parent. Each page that the parent writes to meanwhile is copied
-  (copy on write): with many writes up to the whole data set, with transparent huge pages still faster. The server reports how much
-  it was the last time. If that is more than what is free now, the next save meets the limit.
-  By hand: rdb_last_cow_size and aof_last_cow_size in INFO persistence beside MemAvailable, or the limit of the container.
+  (copy on write): with many writes up to the whole data set, with transparent huge pages even faster. The server reports how much
+  it was the last time. If that is more than what is free now, the next save hits the limit.
+  By hand: rdb_last_cow_size and aof_last_cow_size in INFO persistence versus MemAvailable, or the limit of the container.
 explains:
   - persistence/rdb-save-failing
   - persistence/aof-rewrite-failing

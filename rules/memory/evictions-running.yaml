@@ -1,4 +1,4 @@
-title: A node drops keys to make room
+title: A node evicts keys to make room
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -7,7 +7,7 @@ confirm: 2s
 sql: |
   SELECT m.node AS node, m.policy AS policy, a.evicted_keys AS evicted, r.per_second AS per_second,
     CAST(COALESCE(r.per_second, 0) AS INTEGER) AS rate, m.limit_bytes AS limit_bytes,
-    CASE WHEN d.node IS NULL THEN '' ELSE ', since its maxmemory is lower than that of the others' END AS why
+    CASE WHEN d.node IS NULL THEN '' ELSE ', since its maxmemory is lower than on the others' END AS why
   FROM memory AS m
   JOIN activity AS a ON a.node = m.node AND a.evicted_keys > 0
   LEFT JOIN rate AS r ON r.node = m.node AND r.name = 'evicted_keys'
@@ -17,12 +17,12 @@ sql: |
   WHERE m.limit_bytes > 0 AND r.difference > 0
     -- A cache may evict; it is too small if more reads miss than hit, and 10 keys go each second.
     AND (m.policy NOT LIKE 'allkeys%' OR (r.per_second >= 10 AND s.difference > h.difference))
-message: "{node:node} evicts {rate:plural(key)} a second ({policy}, {evicted:number} since the start){why}"
-impact: "with a volatile policy data goes before its time; a cache in which most reads miss is too small for what it is asked"
+message: "{node:node} evicts {rate:plural(key)} per second ({policy}, {evicted:number} since startup){why}"
+impact: "with a volatile policy data is evicted before it expires; a cache in which most reads miss is too small for its workload"
 explain: |
-  At maxmemory the server evicts keys before it runs a command. A cache lives like that. With a volatile policy only keys with a time to
-  live are taken, which many use for sessions and locks: they vanish early, and nobody is told.
-  By hand: evicted_keys in INFO stats twice, keyspace_hits beside keyspace_misses.
+  At maxmemory the server evicts keys before it runs a command. That is normal for a cache. With a volatile policy only keys with a TTL
+  are evicted, which many use for sessions and locks: they vanish early, with no error.
+  By hand: evicted_keys in INFO stats twice, keyspace_hits versus keyspace_misses.
 explains:
   - clients/expire-or-evict-spikes
   - config/critical-config-drift
@@ -34,8 +34,8 @@ evidence:
   - { node: node, info: keyspace_hits }
   - { node: node, info: keyspace_misses }
 falsepositives:
-  - "A cache by plan (an allkeys policy) that finds most of what it is asked for."
-  - "Evictions of the past: the counter runs from the start."
+  - "An intentional cache (an allkeys policy) where most reads hit."
+  - "Past evictions: the counter runs from startup."
 references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:

@@ -12,10 +12,10 @@ sql: |
     -- After a mass delete the memory is still there, and will be used again.
     AND m.peak_bytes < 1.3 * m.used_bytes
 message: "{node:node} holds {rss_bytes:bytes} for {used_bytes:bytes} of data"
-impact: "{wasted_bytes:bytes} are lost to holes between the data; the machine fills up before maxmemory is reached"
+impact: "{wasted_bytes:bytes} are lost to fragmentation; the machine fills up before maxmemory is reached"
 explain: |
-  Memory is handed out in pages. When keys of many sizes come and go, holes remain that fit nothing, and pages that are nearly empty
-  can't be given back. jemalloc can move the data together while the server runs (activedefrag, 4.0 on).
+  Memory is handed out in pages. When keys of many sizes come and go, unusable gaps remain, and pages that are nearly empty
+  can't be released. jemalloc can compact the data while the server runs (activedefrag, 4.0+).
   By hand: mem_fragmentation_ratio and allocator_frag_ratio in INFO memory; MEMORY DOCTOR.
 explains: []
 evidence:
@@ -31,7 +31,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/memory-optimization/"
 fix:
   - advice: |
-      Give back what is free, and let it defragment (jemalloc only; it costs some processor time):
+      Release free memory, and let it defragment (jemalloc only; it costs some CPU time):
         redis-cli -u redis://{node} MEMORY PURGE
         redis-cli -u redis://{node} CONFIG SET activedefrag yes
         redis-cli -u redis://{node} CONFIG REWRITE

@@ -12,9 +12,9 @@ sql: |
     -- A cache that may evict anything is full by plan.
     AND m.policy NOT LIKE 'allkeys%'
 message: "{node:node} uses {percent} % of its maxmemory ({used_bytes:bytes} of {limit_bytes:bytes}, policy {policy})"
-impact: "at 100 % it refuses writes with OOM, or loses keys that have a time to live"
+impact: "at 100 % it refuses writes with OOM, or loses keys that have a TTL"
 explain: |
-  maxmemory bounds the data with all bookkeeping and client buffers. What happens at the limit is the policy's business: noeviction
+  maxmemory limits the data plus all overhead and client buffers. What happens at the limit depends on the policy: noeviction
   refuses writes, volatile policies evict keys that would expire anyway, allkeys policies evict any key.
   In a cluster one shard is often full long before the others; moving some of its slots helps at once.
   By hand: used_memory and maxmemory in INFO memory of each master.

@@ -1,4 +1,4 @@
-title: The servers of a machine may use more memory than it has
+title: The servers on a machine may use more memory than it has
 severity: warning
 applies: ">=3.0"
 key: [machine]
@@ -15,7 +15,7 @@ message: "{nodes:plural(server)} on {machine} may use {sum_bytes:bytes} together
 impact: "when they fill up the kernel kills one of them, or swaps, instead of a server evicting keys or refusing writes"
 explain: |
   Each server keeps its own maxmemory and knows nothing of the others. If the limits add up to more than the machine has,
-  the machine's limit is met first. Copies during saves come on top, so the sum should stay well below the memory.
+  the machine's limit is hit first. Copies during saves come on top, so the sum should stay well below the memory.
 explains: []
 evidence:
   - { source: "{machine} /proc/meminfo", text: "MemTotal {memory_bytes:bytes}" }

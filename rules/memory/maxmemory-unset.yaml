@@ -1,4 +1,4 @@
-title: A node has no memory limit, and its machine begins to fill
+title: A node has no memory limit, and its machine is filling up
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -23,7 +23,7 @@ message: "{node:node} has no maxmemory; {nodes:plural(node)} here use {together_
 impact: "when memory runs out the kernel decides: it swaps, or kills the largest process, which is a server"
 explain: |
   Without maxmemory a server takes what it needs until the system has no more. With a limit it evicts keys or refuses writes, which
-  clients can deal with; a killed server can't be dealt with. The limit must leave room for copies made during saves, for
+  clients can handle, unlike a killed server. The limit must leave room for copies made during saves, for
   fragmentation and for buffers: 70 to 75 percent of the memory, shared by the nodes of a machine.
 explains: []
 evidence:
@@ -31,7 +31,7 @@ evidence:
   - { node: node, info: used_memory }
   - { node: node, info: total_system_memory }
 falsepositives:
-  - "The data is small beside the memory: this rule waits until a quarter is used."
+  - "The data is small relative to the memory: this rule waits until a quarter is used."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/admin/"
 fix:

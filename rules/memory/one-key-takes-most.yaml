@@ -12,7 +12,7 @@ sql: |
   )
   SELECT k.node AS node, k.kind AS kind, k.bytes AS bytes, k.searched AS searched, m.used_bytes AS used_bytes, m.limit_bytes AS limit_bytes,
     k.bytes * 100 / m.used_bytes AS percent,
-    CASE WHEN t.kind IS NOT NULL THEN ', and no client takes anything out of it: its consumer is gone' ELSE '' END AS why,
+    CASE WHEN t.kind IS NOT NULL THEN ', and no client removes anything from it: its consumer is gone' ELSE '' END AS why,
     t.kind AS unread
   FROM largest_key AS k
   JOIN memory AS m ON m.node = k.node
@@ -24,11 +24,11 @@ sql: |
     )
   WHERE k.bytes * 3 > m.used_bytes
 message: "one {kind} takes {bytes:bytes} of the {used_bytes:bytes} that {node:node} uses ({percent} %){why}"
-impact: "a key lives on one node and can't be shared out: more shards don't help, and whatever touches all of it stops the node"
+impact: "a key lives on one node and can't be split: more shards don't help, and any operation on all of it blocks the node"
 explain: |
   Most often it is a list, stream or set that is written to and never trimmed: a queue whose consumer is gone, a log, all
-  sessions in one hash. It fills its master however many shards the cluster has, and can't be moved without a long stop.
-  rcdoctor looks for such a key where a master is nearly full or has much data in few keys.
+  sessions in one hash. It fills its master however many shards the cluster has, and can't be moved without a long stall.
+  rcdoctor looks for such a key where a master is nearly full or has a lot of data in few keys.
 explains:
   - clients/commands-refused
   - memory/oom-noeviction
@@ -41,15 +41,15 @@ evidence:
   - { source: "{node:node} MEMORY USAGE", text: "a {kind} of {bytes:bytes}, the largest of {searched:plural(key)}" }
   - { source: "{node:node} INFO memory", text: "used_memory:{used_bytes}" }
 falsepositives:
-  - "A server that is there for this one key."
+  - "A server dedicated to this one key."
 references:
   - "https://redis.io/docs/latest/commands/memory-usage/"
 fix:
   - advice: |
-      Start what reads this {unread} again, and it gets shorter by itself.
+      Restart the consumer of this {unread}, and it shrinks by itself.
       Find its name, on a replica of this node if there is one:
         redis-cli -u redis://{node} --memkeys -i 0.01
-      If it only grows, trim it (LTRIM, XTRIM, ZREMRANGEBYRANK) and let its writer do so from now on. To remove it: UNLINK.
+      If it only grows, trim it (LTRIM, XTRIM, ZREMRANGEBYRANK) and make its writer do so from now on. To remove it: UNLINK.
       If all of it is needed, split it over several keys.
 tests:
   - name: a queue that nobody reads

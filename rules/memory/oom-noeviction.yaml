@@ -5,7 +5,7 @@ key: [node]
 subjects: [node]
 sql: |
   SELECT m.node AS node, m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0) AS used_bytes, m.limit_bytes AS limit_bytes,
-    m.policy AS policy, CASE m.policy WHEN 'noeviction' THEN 'may evict nothing' ELSE 'may evict only keys with a time to live, and has none' END AS evicts,
+    m.policy AS policy, CASE m.policy WHEN 'noeviction' THEN 'may not evict' ELSE 'may evict only keys with a TTL, and has none' END AS evicts,
     COALESCE(e.count, 0) AS refused, m.host_bytes AS host_bytes,
     CASE WHEN m.limit_bytes < 1048576 THEN 'without a unit such as mb, maxmemory counts bytes'
       WHEN i.node IS NOT NULL THEN 'it refuses writes with OOM, while a master without slots has room'
@@ -26,12 +26,12 @@ sql: |
       OR (m.policy LIKE 'volatile%' AND COALESCE((SELECT SUM(k.expires) FROM keyspace AS k WHERE k.node = m.node), 0) = 0)
     )
 message: "{node:node} uses {used_bytes:bytes} of {limit_bytes:bytes} and {evicts} ({policy}): {how}"
-impact: "every command that needs memory fails; {refused:plural(write)} refused since the start. cluster_state stays ok and no replica takes over"
+impact: "every command that needs memory fails; {refused:plural(write)} refused since startup. cluster_state stays ok and no replica takes over"
 explain: |
-  Above maxmemory the server first evicts keys. With the policy noeviction, or a volatile policy and no key with a time to live,
+  Above maxmemory the server first evicts keys. With the policy noeviction, or a volatile policy and no key with a TTL,
   there is nothing to evict, and it answers "OOM command not allowed when used memory > 'maxmemory'" to every command that could
-  need memory. Reads and DEL still work. Buffers of replicas do not count, those of clients do.
-  By hand: used_memory and maxmemory in INFO memory, errorstat_OOM in INFO errorstats (6.2 on).
+  need memory. Reads and DEL still work. Replica buffers do not count; client buffers do.
+  By hand: used_memory and maxmemory in INFO memory, errorstat_OOM in INFO errorstats (6.2+).
 explains:
   - clients/commands-refused
   - traffic/out-of-memory
@@ -44,7 +44,7 @@ evidence:
   - { node: node, info: errorstat_OOM }
 falsepositives:
   - "A cache with an allkeys policy: being full is its normal state."
-  - "A replica: the limit does not count there before it takes over."
+  - "A replica: the limit does not apply there before it takes over."
 references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:
@@ -55,7 +55,7 @@ fix:
         redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
         redis-cli -u redis://{node} CONFIG REWRITE
       Undo: CONFIG SET maxmemory {limit_bytes}. Otherwise move slots to other masters (rcdoctor shows which shard is fullest), delete
-      what nobody needs, let clients write with a time to live if the policy is a volatile one, or, for a cache only, let it evict any key:
+      what nobody needs, make clients write with a TTL if the policy is volatile, or, for a cache only, let it evict any key:
         redis-cli -u redis://{node} CONFIG SET maxmemory-policy allkeys-lru
 tests:
   - name: over the limit, nothing may be evicted
@@ -75,7 +75,7 @@ tests:
       memory: [{ node: "h:9001", used_bytes: 2000, limit_bytes: 1000, policy: volatile-lru }]
       node: [{ node: "h:9001", role: master }]
       keyspace: [{ node: "h:9001", database: 0, keys: 10, expires: 0 }]
-    expect: [{ node: "h:9001", refused: 0, evicts: "may evict only keys with a time to live, and has none" }]
+    expect: [{ node: "h:9001", refused: 0, evicts: "may evict only keys with a TTL, and has none" }]
   - name: a full cache, a replica, no limit, room left, only replica buffers above
     given:
       memory:

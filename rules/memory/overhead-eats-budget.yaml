@@ -1,4 +1,4 @@
-title: Bookkeeping takes much of the memory limit
+title: Overhead takes much of the memory limit
 severity: warning
 applies: ">=4.0"
 key: [node]
@@ -11,20 +11,20 @@ sql: |
   FROM memory AS m
   LEFT JOIN node AS n ON n.node = m.node
   WHERE m.limit_bytes >= 67108864 AND (m.overhead_bytes - COALESCE(m.startup_bytes, 0)) * 4 > m.limit_bytes
-message: "{percent} % of maxmemory of {node:node} is bookkeeping: {overhead_bytes:bytes} beside {dataset_bytes:bytes} of data"
-impact: "less data fits than the limit promises; evictions and OOM errors come early"
+message: "{percent} % of maxmemory of {node:node} is overhead: {overhead_bytes:bytes} for {dataset_bytes:bytes} of data"
+impact: "less data fits than the limit suggests; evictions and OOM errors come early"
 explain: |
   used_memory is data plus overhead: the tables that hold the keys (about 60 to 100 bytes for each key), buffers of clients and
   replicas, the replication backlog, the links of the cluster bus. Many tiny keys, or a backlog that was made large on a small node,
   make the overhead as big as the data.
-  By hand: used_memory_overhead beside used_memory_dataset in INFO memory, and MEMORY STATS for the parts.
+  By hand: used_memory_overhead versus used_memory_dataset in INFO memory, and MEMORY STATS for the parts.
 explains: []
 evidence:
   - { node: node, info: used_memory_overhead }
   - { node: node, info: used_memory_dataset }
   - { source: "{node:node} INFO", text: "{keys} keys, backlog {backlog_bytes:bytes}, clients {clients_bytes:bytes}, bus links {links_bytes:bytes}" }
 falsepositives:
-  - "Nodes with less than 64 MB, where the backlog alone is a good part."
+  - "Nodes with less than 64 MB, where the backlog alone is a large part."
 references:
   - "valkey-io/valkey#1792"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/memory-optimization/"

@@ -1,4 +1,4 @@
-title: A job queue loses jobs, since its server may drop any key
+title: A job queue loses jobs because its server may evict any key
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -16,10 +16,10 @@ sql: |
       OR c.command IN ('lpop', 'rpop', 'rpoplpush', 'lmove', 'lmpop', 'zpopmin', 'zpopmax', 'zmpop') AND c.calls >= 100)
   WHERE m.limit_bytes > 0 AND m.policy LIKE 'allkeys%'
   GROUP BY m.node
-message: "{node:node} holds a job queue ({command}) and drops keys of any kind to make room ({policy}): jobs that wait get lost"
-impact: "{evicted:plural(key)} dropped since the start; nobody is told, and the work is never done"
+message: "{node:node} holds a job queue ({command}) and evicts keys of any kind to make room ({policy}): queued jobs are lost"
+impact: "{evicted:plural(key)} evicted since startup; there is no error, and the work is never done"
 explain: |
-  An allkeys policy suits a cache, whose data can be had again. Jobs in lists, hashes and streams can't. With noeviction a full server refuses
+  An allkeys policy suits a cache, whose data can be rebuilt. Jobs in lists, hashes and streams can't. With noeviction a full server refuses
   new jobs with OOM, which the program that sends them notices.
   By hand: evicted_keys in INFO stats, commands like BRPOP and RPOPLPUSH in INFO commandstats.
 explains:

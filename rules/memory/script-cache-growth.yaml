@@ -1,4 +1,4 @@
-title: A node caches very many scripts
+title: A node caches too many scripts
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -8,10 +8,10 @@ sql: |
   FROM memory AS m
   WHERE m.cached_scripts > 1000 OR (m.cached_scripts > 100 AND m.scripts_bytes > 104857600)
 message: "{node:node} has cached {scripts:plural(script)} ({bytes:bytes})"
-impact: "the cache is never emptied by itself before 7.4 and Valkey 8: memory grows with every new text"
+impact: "the cache never shrinks by itself before 7.4 and Valkey 8: memory grows with every new script"
 explain: |
-  EVAL keeps each distinct text for EVALSHA. A client that pastes values into the text instead of passing them as KEYS and ARGV
-  makes a new script with each call. From 7.4 on the server keeps no more than 500 texts that came by EVAL; SCRIPT LOAD is unbounded
+  EVAL keeps each distinct script for EVALSHA. A client that pastes values into the text instead of passing them as KEYS and ARGV
+  makes a new script with each call. From 7.4 on the server keeps no more than 500 scripts sent by EVAL; SCRIPT LOAD is unbounded
   everywhere.
   By hand: number_of_cached_scripts and used_memory_scripts in INFO memory.
 explains: []
@@ -20,18 +20,18 @@ evidence:
   - { node: node, info: used_memory_scripts }
   - { node: node, info: used_memory_lua }
 falsepositives:
-  - "A large application may have some hundred scripts of its own."
+  - "A large application may have a few hundred scripts of its own."
 references:
   - "https://redis.io/docs/latest/develop/programmability/eval-intro/"
 fix:
-  - title: "empty the cache of scripts"
+  - title: "flush the script cache"
     risk: disruptive
     on: node
     run: [SCRIPT, FLUSH, ASYNC]
     loses: "clients that use EVALSHA get NOSCRIPT once and load their scripts again"
     check: { gone_within: 10s }
   - advice: |
-      Fix the client: one constant text, values as ARGV. Empty the cache (clients that use EVALSHA must load their scripts again):
+      Fix the client: one constant script, values as ARGV. Flush the cache (clients that use EVALSHA must reload their scripts):
         redis-cli -u redis://{node} SCRIPT FLUSH ASYNC     (6.2 on; SCRIPT FLUSH before)
 tests:
   - name: a text for each call

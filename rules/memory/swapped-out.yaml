@@ -1,4 +1,4 @@
-title: A server's memory lies in swap
+title: A server's memory is swapped out
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -8,11 +8,11 @@ sql: |
   FROM host_process AS p
   -- Pages that were used at the start and never again may stay in swap for ever, and harm nobody.
   WHERE p.swap_bytes > 64 * 1024 * 1024 AND p.swap_bytes * 20 > p.rss_bytes
-message: "{swap_bytes:bytes} of {node:node} lie in swap on {machine}"
-impact: "each touch of such memory stops the server for milliseconds; a save reads all of it, and the others may mark the node fail"
+message: "{swap_bytes:bytes} of {node:node} are swapped out on {machine}"
+impact: "each access to that memory stalls the server for milliseconds; a save reads all of it, and the others may mark the node fail"
 explain: |
-  A server touches its memory at random and in one thread. When a part of it lies on disk, each such access stops everything
-  until the disk has answered. During a save or a full sync all memory is read, and a node can stand still for longer than
+  A server touches its memory at random and in one thread. When a part of it is on disk, each such access blocks everything
+  until the disk has answered. During a save or a full sync all memory is read, and a node can stall for longer than
   the node timeout.
 explains:
   - topology/node-slow
@@ -24,7 +24,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice: |
-      Give the machine memory, or the server less to hold (maxmemory), then restart it, replicas first. To keep the kernel
+      Add memory to the machine, or lower maxmemory, then restart it, replicas first. To keep the kernel
       from swapping it again, as root:
         sysctl -w vm.swappiness=1
 tests:

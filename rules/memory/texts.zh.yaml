@@ -2,10 +2,10 @@ client-buffers-heavy:
   title: 客户端缓冲区占用了大量内存
   message: "{node:node} 总共使用 {used_bytes:bytes}，其中客户端缓冲区占 {buffer_bytes:bytes}：{how}"
   words:
-    "many together": 许多客户端合计
+    "spread over many": 许多客户端合计
     "one runs MONITOR and does not read": 其中一个在执行 MONITOR 却不读取
     "one subscriber does not read": 其中一个订阅者不读取
-    "one does not read its answers": 其中一个不读取它的应答
+    "one does not read its replies": 其中一个不读取它的应答
   impact: 缓冲区计入 maxmemory：因为某个客户端不读取应答，键会被淘汰或写入被拒绝
   explain: "客户端没有取走的应答留在服务器的内存中。普通客户端默认没有限制（client-output-buffer-limit normal 0 0 0），所以慢速线路上的一次 KEYS 或大列表的 LRANGE、一个 MONITOR，或一个停住的订阅者都可能占满节点。成千上万个查询缓冲区很大的连接也会这样。手动查看：CLIENT LIST 的 omem、tot-mem 和 qbuf 字段；INFO memory 中的 mem_clients_normal。"
   fix:
@@ -25,7 +25,7 @@ evictions-running:
   title: 节点正在丢弃键以腾出内存
   message: "{node:node} 每秒淘汰 {rate:number} 个键（{policy}，启动以来共 {evicted:number} 个）{why}"
   words:
-    ", since its maxmemory is lower than that of the others": "，因为它的 maxmemory 比其他节点小"
+    ", since its maxmemory is lower than on the others": "，因为它的 maxmemory 比其他节点小"
   impact: 在 volatile 策略下，数据会提前消失；如果缓存的多数读取都不命中，说明它相对需求太小
   explain: "达到 maxmemory 时，服务器在执行命令之前淘汰键。缓存本来就是这样工作的。使用 volatile 策略时，只淘汰设置了过期时间的键，而许多人用它们保存会话和锁：它们会提前消失，没有人得到通知。手动查看：两次执行 INFO stats，看 evicted_keys，以及 keyspace_hits 与 keyspace_misses。"
   fix:
@@ -74,8 +74,8 @@ oom-noeviction:
   title: 节点内存已满，拒绝写入
   message: "{node:node} 已使用 {limit_bytes:bytes} 中的 {used_bytes:bytes}，{evicts}（{policy}）：{how}"
   words:
-    may evict nothing: 又不允许淘汰任何键
-    "may evict only keys with a time to live, and has none": 又只允许淘汰设置了过期时间的键，而它没有这样的键
+    may not evict: 又不允许淘汰任何键
+    "may evict only keys with a TTL, and has none": 又只允许淘汰设置了过期时间的键，而它没有这样的键
     "it refuses writes with OOM": 它以 OOM 拒绝写入
     "it refuses writes with OOM, while a master without slots has room": 它以 OOM 拒绝写入，而一个没有槽的主节点还有空间
     "without a unit such as mb, maxmemory counts bytes": 没有 mb 之类的单位时，maxmemory 以字节计
@@ -93,7 +93,7 @@ one-key-takes-most:
   title: 一个键占了节点的大部分内存
   message: "{node:node} 使用了 {used_bytes:bytes}，其中一个 {kind} 占 {bytes:bytes}（{percent} %）{why}"
   words:
-    ", and no client takes anything out of it: its consumer is gone": ，而且没有客户端从中取出数据：它的消费者不在了
+    ", and no client removes anything from it: its consumer is gone": ，而且没有客户端从中取出数据：它的消费者不在了
   impact: 一个键只在一个节点上，无法分散：增加分片也没有用，凡是处理整个键的命令都会让节点停顿
   explain: "多半是一个不断写入却从不裁剪的列表、流或集合：没有消费者的队列、日志，或放在一个哈希里的全部会话。无论集群有多少分片，它都会占满自己的主节点，而且移动时要停顿很久。rcdoctor 在主节点快满时，或少量键中有很多数据时，查找这样的键。"
   fix:

@@ -1,4 +1,4 @@
-title: The eviction policy finds hardly any key that it may evict
+title: The eviction policy finds almost no keys to evict
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -13,26 +13,26 @@ sql: |
   ) AS k ON k.node = m.node
   WHERE m.policy LIKE 'volatile%' AND m.limit_bytes > 0 AND k.keys >= 100 AND k.expires * 20 < k.keys
     AND m.used_bytes * 2 > m.limit_bytes
-message: "{node:node} may evict only keys with a time to live ({policy}), and {expires} of its {keys:number} keys have one"
+message: "{node:node} may evict only keys with a TTL ({policy}), and {expires} of its {keys:number} keys have one"
 impact: "at maxmemory ({percent} % used) it evicts those and then refuses writes with OOM: it acts as noeviction"
 explain: |
-  Volatile policies take keys with a time to live only. Where clients write without one (a SET that forgets EX, or that drops
-  the time to live of a key by overwriting it) there is nothing to evict.
-  By hand: expires beside keys in INFO keyspace.
+  Volatile policies evict keys with a TTL only. Where clients write without one (a SET that forgets EX, or that drops
+  the TTL of a key by overwriting it) there is nothing to evict.
+  By hand: expires versus keys in INFO keyspace.
 explains:
   - memory/oom-noeviction
   - memory/maxmemory-near
   - clients/commands-refused
 evidence:
   - { node: node, config: maxmemory-policy }
-  - { source: "{node:node} INFO keyspace", text: "{keys} keys, {expires} with a time to live" }
+  - { source: "{node:node} INFO keyspace", text: "{keys} keys, {expires} with a TTL" }
 falsepositives:
-  - "Room enough: less than half of maxmemory is used."
+  - "Enough room: less than half of maxmemory is used."
 references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:
   - advice: |
-      Let the clients set times to live, or for a cache let any key go, on all masters and replicas:
+      Make the clients set TTLs, or for a cache allow evicting any key, on all masters and replicas:
         redis-cli -u redis://{node} CONFIG SET maxmemory-policy allkeys-lru
         redis-cli -u redis://{node} CONFIG REWRITE
       Undo: CONFIG SET maxmemory-policy {policy}

@@ -1,4 +1,4 @@
-title: Nobody finds a node that is alive, because it announces a wrong address
+title: A live node is unreachable because it announces the wrong address
 severity: critical
 applies: ">=3.0"
 for: cluster
@@ -16,8 +16,8 @@ sql: |
   )
   -- The others hear from it, and none of them gets through to where it says that it is.
   SELECT m.id AS id, m.node AS node, m.role AS role, m.slot_count AS slot_count, m.observers AS observers, m.node AS address,
-    CASE WHEN e.node IS NOT NULL THEN 'where nobody is; its machine has a server that is bound to another address'
-      ELSE 'where nobody is' END AS how, NULL AS twin, NULL AS twin_address, NULL AS other, 'cluster-announce-ip' AS setting, NULL AS forwarding
+    CASE WHEN e.node IS NOT NULL THEN 'where nothing listens; its machine has a server bound to another address'
+      ELSE 'where nothing listens' END AS how, NULL AS twin, NULL AS twin_address, NULL AS other, 'cluster-announce-ip' AS setting, NULL AS forwarding
   FROM member AS m
   LEFT JOIN (
     SELECT DISTINCT n.node AS node FROM listener AS l
@@ -28,9 +28,9 @@ sql: |
     AND (SELECT COUNT(*) FROM broken_contact AS b WHERE b.purpose = 'bus' AND b.target = m.node AND b.origin <> 'rcdoctor') * 2 > m.observers
   UNION ALL
   -- Somebody else answers there, so they have dropped the address.
-  SELECT m.id, m.node, m.role, m.slot_count, m.observers, COALESCE(t.host || ':' || t.port, 'one of another node'),
-    CASE WHEN t.host LIKE '127.%' OR t.host IN ('::1', 'localhost') THEN 'where each node finds itself'
-      WHEN h.machine IS NOT NULL THEN 'an address that the machine of another node has as well'
+  SELECT m.id, m.node, m.role, m.slot_count, m.observers, COALESCE(t.host || ':' || t.port, 'another node''s address'),
+    CASE WHEN t.host LIKE '127.%' OR t.host IN ('::1', 'localhost') THEN 'where each node reaches itself'
+      WHEN h.machine IS NOT NULL THEN 'an address that another node''s machine also has'
       ELSE 'where another node answers, or two machines have that address' END, h.machine, CASE WHEN h.machine IS NOT NULL THEN t.host END, NULL,
     CASE WHEN h.machine IS NULL THEN 'cluster-announce-ip' END, NULL
   FROM ghost_member AS g
@@ -54,11 +54,11 @@ sql: |
   JOIN alias AS a ON a.address = m.node
   JOIN member AS o ON o.node = a.node AND o.id <> m.id
   WHERE m.answered = 0 AND m.observers > 0 AND m.fail_votes + m.pfail_votes = 0
-message: "{observers:plural(node)} can't lead anybody to {node}, a {role} with {slot_count:plural(slot)}: it announces {address}, {how}"
-impact: "clients and replicas are sent to the wrong place, while cluster_state stays ok and nobody fails over"
+message: "{observers:plural(node)} can't direct clients to {node}, a {role} with {slot_count:plural(slot)}: it announces {address}, {how}"
+impact: "clients and replicas are sent to the wrong place, while cluster_state stays ok and there is no failover"
 explain: |
   A node tells the others its address with each message, and they pass it on to clients. A wrong cluster-announce-ip, a copied
-  config file or an address that changed below a container sends all of them astray. The node itself keeps its links to the
+  config file or an address that changed under a container misdirects all of them. The node itself keeps its links to the
   others, so it counts as alive.
   By hand: CLUSTER NODES on the other nodes shows it without an address (noaddr), or disconnected.
 explains:
@@ -80,7 +80,7 @@ explains:
   - slots/slot-open-to-gone-node
   - clients/clusterdown-errors
 evidence:
-  - { source: "CLUSTER NODES of {observers:plural(node)}", text: "{id}, {role}, {slot_count:plural(slot)}: no address that leads to it" }
+  - { source: "CLUSTER NODES of {observers:plural(node)}", text: "{id}, {role}, {slot_count:plural(slot)}: no working address" }
   - { source: "{address}", text: "answers as {other}" }
   - { source: "{twin} ip address", text: "{twin_address}" }
 falsepositives:
@@ -90,15 +90,15 @@ references:
   - "redis/redis#7460"
 fix:
   - advice: |
-      On the machine of that node (its id is {id}) see at which addresses it listens (ss -ltnp): one that is missing there belongs into bind in its config file. Then see what it announces, and set the address at which the others reach it:
+      On the machine of that node (its id is {id}) check which addresses it listens on (ss -ltnp): add any missing one to bind in its config file. Then see what it announces, and set the address at which the others reach it:
         redis-cli CONFIG GET {setting}
         redis-cli CONFIG SET {setting} REAL-IP
         redis-cli CONFIG REWRITE
-      An empty value means: the one that the node really uses. If the others don't find it within a minute, introduce it:
+      An empty value means the node's actual address. If the others don't find it within a minute, introduce it:
         redis-cli -h REAL-IP CLUSTER MEET OTHER-IP OTHER-PORT
-      Take the address from {twin}, which has it besides its own:
+      Remove the address from {twin}, which has it besides its own:
         ip -br address | grep -wF {twin_address}
-      Remove the rule that forwards the port, on the machine of the node or on the way there:
+      Remove the rule that forwards the port, on the node's machine or the network path:
         {forwarding}
 tests:
   - name: an address at which nobody is
@@ -107,7 +107,7 @@ tests:
       broken_contact:
         - { origin: "h:9002", target: "h:9001", purpose: bus, rung: data, result: silent }
         - { origin: "h:9003", target: "h:9001", purpose: bus, rung: data, result: silent }
-    expect: [{ id: aa, address: "h:9001", how: where nobody is }]
+    expect: [{ id: aa, address: "h:9001", how: where nothing listens }]
   - name: the address of another node
     given:
       member:
@@ -123,7 +123,7 @@ tests:
         - { id: bb, node: "h:9002", role: replica, master_id: aa }
       ghost_member: [{ id: aa, observers: 5, slot_count: 10 }]
       replication: [{ node: "h:9002", role: slave, master_host: "127.0.0.1", master_port: 9001 }]
-    expect: [{ id: aa, how: where each node finds itself }]
+    expect: [{ id: aa, how: where each node reaches itself }]
   - name: well for the others, out of reach from here
     given:
       member: [{ id: aa, node: "h:9001", role: master, slot_count: 10, observers: 2, elsewhere: 1 }]

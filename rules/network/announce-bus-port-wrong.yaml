@@ -1,4 +1,4 @@
-title: A node announces a bus port at which it does not listen
+title: A node announces a bus port that it does not listen on
 severity: error
 applies: ">=4.0"
 for: cluster
@@ -20,13 +20,13 @@ sql: |
     AND CASE WHEN p.result <> 'open' THEN m.disconnected_votes > 0 OR m.observers = 0
       -- Somebody else listens there, or the node's own client port.
       WHEN p.result = 'open' THEN EXISTS (SELECT 1 FROM broken_contact AS b WHERE b.purpose = 'bus' AND b.target = n.node AND b.origin <> 'rcdoctor') END
-message: "{node:node} announces bus port {announced}, but listens at {listening}"
-impact: "only its own connections keep it alive in the cluster; new nodes can't join through it"
+message: "{node:node} announces bus port {announced}, but listens on {listening}"
+impact: "only its outgoing connections keep it alive in the cluster; new nodes can't join through it"
 explain: |
   cluster-announce-bus-port tells the other nodes at which port to reach this one's cluster bus. It is meant for containers and
-  NAT, where the port outside differs. Here nobody listens at the announced port. As its own pings still go out, the others
+  NAT, where the port outside differs. Here nothing listens on the announced port. As its own pings still go out, the others
   do not mark it fail, and cluster_state stays ok.
-  By hand: in CLUSTER NODES of the others the number behind the @ is the wrong one, and the link state is disconnected.
+  By hand: in CLUSTER NODES of the others the number after the @ is the wrong one, and the link state is disconnected.
 explains:
   - config/running-differs-from-file
   - network/bus-port-blocked
@@ -42,13 +42,13 @@ references:
   - "docker-library/redis#190"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
-  - title: "let {node} announce the bus port that it listens at"
+  - title: "make {node} announce its actual bus port"
     risk: safe
     on: node
     run: [CONFIG, SET, cluster-announce-bus-port, "0"]
     undo: [CONFIG, SET, cluster-announce-bus-port, "{announced}"]
     check: { gone_within: 15s }
-  - { title: "keep it over a restart of {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
+  - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
   - advice: |
       In containers or behind NAT set the port that is forwarded to {listening} instead of 0, and forward it:
         redis-cli -u redis://{node} CONFIG SET cluster-announce-bus-port OUTSIDE-PORT

@@ -14,9 +14,9 @@ message: "{node:node} announces {claimed}, where it does not answer"
 impact: "clients are sent there by MOVED and fail, and replicas can't connect; cluster_state stays ok"
 explain: |
   cluster-announce-ip is what a node tells the others about itself, and what they tell clients. It is meant for containers and NAT.
-  Here nothing, or another node, answers at the announced place. The bus connections that exist go on, so no node is marked
+  Here nothing, or another node, answers at the announced address. Existing bus connections stay up, so no node is marked
   fail; clients and replicas are the ones that notice.
-  By hand: CLUSTER MYID at the announced place fails or gives another id.
+  By hand: CLUSTER MYID at the announced address fails or gives another id.
 explains:
   - config/running-differs-from-file
   - replication/replica-wrong-master-address
@@ -29,24 +29,24 @@ evidence:
   - { node: node, config: cluster-announce-ip }
   - { source: "CLUSTER MYID at {claimed}", text: "{result}, {answers_id}" }
 falsepositives:
-  - "rcdoctor stands outside of the network in which that address holds: test from where the clients are."
-  - "The announced address is another way to the same node."
+  - "rcdoctor runs outside the network in which that address is valid: test from where the clients are."
+  - "The announced address is another route to the same node."
 references:
   - "redis/redis#6811"
   - "redis/redis#2527"
   - "redis/redis#7460"
 fix:
-  - title: "let {node} announce the address that it really uses"
+  - title: "make {node} announce its actual address"
     risk: safe
     on: node
     run: [CONFIG, SET, cluster-announce-ip, ""]
     undo: [CONFIG, SET, cluster-announce-ip, "{announced}"]
     check: { gone_within: 20s }
-  - { title: "keep it over a restart of {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
+  - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
   - advice: |
-      In containers or behind NAT set the address under which clients reach it instead:
+      In containers or behind NAT set the address at which clients reach it instead:
         redis-cli -u redis://{node} CONFIG SET cluster-announce-ip VALUE
-      Replicas that do not find their master afterwards: CLUSTER REPLICATE with the same id makes them look again.
+      If replicas then can't find their master, CLUSTER REPLICATE with the same id makes them retry.
 tests:
   - name: nothing answers there
     given:

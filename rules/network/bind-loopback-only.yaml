@@ -26,7 +26,7 @@ sql: |
   WHERE n.state = 'refused' AND n.host NOT IN ('127.0.0.1', '::1', 'localhost')
   GROUP BY n.node
 message: "{node:node} listens on {value} only, where machines such as that of {other:node} can't reach it"
-impact: "other machines can't reach it; its own connections of the cluster bus are made from the loopback address and fail"
+impact: "other machines can't reach it; its outgoing cluster bus connections come from the loopback address and fail"
 explain: |
   bind decides on which addresses a server listens, and from 3.2 on the shipped redis.conf says 127.0.0.1. A node also makes its bus
   connections from the first of these addresses, so they can't leave the machine; the log repeats "creating socket: Invalid argument".

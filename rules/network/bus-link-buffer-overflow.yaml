@@ -9,17 +9,17 @@ sql: |
   LEFT JOIN config AS c ON c.node = i.node AND c.origin = 'live' AND c.name = 'cluster-link-sendbuf-limit'
   WHERE i.links_over_limit > 0
 message: "{node:node} has dropped bus links {dropped} times because the other side did not read fast enough"
-impact: "each time the two nodes lose sight of each other, which may end in a needless failover"
+impact: "each time the two nodes lose contact, which may cause a needless failover"
 explain: |
-  cluster-link-sendbuf-limit (7.0 on) bounds what waits to be sent to one other node. A link that exceeds it is closed and made
-  again. What fills it is nearly always PUBLISH: without sharded channels every message goes to every node.
+  cluster-link-sendbuf-limit (7.0+) limits the data queued for one other node. A link that exceeds it is closed and
+  reopened. What fills it is nearly always PUBLISH: without sharded channels every message goes to every node.
   By hand: CLUSTER INFO shows total_cluster_links_buffer_limit_exceeded, CLUSTER LINKS the buffers.
 explains: []
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "total_cluster_links_buffer_limit_exceeded:{dropped}" }
   - { node: node, config: cluster-link-sendbuf-limit }
 falsepositives:
-  - "The counter runs from the start of the process: it may be an old story."
+  - "The counter runs from the start of the process: it may be long past."
 references:
   - "redis/redis#10863"
   - "redis/redis#14310"

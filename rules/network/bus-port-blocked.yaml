@@ -52,12 +52,12 @@ message: "{node:node} answers clients but not the other nodes: bus port {bus_por
 impact: "if both directions close, a healthy node is marked fail and replaced; new nodes can't join through it"
 explain: |
   Every node has two ports: one for clients, and one on which the nodes talk to each other, the cluster bus. Unless
-  configured otherwise the bus port is the client port plus 10000, a rule that stands in no config file and is forgotten in
+  configured otherwise the bus port is the client port plus 10000, a rule that appears in no config file and is forgotten in
   many firewalls.
   Each node opens bus connections to all others and pings them. A ping without an answer for cluster-node-timeout means
-  "this node has failed". When only one direction is blocked, the node's own pings still get through and keep it alive in
-  the eyes of the others. So cluster_state stays ok everywhere until something else breaks as well.
-  A wrong announced bus port (cluster-announce-bus-port) has the same effect: the others knock at the wrong door.
+  "this node has failed". When only one direction is blocked, the node's own pings still get through and the others consider it
+  alive. So cluster_state stays ok everywhere until something else breaks as well.
+  A wrong announced bus port (cluster-announce-bus-port) has the same effect: the others use the wrong port.
   By hand: CLUSTER NODES on the other nodes shows an old ping-sent time for it (fifth field), and nc -vz HOST BUSPORT
   from their hosts fails. The link state column flips, so do not trust it alone.
 explains:
@@ -82,10 +82,10 @@ explains:
 evidence:
   - { source: "connections from the machines of other nodes", text: "{tried} fail" }
   - { source: "trial of port {bus_port} on {host} from here", text: "{probe}" }
-  - { source: "CLUSTER NODES of the others", text: "{waiting:plural(node)} waiting for an answer to a ping, the longest for {ping_age_seconds:duration}" }
+  - { source: "CLUSTER NODES of the others", text: "{waiting:plural(node)} waiting for a ping reply, the longest for {ping_age_seconds:duration}" }
   - { source: "CLUSTER NODES of the others", text: "{votes} of {observers} suspect it or mark it fail" }
 falsepositives:
-  - "rcdoctor runs outside the firewall: the bus port is closed for it, and the nodes reach each other well."
+  - "rcdoctor runs outside the firewall: the bus port is closed for it, and the nodes reach each other fine."
   - "The node is frozen or down: then its client port does not answer either."
   - "The observer itself is cut off: it waits for answers from nearly everybody."
   - "A fail mark that stays after the node came back, while its bus port is open and its pings are answered."
@@ -106,7 +106,7 @@ fix:
       Test it from the host of each other node: nc -vz {host} {bus_port}
       If the port is open there, compare it with what the node announces:
         redis-cli -u redis://{node} CONFIG GET cluster-announce-bus-port
-      0 means the port it really listens on, and any other value must be reachable for the others.
+      0 means the port it really listens on, and any other value must be reachable by the others.
 tests:
   - name: a firewall drops the bus port for everybody
     given:

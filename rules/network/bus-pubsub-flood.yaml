@@ -16,7 +16,7 @@ impact: "pings wait behind them: nodes are suspected needlessly, and bus buffers
 explain: |
   Plain PUBLISH in a cluster is sent to every node, subscribed or not. With many nodes and many messages the bus, which is there
   for pings and votes, becomes a broadcast channel.
-  By hand: cluster_stats_messages_publish_sent in CLUSTER INFO beside cluster_stats_messages_sent.
+  By hand: cluster_stats_messages_publish_sent in CLUSTER INFO versus cluster_stats_messages_sent.
 explains: []
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "{publish_sent} of {messages_sent} messages sent" }
@@ -28,7 +28,7 @@ references:
   - "valkey-io/valkey#546"
 fix:
   - advice: |
-      Use sharded channels, which stay within one shard (7.0 on): SPUBLISH and SSUBSCRIBE instead of PUBLISH and SUBSCRIBE.
+      Use sharded channels, which stay within one shard (7.0+): SPUBLISH and SSUBSCRIBE instead of PUBLISH and SUBSCRIBE.
 tests:
   - name: a flood
     given:

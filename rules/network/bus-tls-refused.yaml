@@ -21,11 +21,11 @@ sql: |
   LEFT JOIN log_event AS e ON e.node = l.node AND e.kind = 'accept-failed' AND e.age_seconds < 600
   GROUP BY l.node
   HAVING COUNT(*) * 2 > m.observers
-message: "{node:node} and {peers} of {observers:plural(other node)} don't understand each other on the bus: its port {bus_port} is open, but TLS fails"
-impact: "the node is taken for failed by the others, and takes them for failed: a master is replaced, a replica insures nobody"
+message: "{node:node} and {peers} of {observers:plural(other node)} can't communicate on the bus: its port {bus_port} is open, but TLS fails"
+impact: "the node and the others consider each other down: a master is replaced, a replica gives no protection"
 explain: |
   With tls-cluster every bus connection is made with certificates of both sides. Here the port accepts connections and yet no ping is
-  answered, for this node alone: it does not trust the authority of the others' certificates, they do not trust its own, or its certificate
+  answered, for this node alone: it does not trust the CA of the others' certificates, they do not trust its own, or its certificate
   has expired. A certificate that was renewed on most machines and forgotten on one does that.
   By hand: at log level verbose both sides write "certificate verify failed" again and again.
 explains:
@@ -48,10 +48,10 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"
 fix:
   - advice: |
-      Compare the certificates and the authority of this node with those of the others:
+      Compare the certificates and the CA of this node with those of the others:
         redis-cli --tls -u rediss://{node} CONFIG GET "tls-*-file"
         openssl verify -CAfile CA-OF-THE-OTHERS CERTIFICATE
-      Put the right files in place, and set the directives again so that the server reads them (CONFIG SET tls-ca-cert-file FILE).
+      Put the right files in place, and set the directives again so that the server reloads them (CONFIG SET tls-ca-cert-file FILE).
 tests:
   - name: one node does not know the new authority
     given:

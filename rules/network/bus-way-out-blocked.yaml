@@ -14,11 +14,11 @@ sql: |
   WHERE c.purpose = 'bus' AND c.origin <> 'rcdoctor' AND (m.fail_votes + m.pfail_votes) * 2 <= m.observers
   GROUP BY c.origin
   HAVING COUNT(*) * 2 > m.observers
-message: "{node:node} gets no answer from the bus ports of {peers} of {observers:plural(other node)}, though these hear it"
-impact: "nothing fails yet; once one of the others' own connections breaks as well, healthy nodes are taken for failed"
+message: "{node:node} gets no answer from the bus ports of {peers} of {observers:plural(other node)}, though they hear it"
+impact: "nothing fails yet; once one of the others' own connections breaks as well, healthy nodes are considered down"
 explain: |
-  Each node opens a bus connection of its own to every other. Those of the others to this node work, and keep everybody alive in everybody's
-  eyes; its own get no answer. So it is what leaves this machine that is blocked: an outgoing filter, or a security group without a rule
+  Each node opens a bus connection of its own to every other. Those from the others to this node work, so all nodes appear alive;
+  its own get no answer. So outgoing traffic from this machine is blocked: an outgoing filter, or a security group without a rule
   for the bus ports.
   By hand: CLUSTER NODES on this node shows old ping-sent times for all others.
 explains:
@@ -28,12 +28,12 @@ evidence:
   - { source: "{source}", text: "{example}: {text}" }
 falsepositives:
   - "The others have lost it, too: then it is cut off, and that is partition."
-  - "The node itself stood still for a while: then its pings look old and are answered at once."
+  - "The node itself stalled for a while: then its pings look old and are answered at once."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
   - advice: |
-      On the machine of {node}, let connections to the bus ports of the others go out (client port + 10000 unless configured):
+      On the machine of {node}, allow outgoing connections to the bus ports of the others (client port + 10000 unless configured):
         nft list ruleset          or          iptables -S OUTPUT
         nc -vz HOST BUSPORT
 tests:

@@ -1,4 +1,4 @@
-title: A machine loses its network link again and again
+title: A machine keeps losing its network link
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -20,10 +20,10 @@ sql: |
   LEFT JOIN kernel_trouble AS k ON k.machine = p.machine AND k.kind = 'link-down' AND k.age_seconds < 3600
   -- A few losses since the start are usual: drivers and switches are set up.
   WHERE k.kind IS NOT NULL OR c.link_losses >= 3 AND (c.link_losses * 3600 > h.uptime_seconds OR c.node IN (SELECT t.node FROM trouble AS t))
-message: "{machine} loses its network link again and again: {device} was down {times:plural(time)}"
-impact: "{node:node} is out of reach for the others and its clients each time; if it lasts, it is replaced"
+message: "{machine} keeps losing its network link: {device} was down {times:plural(time)}"
+impact: "{node:node} is unreachable for the others and its clients each time; if it lasts, it is replaced"
 explain: |
-  With a loose cable, a bad port of the switch, or trouble with the driver or the virtual switch, an interface goes down for seconds and comes
+  With a loose cable, a bad switch port, or trouble with the driver or the virtual switch, an interface goes down for seconds and comes
   back. TCP connections survive a short loss; a longer one makes the others suspect the node.
   By hand: ip -s link, carrier_changes in /sys/class/net, "Link is Down" in the kernel's log.
 explains:
@@ -52,12 +52,12 @@ explains:
 evidence:
   - { source: "{machine} {source}", text: "{text}" }
 falsepositives:
-  - "Somebody works on the cables or the switch at this moment."
+  - "Somebody is working on the cables or the switch right now."
 references:
   - "https://docs.kernel.org/admin-guide/abi-testing.html"
 fix:
   - advice: |
-      Change the cable or the port of the switch of {machine}; for a virtual machine, look at its virtual switch. Let its replica take over
+      Change the cable or the switch port of {machine}; for a virtual machine, look at its virtual switch. Let its replica take over
       meanwhile. Watch the link:
         ip monitor link
 tests:

@@ -1,4 +1,4 @@
-title: The clock of a node differs from those of the others
+title: A node's clock differs from the others
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -17,15 +17,15 @@ sql: |
   JOIN middle AS m
   WHERE r.nodes >= 3 AND ABS(r.skew_ms - m.skew_ms) > 1000 + 2 * r.uncertainty_ms
 message: "the clock of {node:node} is {difference_seconds:duration} {direction} most others"
-impact: "keys that expire do so by {difference_seconds:duration} too early or too late on its replicas and after a failover; logs can't be compared"
+impact: "keys expire {difference_seconds:duration} too early or too late on its replicas and after a failover; logs can't be correlated"
 explain: |
-  Times to live are kept as points in time: a key that expires at noon does so by the clock of the node that holds it. After a failover
-  or a move to a node whose clock is ahead, keys vanish early. Elections and pings use differences of one clock and do not suffer, but a
+  TTLs are stored as timestamps: a key that expires at noon does so by the clock of the node that holds it. After a failover
+  or a move to a node whose clock is ahead, keys vanish early. Elections and pings use intervals on one clock and are unaffected, but a
   clock that jumps makes pings look old.
   By hand: redis-cli TIME on two nodes; timedatectl on the hosts.
 explains: []
 evidence:
-  - { source: "{node:node} TIME", text: "{difference_ms} ms {direction} the middle of {nodes} nodes" }
+  - { source: "{node:node} TIME", text: "{difference_ms} ms {direction} the median of {nodes} nodes" }
 falsepositives:
   - "A slow answer: the time it took is allowed for."
   - "The clock of this machine is wrong: then all nodes differ from it alike, and this rule is silent."
@@ -33,7 +33,7 @@ references:
   - "https://redis.io/docs/latest/commands/expire/"
 fix:
   - advice: |
-      Set the clocks by NTP, on its host:
+      Sync the clock with NTP, on its host:
         timedatectl set-ntp true          or          chronyc makestep
 tests:
   - name: five seconds ahead

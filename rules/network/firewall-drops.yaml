@@ -1,4 +1,4 @@
-title: A machine's firewall drops packets of the cluster or its clients
+title: A machine's firewall drops cluster or client traffic
 severity: error
 applies: ">=3.0"
 key: [node, filter]
@@ -6,8 +6,8 @@ subjects: [node]
 sql: |
   SELECT c.filter_node AS node, COALESCE(h.machine, s.machine, 'its machine') AS machine, c.filter AS filter,
     COUNT(DISTINCT CASE WHEN c.origin = c.filter_node THEN c.target ELSE NULLIF(c.origin, 'rcdoctor') END) AS others,
-    CASE WHEN MIN(c.origin) <> 'rcdoctor' AND MAX(c.origin) <> 'rcdoctor' THEN 'what it and other nodes send each other'
-      WHEN c.filter LIKE '%limit%' OR c.filter LIKE '%ct count%' THEN 'connections beyond a limit, this one too'
+    CASE WHEN MIN(c.origin) <> 'rcdoctor' AND MAX(c.origin) <> 'rcdoctor' THEN 'traffic between it and other nodes'
+      WHEN c.filter LIKE '%limit%' OR c.filter LIKE '%ct count%' THEN 'connections beyond a limit, including this one'
       ELSE 'connections from here' END AS what,
     MIN(c.source) AS source, MIN(c.text) AS text
   FROM broken_contact AS c
@@ -17,17 +17,17 @@ sql: |
   GROUP BY c.filter_node, c.filter
   UNION ALL
   -- Clients of one machine have reached the limit, others get through.
-  SELECT n.node, f.machine, f.text, 0, 'connections of clients beyond a limit', 'packets that the rule has caught', f.packets
+  SELECT n.node, f.machine, f.text, 0, 'client connections beyond a limit', 'packets matched by the rule', f.packets
   FROM firewall_rule AS f
   JOIN host_process AS p ON p.machine = f.machine
   JOIN node AS n ON n.node = p.node AND n.port BETWEEN f.first_port AND f.last_port
   WHERE f.direction IS NOT 'out' AND f.packets > 0 AND (f.text LIKE '%connlimit%' OR f.text LIKE '%hashlimit%' OR f.text LIKE '%ct count%' OR f.text LIKE '%limit rate%')
     AND NOT EXISTS (SELECT 1 FROM broken_contact AS c WHERE c.filter = f.text)
 message: "the firewall of {machine} drops, for {node:node}, {what}"
-impact: "nodes that can't hear each other take healthy ones for failed, a replica behind it gets no data, and clients get no connection"
+impact: "nodes that can't reach each other consider healthy ones down, a replica behind it gets no data, and clients can't connect"
 explain: |
   Each node opens connections to the client ports and to the bus ports (client port + 10000) of all others, so every machine must let both
-  out and in. What is connected already mostly goes on for a while, so that such a rule is felt hours after it was made.
+  out and in. Existing connections usually survive for a while, so the effect shows hours after the rule was added.
 explains:
   - network/bus-port-blocked
   - network/bus-way-out-blocked
@@ -54,7 +54,7 @@ evidence:
   - { source: "{machine} firewall", text: "{filter}" }
   - { source: "{source}", text: "{text}" }
 falsepositives:
-  - "A rule that looks as if it did it, while something else on the way does: try it without the rule."
+  - "A rule that looks responsible while something else on the path is: try it without the rule."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
@@ -69,7 +69,7 @@ tests:
         - { origin: "h:2", target: "h:3", purpose: bus, rung: packets, result: timed_out, source: x, filter_node: "h:2", filter: "out: dport 17000 drop" }
         - { origin: rcdoctor, target: "h:2", purpose: bus, rung: packets, result: timed_out, source: x, filter_node: "h:2", filter: other }
       host_process: [{ node: "h:2", machine: db2 }]
-    expect: [{ node: "h:2", machine: db2, others: 2, what: what it and other nodes send each other }, { node: "h:2", others: 0, what: connections from here }]
+    expect: [{ node: "h:2", machine: db2, others: 2, what: traffic between it and other nodes }, { node: "h:2", others: 0, what: connections from here }]
   - name: a limit for each client, which has caught some
     given:
       firewall_rule:
@@ -78,7 +78,7 @@ tests:
         - { machine: db1, chain: INPUT, direction: in, text: "tcp dport 7000 saddr 8.0.0.0/8 drop", first_port: 7000, last_port: 7000, packets: 90 }
       host_process: [{ node: "h:1", machine: db1 }]
       node: [{ node: "h:1", port: 7000 }]
-    expect: [{ node: "h:1", what: connections of clients beyond a limit }]
+    expect: [{ node: "h:1", what: client connections beyond a limit }]
   - name: nobody knows a rule that does it
     given:
       broken_contact: [{ origin: "h:2", target: "h:1", purpose: bus, rung: packets, result: timed_out, source: x }]

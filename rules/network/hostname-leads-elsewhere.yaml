@@ -1,4 +1,4 @@
-title: A node's host name leads to another machine or to nobody
+title: A node's host name points to another machine or nowhere
 severity: error
 applies: ">=7.0"
 for: cluster
@@ -6,9 +6,9 @@ key: [node]
 subjects: [node]
 sql: |
   SELECT p.node AS node, p.target AS target, h.value AS name, p.result AS result, t.value AS preferred,
-    CASE p.result WHEN 'other_node' THEN 'another node answers there' ELSE 'nobody answers there' END AS how,
+    CASE p.result WHEN 'other_node' THEN 'another node answers there' ELSE 'nothing answers there' END AS how,
     CASE t.value WHEN 'hostname' THEN 'clients are sent there, and fail or read from the wrong node'
-      ELSE 'clients that go by host names, as with TLS, end up there' END AS effect
+      ELSE 'clients that use host names, as with TLS, end up there' END AS effect
   FROM probe AS p
   JOIN config AS h ON h.node = p.node AND h.origin = 'live' AND h.name = 'cluster-announce-hostname' AND h.value <> ''
   LEFT JOIN config AS t ON t.node = p.node AND t.origin = 'live' AND t.name = 'cluster-preferred-endpoint-type'
@@ -17,9 +17,9 @@ sql: |
 message: "{node:node} announces the host name {name}, and {how}"
 impact: "{effect}"
 explain: |
-  From 7.0 on nodes announce host names, and clients look them up by themselves. The servers use the addresses and notice nothing of
+  From 7.0 on nodes announce host names, and clients look them up by themselves. The servers use the addresses and do not notice
   a name that is wrong, out of date in the DNS, or different from here.
-  By hand: getent hosts NAME, and CLUSTER MYID at the address that comes out.
+  By hand: getent hosts NAME, and CLUSTER MYID at the resulting address.
 explains:
   - network/stale-ip-after-restart
   - topology/endpoint-collision
@@ -28,7 +28,7 @@ evidence:
   - { source: "connect to {target}", text: "{result}" }
   - { source: "{node:node} CONFIG GET cluster-announce-hostname", text: "{name}" }
 falsepositives:
-  - "Names that are looked up differently where the clients are."
+  - "Names that resolve differently where the clients are."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:

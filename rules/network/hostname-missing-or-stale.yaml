@@ -16,23 +16,23 @@ sql: |
   JOIN named AS o ON o.nodes > 0
   WHERE h.origin = 'live' AND h.name = 'cluster-announce-hostname' AND h.value = ''
 message: "{node:node} announces no host name, {named:plural(node)} do"
-impact: "clients that go by host names, as with TLS certificates, can't use this node"
+impact: "clients that use host names, as with TLS certificates, can't use this node"
 explain: |
-  cluster-announce-hostname is given to clients beside the address (7.0 on). It is of use only if every node has one.
-  By hand: CLUSTER NODES shows the name behind the bus port for some nodes and not for others.
+  cluster-announce-hostname is given to clients along with the address (7.0+). It is useful only if every node has one.
+  By hand: CLUSTER NODES shows the name after the bus port for some nodes and not for others.
 explains:
   - config/running-differs-from-file
 evidence:
   - { node: node, config: cluster-announce-hostname }
   - { node: other, config: cluster-announce-hostname }
 falsepositives:
-  - "Names are being introduced node by node at this moment."
+  - "Names are being introduced node by node right now."
   - "No node has one."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Give it a name as the others have, for example {example}:
+      Give it a name like the others, for example {example}:
         redis-cli -u redis://{node} CONFIG SET cluster-announce-hostname NAME
         redis-cli -u redis://{node} CONFIG REWRITE
 tests:

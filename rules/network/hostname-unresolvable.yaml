@@ -12,7 +12,7 @@ sql: |
   LEFT JOIN told_endpoint AS t ON t.node = c.target
   WHERE c.purpose = 'redirect' AND c.rung = 'name'
   GROUP BY c.target
-message: "{node:node} is announced to clients as {name}, a name that has no address"
+message: "{node:node} is announced to clients as {name}, which does not resolve"
 impact: "clients that are redirected there, or take the address from CLUSTER SLOTS, can't connect; the nodes themselves use IP addresses and notice nothing"
 explain: |
   With cluster-preferred-endpoint-type hostname nodes send clients to each other's cluster-announce-hostname. Nobody checks that this name
@@ -31,7 +31,7 @@ references:
   - "https://redis.io/docs/latest/commands/cluster-slots/"
 fix:
   - advice: |
-      Correct the name, or make it known to the DNS that the clients ask:
+      Correct the name, or add it to the DNS that the clients use:
         redis-cli -u redis://{node} CONFIG SET cluster-announce-hostname NAME
         redis-cli -u redis://{node} CONFIG REWRITE
       Until then clients can be sent to IP addresses, on all nodes: CONFIG SET cluster-preferred-endpoint-type ip

@@ -21,10 +21,10 @@ sql: |
     OR c.result IN ('silent', 'down', 'unresponsive') AND c.holds = 'packets' AND MIN(a.mtu, b.mtu) > u.mtu)
   GROUP BY MIN(c.origin, c.target), MAX(c.origin, c.target)
 message: "large packets get lost between {node:node} and {other:node}: {why}"
-impact: "they connect and then hang: pings of the bus, copies for replicas and large values never arrive"
+impact: "they connect and then hang: bus pings, full syncs and large values never arrive"
 explain: |
-  An interface sends packets up to its MTU. If a switch, a tunnel or the other machine takes only smaller ones, larger ones are dropped without
-  a word. Small ones still get through, so connecting works, and so does PING. Jumbo frames (MTU 9000) that were set on some machines only are the usual
+  An interface sends packets up to its MTU. If a switch, a tunnel or the other machine accepts only smaller ones, larger ones are dropped
+  silently. Small ones still get through, so connecting works, and so does PING. Jumbo frames (MTU 9000) that were set on some machines only are the usual
   reason; a VPN or an overlay network that needs room for its own headers is another.
   By hand: ping -M do -s 1472 fails where ping -s 100 works.
 explains:
@@ -48,12 +48,12 @@ evidence:
   - { source: "{other:node} {other_device}", text: "MTU {other_mtu}" }
   - { source: "most machines", text: "MTU {usual_mtu}" }
 falsepositives:
-  - "A server that hangs for a second while its port is tried."
+  - "A server that hangs for a second while its port is probed."
 references:
   - "https://datatracker.ietf.org/doc/html/rfc2923"
 fix:
   - advice: |
-      Give both machines the MTU of the others, and keep it in the configuration of the network:
+      Give both machines the same MTU as the others, and persist it in the network configuration:
         ip link set {device} mtu {usual_mtu}
       If all have the same, find the largest packet that gets through, or let ICMP "fragmentation needed" pass:
         ping -M do -s 1472 {host}

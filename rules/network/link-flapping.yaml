@@ -1,4 +1,4 @@
-title: Bus links of a node are made again and again
+title: A node's bus links keep reconnecting
 severity: warning
 applies: ">=7.0"
 key: [node]
@@ -25,16 +25,16 @@ sql: |
   FROM side AS s
   WHERE s.young * 2 > s.links AND (s.way = 'from' OR s.links > 1)
   GROUP BY s.node
-message: "{young} of {links} bus links {way} {node:node} are younger than a minute, though both ends have run for hours"
-impact: "while a link is being made the two nodes do not hear each other; votes and suspicions get lost"
+message: "{young} of {links} bus links {way} {node:node} are under a minute old, though both ends have run for hours"
+impact: "while a link reconnects the two nodes can't communicate; votes and failure reports are lost"
 explain: |
-  A bus link lasts as long as both processes. If most of a node's links are young, something breaks them: a firewall that drops
+  A bus link lasts as long as both processes. If most of a node's links are new, something breaks them: a firewall that drops
   idle or long connections, full buffers, or pauses of the node longer than half of cluster-node-timeout, after which the others
-  renew the link. If only the links to a node are young, it is the way to its bus port.
+  reopen the link. If only the links to a node are new, the problem is the path to its bus port.
   By hand: CLUSTER LINKS shows the time at which each link was made.
 explains: []
 evidence:
-  - { source: "{node:node} CLUSTER LINKS", text: "{young} of {links} are young, the youngest {youngest_seconds:duration}" }
+  - { source: "{node:node} CLUSTER LINKS", text: "{young} of {links} are new, the newest {youngest_seconds:duration}" }
 falsepositives:
   - "The process, or the one at the other end, was started a moment ago."
   - "A network interruption that has just ended."

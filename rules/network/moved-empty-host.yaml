@@ -1,4 +1,4 @@
-title: Nodes tell clients no address in redirections
+title: Nodes redirect clients without an address
 severity: warning
 applies: ">=7.0"
 for: cluster
@@ -11,28 +11,28 @@ sql: |
 message: "{node:node} redirects without an address (cluster-preferred-endpoint-type unknown-endpoint)"
 impact: "clients that do not know this form try to connect to an empty host"
 explain: |
-  With unknown-endpoint a redirection reads "MOVED 3300 :6379", and CLUSTER SLOTS has no address: the client is to use the one by
+  With unknown-endpoint a redirection reads "MOVED 3300 :6379", and CLUSTER SLOTS has no address: the client must use the one by
   which it reached this node. That suits one load balancer in front of each port, and nothing else. Many client libraries
-  learned it late.
+  added support late.
   By hand: ask for a key of another node and look at the answer.
 explains:
   - config/running-differs-from-file
 evidence:
   - { node: node, config: cluster-preferred-endpoint-type }
 falsepositives:
-  - "All clients are known to support it, and a proxy stands in front: mute this finding."
+  - "All clients are known to support it, and a proxy is in front: mute this finding."
 references:
   - "redis/redis#12273"
   - "phpredis/phpredis#2646"
   - "redis/ioredis#1025"
 fix:
-  - title: "let {node} tell clients its address"
+  - title: "make {node} give clients its address"
     risk: safe
     on: node
     run: [CONFIG, SET, cluster-preferred-endpoint-type, ip]
     undo: [CONFIG, SET, cluster-preferred-endpoint-type, unknown-endpoint]
     check: { gone_within: 5s }
-  - { title: "keep it over a restart of {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
+  - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
 tests:
   - name: set on one node
     given:

@@ -22,8 +22,8 @@ sql: |
   FROM teller AS t
   JOIN nameless AS h ON h.node <> t.node
   GROUP BY t.node
-message: "{node:node} tells clients host names only, and {nameless:plural(node)} have none, for example {other:node}"
-impact: "clients that ask it for keys of the nameless nodes get MOVED with a question mark for a host, and fail"
+message: "{node:node} gives clients host names only, and {nameless:plural(node)} have none, for example {other:node}"
+impact: "clients that ask it for keys of the nameless nodes get MOVED with a question mark as the host, and fail"
 explain: |
   cluster-preferred-endpoint-type hostname makes a node name the others by their cluster-announce-hostname in redirections and
   in CLUSTER SLOTS. A node that has announced none appears as "?". Nothing else shows it: the nodes use addresses among themselves.
@@ -39,13 +39,13 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - title: "let {node} tell clients addresses instead of host names"
+  - title: "make {node} give clients addresses instead of host names"
     risk: safe
     on: node
     run: [CONFIG, SET, cluster-preferred-endpoint-type, ip]
     undo: [CONFIG, SET, cluster-preferred-endpoint-type, hostname]
     check: { gone_within: 5s }
-  - { title: "keep it over a restart of {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
+  - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
   - advice: |
       If clients need host names (TLS certificates, names that are resolved differently outside), announce one on each node instead:
         redis-cli -u redis://{other} CONFIG SET cluster-announce-hostname NAME

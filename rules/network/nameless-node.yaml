@@ -16,8 +16,8 @@ sql: |
   -- Where most have no name, telling names is the mistake: moved-question-mark.
   WHERE h.name = '' AND (SELECT COUNT(*) FROM held AS o WHERE o.name <> '') * 2 > (SELECT COUNT(*) FROM held)
   GROUP BY h.node
-message: "{node:node} announces no host name, and {tellers:plural(node)} tell clients host names only: clients are sent to \"?\""
-impact: "whoever asks another node for keys of {node:node} gets MOVED with a question mark for a host, and fails"
+message: "{node:node} announces no host name, and {tellers:plural(node)} give clients host names only: clients are sent to \"?\""
+impact: "a client that asks another node for keys of {node:node} gets MOVED with a question mark as the host, and fails"
 explain: |
   With cluster-preferred-endpoint-type hostname a node tells clients the names that the others announce. One that announces none
   becomes a question mark in MOVED and CLUSTER SLOTS.
@@ -36,7 +36,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
   - advice: |
-      Give it a name that leads to it, as the others have, for example {example}:
+      Give it a name that resolves to it, like the others, for example {example}:
         redis-cli -u redis://{node} CONFIG SET cluster-announce-hostname NAME
         redis-cli -u redis://{node} CONFIG REWRITE
 tests:

@@ -1,4 +1,4 @@
-title: Packets get lost on the way to a node
+title: Packets are lost on the path to a node
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -28,11 +28,11 @@ sql: |
   -- Connections remember what they lost long ago.
   WHERE p.node IS NOT NULL OR m.node IS NOT NULL AND k.resent > 0
   GROUP BY n.node
-message: "packets get lost on the way to or from {node:node}"
-impact: "each lost packet costs 200 ms and more; requests time out, and the other nodes may take it for failed"
+message: "packets are lost on the path to or from {node:node}"
+impact: "each lost packet costs 200 ms or more; requests time out, and the other nodes may consider it down"
 explain: |
-  A machine takes a connection at once, even if its server is frozen. Here some attempts get an answer and others do not, so it is
-  the way there that fails: a bad cable or port, a link that is full, a limit of the cloud instance, a firewall that drops at random.
+  A machine accepts a connection at once, even if its server is frozen. Here some attempts get an answer and others do not, so the network path is
+  at fault: a bad cable or port, a saturated link, a limit of the cloud instance, a firewall that drops at random.
   By hand: ping -i 0.2 -c 50, and "retransmitted" in nstat on both machines.
 explains:
   - replication/link-flapping
@@ -52,23 +52,23 @@ explains:
   - topology/failover-stuck
 evidence:
   - { source: "connect to {node:node}", text: "{detail}" }
-  - { source: "connections with other nodes", text: "{resent} of {sent:plural(packet)} had to be sent again" }
+  - { source: "connections with other nodes", text: "{resent} of {sent:plural(packet)} retransmitted" }
   - { source: "interface {device}", text: "{errors:plural(packet)} with errors" }
   - { source: "queueing discipline of {device}", text: "{queue}, which can drop packets on purpose" }
-  - { source: "cluster bus", text: "{peers:plural(link)} with other nodes in trouble" }
+  - { source: "cluster bus", text: "{peers:plural(link)} to other nodes affected" }
 falsepositives:
   - "A firewall that limits how many connections may be opened in a second."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice: |
-      Measure it from here and from another node's machine, to see which part of the way is bad:
+      Measure it from here and from another node's machine, to see which part of the path is bad:
         ping -i 0.2 -c 50 {host}
         mtr -rwc 50 {host}
       On the machine itself look for errors and drops, and for rules that drop packets:
         ip -s link; nstat -az TcpRetransSegs
         iptables -vnL | grep -i -e DROP -e statistic
-      Somebody has told the interface to drop packets, for a test perhaps; as root there:
+      The interface is configured to drop packets, perhaps for a test; as root there:
         tc qdisc show dev {shaped}
         tc qdisc del dev {shaped} root
 tests:

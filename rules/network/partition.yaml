@@ -1,4 +1,4 @@
-title: The cluster has fallen into parts that do not see one another
+title: The cluster has split into partitions that can't reach each other
 severity: critical
 applies: ">=3.0"
 key: []
@@ -12,13 +12,13 @@ sql: |
   LEFT JOIN probe AS b ON b.kind = 'bus-port' AND b.node = p.node AND b.result IN ('refused', 'timed_out')
   -- Where the bus port of each lost node is closed, that is the finding.
   HAVING MAX(p.part) > 1 AND SUM(p.part > 1 AND b.node IS NULL) > 0
-message: "the cluster has fallen into {parts} parts; {cut_off:plural(node)} cut off: {nodes}"
-impact: "masters in a part without majority stop taking writes after cluster-node-timeout, and what they took before may be lost"
+message: "the cluster has split into {parts} partitions; {cut_off:plural(node)} cut off: {nodes}"
+impact: "masters in a minority partition stop accepting writes after cluster-node-timeout, and earlier writes may be lost"
 explain: |
   All these nodes answer rcdoctor, but each side suspects the other: their bus connections are broken in both directions. The
-  part with more than half of the slot owners goes on, elects replacements and wins when the parts find together again. The
-  other masters step back then, and lose the writes that they took in between.
-  If no part has a majority, nobody can elect anybody and the whole cluster stops.
+  partition with more than half of the slot owners keeps working, elects replacements and wins when the partitions rejoin. The
+  other masters then step down, and lose the writes that they accepted meanwhile.
+  If no partition has a majority, no election can succeed and the whole cluster stops.
   By hand: CLUSTER NODES on both sides, and compare who is marked fail or fail?.
 explains:
   - network/bus-port-blocked
@@ -33,7 +33,7 @@ explains:
   - topology/failover-stuck
   - clients/clusterdown-errors
 evidence:
-  - { source: "CLUSTER NODES of all nodes", text: "cut off from {main} and its part: {nodes}" }
+  - { source: "CLUSTER NODES of all nodes", text: "cut off from {main} and its partition: {nodes}" }
   - { source: "most slot owners in one part", text: "{owners}; a majority (1) or not (0): {has_majority}" }
 falsepositives:
   - "One node that is marked fail wrongly, but sees the others itself."
@@ -44,7 +44,7 @@ fix:
   - advice: |
       Open the network between {main} and {nodes}: the bus ports (client port + 10000 unless configured), in both directions.
         nc -vz HOST BUSPORT         from either side
-      Until then send no writes to the part without majority.
+      Until then send no writes to the minority partition.
 tests:
   - name: one node, whose bus port is closed
     given:

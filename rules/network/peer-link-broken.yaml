@@ -1,4 +1,4 @@
-title: A node can't reach the bus port of another that is well
+title: A node can't reach the bus port of a healthy node
 severity: error
 applies: ">=3.0"
 key: [observer, node]
@@ -19,7 +19,7 @@ sql: |
     CASE WHEN EXISTS (SELECT 1 FROM replica_link AS r WHERE r.status = 'down'
         AND (r.node = l.origin AND r.master = l.target OR r.node = l.target AND r.master = l.origin))
       THEN 'they are master and replica, and the replica gets no data'
-      ELSE 'no slot is down yet; if more ways break like this, healthy nodes are replaced, and votes get lost' END AS effect,
+      ELSE 'no slot is down yet; if more links break like this, healthy nodes are replaced, and votes get lost' END AS effect,
     CASE
       WHEN l.rung = 'packets' THEN 'its packets get no answer'
       WHEN l.holds = 'packets' THEN 'it connects, and then packets get lost, at least the large ones'
@@ -30,7 +30,7 @@ sql: |
   JOIN member AS m ON m.node = l.target
   -- A node that most others have lost, or that has lost most others, is a finding about that node.
   WHERE l.losers * 2 <= m.observers AND l.losses * 2 <= m.observers
-message: "{observer:node} can't reach the bus port of {node:node}, which is well for most others: {how}"
+message: "{observer:node} can't reach the bus port of {node:node}, which looks healthy to most others: {how}"
 impact: "{effect}"
 explain: |
   Every node pings every other over the cluster bus, each over a connection of its own. Between these two that fails, while both
@@ -53,14 +53,14 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      From the machine of {observer}, try the port, then a large packet:
+      From the machine of {observer}, test the port, then a large packet:
         nc -vz {host} {bus_port}
         ping -M do -s 1472 {host}
         ip route get {host}
       If the route leads to a local bridge (docker0, a VPN), its network overlaps with that of the cluster: give it another one.
       If the port is closed, open it in the firewall of {host} or between the two. If only the large packet is lost, correct the MTU
-      on the way (tunnels, VPNs and overlay networks need a smaller one), or let ICMP "fragmentation needed" through.
-      If both get through, the connection is a dead one: ss -K dst {host} dport = {bus_port}
+      on the path (tunnels, VPNs and overlay networks need a smaller one), or let ICMP "fragmentation needed" through.
+      If both get through, the connection is dead: ss -K dst {host} dport = {bus_port}
 tests:
   - name: a firewall between two machines, one way
     given:

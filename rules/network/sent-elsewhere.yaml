@@ -7,10 +7,10 @@ sql: |
   WITH wrong AS (
     SELECT p.node AS node, p.peer AS peer, p.home AS home, p.device AS device, p.route AS route, p.card AS card, k.card AS real_card,
       CASE WHEN p.device IS NULL AND p.route GLOB '[bputr]* *.*' AND p.route NOT GLOB '*:*' THEN 'a route makes it drop them'
-        WHEN p.device IS NULL THEN 'its routing table has no way for them'
-        WHEN p.device <> p.home THEN 'a route leads them into another interface'
-        WHEN p.near AND p.gateway IS NOT NULL THEN 'a route leads them to a router, though both are in one network'
-        ELSE 'it has the hardware address of another machine for them' END AS how
+        WHEN p.device IS NULL THEN 'its routing table has no route to them'
+        WHEN p.device <> p.home THEN 'a route sends them to another interface'
+        WHEN p.near AND p.gateway IS NOT NULL THEN 'a route sends them to a router, though both are on the same network'
+        ELSE 'it has another machine''s MAC address for them' END AS how
     FROM network_path AS p
     LEFT JOIN network_card AS k ON k.node = p.peer
     WHERE p.device IS NULL OR p.device <> p.home OR p.near AND (p.gateway IS NOT NULL OR p.card <> k.card)
@@ -26,11 +26,11 @@ sql: |
   LEFT JOIN host_process AS h ON h.node = w.node
   GROUP BY w.node
 message: "{machine} sends packets for {peers:plural(other node)} to the wrong place: {how}"
-impact: "{machine} and these nodes can't hear each other, in either direction: answers take the same wrong way"
+impact: "{machine} and these nodes can't reach each other, in either direction: replies take the same wrong path"
 explain: |
-  A VPN client, a container engine or a virtual switch brings networks of its own. If one of them overlaps with that of the cluster, its route
-  is the more exact one and wins: packets for some nodes vanish in a tunnel or a bridge, while all others are reached. A stale entry in
-  the table of neighbours, or two machines with one address, have the same effect.
+  A VPN client, a container engine or a virtual switch adds its own networks. If one of them overlaps with that of the cluster, its route
+  is more specific and wins: packets for some nodes vanish in a tunnel or a bridge, while all others are reached. A stale entry in
+  the neighbour table, or two machines with one address, have the same effect.
   By hand, on that machine: ip route get ADDRESS, ip neigh.
 explains:
   - slots/slot-multiple-owners
@@ -61,15 +61,15 @@ evidence:
   - { source: "{machine} interface with the node's address", text: "{home}" }
   - { source: "{machine} ip neigh, for {example:node}", text: "{card}, but that machine has {real_card}" }
 falsepositives:
-  - "Nodes that are reached over a second network on purpose: then the way there works, and nothing is said."
+  - "Nodes that are reached over a second network on purpose: then the path works, and nothing is reported."
 references:
   - "https://man7.org/linux/man-pages/man8/ip-route.8.html"
 fix:
   - advice: |
-      On {machine}, remove what leads them there: the route, or the VPN or bridge that brought it, whose network needs another range:
+      On {machine}, remove what sends them there: the route, or the VPN or bridge that added it, whose network needs another range:
         ip route get {host}
         ip route del {wrong_route}
-      For a wrong hardware address:
+      For a wrong MAC address:
         ip neigh del {neighbour} dev {device}
 tests:
   - name: a tunnel's network overlaps
@@ -80,7 +80,7 @@ tests:
       broken_contact: [{ origin: "d:7000", target: "b:7000", purpose: bus, rung: packets, result: timed_out, source: x }]
       node: [{ node: "d:7000", host: d }]
       host_process: [{ node: "b:7000", machine: db2 }]
-    expect: [{ node: "b:7000", peers: 1, how: a route leads them into another interface }]
+    expect: [{ node: "b:7000", peers: 1, how: a route sends them to another interface }]
   - name: a route that an admin left
     given:
       network_path: [{ node: "b:7000", peer: "d:7000", home: eth0, near: 1, route: blackhole 10.0.0.4 }]

@@ -1,4 +1,4 @@
-title: Other nodes look for a node at an address where it is no more
+title: Other nodes look for a node at its old address
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -17,7 +17,7 @@ impact: "they can't reach it, redirect clients to the old address, and it is abo
 explain: |
   A node that comes back with another address (a container, a lease, a new machine) tells it to the others over the bus
   connections that it makes itself. If it knows the others only by addresses that have changed too, as after a restart of a
-  whole cluster of containers, nobody finds anybody.
+  whole cluster of containers, no node finds another.
   By hand: compare the address of the node in CLUSTER NODES of the others with the one at which it answers.
 explains:
   - replication/replica-wrong-master-address
@@ -51,7 +51,7 @@ fix:
   - advice: |
       Introduce it at its new address from one of the others; the rest learn it from there:
         redis-cli -u redis://{living} CLUSTER MEET {host} {port}
-      Give nodes addresses that last, or announce host names.
+      Give nodes stable addresses, or announce host names.
 tests:
   - name: moved, and the others do not know
     given:

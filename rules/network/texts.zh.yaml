@@ -4,13 +4,13 @@ address-lost:
   impact: 客户端和从节点被引向错误的地方，而 cluster_state 仍是 ok，也没有人进行故障转移
   explain: "节点在每条消息中都把自己的地址告诉其他节点，它们再转告客户端。错误的 cluster-announce-ip、复制来的配置文件，或容器下面变了的地址，会把所有人引错。节点自己与其他节点的连接仍在，所以它被视为存活。手动查看：其他节点的 CLUSTER NODES 显示它没有地址（noaddr）或已断开（disconnected）。"
   words:
-    where nobody is: 那里没有人
-    where nobody is; its machine has a server that is bound to another address: 那里没有人；它的机器上有一个服务器绑定在另一个地址上
-    an address that the machine of another node has as well: 另一个节点的机器也有这个地址
+    where nothing listens: 那里没有人
+    where nothing listens; its machine has a server bound to another address: 那里没有人；它的机器上有一个服务器绑定在另一个地址上
+    an address that another node's machine also has: 另一个节点的机器也有这个地址
     "where clients reach another node: its port is forwarded": 客户端在那里连到的是另一个节点：它的端口被转发了
-    where each node finds itself: 每个节点在那里找到的是自己
+    where each node reaches itself: 每个节点在那里找到的是自己
     "where another node answers, or two machines have that address": 那里应答的是另一个节点，或者两台机器有这个地址
-    one of another node: 另一个节点的地址
+    another node's address: 另一个节点的地址
   fix:
     - |
       在该节点的机器上（它的 ID 是 {id}）查看它监听哪些地址（ss -ltnp）：缺少的地址应写入配置文件的 bind。然后查看它宣告的地址，并设置其他节点能连到的地址：
@@ -141,9 +141,9 @@ hostname-leads-elsewhere:
   impact: "{effect}"
   words:
     another node answers there: 那里应答的是另一个节点
-    nobody answers there: 那里无人应答
+    nothing answers there: 那里无人应答
     "clients are sent there, and fail or read from the wrong node": 客户端被引向那里，结果失败，或从错误的节点读取
-    "clients that go by host names, as with TLS, end up there": 按主机名连接的客户端（例如使用 TLS 时）会到那里
+    "clients that use host names, as with TLS, end up there": 按主机名连接的客户端（例如使用 TLS 时）会到那里
   explain: "从 7.0 起，节点会宣告主机名，由客户端自己解析。服务器之间使用地址，所以名字写错、DNS 过时，或解析结果与这里不同，它们都察觉不到。手动查看：getent hosts NAME，再在得到的地址上执行 CLUSTER MYID。"
   fix:
     - |
@@ -235,7 +235,7 @@ peer-link-broken:
   impact: "{effect}"
   words:
     "they are master and replica, and the replica gets no data": 它们是主节点和从节点，从节点得不到数据
-    "no slot is down yet; if more ways break like this, healthy nodes are replaced, and votes get lost": 还没有槽下线；如果更多链路这样断开，健康的节点会被取代，投票也会丢失
+    "no slot is down yet; if more links break like this, healthy nodes are replaced, and votes get lost": 还没有槽下线；如果更多链路这样断开，健康的节点会被取代，投票也会丢失
     "its packets get no answer": 它发出的数据包没有应答
     "it connects, and then packets get lost, at least the large ones": 能建立连接，但之后有数据包丢失，至少是较大的数据包
     "its pings get no answer": 它的 ping 没有应答
@@ -263,8 +263,8 @@ unreachable-from-here:
   message: "{node:node} 在其他 {observers:number} 个节点看来正常，但从这里无法到达：{how}"
   impact: 集群工作正常；与 rcdoctor 处于同一位置的客户端被重定向（MOVED）到那里时，连不上
   words:
-    "its machine is there, but the client port is closed to this one": 它的机器在线，但客户端端口不对本机开放
-    "nothing listens at this address: it is bound to another one, or announces a wrong one": 这个地址上没有监听：它绑定了别的地址，或宣告了错误的地址
+    "its machine is up, but the client port is closed to this one": 它的机器在线，但客户端端口不对本机开放
+    "nothing listens on this address: it is bound to another one, or announces a wrong one": 这个地址上没有监听：它绑定了别的地址，或宣告了错误的地址
     "no packet comes back: a firewall or a missing route between here and there": 没有数据包返回：途中有防火墙，或者缺少路由
   explain: "其他节点能收到它的消息，所以它没有下线，不通的是从这里到它的路径。rcdoctor 会尝试两个端口。总线端口有应答而客户端端口没有，说明客户端端口前有过滤规则。两个都没有应答，说明数据包在途中被丢弃，或者那是内部地址，例如在容器中或 NAT 之后。两个都拒绝连接，说明机器在线，但服务器监听的是另一个地址（bind），或者宣告了不属于自己的地址。手动查看：分别从这里和另一个节点的机器连接这两个端口，然后比较。"
   fix:
@@ -278,10 +278,10 @@ firewall-drops:
   title: 某台机器的防火墙丢弃集群或客户端的数据包
   message: "{machine} 的防火墙为 {node:node} 丢弃{what}"
   words:
-    what it and other nodes send each other: 它与其他节点之间的数据包
-    "connections beyond a limit, this one too": 超过上限的连接，包括本机的
+    traffic between it and other nodes: 它与其他节点之间的数据包
+    "connections beyond a limit, including this one": 超过上限的连接，包括本机的
     connections from here: 来自这里的连接
-    connections of clients beyond a limit: 客户端超过上限的连接
+    client connections beyond a limit: 客户端超过上限的连接
   impact: 互相听不到的节点会把正常的节点当作失败，被隔开的从节点得不到数据，客户端得不到连接
   explain: "每个节点都会主动连接其他所有节点的客户端端口和总线端口（客户端端口 + 10000），所以每台机器都必须放行进出两个方向。已经建立的连接往往还能维持一段时间，因此这样的规则要过几小时才会显出影响。"
   fix:
@@ -294,10 +294,10 @@ sent-elsewhere:
   impact: "{machine} 与这些节点互相听不到，两个方向都不行：应答走的也是这条错误的路"
   words:
     a route makes it drop them: 一条路由让它丢弃这些数据包
-    its routing table has no way for them: 它的路由表里没有通往它们的路
-    a route leads them into another interface: 一条路由把它们引向另一个网络接口
-    "a route leads them to a router, though both are in one network": 一条路由把它们引向路由器，而双方本在同一网络
-    it has the hardware address of another machine for them: 它记录的是另一台机器的硬件地址
+    its routing table has no route to them: 它的路由表里没有通往它们的路
+    a route sends them to another interface: 一条路由把它们引向另一个网络接口
+    "a route sends them to a router, though both are on the same network": 一条路由把它们引向路由器，而双方本在同一网络
+    it has another machine's MAC address for them: 它记录的是另一台机器的硬件地址
   explain: "VPN 客户端、容器引擎或虚拟交换机会带来自己的网络。如果其中一个与集群的网络重叠，它的路由更精确，就会被采用：发给部分节点的数据包消失在隧道或网桥里，而其他节点都能连到。邻居表中过时的条目，或两台机器用了同一个地址，效果相同。手动查看：在那台机器上执行 ip route get ADDRESS、ip neigh。"
   fix:
     - |

@@ -1,4 +1,4 @@
-title: A node is well for the others and out of reach from here
+title: A node looks healthy to the others but is unreachable from here
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -8,8 +8,8 @@ sql: |
   SELECT c.target AS node, c.rung AS rung, c.result AS result, c.source AS source, m.observers AS observers,
     COALESCE(b.result, 'not tried') AS bus, s.host AS host, s.port AS port,
     CASE
-      WHEN b.result = 'open' THEN 'its machine is there, but the client port is closed to this one'
-      WHEN c.result = 'refused' THEN 'nothing listens at this address: it is bound to another one, or announces a wrong one'
+      WHEN b.result = 'open' THEN 'its machine is up, but the client port is closed to this one'
+      WHEN c.result = 'refused' THEN 'nothing listens on this address: it is bound to another one, or announces a wrong one'
       ELSE 'no packet comes back: a firewall or a missing route between here and there'
     END AS how
   FROM broken_contact AS c
@@ -17,12 +17,12 @@ sql: |
   JOIN node AS s ON s.node = c.target
   LEFT JOIN probe AS b ON b.kind = 'bus-port' AND b.node = c.target
   WHERE c.origin = 'rcdoctor' AND c.purpose = 'client'
-message: "{node:node} is well for {observers:plural(other node)}, but not to be reached from here: {how}"
-impact: "the cluster works; clients that stand where rcdoctor does and are redirected there (MOVED) get no connection"
+message: "{node:node} looks healthy to {observers:plural(other node)}, but is unreachable from here: {how}"
+impact: "the cluster works; clients located where rcdoctor runs that are redirected there (MOVED) can't connect"
 explain: |
-  The other nodes hear from this one, so it is not down: it is the way from here that ends. rcdoctor tries two ports. If the bus port
-  answers and the client port does not, a filter stands before the client port. If both are silent, packets are dropped on the way, or the
-  address is an inner one, as in containers and behind NAT. If both refuse, the machine is there and the server listens on another
+  The other nodes hear from this one, so it is not down: the path from here is broken. rcdoctor tries two ports. If the bus port
+  answers and the client port does not, a filter blocks the client port. If both are silent, packets are dropped in transit, or the
+  address is internal, as in containers and behind NAT. If both refuse, the machine is up and the server listens on another
   address (bind), or announces one that is not its own.
   By hand: connect to both ports from here and from the machine of another node, and compare.
 explains:
@@ -34,9 +34,9 @@ replaces: [network/moved-to-unreachable-internal-address]
 evidence:
   - { source: "{source}", text: "{result}" }
   - { source: "trial of its bus port from here", text: "{bus}" }
-  - { source: "CLUSTER NODES of {observers:plural(other node)}", text: "it is well: no fail, no fail?" }
+  - { source: "CLUSTER NODES of {observers:plural(other node)}", text: "it is healthy: no fail, no fail?" }
 falsepositives:
-  - "rcdoctor stands elsewhere than the clients: give it the way with --map INSIDE=OUTSIDE, or run it where they are."
+  - "rcdoctor does not run where the clients are: map the addresses with --map INSIDE=OUTSIDE, or run it where they are."
   - "A node that died a moment ago: then its links break at once, or its pings go unanswered."
 references:
   - "redis/redis#7460"
@@ -44,7 +44,7 @@ references:
   - "redis/redis#8485"
 fix:
   - advice: |
-      Try the port from here and from another node's machine; where only this one fails, look for the firewall between them:
+      Test the port from here and from another node's machine; if only this one fails, look for the firewall between them:
         nc -vz {host} {port}
       Then ask the node on its own machine where it listens and what it announces:
         redis-cli -p {port} CONFIG GET bind
@@ -58,7 +58,7 @@ tests:
       member: [{ node: "h:7000", observers: 5, elsewhere: 1 }]
       node: [{ node: "h:7000", host: h, port: 7000, state: timed_out }]
       probe: [{ kind: bus-port, node: "h:7000", result: open }]
-    expect: [{ node: "h:7000", how: "its machine is there, but the client port is closed to this one" }]
+    expect: [{ node: "h:7000", how: "its machine is up, but the client port is closed to this one" }]
   - name: bound to another address
     given:
       broken_contact: [{ origin: rcdoctor, target: "h:7000", purpose: client, rung: packets, result: refused, source: x }]

@@ -1,4 +1,4 @@
-title: Packets to and from a node take long
+title: Network latency to a node is high
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -20,11 +20,11 @@ sql: |
   LEFT JOIN network_card AS k ON k.node = l.node
   -- Even its fastest way is slow, while others are near each other.
   WHERE l.ways > 1 AND l.ms > 50 AND l.ms > 20 * b.ms
-message: "packets between {node:node} and the other nodes take {ms} ms there and back, those between others less than {usual_ms} ms"
-impact: "its clients and replicas wait that long for each answer; beyond cluster-node-timeout it is taken for failed"
+message: "packets between {node:node} and the other nodes take {ms} ms round trip, those between others less than {usual_ms} ms"
+impact: "its clients and replicas wait that long for each reply; beyond cluster-node-timeout it is considered down"
 explain: |
-  TCP measures how long an answer takes on each connection. Here that is long for every other node, so it is this machine's way into the network:
-  a full or limited link, a machine in another region, a delay that somebody has set for a test and forgotten.
+  TCP measures how long an answer takes on each connection. Here that is long for every other node, so it is this machine's network path:
+  a saturated or throttled link, a machine in another region, a delay that somebody has set for a test and forgotten.
 explains:
   - topology/node-slow
   - network/link-flapping
@@ -34,7 +34,7 @@ explains:
   - topology/node-comes-and-goes
 evidence:
   - { source: "ss -ti on the machines", text: "{ms} ms" }
-  - { source: "queueing discipline of {device}", text: "{queue}, which can hold packets back on purpose" }
+  - { source: "queueing discipline of {device}", text: "{queue}, which can delay packets on purpose" }
 falsepositives:
   - "A node in another region, on purpose: mute it."
 references:
@@ -43,7 +43,7 @@ fix:
   - advice: |
       See where the time goes, from another node's machine:
         mtr -rwc 20 {host}
-      Somebody has told the interface to hold packets back; as root there:
+      The interface is configured to delay packets; as root there:
         tc qdisc show dev {shaped}
         tc qdisc del dev {shaped} root
 tests:

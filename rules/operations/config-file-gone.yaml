@@ -13,10 +13,10 @@ sql: |
     -- Files of this machine can be read, and this one is not merely forbidden.
     AND EXISTS (SELECT 1 FROM config_file AS f JOIN host_process AS o ON o.node = f.node AND o.machine = p.machine)
     AND NOT EXISTS (SELECT 1 FROM collection AS c WHERE c.collector = 'config file' AND c.status <> 'ok' AND c.node = n.node)
-message: "{node:node} was started with {path}, which does not exist any more"
+message: "{node:node} was started with {path}, which no longer exists"
 impact: "nothing now; the node can't start again, and CONFIG REWRITE has no file to write to"
 explain: |
-  A server reads its config file once, at its start. If the file is deleted or moved afterwards nothing happens until the next restart.
+  A server reads its config file once, at startup. If the file is deleted or moved afterwards nothing happens until the next restart.
   By hand: config_file in INFO server, and ls on that path.
 explains:
   - config/running-differs-from-file
@@ -28,7 +28,7 @@ references:
   - "https://redis.io/docs/latest/commands/config-rewrite/"
 fix:
   - advice: |
-      Write the file again from the running server's settings, before it stops. An empty file is enough for CONFIG REWRITE, which adds what
+      Recreate the file from the running server's settings, before it stops. An empty file is enough for CONFIG REWRITE, which adds what
       differs from the defaults:
         touch {path}
         redis-cli -u redis://{node} CONFIG REWRITE

@@ -22,15 +22,15 @@ sql: |
     AND n.service IS NULL
   GROUP BY n.version
 message: "{nodes:plural(node)} run Redis {version}, for example {node:node}: the last release of {line} was {last}, {since}"
-impact: "new faults and security holes are not fixed in this version line"
+impact: "new bugs and vulnerabilities are not fixed in this release line"
 explain: |
-  The project fixes its newest lines only. Distributions may carry fixes back into an old version without changing its number: what
+  The project fixes its newest lines only. Distributions may backport fixes to an old version without changing its number: what
   counts then is the package's version. Valkey is a line of its own, with numbers of its own: its 7.2 is maintained.
 explains: []
 evidence:
   - { node: node, info: redis_version }
 falsepositives:
-  - "A distribution that carries fixes back (Debian, Ubuntu, RHEL): see its security tracker."
+  - "A distribution that backports fixes (Debian, Ubuntu, RHEL): see its security tracker."
   - "Valkey, also where it reports redis_version 7.2.4 for the sake of old clients."
 references:
   - "https://redis.io/docs/latest/operate/rs/installing-upgrading/product-lifecycle/"
@@ -39,7 +39,7 @@ fix:
   - advice: |
       Upgrade node by node, replicas first: install the new version, restart the replica, wait until its link is up, then on it
       CLUSTER FAILOVER, and continue with the old master. Newer versions read the files of older ones, not the other way round.
-      From Redis 7.2 on the way to Valkey 7.2, 8 or 9 is open too; from Redis 7.4 on it is not, because of the RDB format.
+      From Redis 7.2 on you can also move to Valkey 7.2, 8 or 9; from Redis 7.4 on you can't, because of the RDB format.
 tests:
   - name: two nodes with Redis 7.0
     given:

@@ -1,4 +1,4 @@
-title: A server version with a known fault of its cluster code
+title: A server version with a known cluster bug
 severity: notice
 applies: ">=3.0"
 for: cluster
@@ -19,16 +19,16 @@ sql: |
   WHERE EXISTS (SELECT 1 FROM placement AS l WHERE l.loopback = 0)
   GROUP BY n.version, n.flavour, k.bug
 message: "{nodes:plural(node)} run {flavour} {version}, for example {node:node}: {what} ({bug}, fixed in {fixed})"
-impact: "nothing is wrong yet; the fault shows at a failover, a reshard or a restart"
+impact: "nothing is wrong yet; the bug shows up in a failover, a reshard or a restart"
 explain: |
-  Some faults of the cluster code come to light only in rare situations. They are listed here by version, so that somebody who has to
-  plan an upgrade anyway knows what it is good for, and what to look out for until then.
+  Some bugs in the cluster code appear only in rare situations. They are listed here by version, so that somebody who has to
+  plan an upgrade anyway knows what it fixes, and what to look out for until then.
 explains: []
 evidence:
   - { node: node, info: redis_version }
   - { node: node, info: valkey_version }
 falsepositives:
-  - "A distribution that carries fixes back without changing the number."
+  - "A distribution that backports fixes without changing the number."
 references:
   - "redis/redis#3776"
   - "redis/redis#13877"

@@ -1,4 +1,4 @@
-title: A server built without jemalloc, or for 32 bits, holds much data
+title: A server built without jemalloc, or for 32 bits, holds a lot of data
 severity: notice
 applies: ">=3.0"
 key: [node]
@@ -6,16 +6,16 @@ subjects: [node]
 sql: |
   SELECT p.node AS node, COALESCE(m.allocator, 'unknown') AS allocator, COALESCE(p.word_bits, 64) AS word_bits,
     m.used_bytes AS used_bytes,
-    CASE WHEN p.word_bits = 32 THEN 'is a 32-bit program' ELSE 'uses the allocator of libc' END AS what
+    CASE WHEN p.word_bits = 32 THEN 'is a 32-bit build' ELSE 'uses the libc allocator' END AS what
   FROM process AS p
   JOIN memory AS m ON m.node = p.node
   WHERE (p.word_bits = 32 AND m.used_bytes > 1073741824)
     OR (m.allocator = 'libc' AND m.used_bytes > 1073741824 AND m.rss_bytes > 1.2 * m.used_bytes)
 message: "{node:node} {what} and holds {used_bytes:bytes}"
-impact: "libc's allocator fragments more and knows no active defragmentation; a 32-bit program can't go beyond 3 GB"
+impact: "libc's allocator fragments more and has no active defragmentation; a 32-bit build can't go beyond 3 GB"
 explain: |
-  The server is written for jemalloc: it gives memory back, tells how much is lost to holes, and lets the server move data together. Builds
-  with MALLOC=libc (many packages for Python and Alpine) lack that. A 32-bit program has 4 GB of addresses, part of them the system's.
+  The server is written for jemalloc: it releases memory, reports how much is lost to fragmentation, and lets the server compact data. Builds
+  with MALLOC=libc (many packages for Python and Alpine) lack that. A 32-bit program has 4 GB of address space, partly used by the system.
 explains:
   - memory/fragmentation-high
 evidence:
@@ -24,7 +24,7 @@ evidence:
   - { node: node, info: mem_fragmentation_ratio }
 falsepositives:
   - "Small nodes, for which it makes no difference."
-  - "Little memory is lost to holes."
+  - "Little memory is lost to fragmentation."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/memory-optimization/"
 fix:
@@ -37,7 +37,7 @@ tests:
       memory:
         - { node: "h:9001", allocator: libc, used_bytes: 2000000000, rss_bytes: 3000000000 }
         - { node: "h:9002", allocator: jemalloc-5.3.0, used_bytes: 2000000000, rss_bytes: 2000000000 }
-    expect: [{ node: "h:9001", word_bits: 64 }, { node: "h:9002", what: is a 32-bit program }]
+    expect: [{ node: "h:9001", word_bits: 64 }, { node: "h:9002", what: is a 32-bit build }]
   - name: small, compact, or jemalloc
     given:
       process: [{ node: "h:9001", word_bits: 64 }, { node: "h:9002", word_bits: 64 }, { node: "h:9003", word_bits: 64 }]

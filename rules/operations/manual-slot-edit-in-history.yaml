@@ -1,4 +1,4 @@
-title: Slots or members were edited by hand, and do not agree now
+title: Slots or members were edited by hand, and now disagree
 severity: notice
 applies: ">=7.0"
 for: cluster
@@ -26,24 +26,24 @@ sql: |
     MIN(e.node) AS node, SUM(e.calls) AS calls
   FROM edit AS e
   HAVING COUNT(*) > 0
-message: "somebody gave {commands}, for example {node:node}"
-impact: "that may be how the disorder came about; whoever did it may do it again"
+message: "someone ran {commands}, for example on {node:node}"
+impact: "that may have caused the inconsistency; whoever did it may do it again"
 explain: |
-  The server counts calls by subcommand (7.0 on). DELSLOTS, FLUSHSLOTS, FORGET, RESET and BUMPEPOCH change what one node believes and
-  nobody else is told, except by gossip that may or may not agree. Each must be given to all nodes that it concerns, in one
-  go. redis-cli --cluster and rcdoctor use them too, which is why this is a hint and no verdict.
+  The server counts calls by subcommand (7.0+). DELSLOTS, FLUSHSLOTS, FORGET, RESET and BUMPEPOCH change what one node believes and
+  nobody else is told, except by gossip that may or may not agree. Each must be sent to all affected nodes, in one
+  go. redis-cli --cluster and rcdoctor use them too, which is why this is a hint, not a verdict.
   By hand: INFO commandstats.
 explains: []
 evidence:
-  - { source: "INFO commandstats", text: "{commands}, {calls:plural(call)} since the start" }
+  - { source: "INFO commandstats", text: "{commands}, {calls:plural(call)} since startup" }
 falsepositives:
-  - "A repair that went well: then nothing is out of order, and this rule is silent."
+  - "A repair that went well: then nothing is inconsistent, and this rule is silent."
 references:
   - "https://redis.io/docs/latest/commands/cluster-delslots/"
 fix:
   - advice: |
-      Repair what the other findings say. Who did it: ask around, or look for the connection in a capture (rcdoctor pcap).
-      From 6.0 on keep these commands from ordinary users: ACL SETUSER NAME -@admin -@dangerous
+      Repair the other findings. Who did it: ask around, or look for the connection in a capture (rcdoctor pcap).
+      From 6.0 on deny these commands to ordinary users: ACL SETUSER NAME -@admin -@dangerous
 tests:
   - name: slots were deleted, and have no owner now
     given:

@@ -27,7 +27,7 @@ message: "{old_nodes:plural(node)} run {old_version} ({old_node:node}), {new_nod
 impact: "an old replica can't read the data of a newer master, nodes miss what others tell them, and features work on some nodes only"
 explain: |
   A cluster of two versions is meant to exist during a rolling upgrade only. The bus protocol stays compatible between neighbouring
-  versions, but the RDB format does not work backwards: after a failover to a new node its old replicas can't sync. Between 7.0
+  versions, but the RDB format is unreadable to older ones: after a failover to a new node its old replicas can't sync. Between 7.0
   and 7.2 shard ids get lost, new commands and functions fail where the old version serves.
   By hand: redis_version in INFO server of each node.
 explains: []

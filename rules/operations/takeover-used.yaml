@@ -1,4 +1,4 @@
-title: A replica was made master without a vote
+title: A replica was promoted without a vote
 severity: notice
 applies: ">=3.0"
 key: [node]
@@ -10,9 +10,9 @@ sql: |
 message: "{node:node} became master by CLUSTER FAILOVER TAKEOVER at {last_at}"
 impact: "nothing now; but no majority agreed to it, so writes of the old master may be lost, and an old master that comes back may claim the same epoch"
 explain: |
-  TAKEOVER makes a replica the owner of its master's slots by its own decision: it takes a new config epoch without asking anybody.
-  It is meant for the case that the majority of masters is gone. This line says when it happened, so that what looks odd
-  afterwards (epochs, lost writes) finds its cause.
+  TAKEOVER makes a replica the owner of its master's slots unilaterally: it takes a new config epoch without asking anybody.
+  It is meant for when the majority of masters is gone. This line says when it happened, so that later anomalies
+  (epochs, lost writes) can be traced to it.
 explains:
   - topology/config-epoch-collision
   - topology/epoch-view-disagreement

@@ -36,8 +36,8 @@ libc-malloc-or-32bit:
   fix:
     - 安装使用 jemalloc 的 64 位版本（各发行版的软件包都是，或者 make MALLOC=jemalloc）并重启，先重启从节点。
   words:
-    "is a 32-bit program": 是 32 位程序
-    "uses the allocator of libc": 使用 libc 的内存分配器
+    "is a 32-bit build": 是 32 位程序
+    "uses the libc allocator": 使用 libc 的内存分配器
 manual-slot-edit-in-history:
   title: 有人手动修改过槽或成员，而现在各节点并不一致
   message: "有人执行过 {commands}，例如在 {node:node} 上"
@@ -74,8 +74,8 @@ tool-too-old:
   words:
     "redis-cli --cluster, which replaces redis-trib.rb, came with 5.0": 取代 redis-trib.rb 的 redis-cli --cluster 从 5.0 开始才有
     "users other than default need the option --user, which came with 6.0": default 以外的用户需要 --user 选项，从 6.0 开始才有
-    "its --cluster commands wait without end for a node that does not answer; the option -t came with 7.4": 它的 --cluster 命令会无限等待不应答的节点；-t 选项从 7.4 开始才有
-    "it refuses servers from 5.0 on, and takes no password": 它拒绝 5.0 及以后的服务器，也不支持密码
+    "its --cluster commands wait forever for a node that does not answer; the option -t came with 7.4": 它的 --cluster 命令会无限等待不应答的节点；-t 选项从 7.4 开始才有
+    "it refuses servers from 5.0 on, and has no password support": 它拒绝 5.0 及以后的服务器，也不支持密码
 toolchain:
   title: 这里缺少这个集群需要的工具，或者工具不能用
   message: "在 {machine} 上：{what}"
@@ -84,10 +84,10 @@ toolchain:
   fix:
     - "{command}"
   words:
-    "redis-trib.rb needs Ruby, and there is none": redis-trib.rb 需要 Ruby，而这里没有安装
+    "redis-trib.rb needs Ruby, which is missing": redis-trib.rb 需要 Ruby，而这里没有安装
     "Ruby was built without OpenSSL, so gem can't fetch anything: \"Unable to require openssl\"": "编译 Ruby 时没有包含 OpenSSL，所以 gem 无法下载：\"Unable to require openssl\""
     "Ruby was built without zlib, so gem can't unpack anything": 编译 Ruby 时没有包含 zlib，所以 gem 无法解压
-    "redis-trib.rb needs the gem redis: \"cannot load such file -- redis\"": "redis-trib.rb 需要 redis gem：\"cannot load such file -- redis\""
+    "redis-trib.rb needs the redis gem: \"cannot load such file -- redis\"": "redis-trib.rb 需要 redis gem：\"cannot load such file -- redis\""
     "neither redis-cli nor valkey-cli is in the search path": 搜索路径中既没有 redis-cli，也没有 valkey-cli
     "redis-cli here is older than 5.0 and has no --cluster, which servers of 5.0 or later need": 这里的 redis-cli 早于 5.0，没有 --cluster，而 5.0 及以后的服务器需要它
     "neither redis-server nor valkey-server is in the search path or the folder": 搜索路径和该目录中既没有 redis-server，也没有 valkey-server

@@ -46,7 +46,7 @@ tests:
         - { machine: "m", name: "redis-trib.rb", path: "/opt/redis-trib.rb" }
         - { machine: "i", name: "redis-trib.rb" }
       node: [{ node: "h:9001", flavour: "redis", version_num: 80203, state: "answered", user: "default" }]
-    expect: [{ machine: "m", need: "it refuses servers from 5.0 on, and takes no password" }]
+    expect: [{ machine: "m", need: "it refuses servers from 5.0 on, and has no password support" }]
   - name: "needs c.name IN ('redis-cli', 'valkey-cli') (2 findings)"
     given:
       tool:
@@ -55,8 +55,8 @@ tests:
         - { machine: "i", name: "redis-trib.rb" }
       node: [{ node: "h:9001", flavour: "redis", version_num: 80203, state: "answered", user: "default" }]
     expect:
-      - { machine: "m", need: "it refuses servers from 5.0 on, and takes no password" }
-      - { machine: "m", need: "it refuses servers from 5.0 on, and takes no password" }
+      - { machine: "m", need: "it refuses servers from 5.0 on, and has no password support" }
+      - { machine: "m", need: "it refuses servers from 5.0 on, and has no password support" }
   - name: "needs c.version_num >= 50000 (2 findings)"
     given:
       tool:
@@ -66,4 +66,4 @@ tests:
       node: [{ node: "h:9001", flavour: "redis", version_num: 80203, state: "answered", user: "default" }]
     expect:
       - { machine: "m", need: "redis-cli --cluster, which replaces redis-trib.rb, came with 5.0" }
-      - { machine: "m", need: "it refuses servers from 5.0 on, and takes no password" }
+      - { machine: "m", need: "it refuses servers from 5.0 on, and has no password support" }

@@ -17,12 +17,12 @@ sql: |
       AND EXISTS (SELECT 1 FROM node AS n WHERE n.user IS NOT NULL AND n.user <> 'default')
     UNION ALL
     SELECT t.machine, t.name, t.path, t.version,
-      'its --cluster commands wait without end for a node that does not answer; the option -t came with 7.4'
+      'its --cluster commands wait forever for a node that does not answer; the option -t came with 7.4'
     FROM tool AS t
     WHERE t.name = 'redis-cli' AND t.version_num BETWEEN 50000 AND 70399
       AND EXISTS (SELECT 1 FROM node AS n WHERE n.state IN ('timed_out', 'unresponsive'))
     UNION ALL
-    SELECT t.machine, t.name, t.path, t.version, 'it refuses servers from 5.0 on, and takes no password'
+    SELECT t.machine, t.name, t.path, t.version, 'it refuses servers from 5.0 on, and has no password support'
     FROM tool AS t JOIN newest AS w
     WHERE t.name = 'redis-trib.rb' AND w.number >= 50000
       AND NOT EXISTS (
@@ -33,7 +33,7 @@ sql: |
   FROM need AS d
   WHERE d.path IS NOT NULL
 message: "{tool} {version} on {machine} is too old here: {need}"
-impact: "the commands that guides and this program name fail there, or hang"
+impact: "commands suggested by guides and rcdoctor fail there, or hang"
 explain: |
   Server and tools are released together. A newer redis-cli works with older servers, an older one with newer servers only as far as
   it knows their commands. valkey-cli works with Redis too.
@@ -46,7 +46,7 @@ references:
   - "redis/redis#4288"
 fix:
   - advice: |
-      Install the tool of the server's version, on Debian and Ubuntu:
+      Install the tool that matches the server's version, on Debian and Ubuntu:
         apt-get install redis-tools          or          apt-get install valkey-tools
 tests:
   - name: redis-cli 3.2 beside Redis 7

@@ -38,16 +38,16 @@ sql: |
       COALESCE(s.oldest < 50000, p.trib IS NOT NULL) AS needs_ruby
     FROM place AS p CROSS JOIN server AS s
   )
-  SELECT j.machine AS machine, 'old manager' AS problem, j.trib || ' is not for servers of 5.0 or later' AS what,
+  SELECT j.machine AS machine, 'old manager' AS problem, j.trib || ' does not support servers on 5.0 or later' AS what,
     'redis-cli --cluster help' AS command
   -- Beside running nodes operations/tool-too-old says so.
   FROM judged AS j WHERE j.trib IS NOT NULL AND j.oldest >= 50000 AND j.nothing_runs
   UNION ALL
-  SELECT j.machine, 'no ruby', 'redis-trib.rb needs Ruby, and there is none',
+  SELECT j.machine, 'no ruby', 'redis-trib.rb needs Ruby, which is missing',
     j.install || CASE WHEN j.debian THEN 'ruby ruby-redis' ELSE 'ruby' END
   FROM judged AS j WHERE j.needs_ruby AND j.ruby IS NULL
   UNION ALL
-  SELECT j.machine, 'old ruby', 'Ruby ' || j.ruby_version || ' is older than 2.2.2, which the gem redis needs',
+  SELECT j.machine, 'old ruby', 'Ruby ' || j.ruby_version || ' is older than 2.2.2, which the redis gem needs',
     j.install || 'ruby'
   FROM judged AS j WHERE j.needs_ruby AND j.ruby_num < 20202
   UNION ALL
@@ -59,11 +59,11 @@ sql: |
     j.install || CASE WHEN j.debian THEN 'zlib1g-dev' ELSE 'zlib-devel' END || ' && gem pristine zlib || echo rebuild Ruby'
   FROM judged AS j WHERE j.needs_ruby AND j.ruby IS NOT NULL AND j.zlib = 0
   UNION ALL
-  SELECT j.machine, 'no gem', 'redis-trib.rb needs the gem redis: "cannot load such file -- redis"',
+  SELECT j.machine, 'no gem', 'redis-trib.rb needs the redis gem: "cannot load such file -- redis"',
     'gem install redis -v 3.3.5'
   FROM judged AS j WHERE j.needs_ruby AND j.ruby IS NOT NULL AND j.gem = 0
   UNION ALL
-  SELECT j.machine, 'new gem', 'the gem redis ' || j.gem_version || ' lacks calls that redis-trib.rb makes: reshard and fix break half-way',
+  SELECT j.machine, 'new gem', 'the redis gem ' || j.gem_version || ' lacks calls that redis-trib.rb makes: reshard and fix break half-way',
     'gem install redis -v 3.3.5 && gem uninstall redis -v ' || j.gem_version
   FROM judged AS j WHERE j.needs_ruby AND j.gem_num >= 40000
   UNION ALL
@@ -81,16 +81,16 @@ sql: |
 message: "on {machine}: {what}"
 impact: "the next step of setting up or repairing the cluster from this machine stops there"
 explain: |
-  Two ways lead to a cluster. Servers before 5.0 are managed by redis-trib.rb, a Ruby script that came with their source: it needs Ruby of
-  2.2.2 or later and the gem redis, and Ruby needs OpenSSL and zlib to fetch a gem at all. From 5.0 on redis-cli --cluster does the same
-  without Ruby. The gem redis of 4.0 and later took away a call that redis-trib makes: create works with it, while reshard and fix stop with a
+  There are two ways to create a cluster. Servers before 5.0 are managed by redis-trib.rb, a Ruby script that came with their source: it needs Ruby
+  2.2.2 or later and the redis gem, and Ruby needs OpenSSL and zlib to fetch a gem at all. From 5.0 on redis-cli --cluster does the same
+  without Ruby. The redis gem 4.0 and later removed a call that redis-trib makes: create works with it, while reshard and fix stop with a
   slot half moved.
-  rcdoctor asks the programs in the search path for their versions, and starts nothing that lies in an examined folder.
+  rcdoctor asks the programs in the search path for their versions, and starts nothing from an examined folder.
 explains: []
 evidence:
   - { source: "{machine}", text: "{what}" }
 falsepositives:
-  - "The cluster is managed from another machine, or by an operator of Kubernetes."
+  - "The cluster is managed from another machine, or by a Kubernetes operator."
 references:
   - "redis/redis#4288"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"

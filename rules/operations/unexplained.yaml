@@ -14,11 +14,11 @@ sql: |
     SELECT 1 FROM replica_link AS l JOIN node AS m ON m.node = l.master AND m.state <> 'answered' WHERE l.node = o.node
   )))
   GROUP BY o.node, o.name
-message: "{node:node} says something that healthy servers do not: {text}"
-impact: "unknown: rcdoctor has no rule for it, so a person should have a look"
+message: "{node:node} reports something that healthy servers do not: {text}"
+impact: "unknown: rcdoctor has no rule for it, so it needs manual review"
 explain: |
-  Rules know faults that somebody has met. What none of them speaks of and is still not as usual is listed here: a status that isn't ok, errors
-  that clients get at this moment, a fresh warning in a log.
+  Rules cover known faults. Anything unusual that none of them covers is listed here: a status that isn't ok, errors
+  that clients get right now, a fresh warning in a log.
 explains: []
 evidence:
   - { source: "{source}", text: "{text}" }

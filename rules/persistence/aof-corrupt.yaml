@@ -6,7 +6,7 @@ subjects: [node]
 sql: |
   SELECT f.node AS node, f.path AS path, COALESCE(f.problem, f.state) AS problem,
     CASE f.kind WHEN 'aof' THEN f.path ELSE COALESCE(m.path, f.path) END AS check_path,
-    CASE WHEN n.state = 'answered' AND COALESCE(n.uptime_seconds, 1) > 0 THEN 'it will not start again with it' ELSE 'the server does not start with it' END AS effect,
+    CASE WHEN n.state = 'answered' AND COALESCE(n.uptime_seconds, 1) > 0 THEN 'it will not restart with it' ELSE 'the server does not start with it' END AS effect,
     e.text AS text, e.file AS log
   FROM data_file AS f
   LEFT JOIN node AS n ON n.node = f.node
@@ -28,13 +28,13 @@ sql: |
   WHERE e.kind IS NOT NULL AND e.text NOT LIKE '%permission denied%' AND (COALESCE(n.state, '') <> 'answered' OR n.uptime_seconds = 0)
     AND NOT EXISTS (SELECT 1 FROM data_file AS d WHERE d.node = e.node AND d.kind LIKE 'aof%' AND d.state IN ('corrupt', 'truncated'))
 message: "the append-only file {path} of {node:node} is damaged: {problem}"
-impact: "{effect}; what was written after the damage is lost on this node"
+impact: "{effect}; writes after the damage are lost on this node"
 explain: |
-  The AOF is a list of commands. After a crash its last command may be cut off: with aof-load-truncated yes, the default, the
-  server drops that one and starts. Anything else (bytes of zero after a loss of power, a file system that was full, an editor)
+  The AOF is a list of commands. After a crash its last command may be truncated: with aof-load-truncated yes, the default, the
+  server drops that one and starts. Anything else (zero bytes after a power loss, a full file system, an editor)
   gives "Bad file format reading the append only file" and the server exits. From 7.0 on the AOF is a folder, and a file that its
   manifest names must be there.
-  Only the head and the end of each file are looked at; damage in the middle is found by redis-check-aof alone.
+  Only the head and the tail of each file are checked; damage in the middle is found by redis-check-aof alone.
 explains:
   - topology/failover-stuck
   - topology/orphaned-master
@@ -52,17 +52,17 @@ evidence:
   - { source: "{path}", text: "{problem}" }
   - { source: "{log}", text: "{text}" }
 falsepositives:
-  - "A command that is being written at this moment: on a running node a cut end is not a finding."
+  - "A command that is being written right now: on a running node a truncated tail is not a finding."
 references:
   - "redis/redis#4931"
   - "redis/redis#14058"
 fix:
   - advice: |
       In a cluster a replica that has taken over has the data: then empty the node's data folder (keep nodes.conf), and let it
-      sync as a replica. If this is the last copy, copy the files away first, then:
+      sync as a replica. If this is the last copy, back up the files first, then:
         redis-check-aof {check_path}
         redis-check-aof --fix {check_path}
-      which cuts off everything behind the damage.
+      which truncates everything after the damage.
 tests:
   - name: junk at the end, nothing running
     given:
@@ -74,7 +74,7 @@ tests:
       data_file:
         - { node: "h:9001", kind: aof-manifest, path: /d/a/x.manifest, state: ok }
         - { node: "h:9001", kind: aof-incr, path: /d/a/x.1.incr.aof, state: missing }
-    expect: [{ path: /d/a/x.1.incr.aof, check_path: /d/a/x.manifest, effect: it will not start again with it }]
+    expect: [{ path: /d/a/x.1.incr.aof, check_path: /d/a/x.manifest, effect: it will not restart with it }]
   - name: by the log alone
     given:
       config_file: [{ node: "h:9001", file: /c }]

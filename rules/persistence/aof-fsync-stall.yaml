@@ -11,8 +11,8 @@ sql: |
   WHERE p.aof_enabled = 1 AND p.aof_delayed_fsyncs >= 10
     -- It happens right now, or once a minute and more often on the average.
     AND (r.difference > 0 OR p.aof_delayed_fsyncs * 60 > n.uptime_seconds)
-message: "{node:node} has stood still {delayed} times in {uptime_seconds:duration} because the disk did not keep up with the AOF"
-impact: "each time nobody gets an answer for up to two seconds; long ones make the others suspect the node"
+message: "{node:node} has stalled {delayed} times in {uptime_seconds:duration} because the disk did not keep up with the AOF"
+impact: "each stall blocks all clients for up to two seconds; long ones make the others suspect the node"
 explain: |
   With appendfsync everysec another thread calls fsync once a second. If the last fsync is not done after two seconds, the main thread
   waits for it with the next write: everything stops, pings of the cluster bus included. The counter aof_delayed_fsync
@@ -27,14 +27,14 @@ evidence:
   - { node: node, config: appendfsync }
   - { node: node, config: no-appendfsync-on-rewrite }
 falsepositives:
-  - "A few from a time long ago: the counter runs from the start of the process."
+  - "A few from long ago: the counter runs from the start of the process."
 references:
   - "redis/redis#10287"
   - "redis/redis#3025"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice: |
-      Give the AOF a faster disk or one of its own. If the stalls come with saves and rewrites, this skips the fsync while one runs (up to
+      Give the AOF a faster disk or one of its own. If the stalls occur during saves and rewrites, this skips the fsync while one runs (up to
       30 seconds of writes may then be lost if the host fails):
         redis-cli -u redis://{node} CONFIG SET no-appendfsync-on-rewrite yes
         redis-cli -u redis://{node} CONFIG REWRITE

@@ -11,12 +11,12 @@ sql: |
   JOIN config AS c ON c.node = p.node AND c.name = 'auto-aof-rewrite-percentage' AND c.origin = 'live'
   WHERE p.aof_enabled = 1 AND COALESCE(p.aof_rewriting, 0) = 0 AND p.aof_rewrite_status = 'ok'
     AND p.aof_bytes > 67108864 AND p.aof_bytes > 8 * m.dataset_bytes AND (c.value = '0' OR CAST(c.value AS INTEGER) > 500)
-message: "the AOF of {node:node} has {aof_bytes:bytes} for {dataset_bytes:bytes} of data: it is never rewritten (auto-aof-rewrite-percentage {percentage})"
+message: "the AOF of {node:node} is {aof_bytes:bytes} for {dataset_bytes:bytes} of data: it is never rewritten (auto-aof-rewrite-percentage {percentage})"
 impact: "it fills the disk, and after a restart the server reads all of it, minutes instead of seconds"
 explain: |
-  The append-only file gets a line for each write. A rewrite makes a new one with what the data are now; the server starts it when the file has grown
+  The append-only file gets a line for each write. A rewrite makes a new one from the current data; the server starts it when the file has grown
   by auto-aof-rewrite-percentage since the last one. With 0 it never does.
-  By hand: aof_current_size in INFO persistence beside used_memory_dataset.
+  By hand: aof_current_size in INFO persistence versus used_memory_dataset.
 explains:
   - host/disk-nearly-full
   - persistence/loading-long
@@ -29,7 +29,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice: |
-      Rewrite it now, which takes a fork and room for the new file, and let the server do so from now on:
+      Rewrite it now, which needs a fork and space for the new file, and let the server do so from now on:
         redis-cli -u redis://{node} BGREWRITEAOF
         redis-cli -u redis://{node} CONFIG SET auto-aof-rewrite-percentage 100
         redis-cli -u redis://{node} CONFIG REWRITE

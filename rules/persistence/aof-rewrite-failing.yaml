@@ -8,13 +8,13 @@ sql: |
   FROM persistence AS p
   LEFT JOIN disk AS d ON d.node = p.node
   WHERE p.aof_enabled = 1 AND p.aof_rewrite_status = 'err' AND COALESCE(p.aof_rewriting, 0) = 0
-message: "the last rewrite of the AOF of {node:node} failed"
+message: "the last AOF rewrite on {node:node} failed"
 impact: "the file grows with every write until the disk is full, and a restart takes ever longer"
 explain: |
   The AOF holds every write since the last rewrite. A rewrite forks the server and writes the data as it is now into a new file. It
-  fails for want of space (both files exist at once), of memory for the fork, or of the right to write in the folder. The server
+  fails for lack of space (both files exist at once), of memory for the fork, or of write permission in the folder. The server
   tries again when the file has grown by auto-aof-rewrite-percentage, with growing pauses after failures.
-  By hand: aof_last_bgrewrite_status in INFO persistence is err; aof_current_size beside aof_base_size.
+  By hand: aof_last_bgrewrite_status in INFO persistence is err; aof_current_size versus aof_base_size.
 explains: []
 evidence:
   - { node: node, info: aof_last_bgrewrite_status }
@@ -28,7 +28,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice: |
-      Find the reason in the log (no space, no memory for fork, no permission), remove it, then:
+      Find the cause in the log (no space, no memory for fork, no permission), fix it, then:
         redis-cli -u redis://{node} BGREWRITEAOF
 tests:
   - name: no room for two files

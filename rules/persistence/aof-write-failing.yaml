@@ -5,7 +5,7 @@ key: [node]
 subjects: [node]
 sql: |
   SELECT p.node AS node, n.role AS role, f.value AS fsync,
-    CASE WHEN n.role = 'master' THEN 'refuses every write with MISCONF' ELSE 'cannot keep what its master sends' END AS effect,
+    CASE WHEN n.role = 'master' THEN 'refuses every write with MISCONF' ELSE 'cannot persist what its master sends' END AS effect,
     d.path AS folder, d.free_bytes AS free_bytes
   FROM persistence AS p
   JOIN node AS n ON n.node = p.node
@@ -13,11 +13,11 @@ sql: |
   LEFT JOIN disk AS d ON d.node = p.node
   WHERE p.aof_enabled = 1 AND p.aof_write_status = 'err'
 message: "{node:node} cannot append to its AOF and {effect}"
-impact: "it takes no writes, yet the process lives, so no replica takes over"
+impact: "it refuses writes, yet the process is alive, so no replica takes over"
 explain: |
   Each write is appended to the AOF before it is acknowledged. If the system refuses (no space, a quota, a file size limit, a read-only
   or broken file system), the server keeps trying and answers writes with "MISCONF Errors writing to the AOF file". With
-  appendfsync always it does not even stay up: it ends itself rather than break its promise.
+  appendfsync always it does not even stay up: it exits rather than break its guarantee.
   It recovers by itself with the first append that succeeds.
   By hand: aof_last_write_status in INFO persistence is err; the log says "Error writing to the AOF file: No space left on device".
 explains:
@@ -36,7 +36,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice: |
-      Make room, or raise the quota or file size limit, where the AOF lies; the next append repairs it:
+      Free space, or raise the quota or file size limit, where the AOF is; the next append repairs it:
         redis-cli -u redis://{node} CONFIG GET dir appenddirname
         df -h DIR; prlimit --pid PID --fsize
       If that takes long and this is a master with a replica on another disk, let that one take over, in redis-cli at the

@@ -10,19 +10,19 @@ sql: |
   LEFT JOIN activity AS a ON a.node = c.node
   WHERE c.origin = 'live' AND c.name = 'appendfsync' AND c.value = 'always'
 message: "{node:node} runs with appendfsync always: it calls fsync before it answers a write"
-impact: "writes are as slow as the disk, one slow fsync stops the whole node, and a full disk ends the process"
+impact: "writes are as slow as the disk, one slow fsync blocks the whole node, and a full disk kills the process"
 explain: |
   appendfsync says when appended writes must have reached the disk: always before the answer, everysec by a thread once a second,
   no when the system likes. always loses nothing when a host fails, but each turn of the event loop waits for an fsync in the
-  one thread that serves everybody, and if the append fails the server ends itself. In a cluster the other copy of a write is on a
-  replica; everysec and WAIT for the few writes that matter is mostly the better bargain.
+  one thread that serves everybody, and if the append fails the server exits. In a cluster the other copy of a write is on a
+  replica; everysec and WAIT for the few writes that matter is usually the better trade-off.
 explains:
   - topology/node-slow
 evidence:
   - { node: node, config: appendfsync }
   - { node: node, info: aof_delayed_fsync }
 falsepositives:
-  - "Chosen with full knowledge, on a disk with a battery-backed cache."
+  - "Chosen deliberately, on a disk with a battery-backed cache."
   - "The AOF is off: then the setting has no effect."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
@@ -34,7 +34,7 @@ fix:
     undo: [CONFIG, SET, appendfsync, always]
     check: { gone_within: 10s }
     loses: "writes of the last second or two if the host fails"
-  - { title: keep it over a restart, risk: disruptive, on: node, run: [CONFIG, REWRITE] }
+  - { title: persist the change, risk: disruptive, on: node, run: [CONFIG, REWRITE] }
 tests:
   - name: always
     given:

@@ -50,7 +50,7 @@ sql: |
   -- Else its keys may have expired, or never been written.
   HAVING how IS NOT NULL
 message: "{node:node} has lost its data, {keys:plural(key)} are left: {how}"
-impact: "a share of all keys is gone, and its replicas have copied that; clients see misses, and no error"
+impact: "some of the keys are gone, and its replicas have copied that; clients see misses, not errors"
 explain: |
   Keys are spread over the slots by a hash, so each master has its share of them. One without any has lost its data: by FLUSHALL,
   or by a restart without persistence, after which the replicas copy the empty master.
@@ -60,22 +60,22 @@ explains:
   - slots/data-unbalanced
   - replication/master-restart-wipes-replicas
 evidence:
-  - { source: "{node:node} INFO keyspace", text: "{keys:plural(key)}; by the other masters it should be some {expected:number}" }
+  - { source: "{node:node} INFO keyspace", text: "{keys:plural(key)}; the other masters suggest about {expected:number}" }
   - { source: "{node:node} INFO", text: "started {uptime_seconds:duration} ago, FLUSHALL and FLUSHDB: {flushes:plural(call)}" }
 falsepositives:
-  - "Keys that all have one hash tag lie on one master: then the others are the exception."
+  - "Keys that all have one hash tag are on one master: then the others are the exception."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice: |
-      Stop what writes to it, if the data can be restored. Look for an RDB or AOF of this shard, best on a replica that was
+      Stop writes to it, if the data can be restored. Look for an RDB or AOF of this shard, ideally on a replica that was
       disconnected meanwhile, or in a backup; copy it before anything is saved again:
         redis-cli -u redis://{node} CONFIG GET dir
-      An AOF still has all commands from before the FLUSHALL until it is rewritten. Forbid that at once, stop the server, delete the
-      FLUSHALL at the end of the last file of its AOF, and start it again:
+      An AOF still has all commands from before the FLUSHALL until it is rewritten. Disable rewrites now, stop the server, delete the
+      FLUSHALL at the end of the last AOF file, and start it again:
         redis-cli -u redis://{logged_on} CONFIG SET auto-aof-rewrite-percentage 0
         redis-cli -u redis://{logged_on} SHUTDOWN NOSAVE
-      Take FLUSHALL and FLUSHDB from clients: ACL SETUSER USER -flushall -flushdb. Let masters save, so that a restart keeps the data.
+      Revoke FLUSHALL and FLUSHDB from clients: ACL SETUSER USER -flushall -flushdb. Let masters save, so that a restart keeps the data.
 tests:
   - name: a server alone was emptied with FLUSHALL
     given:

@@ -6,10 +6,10 @@ subjects: [node]
 sql: |
   SELECT n.node AS node, COALESCE(d.path, c.value, 'its folder') AS folder, d.free_bytes AS free_bytes, d.free_inodes AS free_inodes,
     e.text AS text, e.file AS log, n.role AS role,
-    CASE WHEN d.free_inodes < 20 THEN 'has no inodes left: there are too many files on it' WHEN e.text LIKE '%quota%' THEN 'has a quota, and it is used up'
+    CASE WHEN d.free_inodes < 20 THEN 'has no inodes left: there are too many files on it' WHEN e.text LIKE '%quota%' THEN 'has reached its quota'
       ELSE 'is full' END AS what,
-    CASE WHEN d.largest_holder IS NOT NULL THEN ', taken by ' || d.largest_file || ', which was deleted and is still held open by ' || d.largest_holder
-      WHEN d.largest_bytes * 2 > d.total_bytes THEN ', taken by ' || d.largest_file ELSE '' END AS hog,
+    CASE WHEN d.largest_holder IS NOT NULL THEN ', used by ' || d.largest_file || ', which was deleted and is still held open by ' || d.largest_holder
+      WHEN d.largest_bytes * 2 > d.total_bytes THEN ', used by ' || d.largest_file ELSE '' END AS hog,
     CASE WHEN d.largest_holder IS NOT NULL THEN 'ls -l /proc/*/fd 2>/dev/null | grep deleted' END AS open_files,
     d.largest_file AS largest_file, d.largest_bytes AS largest_bytes,
     CASE WHEN d.free_inodes < 20 THEN 'du --inodes -xd2 ' || d.path || ' | sort -n | tail; df -i ' || d.path
@@ -28,7 +28,7 @@ sql: |
 message: "the disk with {folder} {what}{hog}, and {node:node} can't save"
 impact: "a master refuses writes until a save succeeds, and what was written since the last one is in memory only"
 explain: |
-  A save writes a new file beside the old one, so there must be room for both. When it fails, the new one is removed: df then shows
+  A save writes a new file next to the old one, so there must be room for both. When it fails, the new one is removed: df then shows
   free space again, though less than is needed. A disk can also run out of inodes, one for each file, while df still shows plenty of room.
   By hand: "No space left on device" in the server's log.
 explains:
@@ -51,10 +51,10 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice: |
-      See what fills it, and make room; then save once, after which writes are accepted again:
+      See what fills it, and free space; then save once, after which writes are accepted again:
         {command}
         redis-cli -u redis://{node} BGSAVE
-      The room of a deleted file comes back when the program that has it open ends:
+      A deleted file's space is freed when the process that holds it open exits:
         {open_files}
 tests:
   - name: an append that was cut short, on a disk without room
@@ -76,7 +76,7 @@ tests:
         - { node: "h:1", path: /d, total_bytes: 900, free_bytes: 0, free_inodes: 0, largest_file: /d/core, largest_bytes: 800 }
         - { node: "h:2", path: /d, total_bytes: 900, free_bytes: 0, free_inodes: 0, largest_file: /d/log, largest_bytes: 300, largest_holder: shipper }
       node: [{ node: "h:1" }, { node: "h:2" }]
-    expect: [{ node: "h:1", hog: ", taken by /d/core" }, { node: "h:2", hog: ", taken by /d/log, which was deleted and is still held open by shipper" }]
+    expect: [{ node: "h:1", hog: ", used by /d/core" }, { node: "h:2", hog: ", used by /d/log, which was deleted and is still held open by shipper" }]
   - name: room enough, and no inodes
     given:
       disk: [{ node: "h:1", path: /d, free_bytes: 4000000, free_inodes: 0 }]

@@ -1,4 +1,4 @@
-title: A server started without data that lie beside it
+title: A server started without loading its data file
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -33,13 +33,13 @@ sql: |
     END
   GROUP BY n.node
 message: "{node:node} has not loaded {path} ({bytes:bytes}): {why}"
-impact: "the data of that file is not served, and may be overwritten"
+impact: "the data in that file is not served, and may be overwritten"
 explain: |
   A server reads one file when it starts: with appendonly yes its AOF, else the RDB that dbfilename names, in the folder dir. If that one is
-  missing it starts empty and says nothing. With appendonly yes it never looks at its RDB. Who restores a backup by copying dump.rdb into the folder gets an empty server,
+  missing it starts empty and says nothing. With appendonly yes it never looks at its RDB. Anyone who restores a backup by copying dump.rdb into the folder gets an empty server,
   and after the first save an empty dump.rdb as well.
-  Who switches the AOF on with CONFIG SET and does not write that into the configuration file gets the old dump after the next start.
-  By hand: compare DBSIZE with the size of the file; the log of the start does not say "DB loaded from disk".
+  Anyone who enables the AOF with CONFIG SET and does not write that into the configuration file gets the old dump after the next start.
+  By hand: compare DBSIZE with the size of the file; the startup log does not say "DB loaded from disk".
 explains: []
 evidence:
   - { source: "{path}", text: "{bytes:bytes}, older than the process" }
@@ -53,12 +53,12 @@ fix:
   - advice: |
       Copy the file before anything else:
         cp {path} {path}.keep
-      What was written since the start ({keys:plural(key)} now) is not in it. Then stop the server without a save:
+      What was written since startup ({keys:plural(key)} now) is not in it. Then stop the server without saving:
         redis-cli -u redis://{node} SHUTDOWN NOSAVE
-      To serve {dump}, move the AOF away, put the copy back, start the server with --appendonly no, and then switch the AOF on again with CONFIG SET appendonly yes.
-      To serve {stray}, write its folder as dir into the configuration file, with the whole path, and start the server.
+      To serve {dump}, move the AOF aside, put the copy back, start the server with --appendonly no, and then re-enable the AOF with CONFIG SET appendonly yes.
+      To serve {stray}, set dir in the config file to the absolute path of its folder, and start the server.
       To serve {other}, correct dbfilename in the configuration file, and start the server.
-      To serve {log}, write appendonly yes into the configuration file, and start the server.
+      To serve {log}, set appendonly yes in the configuration file, and start the server.
 tests:
   - name: a backup was copied into the folder
     given:

@@ -1,4 +1,4 @@
-title: A node stands still for long when it forks
+title: A node stalls for a long time when it forks
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -14,8 +14,8 @@ sql: |
 message: "the last fork of {node:node} took {fork_ms:number} ms for {rss_bytes:bytes} of memory"
 impact: "nobody is served during a fork; one that nears cluster-node-timeout ({node_timeout_ms:number} ms) makes the others suspect the node with every save"
 explain: |
-  To save, to rewrite the AOF and to give a replica a full copy the server forks itself. The system must copy the page tables, about
-  2 MB for each GB, and the process stands still meanwhile. Physical machines need some 10 ms for a GB; old Xen instances many
+  To save, to rewrite the AOF and to give a replica a full sync, the server forks. The system must copy the page tables, about
+  2 MB for each GB, and the process is blocked meanwhile. Physical machines need about 10 ms per GB; old Xen instances many
   times that. Transparent huge pages make the fork faster and everything after it slower.
   By hand: latest_fork_usec in INFO stats.
 explains:
@@ -30,7 +30,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice: |
-      Keep nodes smaller (more shards), use machines with hardware virtualisation, save on replicas only, and give the node timeout room:
+      Keep nodes smaller (more shards), use machines with hardware virtualisation, save on replicas only, and raise the node timeout:
         redis-cli -u redis://{node} CONFIG SET cluster-node-timeout 15000
         redis-cli -u redis://{node} CONFIG REWRITE
 tests:

@@ -15,10 +15,10 @@ sql: |
   WHERE p.changes_since_save >= e.changes AND COALESCE(p.saving, 0) = 0 AND p.save_status IS NOT 'err'
     AND c.unix_seconds - p.saved_at > 3 * e.seconds + 3600
 message: "{node:node} saved its RDB {age_seconds:duration} ago, though a save is due after {seconds:duration} ({changes:plural(change)} since)"
-impact: "a restart without an AOF falls back that far"
+impact: "a restart without an AOF rolls back that far"
 explain: |
-  Each save point (directive save: seconds and changes) starts a background save once both numbers are reached. When one is long due
-  and none runs, something holds it back: an AOF rewrite that never ends, a module's fork, or a clock that jumped.
+  Each save point (directive save: seconds and changes) starts a background save once both numbers are reached. When one is long overdue
+  and none runs, something is blocking it: an AOF rewrite that never ends, a module's fork, or a clock that jumped.
   By hand: rdb_last_save_time and rdb_changes_since_last_save in INFO persistence, CONFIG GET save.
 explains: []
 evidence:

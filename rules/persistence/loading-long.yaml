@@ -7,7 +7,7 @@ confirm: 2s
 sql: |
   SELECT n.node AS node, COALESCE(p.loading_percent, 0) AS percent, p.loading_eta_seconds AS eta_seconds, MIN(s.node) AS sentinel,
     MIN(s.name) AS name,
-    CASE WHEN s.node IS NOT NULL THEN 'nobody is served meanwhile, and the Sentinels don''t replace it: who answers LOADING is alive'
+    CASE WHEN s.node IS NOT NULL THEN 'nobody is served meanwhile, and the Sentinels don''t replace it: a LOADING reply counts as alive'
       ELSE 'nobody is served meanwhile, unless a replica has taken over' END AS effect
   FROM node AS n
   LEFT JOIN persistence AS p ON p.node = n.node
@@ -17,8 +17,8 @@ sql: |
 message: "{node:node} is loading its data from disk and answers LOADING until it is done"
 impact: "{effect}"
 explain: |
-  After a start the server reads its RDB or AOF, and a replica that got a full copy reads that; some seconds for each GB. It answers a few
-  commands only, and the cluster bus little. If loading takes longer than cluster-node-timeout, the others mark the node fail and
+  After a start the server reads its RDB or AOF, and a replica that got a full sync reads that; a few seconds per GB. It answers a few
+  commands only, and rarely the cluster bus. If loading takes longer than cluster-node-timeout, the others mark the node fail and
   its replica takes over, which is as it should be.
   By hand: loading_loaded_perc and loading_eta_seconds in INFO persistence.
 explains:
@@ -38,7 +38,7 @@ fix:
         redis-cli -u redis://{node} INFO persistence
       If that takes too long, let a replica take over:
         redis-cli -u redis://{sentinel} SENTINEL FAILOVER {name}
-      An AOF with an RDB in front loads faster: CONFIG SET aof-use-rdb-preamble yes (4.0 on), then BGREWRITEAOF.
+      An AOF with an RDB preamble loads faster: CONFIG SET aof-use-rdb-preamble yes (4.0+), then BGREWRITEAOF.
 tests:
   - name: it answers LOADING
     given: { node: [{ node: "h:9001", state: loading }] }

@@ -1,4 +1,4 @@
-title: No node of a shard keeps anything on disk
+title: No node in a shard has persistence
 severity: warning
 applies: ">=3.0"
 key: [master]
@@ -43,17 +43,17 @@ message: "no node of the shard of {master:node} writes an RDB or an AOF ({keys:p
 impact: "if all nodes of the shard stop at once (a power cut, a wrong command on all hosts), its data is gone"
 explain: |
   Replicas protect against the loss of one node, not against the loss of all: a rack without power, or a rolling restart that
-  is too quick. If the data can't be had again from elsewhere, one node of each shard at least should save.
+  is too quick. If the data can't be restored from elsewhere, at least one node per shard should save.
   For a cache it is right to save nothing. Here either other shards of the same cluster do save, or the keys look like data: no
-  eviction, many keys, most of them without a time to live.
+  eviction, many keys, most of them without a TTL.
 explains:
   - config/critical-config-drift
 evidence:
   - { node: master, config: save }
   - { node: master, config: appendonly }
-  - { source: "{master:node} INFO keyspace", text: "{keys} keys, {expires} of them with a time to live" }
+  - { source: "{master:node} INFO keyspace", text: "{keys} keys, {expires} of them with a TTL" }
 falsepositives:
-  - "A cache without persistence by plan: no shard saves, and keys are evicted or expire."
+  - "A cache without persistence by design: no shard saves, and keys are evicted or expire."
   - "A replica saves, which is enough for this (see replication/master-restart-wipes-replicas)."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
@@ -63,10 +63,10 @@ fix:
     risk: safe
     procedure: save-like-others
   - advice: |
-      Switch the AOF on, on the master and on its replicas; it is written in the background from then on:
+      Enable the AOF on the master and on its replicas; it is written in the background from then on:
         redis-cli -u redis://{master} CONFIG SET appendonly yes
         redis-cli -u redis://{master} CONFIG REWRITE
-      Back again with: CONFIG SET appendonly no. Look first that the disk has room for twice the data.
+      Undo: CONFIG SET appendonly no. First check that the disk has space for twice the data.
 tests:
   - name: the other shard saves
     given:

@@ -1,4 +1,4 @@
-title: Two nodes write one and the same data file
+title: Two nodes write to the same data file
 severity: critical
 applies: ">=3.0"
 key: [real_path]
@@ -17,12 +17,12 @@ sql: |
     AND (f.host IS NULL OR g.host IS NULL OR f.host = g.host)
     AND (p.machine IS NULL OR q.machine IS NULL OR p.machine = q.machine)
   GROUP BY a.real_path
-message: "{node:node} and {other:node} write their data into one file, {real_path}"
+message: "{node:node} and {other:node} write their data to the same file, {real_path}"
 impact: "each overwrites what the other saved; after a restart a node comes up with the keys of another, or not at all"
 explain: |
-  dir, dbfilename, appendfilename and appenddirname say where a node keeps its data. Two nodes with the same ones write over each
+  dir, dbfilename, appendfilename and appenddirname say where a node keeps its data. Two nodes with the same ones overwrite each
   other: no lock guards an RDB or an AOF, as it does nodes.conf. Each replica that syncs writes its dump there too, so it happens even
-  where nothing is saved by plan. In a cluster the slots of the foreign keys are not the node's, and it starts with an error
+  where nothing is saved by design. In a cluster the slots of the foreign keys are not the node's, and it starts with an error
   or takes slots that others have.
 explains: []
 evidence:
@@ -34,8 +34,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice: |
-      Give each node a folder of its own (dir), one node after the other: stop it, copy what is its own, change dir, start it. If it is a
-      replica, start it with an empty folder and its nodes.conf: it fetches all from its master.
+      Give each node a folder of its own (dir), one node at a time: stop it, copy its own files, change dir, start it. If it is a
+      replica, start it with an empty folder and its nodes.conf: it syncs everything from its master.
 tests:
   - name: one folder for two
     given:

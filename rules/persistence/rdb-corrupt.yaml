@@ -4,8 +4,8 @@ applies: ">=3.0"
 key: [node, path]
 subjects: [node]
 sql: |
-  SELECT f.node AS node, f.path AS path, COALESCE(f.problem, 'it has no byte') AS problem, e.text AS text, e.file AS log,
-    CASE WHEN n.state = 'answered' AND COALESCE(n.uptime_seconds, 1) > 0 THEN 'it will not start again with it' ELSE 'the server does not start with it' END AS effect
+  SELECT f.node AS node, f.path AS path, COALESCE(f.problem, 'it is empty') AS problem, e.text AS text, e.file AS log,
+    CASE WHEN n.state = 'answered' AND COALESCE(n.uptime_seconds, 1) > 0 THEN 'it will not restart with it' ELSE 'the server does not start with it' END AS effect
   FROM data_file AS f
   LEFT JOIN node AS n ON n.node = f.node
   LEFT JOIN log_event AS e ON e.node = f.node AND e.kind = 'rdb-corrupt' AND e.since_start = 1
@@ -24,10 +24,10 @@ sql: |
 message: "the RDB file {path} of {node:node} is damaged: {problem}"
 impact: "{effect}, and its data is lost unless a replica or a backup has it"
 explain: |
-  An RDB is written beside the old one and renamed when it is whole, so a server does not leave half a file behind. A copy that
-  was broken off, a disk that lost blocks, or a dump of another program does. The server says "Short read or OOM loading DB" or
+  An RDB is written next to the old one and renamed when it is complete, so a server does not leave half a file behind. An interrupted copy,
+  a disk that lost blocks, or a dump from another program does. The server says "Short read or OOM loading DB" or
   "Wrong signature trying to load DB from file" and exits.
-  Only the head and the end are looked at; redis-check-rdb reads all of it.
+  Only the head and the tail are checked; redis-check-rdb reads all of it.
 explains:
   - topology/shard-down
   - topology/failover-stuck
@@ -50,9 +50,9 @@ references:
   - "redis/redis#3733"
 fix:
   - advice: |
-      In a cluster, if a replica has taken over: move the file away and let the node sync as a replica.
+      In a cluster, if a replica has taken over: move the file aside and let the node sync as a replica.
         mv {path} {path}.damaged
-      If this is the last copy, look first at how much of it can be read:
+      If this is the last copy, first check how much of it can be read:
         redis-check-rdb {path}
 tests:
   - name: cut off
@@ -64,7 +64,7 @@ tests:
     given:
       node: [{ node: "h:9001", state: answered }]
       data_file: [{ node: "h:9001", kind: rdb, path: /d/dump.rdb, state: empty }]
-    expect: [{ problem: it has no byte, effect: it will not start again with it }]
+    expect: [{ problem: it is empty, effect: it will not restart with it }]
   - name: by the log of a node that is gone
     given:
       config_file: [{ node: "h:9001", file: /c }]

@@ -9,7 +9,7 @@ sql: |
       COALESCE(NULLIF(d.path, ''), NULLIF(f.value, ''), w.value, 'DIR') AS folder, d.free_bytes AS free_bytes, n.version_num AS version_num,
       CASE WHEN d.free_bytes < 1048576 OR l.kind = 'disk-full' THEN 'the disk is full'
         WHEN l.kind = 'fork-failed' THEN 'the system refuses the memory for a fork'
-        WHEN l.text LIKE '%permission denied%' OR l.text LIKE '%read-only%' THEN 'its folder may not be written'
+        WHEN l.text LIKE '%permission denied%' OR l.text LIKE '%read-only%' THEN 'its folder is not writable'
         WHEN l.text LIKE '%no such file%' OR g.node IS NOT NULL OR f.value = '' THEN 'its folder was deleted'
         ELSE 'its log says why' END AS why
     FROM persistence AS p
@@ -46,10 +46,10 @@ sql: |
     CASE WHEN f.why <> 'its folder was deleted' OR f.version_num < 70000 THEN f.node END AS save_on
   FROM failing AS f
 message: "{node:node} can't save its RDB, {why}: {effect}"
-impact: "{changes:plural(change)} since the last good save would be lost in a restart; there is no failover, since the process lives"
+impact: "{changes:plural(change)} since the last good save would be lost in a restart; there is no failover, since the process is alive"
 explain: |
   A background save is a fork of the server that writes all data into a temporary file in dir and renames it. It fails when the
-  disk is full, the folder may not be written, or the fork gets no memory. With stop-writes-on-bgsave-error yes, the default, the
+  disk is full, the folder is not writable, or the fork gets no memory. With stop-writes-on-bgsave-error yes, the default, the
   server then answers writes with "MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist to disk",
   so that somebody notices. The cluster bus knows nothing of it: no replica takes over.
   Switching stop-writes-on-bgsave-error off makes the message go away and the data unsafe; it is a stop-gap at best.
@@ -71,28 +71,28 @@ evidence:
   - { node: node, config: stop-writes-on-bgsave-error }
   - { source: "{folder}", text: "{free_bytes:bytes} free" }
 falsepositives:
-  - "save is empty: nothing is to be saved, and the status is an old one."
+  - "save is empty: nothing is to be saved, and the status is stale."
 references:
   - "redis/redis#584"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice: |
-      Make room in {full}, where old dumps, logs and exports are the usual finds:
+      Free space in {full}, where old dumps, logs and exports are the usual culprits:
         du -ah {full} | sort -h | tail
       Find the reason in the log of the node, then check its folder:
         redis-cli -u redis://{look_on} CONFIG GET dir logfile
         ls -ld {look}; df -h {look}; df -i {look}
-      Let the user of the server own {look}; for "fork: Cannot allocate memory" set vm.overcommit_memory=1.
-      Create {home} again, and let the user of the server own it. The process does not find it by itself:
+      Make the server's user the owner of {look}; for "fork: Cannot allocate memory" set vm.overcommit_memory=1.
+      Recreate {home}, owned by the server's user. The process does not find it by itself:
         redis-cli -u redis://{movable} CONFIG SET dir {home}
-      Only a new process can use the new folder, so fetch the data first, then restart it; with appendonly yes start it once with --appendonly no, and switch that on afterwards:
+      Only a new process can use the new folder, so fetch the data first, then restart it; with appendonly yes start it once with --appendonly no, and enable the AOF afterwards:
         redis-cli -u redis://{rescue} CONFIG SET repl-diskless-sync yes
         redis-cli -u redis://{rescue} --rdb {home}/dump.rdb
         redis-cli -u redis://{rescue} SHUTDOWN NOSAVE
       Then restart {copy}: it gets its data from its master.
-      Then save once; with the first success writes are accepted again:
+      Then save once; writes resume as soon as a save succeeds:
         redis-cli -u redis://{save_on} BGSAVE
-      If the cause takes long and this is a master, let its replica take over, in redis-cli at the replica: CLUSTER FAILOVER
+      If the fix takes long and this is a master, let its replica take over, in redis-cli at the replica: CLUSTER FAILOVER
 tests:
   - name: its folder was deleted, with the log
     given:
@@ -162,4 +162,4 @@ tests:
       node: [{ node: "h:1", role: master }]
       disk: [{ node: "h:1", path: /d, free_bytes: 900000000 }]
       log_event: [{ node: "h:1", file: /l, kind: save-failed, count: 3, age_seconds: 9, text: "Failed opening the temp RDB file: Permission denied" }]
-    expect: [{ node: "h:1", why: its folder may not be written, full: null }]
+    expect: [{ node: "h:1", why: its folder is not writable, full: null }]

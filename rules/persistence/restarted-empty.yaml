@@ -17,9 +17,9 @@ sql: |
   WHERE m.role = 'master'
   GROUP BY m.node
 message: "{master:node} was restarted {uptime_seconds:duration} ago without any persistence, and {replicas:plural(replica)} copied its empty data"
-impact: "all that was written before is gone, from the replicas too ({keys:plural(key)} now)"
+impact: "everything written before is gone, from the replicas too ({keys:plural(key)} now)"
 explain: |
-  Replicas follow their master in everything, also into an empty data set. A master without RDB and AOF that is restarted at once, by
+  Replicas follow their master in everything, even into an empty data set. A master without RDB and AOF that is restarted at once, by
   systemd or a container platform, is empty and still the master: no Sentinel has noticed anything, and the replicas sync with it.
   By hand: uptime_in_seconds of the master is lower than that of its replicas, save is "" and appendonly no.
 explains:

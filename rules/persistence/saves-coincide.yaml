@@ -1,4 +1,4 @@
-title: The nodes of a machine save at the same time
+title: The nodes on a machine save at the same time
 severity: notice
 applies: ">=3.0"
 key: [machine]
@@ -25,10 +25,10 @@ sql: |
   GROUP BY s.machine
   HAVING COUNT(*) >= 2 AND SUM(s.used_bytes) * 4 > MAX(s.host_bytes)
 message: "{nodes:plural(node)} on {machine} save at the same time ({used_bytes:bytes} of data on {host_bytes:bytes} of memory)"
-impact: "all forks copy changed pages at once: memory and disk meet their peak together, which is when the kernel kills a server"
+impact: "all forks copy changed pages at once: memory and disk load peak together, which is when the kernel kills a server"
 explain: |
-  While a save runs, each page that is written to is copied: in the worst case the data exists twice. Save points count from the
-  start, so nodes that were started together with the same settings save together for ever. On one machine their peaks add up.
+  While a save runs, each page that is written to is copied: in the worst case the data exists twice. Save points count from startup,
+  so nodes that were started together with the same settings save together forever. On one machine their peaks add up.
 explains: []
 evidence:
   - { node: node, info: rdb_last_save_time }
@@ -39,7 +39,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice: |
-      Give the nodes of a machine different save points, or save "" and one BGSAVE after the other from cron, for example:
+      Give the nodes on a machine different save points, or save "" and one BGSAVE at a time from cron, for example:
         redis-cli -u redis://{node} CONFIG SET save "5400 1"
         redis-cli -u redis://{node} CONFIG REWRITE
 tests:

@@ -18,12 +18,12 @@ sql: |
     -- A save that takes no time may come often.
     AND (s.seconds <= 2 OR p.save_seconds * CAST(i.value AS INTEGER) * 4 > n.uptime_seconds)
   GROUP BY s.node
-message: "{node:node} has written all its {dataset_bytes:bytes} of data to disk {saves} times in {uptime_seconds:duration}: a save point asks for that after {changes:plural(change)} within {seconds:duration}"
-impact: "it forks and writes without a pause: clients wait during each fork, pages that change are copied, and the disk is always busy"
+message: "{node:node} has written all its {dataset_bytes:bytes} of data to disk {saves} times in {uptime_seconds:duration}: a save point triggers that after {changes:plural(change)} within {seconds:duration}"
+impact: "it forks and writes continuously: clients wait during each fork, pages that change are copied, and the disk is always busy"
 explain: |
-  A save point "save SECONDS CHANGES" starts a background save when so many writes have come within that time. Each save writes everything,
-  not only what has changed. Whoever can't lose more than a second uses the append-only file, which writes the changes alone.
-  By hand: CONFIG GET save; rdb_saves in INFO persistence (7.0 on).
+  A save point "save SECONDS CHANGES" starts a background save when that many writes have occurred within that time. Each save writes everything,
+  not only what has changed. If you can't lose more than a second, use the append-only file, which writes only the changes.
+  By hand: CONFIG GET save; rdb_saves in INFO persistence (7.0+).
 explains:
   - persistence/fork-slow
   - persistence/saves-coincide
@@ -37,7 +37,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice: |
-      Save less often, and let the append-only file keep each second:
+      Save less often, and let the append-only file persist every second:
         redis-cli -u redis://{node} CONFIG SET save "3600 1 300 100 60 10000"
         redis-cli -u redis://{node} CONFIG SET appendonly yes
         redis-cli -u redis://{node} CONFIG REWRITE

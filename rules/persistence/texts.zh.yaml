@@ -10,7 +10,7 @@ aof-corrupt:
       它会把损坏处之后的内容全部截掉。
   words:
     "the server could not load it": 服务器无法加载它
-    "it will not start again with it": 带着它将无法再次启动
+    "it will not restart with it": 带着它将无法再次启动
     "the server does not start with it": 服务器带着它无法启动
 aof-fsync-stall:
   title: 写入在等待磁盘
@@ -42,7 +42,7 @@ aof-write-failing:
       如果需要很久，而这是一个主节点，且有从节点在另一块磁盘上，就让从节点接管，用 redis-cli 在从节点上执行：CLUSTER FAILOVER
   words:
     "refuses every write with MISCONF": 以 MISCONF 拒绝所有写入
-    "cannot keep what its master sends": 保存不了主节点发来的数据
+    "cannot persist what its master sends": 保存不了主节点发来的数据
 appendfsync-always:
   title: 每次写入都要等磁盘
   message: "{node:node} 的 appendfsync 为 always：每次写入都要先 fsync 再应答"
@@ -84,7 +84,7 @@ disk-full:
   message: "{folder} 所在的磁盘{what}{hog}，{node:node} 无法保存"
   words:
     "has no inodes left: there are too many files on it": 没有剩余的 inode：上面的文件太多
-    "has a quota, and it is used up": 的配额已用完
+    "has reached its quota": 的配额已用完
     is full: 已满
   impact: 主节点在保存成功之前拒绝写入，上次保存之后写入的内容只在内存中
   explain: "保存时新文件写在旧文件旁边，所以必须放得下两份。失败后新文件会被删除：df 又显示有空间，但少于所需。手动查看：服务器日志中的“No space left on device”。"
@@ -118,7 +118,7 @@ loading-long:
   impact: "{effect}"
   words:
     "nobody is served meanwhile, unless a replica has taken over": 在此期间没有人得到服务，除非已有从节点接管
-    "nobody is served meanwhile, and the Sentinels don't replace it: who answers LOADING is alive": 在此期间没有人得到服务，而 Sentinel 不会替换它：应答 LOADING 的服务器算作存活
+    "nobody is served meanwhile, and the Sentinels don't replace it: a LOADING reply counts as alive": 在此期间没有人得到服务，而 Sentinel 不会替换它：应答 LOADING 的服务器算作存活
   explain: "服务器启动后读取 RDB 或 AOF，得到全量副本的从节点也要读取它；每 GB 需要几秒。期间它只应答少数命令，集群总线也很少应答。如果加载时间超过 cluster-node-timeout，其他节点会把它标记为 FAIL，由从节点接替，这是正常的。手动查看：INFO persistence 中的 loading_loaded_perc 和 loading_eta_seconds。"
   fix:
     - |
@@ -159,9 +159,9 @@ rdb-corrupt:
       >
   words:
     "the server could not load it": 服务器无法加载它
-    "it will not start again with it": 带着它将无法再次启动
+    "it will not restart with it": 带着它将无法再次启动
     "the server does not start with it": 服务器带着它无法启动
-    "it has no byte": 它是空文件
+    "it is empty": 它是空文件
 rdb-save-failing:
   title: 节点无法写入 RDB
   message: "{node:node} 无法保存 RDB（{why}）：{effect}"
@@ -187,7 +187,7 @@ rdb-save-failing:
     "its changes are kept in memory only": 它的变更只在内存中
     "the disk is full": 磁盘已满
     "the system refuses the memory for a fork": 系统没有给 fork 足够的内存
-    "its folder may not be written": 目录不可写
+    "its folder is not writable": 目录不可写
     "its folder was deleted": 目录已被删除
     "its log says why": 原因见日志
 saves-coincide:

@@ -1,4 +1,4 @@
-title: A replica has other data than its master, though the link is up
+title: A replica's data differs from its master's, though the link is up
 severity: error
 applies: ">=3.0"
 key: [replica]
@@ -6,10 +6,10 @@ subjects: { replica: from, master: to }
 confirm: 2s
 sql: |
   SELECT l.node AS replica, l.master AS master, r.keys AS keys, m.keys AS master_keys,
-    CASE WHEN r.command_count < m.command_count THEN 'it does not know all commands that its master sends (renamed or taken away)'
-      WHEN p.read_only = 0 THEN 'it takes writes of its own (replica-read-only no)'
-      WHEN r.keys < m.keys AND e.evicted_keys > 0 THEN 'it drops keys for its own maxmemory (replica-ignore-maxmemory no)'
-      ELSE 'a command of its master had no effect there' END AS how,
+    CASE WHEN r.command_count < m.command_count THEN 'it does not know all commands that its master sends (renamed or disabled)'
+      WHEN p.read_only = 0 THEN 'it accepts direct writes (replica-read-only no)'
+      WHEN r.keys < m.keys AND e.evicted_keys > 0 THEN 'it evicts keys at its own maxmemory (replica-ignore-maxmemory no)'
+      ELSE 'a command from its master had no effect there' END AS how,
     r.command_count >= m.command_count AND p.read_only = 1 AND r.keys < m.keys AND e.evicted_keys > 0 AS evicts
   FROM replica_link AS l
   JOIN node AS r ON r.node = l.node AND r.state = 'answered'
@@ -21,10 +21,10 @@ sql: |
     -- What is on its way makes a small difference.
     AND ABS(COALESCE(r.keys, 0) - COALESCE(m.keys, 0)) > 100 + MAX(COALESCE(r.keys, 0), COALESCE(m.keys, 0)) / 10
 message: "{replica:node} has {keys:plural(key)}, its master {master:node} has {master_keys}, and the link is up: {how}"
-impact: "after a failover the other data counts: keys that were deleted are back, or keys are missing"
+impact: "after a failover the replica's data wins: deleted keys reappear, or keys are missing"
 explain: |
   A replica runs the commands that its master sends. One that it does not know (rename-command on the replicas only), one that it may
-  not run, or writes of its own let the two copies drift apart, and nothing repairs that until the next full copy.
+  not run, or writes of its own let the two copies drift apart, and nothing repairs that until the next full sync.
   By hand: DBSIZE on both; "This replica is sending an error to its master" in the replica's log.
 explains:
   - replication/replica-writable
@@ -39,13 +39,13 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - title: let it drop only what its master drops, and copy all data again
+  - title: make it evict only what its master evicts, and run a full sync
     risk: disruptive
     procedure: copy-again
   - advice: |
-      Look first whose data counts. Keys that are only on the replica are lost with the next full copy: save them if an application
-      wrote them there, and let it write to the master. Then take the cause away: replica-read-only yes, replica-ignore-maxmemory
-      yes (CONFIG SET is enough for both), or the same rename-command lines on all nodes of a shard (needs a restart). A full copy comes with a restart of the replica:
+      First decide which data to keep. Keys that are only on the replica are lost with the next full sync: save them if an application
+      wrote them there, and make it write to the master. Then remove the cause: replica-read-only yes, replica-ignore-maxmemory
+      yes (CONFIG SET is enough for both), or the same rename-command lines on all nodes of a shard (needs a restart). Restarting the replica triggers a full sync:
         redis-cli -u redis://{replica} SHUTDOWN NOSAVE
       Start it again without its old data files.
 tests:
@@ -56,7 +56,7 @@ tests:
         - { node: "h:1", state: answered, keys: 170, command_count: 240 }
         - { node: "h:2", state: answered, keys: 10000, command_count: 239 }
       replication: [{ node: "h:2", role: slave, read_only: 1 }]
-    expect: [{ replica: "h:2", master: "h:1", keys: 10000, master_keys: 170, how: it does not know all commands that its master sends (renamed or taken away) }]
+    expect: [{ replica: "h:2", master: "h:1", keys: 10000, master_keys: 170, how: it does not know all commands that its master sends (renamed or disabled) }]
   - name: it evicts on its own
     given:
       replica_link: [{ node: "h:2", master: "h:1", status: up, syncing: 0 }]
@@ -65,7 +65,7 @@ tests:
         - { node: "h:2", state: answered, keys: 12129, command_count: 240 }
       replication: [{ node: "h:2", role: slave, read_only: 1 }]
       activity: [{ node: "h:2", evicted_keys: 7871 }]
-    expect: [{ replica: "h:2", how: it drops keys for its own maxmemory (replica-ignore-maxmemory no), evicts: 1 }]
+    expect: [{ replica: "h:2", how: it evicts keys at its own maxmemory (replica-ignore-maxmemory no), evicts: 1 }]
   - name: a few keys are on their way
     given:
       replica_link: [{ node: "h:2", master: "h:1", status: up, syncing: 0 }]

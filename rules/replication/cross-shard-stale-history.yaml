@@ -17,10 +17,10 @@ sql: |
     -- A master that was restarted begins a new history; then the data are its own.
     AND COALESCE(m.uptime_seconds > l.down_seconds + 5, 1)
 message: "{replica:node} follows {master:node}, but the {keys:plural(key)} that it holds come from another history"
-impact: "if {master:node} fails before the first sync, this replica may be elected and serves foreign keys"
+impact: "if {master:node} fails before the first sync, this replica may be elected and serve another shard's keys"
 explain: |
   Every master's data has a replication id, which its replicas share. This replica has another one, and its link has not come up
-  since it was given to this master. Servers up to a recent fix let such a replica stand for election.
+  since it was assigned to this master. Servers up to a recent fix let such a replica stand for election.
   By hand: master_replid in INFO replication of both.
 explains: []
 evidence:
@@ -34,7 +34,7 @@ references:
   - "redis/redis#15680"
 fix:
   - advice: |
-      Repair the link; until its first sync forbid it to stand for election:
+      Repair the link; until its first sync exclude it from elections:
         redis-cli -u redis://{replica} CONFIG SET cluster-replica-no-failover yes
 tests:
   - name: its master was restarted when the link broke

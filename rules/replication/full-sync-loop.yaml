@@ -1,4 +1,4 @@
-title: A replica starts its full sync again and again
+title: A replica keeps restarting its full sync
 severity: critical
 applies: ">=3.0"
 key: [replica]
@@ -7,8 +7,8 @@ confirm: 2s
 sql: |
   SELECT l.node AS replica, l.master AS master, a.full_syncs AS full_syncs, a.output_limit_disconnections AS cut_off,
     p.uptime_seconds AS uptime_seconds, c.source AS source, c.text AS text,
-    CASE WHEN c.result IS NULL THEN 'and none holds'
-      ELSE 'and cuts it off in the middle, because client-output-buffer-limit is too small for what is written meanwhile' END AS how,
+    CASE WHEN c.result IS NULL THEN 'and none lasts'
+      ELSE 'and disconnects it midway because client-output-buffer-limit is too small for writes during the sync' END AS how,
     o.hard_bytes AS limit_bytes, m.dataset_bytes AS dataset_bytes,
     o.soft_bytes AS soft_bytes, o.soft_seconds AS soft_seconds, r.backlog_bytes AS backlog_bytes,
     -- What is written during one sync is seldom more than the data set itself.
@@ -28,13 +28,13 @@ sql: |
   WHERE l.status = 'down' AND (c.result IS NOT NULL OR (a.full_syncs >= 5 AND a.full_syncs * 600 > p.uptime_seconds
     -- An older replica can't read what it is sent, whatever the buffer; a master of Valkey 9.1 writes for older ones.
     AND COALESCE(w.rdb_version <= n.rdb_version OR w.flavour = 'valkey' AND w.version_num >= 90100, 1)))
-message: "{replica:node} does not get in sync: {master:node} has begun {full_syncs:plural(full sync)} in {uptime_seconds:duration}, {how}"
+message: "{replica:node} fails to sync: {master:node} has started {full_syncs:plural(full sync)} in {uptime_seconds:duration}, {how}"
 impact: "each round costs the master a fork, the network the whole data set, and the shard has no usable copy"
 explain: |
   While a full sync runs, the master keeps all new writes for the replica in a buffer. If the buffer exceeds
-  client-output-buffer-limit for replicas, the master cuts the replica off, and it starts from the beginning. With enough writes that
+  client-output-buffer-limit for replicas, the master disconnects the replica, and it starts over. With enough writes that
   never ends. A backlog that is too small does the same after the sync.
-  By hand: sync_full in INFO stats of the master rises, and its log speaks of "overcoming of output buffer limits".
+  By hand: sync_full in INFO stats of the master rises, and its log mentions "overcoming of output buffer limits".
 explains:
   - replication/link-flapping
   - replication/replication-link-down
@@ -55,23 +55,23 @@ references:
   - "redis/redis#14100"
   - "redis/redis#6999"
 fix:
-  - title: "give replicas of {master} the room that one sync needs"
+  - title: "give replicas of {master} enough buffer for one sync"
     risk: safe
     on: master
     run: [CONFIG, SET, client-output-buffer-limit, "slave {wanted} {wanted_soft} 120"]
     undo: [CONFIG, SET, client-output-buffer-limit, "slave {limit_bytes} {soft_bytes} {soft_seconds}"]
-  - title: "and a backlog that outlasts a short break"
+  - title: "and a backlog that covers a short outage"
     risk: safe
     on: master
     run: [CONFIG, SET, repl-backlog-size, "{wanted_backlog}"]
     undo: [CONFIG, SET, repl-backlog-size, "{backlog_bytes}"]
     check: { gone_within: 90s }
-  - { title: "keep it over a restart of {master}", risk: safe, on: master, run: [CONFIG, REWRITE] }
+  - { title: "persist the change on {master}", risk: safe, on: master, run: [CONFIG, REWRITE] }
   - advice: |
-      Give the replica more room, at least what is written during one sync (data set {dataset_bytes:bytes}), and a larger backlog:
+      Give the replica a larger buffer, at least what is written during one sync (data set {dataset_bytes:bytes}), and a larger backlog:
         redis-cli -u redis://{master} CONFIG SET client-output-buffer-limit "replica 1gb 512mb 120"     ("slave" before 5.0)
         redis-cli -u redis://{master} CONFIG SET repl-backlog-size 256mb
-      If that does not help, write less for the time of one sync.
+      If that does not help, write less during one sync.
 tests:
   - name: twenty in half an hour
     given:

@@ -1,4 +1,4 @@
-title: Replicas lose their link and renew it again and again
+title: Replicas keep disconnecting and reconnecting
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -15,9 +15,9 @@ sql: |
     AND (a.partial_syncs + a.full_syncs) * 60 > n.uptime_seconds
   GROUP BY r.node
 message: "{replicas:plural(replica)} of {node:node} connected {times} times in {uptime_seconds:duration}"
-impact: "each time the replica is behind for a moment, and if the backlog is too short the whole data set is sent again"
+impact: "each time the replica briefly falls behind, and if the backlog is too small the whole data set is sent again"
 explain: |
-  A replication link lasts for months. If it is made again every minute, something cuts it: a timeout in a firewall or a load balancer,
+  A replication link lasts for months. If it reconnects every minute, something breaks it: a timeout in a firewall or a load balancer,
   repl-timeout, the output buffer limit for replicas, lost packets, or a script with CLIENT KILL.
   By hand: sync_partial_ok and sync_full in INFO stats, and the logs of both sides.
 explains:
@@ -32,7 +32,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
-      See in the replica's log what it says when the link breaks, and in the master's whether it closed it:
+      Check the replica's log for why the link breaks, and the master's for whether it closed it:
         redis-cli -u redis://{node} CONFIG GET logfile
         redis-cli -u redis://{node} CONFIG GET repl-timeout
         redis-cli -u redis://{node} CONFIG GET client-output-buffer-limit

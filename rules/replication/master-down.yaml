@@ -20,12 +20,12 @@ sql: |
       OR (n.state IN ('timed_out', 'unreachable', 'unresolvable') AND m.fail_votes * 2 > m.observers)
     )
   GROUP BY m.node
-message: "{node:node} {how}, the master of {replicas:plural(replica)}"
+message: "{node:node}, the master of {replicas:plural(replica)}, {how}"
 impact: "nothing can be written; {living:plural(replica)} could take over"
 explain: |
   Replicas don't take over by themselves. Sentinels promote one of them after down-after-milliseconds, if enough of them agree and a
-  replica may be promoted. Without Sentinels that is a person's work.
-  "Connection refused" is proof that no process listens at the port. Silence counts only when most of those who should hear from it
+  replica may be promoted. Without Sentinels that is a manual task.
+  "Connection refused" is proof that no process listens on the port. Silence counts only when most of those who should hear from it
   don't, either.
   By hand: master_link_status:down in INFO replication of its replicas.
 explains:
@@ -33,10 +33,10 @@ explains:
   - replication/replica-refuses-stale-reads
 evidence:
   - { source: "connect to {node:node}", text: "{state}" }
-  - { source: "those who follow or watch it", text: "{fail_votes} of {observers} have lost it" }
+  - { source: "those who follow or watch it", text: "{fail_votes} of {observers} can't reach it" }
 falsepositives:
   - "It was renamed or moved, and its replicas still have the old address: then correct that with REPLICAOF."
-  - "Out of reach for rcdoctor only, while the others hear from it."
+  - "Unreachable for rcdoctor only, while the others hear from it."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
@@ -44,13 +44,13 @@ fix:
       If the name is misspelt or missing in DNS, correct it:
         redis-cli -u redis://{misled} REPLICAOF HOST {port}
         redis-cli -u redis://{misled} CONFIG REWRITE
-      See on its machine whether it runs, and listens at this address; if it listens on 127.0.0.1 only, correct bind:
+      Check on its machine whether it is running and listens on this address; if it listens on 127.0.0.1 only, correct bind:
         ss -ltnp 'sport = :{gone_port}'
-      Else start it; the end of its log says why it stopped:
+      Otherwise start it; the end of its log says why it stopped:
         redis-server /path/to/redis.conf          or          systemctl start redis-server
-      If another server has taken its place meanwhile, let its replicas follow that one:
+      If another server has taken its place meanwhile, point its replicas at that one:
         redis-cli -u redis://{replica} REPLICAOF NEW-MASTER PORT
-      Else, if it does not come back soon, promote a replica (what it had not received yet is lost), and let the others follow it:
+      Otherwise, if it does not come back soon, promote a replica (what it had not received yet is lost), and point the others at it:
         redis-cli -u redis://{replica} REPLICAOF NO ONE
 tests:
   - name: the name of the master has a typing error

@@ -16,10 +16,10 @@ sql: |
     AND m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0) >= m.limit_bytes
   GROUP BY s.node
 message: "{master:node} is full: its maxmemory is {limit_bytes:bytes}, that of its replica {replica:node} is {replica_limit_bytes:bytes} (0 B: no limit)"
-impact: "it refuses writes with OOM or drops keys, though the data would fit on its replica"
+impact: "it refuses writes with OOM or evicts keys, though the data would fit on its replica"
 explain: |
-  Replicas ignore maxmemory (5.0 on), so a limit that is too small shows only after a failover, when the replica has become the master.
-  It is seldom meant: the setting was raised on one server only, or not written into the configuration file.
+  Replicas ignore maxmemory (5.0+), so a limit that is too small shows only after a failover, when the replica has become the master.
+  It is rarely intended: the setting was raised on one server only, or not written into the configuration file.
   By hand: CONFIG GET maxmemory on both, and used_memory in INFO memory.
 explains:
   - memory/oom-noeviction
@@ -35,15 +35,15 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - title: "give {master} the limit of its replica"
+  - title: "give {master} its replica's limit"
     risk: safe
     on: master
     run: [CONFIG, SET, maxmemory, "{replica_limit_bytes}"]
     undo: [CONFIG, SET, maxmemory, "{limit_bytes}"]
     check: { gone_within: 10s }
-  - { title: "keep it over a restart of {master}", risk: safe, on: master, run: [CONFIG, REWRITE] }
+  - { title: "persist the change on {master}", risk: safe, on: master, run: [CONFIG, REWRITE] }
   - advice: |
-      If its machine has the memory, raise the limit of the master, and keep it:
+      If its machine has the memory, raise the master's limit, and persist it:
         redis-cli -u redis://{master} CONFIG SET maxmemory BYTES
         redis-cli -u redis://{master} CONFIG REWRITE
 tests:

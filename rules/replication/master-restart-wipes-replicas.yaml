@@ -1,4 +1,4 @@
-title: A master keeps nothing on disk, its replica does
+title: A master has no persistence, but its replica does
 severity: warning
 applies: ">=3.0"
 key: [master]
@@ -15,9 +15,9 @@ sql: |
   WHERE q.aof_enabled = 1 OR d.value <> ''
   GROUP BY s.master
 message: "{master:node} saves nothing, its replica {replica:node} does"
-impact: "if the master is restarted faster than the others notice, it comes back empty and the replicas copy the emptiness, files included"
+impact: "if the master is restarted before the others notice, it comes back empty and the replicas are wiped, files included"
 explain: |
-  Replicas follow their master in everything, also into an empty data set. A master without RDB and AOF that a supervisor
+  Replicas follow their master in everything, even into an empty data set. A master without RDB and AOF that a supervisor
   restarts within cluster-node-timeout is still the master, without data. The replicas sync with it and overwrite their files: the
   copy that was meant to survive is gone.
   Either the master saves as well, or it is restarted only after the failover is over.

@@ -32,13 +32,13 @@ sql: |
     AND d.node <> v.node AND d.node IS NOT v.lost_master
   GROUP BY v.node
 message: "{node:node} could not replicate from {targets:plural(node)} if one became its master, for example {target:node}"
-impact: "nothing fails yet; after the next failover or restart this node's copy stops following its master"
+impact: "nothing fails yet; after the next failover or restart this node stops replicating"
 explain: |
   masterauth is the password that a node sends when it connects to its master. It is used only at that moment: a
   replication link that is already open stays open whatever happens to the passwords. So a wrong or missing masterauth
-  sleeps until a link breaks, a replica restarts or a failover makes another node the master.
+  stays hidden until a link breaks, a replica restarts or a failover makes another node the master.
   In a cluster any node may become a replica, masters included: an old master that comes back after a failover follows
-  the node that replaced it. A node therefore needs a masterauth that opens every other node. A node without a password
+  the node that replaced it. A node therefore needs a masterauth that works on every other node. A node without a password
   refuses AUTH, so masterauth is harmful where the others have no requirepass.
   By hand: compare CONFIG GET masterauth on each node with CONFIG GET requirepass on all others.
 explains:
@@ -51,7 +51,7 @@ falsepositives:
   - "All passwords are equal, or there are none."
   - "A node with a masteruser logs in as that ACL user, and requirepass does not matter to it."
   - "The link to its present master is down already: that is masterauth-missing or masterauth-wrong."
-  - "The default user has its password from ACL SETUSER, so requirepass is empty although a password is wanted."
+  - "The default user has its password from ACL SETUSER, so requirepass is empty although a password is required."
 references:
   - "bitnami/bitnami-docker-redis-sentinel#24"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
@@ -61,7 +61,7 @@ fix:
     risk: disruptive
     procedure: align-passwords
   - advice: |
-      A node without a config file keeps nothing over a restart. If "redis-cli -u redis://{node} INFO server" shows an empty
+      A node without a config file loses changes on restart. If "redis-cli -u redis://{node} INFO server" shows an empty
       config_file, write these two lines into the file that the node will be started with:
         masterauth PASSWORD
         requirepass PASSWORD

@@ -9,13 +9,13 @@ sql: |
   FROM broken_contact AS c
   WHERE c.purpose = 'replication' AND c.result = 'no_password'
 message: "{replica:node} cannot sync: {master:node} requires a password and the replica has no masterauth"
-impact: "its copy has stopped following {master:node}; if that master fails, this replica may not take over"
+impact: "it has stopped replicating from {master:node}; if that master fails, this replica may not take over"
 explain: |
   A replica fetches its data over an ordinary client connection to its master. requirepass is the password that a node
   demands from others; masterauth is the password that it sends when it connects to a master itself. Setting only
   requirepass locks the replicas out. Replication links that are already open stay open, so nothing happens at first: the
   fault shows when a link breaks or a replica restarts. CLUSTER NODES and cluster_state look healthy all the while,
-  because the cluster bus between the nodes knows no password.
+  because the cluster bus between the nodes uses no password.
   By hand: INFO replication on the replica says master_link_status:down, CONFIG GET masterauth there is empty, and its
   log repeats "NOAUTH Authentication required". Roles change in a cluster, so every node needs both settings, with one
   password.
@@ -43,7 +43,7 @@ evidence:
   - { node: master, config: requirepass }
   - { node: master, info: errorstat_NOAUTH }
 falsepositives:
-  - "The link is still up: nothing has failed yet, and masterauth-latent speaks of it."
+  - "The link is still up: nothing has failed yet, and masterauth-latent reports it."
   - "The default user of the master is open (ACL nopass) although requirepass has a value."
   - "No node has a password and the link is down for another reason."
 references:

@@ -1,4 +1,4 @@
-title: A replica's password does not open its master
+title: A master refuses its replica's password
 severity: critical
 applies: ">=3.0"
 key: [replica]
@@ -9,12 +9,12 @@ sql: |
   FROM broken_contact AS c
   WHERE c.purpose = 'replication' AND c.result IN ('wrong_password', 'no_password_wanted')
 message: "{replica:node} cannot sync: {master:node} refuses the password in its masterauth"
-impact: "its copy has stopped following {master:node}; if that master fails, this replica may not take over"
+impact: "it has stopped replicating from {master:node}; if that master fails, this replica may not take over"
 explain: |
   When a replica connects, it first sends AUTH with its masterauth, and gives up if the master answers with an error. The
   master refuses when the password differs from its own requirepass. It also refuses any password when it has none
-  itself: AUTH on an open node is an error, and the replica does not go on without it.
-  This is what is left when a password was changed on some nodes only, or mistyped in one file. The cluster bus uses no
+  itself: AUTH on an open node is an error, and the replica does not continue without it.
+  This happens when a password was changed on some nodes only, or mistyped in one file. The cluster bus uses no
   password, so CLUSTER NODES and cluster_state still look healthy.
   By hand: INFO replication on the replica says master_link_status:down, and its log repeats "Unable to AUTH to MASTER"
   (PRIMARY in Valkey 8 and later) with WRONGPASS, "invalid password" or "no password is set". From Redis 6.0 on the master
@@ -44,8 +44,8 @@ evidence:
   - { node: master, info: errorstat_WRONGPASS }
 falsepositives:
   - "A replica with a masteruser logs in as that user, so comparing its password with requirepass proves nothing."
-  - "The link is down and the password is right: the rehearsal at the master was accepted."
-  - "The link is still up: masterauth-latent speaks of it."
+  - "The link is down and the password is right: the test login to the master was accepted."
+  - "The link is still up: masterauth-latent reports it."
 references:
   - "redis/redis#4667"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"

@@ -14,9 +14,9 @@ sql: |
   LEFT JOIN node AS n ON n.node = a.node
   LEFT JOIN node AS o ON o.node = b.node
 message: "{one:node} is a replica of {whom}{back}: there is no master"
-impact: "nobody takes writes, all are answered with READONLY"
+impact: "all writes fail with READONLY"
 explain: |
-  REPLICAOF does not look whether the new master follows this very server. It happens when a failover by hand is done in the wrong
+  REPLICAOF does not check whether the new master follows this same server. It happens when a manual failover is done in the wrong
   order, or when two scripts each make "the other one" the master.
   By hand: role and master_host in INFO replication on both.
 explains:

@@ -15,17 +15,17 @@ sql: |
   -- With a lag of 0 the condition is switched off.
   WHERE r.role = 'master' AND r.good_replicas < CAST(c.value AS INTEGER) AND CAST(COALESCE(g.value, '10') AS INTEGER) > 0
 message: "{node:node} refuses all writes (NOREPLICAS): min-replicas-to-write is {wanted}, and it has {good:plural(replica)} in sync"
-impact: "nothing can be written there, although the server is well"
+impact: "nothing can be written there, although the server is healthy"
 explain: |
-  min-replicas-to-write makes a master refuse writes unless so many replicas have acknowledged within min-replicas-max-lag seconds. It
-  bounds what can be lost in a failover, and turns the loss of a replica into the loss of writes.
+  min-replicas-to-write makes a master refuse writes unless that many replicas have acknowledged within min-replicas-max-lag seconds. It
+  limits what can be lost in a failover, and turns the loss of a replica into the loss of writes.
   By hand: min_slaves_good_slaves in INFO replication.
 explains:
   - clients/commands-refused
   - traffic/noreplicas
   - config/running-differs-from-file
 evidence:
-  - { source: "connect to {gone:node}", text: "it is down, a replica" }
+  - { source: "connect to {gone:node}", text: "a replica that is down" }
   - { node: node, info: min_slaves_good_slaves }
   - { node: node, config: min-replicas-to-write }
   - { node: node, config: min-replicas-max-lag }
@@ -34,12 +34,12 @@ falsepositives:
 references:
   - "helm/charts#11565"
 fix:
-  - title: "ask for as many replicas as there are"
+  - title: "require only the replicas that exist"
     risk: disruptive
     procedure: lower-min-replicas
   - advice: |
-      Start {gone} again. Bring the missing replicas back, or set up new ones. If they were taken away for good, ask for as many as there are.
-      To take writes at once with fewer copies, knowing that the newest writes may be lost in a failover:
+      Start {gone} again. Bring the missing replicas back, or set up new ones. If they were removed for good, require only those that remain.
+      To accept writes now with fewer copies, knowing that the newest writes may be lost in a failover:
         redis-cli -u redis://{node} CONFIG SET min-replicas-to-write {good}
 tests:
   - name: one is wanted, none is in sync

@@ -1,4 +1,4 @@
-title: A replica can't store the copy that its master sends
+title: A replica can't store the RDB that its master sends
 severity: critical
 applies: ">=3.0"
 key: [replica]
@@ -10,12 +10,12 @@ sql: |
   FROM broken_contact AS c
   LEFT JOIN disk AS d ON d.node = c.origin
   WHERE c.purpose = 'replication' AND c.result = 'no_room'
-message: "{replica:node} gets a full copy from {master:node} and can't write it to its disk"
-impact: "the replica has no data and begins again at once, which costs its master a copy of everything each time"
+message: "{replica:node} gets a full sync from {master:node} and can't write it to its disk"
+impact: "the replica has no data and retries at once, which costs its master a full sync each time"
 explain: |
-  A full copy is first written to a file in the replica's data folder, and loaded from there. If the disk is full, or the folder may not be
-  written, the replica gives up, and asks for the next full copy.
-  By hand: the replica's log speaks of the "DB dump file needed for MASTER <-> REPLICA synchronization".
+  A full sync is first written to a file in the replica's data folder, and loaded from there. If the disk is full, or the folder is not writable,
+  the replica gives up, and requests another full sync.
+  By hand: the replica's log mentions the "DB dump file needed for MASTER <-> REPLICA synchronization".
 explains:
   - replication/link-flapping
   - replication/full-sync-loop
@@ -27,12 +27,12 @@ evidence:
   - { source: "{source}", text: "{text}" }
   - { source: "disk of {folder}", text: "{free_bytes:bytes} free" }
 falsepositives:
-  - "The master cuts the replica off, for its buffer: that is full-sync-loop."
+  - "The master disconnects the replica at its buffer limit: that is full-sync-loop."
 references:
   - "src/replication.c"
 fix:
   - advice: |
-      Make room on the disk of {replica}, or give it another folder (CONFIG SET dir PATH). From 6.0 on a replica can load the copy without a
+      Free space on the disk of {replica}, or give it another folder (CONFIG SET dir PATH). From 6.0 on a replica can load the RDB without a
       file, if it has the memory for both:
         redis-cli -u redis://{replica} CONFIG SET repl-diskless-load on-empty-db
 tests:

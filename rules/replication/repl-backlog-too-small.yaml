@@ -41,7 +41,7 @@ fix:
     run: [CONFIG, SET, repl-backlog-size, "{wanted}"]
     undo: [CONFIG, SET, repl-backlog-size, "{backlog_bytes}"]
     check: { gone_within: 10s }
-  - { title: "keep it over a restart of {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
+  - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
 tests:
   - name: sixteen kilobytes
     given:

@@ -1,4 +1,4 @@
-title: A replica announces itself twice, differently
+title: A replica announces two different addresses
 severity: notice
 applies: ">=5.0"
 for: cluster
@@ -17,7 +17,7 @@ sql: |
   WHERE m.value <> c.value
     AND NOT (c.value IN ('', '0') AND m.value IN (n.host, CAST(n.port AS TEXT)))
 message: "{node:node} has {name} {value}, but {cluster_name} {cluster_value}"
-impact: "the master lists this replica under another address than the cluster does, which confuses tools and people"
+impact: "the master lists this replica under a different address than the cluster does, which confuses tools and people"
 explain: |
   In a cluster a node announces itself by cluster-announce-ip and -port. replica-announce-ip and -port are for replication without a
   cluster; here they change only what the master shows in INFO replication.
@@ -32,15 +32,15 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - title: "let {node} announce one address only"
+  - title: "make {node} announce only one address"
     risk: safe
     on: node
     run: [CONFIG, SET, "{name}", "{cluster_value}"]
     undo: [CONFIG, SET, "{name}", "{value}"]
     check: { gone_within: 10s }
-  - { title: "keep it over a restart of {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
+  - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
   - advice: |
-      Take it out, since the cluster's own setting counts:
+      Remove it, since the cluster's own setting applies:
         redis-cli -u redis://{node} CONFIG SET replica-announce-ip ""
         redis-cli -u redis://{node} CONFIG SET replica-announce-port 0
         redis-cli -u redis://{node} CONFIG REWRITE

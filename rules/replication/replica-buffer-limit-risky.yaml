@@ -10,11 +10,11 @@ sql: |
   FROM output_limit AS o
   JOIN replication AS r ON r.node = o.node
   WHERE o.kind = 'replica' AND o.hard_bytes > 0 AND o.hard_bytes < r.backlog_bytes
-message: "{node:node} cuts replicas off at {limit_bytes:bytes}, but keeps a backlog of {backlog_bytes:bytes}"
-impact: "a replica that is entitled to the backlog is cut off while it gets it, and starts a full sync"
+message: "{node:node} disconnects replicas at {limit_bytes:bytes}, but keeps a backlog of {backlog_bytes:bytes}"
+impact: "a replica is disconnected while it catches up from the backlog, and starts a full sync"
 explain: |
-  client-output-buffer-limit for replicas bounds what waits to be sent to one of them. A replica that comes back gets up to a whole
-  backlog at once. If that exceeds the limit it is cut off and comes back for a full sync, which fills the buffer even more.
+  client-output-buffer-limit for replicas limits the data queued for one of them. A replica that comes back gets up to a whole
+  backlog at once. If that exceeds the limit it is disconnected and comes back for a full sync, which fills the buffer even more.
   By hand: CONFIG GET client-output-buffer-limit and repl-backlog-size.
 explains:
   - replication/link-flapping
@@ -25,7 +25,7 @@ evidence:
   - { node: node, config: client-output-buffer-limit }
   - { node: node, config: repl-backlog-size }
 falsepositives:
-  - "A limit of 0 is not a limit."
+  - "A limit of 0 means no limit."
 references:
   - "redis/redis#11666"
   - "redis/redis#11667"
@@ -36,7 +36,7 @@ fix:
     run: [CONFIG, SET, client-output-buffer-limit, "slave {wanted} {wanted_soft} 60"]
     undo: [CONFIG, SET, client-output-buffer-limit, "slave {limit_bytes} {soft_bytes} {soft_seconds}"]
     check: { gone_within: 10s }
-  - { title: "keep it over a restart of {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
+  - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
   - advice: |
       Set the limit well above the backlog ("slave" instead of "replica" before 5.0):
         redis-cli -u redis://{node} CONFIG SET client-output-buffer-limit "replica 1gb 512mb 120"

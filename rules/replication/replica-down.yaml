@@ -19,8 +19,8 @@ sql: |
       OR (n.state IN ('timed_out', 'unreachable', 'unresolvable') AND m.fail_votes * 2 > m.observers)
     )
   GROUP BY m.node
-message: "{node:node} is down, a replica of {master:node}"
-impact: "there is one copy less; if that was the last replica, nobody can take over from the master"
+message: "{node:node}, a replica of {master:node}, is down"
+impact: "there is one copy fewer; if that was the last replica, nothing can take over from the master"
 explain: |
   A master forgets a replica as soon as its connection ends, so that only Sentinels still know of one that is gone. They never forget
   it by themselves, not even if it was removed for good.
@@ -28,16 +28,16 @@ explain: |
 explains: []
 evidence:
   - { source: "connect to {node:node}", text: "{state}" }
-  - { source: "those who follow or watch it", text: "{fail_votes} of {observers} have lost it" }
+  - { source: "those who follow or watch it", text: "{fail_votes} of {observers} can't reach it" }
 falsepositives:
   - "It was removed for good: then let the Sentinels forget it."
-  - "Out of reach for rcdoctor only, while the others hear from it."
+  - "Unreachable for rcdoctor only, while the others hear from it."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
       Start it on its machine; the end of its log says why it stopped. It syncs by itself.
-      If it is gone for good, let the Sentinels forget it, one after the other, 30 seconds apart:
+      If it is gone for good, make the Sentinels forget it, one at a time, 30 seconds apart:
         redis-cli -u redis://{sentinel} SENTINEL RESET {name}
 tests:
   - name: a Sentinel remembers it

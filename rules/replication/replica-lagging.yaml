@@ -10,15 +10,15 @@ sql: |
   WHERE a.state = 'online' AND a.member = 1
     -- It acknowledges once a second; 64 MB is what a slow link needs some seconds for.
     AND (a.lag_seconds >= 10 OR a.lag_bytes > 67108864)
-message: "{replica:node} is {lag_bytes:bytes} behind {master:node}, its last word {lag_seconds:duration} old"
-impact: "if it takes over now, the writes that it has not got are lost"
+message: "{replica:node} is {lag_bytes:bytes} behind {master:node}, last ACK {lag_seconds:duration} ago"
+impact: "if it takes over now, the writes that it has not received are lost"
 explain: |
-  A replica tells its master once a second how far it has come. This one is silent or far behind, at both looks: it is
+  A replica tells its master once a second what its offset is. This one is silent or far behind, in both samples: it is
   paused (a slow command, a fork, swap), its machine is overloaded, or the network is too slow for the writes.
   By hand: slave0: … offset= and lag= in INFO replication of the master.
 explains: []
 evidence:
-  - { source: "{master:node} INFO replication", text: "{replica}: {lag_bytes} bytes behind, {lag_seconds} s since its last word" }
+  - { source: "{master:node} INFO replication", text: "{replica}: {lag_bytes} bytes behind, {lag_seconds} s since its last ACK" }
 falsepositives:
   - "A full sync is running."
   - "One acknowledgement that came late."
@@ -26,7 +26,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
-      Look at what the replica does: SLOWLOG GET, INFO commandstats, swap and load of its machine, then at the network between the two.
+      Check what the replica is doing: SLOWLOG GET, INFO commandstats, swap and load of its machine, then the network between the two.
 tests:
   - name: silent for half a minute
     given:

@@ -12,9 +12,9 @@ sql: |
   LEFT JOIN config AS i ON i.node = m.node AND i.origin = 'live' AND i.name = 'replica-ignore-maxmemory'
   WHERE m.role = 'replica' AND r.limit_bytes > 0 AND (w.limit_bytes = 0 OR w.limit_bytes > r.limit_bytes)
 message: "{replica:node} has maxmemory {limit_bytes:bytes}, its master {master:node} has {master_limit_bytes:bytes} (0 B: no limit)"
-impact: "when it takes over it evicts keys or refuses writes at once; before 5.0, or with replica-ignore-maxmemory no, it drops keys already now"
+impact: "when it takes over it evicts keys or refuses writes at once; before 5.0, or with replica-ignore-maxmemory no, it already evicts keys"
 explain: |
-  A replica ignores maxmemory (5.0 on) so that it holds the same keys as its master. The limit counts from the moment at which
+  A replica ignores maxmemory (5.0+) so that it holds the same keys as its master. The limit applies as soon as
   it becomes the master. If its limit is smaller than the data, the failover is followed by evictions, or by OOM errors.
   By hand: CONFIG GET maxmemory on both.
 explains:
@@ -30,15 +30,15 @@ references:
   - "redis/redis#3865"
   - "redis/redis#5788"
 fix:
-  - title: "give {replica} the limit of its master"
+  - title: "give {replica} its master's limit"
     risk: safe
     on: replica
     run: [CONFIG, SET, maxmemory, "{master_limit_bytes}"]
     undo: [CONFIG, SET, maxmemory, "{limit_bytes}"]
     check: { gone_within: 10s }
-  - { title: "keep it over a restart of {replica}", risk: safe, on: replica, run: [CONFIG, REWRITE] }
+  - { title: "persist the change on {replica}", risk: safe, on: replica, run: [CONFIG, REWRITE] }
   - advice: |
-      If the machine has the memory, give the replica the limit of its master ({master_limit_bytes} bytes):
+      If the machine has the memory, give the replica its master's limit ({master_limit_bytes} bytes):
         redis-cli -u redis://{replica} CONFIG SET maxmemory {master_limit_bytes}
         redis-cli -u redis://{replica} CONFIG REWRITE
 tests:

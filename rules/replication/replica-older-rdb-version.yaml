@@ -15,7 +15,7 @@ sql: |
     -- From Valkey 9.1 on a master can write for older replicas in their version, so there only the replica's own word counts.
     AND (m.flavour = 'redis' OR m.version_num < 90100 OR e.kind IS NOT NULL)
 message: "{replica:node} ({replica_version}) cannot load what {master:node} ({master_version}) sends: its format is too new"
-impact: "the replica has no copy and can't take over, and it asks for a full copy again and again"
+impact: "the replica has no data and can't take over, and it keeps requesting a full sync"
 explain: |
   A full sync is an RDB, and an RDB has a version: 8 with Redis 4.0, 9 with 5 and 6, 10 with 7.0, 11 with 7.2 and Valkey to 8, 12 with
   7.4 to 8.4, 13 with 8.6, 80 with Valkey 9. A server reads all older ones and no newer one: "Can't handle RDB format version".
@@ -38,7 +38,7 @@ references:
 fix:
   - advice: |
       Upgrade the replica to the version of its master, replicas before masters: {replica} first, then fail over to it, then the old
-      master. There is no way back to an older version with newer data.
+      master. You can't downgrade with newer data.
 tests:
   - name: the master was upgraded first
     given:

@@ -9,7 +9,7 @@ sql: |
   FROM replica_link AS l
   JOIN config AS c ON c.node = l.node AND c.origin = 'live' AND c.name = 'replica-serve-stale-data' AND c.value = 'no'
   WHERE l.status = 'down'
-message: "{replica:node} answers reads with MASTERDOWN as long as {master:node} is out of its reach"
+message: "{replica:node} answers reads with MASTERDOWN while {master:node} is unreachable"
 impact: "clients that read from replicas get errors from this one"
 explain: |
   With replica-serve-stale-data no, a replica whose link is down answers nearly everything with MASTERDOWN instead of
@@ -28,7 +28,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
-      Repair the link. If old values are better than none:
+      Repair the link. If stale values are better than none:
         redis-cli -u redis://{replica} CONFIG SET replica-serve-stale-data yes
 tests:
   - name: the link is down

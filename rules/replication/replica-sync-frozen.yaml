@@ -1,4 +1,4 @@
-title: A full sync has come to a halt
+title: A full sync has stalled
 severity: error
 applies: ">=3.0"
 key: [replica]
@@ -11,8 +11,8 @@ sql: |
   WHERE r.syncing = 1
     -- Half of repl-timeout's default.
     AND r.sync_silent_seconds >= 30
-message: "the full sync of {replica:node} from {master:node} has stood still for {silent_seconds:duration}"
-impact: "the replica has no data until it ends; after repl-timeout it begins again"
+message: "the full sync of {replica:node} from {master:node} has stalled for {silent_seconds:duration}"
+impact: "the replica has no data until it finishes; after repl-timeout it starts over"
 explain: |
   The replica is in the middle of a full sync and gets no more bytes. The master is writing to a slow disk, is frozen, or the
   network between them lets small packets through and drops big ones (MTU).
@@ -24,7 +24,7 @@ evidence:
   - { node: replica, info: master_sync_last_io_seconds_ago }
   - { node: replica, info: master_sync_left_bytes }
 falsepositives:
-  - "A large data set that is on its way: bytes come every second."
+  - "A large data set in transit: bytes arrive every second."
   - "Before the first byte, while the master writes its file."
 references:
   - "redis/redis#13517"

@@ -8,10 +8,10 @@ sql: |
   FROM replication AS r
   WHERE r.role = 'slave' AND r.read_only = 0
 message: "{node:node} is a replica with replica-read-only no"
-impact: "what is written there is in no other copy and vanishes at the next full sync"
+impact: "writes to it exist nowhere else and are lost at the next full sync"
 explain: |
   In cluster mode a replica redirects writes to its master all the same, so this is rarely noticed. Scripts and modules that
-  write past that leave values that only this node has.
+  bypass that leave values that only this node has.
 explains:
   - config/running-differs-from-file
 evidence:
@@ -27,7 +27,7 @@ fix:
     run: [CONFIG, SET, replica-read-only, "yes"]
     undo: [CONFIG, SET, replica-read-only, "no"]
     check: { gone_within: 5s }
-  - { title: "keep it over a restart of {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
+  - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
 tests:
   - name: set on a replica
     given:

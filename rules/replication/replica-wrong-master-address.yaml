@@ -1,4 +1,4 @@
-title: A replica looks for its master at a wrong address
+title: A replica looks for its master at the wrong address
 severity: error
 applies: ">=3.0"
 for: cluster
@@ -14,12 +14,12 @@ sql: |
   JOIN replication AS v ON v.node = l.node AND (v.master_host <> n.host OR v.master_port <> n.port)
   WHERE l.status = 'down' AND l.syncing = 0 AND l.attached IS NOT 1 AND (l.down_seconds >= 10 OR l.down_seconds IS NULL)
 message: "{replica:node} connects to {host}:{port}, but its master answers at {master:node}"
-impact: "replication has stopped, although the master is well and the cluster bus works"
+impact: "replication has stopped, although the master is healthy and the cluster bus works"
 explain: |
   A replica takes its master's address from the cluster's gossip: it is what the master announces. If that is wrong
-  (cluster-announce-ip or -port), or has changed meanwhile, the replica knocks at the wrong door. The bus has its own connections,
+  (cluster-announce-ip or -port), or has changed meanwhile, the replica uses the wrong address. The bus has its own connections,
   so nothing shows in CLUSTER NODES.
-  By hand: master_host and master_port in INFO replication of the replica, beside the address at which the master answers.
+  By hand: master_host and master_port in INFO replication of the replica, versus the address at which the master answers.
 explains:
   - replication/replication-link-down
   - topology/no-replica-can-take-over
@@ -31,19 +31,19 @@ evidence:
   - { node: replica, info: master_port }
   - { node: replica, info: master_link_status }
 falsepositives:
-  - "Behind NAT the nodes know each other by other addresses than rcdoctor: as long as the link is up, nothing is said."
+  - "Behind NAT the nodes know each other by other addresses than rcdoctor: as long as the link is up, nothing is reported."
   - "A full sync is running."
 references:
   - "redis/redis#6811"
   - "bitnami/charts#20395"
 fix:
-  - title: "let {replica} look for its master again"
+  - title: "make {replica} look up its master again"
     risk: disruptive
     on: replica
     run: [CLUSTER, REPLICATE, "{master_id}"]
     check: { gone_within: 30s }
   - advice: |
-      Correct what the master announces ({master}), then let the replica look again:
+      Correct what the master announces ({master}), then make the replica retry:
         redis-cli -u redis://{master} CONFIG GET "cluster-announce-*"
         redis-cli -u redis://{replica} CLUSTER REPLICATE {master_id}
 tests:

@@ -13,7 +13,7 @@ sql: |
   GROUP BY a.node, a.host, a.port
   HAVING COUNT(*) > 1
 message: "{count} replicas of {master:node} announce one address, {address}: Sentinels and clients know only one of them"
-impact: "a copy that nobody sees can't be promoted, and whoever asks for it gets the other one"
+impact: "the hidden replica can't be promoted, and requests for it reach the other one"
 explain: |
   replica-announce-ip and replica-announce-port replace the address under which a master lists a replica. In a configuration file that
   was copied from another machine they name that machine.
@@ -23,12 +23,12 @@ explains:
 evidence:
   - { source: "{master:node} INFO replication", text: "{count} lines with {address}" }
 falsepositives:
-  - "A replica that has just connected again."
+  - "A replica that has just reconnected."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
-      Find the replica that is not at {address}: look at each machine that replicates from here, and give it its own address. It takes effect when it connects again:
+      Find the replica that is not at {address}: look at each machine that replicates from here, and give it its own address. It takes effect when it reconnects:
         redis-cli -u redis://{master} CLIENT LIST TYPE replica
         redis-cli -h REPLICA CONFIG SET replica-announce-ip ""
         redis-cli -h REPLICA CONFIG REWRITE

@@ -11,25 +11,25 @@ sql: |
     CASE
       WHEN c.result = 'timed_out' THEN 'its packets get no answer'
       WHEN c.result = 'refused' THEN 'the connection is refused'
-      WHEN c.result = 'unresponsive' THEN 'the master takes the connection and says nothing'
-      WHEN c.rung = 'tls' THEN 'they do not agree on TLS'
-      WHEN c.result = 'refused_step' THEN 'the master does not know the commands of replication (rename-command)'
+      WHEN c.result = 'unresponsive' THEN 'the master accepts the connection but does not reply'
+      WHEN c.rung = 'tls' THEN 'their TLS settings differ'
+      WHEN c.result = 'refused_step' THEN 'the master does not know the replication commands (rename-command)'
       ELSE 'the link is down'
     END AS how
   FROM broken_contact AS c
   WHERE c.purpose = 'replication' AND c.rung NOT IN ('login', 'rights')
     AND (c.since_seconds >= 10 OR c.since_seconds IS NULL)
 message: "{replica:node} is not connected to its master {master:node}: {how}"
-impact: "its copy grows older; once it is older than cluster-node-timeout x cluster-replica-validity-factor allows, it may not take over"
+impact: "its data goes stale; once it is older than cluster-node-timeout x cluster-replica-validity-factor allows, it may not take over"
 explain: |
   A replica holds one long-lived connection to its master and receives every write through it. Here the connection is
-  gone and the replica is not in the middle of a full sync. It tries again by itself, about once a second or faster, so a
-  link that stays down has a cause that does not pass by itself.
-  Frequent causes: the master is down or frozen, a firewall, a wrong announced address, a full sync that breaks off again
-  and again, or a password. Where rcdoctor has found one, this finding stands below it.
+  gone and the replica is not in the middle of a full sync. It retries by itself, about once a second or faster, so a
+  link that stays down has a persistent cause.
+  Frequent causes: the master is down or frozen, a firewall, a wrong announced address, a full sync that keeps failing,
+  or a password. Where rcdoctor has found one, this finding appears below it.
   By hand: INFO replication on the replica says master_link_status:down, INFO replication on the master does not list the
-  replica, and the replica's log names the reason at each attempt. CLUSTER NODES does not show this: it speaks about the
-  cluster bus, not about replication.
+  replica, and the replica's log names the reason at each attempt. CLUSTER NODES does not show this: it describes the
+  cluster bus, not replication.
 explains:
   - topology/no-replica-can-take-over
   - topology/replica-too-stale-to-fail-over
@@ -45,20 +45,20 @@ evidence:
 falsepositives:
   - "A full sync is running: bytes are moving."
   - "Right after a replica was attached its master lists it as wait_bgsave for some seconds before the first sync."
-  - "The link broke only seconds ago and is being made again."
+  - "The link broke only seconds ago and is reconnecting."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
   - "src/replication.c"
 fix:
   - advice: |
-      Read the reason in the replica's log; CONFIG GET logfile tells where it is:
+      Read the reason in the replica's log; CONFIG GET logfile shows where it is:
         redis-cli -u redis://{replica} CONFIG GET logfile
-      Look where it connects to, then test that very address from the replica's host:
+      Check where it connects to, then test that exact address from the replica's host:
         redis-cli -u redis://{replica} INFO replication
         redis-cli -u redis://{master} PING
-      If the log speaks of "output buffer limits", the full sync breaks off: raise the replica limit on the master, for
+      If the log mentions "output buffer limits", the full sync is aborted: raise the replica limit on the master, for
       example CONFIG SET client-output-buffer-limit "replica 1gb 512mb 120" ("slave" before Redis 5.0).
-      If it speaks of a refused or timed-out connection, open the master's client port for the replica's host.
+      If it mentions a refused or timed-out connection, open the master's client port for the replica's host.
 tests:
   - name: for a minute already
     given:

@@ -9,11 +9,11 @@ sql: |
   LEFT JOIN replica_link AS l ON l.node = t.node AND l.master = t.target AND l.status = 'down'
   WHERE t.user IS NOT NULL AND t.result IN ('unknown_user', 'no_permission') AND l.node IS NULL
   GROUP BY t.node
-message: "{node:node} would log in as {user} at {targets:plural(node)} of its shard, where that is {result}, for example {target:node}"
-impact: "nothing fails yet; after the next failover or reconnection this node's copy stops following"
+message: "{node:node} would log in as {user} to {targets:plural(node)} of its shard, where that is {result}, for example {target:node}"
+impact: "nothing fails yet; after the next failover or reconnection this node stops replicating"
 explain: |
-  masteruser is used only when a replication link is made, so a missing user sleeps until then. Any node of a shard may become
-  the master of the others, so each must have that user, on, with psync, replconf and ping.
+  masteruser is used only when a replication link is made, so a missing user goes unnoticed until then. Any node of a shard may become
+  the master of the others, so each must have that user, enabled, with psync, replconf and ping.
   By hand: ACL GETUSER on each node of the shard.
 explains:
   - auth/acl-not-persisted
@@ -22,7 +22,7 @@ evidence:
   - { source: "{target:node} ACL LIST", text: "{user}: {result}" }
 falsepositives:
   - "The link to that node is down already: that is replication-user-noperm."
-  - "The users of a node could not be read: then nothing is said."
+  - "The users of a node could not be read: then nothing is reported."
 references:
   - "redis/redis#7988"
   - "redis/redis#7144"

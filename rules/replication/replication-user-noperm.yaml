@@ -1,4 +1,4 @@
-title: The user that a replica logs in as is missing, off, or may not replicate
+title: The replication user is missing, disabled, or may not replicate
 severity: critical
 applies: ">=6.0"
 key: [replica]
@@ -11,11 +11,11 @@ sql: |
   FROM broken_contact AS c
   LEFT JOIN config AS u ON u.name = 'masteruser' AND u.node = c.origin AND u.origin = 'live' AND u.value <> ''
   WHERE c.purpose = 'replication' AND c.result IN ('unknown_user', 'user_off', 'no_permission')
-message: "{replica:node} logs in at {master:node} as user {account}, which there {how}"
-impact: "replication has stopped; the copy grows older and can't take over safely"
+message: "{replica:node} logs in to {master:node} as user {account}, which {how} there"
+impact: "replication has stopped; the replica goes stale and can't take over safely"
 explain: |
-  A replica logs in as the ACL user in its masteruser, or as default if that is empty. The user must exist and be on at the
-  master, and be allowed psync, replconf and ping. Who switches the default user off has to give the replicas another one. To a
+  A replica logs in as the ACL user in its masteruser, or as default if that is empty. The user must exist and be enabled on the
+  master, and be allowed psync, replconf and ping. If you disable the default user, give the replicas another one. To a
   replica the master says WRONGPASS in all these cases, as if the password were wrong; its ACL LOG tells them apart.
   By hand: ACL LOG and ACL GETUSER on the master.
 explains:
@@ -43,7 +43,7 @@ fix:
     risk: safe
     procedure: grant-replication
   - advice: |
-      If the default user is off on purpose, create a user for replication and name it on every node: CONFIG SET masteruser NAME.
+      If the default user is disabled on purpose, create a user for replication and set it on every node: CONFIG SET masteruser NAME.
       On every node, since any may become the master, with the password that the replicas have as masterauth:
         redis-cli -u redis://{master} ACL SETUSER {account} on +psync +replconf +ping
         redis-cli -u redis://{master} ACL SAVE         or CONFIG REWRITE where there is no aclfile

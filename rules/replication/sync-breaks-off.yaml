@@ -1,4 +1,4 @@
-title: A replica's syncs end before they are complete
+title: A replica's syncs never complete
 severity: critical
 applies: ">=3.0"
 key: [replica]
@@ -7,13 +7,13 @@ confirm: 2s
 sql: |
   WITH reason(kind, side, rank, why, remedy) AS (
     VALUES
-      ('rdb-version-too-old', 'master', 1, 'it has data (fields of hashes that expire, for example) that do not fit into the format that this replica asks for',
+      ('rdb-version-too-old', 'master', 1, 'it has data (expiring hash fields, for example) that does not fit the format that this replica asks for',
         'Upgrade Valkey 9.1.0, whose replicas ask for an old format with dual-channel replication, or set dual-channel-replication-enabled no on the replica. An older replica needs the version of its master.'),
-      ('disk-full', 'replica', 2, 'the disk of the replica is full', 'Make room on the disk of the replica.'),
-      ('disk-full', 'master', 2, 'the disk of the master is full', 'Make room on the disk of the master, or set repl-diskless-sync yes.'),
-      ('fork-failed', 'master', 3, 'the master can not fork', 'Set vm.overcommit_memory to 1 on the machine of the master, or give it memory.'),
-      ('replica-buffer-overflow', 'master', 4, 'more is written meanwhile than the output buffer for replicas may hold',
-        'Raise client-output-buffer-limit for replicas on the master, or write less for the time of one sync.'),
+      ('disk-full', 'replica', 2, 'the replica''s disk is full', 'Free space on the replica''s disk.'),
+      ('disk-full', 'master', 2, 'the master''s disk is full', 'Free space on the master''s disk, or set repl-diskless-sync yes.'),
+      ('fork-failed', 'master', 3, 'the master cannot fork', 'Set vm.overcommit_memory to 1 on the master''s machine, or add memory.'),
+      ('replica-buffer-overflow', 'master', 4, 'writes during the sync overflow the replica output buffer',
+        'Raise client-output-buffer-limit for replicas on the master, or write less during one sync.'),
       ('sync-timeout', 'master', 5, 'it takes longer than repl-timeout allows', 'Raise repl-timeout on both, and look for a slow disk or network.'),
       ('sync-timeout', 'replica', 5, 'it takes longer than repl-timeout allows', 'Raise repl-timeout on both, and look for a slow disk or network.')
   )
@@ -28,7 +28,7 @@ sql: |
 message: "{replica:node} never finishes its sync with {master:node}: {why}"
 impact: "the shard has no usable copy, and each round costs the master a fork and the network the whole data set"
 explain: |
-  A full sync starts from the beginning whenever it breaks off. Why it does stands in the log of the master or of the replica.
+  A full sync starts over whenever it is interrupted. The reason is in the log of the master or of the replica.
 explains:
   - replication/replication-link-down
   - replication/full-sync-loop
@@ -38,7 +38,7 @@ evidence:
   - { source: "{file}", text: "{text}" }
   - { node: replica, info: master_link_status }
 falsepositives:
-  - "The reason is gone, and the sync that runs now will be complete."
+  - "The reason is gone, and the current sync will complete."
 references:
   - "valkey-io/valkey#4103"
   - "valkey-io/valkey#3044"

@@ -3,10 +3,10 @@ copy-differs:
   message: "{replica:node} 有 {keys:number} 个键，它的主节点 {master:node} 有 {master_keys} 个，而链路正常：{how}"
   impact: 故障转移之后以另一份数据为准：已删除的键会回来，或者有键缺失
   words:
-    it does not know all commands that its master sends (renamed or taken away): 它不认识主节点发来的全部命令（被改名或去掉）
-    it takes writes of its own (replica-read-only no): 它接受自己的写入（replica-read-only no）
-    it drops keys for its own maxmemory (replica-ignore-maxmemory no): 它按自己的 maxmemory 丢弃键（replica-ignore-maxmemory no）
-    a command of its master had no effect there: 主节点的某条命令在那里没有生效
+    it does not know all commands that its master sends (renamed or disabled): 它不认识主节点发来的全部命令（被改名或去掉）
+    it accepts direct writes (replica-read-only no): 它接受自己的写入（replica-read-only no）
+    it evicts keys at its own maxmemory (replica-ignore-maxmemory no): 它按自己的 maxmemory 丢弃键（replica-ignore-maxmemory no）
+    a command from its master had no effect there: 主节点的某条命令在那里没有生效
   explain: "从节点执行主节点发来的命令。它不认识的命令（只在从节点上设置了 rename-command）、不允许执行的命令，或它自己的写入，会让两份数据逐渐不同，直到下一次全量复制才会纠正。手动查看：两边的 DBSIZE；从节点日志中的“This replica is sending an error to its master”。"
   fix:
     - 让它只丢弃主节点丢弃的键，并重新复制全部数据
@@ -27,8 +27,8 @@ full-sync-loop:
   title: 从节点的全量同步一再重新开始
   message: "{replica:node} 无法完成同步：{master:node} 在 {uptime_seconds:duration} 内开始了 {full_syncs:number} 次全量同步，{how}"
   words:
-    and none holds: 没有一次成功
-    and cuts it off in the middle, because client-output-buffer-limit is too small for what is written meanwhile: 并中途断开它，因为 client-output-buffer-limit 容不下期间写入的内容
+    and none lasts: 没有一次成功
+    and disconnects it midway because client-output-buffer-limit is too small for writes during the sync: 并中途断开它，因为 client-output-buffer-limit 容不下期间写入的内容
   impact: 每一轮都要主节点 fork 一次、网络传输全部数据，而分片没有可用的副本
   explain: "全量同步期间，主节点把新的写入都存放在该从节点的输出缓冲区里。一旦超过 client-output-buffer-limit 为从节点规定的上限，主节点就断开它，同步只能从头再来。写入量足够大时，这会没完没了。复制积压缓冲区太小，同步完成之后也会出现同样的情况。手动查看：主节点 INFO stats 中的 sync_full 不断增加，日志里有 “overcoming of output buffer limits”。"
   fix:
@@ -291,9 +291,9 @@ replication-link-down:
   words:
     "its packets get no answer": 它发出的数据包没有应答
     "the connection is refused": 连接被拒绝
-    "the master takes the connection and says nothing": 主节点接受连接却不应答
-    "they do not agree on TLS": 双方的 TLS 不一致
-    "the master does not know the commands of replication (rename-command)": 主节点不认识复制所用的命令（rename-command）
+    "the master accepts the connection but does not reply": 主节点接受连接却不应答
+    "their TLS settings differ": 双方的 TLS 不一致
+    "the master does not know the replication commands (rename-command)": 主节点不认识复制所用的命令（rename-command）
     "the link is down": 连接已断开
   impact: 它的副本越来越旧；一旦超过 cluster-node-timeout × cluster-replica-validity-factor 所允许的时间，就不能接管
   explain: "从节点与主节点之间有一条长连接，所有写入都通过它传来。现在这条连接已断开，而从节点并不在全量同步途中。它会自行重试，大约每秒一次或更频繁；如果一直连不上，说明原因不会自行消失。常见原因：主节点宕机或僵住、防火墙、宣告的地址错误、全量同步一再中断，或者密码问题。如果 rcdoctor 找到了其中之一，本发现会列在它的下面。手动查看：从节点的 INFO replication 显示 master_link_status:down，主节点的 INFO replication 中没有这个从节点，从节点的日志会写明每次尝试失败的原因。CLUSTER NODES 看不出这个问题：它反映的是集群总线，不是复制。"
@@ -352,11 +352,11 @@ sync-breaks-off:
   fix:
     - "{remedy}"
   words:
-    "it has data (fields of hashes that expire, for example) that do not fit into the format that this replica asks for": 主节点有这个从节点所要求的格式无法容纳的数据（例如会过期的哈希字段）
-    "the disk of the replica is full": 从节点的磁盘已满
-    "the disk of the master is full": 主节点的磁盘已满
-    "the master can not fork": 主节点无法 fork
-    "more is written meanwhile than the output buffer for replicas may hold": 期间写入的数据超过了从节点输出缓冲区的上限
+    "it has data (expiring hash fields, for example) that does not fit the format that this replica asks for": 主节点有这个从节点所要求的格式无法容纳的数据（例如会过期的哈希字段）
+    "the replica's disk is full": 从节点的磁盘已满
+    "the master's disk is full": 主节点的磁盘已满
+    "the master cannot fork": 主节点无法 fork
+    "writes during the sync overflow the replica output buffer": 期间写入的数据超过了从节点输出缓冲区的上限
     "it takes longer than repl-timeout allows": 耗时超过了 repl-timeout
 two-masters:
   title: 同一组中有两个服务器接受写入

@@ -1,4 +1,4 @@
-title: Two servers of one group take writes
+title: Two servers in one group accept writes
 severity: error
 applies: ">=3.0"
 for: replication
@@ -13,11 +13,11 @@ sql: |
   JOIN node AS n ON n.node = a.node AND (n.uptime_seconds > 30 OR NOT EXISTS (SELECT 1 FROM sentinel AS s))
   JOIN node AS o ON o.node = b.node
   WHERE b.role = 'master'
-message: "{other:node} was a replica of {master:node} and is a master itself now, while {master:node} still takes writes, too"
-impact: "writes go to both; when one becomes a replica of the other again, its own are thrown away"
+message: "{other:node} was a replica of {master:node} and is now a master, while {master:node} still accepts writes"
+impact: "writes go to both; when one becomes a replica of the other again, its own are discarded"
 explain: |
   {other} was a replica of {master} and continues its history as a master of its own. That is what REPLICAOF NO ONE does, a restart
-  without the line replicaof, or a failover while the old master could not be reached. Sentinels turn an old master into a replica as soon as they reach it.
+  without the replicaof line, or a failover while the old master could not be reached. Sentinels turn an old master into a replica as soon as they reach it.
   By hand: master_replid2 of the one in INFO replication is master_replid of the other.
 explains:
   - sentinel/masters-differ
@@ -27,14 +27,14 @@ evidence:
   - { node: other, info: role }
   - { node: other, info: master_replid2 }
 falsepositives:
-  - "A copy that was taken out on purpose, for a test or a migration."
+  - "A copy that was detached on purpose, for a test or a migration."
   - "A failover a few seconds ago."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
-      If {other} serves another project now, leave both as they are: whoever follows the other loses all of its data.
-      Otherwise decide whose data counts ({keys} keys on {master}, {other_keys} on {other}), save the other's, then let that one follow:
+      If {other} serves another project now, leave both as they are: whichever follows the other loses all of its data.
+      Otherwise decide which data to keep ({keys} keys on {master}, {other_keys} on {other}), save the other's, then make that one a replica:
         redis-cli -u redis://LOSER BGSAVE
         redis-cli -u redis://LOSER REPLICAOF WINNER-IP PORT
 tests:

@@ -27,7 +27,7 @@ references:
   - "redis/redis#14064"
 fix:
   - advice: |
-      Set up new servers with {target} beside the old ones, and copy the data as commands: a tool that reads keys and writes them again, or an
+      Set up new servers with {target} next to the old ones, and copy the data as commands: a tool that reads keys and writes them again, or an
       application that writes to both for a while. An append-only file without RDB preamble (aof-use-rdb-preamble no) can be loaded, too.
 tests:
   - name: from Redis 8.2 to Valkey 9.1

@@ -1,4 +1,4 @@
-title: The new version has a known fault that this upgrade meets
+title: The new version has a known bug that affects this upgrade
 severity: warning
 applies: ">=3.0"
 key: [bug]
@@ -19,9 +19,9 @@ sql: |
       ('redis', 80603, 80603, 999999, 'cluster-announce-ip', '*[g-z]*', 'redis/redis#15183',
         'it refuses to start with a host name in cluster-announce-ip', 'the release after it'),
       ('valkey', 90100, 90100, 999999, 'aclfile', '?*', 'valkey-io/valkey#3915',
-        'ACL SAVE writes alldbs into the aclfile, which older servers refuse, so there is no way back with that file', 'Valkey 9.1.1 or later'),
+        'ACL SAVE writes alldbs into the aclfile, which older servers refuse, so you can''t downgrade with that file', 'Valkey 9.1.1 or later'),
       ('valkey', 90100, 90100, 999999, 'dual-channel-replication-enabled', 'yes', 'valkey-io/valkey#4103',
-        'replicas never finish their sync once fields of hashes expire', 'Valkey 9.1.1 or later')
+        'replicas never finish their sync once hash fields expire', 'Valkey 9.1.1 or later')
   )
   SELECT k.bug AS bug, k.what AS what, k.instead AS instead, u.name AS target, MIN(n.node) AS node, k.setting AS setting, c.value AS value
   FROM upgrade AS u
@@ -30,14 +30,14 @@ sql: |
   JOIN config AS c ON c.name = k.setting AND c.node = n.node AND c.value GLOB k.pattern
   GROUP BY k.bug
 message: "{target}: {what} ({bug})"
-impact: "the upgrade stops half way, or can't be undone"
+impact: "the upgrade stops halfway, or can't be undone"
 explain: |
-  Faults of releases that only show while servers are upgraded. They are listed here by version, with the settings that they need.
+  Bugs in releases that only show while servers are upgraded. They are listed here by version, with the settings that trigger them.
 explains: []
 evidence:
   - { source: "{node} CONFIG GET {setting}", text: "{value}" }
 falsepositives:
-  - "A distribution that carries fixes back without changing the number."
+  - "A distribution that backports fixes without changing the number."
 references:
   - "redis/redis#12761"
   - "redis/redis#13468"
@@ -47,7 +47,7 @@ references:
   - "valkey-io/valkey#4103"
 fix:
   - advice: |
-      Take {instead}.
+      Use {instead}.
 tests:
   - name: an aclfile and Valkey 9.1.0
     given:

@@ -1,4 +1,4 @@
-title: Config files that could not be read may have settings that the new version does not know
+title: Unreadable config files may have settings that the new version does not know
 severity: warning
 applies: ">=3.0"
 key: [target]
@@ -11,15 +11,15 @@ sql: |
   WHERE s.file IS NULL
   GROUP BY u.name
 message: "{target} does not know settings that {nodes:plural(node)} have now: {names}"
-impact: "if they stand in a config file, the new server refuses to start with it"
+impact: "if they are in a config file, the new server refuses to start with it"
 explain: |
-  A running server tells its settings, not whether they come from its config file or are its defaults. The files of these nodes could not be
-  read. With --ssh they are.
+  A running server reports its settings, not whether they come from its config file or are its defaults. The files of these nodes could not be
+  read. With --ssh they can be.
 explains: []
 evidence:
   - { source: "{node} CONFIG GET", text: "{names}" }
 falsepositives:
-  - "The settings have their defaults and stand in no file."
+  - "The settings have their defaults and are not in any file."
 references:
   - "src/config.c"
 fix:

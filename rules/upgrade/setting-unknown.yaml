@@ -12,7 +12,7 @@ message: "{file}:{line}: {target} does not know the setting {name}"
 impact: "the new server refuses to start with this file"
 explain: |
   A server stops at the first setting that it does not know. Redis and Valkey went separate ways after 7.2, so files of newer versions do
-  not fit the other one. What a newer version of the same server has dropped is mostly ignored without a word.
+  not work with the other one. What a newer version of the same server has dropped is mostly ignored silently.
 explains: []
 evidence:
   - { source: "{file}:{line}", text: "{name}" }
@@ -22,7 +22,7 @@ references:
   - "src/config.c"
 fix:
   - advice: |
-      Delete the line before you start the new server. The old one goes on running without it.
+      Delete the line before you start the new server. The old one keeps running without it.
         sed -n {line}p {file}
 tests:
   - name: a setting of Redis 8 on the way to Valkey

@@ -24,8 +24,8 @@ known-bug:
   words:
     "a node may refuse its nodes.conf at its next restart, as long as older ones are in the cluster": 只要集群中还有旧版本的节点，节点下次重启时可能拒绝自己的 nodes.conf
     "it refuses to start with a host name in cluster-announce-ip": cluster-announce-ip 是主机名时拒绝启动
-    "ACL SAVE writes alldbs into the aclfile, which older servers refuse, so there is no way back with that file": ACL SAVE 会在 aclfile 中写入 alldbs，旧服务器拒绝这样的文件，因此无法带着该文件回退
-    "replicas never finish their sync once fields of hashes expire": 一旦有会过期的哈希字段，从节点就永远无法完成同步
+    "ACL SAVE writes alldbs into the aclfile, which older servers refuse, so you can't downgrade with that file": ACL SAVE 会在 aclfile 中写入 alldbs，旧服务器拒绝这样的文件，因此无法带着该文件回退
+    "replicas never finish their sync once hash fields expire": 一旦有会过期的哈希字段，从节点就永远无法完成同步
     "the release after it": 它之后的发行版
     "Redis 7.4.3 or later": Redis 7.4.3 或更高版本
     "Valkey 8.1.3 or later": Valkey 8.1.3 或更高版本

@@ -81,7 +81,8 @@ extension RealClusters {
                 let chinese = try await cluster.doctor(["fix", "--lang", "zh"], environment: password)
                 #expect(chinese.output.contains("即 \(cluster.names[0]) 的 requirepass"), "\(chinese.text)")
                 #expect(
-                    !chinese.output.contains("目的  let") && !chinese.output.contains("keep it over"),
+                    !chinese.output.contains("目的  let") && !chinese.output.contains("keep it over")
+                        && !chinese.output.contains("persist the"),
                     "\(chinese.text)"
                 )
             }

@@ -41,7 +41,7 @@ extension RealClusters {
                 let refused = try await cluster.doctor("scan", cluster.names[0], "--user", "few", password: "fewpw")
                 #expect(refused.exit == 77)
                 #expect(refused.text.contains("lacks rights"), "\(refused.text)")
-                #expect(!refused.text.contains("another password"))
+                #expect(!refused.text.contains("password differs"))
 
                 // The advised line, as it is printed, makes the scan complete.
                 let words = try #require(run.text.split(separator: "\n").first { $0.contains("ACL SETUSER NAME ") })

@@ -111,7 +111,7 @@ extension RealClusters {
                 _ = try await hosts.scan()
                 try await hosts.inject("host-bus-port-taken", 3)
                 let fixed = try await hosts.doctor(["fix", hosts.node(1), "--apply", "--yes"] + hosts.ssh)
-                #expect(fixed.exit == 1 && fixed.output.contains("End that program"), "\(fixed.text)")
+                #expect(fixed.exit == 1 && fixed.output.contains("Stop that program"), "\(fixed.text)")
                 #expect(fixed.output.contains("ps -fp "), "\(fixed.text)")
             }
         }
