@@ -74,17 +74,14 @@ default-user-open-and-exposed:
 known-cve-version:
   title: 服务器版本存在已知漏洞，用户可借此执行任意代码
   message: "{nodes:number} 个节点运行 {flavour} {version}，例如 {node:node}：{what}（{cve}）"
-  impact: 凡是能执行脚本的人（默认就是所有人）都能以服务器用户的身份运行程序
-  explain: "2026 年 7 月，两个项目都修复了一些漏洞，已登录的客户端可以利用它们在服务器中执行自己的代码。Redis 的修复版本是 6.2.23、7.2.15、7.4.10、8.2.8、8.4.5、8.6.5 和 8.8.1；Valkey（CVE-2026-56684 和 CVE-2026-63639）是 7.2.14、8.0.10、8.1.9、9.0.5 和 9.1.1。更旧的版本漏洞更多，例如 CVE-2026-23479 和 CVE-2025-49844。Redis 7.0 和 8.0 已不再发布新版本。仅凭版本号不能断定存在漏洞：发行版修复漏洞时不一定更改版本号，而本规则看不出这一点。"
+  impact: "凡是能连接服务器的人，都有可能以服务器用户的身份运行程序"
+  explain: "该发现列出的是最新的漏洞。Redis 的 CVE-2026-81934 是 TLS 连接处理中的释放后使用问题；Valkey 的 CVE-2026-63639 位于流的加载过程，GHSA-fq2f-crmw-q97r 位于 Lua 调试器。更旧的版本漏洞更多，例如 CVE-2026-56684、-23479、-25243、-23631、-21863 和 CVE-2025-49844。Redis 7.0 和 8.0 已不再发布新版本。发行版修复漏洞时不会更改版本号。rcdoctor 会读取本机（使用 --ssh 时还包括其他机器）软件包的变更日志（dpkg、rpm），如果运行中的服务器已包含修复，则不会报告。"
   fix:
     - |
-      升级到 {flavour} {fixed} 或更高版本，先升从节点。在此之前，在所有节点上收回不需要脚本和函数的用户的相应权限（6.0 起），以 default 用户为例：
-      >
-      撤销：把 - 换成 +。服务器程序是 {executable}：如果它来自发行版，看看该软件包是否已修复：
+      升级到 {flavour} {fixed} 或更高版本，步骤见 rcdoctor upgrade。服务器程序是 {executable}。如果它来自发行版，请更新软件包并重启服务器。检查软件包是否已修复：
       >
   words:
-    "vulnerabilities fixed on 24 July 2026": 2026 年 7 月 24 日修复的漏洞
-    "an authenticated client can take over the server": 已登录的客户端可以控制服务器
+    "an attacker may be able to crash or take over the server": "攻击者可能使服务器崩溃或控制服务器"
 password-differs-between-nodes:
   title: 某个节点的密码与其他节点不同
   message: "{node:node} {difference}"
