@@ -11,11 +11,11 @@ sql: |
   JOIN node AS s ON s.node = m.node
   -- It counts from its own start, as it does for one that it has never heard.
   WHERE m.down = 1 AND m.replicas = 0 AND m.ok_reply_age_ms + 5000 > s.uptime_seconds * 1000
-message: "{node:node} watches {master:node} as {name}; since it was started nobody has answered there"
-impact: "clients that ask it for the master get an address where none is, and it takes no part in a failover of the real one"
+message: "{node:node} watches {master:node} as {name}; nothing has answered there since it started"
+impact: "clients that ask it for the master get an address with no master, and it takes no part in a failover of the real one"
 explain: |
-  A Sentinel keeps the address that it was given with sentinel monitor until a failover that it hears of changes it. One that never
-  reached a master knows no replicas and no other Sentinels either: a typing error, an old address, or a firewall.
+  A Sentinel keeps the address that it was given with sentinel monitor until it learns of a failover. One that never
+  reached a master knows no replicas and no other Sentinels either: a typo, an old address, or a firewall.
   By hand: SENTINEL MASTER NAME shows num-slaves 0 and s_down.
 explains:
   - sentinel/masters-differ

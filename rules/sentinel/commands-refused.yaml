@@ -1,4 +1,4 @@
-title: A server refuses what Sentinels have to do
+title: A server refuses commands that Sentinels need
 severity: error
 applies: ">=3.0"
 for: replication
@@ -27,8 +27,8 @@ sql: |
     l.rights AS rights, g.command AS command,
     CASE WHEN g.node IS NOT NULL THEN 'it has no ' || g.commands || ' (rename-command)'
       ELSE 'their user ' || l.user || ' lacks ' || l.rights END AS how,
-    CASE WHEN g.node IS NULL AND l.rights = 'allchannels' THEN 'they do not hear of each other, and can agree on no failover'
-      ELSE 'they can''t make a replica the master: each failover is given up' END AS effect,
+    CASE WHEN g.node IS NULL AND l.rights = 'allchannels' THEN 'they can''t discover each other or agree on a failover'
+      ELSE 'they can''t promote a replica: every failover is aborted' END AS effect,
     CASE WHEN g.node IS NULL THEN n.node END AS acl_on, g.node AS renamed_on
   FROM node AS n
   LEFT JOIN gone AS g ON g.node = n.node
@@ -39,13 +39,13 @@ sql: |
   LEFT JOIN member AS b ON b.node = n.node
   WHERE l.node IS NOT NULL OR (g.node IS NOT NULL AND (v.node IS NOT NULL OR m.node IS NOT NULL OR r.node IS NOT NULL))
   GROUP BY n.node
-message: "{server:node} refuses what Sentinels have to do: {how}"
+message: "{server:node} refuses commands that Sentinels need: {how}"
 impact: "{effect}"
 explain: |
   To promote a replica, a Sentinel sends MULTI, SLAVEOF NO ONE, CONFIG REWRITE, CLIENT KILL and EXEC; if one of them is refused,
-  nothing happens. Sentinels find each other through the channel __sentinel__:hello of the servers; from Redis 7.0 on a new user may use
-  no channel unless it is told so.
-  By hand: ACL GETUSER, ACL LOG and COMMAND INFO SLAVEOF on the server; "-failover-abort-slave-timeout" in the log of a Sentinel.
+  nothing happens. Sentinels find each other through the channel __sentinel__:hello of the servers; since Redis 7.0 a new user has no
+  channel access by default.
+  By hand: ACL GETUSER, ACL LOG and COMMAND INFO SLAVEOF on the server; "-failover-abort-slave-timeout" in a Sentinel's log.
 explains:
   - clients/rights-missing
   - auth/renamed-commands
@@ -66,10 +66,10 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      Give the user what Sentinels need, on the master and on each replica, and keep it:
+      Give the user what Sentinels need, on the master and on each replica, and save it:
         redis-cli -u redis://{acl_on} ACL SETUSER {user} {rights}
         redis-cli -u redis://{acl_on} CONFIG REWRITE          or ACL SAVE where there is an aclfile
-      Take the rename-command lines out of the configuration file of {renamed_on} and restart it, replicas first. If the master of {renamed_on} is down now, delete the replicaof line of one replica, and of one only: it starts as the master.
+      Remove the rename-command lines from the configuration file of {renamed_on} and restart it, replicas first. If the master of {renamed_on} is down now, delete the replicaof line of exactly one replica: it starts as the master.
       Or tell each Sentinel the new name of each command, if it has one:
         redis-cli -u redis://SENTINEL SENTINEL SET {name} rename-command {command} NEW-NAME
 tests:

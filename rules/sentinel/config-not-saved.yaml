@@ -6,8 +6,8 @@ key: [node]
 subjects: { node: node, master: about }
 sql: |
   SELECT l.node AS node, l.text AS text, f.file AS file, MIN(m.master) AS master,
-    CASE WHEN s.node IS NULL THEN 'after a restart it is what the file says: a former master comes back as one, or a new one as a replica'
-      ELSE 'after a restart it sends clients to an old master, and has forgotten the votes that it gave' END AS effect,
+    CASE WHEN s.node IS NULL THEN 'a restart restores its old role: a former master comes back as a master, or a new one as a replica'
+      ELSE 'after a restart it sends clients to an old master, and has forgotten its votes' END AS effect,
     s.node AS sentinel, CASE WHEN s.node IS NULL THEN l.node END AS server
   FROM log_event AS l
   LEFT JOIN sentinel AS s ON s.node = l.node
@@ -18,12 +18,12 @@ sql: |
     AND (s.node IS NOT NULL OR EXISTS (SELECT 1 FROM sentinel_master AS w WHERE w.master = l.node)
       OR EXISTS (SELECT 1 FROM sentinel_replica AS r WHERE r.replica = l.node))
   GROUP BY l.node
-message: "{node:node} can't write its configuration file, in which it keeps who is master"
+message: "{node:node} can't write its configuration file, where it records who is master"
 impact: "{effect}"
 explain: |
-  A Sentinel keeps in its configuration file who the master is, whom it knows, and for which epoch it has voted. At a failover it lets the
-  servers write down their new roles, too (CONFIG REWRITE). For that they need the right to write into the folder. A ConfigMap of
-  Kubernetes and a file below /etc that belongs to root are the usual obstacles.
+  A Sentinel records in its configuration file who the master is, whom it knows, and for which epoch it has voted. During a failover it
+  makes the servers save their new roles, too (CONFIG REWRITE). For that they need write access to the folder. A Kubernetes
+  ConfigMap and a root-owned file under /etc are the usual obstacles.
   By hand: "was not able to save the new configuration on disk" or "CONFIG REWRITE failed" in the log.
 explains: []
 evidence:
@@ -34,9 +34,9 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      Let its user write the file and its folder; where that is not possible, as in a ConfigMap, start it from a copy in a folder that it may write:
+      Let its user write the file and its folder; where that is not possible, as in a ConfigMap, start it from a copy in a writable folder:
         ls -ld {file} $(dirname {file})
-      Then let it write:
+      Then save the file:
         redis-cli -u redis://{sentinel} SENTINEL FLUSHCONFIG
         redis-cli -u redis://{server} CONFIG REWRITE
 tests:

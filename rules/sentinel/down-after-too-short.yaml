@@ -1,4 +1,4 @@
-title: Sentinels take a busy master for dead
+title: Sentinels consider a busy master down
 severity: error
 applies: ">=3.0"
 key: [name]
@@ -21,18 +21,18 @@ sql: |
   SELECT m.name AS name, m.master AS master, MIN(m.node) AS node, m.down_after_ms AS down_after_ms, p.node AS server, p.command AS command,
     MAX(p.ms) AS pause_ms, MAX(5000, MAX(p.ms) * 3) AS wanted_ms, REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') AS nodes,
     MAX(h.times) AS times, CASE WHEN MAX(h.times) > 0 THEN MAX(h.times) || ' failovers within ten minutes, and each loses writes'
-      ELSE 'each such command may cause a failover without need, which loses writes' END AS effect
+      ELSE 'each such command may cause an unnecessary failover, which loses writes' END AS effect
   FROM sentinel_master AS m
   JOIN watched AS w ON w.node = m.node AND w.name = m.name
   JOIN pause AS p ON p.node = w.server AND p.ms > m.down_after_ms
   LEFT JOIN happened AS h ON h.node = m.node
   GROUP BY m.name
-message: "Sentinels take the master of {name} for dead after {down_after_ms:number} ms, but {command} keeps {server:node} busy for {pause_ms:number} ms"
+message: "Sentinels consider the master of {name} down after {down_after_ms:number} ms, but {command} keeps {server:node} busy for {pause_ms:number} ms"
 impact: "{effect}"
 explain: |
-  A server works on one command at a time and answers no PING meanwhile. If that lasts longer than down-after-milliseconds, the
+  A server runs one command at a time and answers no PING meanwhile. If that lasts longer than down-after-milliseconds, the
   Sentinels agree that the master is down, and promote a replica, although nothing is broken.
-  By hand: SLOWLOG GET on the servers; "+sdown" and "+switch-master" in the log of a Sentinel.
+  By hand: SLOWLOG GET on the servers; "+sdown" and "+switch-master" in a Sentinel's log.
 explains:
   - clients/slow-commands
   - clients/event-loop-blocked
@@ -56,7 +56,7 @@ fix:
   - advice: |
       Give the master more time, on all Sentinels:
         for s in {nodes}; do redis-cli -u redis://$s SENTINEL SET {name} down-after-milliseconds {wanted_ms}; done
-      Then split the long command into short ones. Who sends it:
+      Then split the long command into short ones. See who sends it:
         redis-cli -u redis://{server} SLOWLOG GET 20
 tests:
   - name: a script of two seconds, and half a second of patience

@@ -7,7 +7,7 @@ confirm: 2s
 sql: |
   SELECT m.name AS name, m.master AS master, MIN(m.node) AS node, MAX(m.down_ms) / 1000 AS seconds, MAX(l.text) AS text,
     MAX(m.failover_timeout_ms) / 500 AS pause_seconds, CASE WHEN MAX(m.failover_timeout_ms) > 180000 THEN MIN(m.node) END AS impatient,
-    CASE WHEN MAX(l.text) LIKE '%no-good-slave%' THEN 'no replica may be promoted'
+    CASE WHEN MAX(l.text) LIKE '%no-good-slave%' THEN 'no replica can be promoted'
       WHEN MAX(l.text) LIKE '%slave-timeout%' THEN 'the replica did not become a master when it was told to'
       WHEN MAX(l.text) LIKE '%not-elected%' THEN 'no Sentinel got the votes of a majority'
       ELSE 'their logs say why' END AS why,
@@ -17,7 +17,7 @@ sql: |
   -- A failover takes a few seconds.
   WHERE m.agreed_down = 1 AND m.down_ms > 10000 + m.down_after_ms / 10
   GROUP BY m.name, m.master
-message: "the Sentinels have agreed for {seconds:duration} that {master:node} is down, and have not replaced it: {why}; they try again only after {pause_seconds:duration}"
+message: "the Sentinels have agreed for {seconds:duration} that {master:node} is down, and have not replaced it: {why}; they retry only after {pause_seconds:duration}"
 impact: "nothing can be written to {name}"
 explain: |
   One Sentinel is elected, picks a replica, and tells it to become the master. If a step fails it gives up, and the next attempt
@@ -29,14 +29,14 @@ evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "o_down" }
   - { source: "{node:node} log", text: "{text}" }
 falsepositives:
-  - "A failover that is under way: it is looked at twice."
+  - "A failover in progress: it is checked twice."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      Let them try again at once:
+      Make them retry now:
         redis-cli -u redis://{node} SENTINEL FAILOVER {name}
-      Wait less between two attempts, on each Sentinel:
+      Shorten the retry delay on each Sentinel:
         redis-cli -u redis://{impatient} SENTINEL SET {name} failover-timeout 60000
       If that fails, too, promote a replica by hand; the Sentinels notice it:
         redis-cli -u redis://{replica} REPLICAOF NO ONE

@@ -1,4 +1,4 @@
-title: Sentinels change the master again and again
+title: Sentinels fail over repeatedly
 severity: error
 applies: ">=3.0"
 key: [master]
@@ -10,23 +10,23 @@ sql: |
   WHERE l.kind = 'sentinel-failover' AND l.age_seconds < 600 AND l.recent_count >= 3
   GROUP BY m.master
 message: "the master of {name} has changed {times} times within ten minutes"
-impact: "each failover costs some seconds without service, and the writes that were not replicated yet"
+impact: "each failover costs a few seconds of downtime and the writes that were not replicated yet"
 explain: |
-  When failovers follow one another, something makes healthy servers look dead: pauses (slow commands, fork, swapping, a virtual machine that
-  is moved) longer than down-after-milliseconds, or a network that loses packets. Or a script orders them.
-  By hand: grep -e +sdown -e +switch-master in the log of a Sentinel.
+  When failovers keep happening, something makes healthy servers look dead: pauses (slow commands, fork, swapping, a virtual machine that
+  is migrated) longer than down-after-milliseconds, or a network that loses packets. Or a script triggers them.
+  By hand: grep -e +sdown -e +switch-master in a Sentinel's log.
 explains:
   - replication/two-masters
   - clients/writes-to-replica
 evidence:
   - { source: "{node:node} log", text: "{text}" }
 falsepositives:
-  - "A planned restart of all servers, one after the other."
+  - "A planned restart of all servers, one at a time."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      See what each one began with, and look at that server's pauses:
+      See what triggered each one, and look at that server's pauses:
         grep -e +sdown -e +switch-master LOGFILE
         redis-cli -u redis://{master} LATENCY LATEST
       Give the servers more time, on each Sentinel ({down_after_ms} ms now):

@@ -41,7 +41,7 @@ sql: |
     REPLACE(GROUP_CONCAT(DISTINCT s.node), ',', ' ') AS nodes,
     CASE WHEN MIN(s.role) = 'master' AND MIN(u.user) IS NULL THEN s.server END AS teach, CASE WHEN MIN(s.role) = 'replica' THEN s.server END AS odd,
     NULL AS unseen, MIN(u.user) AS user, CASE WHEN MIN(u.user) IS NOT NULL THEN s.server END AS poorer,
-    CASE WHEN MIN(u.user) IS NULL THEN 'the password is wrong, or rights are missing' ELSE 'their user does not exist there' END AS why
+    CASE WHEN MIN(u.user) IS NULL THEN 'the password is wrong, or permissions are missing' ELSE 'their user does not exist there' END AS why
   FROM refused AS s
   JOIN node AS n ON n.node = s.server AND n.state IN ('answered', 'no_password', 'wrong_password') AND n.auth_required = 1
   LEFT JOIN persistence AS p ON p.node = s.server
@@ -55,7 +55,7 @@ sql: |
   UNION ALL
   SELECT n.node, NULL, n.node, 'master', COUNT(DISTINCT c.host), MIN(c.host), NULL, NULL, NULL, NULL,
     CASE WHEN MIN(u.user) IS NULL THEN MIN(c.host) END, MIN(u.user), CASE WHEN MIN(u.user) IS NOT NULL THEN n.node END,
-    CASE WHEN MIN(u.user) IS NULL THEN 'the password is wrong, or rights are missing' ELSE 'their user does not exist there' END
+    CASE WHEN MIN(u.user) IS NULL THEN 'the password is wrong, or permissions are missing' ELSE 'their user does not exist there' END
   FROM asked AS a
   JOIN node AS n ON n.node = a.node AND n.role = 'master' AND n.auth_required = 1
   JOIN client AS c ON c.node = a.node AND c.command IN ('publish', 'subscribe', 'info') AND c.subscriptions = 0 AND c.own IS NOT 1
@@ -63,12 +63,12 @@ sql: |
   WHERE NOT EXISTS (SELECT 1 FROM sentinel AS s)
   GROUP BY n.node
 message: "{sentinels:plural(Sentinel)} can't log in to {server:node}, a {role}, for example {node:node}: {why}"
-impact: "they take a healthy server for dead: failovers without need, or none when it counts"
+impact: "they consider a healthy server down: unnecessary failovers, or none when one is needed"
 explain: |
-  A Sentinel logs in with sentinel auth-pass, and from Redis 6.2 on with sentinel auth-user. Without them, or with an old password,
+  A Sentinel logs in with sentinel auth-pass, and since Redis 6.2 with sentinel auth-user. Without them, or with an old password,
   every PING is answered with NOAUTH, and after down-after-milliseconds the server counts as down. It has to be the same password on
   the master and all replicas, because roles change.
-  By hand: SENTINEL MASTER NAME shows a young last-ping-reply and an old last-ok-ping-reply; ACL LOG on the server names the user.
+  By hand: SENTINEL MASTER NAME shows a recent last-ping-reply and an old last-ok-ping-reply; ACL LOG on the server names the user.
 explains:
   - sentinel/sentinels-unaware
   - sentinel/quorum-unreachable
@@ -82,7 +82,7 @@ evidence:
   - { source: "{poorer:node} ACL LOG and ACL LIST", text: "user {user} is refused, and not in the list" }
   - { source: "{node:node} SENTINEL MASTERS and REPLICAS", text: "the last PONG is {seconds} s old, the last answer younger" }
 falsepositives:
-  - "A server that loads its data, or a replica without its master, says so and counts as alive."
+  - "A server that is loading data, or a replica without its master, says so and counts as alive."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
@@ -90,7 +90,7 @@ fix:
     risk: safe
     procedure: tell-sentinels
   - advice: |
-      Make the user again, on the master and all replicas, with the password that the Sentinels have, and keep it:
+      Recreate the user on the master and all replicas, with the password that the Sentinels have, and save it:
         redis-cli -u redis://{poorer} ACL SETUSER {user} on '>PASSWORD' allchannels +multi +slaveof +ping +exec +subscribe '+config|rewrite' +role +publish +info '+client|setname' '+client|kill' '+script|kill'
         redis-cli -u redis://{poorer} CONFIG REWRITE          or ACL SAVE where there is an aclfile
       Tell each Sentinel the password of {teach}; it writes it into its own configuration file:
@@ -98,7 +98,7 @@ fix:
       Tell each Sentinel the password, on its own machine or from here if its port is open; "SENTINEL MASTERS" shows the name:
         redis-cli -h {unseen} -p 26379 SENTINEL SET NAME auth-pass PASSWORD
       Where the default user of {teach} may not log in, set auth-user in the same way.
-      Sentinels have one password for the master and its replicas, so give {odd} that of its master:
+      Sentinels have one password for the master and its replicas, so give {odd} its master's:
         redis-cli -u redis://{odd} CONFIG SET masterauth PASSWORD
         redis-cli -u redis://{odd} CONFIG SET requirepass PASSWORD
         redis-cli -u redis://{odd} CONFIG REWRITE

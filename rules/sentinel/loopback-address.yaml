@@ -13,7 +13,7 @@ sql: |
 message: "{node:node} tells clients that the master of {name} is {host}:{port}, which is each client's own machine"
 impact: "clients elsewhere find no master; other Sentinels and replicas can't follow it either"
 explain: |
-  A Sentinel gives clients the very address that it was set up with. sentinel monitor with a loopback address works only where all
+  A Sentinel gives clients the exact address that it was set up with. sentinel monitor with a loopback address works only where all
   servers, Sentinels and clients share a machine.
   By hand: SENTINEL GET-MASTER-ADDR-BY-NAME NAME.
 explains:
@@ -28,12 +28,12 @@ evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "ip {host}" }
   - { source: "elsewhere", text: "{other}" }
 falsepositives:
-  - "All on one machine: then nothing is said."
+  - "All on one machine: then nothing is reported."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      Set it up again with the address that everybody reaches:
+      Set it up again with an address that all can reach:
         redis-cli -u redis://{node} SENTINEL REMOVE {name}
         redis-cli -u redis://{node} SENTINEL MONITOR {name} REAL-IP {port} QUORUM
 tests:

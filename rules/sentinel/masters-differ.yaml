@@ -11,11 +11,11 @@ sql: |
   FROM sentinel_master AS a
   GROUP BY a.name
   HAVING COUNT(DISTINCT a.master) > 1
-message: "the Sentinels disagree who is the master of {name}: {views}"
-impact: "clients are sent to the one or the other, and what they write to the wrong one is lost"
+message: "the Sentinels disagree on who is the master of {name}: {views}"
+impact: "clients are sent to either server, and writes to the wrong one are lost"
 explain: |
   A Sentinel hears of a failover from the others and follows the higher config epoch within seconds. One that keeps another address
-  was set up with it (sentinel monitor names a server that is none of this group), or it can't hear the others.
+  was set up with it (sentinel monitor names a server that is not in this group), or it can't hear the others.
   By hand: SENTINEL GET-MASTER-ADDR-BY-NAME NAME on each.
 explains:
   - sentinel/sentinels-unaware
@@ -27,7 +27,7 @@ explains:
 evidence:
   - { source: "SENTINEL MASTERS", text: "{views}" }
 falsepositives:
-  - "A failover that is under way: it is looked at twice."
+  - "A failover in progress: it is checked twice."
   - "Two groups of servers that were scanned together and share a name."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"

@@ -1,4 +1,4 @@
-title: No replica may be promoted
+title: No replica can be promoted
 severity: warning
 applies: ">=3.0"
 key: [name]
@@ -15,12 +15,12 @@ sql: |
   -- What kept a replica from its master while that lived; the master can't be asked any more.
   obstacle(kind, words, cure) AS (
     VALUES
-      ('master-refuses-password', 'their copies are too old: it refused the password in their masterauth', 'masterauth PASSWORD'),
-      ('master-has-no-password', 'their copies are too old: it had no password, and they sent one', 'masterauth ""'),
-      ('master-wants-password', 'their copies are too old: it required a password, and they have no masterauth', 'masterauth PASSWORD'),
-      ('master-denies-user', 'their copies are too old: their user had no right to replicate', NULL),
-      ('master-is-protected', 'their copies are too old: its protected mode kept them out', NULL),
-      ('rdb-version-too-new', 'their copies are too old: they can''t read the data of its newer version', NULL)
+      ('master-refuses-password', 'their data is stale: it refused the password in their masterauth', 'masterauth PASSWORD'),
+      ('master-has-no-password', 'their data is stale: it had no password, and they sent one', 'masterauth ""'),
+      ('master-wants-password', 'their data is stale: it required a password, and they have no masterauth', 'masterauth PASSWORD'),
+      ('master-denies-user', 'their data is stale: their user had no permission to replicate', NULL),
+      ('master-is-protected', 'their data is stale: its protected mode blocked them', NULL),
+      ('rdb-version-too-new', 'their data is stale: they can''t read the data of its newer version', NULL)
   ),
   kept AS (
     SELECT l.node AS replica, o.words AS words, o.cure AS cure, l.text AS text, l.file AS file, MIN(l.age_seconds) AS age_seconds
@@ -30,11 +30,11 @@ sql: |
     GROUP BY l.node
   )
   SELECT m.name AS name, m.master AS master, MIN(m.node) AS node, COUNT(DISTINCT r.replica) AS replicas, MIN(r.replica) AS replica,
-    CASE WHEN COUNT(r.replica) = 0 AND MAX(p.replicas) > 0 AND MAX(m.down) = 0 THEN 'those that are connected are not announced (replica-announced no)'
+    CASE WHEN COUNT(r.replica) = 0 AND MAX(p.replicas) > 0 AND MAX(m.down) = 0 THEN 'the connected ones are not announced (replica-announced no)'
       WHEN COUNT(r.replica) = 0 THEN 'it has none'
       WHEN MAX(r.priority) = 0 THEN 'replica-priority is 0 on all of them'
-      WHEN MAX(CASE WHEN r.down = 0 THEN r.priority END) = 0 THEN 'those that run have replica-priority 0'
-      WHEN MIN(r.stale) = 1 THEN COALESCE(MAX(k.words), 'all of them lost it long before, and their copies are too old')
+      WHEN MAX(CASE WHEN r.down = 0 THEN r.priority END) = 0 THEN 'the running ones have replica-priority 0'
+      WHEN MIN(r.stale) = 1 THEN COALESCE(MAX(k.words), 'all of them lost their link long before, and their data is stale')
       ELSE 'each is down, without its data, or has replica-priority 0' END AS why,
     MIN(CASE WHEN r.priority = 0 AND r.down = 0 THEN r.replica END) AS never,
     MIN(CASE WHEN r.stale = 1 AND r.down = 0 THEN r.replica END) AS stale,
@@ -51,9 +51,9 @@ sql: |
     AND NOT (COUNT(r.replica) = 0 AND COALESCE((SELECT y.policy FROM memory AS y WHERE y.node = m.master), '') LIKE 'allkeys%')
     AND COALESCE(MIN(r.down), 0) = 0
 message: "the Sentinels have no replica of {name} that could take over from {master:node}: {why}"
-impact: "if the master dies, it stays dead until it comes back by itself"
+impact: "if the master dies, it stays down until it comes back by itself"
 explain: |
-  Sentinels promote a replica that answers, whose link to the master was up lately, and whose replica-priority is not 0: that value
+  Sentinels promote a replica that answers, whose link to the master was up recently, and whose replica-priority is not 0: that value
   means "never". It is meant for a copy elsewhere, and easily copied to all replicas with a configuration file.
   By hand: SENTINEL REPLICAS NAME shows slave-priority, flags and master-link-status.
 explains:
@@ -81,7 +81,7 @@ fix:
         redis-cli -u redis://{puzzle} INFO replication
       If the master is lost for good, promote a replica by hand, with its old data:
         redis-cli -u redis://{stale} REPLICAOF NO ONE
-      A master without replicas gets one by REPLICAOF on an empty server.
+      If the master has no replicas, add one with REPLICAOF on an empty server.
 tests:
   - name: priority 0 everywhere
     given:
@@ -107,7 +107,7 @@ tests:
       sentinel_replica:
         - { node: "h:26379", name: main, replica: "h:2", down: 1, link_status: err, priority: 100 }
         - { node: "h:26379", name: main, replica: "h:3", down: 0, link_status: err, priority: 0 }
-    expect: [{ name: main, replicas: 2, why: those that run have replica-priority 0, never: "h:3" }]
+    expect: [{ name: main, replicas: 2, why: the running ones have replica-priority 0, never: "h:3" }]
   - name: one never, one lost its master long ago
     given:
       sentinel_master: [{ node: "h:26379", name: main, master: "h:1", down: 0, down_after_ms: 5000 }]
@@ -132,18 +132,18 @@ tests:
     given:
       sentinel_master: [{ node: "h:26379", name: main, master: "h:1", down: 1, down_ms: 100000, down_after_ms: 5000 }]
       sentinel_replica: [{ node: "h:26379", name: main, replica: "h:2", down: 0, link_status: err, link_down_ms: 3700000, priority: 100 }]
-    expect: [{ name: main, why: "all of them lost it long before, and their copies are too old", stale: "h:2", puzzle: "h:2", never: null }]
+    expect: [{ name: main, why: "all of them lost their link long before, and their data is stale", stale: "h:2", puzzle: "h:2", never: null }]
   - name: the link had been down for a wrong password when the master died
     given:
       sentinel_master: [{ node: "h:26379", name: main, master: "h:1", down: 1, down_ms: 100000, down_after_ms: 5000 }]
       sentinel_replica: [{ node: "h:26379", name: main, replica: "h:2", down: 0, link_status: err, link_down_ms: 3700000, priority: 100 }]
       log_event: [{ node: "h:2", file: /l, kind: master-refuses-password, count: 99, age_seconds: 110, text: "Unable to AUTH to MASTER: -WRONGPASS" }]
-    expect: [{ why: "their copies are too old: it refused the password in their masterauth", shut_out: "h:2", cure: masterauth PASSWORD, puzzle: null }]
+    expect: [{ why: "their data is stale: it refused the password in their masterauth", shut_out: "h:2", cure: masterauth PASSWORD, puzzle: null }]
   - name: a replica that is not announced
     given:
       sentinel_master: [{ node: "h:26379", name: main, master: "h:1", down: 0 }]
       replication: [{ node: "h:1", role: master, replicas: 1 }]
-    expect: [{ name: main, why: those that are connected are not announced (replica-announced no) }]
+    expect: [{ name: main, why: the connected ones are not announced (replica-announced no) }]
   - name: the replica of another group, and of another Sentinel, is of no use here
     given:
       sentinel_master: [{ node: "h:26379", name: main, master: "h:1", down: 0 }]

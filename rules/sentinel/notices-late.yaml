@@ -1,4 +1,4 @@
-title: Sentinels notice a dead master late
+title: Sentinels are slow to detect a dead master
 severity: warning
 applies: ">=3.0"
 key: [name]
@@ -6,15 +6,15 @@ subjects: { master: shard }
 sql: |
   SELECT m.name AS name, m.master AS master, MIN(m.node) AS node, MAX(m.down_after_ms) / 1000 AS seconds, n.state AS state,
     REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') AS nodes,
-    CASE WHEN n.state = 'refused' THEN 'it is down now, and they still wait' ELSE 'nothing can be written for so long' END AS effect
+    CASE WHEN n.state = 'refused' THEN 'it is down now, and they are still waiting' ELSE 'nothing can be written for that long' END AS effect
   FROM sentinel_master AS m
   LEFT JOIN node AS n ON n.node = m.master
   WHERE m.down_after_ms > 120000 OR (m.down_after_ms > 30000 AND n.state = 'refused' AND m.down = 0)
   GROUP BY m.name, m.master
-message: "the Sentinels of {name} take {master:node} for dead only after {seconds:duration} of silence"
+message: "the Sentinels of {name} consider {master:node} down only after {seconds:duration} of silence"
 impact: "{effect}"
 explain: |
-  down-after-milliseconds is the time without an answer after which a server counts as down; the default is 30 seconds, and many use 5.
+  down-after-milliseconds is the time without a reply after which a server counts as down; the default is 30 seconds, and many use 5.
   By hand: SENTINEL MASTER NAME.
 explains:
   - replication/master-down
@@ -37,7 +37,7 @@ tests:
     given:
       node: [{ node: "h:1", state: refused }]
       sentinel_master: [{ node: "h:26379", name: main, master: "h:1", down_after_ms: 60000, down: 0 }]
-    expect: [{ name: main, effect: "it is down now, and they still wait" }]
+    expect: [{ name: main, effect: "it is down now, and they are still waiting" }]
   - name: the default
     given:
       node: [{ node: "h:1", state: refused }]

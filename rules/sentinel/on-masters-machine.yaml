@@ -1,4 +1,4 @@
-title: The Sentinels die with the master's machine
+title: The Sentinels share the master's machine
 severity: warning
 applies: ">=3.0"
 key: [name]
@@ -22,10 +22,10 @@ sql: |
   GROUP BY m.name, m.master
   -- Fewer than three are another finding.
   HAVING MAX(m.sentinels) > 2 AND (MAX(m.sentinels) - SUM(p.machine = q.machine)) * 2 <= MAX(m.sentinels)
-message: "{here} of {sentinels:plural(Sentinel)} of {name} run on {machine}, as the master does"
-impact: "if that machine is lost, those that are left have no majority, and no replica is promoted"
+message: "{here} of {sentinels:plural(Sentinel)} of {name} run on {machine}, the master's machine"
+impact: "if that machine is lost, the rest have no majority, and no replica is promoted"
 explain: |
-  Sentinels have to survive what they watch. More than half of them must run on other machines than the master, wherever it is.
+  Sentinels have to survive what they watch. More than half of them must run on machines other than the master's, wherever it is.
   By hand: compare the addresses of SENTINEL SENTINELS NAME and SENTINEL GET-MASTER-ADDR-BY-NAME NAME.
 explains: []
 evidence:
@@ -36,7 +36,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      Move Sentinels to other machines, one after the other: start a new one there, stop an old one, then let the others forget it:
+      Move Sentinels to other machines, one at a time: start a new one there, stop an old one, then make the others forget it:
         redis-cli -u redis://{node} SENTINEL RESET {name}
 tests:
   - name: all three beside the master, a replica elsewhere

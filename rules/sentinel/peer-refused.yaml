@@ -13,11 +13,11 @@ sql: |
   WHERE p.down = 1
   GROUP BY p.peer
 message: "{node:node} requires a password that {observers:plural(other Sentinel)} can't give"
-impact: "they take it for dead and don't count its vote: a failover may not be agreed upon"
+impact: "they consider it down and don't count its vote: they may not agree on a failover"
 explain: |
-  A Sentinel with requirepass of its own asks the other Sentinels for it, too. They use sentinel sentinel-pass (and sentinel-user), or
+  A Sentinel with its own requirepass asks the other Sentinels for it, too. They use sentinel sentinel-pass (and sentinel-user), or
   without that their own requirepass: so the simple way is one password on all Sentinels.
-  By hand: SENTINEL SENTINELS NAME on another one shows s_down for a Sentinel that runs.
+  By hand: SENTINEL SENTINELS NAME on another one shows s_down for a running Sentinel.
 explains:
   - sentinel/server-out-of-reach
   - sentinel/quorum-unreachable

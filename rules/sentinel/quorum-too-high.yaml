@@ -1,4 +1,4 @@
-title: More Sentinels must agree than there are
+title: The quorum exceeds the number of Sentinels
 severity: error
 applies: ">=3.0"
 key: [name]
@@ -12,11 +12,11 @@ sql: |
     AND NOT (MAX(m.sentinels) = 1 AND EXISTS (
       SELECT 1 FROM broken_contact AS c WHERE c.purpose = 'watch' AND c.rung = 'login' AND c.target = m.master
     ))
-message: "{name} has the quorum {quorum}, and only {sentinels:plural(Sentinel)} to reach it"
+message: "{name} has a quorum of {quorum}, but only {sentinels:plural(Sentinel)} to reach it"
 impact: "if {master:node} dies, no replica will ever be promoted"
 explain: |
   The quorum is the number of Sentinels that must see a master down before a failover begins. It is set with SENTINEL MONITOR
-  and does not follow when Sentinels are removed or were never added.
+  and does not adjust when Sentinels are removed or were never added.
   By hand: SENTINEL CKQUORUM NAME on any Sentinel.
 explains:
   - sentinel/quorum-unreachable
@@ -31,7 +31,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      Start the Sentinels that are missing, or lower the quorum on every Sentinel to more than half of them:
+      Start the missing Sentinels, or lower the quorum on every Sentinel to more than half of them:
         redis-cli -u redis://{node} SENTINEL SET {name} quorum 2
 tests:
   - name: a quorum of three for two Sentinels

@@ -19,14 +19,14 @@ sql: |
   SELECT m.name AS name, m.master AS master, MIN(m.node) AS node, MAX(m.quorum_word) AS answer, MAX(m.sentinels) AS sentinels,
     MIN(m.sentinels - COALESCE(l.down, 0)) AS usable, MAX(MAX(m.quorum, m.sentinels / 2 + 1)) AS needed,
     CASE WHEN MIN(m.sentinels - COALESCE(l.down, 0)) * 2 > MAX(m.sentinels) AND MAX(l.down) > 0 THEN 'a majority would do, but the quorum is higher'
-      WHEN MAX(m.sentinels) = 2 THEN 'of two Sentinels none can be spared'
+      WHEN MAX(m.sentinels) = 2 THEN 'with two Sentinels, both are needed'
       WHEN MAX(l.down) > 0 THEN 'those that are gone still count'
       ELSE 'too few are set up' END AS why,
     COALESCE(MAX(l.peers), 'none of those that it knows') AS missing, MIN(m.sentinels - COALESCE(l.down, 0)) / 2 + 1 AS quorum,
     CASE WHEN MIN(m.sentinels - COALESCE(l.down, 0)) * 2 > MAX(m.sentinels) AND MAX(l.down) > 0 THEN REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') END AS willing,
     MAX(m.sentinels) / 2 + 1 AS majority,
-    CASE WHEN MAX(m.down) THEN 'the master is down, and nobody replaces it'
-      ELSE 'if the master dies, it stays dead until somebody promotes a replica by hand' END AS effect,
+    CASE WHEN MAX(m.down) THEN 'the master is down, and is not being replaced'
+      ELSE 'if the master dies, it stays down until somebody promotes a replica by hand' END AS effect,
     -- What Sentinels know of the replicas comes from the master: without it a reset forgets them.
     CASE WHEN MAX(m.down) = 0 THEN MIN(m.node) END AS reset_on,
     CASE WHEN MAX(m.down) AND h.node IS NOT NULL THEN MIN(m.node) END AS renew_on,
@@ -57,15 +57,15 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      Ask for no more than a majority; a failover that waits begins at once:
+      Require no more than a majority; a pending failover begins at once:
         for s in {willing}; do redis-cli -u redis://$s SENTINEL SET {name} quorum {majority}; done
-      Start the Sentinels that are missing, or open the way to them: the others do the rest by themselves.
-      If they are gone for good, promote a replica by hand, and let the other replicas follow it:
+      Start the missing Sentinels, or restore connectivity: the others do the rest by themselves.
+      If they are gone for good, promote a replica by hand, and make the other replicas follow it:
         redis-cli -u redis://{replica} REPLICAOF NO ONE
-      Then give each Sentinel that is left the new master, which makes it forget the lost ones (set auth-pass again, if there was one):
+      Then give each remaining Sentinel the new master, which makes it forget the lost ones (set auth-pass again, if there was one):
         redis-cli -u redis://{renew_on} SENTINEL REMOVE {name}
         redis-cli -u redis://{renew_on} SENTINEL MONITOR {name} {host} {port} {quorum}
-      If they are gone for good, let the others forget them while the master lives, one after the other, 30 seconds apart:
+      If they are gone for good, make the others forget them while the master is up, one at a time, 30 seconds apart:
         redis-cli -u redis://{reset_on} SENTINEL RESET {name}
 tests:
   - name: three of six are gone for good, and the master dies
@@ -92,7 +92,7 @@ tests:
         - { node: "h:26380", name: main, peer: "h:26379", down: 0 }
         - { node: "h:26379", name: cache, peer: "h:26380", down: 1 }
       member: [{ id: bb, node: "h:2", role: replica, master: "h:1", answered: 1 }, { id: cc, node: "h:1", role: master, master: "h:1", answered: 1 }]
-    expect: [{ name: main, master: "h:1", node: "h:26379", usable: 1, needed: 2, why: of two Sentinels none can be spared, answer: NOQUORUM, replica: null, reset_on: "h:26379" }]
+    expect: [{ name: main, master: "h:1", node: "h:26379", usable: 1, needed: 2, why: "with two Sentinels, both are needed", answer: NOQUORUM, replica: null, reset_on: "h:26379" }]
   - name: the quorum is as high as the number of Sentinels
     given:
       sentinel_master: [{ node: "h:26379", name: main, master: "h:1", sentinels: 3, quorum: 3, down: 1, has_quorum: 0, quorum_word: NOQUORUM }]

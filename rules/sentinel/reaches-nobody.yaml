@@ -1,4 +1,4 @@
-title: A Sentinel reaches nobody that it knows
+title: A Sentinel can't reach any known server
 severity: error
 applies: ">=3.0"
 for: replication
@@ -28,10 +28,10 @@ sql: |
   GROUP BY m.node, m.name
   HAVING MIN(k.down) = 1 AND SUM(k.is_replica) BETWEEN 1 AND COUNT(*) - 1
 message: "{node:node} reaches none of the {others} servers and Sentinels of {name}: {how}"
-impact: "it has no way to find the master by itself, and clients that ask it get an address where nobody is"
+impact: "it has no way to find the master by itself, and clients that ask it get a dead address"
 explain: |
   Sentinels hear of each other, and of new addresses, only through the servers that they watch. If all servers change their addresses at
-  once, as containers do that are started again, each Sentinel is alone with the old ones.
+  once, as containers do on restart, each Sentinel is left with the old ones.
   By hand: SENTINEL MASTER, REPLICAS and SENTINELS NAME show s_down everywhere.
 explains:
   - sentinel/quorum-unreachable
@@ -53,7 +53,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      If the servers have new addresses, tell each Sentinel that of the master (set auth-pass again, if there was one):
+      If the servers have new addresses, tell each Sentinel the master's (set auth-pass again, if there was one):
         redis-cli -u redis://{node} SENTINEL REMOVE {name}
         redis-cli -u redis://{node} SENTINEL MONITOR {name} NEW-IP PORT {quorum}
       The new master may be {free}. Where addresses change at each start, let Sentinels and servers use names (Redis 6.2 and later): resolve-hostnames yes, announce-hostnames yes, replica-announce-ip NAME.

@@ -1,4 +1,4 @@
-title: A replica announces an address where nobody answers
+title: A replica announces an unreachable address
 severity: error
 applies: ">=3.0"
 key: [address]
@@ -19,11 +19,11 @@ sql: |
   GROUP BY r.replica
   -- The master had it from a replica that was connected, so it ran then. After a failover it may be the old master.
   HAVING MAX(r.replica = m.master) OR MAX(a.replica) IS NOT NULL OR (MAX(COALESCE(r.heard, 1)) = 0 AND MAX(COALESCE(m.config_epoch, 0)) = 0)
-message: "a replica of {master:node} calls itself {address}, {how}"
+message: "a replica of {master:node} announces {address}, {how}"
 impact: "it is never promoted, and clients that read from replicas don't find it"
 explain: |
-  Sentinels learn the addresses of replicas from the master's INFO replication: there stands what a replica announces, or the address
-  that its connection comes from. Behind NAT or in a container both may lead nowhere.
+  Sentinels learn the addresses of replicas from the master's INFO replication, which shows what a replica announces, or the address
+  that its connection comes from. Behind NAT or in a container both may be unreachable.
   By hand: the slave0 line of INFO replication on the master.
 explains:
   - network/unreachable-from-here
@@ -41,12 +41,12 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      Correct replica-announce-ip and replica-announce-port on the replica, at its real address, to what the others reach:
+      Correct replica-announce-ip and replica-announce-port on the replica, at its real address, to values that others can reach:
         CONFIG SET replica-announce-ip REAL-IP
         CONFIG SET replica-announce-port REAL-PORT
         CONFIG REWRITE
       If the master is down, start it again first: the Sentinels learn the new address from it. Or promote the replica there by hand: REPLICAOF NO ONE.
-      Then let each Sentinel forget the wrong one:
+      Then make each Sentinel forget the wrong one:
         redis-cli -u redis://{reset_on} SENTINEL RESET {name}
 tests:
   - name: the configuration file of the master was copied, with its replica-announce-ip

@@ -16,10 +16,10 @@ sql: |
   FROM claim AS a
   JOIN claim AS b ON b.replica = a.replica AND b.name > a.name AND b.master <> a.master
 message: "{replica:node} counts as a replica of {first_name} and of {second_name}, and the Sentinels move it from one to the other"
-impact: "each move replaces its data by a full copy; if it is promoted, one group gets the data of the other"
+impact: "each move replaces its data with a full sync; if it is promoted, one group gets the data of the other"
 explain: |
   Sentinels learn of replicas from their masters and never forget one by themselves. One that was given to another master is told to
-  follow the former one again, and the new master's Sentinels take it back.
+  follow the former one again, and the new master's Sentinels reclaim it.
   By hand: SENTINEL REPLICAS lists it under both names; their log says "+fix-slave-config".
 explains:
   - sentinel/watches-replica
@@ -34,10 +34,10 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      Decide to whom it belongs. If that is {second_name}, let it follow {second_master}, then let the Sentinels of {first_name} forget it, one after the other:
+      Decide where it belongs. If that is {second_name}, make it follow {second_master}, then make the Sentinels of {first_name} forget it, one at a time:
         redis-cli -u redis://{replica} REPLICAOF HOST PORT
         for s in {first_nodes}; do redis-cli -u redis://$s SENTINEL RESET {first_name}; sleep 30; done
-      If it belongs to {first_name}, the same with the other group:
+      If it belongs to {first_name}, do the same with the other group:
         for s in {second_nodes}; do redis-cli -u redis://$s SENTINEL RESET {second_name}; sleep 30; done
 tests:
   - name: given to another master, and not forgotten

@@ -1,4 +1,4 @@
-title: Scripts of a Sentinel fail and are tried again
+title: A Sentinel's scripts fail and are retried
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -11,23 +11,23 @@ sql: |
   LEFT JOIN sentinel_master AS m ON m.node = s.node
   WHERE s.queued_scripts > s.running_scripts
   GROUP BY s.node
-message: "{script} fails at {node:node}: {queued:plural(call)} wait for another try"
-impact: "whoever depends on them, people or clients that wait for a new master, hears of it late or never"
+message: "{script} fails on {node:node}: {queued:plural(call)} queued for retry"
+impact: "people or clients that rely on them to learn of a new master are notified late or never"
 explain: |
-  A Sentinel calls a notification or reconfiguration script for each event. One that ends with status 1 is tried again up to ten
-  times, each time later; one that runs for longer than a minute is killed.
+  A Sentinel calls a notification or reconfiguration script for each event. One that exits with status 1 is retried up to ten
+  times, with growing delays; one that runs for longer than a minute is killed.
   By hand: sentinel_scripts_queue_length in INFO sentinel, SENTINEL PENDING-SCRIPTS.
 explains: []
 evidence:
   - { node: node, info: sentinel_scripts_queue_length }
   - { node: node, info: sentinel_running_scripts }
 falsepositives:
-  - "Many events at once: sixteen scripts run at a time, and the rest waits its turn."
+  - "Many events at once: sixteen scripts run at a time, and the rest wait their turn."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      See which call waits, and run it by hand as the user of the Sentinel:
+      See which call is queued, and run it by hand as the Sentinel's user:
         redis-cli -u redis://{node} SENTINEL PENDING-SCRIPTS
 tests:
   - name: one waits for its next try

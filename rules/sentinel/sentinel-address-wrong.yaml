@@ -1,4 +1,4 @@
-title: A Sentinel announces an address where nobody answers
+title: A Sentinel announces an unreachable address
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -11,10 +11,10 @@ sql: |
   JOIN sentinel_master AS m ON m.node = p.node AND m.name = p.name
   GROUP BY s.node, p.peer
 message: "{node:node} is known to the other Sentinels as {address}, where they can't reach it"
-impact: "its vote does not count: the others have one Sentinel less for a failover"
+impact: "its vote does not count: the others have one fewer Sentinel for a failover"
 explain: |
-  Sentinels learn of each other from messages that each of them publishes on the master every two seconds, with the address to be
-  reached at: sentinel announce-ip and announce-port, or the address of the machine. Inside a container that is an inner one.
+  Sentinels learn of each other from messages that each of them publishes on the master every two seconds, with its
+  address: sentinel announce-ip and announce-port, or the address of the machine. Inside a container that is an internal one.
   By hand: SENTINEL SENTINELS NAME on another Sentinel shows ip and port, with s_down.
 explains:
   - sentinel/quorum-unreachable

@@ -16,7 +16,7 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM sentinel AS s WHERE s.id = p.peer_id)
   GROUP BY p.peer
 message: "{node:node} is down, one of {sentinels:plural(Sentinel)} of {name}"
-impact: "the others still count it, so that they lose the majority for a failover sooner"
+impact: "the others still count it, so they lose the majority for a failover sooner"
 explain: |
   Sentinels never forget each other by themselves. A dead one counts as a vote against every failover: of three Sentinels one may
   be missing, of four also only one.
@@ -34,7 +34,7 @@ fix:
   - advice: |
       Start it on its machine, with its own configuration file:
         redis-sentinel /path/to/sentinel.conf
-      If it is gone for good, let the others forget it, one after the other, 30 seconds apart:
+      If it is gone for good, make the others forget it, one at a time, 30 seconds apart:
         redis-cli -u redis://{reset_on} SENTINEL RESET {name}
 tests:
   - name: nothing listens at its port

@@ -1,4 +1,4 @@
-title: Sentinels have one id
+title: Sentinels share an id
 severity: error
 applies: ">=3.0"
 key: [id]
@@ -16,10 +16,10 @@ sql: |
   LEFT JOIN sentinel_master AS m ON m.node = s.node
   GROUP BY s.id
 message: "{sentinels:plural(Sentinel)} have the same id and count as one: {places}"
-impact: "they ignore each other's votes, so that nobody carries out a failover"
+impact: "they ignore each other's votes, so none performs a failover"
 explain: |
-  A Sentinel makes up its id at its first start and writes it into its configuration file. A file, or a machine, that is copied takes
-  the id along. Sentinels with one id take each other for themselves, and others believe that one Sentinel moves to and fro.
+  A Sentinel generates its id at its first start and writes it into its configuration file. Copying the file or the machine copies the
+  id. Sentinels with the same id mistake each other for themselves, and others believe that one Sentinel keeps moving.
   By hand: SENTINEL MYID on each; CLIENT LIST of a server shows connections named sentinel-ID-cmd, one for each Sentinel.
 explains:
   - sentinel/sentinels-unaware
@@ -37,7 +37,7 @@ references:
   - "redis/redis#4819"
 fix:
   - advice: |
-      On each of them but one: stop it, delete the line "sentinel myid" from its configuration file, and start it again; it makes up a new id.
+      On all but one: stop it, delete the line "sentinel myid" from its configuration file, and start it again; it generates a new id.
 tests:
   - name: a configuration file that was copied twice
     given:

@@ -15,11 +15,11 @@ sql: |
     SELECT 1 FROM sentinel_peer AS p WHERE p.node = a.node AND p.name = a.name AND (p.peer = b.node OR p.peer_id = s.id)
   )
   GROUP BY a.node, a.name, a.master
-message: "{node:node} watches {master:node} and does not know {other:node}, which does so too: {why}"
-impact: "they count their votes apart: a failover may never be agreed upon, or be carried out twice"
+message: "{node:node} watches {master:node} and does not know {other:node}, which also watches it: {why}"
+impact: "they count votes separately: they may never agree on a failover, or perform it twice"
 explain: |
   Every two seconds each Sentinel publishes a hello on the channel __sentinel__:hello of the master and its replicas, with its address
-  and the name of the master. Who has the master under another name, may not use the channel, or can't log in stays unknown.
+  and the name of the master. One that has the master under another name, may not use the channel, or can't log in stays unknown.
   By hand: SENTINEL SENTINELS NAME on both, and ACL LOG on the master.
 explains:
   - sentinel/quorum-unreachable
@@ -30,7 +30,7 @@ explains:
 evidence:
   - { source: "{node:node} SENTINEL SENTINELS {name}", text: "without {other}" }
 falsepositives:
-  - "It was started within the last seconds."
+  - "It was started within the last few seconds."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:

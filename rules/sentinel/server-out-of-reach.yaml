@@ -1,4 +1,4 @@
-title: A Sentinel can't reach a server that runs
+title: A Sentinel can't reach a running server
 severity: error
 applies: ">=3.0"
 for: replication
@@ -21,8 +21,8 @@ sql: |
   -- Logins have a finding of their own.
   WHERE c.purpose = 'watch' AND c.rung <> 'login'
   GROUP BY c.target
-message: "{server:node} runs, but {sentinels:plural(Sentinel)} can't reach it: {how}"
-impact: "they take it for dead: a failover without need, or none when it counts"
+message: "{server:node} is up, but {sentinels:plural(Sentinel)} can't reach it: {how}"
+impact: "they consider it down: an unnecessary failover, or none when one is needed"
 explain: |
   Sentinels judge by their own connections. A firewall between their machines and the server, a bind address that leaves them out,
   protected mode, or TLS on one side only makes a healthy server look dead to them, while others are served.
@@ -39,15 +39,15 @@ evidence:
   - { source: "{source}", text: "{server} s_down for {since_seconds:duration}" }
   - { source: "connect to {plain:node}", text: "it answers rcdoctor" }
 falsepositives:
-  - "It was frozen until a moment ago: it is looked at twice."
+  - "It was frozen until a moment ago: it is checked twice."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      Let the Sentinels speak TLS to {encrypted}, too: tls-replication yes, tls-port, tls-cert-file, tls-key-file and tls-ca-cert-file in the configuration file of each, then restart it. Until then give {encrypted} a plain port again.
+      Make the Sentinels use TLS to {encrypted}, too: tls-replication yes, tls-port, tls-cert-file, tls-key-file and tls-ca-cert-file in the configuration file of each, then restart it. Until then give {encrypted} a plain port again.
       Try the port from the machine of {way}, and open it in the firewall:
         redis-cli -h {host} -p {port} PING
-      See to whom the server listens, and whether it requires TLS:
+      Check where the server listens, and whether it requires TLS:
         redis-cli -u redis://{plain} CONFIG GET bind protected-mode tls-port
 tests:
   - name: a firewall before the Sentinel's machine

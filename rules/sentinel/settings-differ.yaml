@@ -26,7 +26,7 @@ sql: |
 message: "{node:node} has {setting} {value} for {name}, {other:node} has {usual}"
 impact: "a failover begins later than expected or not at all, depending on who notices first"
 explain: |
-  SENTINEL SET changes one Sentinel; nobody tells the others. With different times of silence one Sentinel sees the master down long
+  SENTINEL SET changes one Sentinel; the others are not told. With different timeouts one Sentinel sees the master down long
   before another agrees.
   By hand: SENTINEL MASTER NAME on each.
 explains: []
@@ -38,7 +38,7 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - title: "give {node} the value of the others"
+  - title: "give {node} the same value as the others"
     risk: safe
     on: node
     run: [SENTINEL, SET, "{name}", "{setting}", "{usual}"]

@@ -20,8 +20,8 @@ commands-refused:
       如果这些命令有新名称，也可以把新名称告诉每个 Sentinel：
       >
   words:
-    "they do not hear of each other, and can agree on no failover": 它们互不相识，无法就故障转移达成一致
-    "they can't make a replica the master: each failover is given up": 它们无法把从节点变成主节点：每次故障转移都会中止
+    "they can't discover each other or agree on a failover": 它们互不相识，无法就故障转移达成一致
+    "they can't promote a replica: every failover is aborted": 它们无法把从节点变成主节点：每次故障转移都会中止
 config-not-saved:
   title: 服务器无法写入配置文件
   message: "{node:node} 无法写入它的配置文件，而它在其中记录谁是主节点"
@@ -34,8 +34,8 @@ config-not-saved:
       然后让它写入：
       >
   words:
-    "after a restart it is what the file says: a former master comes back as one, or a new one as a replica": 重启之后以文件为准：旧的主节点又成为主节点，或者新的主节点成为从节点
-    "after a restart it sends clients to an old master, and has forgotten the votes that it gave": 重启之后，它会把客户端引向旧的主节点，也忘记了自己投过的票
+    "a restart restores its old role: a former master comes back as a master, or a new one as a replica": 重启之后以文件为准：旧的主节点又成为主节点，或者新的主节点成为从节点
+    "after a restart it sends clients to an old master, and has forgotten its votes": 重启之后，它会把客户端引向旧的主节点，也忘记了自己投过的票
 down-after-too-short:
   title: Sentinel 把繁忙的主节点当作已宕机
   message: "Sentinel 在 {down_after_ms:number} 毫秒后就认为 {name} 的主节点已宕机，而 {command} 会让 {server:node} 忙上 {pause_ms:number} 毫秒"
@@ -48,7 +48,7 @@ down-after-too-short:
       然后把耗时的命令拆成较短的命令。查看是谁发送的：
       >
   words:
-    "each such command may cause a failover without need, which loses writes": 每个这样的命令都可能引起不必要的故障转移，并丢失写入
+    "each such command may cause an unnecessary failover, which loses writes": 每个这样的命令都可能引起不必要的故障转移，并丢失写入
 failover-failing:
   title: Sentinel 没有替换已宕机的主节点
   message: "{seconds:duration}以来，Sentinel 一致认为 {master:node} 已下线，却没有替换它：{why}；要等 {pause_seconds:duration}才会再次尝试"
@@ -63,7 +63,7 @@ failover-failing:
       如果仍然失败，手动提升一个从节点；Sentinel 会察觉到：
       >
   words:
-    "no replica may be promoted": 没有可以提升的从节点
+    "no replica can be promoted": 没有可以提升的从节点
     "the replica did not become a master when it was told to": 从节点没有按要求成为主节点
     "no Sentinel got the votes of a majority": 没有 Sentinel 得到多数票
     "their logs say why": 原因见它们的日志
@@ -98,7 +98,7 @@ login-refused:
   words:
     "master": 主节点
     "replica": 从节点
-    "the password is wrong, or rights are missing": 密码错误，或者缺少权限
+    "the password is wrong, or permissions are missing": 密码错误，或者缺少权限
     "their user does not exist there": 它们的用户在那里不存在
 loopback-address:
   title: Sentinel 把客户端引向它们自己的机器
@@ -136,16 +136,16 @@ no-replica-to-promote:
       没有从节点的主节点，可以在空的服务器上执行 REPLICAOF 来增加一个。
   words:
     "it has none": 它没有从节点
-    "those that are connected are not announced (replica-announced no)": 已连接的从节点没有宣告自己（replica-announced no）
+    "the connected ones are not announced (replica-announced no)": 已连接的从节点没有宣告自己（replica-announced no）
     "replica-priority is 0 on all of them": 所有从节点的 replica-priority 都为 0
-    "those that run have replica-priority 0": 正在运行的从节点 replica-priority 都是 0
-    "all of them lost it long before, and their copies are too old": 所有从节点早就失去了它，副本太旧
-    "their copies are too old: it refused the password in their masterauth": 它们的副本太旧：主节点拒绝了 masterauth 中的密码
-    "their copies are too old: it had no password, and they sent one": 它们的副本太旧：主节点没有密码，而它们发送了密码
-    "their copies are too old: it required a password, and they have no masterauth": 它们的副本太旧：主节点要求密码，而它们没有设置 masterauth
-    "their copies are too old: their user had no right to replicate": 它们的副本太旧：它们的用户没有复制的权限
-    "their copies are too old: its protected mode kept them out": 它们的副本太旧：主节点的保护模式把它们挡在外面
-    "their copies are too old: they can't read the data of its newer version": 它们的副本太旧：它们读不了更新版本的数据
+    "the running ones have replica-priority 0": 正在运行的从节点 replica-priority 都是 0
+    "all of them lost their link long before, and their data is stale": 所有从节点早就失去了它，副本太旧
+    "their data is stale: it refused the password in their masterauth": 它们的副本太旧：主节点拒绝了 masterauth 中的密码
+    "their data is stale: it had no password, and they sent one": 它们的副本太旧：主节点没有密码，而它们发送了密码
+    "their data is stale: it required a password, and they have no masterauth": 它们的副本太旧：主节点要求密码，而它们没有设置 masterauth
+    "their data is stale: their user had no permission to replicate": 它们的副本太旧：它们的用户没有复制的权限
+    "their data is stale: its protected mode blocked them": 它们的副本太旧：主节点的保护模式把它们挡在外面
+    "their data is stale: they can't read the data of its newer version": 它们的副本太旧：它们读不了更新版本的数据
     "each is down, without its data, or has replica-priority 0": 每个从节点要么已宕机，要么没有数据，要么 replica-priority 为 0
 notices-late:
   title: Sentinel 很晚才发现主节点宕机
@@ -157,8 +157,8 @@ notices-late:
       在每个 Sentinel 上设置；如果主节点现在已宕机，它们会立即开始：
       >
   words:
-    "it is down now, and they still wait": 它现在已宕机，而它们仍在等待
-    "nothing can be written for so long": 在此期间无法写入
+    "it is down now, and they are still waiting": 它现在已宕机，而它们仍在等待
+    "nothing can be written for that long": 在此期间无法写入
 on-masters-machine:
   title: 主节点的机器失效时，多数 Sentinel 也会一起失效
   message: "{name} 的 {sentinels:number} 个 Sentinel 中，有 {here} 个与主节点一样运行在 {machine} 上"
@@ -203,12 +203,12 @@ quorum-unreachable:
       如果它们永远不会回来，趁主节点还在，让其他 Sentinel 忘掉它们，逐个执行，间隔 30 秒：
       >
   words:
-    "the master is down, and nobody replaces it": 主节点已宕机，没有从节点接替
-    "of two Sentinels none can be spared": 两个 Sentinel 缺一不可
+    "the master is down, and is not being replaced": 主节点已宕机，没有从节点接替
+    "with two Sentinels, both are needed": 两个 Sentinel 缺一不可
     "those that are gone still count": 已不在的 Sentinel 仍然计算在内
     "too few are set up": 设置的 Sentinel 太少
     "a majority would do, but the quorum is higher": 多数已经足够，但 quorum 更高
-    "if the master dies, it stays dead until somebody promotes a replica by hand": 如果主节点宕机，在有人手动提升从节点之前会一直不可用
+    "if the master dies, it stays down until somebody promotes a replica by hand": 如果主节点宕机，在有人手动提升从节点之前会一直不可用
 reaches-nobody:
   title: 一个 Sentinel 连不上它所知道的任何服务器
   message: "{node:node} 连不上 {name} 的 {others} 个服务器和 Sentinel 中的任何一个：{how}"

@@ -1,4 +1,4 @@
-title: A Sentinel only watches and does nothing
+title: A Sentinel only monitors and takes no action
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -10,11 +10,11 @@ sql: |
   WHERE s.tilt = 1
   GROUP BY s.node
 message: "{node:node} is in TILT mode: it does not trust its clock"
-impact: "it starts no failover and answers the others' questions with no; in a group of three the next failure may go without a failover"
+impact: "it starts no failover and answers the others' queries with no; in a group of three the next failure may go without a failover"
 explain: |
-  A Sentinel that finds more than two seconds, or less than none, between two rounds of its timer suspects its clock or the machine,
-  and keeps still for 30 seconds. Once is an accident; again and again it is a clock that jumps, a machine that is paused or
-  overloaded, or a virtual machine that is moved.
+  A Sentinel that measures more than two seconds, or a negative time, between two ticks of its timer suspects its clock or the machine,
+  and stops acting for 30 seconds. Once is an accident; if it recurs, suspect a clock that jumps, a machine that is paused or
+  overloaded, or a virtual machine that is migrated.
   By hand: sentinel_tilt in INFO sentinel; "+tilt" in its log.
 explains:
   - sentinel/quorum-unreachable
@@ -28,7 +28,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      Look how often that happens, then at the clock and the load of its machine:
+      Check how often that happens, then the clock and load of its machine:
         grep -c +tilt LOGFILE
         chronyc tracking
 tests:

@@ -1,4 +1,4 @@
-title: The Sentinels can't spare one of theirs
+title: Too few Sentinels to survive a failure
 severity: warning
 applies: ">=3.0"
 key: [name]
@@ -8,10 +8,10 @@ sql: |
   FROM sentinel_master AS m
   GROUP BY m.name, m.master
   HAVING MAX(m.sentinels) < 3
-message: "{name} is watched by {sentinels:plural(Sentinel)}; three are the least that survive a failure"
-impact: "if one Sentinel is lost, often with the machine of the master, nobody carries out a failover"
+message: "{name} is watched by {sentinels:plural(Sentinel)}; it takes three to survive a failure"
+impact: "if one Sentinel is lost, often with the master's machine, no failover happens"
 explain: |
-  The Sentinel that carries out a failover needs the votes of more than half of all Sentinels. Of two that is both.
+  The Sentinel that carries out a failover needs the votes of more than half of all Sentinels. With two, that means both.
   By hand: SENTINEL CKQUORUM NAME.
 explains: []
 evidence:
@@ -22,7 +22,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      Start a third one on a machine of its own; beside clients is a good place:
+      Start a third one on a separate machine; a client machine works well:
         sentinel monitor {name} MASTER-IP PORT 2
 tests:
   - name: two

@@ -15,11 +15,11 @@ sql: |
   -- Those who know each other only have not agreed yet.
   WHERE NOT EXISTS (SELECT 1 FROM sentinel_peer AS p WHERE p.node = r.node AND p.name = r.name AND p.peer = b.node)
   GROUP BY r.replica
-message: "{server:node} is the master of {name}, and the Sentinels still count it to {old_name}: they make it a replica of {old_master:node}"
-impact: "each time that happens, the data of {name} is thrown away and replaced by a copy of {old_master}"
+message: "{server:node} is the master of {name}, but the Sentinels still list it under {old_name}: they make it a replica of {old_master:node}"
+impact: "each time that happens, the data of {name} is discarded and replaced by a copy of {old_master}"
 explain: |
   Sentinels never forget a replica by themselves. One that is taken out and used as the master of something else is told to follow its
-  former master again, as soon as they see that it says "master".
+  former master again, as soon as they see that it reports "master".
   By hand: SENTINEL REPLICAS NAME on the old Sentinels still lists it; their log says "+convert-to-slave".
 explains:
   - sentinel/watches-replica
@@ -38,7 +38,7 @@ references:
 fix:
   - advice: |
       If the server was taken from {old_name} to hold data of its own, stop the clients of {name}, and copy what is left of its data before anything syncs or saves again: the RDB and AOF files of {server} and of its replicas.
-      Then detach the server, and within eight seconds let all Sentinels of {old_name} forget it:
+      Then detach the server, and within eight seconds make all Sentinels of {old_name} forget it:
         redis-cli -u redis://{server} REPLICAOF NO ONE
         for s in {old_nodes}; do redis-cli -u redis://$s SENTINEL RESET {old_name}; done
       Only then restore the data of {name}.

@@ -18,12 +18,12 @@ sql: |
   -- A Sentinel that was started later has its address from a file, whoever made the server a replica.
   LEFT JOIN log_event AS l ON l.node = m.master AND l.kind = 'told-to-follow' AND l.age_seconds < MIN(900, COALESCE(s.uptime_seconds, 900))
   WHERE m.role_reported = 'slave'
-message: "{node:node} watches {server:node} as the master {name}, and that is a replica of {master:node}: {how}"
+message: "{node:node} watches {server:node} as the master {name}, but it is a replica of {master:node}: {how}"
 impact: "clients that ask it for the master get a replica that refuses writes"
 explain: |
-  SENTINEL MONITOR wants the address of the master; it finds the replicas by itself. A Sentinel that is started with its first
+  SENTINEL MONITOR needs the address of the master; it finds the replicas by itself. A Sentinel that is started with its original
   configuration file, as in a container without a volume, has the master from before all failovers. Or somebody made the master a replica
-  behind the Sentinels' back: a script, or configuration management that sets replicaof again and again.
+  behind the Sentinels' back: a script, or configuration management that keeps setting replicaof.
   By hand: role-reported in SENTINEL MASTER NAME.
 explains:
   - replication/masters-follow-each-other
@@ -35,14 +35,14 @@ evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "role-reported slave" }
   - { source: "{told:node} log", text: "{text}, {age_seconds:duration} ago" }
 falsepositives:
-  - "A failover that is under way: it is looked at twice."
+  - "A failover in progress: it is checked twice."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
       Find what sends REPLICAOF to {told}, a script or configuration management, and stop it. Then make the server a master again; from then on let Sentinels change the master (SENTINEL FAILOVER {name}):
         redis-cli -u redis://{told} REPLICAOF NO ONE
-      Let all Sentinels watch the real master, and set auth-pass again if there was one:
+      Make all Sentinels watch the real master, and set auth-pass again if there was one:
         for s in {nodes}; do redis-cli -u redis://$s SENTINEL REMOVE {name}; redis-cli -u redis://$s SENTINEL MONITOR {name} {host} {port} {quorum}; done
 tests:
   - name: monitor was given a replica's address

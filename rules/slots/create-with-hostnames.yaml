@@ -1,4 +1,4 @@
-title: A node was introduced by a host name, which CLUSTER MEET does not take
+title: A node was introduced by host name, which CLUSTER MEET does not accept
 severity: notice
 applies: ">=7.0"
 for: cluster
@@ -10,11 +10,11 @@ sql: |
   JOIN command_stat AS c ON c.node = n.node AND c.command = 'cluster|meet'
   -- It failed here, and the node is still alone: nobody came back with an address.
   WHERE n.known_nodes = 1 AND c.failed > 0
-message: "CLUSTER MEET has failed on {node:node}, and it still knows nobody"
-impact: "the node is in no cluster; redis-cli --cluster create waits for ever for it to join"
+message: "CLUSTER MEET has failed on {node:node}, and it still knows no other node"
+impact: "the node is not in a cluster; redis-cli --cluster create waits forever for it to join"
 explain: |
-  CLUSTER MEET wants an IP address and a port. A host name is refused with "ERR Invalid node address specified", and so is a port out of
-  range. Names can be told to clients (cluster-announce-hostname, 7.0 on), but nodes meet by address.
+  CLUSTER MEET requires an IP address and a port. A host name is refused with "ERR Invalid node address specified", and so is a port out of
+  range. Names can be announced to clients (cluster-announce-hostname, since 7.0), but nodes meet by address.
   By hand: INFO commandstats shows failed_calls of cluster|meet.
 explains: []
 evidence:
@@ -27,9 +27,9 @@ references:
   - "redis/redis#11148"
 fix:
   - advice: |
-      Look the names up first, and meet by address:
+      Resolve the names first, and meet by address:
         redis-cli -u redis://{node} CLUSTER MEET $(getent hosts NAME | cut -d' ' -f1) PORT
-      So that clients get names all the same, on each node:
+      To still give clients names, on each node:
         redis-cli -u redis://{node} CONFIG SET cluster-announce-hostname NAME
 tests:
   - name: a name was given

@@ -15,10 +15,10 @@ sql: |
   -- there are in all is only known where every owner has answered.
   WHERE t.owners > 1 AND t.owners = (SELECT COUNT(*) FROM shard) AND t.keys >= 1000 AND n.keys * 16384 >= t.keys * s.slot_count * 2
 message: "{node:node} holds {percent} % of all keys with {slot_percent} % of the slots"
-impact: "it is full first, and no reshard helps as long as the keys share a slot"
+impact: "it fills up first, and resharding won't help while the keys share a slot"
 explain: |
   Keys with the same hash tag, the part in braces, fall into one slot. That is what tags are for, but a tag that most keys have puts
-  most of the data on one master. Slots can be moved; one slot can't be divided.
+  most of the data on one master. Slots can be moved; one slot can't be split.
   By hand: DBSIZE on each master; CLUSTER COUNTKEYSINSLOT for its slots finds the heavy one.
 explains:
   - memory/oom-noeviction
@@ -33,7 +33,7 @@ references:
   - "redis/redis#2566"
 fix:
   - advice: |
-      Look at the hash tags in your key names, and give big groups finer tags. To find the slot (8.2 and Valkey 8 on):
+      Look at the hash tags in your key names, and give big groups finer tags. To find the slot (since 8.2 and Valkey 8):
         redis-cli -u redis://{node} CLUSTER SLOT-STATS ORDERBY KEY-COUNT LIMIT 5
 tests:
   - name: all keys have one tag

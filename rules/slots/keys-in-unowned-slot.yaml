@@ -14,10 +14,10 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM slot_disowned AS d WHERE d.node = k.node)
     AND NOT EXISTS (SELECT 1 FROM slot_gap AS g WHERE g.owner = k.node)
 message: "{node:node} holds {keys:plural(key)} of slots that belong to others: {slots:slots}"
-impact: "clients can't reach these keys, they cost memory, and they would come back as old values if the slot ever returned"
+impact: "clients can't reach these keys, they use memory, and they would come back as stale values if the slot ever returned"
 explain: |
-  A reshard that was broken off, or a slot that was given away by SETSLOT NODE while it still held keys, leaves keys behind.
-  Nobody is redirected to them. The owner may have newer keys of the same names.
+  A reshard that was interrupted, or a slot that was given away by SETSLOT NODE while it still held keys, leaves keys behind.
+  Nobody is redirected to them. The owner may have newer keys with the same names.
   redis-cli --cluster check passes; only --cluster-search-multiple-owners looks for this.
   By hand: CLUSTER COUNTKEYSINSLOT for a slot that the node does not own.
 explains: []
@@ -31,7 +31,7 @@ references:
   - "redis/redis#11589"
   - "redis/redis#115"
 fix:
-  - title: "bring the keys to the owners of their slots"
+  - title: "move the keys to the owners of their slots"
     risk: disruptive
     procedure: send-keys-home
   - advice: |
@@ -41,7 +41,7 @@ fix:
         redis-cli -u redis://{node} CLUSTER SETSLOT SLOT IMPORTING ID-OF-THE-OWNER
         redis-cli -u redis://{node} MIGRATE {owner_host} {owner_port} "" 0 5000 KEYS KEY1 KEY2 …
         redis-cli -u redis://{node} CLUSTER SETSLOT SLOT STABLE
-      BUSYKEY means that the owner has a key of that name: decide which one counts.
+      BUSYKEY means that the owner has a key of that name: decide which one to keep.
 tests:
   - name: left behind
     given:

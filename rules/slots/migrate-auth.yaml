@@ -1,4 +1,4 @@
-title: Keys can't be moved, because the mover does not log in at the target
+title: Keys can't be moved, because MIGRATE does not log in to the target
 severity: warning
 applies: ">=6.2"
 key: [node, peer]
@@ -12,11 +12,11 @@ sql: |
   JOIN error_stat AS e ON e.node = o.peer AND e.error IN ('NOAUTH', 'WRONGPASS', 'NOPERM') AND e.count > 0
   WHERE o.direction = 'migrating' AND o.keys_here IS NOT 0
   GROUP BY o.node, o.peer
-message: "MIGRATE from {node:node} to {peer:node} failed {failed} times, and the target refuses logins ({errors}); slot {slot} stands open"
-impact: "the reshard can't go on: {slots:plural(slot)} stay half moved"
+message: "MIGRATE from {node:node} to {peer:node} failed {failed} times, and the target refuses logins ({errors}); slot {slot} is still open"
+impact: "the reshard can't continue: {slots:plural(slot)} stay half moved"
 explain: |
   MIGRATE makes the source connect to the target as a client. Where the target requires a password, MIGRATE must be given one (AUTH, or AUTH2
-  with a user from 6.0 on). redis-trib.rb sends none, redis-cli before 6.0 knows no users, and a user without the right to RESTORE
+  with a user since 6.0). redis-trib.rb sends none, redis-cli before 6.0 has no user support, and a user without permission to RESTORE
   is refused as well: "ERR Target instance replied with error: NOAUTH Authentication required".
   By hand: failed_calls of migrate in INFO commandstats of the source, errorstat_NOAUTH at the target.
 explains:
@@ -29,7 +29,7 @@ evidence:
   - { node: peer, info: errorstat_NOPERM }
 falsepositives:
   - "The target requires no password: then it failed for another reason."
-  - "The slot is closed: an old story."
+  - "The slot is closed: the failures are old."
 references:
   - "redis/redis#7166"
   - "redis/redis#7175"

@@ -11,22 +11,22 @@ sql: |
   WHERE o.direction = 'importing'
     AND EXISTS (SELECT 1 FROM cluster_info AS w WHERE w.state = 'ok')
   GROUP BY o.node
-message: "{node:node} imports {slots:plural(slot)}, but says cluster_state:fail itself"
+message: "{node:node} is importing {slots:plural(slot)}, but reports cluster_state:fail itself"
 impact: "clients that are sent there (ASK) get CLUSTERDOWN"
 explain: |
-  A node that has just joined, or has just started, says fail until it has heard from a majority of masters for a while. A
+  A node that has just joined, or has just started, reports fail until it has heard from a majority of masters for a while. A
   reshard that begins at once sends clients to it too early.
   By hand: CLUSTER INFO on the target.
 explains: []
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "cluster_state:{state}, {slots_assigned} slots assigned" }
 falsepositives:
-  - "The whole cluster is down: then the reason is another."
+  - "The whole cluster is down: then the cause is elsewhere."
 references:
   - "redis/redis#3774"
 fix:
   - advice: |
-      Wait until the target says cluster_state:ok, then continue with the move:
+      Wait until the target reports cluster_state:ok, then continue the move:
         redis-cli -u redis://{node} CLUSTER INFO
 tests:
   - name: the target has just joined

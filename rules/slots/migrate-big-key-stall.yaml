@@ -1,4 +1,4 @@
-title: Moving a big key stops a node for long
+title: Moving a big key blocks a node for too long
 severity: warning
 applies: ">=3.0"
 for: cluster
@@ -13,25 +13,25 @@ sql: |
     -- Half of the node timeout: the others begin to suspect the node then.
     AND s.duration_us / 1000 * 2 > n.node_timeout_ms AND s.age_seconds < 86400
   GROUP BY s.node, s.command
-message: "{node:node} was busy with one {command} for {longest_ms:number} ms, its node timeout is {timeout_ms:number} ms"
-impact: "a node that answers nobody for that long is marked fail, and a failover in the middle of a reshard follows"
+message: "{node:node} was busy with one {command} for {longest_ms:number} ms; its node timeout is {timeout_ms:number} ms"
+impact: "a node that is unresponsive for that long is marked fail, causing a failover in the middle of a reshard"
 explain: |
-  A key is moved as a whole: the source packs it, the target unpacks it, and both do nothing else meanwhile. With millions of
-  members in one key that takes seconds. MIGRATE gives up after its own timeout (60 s by redis-cli, less with --cluster-timeout), and
+  A key is moved as a whole: the source serializes it, the target restores it, and both block meanwhile. With millions of
+  members in one key that takes seconds. MIGRATE gives up after its own timeout (60 s in redis-cli, less with --cluster-timeout), and
   the key may then exist on both sides.
   By hand: SLOWLOG GET on both nodes of a reshard, and MEMORY USAGE of big keys.
 explains: []
 evidence:
   - { source: "{node:node} SLOWLOG", text: "{command}, {count} times, the longest {longest_ms} ms, the last {age_seconds:duration} ago" }
 falsepositives:
-  - "Longer ago than a day."
+  - "More than a day ago."
 references:
   - "redis/redis#3396"
   - "redis/redis#6999"
   - "redis/redis#13122"
 fix:
   - advice: |
-      Before the reshard goes on, raise the node timeout on all nodes for its duration, and the timeout of the mover:
+      Before the reshard continues, raise the node timeout on all nodes for its duration, and the migration timeout:
         redis-cli --cluster call {node} CONFIG SET cluster-node-timeout 60000
         redis-cli --cluster reshard {node} --cluster-timeout 120000
       Better: split the key in the application. redis-cli --bigkeys on a replica finds such keys.

@@ -1,4 +1,4 @@
-title: Keys could not be moved, because the target had keys of that name
+title: Keys could not be moved, because they already exist on the target
 severity: warning
 applies: ">=6.2"
 key: [node]
@@ -12,15 +12,15 @@ sql: |
 message: "{node:node} has refused {count:plural(key)} with BUSYKEY, and slot {slot} is still open"
 impact: "the reshard stops at these keys; two copies of them exist"
 explain: |
-  MIGRATE does not overwrite a key that the target has already: both sides hold one of that name, mostly since an earlier move was
-  broken off after the copy and before the deletion. Equal copies may be overwritten; different ones need a decision.
+  MIGRATE does not overwrite a key that the target already has: both sides hold one of that name, usually because an earlier move was
+  interrupted after the copy and before the deletion. Equal copies may be overwritten; different ones need a decision.
   By hand: compare DUMP of the key on both nodes.
 explains:
   - slots/slot-migration-interrupted
 evidence:
   - { source: "{node:node} INFO errorstats", text: "errorstat_BUSYKEY {count}" }
 falsepositives:
-  - "No slot is open: then it is an old story."
+  - "No slot is open: then the errors are old."
 references:
   - "redis/redis#6999"
   - "redis/redis#1765"

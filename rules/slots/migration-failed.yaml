@@ -1,4 +1,4 @@
-title: Servers gave up the move of slots
+title: Servers aborted a slot migration
 severity: warning
 applies: ">=8.4"
 for: cluster
@@ -24,7 +24,7 @@ sql: |
       WHEN 'unreachable' THEN 'nothing accepts connections there'
       WHEN 'silent' THEN 'it did not answer in time'
       WHEN 'login' THEN 'it refuses the login of the other node'
-      WHEN 'right' THEN 'the user of the other node lacks a right there'
+      WHEN 'right' THEN 'the other node''s user lacks a permission there'
       WHEN 'memory' THEN 'it ran out of memory'
       WHEN 'stream' THEN 'it could not read what was sent'
       WHEN 'ownership' THEN 'slots or roles changed meanwhile'
@@ -34,15 +34,15 @@ sql: |
       WHEN 'right' THEN 'Let the user of masteruser run CLUSTER SYNCSLOTS on every node.'
       WHEN 'memory' THEN 'Raise maxmemory there, or move fewer slots.'
       WHEN 'stream' THEN 'Write less to these slots meanwhile, or set io-threads to 1 on the source: Valkey up to 9.1.1 garbles the stream otherwise.'
-      WHEN 'ownership' THEN 'Look at CLUSTER NODES, and move the slots from who owns them now.'
-      ELSE 'See that the node runs and can be reached from the other one, at its client port.' END AS remedy
+      WHEN 'ownership' THEN 'Look at CLUSTER NODES, and move the slots from their current owner.'
+      ELSE 'Check that the node is running and that the other node can reach its client port.' END AS remedy
   FROM move AS m
   GROUP BY m.source, m.target
 message: "{source:node} could not move slots to {target:node} ({slots:slots}): {why}"
-impact: "the slots stay where they are, with all their keys; a reshard does not go on"
+impact: "the slots stay where they are, with all their keys; a reshard does not continue"
 explain: |
   Valkey 9 (CLUSTER MIGRATESLOTS) and Redis 8.4 (CLUSTER MIGRATION) move slots by themselves, like a replica that syncs. If anything goes
-  wrong both ends forget the attempt, and nothing is lost. Both remember why, the end that gave up more exactly.
+  wrong both ends discard the attempt, and nothing is lost. Both record why; the end that aborted has more detail.
   By hand: CLUSTER GETSLOTMIGRATIONS (Valkey) or CLUSTER MIGRATION STATUS ALL (Redis) on both nodes.
 explains: []
 evidence:

@@ -13,7 +13,7 @@ sql: |
 message: "slot {slot} has {percent} % of all keys of {node:node} ({slot_keys:number}): their names share one hash tag"
 impact: "a slot can't be split: neither more shards nor a reshard takes load or memory off this node"
 explain: |
-  Only what stands between the first braces of a name decides the slot, so keys with the same tag lie together, for ever. Hash
+  Only the text between the first braces of a name decides the slot, so keys with the same tag always stay together. Hash
   tags are for a few keys that must change together, one user's for example. A tag that all keys have turns the cluster into one server.
   By hand: CLUSTER KEYSLOT for some keys; CLUSTER COUNTKEYSINSLOT.
 explains:
@@ -32,7 +32,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      See some of the names, then give big groups finer tags, for example one for each user:
+      Sample some of the names, then give big groups finer tags, for example one for each user:
         redis-cli -u redis://{node} CLUSTER GETKEYSINSLOT {slot} 10
       Until then only more memory for this node, or fewer keys, helps.
 tests:

@@ -1,4 +1,4 @@
-title: Slots are down, and the nodes go on as if all were well
+title: Slots are down, but the nodes report a healthy cluster
 severity: error
 applies: ">=3.0"
 key: []
@@ -10,12 +10,12 @@ sql: |
   JOIN config AS c ON c.node = i.node AND c.origin = 'live' AND c.name = 'cluster-require-full-coverage' AND c.value = 'no'
   WHERE i.state = 'ok' AND i.slots_ok < 16384 AND i.size > 0 AND i.slots_pfail = 0
   HAVING COUNT(*) > 0
-message: "{nodes:plural(node)} say cluster_state:ok with {slots_ok} of 16384 slots"
+message: "{nodes:plural(node)} report cluster_state:ok with {slots_ok} of 16384 slots"
 impact: "monitoring that looks at cluster_state sees nothing; clients get errors for the keys of {missing:plural(slot)}"
 explain: |
-  cluster-require-full-coverage no means that nodes go on serving what they have while other slots are down. That is often right:
+  cluster-require-full-coverage no means that nodes keep serving what they have while other slots are down. That is often right:
   most of the data stays available. But cluster_state is ok then, whatever is missing, so the missing slots have to be
-  watched on their own: cluster_slots_ok in CLUSTER INFO.
+  monitored separately: cluster_slots_ok in CLUSTER INFO.
 explains:
   - config/running-differs-from-file
 evidence:

@@ -1,4 +1,4 @@
-title: A node that belongs to no cluster claims slots already
+title: A node outside any cluster already claims slots
 severity: warning
 applies: ">=3.0"
 for: cluster
@@ -13,7 +13,7 @@ sql: |
 message: "{node:node} knows no other node, but claims {slots_owned:plural(slot)}"
 impact: "creating a cluster with it, or adding it to one, fails: slot is already busy, or the node is not empty"
 explain: |
-  CLUSTER ADDSLOTS was run on it by hand, an earlier attempt to create a cluster broke off, or it started with an old nodes.conf or
+  CLUSTER ADDSLOTS was run on it by hand, an earlier attempt to create a cluster was interrupted, or it started with an old nodes.conf or
   dump: a node that finds keys in its data claims their slots. redis-cli --cluster create refuses such a node.
   By hand: CLUSTER INFO says cluster_known_nodes:1 and cluster_slots_assigned above 0.
 explains:
@@ -23,20 +23,20 @@ evidence:
   - { source: "{node:node} CLUSTER INFO", text: "cluster_known_nodes:1, {slots_owned} slots, {keys} keys" }
 falsepositives:
   - "A cluster of one node that owns all 16384 slots is complete."
-  - "Slots are being given out at this moment by a script."
+  - "A script is assigning slots right now."
 references:
   - "redis/redis#1952"
   - "redis/redis#1085"
   - "redis/redis#3154"
   - "redis/redis#3904"
 fix:
-  - title: "free it of slots from an earlier life"
+  - title: "clear its leftover slots"
     risk: disruptive
     procedure: clear-stranger
   - advice: |
-      Does it hold data that is needed ({keys} keys)? Save it first. An empty one is freed by:
+      Does it hold data that is needed ({keys} keys)? Save it first. To clear an empty node:
         redis-cli -u redis://{node} CLUSTER RESET HARD
-      It refuses as long as there are keys. FLUSHALL removes them for good, and from every replica that still follows this node. If the
+      This fails as long as there are keys. FLUSHALL removes them for good, and from every replica that still follows this node. If the
       node was a member that lost its nodes.conf, its replica must take over first: CLUSTER FAILOVER FORCE, sent to the replica.
 tests:
   - name: left from an attempt

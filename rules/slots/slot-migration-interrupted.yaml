@@ -1,4 +1,4 @@
-title: The move of a slot has come to a halt
+title: A slot migration has stalled
 severity: warning
 applies: ">=3.0"
 key: [node, slot, keys_here, keys_there]
@@ -12,11 +12,11 @@ sql: |
   LEFT JOIN node AS p ON p.node = o.peer
   -- The numbers of keys are part of the identity: a move that goes on is another row at the second look.
   WHERE o.direction = 'migrating' AND o.partner_open = 1 AND o.keys_here IS NOT NULL AND o.keys_there IS NOT NULL
-message: "slot {slot} is on its way from {node:node} to {peer:node}, but no key moves"
-impact: "clients pay a second round trip for its keys (ASK), and commands with several keys of it fail with TRYAGAIN"
+message: "slot {slot} is migrating from {node:node} to {peer:node}, but no keys are moving"
+impact: "clients pay a second round trip for its keys (ASK), and multi-key commands on it fail with TRYAGAIN"
 explain: |
-  Both halves of a move are open: the source is migrating, the target is importing. During a reshard that is right, and keys flow
-  from one to the other. Here the numbers of keys on both sides were the same two seconds later: whoever moved them is
+  Both halves of a move are open: the source is migrating, the target is importing. During a reshard that is normal, and keys flow
+  from one to the other. Here the key counts on both sides were the same two seconds later: whoever moved them is
   gone, or is busy with one very big key.
   By hand: CLUSTER COUNTKEYSINSLOT on both sides, twice.
 explains:
@@ -25,24 +25,24 @@ evidence:
   - { source: "{node:node} CLUSTER NODES", text: "[{slot}->-{peer_id}]" }
   - { source: "CLUSTER COUNTKEYSINSLOT {slot}", text: "{keys_here} on {node}, {keys_there} on {peer}" }
 falsepositives:
-  - "A reshard is running: the numbers change from one look to the next."
-  - "A very big key is on its way, which takes seconds."
+  - "A reshard is running: the numbers change between samples."
+  - "A very big key is in transit, which takes seconds."
 references:
   - "redis/redis#1616"
   - "redis/redis#3796"
   - "redis/redis#5528"
 fix:
-  - title: "finish the move: the keys that are left, then the slot itself"
+  - title: "finish the move: the remaining keys, then the slot itself"
     risk: disruptive
     procedure: finish-move
   - advice: |
-      Is a reshard still running somewhere? If not, finish the move. List the keys that are left, move them, then tell both sides, the
+      Is a reshard still running somewhere? If not, finish the move. List the remaining keys, move them, then tell both sides, the
       target first:
         redis-cli -u redis://{node} CLUSTER GETKEYSINSLOT {slot} 100
         redis-cli -u redis://{node} MIGRATE {peer_host} {peer_port} "" 0 5000 KEYS KEY1 KEY2 …
         redis-cli -u redis://{peer} CLUSTER SETSLOT {slot} NODE {peer_id}
         redis-cli -u redis://{node} CLUSTER SETSLOT {slot} NODE {peer_id}
-      Or take it back, where the target holds {keys_there} keys that have to return first:
+      Or undo it; the {keys_there} keys on the target must move back first:
         redis-cli -u redis://{peer} CLUSTER SETSLOT {slot} STABLE
         redis-cli -u redis://{node} CLUSTER SETSLOT {slot} STABLE
 tests:

@@ -1,4 +1,4 @@
-title: The move of a slot stopped before its last step
+title: A slot migration stopped before its last step
 severity: critical
 applies: ">=3.0"
 key: [node, slot]
@@ -11,8 +11,8 @@ sql: |
   JOIN node AS n ON n.node = o.node AND n.role = 'master'
   -- The source has let it go already, and the target was never told that it is its own.
   WHERE o.handed_over = 1 AND o.partner_open = 0 AND o.owner IS NULL
-message: "slot {slot} belongs to nobody: its move from {peer:node} to {node:node} stopped before the target was told to own it"
-impact: "clients are sent in a circle between the two: {peer:node} redirects to {node:node}, which still takes the other for the owner"
+message: "slot {slot} has no owner: its move from {peer:node} to {node:node} stopped before the target was told to own it"
+impact: "clients are redirected in a loop between the two: {peer:node} redirects to {node:node}, which still considers the other the owner"
 explain: |
   The last step of moving a slot is CLUSTER SETSLOT with NODE and the id of the new owner, given to the target first, then to the
   source. The target takes the slot with a new epoch, and that is what all others hear. Here only the source got the command: it has
@@ -33,11 +33,11 @@ evidence:
   - { source: "{peer:node} CLUSTER NODES", text: "{slot} belongs to {node}" }
   - { source: "CLUSTER COUNTKEYSINSLOT {slot}", text: "{keys_here} on {node}, {keys_there} on {peer}" }
 falsepositives:
-  - "A reshard is at this very step: the second look finds the slot with its new owner."
+  - "A reshard is at this very step: the second sample finds the slot with its new owner."
 references:
   - "https://redis.io/docs/latest/commands/cluster-setslot/"
 fix:
-  - title: "let {node} own slot {slot}"
+  - title: "assign slot {slot} to {node}"
     risk: disruptive
     on: node
     run: [CLUSTER, SETSLOT, "{slot}", NODE, "{node_id}"]

@@ -11,12 +11,12 @@ sql: |
   LEFT JOIN node AS n ON n.node = c.node
   LEFT JOIN node AS o ON o.node = c.other
 message: "{node:node} and {other:node} both claim {slot_count:plural(slot)}: {slots:slots}"
-impact: "both take writes for these slots; what one of them takes is lost when the dispute is settled"
+impact: "both accept writes for these slots; one side's writes are lost when the conflict is resolved"
 explain: |
   Each of the two has the slots in its own line of CLUSTER NODES. As soon as they hear each other the one with the lower config
-  epoch gives way and drops the slots. If it lasts, they do not hear each other (a partition, two clusters that were joined), or
+  epoch yields and drops the slots. If it persists, they do not hear each other (a partition, two clusters that were merged), or
   their epochs are equal.
-  Before it is settled, look where the keys are: the higher epoch is right unless only the other one holds keys.
+  Before it is settled, check where the keys are: the higher epoch is right unless only the other one holds keys.
   By hand: CLUSTER NODES on both, the lines marked myself.
 explains:
   - slots/slot-view-disagreement
@@ -25,21 +25,21 @@ evidence:
   - { source: "{node:node}, own line", text: "{slots}, config epoch {epoch}, {keys} keys" }
   - { source: "{other:node}, own line", text: "{slots}, config epoch {other_epoch}, {other_keys} keys" }
 falsepositives:
-  - "A failover is running: the old master steps back at the first word from the new one."
-  - "A reshard: the target claims a slot first, the source gives it up with the next ping; at the second look it is another slot."
+  - "A failover is running: the old master steps down at the first message from the new one."
+  - "A reshard: the target claims a slot first, the source gives it up with the next ping; in the second sample it is another slot."
 references:
   - "redis/redis#5681"
   - "redis/redis#1799"
 fix:
-  - title: "settle whose the slots are: the higher epoch, unless only the other holds keys"
+  - title: "decide who owns the slots: the higher epoch, unless only the other holds keys"
     risk: disruptive
     procedure: settle-owners
   - advice: |
       {other} has the higher epoch. If it holds the keys, or neither does, take the slots from {node}, after moving keys that only it holds:
         redis-cli -u redis://{node} CLUSTER SETSLOT SLOT NODE {other_id}
-      If only {node} holds keys, raise its epoch instead, and the other gives way:
+      If only {node} holds keys, raise its epoch instead, and the other yields:
         redis-cli -u redis://{node} CLUSTER BUMPEPOCH
-      Where both hold keys, compare them before either copy is dropped (CLUSTER GETKEYSINSLOT SLOT 100).
+      If both hold keys, compare them before either copy is dropped (CLUSTER GETKEYSINSLOT SLOT 100).
 tests:
   - name: two claims
     given:

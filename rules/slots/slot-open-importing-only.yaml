@@ -1,4 +1,4 @@
-title: A slot is half open, expected by a node and leaving none
+title: A slot is half open, importing but not migrating
 severity: error
 applies: ">=3.0"
 key: [node, slot]
@@ -13,14 +13,14 @@ sql: |
   WHERE o.direction = 'importing' AND o.partner_open = 0 AND o.peer IS NOT NULL
     -- Hundreds at once come from a data file that belongs elsewhere.
     AND (SELECT COUNT(*) FROM (SELECT 1 FROM open_slot AS a WHERE a.node = o.node AND a.direction = 'importing' LIMIT 200)) < 200
-message: "slot {slot} on {node:node} is half open: importing from {peer:node}, which does not give it away"
-impact: "keys of the slot that lie on {node:node} are out of reach for clients; resharding stops at this slot"
+message: "slot {slot} on {node:node} is half open: importing from {peer:node}, which is not migrating it"
+impact: "keys of the slot on {node:node} are unreachable for clients; resharding stops at this slot"
 explain: |
   To move a slot, the target is set to importing and the source to migrating. Then the keys are moved one by one. While
   both halves are open, the source redirects clients to the target with ASK, so keys that have moved are still found.
-  Here only the importing half is left. The owner knows of no move and never redirects, so keys that already lie on the
+  Here only the importing half is left. The owner knows of no move and never redirects, so keys already on the
   importing node are there but invisible. This is what an interrupted reshard leaves behind; redis-trib.rb with a recent
-  Ruby gem breaks off like this at the first slot that holds a key.
+  Ruby gem aborts like this at the first slot that holds a key.
   By hand: CLUSTER NODES on the importing node shows, say, [42-<-ID] at the end of its own line, and CLUSTER COUNTKEYSINSLOT
   there tells whether it holds keys. With none, closing it changes nothing else.
 explains:
@@ -40,7 +40,7 @@ references:
   - "https://redis.io/docs/latest/commands/cluster-setslot/"
   - "src/cluster.c (cluster_legacy.c from 7.2 on)"
 fix:
-  - title: "close the slot where this node holds no keys of it"
+  - title: "close the slot if this node holds none of its keys"
     risk: safe
     procedure: close-open-slot
   - advice: |

@@ -1,4 +1,4 @@
-title: A slot is half open, leaving a node and expected by none
+title: A slot is half open, migrating but not importing
 severity: error
 applies: ">=3.0"
 key: [node, slot]
@@ -10,14 +10,14 @@ sql: |
   FROM open_slot AS o
   JOIN node AS n ON n.node = o.node AND n.role = 'master'
   WHERE o.direction = 'migrating' AND o.partner_open = 0 AND o.peer IS NOT NULL
-message: "slot {slot} on {node:node} is half open: migrating to {peer:node}, which does not import it"
-impact: "keys that are missing here answer ASK and then fail at {peer:node}; resharding and redis-cli --cluster fix stop at this slot"
+message: "slot {slot} on {node:node} is half open: migrating to {peer:node}, which is not importing it"
+impact: "requests for keys missing here get ASK and then fail at {peer:node}; resharding and redis-cli --cluster fix stop at this slot"
 explain: |
   To move a slot, the target is first set to importing and the source to migrating. Then the keys are moved one by one,
   and at the end the slot is given to the target. While the slot is open, the source sends clients that ask for a key it
   no longer has to the target with an ASK redirection.
   Here only the source is open: the target does not expect the slot, so it sends these clients back. Usually the program
-  that moved the slot died, or somebody typed CLUSTER SETSLOT on one side only. It does not heal by itself.
+  that moved the slot died, or somebody typed CLUSTER SETSLOT on one side only. It does not resolve by itself.
   By hand: CLUSTER NODES on the source shows, say, [42->-ID] at the end of its own line. Open slots show on that line only,
   so every node has to be asked. CLUSTER COUNTKEYSINSLOT on both sides tells where the keys are.
 explains:
@@ -36,7 +36,7 @@ references:
   - "https://redis.io/docs/latest/commands/cluster-setslot/"
   - "src/cluster.c (cluster_legacy.c from 7.2 on)"
 fix:
-  - title: "close the slot where the other side holds no keys of it"
+  - title: "close the slot if the other side holds none of its keys"
     risk: safe
     procedure: close-open-slot
   - advice: |

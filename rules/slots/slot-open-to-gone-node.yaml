@@ -13,7 +13,7 @@ sql: |
   LEFT JOIN member AS m ON m.id = o.peer_id
   WHERE o.peer IS NULL OR p.state = 'refused' OR (m.answered = 0 AND m.fail_votes * 2 > m.observers)
 message: "slot {slot} on {node:node} is {direction}, and the other side, {peer_id}, is gone"
-impact: "keys that had moved are out of reach, and resharding stops at this slot"
+impact: "keys that had moved are unreachable, and resharding stops at this slot"
 explain: |
   A slot was being moved when the other node died or was removed. redis-cli --cluster fix refuses to touch it. What to do depends
   on where the keys are: those that were already moved are on the dead node.
@@ -35,7 +35,7 @@ fix:
     procedure: close-orphaned-slot
   - advice: |
       If the other node may come back with its data, start it and let the move finish.
-      If no key had moved yet, or its data is given up on, close the slot here (it belongs to {owner}):
+      If no key had moved yet, or you accept losing its data, close the slot here (it belongs to {owner}):
         redis-cli -u redis://{node} CLUSTER SETSLOT {slot} STABLE
 tests:
   - name: the target was removed

@@ -1,4 +1,4 @@
-title: An owner no longer claims slots that all others give it
+title: An owner no longer claims slots that all others assign to it
 severity: critical
 applies: ">=3.0"
 key: [node, slots]
@@ -7,13 +7,13 @@ confirm: 2s
 sql: |
   SELECT d.node AS node, d.slots AS slots, d.slot_count AS slot_count, d.observers AS observers, d.keys AS keys
   FROM slot_disowned AS d
-message: "{node:node} does not claim {slot_count:plural(slot)} ({slots:slots}) that {observers:plural(other node)} give it"
-impact: "keys of these slots are answered with CLUSTERDOWN or a redirection in a circle; nobody else has them"
+message: "{node:node} does not claim {slot_count:plural(slot)} ({slots:slots}) that {observers:plural(other node)} assign to it"
+impact: "keys in these slots get CLUSTERDOWN or a redirect loop; no other node has them"
 explain: |
-  Somebody ran CLUSTER DELSLOTS on the owner alone, or a repair broke off. The owner dropped the slots in its own view; the others
+  Somebody ran CLUSTER DELSLOTS on the owner alone, or a repair was interrupted. The owner dropped the slots in its own view; the others
   heard nothing, because a node announces what it has and not what it gave up. It stays like this until somebody acts.
-  redis-cli --cluster check says only that nodes do not agree, and its fix wants to give the slots to a random node.
-  By hand: the slots are missing in the line "myself" of this node and present in its line on all others.
+  redis-cli --cluster check says only that nodes do not agree, and its fix would give the slots to a random node.
+  By hand: the slots are missing from the "myself" line of this node and present in its line on all others.
 explains:
   - slots/slot-view-disagreement
   - slots/keys-in-unowned-slot
@@ -26,12 +26,12 @@ evidence:
   - { source: "{node:node} CLUSTER NODES, own line", text: "without {slots}; it holds {keys} keys of them" }
 falsepositives:
   - "A reshard or failover is running: another node claims the slots."
-  - "Nobody gives the slots to anybody: that is slot-uncovered."
+  - "No node lists an owner for the slots: that is slot-uncovered."
 references:
   - "redis/redis#2055"
   - "redis/redis#9463"
 fix:
-  - title: "let the owner claim its slots again"
+  - title: "make the owner claim its slots again"
     risk: safe
     procedure: reclaim-slots
   - advice: |

@@ -10,10 +10,10 @@ sql: |
   JOIN member AS m ON m.node = o.node AND m.role = 'replica'
   JOIN node AS n ON n.node = m.master AND n.state = 'answered' AND n.role = 'master'
   WHERE NOT EXISTS (SELECT 1 FROM open_slot AS p WHERE p.node = m.master AND p.slot = o.slot)
-message: "{node:node} shows slot {slot} as {direction}, its master {master:node} does not"
+message: "{node:node} shows slot {slot} as {direction}, but its master {master:node} does not"
 impact: "if this replica takes over, the slot is half open"
 explain: |
-  From Valkey 8 on the state of slots is replicated, so that a reshard survives a failover. A replica that missed the end of one
+  Since Valkey 8 the state of slots is replicated, so that a reshard survives a failover. A replica that missed the end of one
   keeps the slot open. Its master is right.
   By hand: compare the ends of their own lines in CLUSTER NODES.
 explains: []
@@ -22,15 +22,15 @@ evidence:
   - { source: "{master:node} CLUSTER NODES", text: "nothing about slot {slot}" }
 falsepositives:
   - "A reshard is running: the replica is a moment behind."
-  - "The master shows it too: then it is about the master."
+  - "The master shows it too: then the problem is on the master."
 references:
   - "valkey-io/valkey#1664"
   - "valkey-io/valkey#998"
 fix:
   - advice: |
-      Repeat the end of the move at the master, which tells its replicas:
+      Repeat the last step of the move on the master, which tells its replicas:
         redis-cli -u redis://{master} CLUSTER SETSLOT {slot} NODE ID-OF-THE-OWNER
-      If it stays, restart the replica {node}.
+      If it persists, restart the replica {node}.
 tests:
   - name: left over on the replica
     given:

@@ -1,4 +1,4 @@
-title: Slots belong to no node
+title: Slots have no owner
 severity: critical
 applies: ">=3.0"
 key: [slots]
@@ -11,11 +11,11 @@ sql: |
 message: "{slot_count:plural(slot)} without an owner: {slots:slots}"
 impact: "keys of these slots can be neither read nor written; unless cluster-require-full-coverage is no, the whole cluster answers CLUSTERDOWN"
 explain: |
-  A cluster divides all keys into 16384 slots, and each slot must belong to one master. These slots stand in the list of
-  no node, so no node may serve them. By default one missing slot is enough to stop the whole cluster, because
+  A cluster divides all keys into 16384 slots, and each slot must belong to one master. No node lists these
+  slots, so no node may serve them. By default one missing slot is enough to stop the whole cluster, because
   cluster-require-full-coverage is yes.
-  Slots lose their owner when a reshard or CLUSTER DELSLOTS is broken off, or when a master with its slots is forgotten.
-  The keys need not be gone: a master keeps the keys of a slot that it no longer claims. So the slot must go back to the
+  Slots lose their owner when a reshard or CLUSTER DELSLOTS is interrupted, or when a master with its slots is forgotten.
+  The keys are not necessarily gone: a master keeps the keys of a slot that it no longer claims. So the slot must go back to the
   node that holds its keys. Giving it to any other node hides them.
   By hand: CLUSTER INFO says cluster_slots_assigned below 16384 on every node, and CLUSTER COUNTKEYSINSLOT on each
   master tells which of them holds keys of the slot.
@@ -41,9 +41,9 @@ fix:
     risk: disruptive
     procedure: add-uncovered-slots
   - advice: |
-      Where no owner is named, first look for the keys on every master; a number above 0 names the owner:
+      If no owner is named, first look for the keys on every master; a number above 0 identifies the owner:
         redis-cli -u redis://MASTER CLUSTER COUNTKEYSINSLOT SLOT
-      Also look at masters that are stopped: if one of their nodes.conf files lists these slots, start that node.
+      Also look at stopped masters: if one of their nodes.conf files lists these slots, start that node.
       If nobody has the keys, give the slots to the master with the fewest slots, one command for each slot:
         redis-cli -u redis://MASTER CLUSTER ADDSLOTS SLOT
 tests:

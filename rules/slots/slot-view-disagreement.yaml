@@ -1,4 +1,4 @@
-title: A node has another owner for slots than their owner says
+title: A node disagrees with the owner about who owns slots
 severity: error
 applies: ">=3.0"
 key: [observer, owner, slots]
@@ -11,11 +11,11 @@ sql: |
   LEFT JOIN node AS n ON n.node = d.owner
   WHERE NOT EXISTS (SELECT 1 FROM unknown_member AS u WHERE u.observer = d.observer AND u.node = d.owner)
   GROUP BY d.observer, d.owner
-message: "{observer:node} does not give {slots:slots} to {owner:node}, who claims them"
-impact: "clients that ask {observer:node} are sent to the wrong node or refused, and may go round in circles"
+message: "{observer:node} does not assign {slots:slots} to {owner:node}, which claims them"
+impact: "clients that ask {observer:node} are sent to the wrong node or refused, and may hit a redirect loop"
 explain: |
-  The owner of a slot tells everybody with each ping, and everybody takes it over unless they know a claim with a higher config
-  epoch. Here a node sticks to another owner, or to none, after more than one round of gossip. Mostly its number for the other
+  The owner of a slot announces it with each ping, and all nodes accept that unless they know a claim with a higher config
+  epoch. Here a node sticks to another owner, or to none, after more than one round of gossip. Usually its epoch for the other
   owner is higher or equal, so it does not believe the true one. Raising the owner's epoch settles it.
   redis-cli --cluster check says only "Nodes don't agree about configuration".
   By hand: compare CLUSTER SLOTS of the two nodes.
@@ -33,13 +33,13 @@ references:
   - "redis/redis#12336"
   - "redis/redis#10729"
 fix:
-  - title: "give the owner a new epoch, and tell those who do not believe it"
+  - title: "give the owner a new epoch, and tell the nodes that disagree"
     risk: disruptive
     procedure: settle-owners
   - advice: |
-      Give the true owner a new epoch, so that everybody has to believe it:
+      Give the true owner a new epoch, so that all nodes must accept it:
         redis-cli -u redis://{owner} CLUSTER BUMPEPOCH
-      If {observer} is a master and still differs after some seconds, tell it, for each of the slots {slots}:
+      If {observer} is a master and still disagrees after a few seconds, tell it, for each of the slots {slots}:
         redis-cli -u redis://{observer} CLUSTER SETSLOT SLOT NODE {owner_id}
 tests:
   - name: an old owner in one view

@@ -1,4 +1,4 @@
-title: A master's slots lie in very many ranges
+title: A master's slots are split into many ranges
 severity: notice
 applies: ">=3.0"
 for: cluster
@@ -9,8 +9,8 @@ sql: |
   FROM shard AS s
   -- Each range is a row in every answer to CLUSTER SLOTS.
   WHERE s.ranges > 50
-message: "the {slot_count:plural(slot)} of {node:node} lie in {ranges} ranges"
-impact: "the answers to CLUSTER SLOTS, CLUSTER NODES and nodes.conf grow, and with them the work of every client that refreshes its map"
+message: "the {slot_count:plural(slot)} of {node:node} are in {ranges} ranges"
+impact: "CLUSTER SLOTS replies, CLUSTER NODES replies and nodes.conf grow, and with them the work of every client that refreshes its map"
 explain: |
   Many small reshards leave slots scattered. It does no harm to data, but a client library reads the whole map when it connects
   and after a MOVED.
@@ -18,12 +18,12 @@ explains: []
 evidence:
   - { source: "CLUSTER NODES", text: "{ranges} ranges" }
 falsepositives:
-  - "Up to some dozens nobody notices."
+  - "Up to a few dozen ranges go unnoticed."
 references:
   - "redis/redis#10478"
 fix:
   - advice: |
-      When slots are moved next time, choose neighbouring ones. It is hardly worth a reshard of its own.
+      Next time you move slots, choose adjacent ones. It is hardly worth a reshard of its own.
 tests:
   - name: many
     given:

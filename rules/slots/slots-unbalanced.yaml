@@ -1,4 +1,4 @@
-title: Slots are shared out unevenly
+title: Slots are unevenly distributed
 severity: notice
 applies: ">=3.0"
 for: cluster
@@ -12,8 +12,8 @@ sql: |
   -- A fifth more than an equal share. redis-cli moves slots from 2 % on, which is hardly worth a reshard.
   HAVING COUNT(*) > 1 AND MAX(s.slot_count) * 5 * COUNT(*) > 16384 * 6 AND SUM(s.slot_count) = 16384
     AND NOT EXISTS (SELECT 1 FROM open_slot AS o)
-message: "{most:node} owns {most_slots:plural(slot)}, an equal share would be {share}"
-impact: "it carries more keys and more work than the others, and is full first"
+message: "{most:node} owns {most_slots:plural(slot)}; an equal share would be {share}"
+impact: "it carries more keys and load than the others, and fills up first"
 explain: |
   Keys fall into slots evenly, so a master's share of the slots is its share of data and work, hash tags aside.
   By hand: redis-cli --cluster info.
@@ -22,7 +22,7 @@ evidence:
   - { source: "CLUSTER NODES", text: "{most} {most_slots}, {least} {least_slots}" }
 falsepositives:
   - "A reshard is running."
-  - "Masters of different size, with weights by plan."
+  - "Masters of different sizes, weighted on purpose."
 references:
   - "redis/redis#2566"
   - "redis/redis#4941"
@@ -31,7 +31,7 @@ fix:
     risk: disruptive
     procedure: share-slots
   - advice: |
-      Look at the plan first, then carry it out:
+      Review the plan first, then run it:
         redis-cli --cluster rebalance {most} --cluster-simulate
         redis-cli --cluster rebalance {most}
 tests:

@@ -77,7 +77,7 @@ migration-failed:
     "nothing accepts connections there": 那里没有程序接受连接
     "it did not answer in time": 它没有及时应答
     "it refuses the login of the other node": 它拒绝另一个节点登录
-    "the user of the other node lacks a right there": 另一个节点的用户在那里缺少权限
+    "the other node's user lacks a permission there": 另一个节点的用户在那里缺少权限
     "it ran out of memory": 它的内存不足
     "it could not read what was sent": 它无法读取收到的数据
     "slots or roles changed meanwhile": 槽或角色在此期间发生了变化
@@ -86,8 +86,8 @@ migration-failed:
     "Let the user of masteruser run CLUSTER SYNCSLOTS on every node.": 允许 masteruser 的用户在每个节点上执行 CLUSTER SYNCSLOTS。
     "Raise maxmemory there, or move fewer slots.": 提高那里的 maxmemory，或减少一次迁移的槽。
     "Write less to these slots meanwhile, or set io-threads to 1 on the source: Valkey up to 9.1.1 garbles the stream otherwise.": 迁移期间减少对这些槽的写入，或在源节点上把 io-threads 设为 1：否则 9.1.1 及以前的 Valkey 会破坏数据流。
-    "Look at CLUSTER NODES, and move the slots from who owns them now.": 查看 CLUSTER NODES，从现在的所有者迁移这些槽。
-    "See that the node runs and can be reached from the other one, at its client port.": 确认该节点在运行，并且另一个节点能连接到它的客户端端口。
+    "Look at CLUSTER NODES, and move the slots from their current owner.": 查看 CLUSTER NODES，从现在的所有者迁移这些槽。
+    "Check that the node is running and that the other node can reach its client port.": 确认该节点在运行，并且另一个节点能连接到它的客户端端口。
 one-slot-holds-most:
   title: 一个槽占了主节点的大部分键
   message: "槽 {slot} 中有 {node:node} 全部键的 {percent} %（{slot_keys:number} 个）：它们的名字有相同的哈希标签"
@@ -252,8 +252,8 @@ wrong-data-file:
   impact: 客户端在别处查找这些键而找不到，但没有键丢失
   words:
     "each has the data file of the other: they were swapped": 两者各有对方的数据文件：它们被对调了
-    it deleted them at its start: 它在启动时删除了它们
-    it was started with a copy of that one's data file: 它启动时用的是后者数据文件的副本
+    it deleted them at startup: 它在启动时删除了它们
+    it was started with a copy of that node's data file: 它启动时用的是后者数据文件的副本
   explain: "节点的槽记在 nodes.conf 中，键在旁边的 RDB 或 AOF 中。如果恢复或复制时把一个主节点的文件放进了另一个的目录，它启动后持有的键就没有客户端会去那里找。5.0 到 7.0 的服务器随后会把数千个槽标记为 importing。手动查看：在它上面对另一方的槽执行 CLUSTER COUNTKEYSINSLOT。"
   fix:
     - |

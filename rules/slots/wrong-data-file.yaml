@@ -1,4 +1,4 @@
-title: A master was started with the data of another
+title: A master was started with another's data
 severity: critical
 applies: ">=3.0"
 for: cluster
@@ -16,7 +16,7 @@ sql: |
   )
   SELECT a.node AS node, a.owner AS other, MAX(a.slots) AS slots,
     CASE WHEN MAX(b.slots) >= 200 THEN 'each has the data file of the other: they were swapped'
-      ELSE 'it was started with a copy of that one''s data file' END AS how
+      ELSE 'it was started with a copy of that node''s data file' END AS how
   FROM half AS a
   LEFT JOIN half AS b ON b.node = a.owner AND b.owner = a.node
   -- A reshard moves one slot after the other; hundreds at once come from a file.
@@ -24,7 +24,7 @@ sql: |
   GROUP BY a.node, a.owner
   UNION ALL
   -- Valkey deletes them at its start, and says so.
-  SELECT e.node, NULL, e.count, 'it deleted them at its start'
+  SELECT e.node, NULL, e.count, 'it deleted them at startup'
   FROM log_event AS e
   WHERE e.kind = 'keys-of-foreign-slot' AND e.since_start = 1 AND e.count >= 200 AND e.text LIKE '%deleting%'
 message: "the data of {node:node} had keys of {slots:plural(slot)} that belong to other masters: {how}"
@@ -43,12 +43,12 @@ explains:
 evidence:
   - { source: "{node:node} CLUSTER COUNTKEYSINSLOT or log", text: "keys in {slots:plural(slot)} of others" }
 falsepositives:
-  - "Keys that an interrupted reshard left behind: these are of few slots."
+  - "Keys that an interrupted reshard left behind: these span few slots."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice: |
-      Write nothing more. Stop both servers without a save, give each its own data file, and start them again:
+      Stop all writes. Stop both servers without saving, give each its own data file, and start them again:
         redis-cli -u redis://{node} SHUTDOWN NOSAVE
       The files are in the folder that CONFIG GET dir names: dump.rdb or appendonlydir, not nodes.conf. Replicas copy the right data afterwards.
 tests:
@@ -61,7 +61,7 @@ tests:
   - name: deleted at the start
     given:
       log_event: [{ node: "h:1", kind: keys-of-foreign-slot, since_start: 1, count: 5461, text: Deleting keys in the slot. }]
-    expect: [{ node: "h:1", slots: 5461, how: it deleted them at its start }]
+    expect: [{ node: "h:1", slots: 5461, how: it deleted them at startup }]
   - name: some keys of a broken move
     given:
       stray_keys: [{ node: "h:1", owner: "h:2", slots: "5000", slot_count: 1, keys: 30, importing: 0 }]

@@ -10,11 +10,11 @@ sql: |
   FROM broken_contact AS c
   JOIN probe AS p ON p.kind = 'announced-address' AND p.node = c.target AND p.result = 'clone'
   WHERE c.purpose = 'redirect' AND c.result = 'clone'
-message: "{node:node} and {clone:node} run with one node id: one is a copy of the other"
-impact: "the cluster takes the two for one node that keeps moving: clients are sent now to one, now to the other, and their data drift apart"
+message: "{node:node} and {clone:node} have the same node id: one is a copy of the other"
+impact: "the cluster treats them as one node that keeps moving: clients are sent to either one, and their data diverges"
 explain: |
-  A node is known by the id in its nodes.conf, not by its address. Who copies a machine, an image or a data folder copies the id, too.
-  Both servers then speak on the bus in one name, and the others believe whoever spoke last.
+  A node is known by the id in its nodes.conf, not by its address. Copying a machine, an image or a data folder copies the id, too.
+  Both servers then use the same identity on the bus, and the others believe whoever spoke last.
   By hand: CLUSTER MYID is the same on both, run_id in INFO server is not.
 explains:
   - replication/rogue-replica
@@ -37,7 +37,7 @@ fix:
   - advice: |
       Find out which of the two is the copy, and stop it:
         redis-cli -u redis://{clone} INFO server
-      If it is to become a node of its own, delete nodes.conf, AOF and RDB in its folder before it starts again, then introduce it with
+      If it is to become a separate node, delete nodes.conf, AOF and RDB in its folder before it starts again, then introduce it with
       redis-cli --cluster add-node.
 tests:
   - name: a machine was copied

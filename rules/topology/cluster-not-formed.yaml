@@ -15,14 +15,14 @@ sql: |
   ) AS a
   HAVING SUM(COALESCE(a.cluster_enabled = 1 AND a.known_nodes = 1 AND a.slots_owned = 0, 0)) = COUNT(*)
     AND COUNT(*) > 0
-message: "no cluster yet: {nodes:plural(node)} in cluster mode, strangers to each other and without slots"
+message: "no cluster yet: {nodes:plural(node)} in cluster mode, unknown to each other and without slots"
 impact: "every command that names a key is answered with CLUSTERDOWN Hash slot not served"
 explain: |
-  cluster-enabled yes only prepares a server for a cluster. Each node starts alone: it invents an id, knows nobody and owns
-  no slots. A cluster comes into being when the nodes are introduced to each other (CLUSTER MEET), the 16384 slots are
-  shared out among the masters (CLUSTER ADDSLOTS), and replicas are assigned (CLUSTER REPLICATE).
-  redis-cli --cluster create does all three, redis-trib.rb create did so before Redis 5. Both want a typed "yes", and end
-  without a cluster if they do not get it. Three masters are the least, as a majority must be able to replace one.
+  cluster-enabled yes only prepares a server for a cluster. Each node starts alone: it generates an id, knows no other node and owns
+  no slots. A cluster is formed when the nodes are introduced to each other (CLUSTER MEET), the 16384 slots are
+  divided among the masters (CLUSTER ADDSLOTS), and replicas are assigned (CLUSTER REPLICATE).
+  redis-cli --cluster create does all three, redis-trib.rb create did so before Redis 5. Both require a typed "yes", and exit
+  without a cluster if they do not get it. Three masters are the minimum, as a majority must be able to replace one.
   By hand: CLUSTER NODES shows a single line, marked myself, and CLUSTER INFO shows cluster_known_nodes:1 and
   cluster_slots_assigned:0.
 explains:
@@ -42,9 +42,9 @@ fix:
     risk: disruptive
     procedure: form-cluster
   - advice: |
-      Name all nodes of the future cluster, because they do not know each other yet:
+      List all nodes of the future cluster, because they do not know each other yet:
         rcdoctor fix HOST:PORT HOST:PORT HOST:PORT …
-      The same by hand, with one replica for each master (six nodes or more; leave the last option out with fewer):
+      Or by hand, with one replica for each master (six nodes or more; leave the last option out with fewer):
         redis-cli --cluster create {addresses} --cluster-replicas 1
       A node that holds keys is refused ("is not empty"). If nobody needs its keys, FLUSHALL on it first.
 tests:

@@ -1,4 +1,4 @@
-title: Two clusters have run into one another
+title: Two clusters have merged
 severity: critical
 applies: ">=3.0"
 for: cluster
@@ -49,9 +49,9 @@ impact: "for each slot the side with the higher config epoch has won; the losing
 explain: |
   One CLUSTER MEET from a node of one cluster to a node of another is enough, or an address that a container of another cluster has taken
   over: gossip introduces all nodes to all. Both sides claim the same slots, the higher config epoch wins, and a master that
-  has lost its last slot becomes a replica of the winner and throws its keys away. Within seconds all looks healthy, and half of the data
-  is gone. Nothing in CLUSTER NODES tells of it afterwards; the counters of ADDSLOTS on a master and on its own replica do (7.0 on).
-  Different passwords, networks or ports for different clusters prevent it, TLS with different authorities surely.
+  has lost its last slot becomes a replica of the winner and discards its keys. Within seconds everything looks healthy, and half of the
+  data is gone. Nothing in CLUSTER NODES shows it afterwards; the counters of ADDSLOTS on a master and on its own replica do (since 7.0).
+  Different passwords, networks or ports for different clusters prevent it; TLS with different CAs rules it out.
 explains:
   - slots/slot-multiple-owners
   - slots/slot-view-disagreement
@@ -75,12 +75,13 @@ references:
   - "OT-CONTAINER-KIT/redis-operator#1782"
 fix:
   - advice: |
-      Stop all writes now. Copy the data files of all nodes before anything else: what the losers had may still lie in their RDB or AOF
+      Stop all writes now. Copy the data files of all nodes before anything else: what the losers had may still be in their RDB or AOF
       (appendonlydir, dump.rdb), or in a backup:
         cp -a DIR DIR.saved
-      Then part the clusters. CLUSTER FORGET alone does not do it: masters that lost their slots follow the other side by now. On each node of the losing side
-      run CLUSTER RESET HARD, which empties it; within a minute, let each node of the other side forget all of these (CLUSTER FORGET with their old ids).
-      Create the losing cluster again (redis-cli --cluster create), and load its data from the saved files or the backup.
+      Then separate the clusters. CLUSTER FORGET alone is not enough: masters that lost their slots follow the other side by now. On each node of the losing
+      side run CLUSTER RESET HARD, which empties it; within a minute, make each node of the other side forget all of these (CLUSTER FORGET with their old
+      ids).
+      Recreate the losing cluster (redis-cli --cluster create), and load its data from the saved files or the backup.
       Give the two different passwords (requirepass and masterauth) or ports, so that it can't happen again.
 tests:
   - name: all shards have a master and a replica that were masters once

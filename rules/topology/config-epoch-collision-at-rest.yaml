@@ -1,4 +1,4 @@
-title: Two masters that stand still have the same config epoch in their nodes.conf
+title: Two stopped masters have the same config epoch in their nodes.conf
 severity: notice
 applies: ">=3.0"
 for: cluster
@@ -23,7 +23,7 @@ explain: |
   The config epoch is the version number of a master's claims: where two claim a slot, the higher epoch wins. So it must be
   unique. Files from different copies or edited by hand may have two that are equal.
   Nodes that meet with equal epochs settle it within a second of their start: the one with the smaller id takes a new epoch.
-  As long as their slots differ nothing is lost by that.
+  As long as their slots differ nothing is lost.
   By hand: the seventh field of the line with "myself" in each nodes.conf.
 explains: []
 evidence:

@@ -11,12 +11,12 @@ sql: |
     AND b.subject_id > a.subject_id
   WHERE a.own = 1 AND a.role = 'master' AND a.slots <> ''
 message: "{node:node} and {other:node} both have config epoch {epoch}"
-impact: "nothing fails yet; if both claim a slot one day, nobody can decide which of them is right"
+impact: "nothing fails yet; if both claim a slot later, the conflict can't be resolved"
 explain: |
   The config epoch is the version number of a master's claims: where two claim a slot, the higher epoch wins. So it must be
-  unique. Nodes that meet with equal epochs settle it within a second, the one with the smaller id takes a new one. If it lasts,
+  unique. Nodes that meet with equal epochs settle it within a second: the one with the smaller id takes a new one. If it persists,
   the two do not hear each other.
-  From 6.0 on a replica shows the epoch of its master, before that its own; only masters are compared here.
+  Since 6.0 a replica shows the epoch of its master, before that its own; only masters are compared here.
 explains: []
 evidence:
   - { source: "CLUSTER NODES of {node}, own line", text: "config epoch {epoch}" }

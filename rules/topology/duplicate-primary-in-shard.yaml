@@ -15,10 +15,10 @@ sql: |
   WHERE a.source = 'CLUSTER SHARDS' AND a.role = 'master' AND a.health = 'online'
   GROUP BY a.id, b.id
 message: "{node:node} and {other:node} are both master of one shard"
-impact: "both may take writes for the same slots, and one side's will be lost"
+impact: "both may accept writes for the same slots, and one side's will be lost"
 explain: |
-  From 7.2 on nodes of one shard carry one shard id. Two of them that call themselves master at the same time are the leftover
-  of a failover that one of them did not hear of, or of a shard id that was copied with nodes.conf.
+  Since 7.2 nodes of one shard share one shard id. Two of them that call themselves master at the same time are left over from
+  a failover that one of them missed, or from a shard id that was copied with nodes.conf.
   The one with the lower config epoch is the one that was replaced.
   By hand: CLUSTER SHARDS shows one entry with two nodes whose role is master.
 explains: []

@@ -16,10 +16,10 @@ sql: |
     AND EXISTS (SELECT 1 FROM shard AS s)
     AND NOT EXISTS (SELECT 1 FROM open_slot AS o WHERE o.node = m.node OR o.peer = m.node)
 message: "{node:node} is a master without slots"
-impact: "it serves no keys, has no vote and insures no shard"
+impact: "it serves no keys, has no vote and protects no shard"
 explain: |
   A node that joins a cluster is a master without slots until it is given some, or is made a replica. An old master that was
-  emptied by a reshard is the same again.
+  emptied by a reshard ends up the same.
   By hand: its line in CLUSTER NODES says master and ends after "connected".
 explains: []
 evidence:
@@ -37,9 +37,9 @@ fix:
   - advice: |
       Give it a share of the slots:
         redis-cli --cluster rebalance {node} --cluster-use-empty-masters
-      or make it a replica, best of {neediest}:
+      or make it a replica, ideally of {neediest}:
         redis-cli -u redis://{node} CLUSTER REPLICATE {neediest_id}
-      or take it out:
+      or remove it:
         redis-cli --cluster del-node {neediest} ID-OF-{node}
 tests:
   - name: added and forgotten

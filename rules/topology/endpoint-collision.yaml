@@ -1,4 +1,4 @@
-title: Two nodes announce one address
+title: Two nodes announce the same address
 severity: critical
 applies: ">=4.0"
 key: [address]
@@ -15,9 +15,9 @@ sql: |
 message: "{node:node} and {other:node} both announce {address}"
 impact: "clients that look for one of them reach the other, and the rest of the cluster keeps losing one of the two"
 explain: |
-  Every node tells the others under which address it can be reached. Here two living nodes with different ids tell the same
-  one. The others connect there, find one id, and drop the address of the other; at its next word they take it back.
-  Mostly cluster-announce-port or cluster-announce-ip was copied with a config file.
+  Every node tells the others at which address it can be reached. Here two live nodes with different ids announce the same
+  one. The others connect there, find one id, and drop the address of the other; its next message restores it.
+  Usually cluster-announce-port or cluster-announce-ip was copied with a config file.
   By hand: CLUSTER MYID at that address gives one of the ids only.
 explains:
   - network/announce-port-wrong
@@ -35,15 +35,15 @@ falsepositives:
 references:
   - "redis/redis#11918"
 fix:
-  - title: "let the one that is reached elsewhere announce what it really uses"
+  - title: "make the node that is reached elsewhere announce its real address"
     risk: safe
     procedure: announce-truth
   - advice: |
-      Give each of them the address at which it is really reached, on the wrong one of the two:
+      On the node that is wrong, set the address where it is really reached:
         redis-cli -u redis://{other} CONFIG SET cluster-announce-ip REAL-IP
         redis-cli -u redis://{other} CONFIG SET cluster-announce-port REAL-PORT
         redis-cli -u redis://{other} CONFIG REWRITE
-      An empty ip and the port 0 mean: the ones that the node really uses.
+      An empty ip and port 0 mean the ones that the node really uses.
 tests:
   - name: an announced port was copied
     given:

@@ -1,4 +1,4 @@
-title: Nodes hold an old config epoch of a master
+title: Nodes have a stale config epoch for a master
 severity: notice
 applies: ">=3.0"
 key: [node]
@@ -11,8 +11,8 @@ sql: |
     AND o.health IN ('ok', 'pfail')
   WHERE a.own = 1 AND a.role = 'master' AND a.slots <> ''
   GROUP BY a.subject_id
-message: "{node:node} has config epoch {epoch}, {observers:plural(node)} still have {seen_epoch}"
-impact: "nothing fails; these nodes would judge a dispute over its slots by an old number"
+message: "{node:node} has config epoch {epoch}, but {observers:plural(node)} still have {seen_epoch}"
+impact: "nothing fails; these nodes would resolve a conflict over its slots with a stale epoch"
 explain: |
   A master sends its config epoch with every ping, so a new one is known everywhere after a second or two. Nodes that keep an
   old one have not heard from the master since: look for findings about bus ports and links.
@@ -32,7 +32,7 @@ fix:
     run: [CLUSTER, BUMPEPOCH]
     check: { gone_within: 10s }
   - advice: |
-      First repair the links between the nodes. If it stays, give the master a new epoch, which all have to take:
+      First repair the links between the nodes. If it persists, give the master a new epoch, which all must accept:
         redis-cli -u redis://{node} CLUSTER BUMPEPOCH
 tests:
   - name: two nodes are behind

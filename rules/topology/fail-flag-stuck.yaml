@@ -1,4 +1,4 @@
-title: A node is well, but others go on calling it failed
+title: A node is healthy, but others still mark it as failed
 severity: error
 applies: ">=3.0"
 for: cluster
@@ -18,10 +18,10 @@ sql: |
     AND n.uptime_seconds * 1000 > n.node_timeout_ms * 2
     AND NOT EXISTS (SELECT 1 FROM blind_spot AS b WHERE b.observer = m.node)
     AND NOT EXISTS (SELECT 1 FROM bus_silence AS s WHERE s.node = m.node)
-message: "{node:node} answers and sees everybody, but {fail_votes} of {observers} still mark it fail"
+message: "{node:node} answers and sees all nodes, but {fail_votes} of {observers} still mark it fail"
 impact: "those nodes do not count it as a replica, redirect no reads to it and may start a needless failover"
 explain: |
-  A fail mark is lifted as soon as the node answers a ping again. Here it answers, its bus port is open, and it has good links
+  A fail mark is cleared as soon as the node answers a ping again. Here it answers, its bus port is open, and it has good links
   to all others, yet the mark stays. This is known from old versions and from nodes whose mark arrived by gossip after they
   were back.
   By hand: CLUSTER NODES on another node says fail for this node, and PING on it is answered.

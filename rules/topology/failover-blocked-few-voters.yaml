@@ -1,4 +1,4 @@
-title: A master has failed, and there are too few to elect another
+title: A master has failed, and too few are left to elect another
 severity: critical
 applies: ">=3.0"
 for: cluster
@@ -14,7 +14,7 @@ message: "{master:node} has failed and can't be replaced: a cluster with {owners
 impact: "{slot_count:plural(slot)} ({slots:slots}) stay down until it returns, although a replica is alive"
 explain: |
   A replica is elected by more than half of the masters that own slots, and the failed one still counts. With one or two
-  owners the rest is never more than half. So the replica is good and waits in vain.
+  owners the rest are never more than half. So the replica is healthy but waits forever.
   By hand: CLUSTER INFO says cluster_size below 3, and the log of the replica repeats that it is waiting for votes.
 explains:
   - topology/node-down
@@ -26,7 +26,7 @@ explains:
 evidence:
   - { source: "CLUSTER NODES", text: "{master} is gone, {live_replicas:plural(replica)} alive, {owners:plural(owner)} of slots" }
 falsepositives:
-  - "A third owner exists: then the election only takes its time."
+  - "A third owner exists: then the election is just slow."
 references:
   - "redis/redis#6424"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
@@ -34,7 +34,7 @@ fix:
   - advice: |
       Start {master} again. If it is gone for good, promote its replica without a vote, which may lose the newest writes:
         redis-cli -u redis://REPLICA CLUSTER FAILOVER TAKEOVER
-      Afterwards spread the slots over at least three masters, so that the next failure is replaced without a person:
+      Afterwards spread the slots over at least three masters, so that the next failover is automatic:
         redis-cli --cluster add-node NEWHOST:PORT {master}
         redis-cli --cluster rebalance {master} --cluster-use-empty-masters
 tests:

@@ -1,4 +1,4 @@
-title: Failovers happen again and again
+title: Failovers keep happening
 severity: error
 applies: ">=3.0"
 for: cluster
@@ -34,12 +34,12 @@ sql: |
     (SELECT MAX(i.current_epoch) FROM cluster_info AS i) AS epoch
   FROM seen AS s
   GROUP BY s.master
-message: "the nodes of the shard of {master:node} have stood for election {times} times within {seconds:duration}"
-impact: "each one costs some seconds without service and the writes that were not replicated yet"
+message: "the nodes of the shard of {master:node} have started an election {times} times within {seconds:duration}"
+impact: "each one costs a few seconds of downtime and the writes that were not replicated yet"
 explain: |
-  A failover repairs one failure; when they follow one another, something makes healthy nodes look dead, or somebody orders them: a
+  A failover repairs one failure; when they keep happening, something makes healthy nodes look dead, or somebody triggers them: a
   cluster-node-timeout below the longest pause of a node (slow commands, fork, swapping), a network that drops packets, virtual machines
-  that are moved, or two controllers that each want another master.
+  that are migrated, or two controllers that each want a different master.
   By hand: cluster_stats_messages_auth-req_sent in CLUSTER INFO counts the requests for votes, one to each other node;
   cluster_current_epoch rises with each election; the log says "Starting a failover election" and "Failover election won".
 explains:
@@ -48,13 +48,13 @@ evidence:
   - { source: "CLUSTER INFO of its nodes", text: "auth-req_sent for {times} elections, cluster_current_epoch {epoch}" }
 falsepositives:
   - "A rolling restart or upgrade: one failover for each shard, or two."
-  - "Failovers of the past: they are set against the time that the node runs."
+  - "Past failovers: they are weighed against the node's uptime."
 references:
   - "redis/redis#2820"
   - "valkey-io/valkey#3996"
 fix:
   - advice: |
-      See which node is thought dead each time, and look for its pauses:
+      See which node is considered down each time, and look for its pauses:
         redis-cli -u redis://{master} CLUSTER NODES
         grep -e "Marking node" -e "Failover" -e "FAIL message" LOGFILE
       Give the nodes more time, on all of them:

@@ -12,12 +12,12 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM takeover AS e WHERE e.master = t.master
       AND (e.eligible = 1 OR e.obstacle IN ('syncing', 'no-data', 'too-old', 'no-majority')))
   GROUP BY t.replica
-message: "{replica:node} must not take over from {master:node}, and no other replica of it may"
-impact: "nothing fails yet; if {master:node} fails, its slots are down until a person acts"
+message: "{replica:node} may not take over from {master:node}, and no other replica of it may"
+impact: "nothing fails yet; if {master:node} fails, its slots are down until someone intervenes"
 explain: |
-  cluster-replica-no-failover yes forbids a replica to stand for election. That is meant for copies in a distant data centre or
-  for backups, beside at least one replica that may. Here it is set on every replica of the shard. Often it was set for a
-  maintenance and forgotten.
+  cluster-replica-no-failover yes stops a replica from starting an election. That is meant for copies in a distant data centre or
+  for backups, alongside at least one replica that may. Here it is set on every replica of the shard. Often it was set for maintenance and
+  forgotten.
   By hand: CLUSTER NODES shows the flag nofailover, and CONFIG GET cluster-replica-no-failover says yes.
 explains:
   - config/running-differs-from-file
@@ -25,16 +25,16 @@ explains:
 evidence:
   - { node: replica, config: cluster-replica-no-failover }
 falsepositives:
-  - "Another replica of the shard may take over: then it is a copy by plan."
+  - "Another replica of the shard may take over: then it is a copy by design."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
   - "src/cluster.c (cluster_legacy.c from 7.2 on)"
 fix:
-  - title: "let {replica} stand for election"
+  - title: "let {replica} start elections"
     risk: safe
     procedure: allow-failover
   - advice: |
-      If {master} is down already, its replica has to be told, since it will not stand by itself:
+      If {master} is already down, trigger the failover on its replica, which won't start one:
         redis-cli -u redis://{replica} CLUSTER FAILOVER FORCE
 tests:
   - name: the only replica

@@ -1,4 +1,4 @@
-title: A master is down, and none of its living replicas can take over
+title: A master is down, and none of its live replicas can take over
 severity: critical
 applies: ">=3.0"
 key: [master]
@@ -11,22 +11,22 @@ sql: |
         CASE WHEN MAX(EXISTS (
           SELECT 1 FROM contact AS c
           WHERE c.origin = t.replica AND c.target = s.master AND c.purpose = 'replication' AND c.rung IN ('login', 'rights')
-        )) THEN 'its data are too old, since its master had refused its login for long'
+        )) THEN 'its data is stale, since its master refused its login for a long time'
         ELSE 'its link was down for too long' END
-      WHEN 'no-data' THEN 'it never had a copy' WHEN 'no-majority' THEN 'too few masters are left to vote'
-      WHEN 'failed-in-view' THEN 'the others take it for failed' ELSE 'no election comes' END AS why
+      WHEN 'no-data' THEN 'it has never synced' WHEN 'no-majority' THEN 'too few masters are left to vote'
+      WHEN 'failed-in-view' THEN 'the others consider it failed' ELSE 'no election starts' END AS why
   FROM shard AS s
   JOIN takeover AS t ON t.master = s.master
   WHERE s.master_alive = 0 AND s.live_replicas > 0
   GROUP BY s.master
   HAVING SUM(t.eligible) = 0
 message: "{master:node} is down, and no replica of it can take over: {why}"
-impact: "{slot_count:plural(slot)} ({slots:slots}) are down until a person acts"
+impact: "{slot_count:plural(slot)} ({slots:slots}) are down until someone intervenes"
 explain: |
-  The replicas of this master are alive, but each has something in its way, so the election that should have followed does not
-  come: failover-disabled (cluster-replica-no-failover), too-old (its link was down for too long), no-data (it never synced),
+  The replicas of this master are alive, but each is blocked by something, so the election that should have followed never
+  starts: failover-disabled (cluster-replica-no-failover), too-old (its link was down for too long), no-data (it never synced),
   no-majority (too few masters are left to vote), failed-in-view (the others do not see it), no-election (it may, but the master has
-  been gone for long and no election came: as somebody else answers at its address, nobody marks it fail).
+  been gone a long time with no election: as something else answers at its address, nobody marks it fail).
   By hand: the log of a replica says why it does not start an election.
 explains:
   - topology/node-down
@@ -49,7 +49,7 @@ fix:
     risk: destructive
     procedure: promote-replica
   - advice: |
-      Best start {master} again. Otherwise, on the replica with the newest data (slave_repl_offset in INFO replication):
+      Ideally, restart {master}. Otherwise, on the replica with the newest data (slave_repl_offset in INFO replication):
         redis-cli -u redis://{replica} CLUSTER FAILOVER FORCE          asks the other masters for their votes
         redis-cli -u redis://{replica} CLUSTER FAILOVER TAKEOVER       without votes, if there is no majority
       What that replica does not have is lost.
@@ -64,7 +64,7 @@ tests:
       shard: [{ master: "h:9001", slots: "0-9", slot_count: 10, master_alive: 0, live_replicas: 1 }]
       takeover: [{ replica: "h:9004", master: "h:9001", eligible: 0, obstacle: too-old }]
       contact: [{ origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: wrong_password }]
-    expect: [{ why: "its data are too old, since its master had refused its login for long" }]
+    expect: [{ why: "its data is stale, since its master refused its login for a long time" }]
   - name: a replica is about to be elected
     given:
       shard: [{ master: "h:9001", slot_count: 10, master_alive: 0, live_replicas: 1 }]

@@ -1,4 +1,4 @@
-title: A node that was removed has come back
+title: A removed node has come back
 severity: warning
 applies: ">=7.0"
 key: [node]
@@ -30,13 +30,13 @@ sql: |
     -- It knew the others all the time, so its own links are older than theirs; who is met again makes both at once.
     AND l.oldest_seconds > l.seconds + 30
     AND m.observers > 0
-message: "{node:node} joined again {back_seconds:duration} ago, after {forgetters:plural(node)} had been told to forget a member"
-impact: "a node that was taken out on purpose is a member again: as a replica or an empty master it takes part in elections and reshards"
+message: "{node:node} rejoined {back_seconds:duration} ago, after {forgetters:plural(node)} had been told to forget a member"
+impact: "a node that was removed on purpose is a member again: as a replica or an empty master it takes part in elections and reshards"
 explain: |
-  CLUSTER FORGET makes a node drop another one and refuses to hear of it for a minute (Valkey: cluster-blacklist-ttl). If the removed node
+  CLUSTER FORGET makes a node drop another one and ignore it for a minute (Valkey: cluster-blacklist-ttl). If the removed node
   still runs, it knows the others and pings them; after the minute the next gossip brings it back. Valkey 8.1 lets it
-  return by its own effort. To remove a node: stop it or CLUSTER RESET it first, then let all others forget it.
-  By hand: in CLUSTER LINKS of a node that forgot it, the link to it is younger than the one from it.
+  return on its own. To remove a node: stop it or CLUSTER RESET it first, then make all others forget it.
+  By hand: in CLUSTER LINKS of a node that forgot it, the link to it is newer than the one from it.
 explains: []
 evidence:
   - { source: "CLUSTER LINKS of the others", text: "the oldest link to {node} is {back_seconds:duration} old, its process {uptime_seconds:duration}" }
@@ -50,8 +50,8 @@ references:
   - "redis/redis#3948"
 fix:
   - advice: |
-      If it was brought in on purpose, nothing is wrong.
-      Only if it is to go: reset it (it loses its data and its memory of the cluster), then let all others forget it within a minute:
+      If it was added on purpose, nothing is wrong.
+      Only if it should leave: reset it (it loses its data and its cluster state), then make all others forget it within a minute:
         redis-cli -u redis://{node} CLUSTER RESET HARD
         redis-cli --cluster call {forgetter} CLUSTER FORGET {id}
 tests:

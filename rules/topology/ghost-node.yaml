@@ -1,4 +1,4 @@
-title: A node id is still listed, but nobody answers to it
+title: A node id is still listed, but no node has it
 severity: warning
 applies: ">=3.0"
 key: [id]
@@ -10,11 +10,11 @@ sql: |
   LEFT JOIN member AS m ON m.id = g.id
   -- One that still owns slots is a lost master, which is shard-down.
   WHERE g.slot_count = 0
-message: "{observers:plural(node)} still list {id} ({flags}), a node that does not exist any more"
-impact: "tools and clients that read the list try a dead node again and again, and it counts as a replica where there is none"
+message: "{observers:plural(node)} still list {id} ({flags}), a node that no longer exists"
+impact: "tools and clients that read the list keep trying a dead node, and it counts as a replica that doesn't exist"
 explain: |
   A node's identity is its id, kept in nodes.conf. When a node is reset (CLUSTER RESET HARD) or starts without its nodes.conf
-  it gets a new id, and the others notice at the next ping that somebody else answers: they drop the address of the old id and
+  it gets a new id, and the others notice at the next ping that another node answers: they drop the address of the old id and
   keep the entry, with the flag noaddr. It never goes away by itself.
   redis-cli --cluster check says nothing about it. By hand: CLUSTER NODES shows an entry with noaddr or ":0@0".
 explains:
@@ -25,17 +25,17 @@ evidence:
   - { source: "who answers at its address now", text: "{new_id}" }
 falsepositives:
   - "A node that is down at its own address: that is node-down or replica-node-down."
-  - "It still owns slots: then its data is missed, and it must not be forgotten."
+  - "It still owns slots: then its data is missing, and it must not be forgotten."
 references:
   - "valkey-io/valkey#1757"
   - "redis/redis#2965"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - title: "let all nodes forget the id within its ban"
+  - title: "make all nodes forget the id within the ban period"
     risk: safe
     procedure: forget-node
   - advice: |
-      Let all nodes forget the old id within a minute:
+      Make all nodes forget the old id within a minute:
         redis-cli --cluster call {living} CLUSTER FORGET {id}
       If the machine that had this id is to serve again, add it under its new id:
         redis-cli --cluster add-node HOST:PORT {living} --cluster-slave

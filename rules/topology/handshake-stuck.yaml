@@ -1,4 +1,4 @@
-title: An introduction to a node does not come to an end
+title: A handshake with a node never completes
 severity: warning
 applies: ">=3.0"
 key: [address]
@@ -10,12 +10,12 @@ sql: |
   LEFT JOIN probe AS p ON p.kind = 'bus-port' AND p.node = b.subject
   WHERE b.health = 'handshake'
   GROUP BY b.subject
-message: "{observers:plural(node)} try in vain to get acquainted with {address:node}"
-impact: "the node does not join; the attempts fill the list of nodes with entries that change their id again and again"
+message: "{observers:plural(node)} can't complete a handshake with {address:node}"
+impact: "the node does not join; the attempts fill the node list with entries whose ids keep changing"
 explain: |
   CLUSTER MEET, or gossip about a node that is unknown, starts a handshake: a connection to the bus port of the other, under a
-  made-up id, until the other tells its real one. It takes a fraction of a second. If nobody answers, it is dropped after
-  cluster-node-timeout and, if something keeps asking for it, begins again.
+  temporary id, until the other sends its real one. It takes a fraction of a second. If nobody answers, it is dropped after
+  cluster-node-timeout and, if something keeps asking for it, starts again.
   Either the bus port can't be reached (by default the client port plus 10000), or somebody still introduces a node that was
   removed: an operator's loop, or a forgotten node that still runs.
   By hand: CLUSTER NODES shows the flag handshake for this address, each time with another id.
@@ -23,7 +23,7 @@ explains: []
 evidence:
   - { source: "CLUSTER NODES of {observers:plural(node)}", text: "{address} handshake" }
 falsepositives:
-  - "A node that was met a moment ago, or a large cluster in which a new node gets to know everybody."
+  - "A node that was met a moment ago, or a large cluster in which a new node is still meeting the others."
 references:
   - "redis/redis#2965"
   - "redis/redis#5881"

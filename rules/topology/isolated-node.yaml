@@ -16,10 +16,10 @@ sql: |
   WHERE n.state = 'answered' AND n.cluster_enabled = 1 AND n.known_nodes = 1 AND n.slots_owned = 0
     AND EXISTS (SELECT 1 FROM node AS o WHERE o.state = 'answered' AND o.known_nodes > 1 AND o.slots_owned > 0)
     AND NOT EXISTS (SELECT 1 FROM ghost_member AS g WHERE g.new_id = n.id OR g.address IS NULL)
-message: "{node:node} knows no other node, while the cluster beside it works: {how}"
-impact: "it serves nothing and insures nothing; clients that are sent to it get CLUSTERDOWN"
+message: "{node:node} knows no other node, while the cluster next to it works: {how}"
+impact: "it serves nothing and protects nothing; clients that are sent to it get CLUSTERDOWN"
 explain: |
-  CLUSTER RESET makes a node forget all others, and a replica becomes an empty master. The others know it on, but it does not answer them any more. Otherwise
+  CLUSTER RESET makes a node forget all others, and a replica becomes an empty master. The others still list it, but it no longer answers them. Otherwise
   this node was named as a target together with nodes of a working cluster, but it has never met them. Either it is a spare, or
   it was meant to join and the introduction was forgotten or did not get through: CLUSTER MEET answers OK at once, and only
   then tries to reach the other node's bus port.
@@ -33,7 +33,7 @@ evidence:
   - { source: "{node:node} CLUSTER INFO", text: "cluster_known_nodes:1, no slots" }
   - { source: "CLUSTER NODES of {living}", text: "{how}" }
 falsepositives:
-  - "A spare that waits for its use."
+  - "An unused spare."
   - "No node has met any other: that is cluster-not-formed."
   - "A member that lost its nodes.conf: that is node-identity-lost."
 references:
@@ -44,7 +44,7 @@ fix:
     risk: disruptive
     procedure: meet-node
   - advice: |
-      If it should be a replica, which needs it to be empty (it holds {keys} keys):
+      If it should be a replica, which requires it to be empty (it holds {keys} keys):
         redis-cli --cluster add-node {node} {living} --cluster-slave
       If it should be a master, add it and move slots to it:
         redis-cli --cluster add-node {node} {living}

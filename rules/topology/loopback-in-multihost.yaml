@@ -1,4 +1,4 @@
-title: A node is known by a loopback address that others can not reach
+title: A node is known by a loopback address that others can't reach
 severity: critical
 applies: ">=3.0"
 for: cluster
@@ -11,24 +11,24 @@ sql: |
 message: "{node:node} is announced by a loopback address, others by real ones such as {other:node}"
 impact: "clients and nodes on other machines are sent to themselves instead of to this node"
 explain: |
-  127.0.0.1 means "this machine", for everybody another one. A node learns its own address from the first node that meets it:
+  127.0.0.1 means "this machine", a different one for everybody. A node learns its own address from the first node that meets it:
   when the cluster was created with 127.0.0.1 for one node, that is what it announces and what clients are told in MOVED.
-  By hand: CLUSTER NODES shows 127.0.0.1 for this node beside addresses that can be routed.
+  By hand: CLUSTER NODES shows 127.0.0.1 for this node next to routable addresses.
 explains: []
 evidence:
   - { source: "CLUSTER NODES", text: "{node} beside {other}" }
 falsepositives:
   - "Every node has a loopback address: a lab on one machine."
-  - "rcdoctor itself came to the node by a loopback address, while the others know it by a real one."
+  - "rcdoctor itself reached the node by a loopback address, while the others know it by a real one."
 references:
   - "redis/redis#9463"
   - "redis/redis#11183"
   - "redis/redis#6811"
 fix:
   - advice: |
-      Introduce the node by its real address, from any other node; it takes that over:
+      Introduce the node by its real address, from any other node; it adopts that address:
         redis-cli -u redis://{other} CLUSTER MEET REAL-IP PORT
-      or let it announce the address itself (4.0 on):
+      or let it announce the address itself (since 4.0):
         redis-cli -u redis://{node} CONFIG SET cluster-announce-ip REAL-IP
         redis-cli -u redis://{node} CONFIG REWRITE
 tests:

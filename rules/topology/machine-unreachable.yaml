@@ -7,7 +7,7 @@ sql: |
   SELECT c.target AS node, c.purpose AS purpose, c.rung AS rung, c.result AS result, c.source AS source, m.id AS id, m.role AS role,
     m.slot_count AS slot_count, m.fail_votes + m.pfail_votes AS votes, m.observers AS observers,
     m.observers - m.fail_votes - m.pfail_votes AS seeing, COALESCE(b.result, 'not tried') AS bus, n.host AS host,
-    CASE WHEN m.slot_count = 0 THEN 'its shard has one copy less until it is back; clients are served'
+    CASE WHEN m.slot_count = 0 THEN 'its shard has one fewer copy until it is back; clients are served'
       ELSE 'its slots are not served until a replica takes over' END AS effect,
     (SELECT MIN(a.node) FROM node AS a WHERE a.state = 'answered') AS living,
     -- A former master was replaced, and now its successor lacks a replica.
@@ -22,8 +22,8 @@ sql: |
 message: "the machine of {node:node} ({role}) can't be reached: no packet comes back, and {votes} of {observers:plural(node)} have lost it, too"
 impact: "{effect}"
 explain: |
-  A machine that runs without its server refuses connections at once. This one says nothing at all: it is off, cut from the network,
-  or behind a firewall that drops packets. Its server may be running, and may even serve clients that still reach it.
+  A machine that is up without its server refuses connections at once. This one does not respond at all: it is off, disconnected from the
+  network, or behind a firewall that drops packets. Its server may be running, and may even serve clients that still reach it.
   By hand: ping the machine, and try the port from the machine of another node.
 explains:
   - traffic/node-failed
@@ -39,7 +39,7 @@ evidence:
   - { source: "{source}", text: "{result}; its bus port: {bus}" }
   - { source: "CLUSTER NODES of the others", text: "{votes} of {observers} have lost it, {seeing} still hear it" }
 falsepositives:
-  - "The process does not run, and its machine does: then connections are refused, and that is node-down."
+  - "The process is down, but its machine is up: then connections are refused, and that is node-down."
   - "Only this machine can't reach it: that is unreachable-from-here."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
@@ -47,8 +47,8 @@ fix:
   - advice: |
       Look at the machine itself: power, console, network, firewall, the switch or the zone that it is in.
         ping {host}
-      Once it is back the node joins by itself and follows the master that replaced it. If it is gone for good, add a new replica
-      and let all nodes forget the old id:
+      Once it is back the node rejoins automatically and follows the master that replaced it. If it is gone for good, add a new replica
+      and make all nodes forget the old id:
         redis-cli --cluster call {living} CLUSTER FORGET {id}
 tests:
   - name: a master's machine is cut off

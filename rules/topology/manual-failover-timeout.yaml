@@ -1,4 +1,4 @@
-title: A manual failover was given up
+title: A manual failover was aborted
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -11,18 +11,18 @@ sql: |
       SELECT 1 FROM log_event AS w
       WHERE w.node = e.node AND w.file = e.file AND w.last_at > e.last_at AND w.kind IN ('election-won', 'became-replica', 'takeover')
     )
-message: "a manual failover that {node:node} took part in was given up at {last_at}"
-impact: "the roles are as before, although somebody or something wanted them changed; clients were held up for five seconds"
+message: "a manual failover that {node:node} took part in was aborted at {last_at}"
+impact: "the roles are unchanged, although a change was requested; clients were paused for five seconds"
 explain: |
   CLUSTER FAILOVER asks the master to stop taking writes until the replica has caught up, and then has it elected. If that is not
-  done within five seconds (Valkey 9: cluster-manual-failover-timeout) everything is undone. A replica that lags, a master
-  that is stuck, or a majority that does not vote are the reasons. Operators and charts that fail over before each restart meet
+  done within five seconds (Valkey 9: cluster-manual-failover-timeout) everything is undone. The cause is a lagging replica,
+  a stuck master, or a majority that does not vote. Operators and charts that fail over before each restart hit
   this under load.
 explains: []
 evidence:
   - { source: "{log}", text: "{text}" }
 falsepositives:
-  - "It was tried again and succeeded later; then this rule is silent."
+  - "It was retried and succeeded later; then this rule is silent."
 references:
   - "PayU/redis-operator#81"
 fix:

@@ -15,8 +15,8 @@ sql: |
 message: "{master:node} and its {replicas:plural(replica)} are all on {machine}"
 impact: "nothing fails yet; if that machine fails, the slots of this shard are down and may be lost"
 explain: |
-  A replica insures against the loss of its master's machine only if it is on another one. redis-cli --cluster create tries to
-  arrange that; nodes that were added or failed over later need not be so lucky.
+  A replica protects against the loss of its master's machine only if it is on another one. redis-cli --cluster create tries to
+  arrange that; nodes that were added or failed over later may end up together.
   By hand: compare the hosts of a master and its replicas in CLUSTER NODES.
 explains: []
 evidence:
@@ -28,7 +28,7 @@ references:
   - "redis/redis#3229"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
-  - title: "exchange replicas with another shard"
+  - title: "swap replicas with another shard"
     risk: disruptive
     procedure: swap-replicas
   - advice: |

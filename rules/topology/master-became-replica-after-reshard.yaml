@@ -32,7 +32,7 @@ evidence:
   - { source: "{node:node} INFO commandstats", text: "migrate was called here; cluster|setslot failed {refused} times" }
   - { node: node, config: cluster-allow-replica-migration }
 falsepositives:
-  - "It was wanted: the node serves as a replica now."
+  - "It was intended: the node serves as a replica now."
   - "A master that was replaced by its own replica in a failover: its new master never took keys."
 references:
   - "redis/redis#3083"

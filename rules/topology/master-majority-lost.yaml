@@ -1,4 +1,4 @@
-title: Most masters are gone, so nobody can be elected
+title: Most masters are gone, so no replica can be elected
 severity: critical
 applies: ">=3.0"
 for: cluster
@@ -23,7 +23,7 @@ message: "{lost} of {owners} masters are gone, {needed} must be alive to replace
 impact: "no failover can happen and no node is even marked fail; the slots of the lost masters stay down until masters come back"
 explain: |
   A master is marked fail, and its replica elected, only with the votes of more than half of the masters that own slots. Here
-  fewer are left. The survivors suspect the others (fail?) and wait, whatever number of good replicas there is.
+  fewer are left. The survivors suspect the others (fail?) and wait, however many good replicas there are.
   Masters without slots have no vote and do not count. A majority on one machine or in one zone is lost as a whole: this is
   why masters are spread over three or more.
   By hand: CLUSTER NODES on a survivor shows several masters with fail? and none with fail, and CLUSTER INFO shows a large
@@ -51,12 +51,12 @@ fix:
     risk: destructive
     procedure: promote-replica
   - advice: |
-      Start the lost masters again with their old folders ({nodes}). As soon as {needed} of them are back, failovers go on by
-      themselves.
+      Start the lost masters again with their old folders ({nodes}). As soon as {needed} of them are back, failovers resume
+      automatically.
       If they are gone for good and no other part of the cluster is alive anywhere, promote one replica of each lost master without
       a vote, which may lose the newest writes:
         redis-cli -u redis://REPLICA CLUSTER FAILOVER TAKEOVER
-      Never do this while the other side of a split network may still be serving clients.
+      Never do this while the other side of a network partition may still be serving clients.
 tests:
   - name: two of three are gone, the survivor only suspects them
     given:

@@ -16,23 +16,23 @@ message: "{here} of {owners} masters are on {machine}"
 impact: "nothing fails yet; if that machine fails no majority is left to elect replacements, and the whole cluster stops"
 explain: |
   A failed master is replaced by the vote of more than half of the masters that own slots. If so many of them are on one
-  machine that the rest is not a majority, the loss of this machine can't be healed by any number of replicas elsewhere.
+  machine that the rest is not a majority, no number of replicas elsewhere can make up for losing it.
   It happens by itself: a machine that was restarted for maintenance loses its masters to the other ones.
 explains: []
 evidence:
   - { source: "CLUSTER NODES", text: "{here} of {owners} owners of slots: {machine}" }
 falsepositives:
   - "All nodes on one machine: a lab."
-  - "With two machines it can't be helped: a third one is needed, for at least one master."
+  - "With two machines it is unavoidable: a third one is needed, for at least one master."
 references:
   - "redis/redis#6736"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - title: "hand masters over to replicas elsewhere"
+  - title: "fail masters over to replicas elsewhere"
     risk: disruptive
     procedure: failover-elsewhere
   - advice: |
-      Hand masters over to replicas on other machines, one at a time, on such a replica:
+      Fail masters over to replicas on other machines, one at a time, on such a replica:
         redis-cli -u redis://REPLICA CLUSTER FAILOVER
 tests:
   - name: two of three on one of three machines

@@ -10,13 +10,13 @@ sql: |
   FROM node AS n
   JOIN member AS m ON m.node = n.node AND m.observers > 0
   WHERE n.state = 'not_cluster'
-message: "{node:node} is a member of the cluster ({role}), but runs as a lone server"
-impact: "the cluster has lost it, and clients that reach it read and write past the cluster"
+message: "{node:node} is a member of the cluster ({role}), but runs as a standalone server"
+impact: "the cluster has lost it, and clients that reach it read and write outside the cluster"
 explain: |
   The process was started without cluster-enabled yes: with another config file, or without any. It takes no part in the bus,
   so the others mark it fail. At the same time it answers clients as a plain master: it serves all keys it has and takes
   writes for slots that belong to others. These writes are unknown to the cluster.
-  redis-cli --cluster check prints an error line about it and ends with exit code 0.
+  redis-cli --cluster check prints an error line about it and exits with code 0.
   By hand: CLUSTER INFO on it answers "ERR This instance has cluster support disabled".
 explains:
   - config/cluster-mode-off
@@ -35,7 +35,7 @@ references:
   - "src/server.c"
 fix:
   - advice: |
-      Look whether it has taken writes meanwhile, since they will be lost or out of place:
+      Check whether it has accepted writes meanwhile, since they will be lost or out of place:
         redis-cli -u redis://{node} INFO keyspace
       Then stop it, put "cluster-enabled yes" into its config file, and start it with that file in its old folder, so that it finds
       its nodes.conf.

@@ -7,21 +7,21 @@ confirm: 2s
 sql: |
   SELECT u.id AS id, u.node AS node, COUNT(*) AS lacking, MIN(u.observer) AS observer, MAX(u.known_by) AS known_by,
     MAX(u.answered) AS answered, n.host AS host, n.port AS port,
-    CASE WHEN MAX(m.slot_count) > 0 THEN '; for them nobody serves its slots, as after a CLUSTER FORGET of the wrong node' ELSE '' END AS effect
+    CASE WHEN MAX(m.slot_count) > 0 THEN '; they see its slots as unserved, as after a CLUSTER FORGET of the wrong node' ELSE '' END AS effect
   FROM unknown_member AS u
   LEFT JOIN node AS n ON n.node = u.node
   LEFT JOIN member AS m ON m.id = u.id
   WHERE NOT EXISTS (SELECT 1 FROM ghost_member AS g WHERE g.id = u.id)
   GROUP BY u.id
-message: "{node:node} is a member for {known_by:plural(node)}, but {lacking:plural(node)} do not know it, for example {observer:node}{effect}"
+message: "{node:node} is known to {known_by:plural(node)}, but {lacking:plural(node)} do not know it, for example {observer:node}{effect}"
 impact: "failovers, redirections and reshards that involve this node fail on those that do not know it, and cluster_state stays ok"
 explain: |
-  Members spread by gossip: a node that one trusted node knows is known to all after some seconds. CLUSTER FORGET removes a
+  Membership spreads by gossip: a node that one trusted node knows is known to all after a few seconds. CLUSTER FORGET removes a
   node from one view only, and bans its id there for a minute so that all others can be told too. If the others are not told
   within that minute, it comes back; with a node that hears of nobody new, it stays away for good.
-  If it is to go, all nodes must forget it in one go. If it is to stay, those that lack it must meet it again. A node that was
+  If it should leave, all nodes must forget it at once. If it should stay, those that lack it must meet it again. A node that was
   removed but still runs keeps coming back by itself: stop it or reset it first.
-  redis-cli --cluster check looks at one view and ends with exit code 0. By hand: compare cluster_known_nodes of all nodes.
+  redis-cli --cluster check looks at one view and exits with code 0. By hand: compare cluster_known_nodes of all nodes.
 explains:
   - clients/clusterdown-errors
   - slots/slot-view-disagreement
@@ -30,8 +30,8 @@ evidence:
   - { source: "CLUSTER NODES of {observer}", text: "no line with the id {id}" }
   - { source: "CLUSTER NODES of {known_by:plural(other node)}", text: "{id} {node}" }
 falsepositives:
-  - "A node has just been met or is being removed: gossip takes some seconds."
-  - "An id that nobody answers to any more is a ghost-node."
+  - "A node has just been met or is being removed: gossip takes a few seconds."
+  - "An id that no node has any more is a ghost-node."
 references:
   - "valkey-io/valkey#1251"
   - "redis/redis#2437"
@@ -39,15 +39,15 @@ references:
   - "valkey-io/valkey#2788"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - title: "introduce it to those who do not know it"
+  - title: "introduce it to the nodes that do not know it"
     risk: safe
     procedure: meet-node
   - advice: |
       If {node} belongs to the cluster, introduce it again on each node that lacks it:
         redis-cli -u redis://{observer} CLUSTER MEET {host} {port}
-      If it should be gone, stop or reset it (CLUSTER RESET HARD, which drops its cluster data), then let all forget it at once:
+      If it should be gone, stop or reset it (CLUSTER RESET HARD, which drops its cluster data), then make all nodes forget it at once:
         redis-cli --cluster call {observer} CLUSTER FORGET {id}
-      Scan again after 70 seconds, when the ban is over.
+      Scan again after 70 seconds, when the ban has expired.
 tests:
   - name: one node forgot a replica
     given:

@@ -1,4 +1,4 @@
-title: This may be the smaller side of a split network
+title: This may be the minority side of a network partition
 severity: critical
 applies: ">=3.0"
 for: cluster
@@ -19,13 +19,13 @@ sql: |
   FROM owner AS o
   HAVING COUNT(*) >= 3 AND COUNT(*) - SUM(o.silent) - SUM(o.dead) < COUNT(*) / 2 + 1
     AND COUNT(*) - SUM(o.dead) >= COUNT(*) / 2 + 1
-message: "{silent} of {owners} masters are silent, from here and for the nodes that answer: they may serve clients on the other side of a split network"
+message: "{silent} of {owners} masters are unreachable from here and from the nodes that answer: they may serve clients on the other side of a partition"
 impact: "this side serves nothing until the network is back; a takeover here would give the same slots two masters"
 explain: |
-  Nodes on the smaller side of a split suspect all others, stop serving after cluster-node-timeout, and can elect nobody. The
-  larger side replaces the masters that it lost and goes on. Seen from the smaller side both cases look alike: the others are
+  Nodes on the minority side of a partition suspect all others, stop serving after cluster-node-timeout, and can't elect a master. The
+  majority side replaces the masters that it lost and continues. Seen from the minority side both cases look alike: the others are
   dead, or cut off.
-  A machine that refuses connections is there, and its server is not. A machine that says nothing may be on the other side.
+  A machine that refuses connections is up, but its server is not. A silent machine may be on the other side.
   By hand: try the silent addresses from another machine.
 explains:
   - topology/node-down
@@ -46,9 +46,9 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Look from a machine that reaches {nodes}:
+      Check from a machine that reaches {nodes}:
         rcdoctor scan HOST:PORT
-      If they serve there, bring the network between the two sides back; the nodes here join by themselves. Never use CLUSTER
+      If they are serving there, restore the network between the two sides; the nodes here rejoin automatically. Never use CLUSTER
       FAILOVER TAKEOVER here meanwhile.
 tests:
   - name: two of three masters are silent

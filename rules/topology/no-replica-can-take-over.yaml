@@ -15,23 +15,23 @@ sql: |
 message: "none of the {replicas:plural(replica)} of {master:node} could take over from it"
 impact: "nothing fails yet; if {master:node} fails, its slots stay down"
 explain: |
-  rcdoctor rehearses the failure of each master: is a replica there that answers, is seen as well by the others, may stand for
-  election, has data that is young enough, and would get the votes of more than half of the slot owners? For this shard the
-  answer is no. cluster_state stays ok all the while.
-  The words behind each replica say what is in its way: not-answering, failed-in-view, failover-disabled, no-data (never synced
+  rcdoctor simulates the failure of each master: is there a replica that answers, looks healthy to the others, may start an
+  election, has data that is recent enough, and would get the votes of more than half of the slot owners? For this shard the
+  answer is no. cluster_state stays ok throughout.
+  The words after each replica say what blocks it: not-answering, failed-in-view, failover-disabled, no-data (never synced
   since its start), too-old, no-majority.
 explains: []
 evidence:
   - { source: "rehearsal", text: "{obstacles}" }
 falsepositives:
   - "A replica in the middle of its first or a full sync: it will be ready soon."
-  - "A shard without replicas: that is orphaned-master, or a plan."
+  - "A shard without replicas: that is orphaned-master, or by design."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
   - "src/cluster.c (cluster_legacy.c from 7.2 on)"
 fix:
   - advice: |
-      Remove what is in the way: {obstacles}
+      Remove the obstacles: {obstacles}
 tests:
   - name: its only replica never synced
     given:

@@ -1,4 +1,4 @@
-title: A node is lost and found again and again
+title: A node keeps dropping out and coming back
 severity: error
 applies: ">=3.0"
 for: cluster
@@ -25,7 +25,7 @@ sql: |
   )
   SELECT l.node AS node, MAX(l.times) AS times, MIN(l.seconds) AS seconds, MIN(l.observer) AS observer, MIN(l.file) AS log,
     MIN(l.text) AS text, n.uptime_seconds AS uptime_seconds,
-    CASE WHEN n.uptime_seconds < 60 AND n.uptime_seconds < MIN(l.age_seconds) + 5 THEN 'it is restarted each time' ELSE 'its process goes on, so it stands still for seconds, or its network does' END AS how
+    CASE WHEN n.uptime_seconds < 60 AND n.uptime_seconds < MIN(l.age_seconds) + 5 THEN 'it is restarted each time' ELSE 'its process keeps running, so it or its network stalls for seconds' END AS how
   FROM loss AS l
   -- One that is silent now is not back: new links to it say only that the others go on trying.
   JOIN node AS n ON n.node = l.node AND (n.state = 'answered' OR n.state IN ('unresponsive', 'timed_out', 'unreachable') AND l.times IS NOT NULL)
@@ -33,9 +33,9 @@ sql: |
 message: "the others keep losing {node:node} and finding it again: {how}"
 impact: "its clients wait for seconds each time, and each loss may end in a failover"
 explain: |
-  A process that stops for longer than half of cluster-node-timeout loses its bus links; for longer than the timeout, it is marked
-  as failed. If that happens again and again, look for what stops it: a virtual machine that is paused or moved, a processor or a
-  disk that others use up, swapping, long commands, kill -STOP by a backup script.
+  A process that stalls for longer than half of cluster-node-timeout loses its bus links; for longer than the timeout, it is marked
+  as failed. If that keeps happening, look for what stalls it: a virtual machine that is paused or migrated, CPU or disk
+  contention, swapping, long commands, kill -STOP by a backup script.
   By hand: CLUSTER LINKS on the others (create-time), "Marking node … as failing" in their logs.
 explains:
   - clients/clusterdown-errors
@@ -51,15 +51,15 @@ explains:
 evidence:
   - { source: "{observer:node} CLUSTER LINKS or log", text: "{node} lost within the last {seconds:duration}, its uptime is {uptime_seconds:duration}" }
 falsepositives:
-  - "One restart, or one pause: it must go on, or have happened three times in ten minutes."
+  - "One restart, or one pause: it must be ongoing, or have happened three times in ten minutes."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice: |
-      On its machine see what stops the process while it happens:
+      On its machine, see what stalls the process while it happens:
         redis-cli -u redis://{node} --intrinsic-latency 30
         vmstat 1
-      Steal time (st) points to the hypervisor, waiting (wa) to the disk, si and so to swap. SLOWLOG GET shows long commands.
+      Steal time (st) points to the hypervisor, I/O wait (wa) to the disk, si and so to swap. SLOWLOG GET shows long commands.
 tests:
   - name: it hangs every few seconds
     given:
@@ -92,7 +92,7 @@ tests:
       member: [{ id: aa, node: "h:9004" }]
       log_event: [{ node: "h:9001", file: f, kind: node-failing, subject_id: aa, recent_count: 5, age_seconds: 2, text: t }]
       node: [{ node: "h:9004", state: answered, uptime_seconds: 50 }]
-    expect: [{ node: "h:9004", how: "its process goes on, so it stands still for seconds, or its network does" }]
+    expect: [{ node: "h:9004", how: "its process keeps running, so it or its network stalls for seconds" }]
   - name: a node that has just joined
     given:
       bus_link:

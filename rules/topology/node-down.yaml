@@ -8,8 +8,8 @@ confirm: 2s
 sql: |
   SELECT m.node AS node, m.id AS id, m.slot_count AS slot_count, n.state AS state, n.detail AS detail,
     CASE n.state WHEN 'not_redis' THEN '; another program answers at its port' ELSE '' END AS thief, m.fail_votes AS fail_votes, m.observers AS observers,
-    CASE WHEN m.slot_count = 0 THEN 'that has been replaced' ELSE 'whose slots nobody serves' END AS fate,
-    CASE WHEN m.slot_count = 0 THEN 'its shard has one copy less until it is back; clients are served'
+    CASE WHEN m.slot_count = 0 THEN 'that has been replaced' ELSE 'whose slots are not served' END AS fate,
+    CASE WHEN m.slot_count = 0 THEN 'its shard has one fewer copy until it is back; clients are served'
       ELSE 'its slots are not served until a replica takes over' END AS effect,
     (SELECT MIN(a.node) FROM node AS a WHERE a.state = 'answered') AS living,
     -- A former master was replaced, and now its successor lacks a replica.
@@ -28,7 +28,7 @@ explain: |
   A failed master without slots has been through all this: it is the former master of a shard that works again, and will
   become a replica when it returns. A failed master that still owns slots waits for an election that has not happened.
   Then look at its replicas: none alive, failover disabled, a broken replication link, or no majority of masters left.
-  "Connection refused" is proof that no process listens at the port. By hand: CLUSTER NODES on any living node shows "master,fail" and the slots that it still owns.
+  "Connection refused" is proof that no process listens at the port. By hand: CLUSTER NODES on any live node shows "master,fail" and the slots that it still owns.
 explains:
   - topology/orphaned-master
   - traffic/node-failed
@@ -42,7 +42,7 @@ evidence:
   - { source: "connect to {node:node}", text: "{detail}" }
   - { source: "CLUSTER NODES of the others", text: "{fail_votes} of {observers} mark it fail" }
 falsepositives:
-  - "Out of reach for rcdoctor only, while the other nodes see it in good health."
+  - "Unreachable for rcdoctor only, while the other nodes see it as healthy."
   - "The process runs and answers that it is loading, busy, full or requires a password."
   - "A process that accepts connections and says nothing is frozen, not down."
 references:
@@ -53,10 +53,10 @@ fix:
       Start it on its host, with the folder that holds its nodes.conf:
         redis-server /path/to/redis.conf          or          systemctl start redis-server
       If a replica has taken over, it becomes a replica of that node and syncs by itself.
-      If it still owns slots, has a living replica, and no failover comes within a minute, first repair what rcdoctor
-      says about that replica. The last resort, which may lose the newest writes, is on that replica:
+      If it still owns slots, has a live replica, and no failover happens within a minute, first repair what rcdoctor
+      reports for that replica. The last resort, which may lose the newest writes, is on that replica:
         redis-cli -u redis://REPLICA CLUSTER FAILOVER TAKEOVER
-      If the host is gone for good and the node owns no slots, let all nodes forget it:
+      If the host is gone for good and the node owns no slots, make all nodes forget it:
         redis-cli --cluster call {living} CLUSTER FORGET {id}
 tests:
   - name: killed, the failover has not happened yet

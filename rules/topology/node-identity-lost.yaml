@@ -7,7 +7,7 @@ sql: |
   SELECT n.node AS node, n.id AS id, n.keys AS keys, n.config_file AS config_file, g.id AS old_id, g.role AS role,
     g.slot_count AS slot_count, COALESCE(m.master, m.node) AS master,
     (SELECT MIN(o.node) FROM node AS o WHERE o.state = 'answered' AND o.known_nodes > 1) AS living,
-    n.node AS address, CASE n.known_nodes WHEN 1 THEN 'runs under a new id and knows nobody'
+    n.node AS address, CASE n.known_nodes WHEN 1 THEN 'runs under a new id and knows no other node'
       ELSE 'has the nodes.conf of another cluster and knows none of these nodes' END AS how
   FROM node AS n
   JOIN ghost_member AS g ON g.new_id = n.id OR g.address IS NULL
@@ -34,12 +34,12 @@ sql: |
       WHERE n.state = 'answered' AND n.cluster_enabled = 1 AND n.known_nodes = 1 AND n.slots_owned = 0)
   GROUP BY g.id
 message: "{node:node} {how}; the cluster still waits for {old_id}, a {role} with {slot_count:plural(slot)}"
-impact: "its shard has one copy less, or its slots are down if it was a master"
+impact: "its shard has one fewer copy, or its slots are down if it was a master"
 explain: |
-  A node keeps its id, its slots and the list of members in nodes.conf, in its working folder. If that file is missing at the
-  start (another folder, a volume that was not mounted, a reset), the node invents a new id and starts alone.
+  A node keeps its id, its slots and the list of members in nodes.conf, in its working folder. If that file is missing at
+  startup (another folder, a volume that was not mounted, a reset), the node generates a new id and starts alone.
   If it was a replica, it is added again as a new one. If it was a master whose slots nobody took over, do not let it join
-  empty: stop it, put back nodes.conf and the data files, and start it in the right folder.
+  empty: stop it, restore nodes.conf and the data files, and start it in the right folder.
   redis-cli --cluster check from another node passes. By hand: CLUSTER INFO here says cluster_known_nodes:1.
 explains:
   - network/address-lost
@@ -62,7 +62,7 @@ evidence:
   - { source: "{address} CLUSTER INFO", text: "cluster_known_nodes:1" }
   - { source: "CLUSTER NODES of the others", text: "{old_id}, {role}, without an address; {slot_count:plural(slot)}" }
 falsepositives:
-  - "A fresh spare beside a cluster that misses nobody: that is isolated-node."
+  - "A fresh spare next to a cluster with no missing node: that is isolated-node."
 references:
   - "redis/redis#6391"
   - "redis/redis#2965"
@@ -73,7 +73,7 @@ fix:
   - advice: |
       If the old id {old_id} owns slots ({slot_count}): stop the new server, restore nodes.conf and data in its folder (a volume
       that was not mounted, another dir), use an absolute dir in its config file, start it again.
-      Otherwise let all forget the old id, then add the node again; it syncs by itself:
+      Otherwise make all nodes forget the old id, then add the node again; it syncs by itself:
         redis-cli --cluster call {living} CLUSTER FORGET {old_id}
         redis-cli --cluster add-node {address} {living} --cluster-slave
       Its config file, {config_file}, should name an absolute dir, so that it finds its nodes.conf wherever it is started from.

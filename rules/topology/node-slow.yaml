@@ -17,25 +17,25 @@ sql: |
   JOIN node AS n ON n.node = r.node
   LEFT JOIN activity AS a ON a.node = r.node
   WHERE r.nodes >= 3
-message: "{node:node} needed {ms:number} ms for questions that take the others {usual_ms:number} ms, twice in a row"
-impact: "all its clients wait like this; beyond cluster-node-timeout the others take it for failed"
+message: "{node:node} took {ms:number} ms for queries that take the others {usual_ms:number} ms, twice in a row"
+impact: "all its clients wait this long; beyond cluster-node-timeout the others consider it failed"
 explain: |
-  Its machine takes connections at once and no packets get lost, so the server itself gets to its work too late: its processor is
-  limited or used up by others, its memory is in swap, or one long command follows the other.
+  Its machine accepts connections at once and no packets get lost, so the server itself is slow: its CPU is
+  limited or used up by others, its memory is in swap, or one long command follows another.
   By hand: redis-cli --latency, and --intrinsic-latency on its machine.
 explains: []
 evidence:
   - { source: "{node:node} INFO and others", text: "answered after {ms} ms" }
 falsepositives:
-  - "A node far away: then the connection itself takes long, too."
+  - "A node far away: then the connection itself is slow, too."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice: |
-      On its machine see who uses the processor, and whether the server's control group limits it:
+      On its machine, see what uses the CPU, and whether the server's cgroup limits it:
         top -b -n1 | head -15
         cat /sys/fs/cgroup/$(cut -d: -f3 /proc/$(pgrep -o -f :{port})/cgroup)/cpu.stat
-      See what it does itself: redis-cli -u redis://{node} SLOWLOG GET 10
+      See what the server is doing: redis-cli -u redis://{node} SLOWLOG GET 10
 tests:
   - name: one of three gets little of its processor
     given:

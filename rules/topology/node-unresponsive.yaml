@@ -1,4 +1,4 @@
-title: A node accepts connections and says nothing
+title: A node accepts connections but does not respond
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -17,11 +17,11 @@ sql: |
   LEFT JOIN bus_silence AS b ON b.node = n.node
   WHERE n.state = 'unresponsive'
   GROUP BY n.node
-message: "{node:node} accepts connections and answers nothing: {why}"
-impact: "clients hang on it until their own timeout; the others mark it fail after cluster-node-timeout, and a master is replaced if it has a fit replica"
+message: "{node:node} accepts connections but does not respond: {why}"
+impact: "clients hang on it until their own timeout; the others mark it fail after cluster-node-timeout, and a master is replaced if it has an eligible replica"
 explain: |
-  The operating system accepts a connection in the name of the process, so connecting works even when the process itself
-  stands still. A server works through all commands in one thread: as long as that thread is stuck, nobody gets an answer,
+  The operating system accepts a connection on behalf of the process, so connecting works even when the process itself
+  is stalled. A server runs all commands in one thread: as long as that thread is stuck, nobody gets an answer,
   neither clients nor the cluster bus.
   The usual reasons: the process was stopped (SIGSTOP, a debugger, a frozen container or virtual machine), its memory was
   swapped out, the disk hangs, or one command runs for minutes, such as KEYS or DEL of a huge key. A busy script is
@@ -39,7 +39,7 @@ evidence:
   - { source: "CLUSTER NODES of the others", text: "{fail_votes} of {observers} mark it fail" }
 falsepositives:
   - "Another program listens there: no node of a cluster and no replica names this address."
-  - "A node behind a slow line answers late: raise --timeout."
+  - "A node behind a slow link answers late: raise --timeout."
   - "A node that answers BUSY or LOADING is not frozen."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
@@ -50,7 +50,7 @@ fix:
         PID=$(ss -ltnpH 'sport = :{port}' | grep -o 'pid=[0-9]*' | head -1 | cut -d= -f2)
         ps -o pid,stat,wchan:24,etime,cmd -p $PID; grep VmSwap /proc/$PID/status
       State T, stopped: let it continue kill -CONT $PID
-      State D, or much VmSwap: the disk or the memory of the host is the trouble; see dmesg and free -m.
+      State D, or high VmSwap: the disk or the memory of the host is the problem; see dmesg and free -m.
       State S, and the others hear from it: its clients are paused (CLIENT PAUSE); that ends by itself.
       State R: a long command; it ends by itself. SLOWLOG GET 10 names it afterwards.
       If the node was a master and has been replaced meanwhile, it becomes a replica when it wakes up, and drops the

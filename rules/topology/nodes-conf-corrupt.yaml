@@ -10,14 +10,14 @@ sql: |
   FROM nodes_conf AS n
   LEFT JOIN config_file AS f ON f.file = n.origin
   WHERE n.state = 'corrupt'
-message: "{file}, the memory of {node:node}, is damaged: {problem}"
-impact: "the server refuses to start; emptying or deleting the file makes it a stranger to the cluster, and its slots stay uncovered if it was a master without a replica"
+message: "{file}, the cluster state of {node:node}, is damaged: {problem}"
+impact: "the server refuses to start; emptying or deleting the file makes it unknown to the cluster, and its slots stay uncovered if it was a master without a replica"
 explain: |
   nodes.conf is written by the server itself: its node id, all other nodes, who owns which slots, and in the last line,
-  vars, the epochs. It is a node's only memory between two starts. A full disk, a crash of the machine or an editor can
-  cut it off; then the server says "Unrecoverable error: corrupted cluster config file" and exits.
-  A file without a single byte is different: the server takes it for that of a new node and invents a new id. So don't
-  empty it to get the server to start: the node comes back as a stranger without slots.
+  vars, the epochs. It is a node's only state across restarts. A full disk, a machine crash or an editor can
+  truncate it; then the server says "Unrecoverable error: corrupted cluster config file" and exits.
+  An empty file is different: the server assumes it is a new node and generates a new id. So don't
+  empty it to get the server to start: the node comes back as an unknown node without slots.
 explains:
   - topology/shard-down
   - topology/node-down
@@ -35,21 +35,21 @@ evidence:
   - { source: "{file}", text: "{problems:plural(problem)} in all" }
 falsepositives:
   - "The file is missing: the node was never started."
-  - "The file is empty: a new node, or one that was made new on purpose."
+  - "The file is empty: a new node, or one that was reset on purpose."
 references:
   - "redis/redis#13353"
   - "redis/redis#14137"
   - "src/cluster.c"
 fix:
   - advice: |
-      Keep the damaged file first:
+      Back up the damaged file first:
         cp -p {file} {file}.damaged
       If a replica has taken over this node's slots, let it come back as a new replica. Delete the file, start the server:
         redis-cli -u redis://{node} CLUSTER MEET PEER_HOST PEER_PORT
         redis-cli -u redis://{node} CLUSTER REPLICATE ID_OF_THE_NEW_MASTER
       and make every other node forget the old id, all of them within a minute:
         redis-cli -h PEER_HOST -p PEER_PORT CLUSTER FORGET OLD_ID
-      If the slots wait for this very node, write the file again from a peer's view, while the server is stopped:
+      If the slots depend on this node, rebuild the file from a peer's view, while the server is stopped:
         redis-cli -h PEER_HOST -p PEER_PORT CLUSTER NODES > {file}
       Then move the word "myself," from the peer's line to the line of this node, and append this line, where N is
       cluster_current_epoch of CLUSTER INFO on the peer:

@@ -1,4 +1,4 @@
-title: Two nodes have one nodes.conf
+title: Two nodes share one nodes.conf
 severity: error
 applies: ">=3.0"
 key: [origin, other_origin]
@@ -10,13 +10,13 @@ sql: |
   JOIN nodes_conf AS b ON b.real_path = a.real_path AND b.origin > a.origin
   JOIN config_file AS f ON f.file = a.origin
   JOIN config_file AS g ON g.file = b.origin AND g.host = f.host
-message: "{origin} and {other_origin} lead to one nodes.conf, {real_path}"
-impact: "only one of the two can run; the other exits at its start, or where the lock does not hold, both write their identity over each other's"
+message: "{origin} and {other_origin} resolve to the same nodes.conf, {real_path}"
+impact: "only one of the two can run; the other exits at startup or, if the lock does not work, they overwrite each other's identity"
 explain: |
   Each node keeps its id and its view of the cluster in a file of its own, cluster-config-file, in its working folder
   (dir, else the folder in which it is started). The server locks it, so a second one says "the cluster configuration file
-  nodes.conf is already used by a different Redis Cluster node" and exits; as a daemon without a logfile it says so to
-  nobody. The lock fails on some network file systems.
+  nodes.conf is already used by a different Redis Cluster node" and exits; as a daemon without a logfile it does so
+  silently. The lock fails on some network file systems.
   It happens when all servers are started in one folder, when dir is the same everywhere, or through a symbolic link.
   Their AOF and RDB files then collide as well, and these are not locked.
 explains:
@@ -34,12 +34,12 @@ references:
   - "src/cluster.c"
 fix:
   - advice: |
-      Give each node a folder of its own, which keeps its data apart too, in {other_origin}:
+      Give each node its own folder, which also separates its data, in {other_origin}:
         dir /var/lib/redis/PORT
       or at least another name:
         cluster-config-file nodes-PORT.conf
-      Do this while the node is stopped. If it ran before, decide first whose file {real_path} is: the id in its line
-      "myself" is that of the node which wrote it last.
+      Do this while the node is stopped. If it ran before, decide first whose file {real_path} is: the id in its "myself"
+      line is that of the node which wrote it last.
 tests:
   - name: one data folder for two
     given:

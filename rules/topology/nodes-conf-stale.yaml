@@ -1,4 +1,4 @@
-title: A nodes.conf is not what its node knows
+title: A nodes.conf does not match its node's state
 severity: warning
 applies: ">=3.0"
 confirm: 2s
@@ -11,7 +11,7 @@ sql: |
       WHEN f.my_id <> n.id THEN 'it was written by another node'
       WHEN w.role <> b.role THEN 'it says that the node is a ' || w.role
       WHEN COALESCE(w.master_id, '') <> COALESCE(b.master_id, '') THEN 'it names another master'
-      WHEN w.slots <> b.slots THEN 'it has other slots'
+      WHEN w.slots <> b.slots THEN 'it has different slots'
       ELSE 'it knows ' || f.known_nodes || ' nodes' END AS what,
     COALESCE(w.role || ', slots ' || CASE w.slots WHEN '' THEN 'none' ELSE w.slots END, f.state) AS written,
     b.role || ', slots ' || CASE b.slots WHEN '' THEN 'none' ELSE b.slots END || ', ' || n.known_nodes || ' nodes' AS running
@@ -31,13 +31,13 @@ sql: |
       OR COALESCE(w.master_id, '') <> COALESCE(b.master_id, '')
       -- Who is known from gossip only is written with the next change, and learned again after a restart.
       OR f.known_nodes * 2 < n.known_nodes)
-message: "{file} is not what {node:node} knows: {what}"
-impact: "after its next restart the node comes back as somebody else, or with slots and peers that are long past"
+message: "{file} does not match the state of {node:node}: {what}"
+impact: "after its next restart the node comes back with a different identity, or with outdated slots and peers"
 explain: |
   A node writes nodes.conf at each change of roles, slots or members, so the file and its own line in CLUSTER NODES agree
-  within milliseconds. If they don't, writing failed (disk, rights, a folder that was moved), the file was deleted or
-  restored from a backup under the running server, or another file is looked at than the server uses.
-  Times of pings and flags of failure are not compared: those are written now and then.
+  within milliseconds. If they don't, writing failed (disk, permissions, a folder that was moved), the file was deleted or
+  restored from a backup under the running server, or the server uses a different file.
+  Ping times and failure flags are not compared: those are written only occasionally.
 explains: []
 evidence:
   - { source: "{file}", text: "{written}" }
@@ -48,7 +48,7 @@ references:
   - "bitnami/charts#10774"
   - "src/cluster.c (clusterSaveConfig)"
 fix:
-  - title: "let {node} write it again"
+  - title: "make {node} rewrite it"
     risk: safe
     on: node
     run: [CLUSTER, SAVECONFIG]
@@ -56,7 +56,7 @@ fix:
   - advice: |
       Make the node write the file now, which changes nothing else:
         redis-cli -u redis://{node} CLUSTER SAVECONFIG
-      If that gives an error, look at the disk and at who may write in the folder of {file} before the node is restarted.
+      If that fails, check the disk and the permissions on the folder of {file} before the node is restarted.
 tests:
   - name: deleted under a running node
     given:
@@ -89,7 +89,7 @@ tests:
       belief:
         - { belief: 1, subject_id: a, subject: "h:9001", role: master, health: ok, slots: "0-5460", own: 1 }
         - { belief: 2, subject_id: b, subject: "h:9002", role: master, health: ok, slots: 5461-10922, own: 1 }
-    expect: [{ node: "h:9001", what: it has other slots }, { node: "h:9002", what: it was written by another node }]
+    expect: [{ node: "h:9001", what: it has different slots }, { node: "h:9002", what: it was written by another node }]
   - name: they agree
     given:
       nodes_conf: [{ node: "h:9001", origin: /c, file: /d/1, real_path: /d/1, state: ok, my_id: a, known_nodes: 6 }]

@@ -6,8 +6,8 @@ subjects: [node]
 sql: |
   SELECT f.node AS node, f.file AS file, e.text AS text, e.file AS log,
     CASE WHEN f.writable = 0 AND f.state = 'unreadable' THEN f.problem
-      WHEN f.writable = 0 THEN 'the user of the server may not write it'
-      ELSE 'it failed when it was tried last' END AS why
+      WHEN f.writable = 0 THEN 'the server''s user lacks write permission'
+      ELSE 'the last attempt failed' END AS why
   FROM nodes_conf AS f
   LEFT JOIN node AS n ON n.node = f.node
   LEFT JOIN log_event AS e ON e.node = f.node AND e.kind = 'nodes-conf-unwritable' AND e.since_start = 1
@@ -15,11 +15,11 @@ sql: |
     AND (COALESCE(n.state, '') <> 'answered' OR n.uptime_seconds = 0 OR COALESCE(e.age_seconds, 0) < 86400)
   WHERE f.writable = 0 OR e.kind IS NOT NULL
 message: "{node:node} can't write {file}: {why}"
-impact: "at the next change of a role, a slot, an address or an epoch the server exits, in a failover of all times"
+impact: "the server exits at the next change of a role, slot, address or epoch, even during a failover"
 explain: |
-  A cluster node keeps its memory in nodes.conf and treats a failure to write it as the end: "Fatal: can't update cluster
-  config file." and exit. From 7.0 on it writes a new file beside the old one and renames it, so it needs the right to write
-  in the folder; before, it needs the file itself. Valkey 9 can be told to continue (cluster-config-save-behavior best-effort).
+  A cluster node keeps its state in nodes.conf and treats a failure to write it as fatal: "Fatal: can't update cluster
+  config file." and exit. Since 7.0 it writes a new file beside the old one and renames it, so it needs write access
+  to the folder; before that, to the file itself. Valkey 9 can be told to continue (cluster-config-save-behavior best-effort).
 explains:
   - topology/nodes-conf-stale
   - host/server-ends-at-start
@@ -27,14 +27,14 @@ evidence:
   - { source: "{file}", text: "{why}" }
   - { source: "{log}", text: "{text}" }
 falsepositives:
-  - "Extended rights (ACL of the file system) may allow what owner, group and mode do not."
+  - "File system ACLs may allow what owner, group and mode do not."
 references:
   - "src/cluster.c (clusterSaveConfig)"
 fix:
   - advice: |
       See who owns the file and its folder, and whether the disk is full:
         ls -ld {file} && df -h {file}
-      Give both to the user of the server (chown), or move away what lies in its place. Then, which writes it at once:
+      Give both to the server's user (chown), or move away whatever is in its place. Then write the file now:
         redis-cli -u redis://{node} CLUSTER SAVECONFIG
 tests:
   - name: a folder lies in its place

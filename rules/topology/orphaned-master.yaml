@@ -1,4 +1,4 @@
-title: A master has no living replica
+title: A master has no live replica
 severity: error
 applies: ">=3.0"
 for: cluster
@@ -11,15 +11,15 @@ sql: |
   FROM shard AS s
   WHERE s.master_alive = 1 AND s.live_replicas = 0
     AND (s.replicas > 0 OR EXISTS (SELECT 1 FROM shard AS o WHERE o.live_replicas > 0))
-message: "{master:node} has no living replica for its {slot_count:plural(slot)}"
-impact: "if it fails, these slots are down until it returns, and its data exists only once"
+message: "{master:node} has no live replica for its {slot_count:plural(slot)}"
+impact: "if it fails, these slots are down until it returns, and there is only one copy of its data"
 explain: |
-  A failed master is replaced by one of its own replicas, never by those of another shard. A shard without a living replica
-  has nobody to stand in, however many replicas the other shards have.
+  A failed master is replaced by one of its own replicas, never by those of another shard. A shard without a live replica
+  has no replacement, however many replicas the other shards have.
   With cluster-allow-replica-migration yes, the default, the cluster lends a spare: if another shard has at least two good
   replicas, one of them moves over. This helps only a master that had replicas and lost them. One that never had any is
   left alone.
-  cluster_state stays ok and redis-cli --cluster check ends with exit code 0, so nothing else warns.
+  cluster_state stays ok and redis-cli --cluster check exits with code 0, so nothing else warns.
   By hand: no line of CLUSTER NODES with the flag slave and without fail names the id of this master.
 explains:
   - config/replica-migration-ineffective
@@ -28,7 +28,7 @@ evidence:
   - { source: "CLUSTER NODES", text: "{replicas:plural(replica)} of {master} known, none alive" }
   - { node: master, info: connected_slaves }
 falsepositives:
-  - "No shard has replicas: then it is a plan, not a fault."
+  - "No shard has replicas: then it is by design, not a fault."
   - "Right after create the replicas are not known everywhere yet; that takes a second or two."
   - "A master that is down itself: that is shard-down."
 references:
@@ -40,7 +40,7 @@ fix:
     risk: disruptive
     procedure: add-replica
   - advice: |
-      If it has dead replicas, start them: they join again and sync by themselves.
+      If it has dead replicas, start them: they rejoin and sync automatically.
       If another shard has two replicas or more, move one over. On that replica:
         redis-cli -u redis://REPLICA CLUSTER REPLICATE {master_id}
       Otherwise add a new, empty node as its replica:

@@ -17,9 +17,9 @@ sql: |
       OR (m.slot_count = 0 AND m.answered = 0 AND (m.fail_votes * 2 > m.observers))
     )
 message: "{node:node} follows {master:node}, which is a {master_role} and owns no slots"
-impact: "its copy is second-hand or out of date, and it can't be elected for the shard that it should insure"
+impact: "its copy is second-hand or out of date, and it can't be elected for the shard that it should protect"
 explain: |
-  A replica should follow the master that owns its shard's slots. After a failover the other replicas of the shard turn to
+  A replica should follow the master that owns its shard's slots. After a failover the other replicas of the shard switch to
   the new master by themselves. One that was down at the time, or cut off, may be left behind: it follows a master that is gone, or
   one that has become a replica itself.
   By hand: the fourth field of its line in CLUSTER NODES is the id of a node that is marked fail or slave.
@@ -36,11 +36,11 @@ references:
   - "redis/redis#5101"
   - "valkey-io/valkey#2090"
 fix:
-  - title: "let it follow the master that owns the slots"
+  - title: "make it follow the master that owns the slots"
     risk: disruptive
     procedure: follow-owner
   - advice: |
-      Find the master that owns the slots of this shard (CLUSTER NODES), and let the replica follow it:
+      Find the master that owns the slots of this shard (CLUSTER NODES), and make the replica follow it:
         redis-cli -u redis://{node} CLUSTER REPLICATE ID-OF-THE-OWNER
 tests:
   - name: a chain

@@ -15,13 +15,13 @@ sql: |
     -- A node that lives elsewhere announces a wrong address, and a machine that says nothing may be cut off: other findings.
     AND n.state IN ('refused', 'not_redis') AND m.elsewhere IS NOT 1
 message: "{node:node} is down, a replica{thief}"
-impact: "its shard has one copy less; if that was the last replica, the next failure of the master takes its slots down"
+impact: "its shard has one fewer copy; if that was the last replica, the next failure of the master takes its slots down"
 explain: |
-  The cluster goes on as if nothing had happened when a replica dies: slots belong to masters, so cluster_state stays ok.
-  redis-cli --cluster check ends with exit code 0 as well. That makes a dead replica easy to miss, until the day when its
+  The cluster carries on as if nothing had happened when a replica dies: slots belong to masters, so cluster_state stays ok.
+  redis-cli --cluster check exits with code 0 as well. That makes a dead replica easy to miss, until the day when its
   master fails and nobody is there to take over.
   "Connection refused" is proof that no process listens at the port. Silence is not: then the machine may be cut off.
-  By hand: CLUSTER NODES on any living node shows "slave,fail" and "disconnected" for it.
+  By hand: CLUSTER NODES on any live node shows "slave,fail" and "disconnected" for it.
 explains:
   - topology/orphaned-master
   - topology/no-replica-can-take-over
@@ -31,7 +31,7 @@ evidence:
   - { source: "connect to {node:node}", text: "{detail}" }
   - { source: "CLUSTER NODES of the others", text: "{fail_votes} of {observers} mark it fail" }
 falsepositives:
-  - "Out of reach for rcdoctor only, while the other nodes see it in good health."
+  - "Unreachable for rcdoctor only, while the other nodes see it as healthy."
   - "The process runs and answers that it is loading, busy or requires a password."
   - "It was replaced and should have been removed: then forget it."
 references:
@@ -41,8 +41,8 @@ fix:
   - advice: |
       Start it on its host, with the folder that holds its nodes.conf:
         redis-server /path/to/redis.conf          or          systemctl start redis-server
-      If it does not stay up, the end of its log says why. Once it runs it joins again and syncs by itself.
-      If the host is gone for good, add a new replica and let all nodes forget the old id:
+      If it does not stay up, the end of its log says why. Once it is up, it rejoins and syncs automatically.
+      If the host is gone for good, add a new replica and make all nodes forget the old id:
         redis-cli --cluster add-node NEWHOST:PORT {living} --cluster-slave
         redis-cli --cluster call {living} CLUSTER FORGET {id}
 tests:

@@ -10,8 +10,8 @@ sql: |
   JOIN node AS n ON n.node = r.node AND n.host = r.master_host AND n.port = r.master_port
   LEFT JOIN member AS m ON m.node = n.node
   WHERE r.role = 'slave'
-message: "{node:node} takes {master_host}:{master_port} for its master, which is itself"
-impact: "it can never sync, and its shard has one copy less"
+message: "{node:node} uses {master_host}:{master_port} as its master, which is itself"
+impact: "it can never sync, and its shard has one fewer copy"
 explain: |
   The cluster tells a replica which id to follow, and the address of that id comes from gossip. If the master announces an
   address that belongs to the replica, or has moved to it, the replica connects to itself and is refused.

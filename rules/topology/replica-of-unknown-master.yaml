@@ -1,4 +1,4 @@
-title: A replica follows a master that nobody knows
+title: A replica follows an unknown master
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -14,7 +14,7 @@ sql: |
     -- The replica itself lists the id that it follows; nobody else does.
     AND NOT EXISTS (SELECT 1 FROM member AS o WHERE o.id = b.master_id AND (o.answered = 1 OR o.observers > 1))
 message: "{node:node} is a replica of {master_id}, an id that no node knows"
-impact: "it copies nothing and can take over from nobody"
+impact: "it replicates nothing and can't take over from any master"
 explain: |
   A replica knows its master by id. Here nobody, neither the replica nor any other node that answered, has an entry for that
   id: it was forgotten everywhere while the replica was away, or nodes.conf was edited or restored from another time.
@@ -32,11 +32,11 @@ falsepositives:
 references:
   - "redis/redis#3033"
 fix:
-  - title: "let it follow the master with the fewest replicas"
+  - title: "make it follow the master with the fewest replicas"
     risk: disruptive
     procedure: follow-owner
   - advice: |
-      Let it follow a master of the cluster, best the one with the fewest replicas, {neediest}:
+      Make it follow a master of the cluster, ideally the one with the fewest replicas, {neediest}:
         redis-cli -u redis://{node} CLUSTER REPLICATE {neediest_id}
 tests:
   - name: nodes.conf was edited

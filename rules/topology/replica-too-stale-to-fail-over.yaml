@@ -8,11 +8,11 @@ sql: |
   FROM takeover AS t
   WHERE t.obstacle = 'too-old'
 message: "{replica:node} has heard nothing from {master:node} for {age_seconds:duration} and may not take over"
-impact: "if {master:node} fails now, this replica does not stand for election, and its data is that old"
+impact: "if {master:node} fails now, this replica does not start an election, and its data is that old"
 explain: |
-  A replica that has been cut off from its master for long would bring back old data. So it stands for election only if the
-  link broke no longer ago than cluster-node-timeout x (cluster-replica-validity-factor + 1) + repl-ping-replica-period. A factor of 0 switches the limit off.
-  What is really wrong is the link: where rcdoctor found out why it is down, this stands below it.
+  A replica that has been cut off from its master for a long time would bring back stale data. So it starts an election only if the
+  link broke no longer ago than cluster-node-timeout x (cluster-replica-validity-factor + 1) + repl-ping-replica-period. A factor of 0 disables the limit.
+  What is really wrong is the link: if rcdoctor found out why it is down, this is listed below it.
   By hand: INFO replication on the replica shows master_link_down_since_seconds.
 explains:
   - topology/no-replica-can-take-over

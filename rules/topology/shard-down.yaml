@@ -1,4 +1,4 @@
-title: A shard is down, its master and all its replicas
+title: A shard is down, including all its replicas
 severity: critical
 applies: ">=3.0"
 for: cluster
@@ -16,15 +16,15 @@ sql: |
   FROM shard AS s
   WHERE s.slot_count > 0 AND s.master_alive = 0 AND s.live_replicas = 0
 message: "shard of {master:node} is down{together}: nobody serves its {slot_count:plural(slot)} ({slots:slots})"
-impact: "the keys of these slots are out of reach; unless cluster-require-full-coverage is no, the whole cluster answers CLUSTERDOWN"
+impact: "the keys of these slots are unreachable; unless cluster-require-full-coverage is no, the whole cluster answers CLUSTERDOWN"
 explain: |
   The slots of a shard are served by its master. When it fails, one of its replicas may be elected in its place. Here the
   master and every replica it had are gone, so nobody is left to take over, and nobody else has the data.
-  The cluster keeps the slots in the name of the dead master, and that is right: its data may still be on its disk. When
+  The cluster keeps the slots assigned to the dead master, and that is right: its data may still be on its disk. When
   one of these nodes starts again with its data and its nodes.conf, the shard comes back by itself.
   Tools that see the slots as "not covered" offer to hand them to other masters. Those masters are empty for these slots,
   so the keys are lost to clients, and a master that returns later has to drop its copy.
-  By hand: CLUSTER NODES on any living node marks the master "fail", and CLUSTER INFO shows cluster_slots_fail above 0.
+  By hand: CLUSTER NODES on any live node marks the master "fail", and CLUSTER INFO shows cluster_slots_fail above 0.
 explains:
   - topology/node-unresponsive
   - topology/node-down
@@ -50,14 +50,14 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Start one node of this shard with its old folder (nodes.conf and data), best the one that stopped last:
+      Start one node of this shard with its old folder (nodes.conf and data), ideally the one that stopped last:
         redis-server /path/to/redis.conf          or          systemctl start redis-server
-      If it does not start, its log says why: disk full, a damaged append-only file, no memory. A process that is frozen
-      goes on after: kill -CONT PID
-      Do not give the slots to others before the data is given up on, so no redis-cli --cluster fix with
+      If it does not start, its log says why: disk full, a damaged append-only file, no memory. Resume a frozen process
+      with: kill -CONT PID
+      Do not give the slots to others until you accept losing the data, so no redis-cli --cluster fix with
       --cluster-fix-with-unreachable-masters: it would put empty slots in place of the data.
       A node that lost its nodes.conf runs under a new id and may still have the data: look for it first.
-      Once it is given up on: let every living node forget the dead ones, then give the slots to a living master:
+      Once you accept the loss, make every live node forget the dead ones, then give the slots to a live master:
         redis-cli --cluster call HOST:PORT CLUSTER FORGET {master_id}
         redis-cli -u redis://HOST:PORT CLUSTER ADDSLOTSRANGE FIRST LAST          for each range of {slots}
 tests:

@@ -10,11 +10,11 @@ sql: |
   FROM nodes_conf_member AS r
   JOIN nodes_conf_member AS m ON m.node = r.node AND m.file = r.file AND m.id = r.master_id
   WHERE r.role = 'replica' AND r.shard_id IS NOT NULL AND m.shard_id IS NOT NULL AND r.shard_id <> m.shard_id
-message: "{file} gives {replica:node} another shard id than its master {master:node}"
-impact: "{node:node} does not start again with this file: \"Unrecoverable error: corrupted cluster config file\""
+message: "{file} gives {replica:node} a different shard id than its master {master:node}"
+impact: "{node:node} can't restart with this file: \"Unrecoverable error: corrupted cluster config file\""
 explain: |
-  From 7.2 on each shard has an id, which master and replicas share, and which stands in nodes.conf as shard-id=. While nodes of
-  7.0 and 7.2 are mixed, and through faults of 7.2 and of Valkey up to 8.1, a replica could write an id of its own. The running
+  Since 7.2 each shard has an id, which master and replicas share, and which is stored in nodes.conf as shard-id=. While nodes of
+  7.0 and 7.2 are mixed, and through bugs in 7.2 and in Valkey up to 8.1, a replica could write an id of its own. The running
   cluster does not care; a server that reads such a file does, and refuses to start.
 explains: []
 evidence:
@@ -29,10 +29,10 @@ references:
   - "valkey-io/valkey#2171"
 fix:
   - advice: |
-      Stop {node}, keep the file, and give the replica's line the shard id of its master:
+      Stop {node}, back up the file, and give the replica's line the shard id of its master:
         cp -p {file} {file}.before
         sed -i 's/{replica_shard}/{master_shard}/' {file}
-      Start it again. Then upgrade to a version in which this is repaired.
+      Start it again. Then upgrade to a version that fixes this.
 tests:
   - name: a replica with an id of its own
     given:

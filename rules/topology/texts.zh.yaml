@@ -143,11 +143,11 @@ failover-stuck:
   words:
     cluster-replica-no-failover forbids it: cluster-replica-no-failover 禁止接管
     its link was down for too long: 它的复制连接断开太久
-    "its data are too old, since its master had refused its login for long": 它的数据太旧，因为主节点早已拒绝它登录
-    it never had a copy: 它从未有过数据副本
+    "its data is stale, since its master refused its login for a long time": 它的数据太旧，因为主节点早已拒绝它登录
+    it has never synced: 它从未有过数据副本
     too few masters are left to vote: 剩下的主节点太少，无法投票
-    the others take it for failed: 其他节点认为它已失效
-    no election comes: 选举没有进行
+    the others consider it failed: 其他节点认为它已失效
+    no election starts: 选举没有进行
   impact: "{slot_count:number} 个槽（{slots:slots}）会一直下线，直到有人处理"
   explain: "这个主节点的从节点都在线，但各有障碍，所以本该进行的选举没有发生：failover-disabled（设置了 cluster-replica-no-failover）、too-old（复制连接断开太久）、no-data（从未同步过）、no-majority（剩下的主节点太少，无法投票）、failed-in-view（其他节点看不到它）。手动查看：从节点的日志会说明它为什么不发起选举。"
   fix:
@@ -224,7 +224,7 @@ machine-unreachable:
   message: "无法到达 {node:node}（{role}）的机器：没有数据包返回，{observers:number} 个节点中的 {votes} 个也失去了它"
   impact: "{effect}"
   words:
-    its shard has one copy less until it is back; clients are served: 在它恢复之前，它的分片少一个副本；客户端照常得到服务
+    its shard has one fewer copy until it is back; clients are served: 在它恢复之前，它的分片少一个副本；客户端照常得到服务
     its slots are not served until a replica takes over: 在从节点接管之前，它的槽无人服务
   fix:
     - |
@@ -299,7 +299,7 @@ membership-asymmetric:
   title: 有些节点不认识集群的某个成员
   message: "{known_by:number} 个节点把 {node:node} 当作成员，但 {lacking:number} 个节点不认识它，例如 {observer:node}{effect}"
   words:
-    "; for them nobody serves its slots, as after a CLUSTER FORGET of the wrong node": "；对它们来说，它的槽没有节点提供服务，例如误对它执行了 CLUSTER FORGET 之后"
+    "; they see its slots as unserved, as after a CLUSTER FORGET of the wrong node": "；对它们来说，它的槽没有节点提供服务，例如误对它执行了 CLUSTER FORGET 之后"
   impact: 涉及它的故障转移、重定向和槽迁移在不认识它的节点上会失败，而 cluster_state 仍为 ok
   explain: "成员信息通过 gossip 传播：只要一个受信任的节点认识某个节点，几秒之后所有节点就都认识它。CLUSTER FORGET 只把节点从一个视图中删除，并在那里封禁它的 ID 一分钟，以便有时间通知其他所有节点。如果一分钟内没有通知完，它就会回来；而在不再得知新成员的节点上，它会一直缺失。如果要让它离开，所有节点必须在同一时间段内忘掉它。如果要让它留下，不认识它的节点必须与它重新 MEET。已被移除却仍在运行的节点会自己不断回来，所以要先停止或重置它。redis-cli --cluster check 只看一个视图，退出码为 0。手动查看：比较所有节点的 cluster_known_nodes。"
   fix:
@@ -333,7 +333,7 @@ node-comes-and-goes:
   impact: 每次它的客户端都要等几秒，而且每次丢失都可能导致故障转移
   words:
     it is restarted each time: 它每次都被重启
-    "its process goes on, so it stands still for seconds, or its network does": 它的进程没有重启，所以是进程或它的网络停顿了几秒
+    "its process keeps running, so it or its network stalls for seconds": 它的进程没有重启，所以是进程或它的网络停顿了几秒
   explain: "进程停顿超过 cluster-node-timeout 的一半，就会失去总线连接；超过整个超时，就会被标记为失败。如果反复发生，就找出让它停下的原因：被暂停或迁移的虚拟机、被别人占满的处理器或磁盘、交换、耗时的命令、备份脚本中的 kill -STOP。手动查看：其他节点的 CLUSTER LINKS（create-time），以及它们日志中的“Marking node … as failing”。"
   fix:
     - |
@@ -347,10 +347,10 @@ node-down:
   impact: "{effect}"
   words:
     "; another program answers at its port": ；另一个程序在它的端口上应答
-    its shard has one copy less until it is back; clients are served: 在它恢复之前，它的分片少一个副本；客户端照常得到服务
+    its shard has one fewer copy until it is back; clients are served: 在它恢复之前，它的分片少一个副本；客户端照常得到服务
     its slots are not served until a replica takes over: 在从节点接管之前，它的槽无人服务
     that has been replaced: 它已被取代
-    whose slots nobody serves: 它的槽无人服务
+    whose slots are not served: 它的槽无人服务
   fix:
     - |
       在它的主机上，用存放 nodes.conf 的目录启动它：
@@ -366,7 +366,7 @@ node-identity-lost:
   impact: 它的分片少了一个副本；如果它是主节点，它的槽已下线
   explain: "节点把自己的 ID、槽和成员列表保存在工作目录的 nodes.conf 中。如果启动时找不到这个文件（目录不同、卷没有挂载、被重置），节点就会生成新的 ID，独自启动。如果它原来是从节点，把它作为新的从节点加入即可。如果它是主节点，而且没有节点接管它的槽，就不要让它空着加入：停止它，恢复 nodes.conf 和数据文件，再在正确的目录中启动。从另一个节点执行 redis-cli --cluster check 不会报告问题。手动查看：这里的 CLUSTER INFO 显示 cluster_known_nodes:1。"
   words:
-    runs under a new id and knows nobody: 以新的 ID 运行，不认识任何节点
+    runs under a new id and knows no other node: 以新的 ID 运行，不认识任何节点
     has the nodes.conf of another cluster and knows none of these nodes: 带着另一个集群的 nodes.conf，不认识这里的任何节点
     "has lost its place: a server with another id answers at its address": 失去了位置：在它的地址上应答的是另一个 ID 的服务器
   fix:
@@ -448,7 +448,7 @@ nodes-conf-stale:
     "the file is empty": 文件是空的
     "it was written by another node": 它是另一个节点写的
     "it names another master": 它写的是另一个主节点
-    "it has other slots": 它的槽不同
+    "it has different slots": 它的槽不同
 nodes-conf-unwritable:
   title: 节点无法写入 nodes.conf
   message: "{node:node} 无法写入 {file}：{why}"
@@ -461,8 +461,8 @@ nodes-conf-unwritable:
       把两者交给服务器的用户（chown），或者移走占着位置的东西。然后执行下面的命令，它会立即写入：
       >
   words:
-    "the user of the server may not write it": 服务器的用户不能写它
-    "it failed when it was tried last": 上次尝试写入时失败
+    "the server's user lacks write permission": 服务器的用户不能写它
+    "the last attempt failed": 上次尝试写入时失败
 orphaned-master:
   title: 主节点没有活着的从节点
   message: "{master:node} 没有活着的从节点来保障它的 {slot_count:number} 个槽"

@@ -11,8 +11,8 @@ sql: |
 message: "only {owners:plural(master)} with slots: the {replicas:plural(replica)} can't take over when one fails"
 impact: "nothing fails yet; when a master fails its slots stay down until it returns"
 explain: |
-  A replica is elected by more than half of the masters that own slots, the failed one counted. With one owner or two this
-  can't be reached, so the replicas are copies, but no insurance.
+  A replica is elected by more than half of the masters that own slots, counting the failed one. With one owner or two this
+  can't be reached, so the replicas are copies that can't take over.
   By hand: CLUSTER INFO says cluster_size 1 or 2.
 explains:
   - topology/no-replica-can-take-over

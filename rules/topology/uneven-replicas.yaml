@@ -1,4 +1,4 @@
-title: Replicas are shared out unevenly
+title: Replicas are unevenly distributed
 severity: notice
 applies: ">=3.0"
 for: cluster
@@ -14,16 +14,16 @@ message: "{master:node} has {replicas:plural(replica)}, {donor:node} has {donor_
 impact: "two failures in a row hit one shard harder than another"
 explain: |
   Each shard survives as many failures as it has replicas. Where one shard has at least two more than another, moving one
-  over makes the cluster stronger at no cost.
+  over makes the cluster more resilient at no cost.
 explains: []
 evidence:
   - { source: "CLUSTER NODES", text: "{replicas} behind {master}, {donor_replicas} behind {donor}" }
 falsepositives:
-  - "Spare replicas by plan, for replica migration or for reads of a busy shard."
+  - "Spare replicas by design, for replica migration or for reads on a busy shard."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
-  - title: "move over a replica from the shard that has most"
+  - title: "move over a replica from the shard with the most"
     risk: disruptive
     procedure: add-replica
   - advice: |

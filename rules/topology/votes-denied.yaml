@@ -16,10 +16,10 @@ sql: |
   -- Once by several masters, or again and again.
   HAVING SUM(e.recent_count) >= 2
 message: "{replica:node} can't take over from {master:node}, which is down: {voters:plural(master)} denied it their votes"
-impact: "{slot_count:plural(slot)} ({slots:slots}) are down, although a replica is there"
+impact: "{slot_count:plural(slot)} ({slots:slots}) are down, although a replica is available"
 explain: |
   A replica needs the votes of most masters. A master votes once in an epoch, only for a replica whose master it thinks is dead, and only if the replica
-  knows the newest config epoch of its slots. A replica that missed the last change of its shard asks with an old epoch, and is denied for ever.
+  knows the newest config epoch of its slots. A replica that missed the last change of its shard asks with an old epoch, and is denied forever.
   By hand: "Failover auth denied" in the logs of the masters says why.
 explains:
   - topology/failover-stuck
@@ -34,7 +34,7 @@ references:
   - "valkey-io/valkey#2169"
 fix:
   - advice: |
-      Start {master} again: then nobody has to be elected. Otherwise let the replica take the slots without votes; what it had not received is
+      Restart {master}, and no election is needed. Otherwise let the replica take the slots without votes; what it had not received is
       lost:
         redis-cli -u redis://{replica} CLUSTER FAILOVER TAKEOVER
 tests:

@@ -1,4 +1,4 @@
-title: A client lacks rights for what it does
+title: A client lacks permissions for its commands
 severity: error
 applies: ">=3.0"
 key: [client, node]
@@ -12,9 +12,9 @@ sql: |
   WHERE e.code = 'NOPERM' AND e.command NOT IN ('PSYNC', 'SYNC', 'REPLCONF')
   GROUP BY e.client, e.node
 message: "{client} may not use {commands} on {node:node}: {count:plural(refusal)} with NOPERM, first in frame {first_frame}"
-impact: "these commands fail; the rest of the application may go on and hide it"
+impact: "these commands fail; the rest of the application may keep running and hide it"
 explain: |
-  The user of this client has no right to the command, to a key or to a channel. In a cluster, clients also need the commands
+  The user of this client has no permission for the command, a key or a channel. In a cluster, clients also need the commands
   by which they learn the map (cluster|slots, cluster|shards), readonly for replicas, and asking during a reshard; on 6.2
   and later channels have to be granted, too.
 explains:
@@ -22,7 +22,7 @@ explains:
 evidence:
   - { source: "{client} to {node:node}", text: "{commands} answered -NOPERM: frame {first_frame}" }
 falsepositives:
-  - "A replica whose user may not replicate: replica-no-permission speaks of it."
+  - "A replica whose user may not replicate: replica-no-permission covers it."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"
 fix:

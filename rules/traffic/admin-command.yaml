@@ -1,4 +1,4 @@
-title: An administrator's command started the trouble
+title: An admin command caused the problem
 severity: error
 applies: ">=3.0"
 key: [node, typed]
@@ -47,25 +47,25 @@ sql: |
       ('CONFIG SET', 'min-replicas-max-lag', 'NOREPLICAS', 'it has too few replicas to write', 0),
       ('CONFIG SET', 'dir', 'MISCONF', 'it can''t save', 0), ('CONFIG SET', 'dbfilename', 'MISCONF', 'it can''t save', 0),
       ('CONFIG SET', 'save', 'MISCONF', 'it can''t save', 0), ('BGSAVE', NULL, 'MISCONF', 'it can''t save', 0),
-      ('CONFIG SET', 'maxclients', 'too_many_clients', 'it turns clients away', 0),
-      ('CONFIG SET', 'protected-mode', 'protected', 'it turns clients away', 0), ('CONFIG SET', 'bind', 'gone', 'nobody can connect', 0),
+      ('CONFIG SET', 'maxclients', 'too_many_clients', 'it rejects clients', 0),
+      ('CONFIG SET', 'protected-mode', 'protected', 'it rejects clients', 0), ('CONFIG SET', 'bind', 'gone', 'nobody can connect', 0),
       ('CONFIG SET', 'port', 'gone', 'nobody can connect', 0), ('CONFIG SET', 'requirepass', 'NOAUTH', 'clients can''t log in', 0),
       ('CONFIG SET', 'requirepass', 'WRONGPASS', 'clients can''t log in', 0),
       ('CONFIG SET', 'cluster-require-full-coverage', 'CLUSTERDOWN', 'the cluster refuses requests', 1),
-      ('ACL SETUSER', NULL, 'NOPERM', 'clients lack rights', 0), ('ACL LOAD', NULL, 'NOPERM', 'clients lack rights', 0),
+      ('ACL SETUSER', NULL, 'NOPERM', 'clients lack permissions', 0), ('ACL LOAD', NULL, 'NOPERM', 'clients lack permissions', 0),
       ('ACL SETUSER', NULL, 'WRONGPASS', 'clients can''t log in', 0), ('ACL LOAD', NULL, 'WRONGPASS', 'clients can''t log in', 0),
       ('ACL DELUSER', NULL, 'WRONGPASS', 'clients can''t log in', 0), ('ACL SETUSER', NULL, 'NOAUTH', 'clients can''t log in', 0),
       ('ACL DELUSER', NULL, 'NOAUTH', 'clients can''t log in', 0), ('ACL LOAD', NULL, 'NOAUTH', 'clients can''t log in', 0),
       ('SCRIPT FLUSH', NULL, 'NOSCRIPT', 'scripts are missing', 0),
       ('CLIENT PAUSE', NULL, 'waits', 'its clients wait', 0), ('DEBUG SLEEP', NULL, 'waits', 'its clients wait', 0),
-      ('CLIENT KILL', NULL, 'cut', 'connections of its clients break off', 0), ('SAVE', NULL, 'waits', 'its clients wait', 0), ('SHUTDOWN', NULL, 'gone', 'it is gone', 0), ('DEBUG', NULL, 'gone', 'it is gone', 0),
+      ('CLIENT KILL', NULL, 'cut', 'its client connections drop', 0), ('SAVE', NULL, 'waits', 'its clients wait', 0), ('SHUTDOWN', NULL, 'gone', 'it is gone', 0), ('DEBUG', NULL, 'gone', 'it is gone', 0),
       ('DEBUG SEGFAULT', NULL, 'gone', 'it is gone', 0),
       ('CLUSTER RESET', NULL, 'CLUSTERDOWN', 'the cluster refuses requests', 1), ('CLUSTER FORGET', NULL, 'CLUSTERDOWN', 'the cluster refuses requests', 1),
       ('CLUSTER DELSLOTS', NULL, 'CLUSTERDOWN', 'the cluster refuses requests', 1),
       ('CLUSTER DELSLOTSRANGE', NULL, 'CLUSTERDOWN', 'the cluster refuses requests', 1),
       ('CLUSTER FLUSHSLOTS', NULL, 'CLUSTERDOWN', 'the cluster refuses requests', 1),
       ('CLUSTER SETSLOT', 'node', 'CLUSTERDOWN', 'the cluster refuses requests', 1),
-      ('CLUSTER SETSLOT', 'node', 'circle', 'clients are sent in a circle', 1), ('SHUTDOWN', NULL, 'CLUSTERDOWN', 'the cluster refuses requests', 1)
+      ('CLUSTER SETSLOT', 'node', 'circle', 'clients are redirected in a loop', 1), ('SHUTDOWN', NULL, 'CLUSTERDOWN', 'the cluster refuses requests', 1)
   )
   SELECT a.node AS node, a.client AS client,
     a.command || COALESCE(' ' || a.name, '') || COALESCE(' ' || a.value, '') || COALESCE(' ' || a.target, '') || COALESCE(' ' || b.node, '') AS typed,
@@ -84,9 +84,9 @@ sql: |
   GROUP BY a.node, typed
   HAVING SUM(t.count) >= 2
 message: "{client} sent {node:node} {typed} at {at:time}, and since then {outcome}: {count:plural(time)}, first in frame {first_frame}"
-impact: "it lasts until somebody undoes it, unless the command has an end of its own"
+impact: "it lasts until somebody undoes it, unless the command expires"
 explain: |
-  The trouble was not there before this command, and it is what this command does. Such commands come from a person, a script or a
+  The problem began after this command and matches its effect. Such commands come from a person, a script or a
   tool on that host: a wrong terminal, a wrong address, a value without its unit, a job that was meant for another server.
 explains:
   - traffic/moved-loop
@@ -133,14 +133,14 @@ evidence:
   - { source: "{client} to {node:node}, {at}", text: "{typed}: frame {frame}, tcp.stream eq {stream}" }
 falsepositives:
   - "A failover by Sentinel, which sends REPLICAOF, too."
-  - "Trouble that was there before."
+  - "A problem that existed before."
   - "A command that was refused."
 references:
   - "https://redis.io/docs/latest/commands/"
 fix:
   - advice: |
-      Ask on {client} what it was meant for, and undo it: the former value with CONFIG SET, REPLICAOF NO ONE, CLIENT UNPAUSE, the
-      former rights or slots. Keys that it deleted are only in a backup: copy the RDB and AOF files away before the next save.
+      Find out why {client} sent it, and undo it: the former value with CONFIG SET, REPLICAOF NO ONE, CLIENT UNPAUSE, the
+      former permissions or slots. Keys that it deleted are only in a backup: back up the RDB and AOF files before the next save.
         redis-cli -u redis://{node} ROLE
         redis-cli -u redis://{node} INFO keyspace
 tests:
@@ -175,7 +175,7 @@ tests:
       redirect:
         - { client: 10.0.0.7, node: "10.0.0.1:7001", target: "10.0.0.2:7001", kind: moved, slot: 5, count: 9, first_at: "2026-12-17T17:40:13.000000Z", first_frame: 30 }
         - { client: 10.0.0.7, node: "10.0.0.2:7001", target: "10.0.0.1:7001", kind: moved, slot: 5, count: 8, first_at: "2026-12-17T17:40:13.000000Z", first_frame: 31 }
-    expect: [{ typed: CLUSTER SETSLOT node 5, outcome: clients are sent in a circle, count: 17 }]
+    expect: [{ typed: CLUSTER SETSLOT node 5, outcome: clients are redirected in a loop, count: 17 }]
   - name: all keys were deleted
     given:
       traffic_action:
@@ -194,7 +194,7 @@ tests:
         - { stream: 2, client_host: 10.0.0.8, server: "10.0.0.1:6379", closed_by: server, said_quit: 0, last_at: "2026-12-17T17:40:13.100000Z", last_frame: 45 }
         - { stream: 3, client_host: 10.0.0.7, server: "10.0.0.2:6379", closed_by: server, said_quit: 0, last_at: "2026-12-17T17:40:22.000000Z", last_frame: 90 }
         - { stream: 4, client_host: 10.0.0.8, server: "10.0.0.2:6379", closed_by: server, said_quit: 0, last_at: "2026-12-17T17:40:23.000000Z", last_frame: 95 }
-    expect: [{ node: "10.0.0.1:6379", typed: CLIENT KILL, outcome: connections of its clients break off, count: 2 }]
+    expect: [{ node: "10.0.0.1:6379", typed: CLIENT KILL, outcome: its client connections drop, count: 2 }]
   - name: a pause, a stop, a limit
     given:
       traffic_action:

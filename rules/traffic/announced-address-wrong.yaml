@@ -26,11 +26,11 @@ sql: |
       -- A node that was away for a while is refused, too.
       AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.server = m.node AND f.kind <> 'bus' AND f.last_frame > c.first_frame)
   GROUP BY m.node
-message: "{node:node} announces {announced}, where {client} gets no connection; the node itself is at {real}: {count:plural(attempt)}, first in frame {first_frame}"
+message: "{node:node} announces {announced}, where {client} can't connect; the node itself is at {real}: {count:plural(attempt)}, first in frame {first_frame}"
 impact: "nodes and clients that learn the address can't reach the node"
 explain: |
   cluster-announce-ip, cluster-announce-port and cluster-announce-bus-port replace the address that others see. Behind NAT or in containers it must be the
-  outer address; a value that was copied from another machine, from an old network or from before a port was mapped again sends everybody to the
+  external address; a value that was copied from another machine, from an old network or from before a port was remapped sends everybody to the
   wrong place. Its own messages still come from the true address, which is why it is known at all.
 explains:
   - traffic/moved-to-unreachable

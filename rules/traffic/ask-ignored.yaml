@@ -1,4 +1,4 @@
-title: A client follows ASK without asking
+title: A client follows ASK without sending ASKING
 severity: error
 applies: ">=3.0"
 key: [client, slot]
@@ -11,23 +11,23 @@ sql: |
     AND NOT EXISTS (
       SELECT 1 FROM traffic_command AS c WHERE c.client = a.client AND c.node = a.target AND c.command = 'ASKING'
     )
-message: "{client} goes to {target:node} for slot {slot} as {node:node} tells it with ASK, but does not send ASKING: sent back {count:plural(time)}, first in frame {first_frame}"
+message: "{client} follows ASK from {node:node} to {target:node} for slot {slot}, but does not send ASKING: sent back {count:plural(time)}, first in frame {first_frame}"
 impact: "keys that have moved already can't be reached by this client until the reshard ends"
 explain: |
   ASK means: ask there, this once, and say ASKING first. Without it the new node, which is not the owner yet, answers MOVED, and
-  the client runs in a circle. Seen with home-made clients and scripts.
+  the client loops. Seen with home-made clients and scripts.
 explains:
   - traffic/moved-loop
   - traffic/wrong-node
 evidence:
   - { source: "{target:node} to {client}", text: "MOVED back to {node}: frame {first_frame}" }
 falsepositives:
-  - "ASKING in the same packet as the command: it is seen all the same."
+  - "ASKING in the same packet as the command: it is seen anyway."
 references:
   - "https://redis.io/docs/latest/commands/asking/"
 fix:
   - advice: |
-      Use a client library that knows ASK, on {client}. Until then move slots when this client rests.
+      Use a client library that supports ASK on {client}. Until then move slots while this client is idle.
 tests:
   - name: a naive script
     given:

@@ -1,4 +1,4 @@
-title: The move of a slot has stopped halfway
+title: A slot migration has stopped halfway
 severity: error
 applies: ">=3.0"
 key: [node, slot]
@@ -14,25 +14,25 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM traffic_command AS c WHERE c.node = r.node AND c.command = 'MIGRATE')
   GROUP BY r.node, r.slot, r.target
   HAVING MAX(r.seconds) >= :seconds
-message: "the move of slot {slot} from {node:node} to {target:node} has stopped halfway: ASK for {seconds:duration} and no key on its way, first in frame {first_frame}"
-impact: "clients take two more round trips for keys that are gone, and commands with several keys may fail with TRYAGAIN"
+message: "the move of slot {slot} from {node:node} to {target:node} has stopped halfway: ASK for {seconds:duration} and no keys moving, first in frame {first_frame}"
+impact: "clients take two more round trips for keys that have moved, and multi-key commands may fail with TRYAGAIN"
 explain: |
-  While a slot moves, the old owner answers for keys that it has and sends ASK for those it has not. The keys themselves go from
-  node to node with RESTORE-ASKING. Here clients got ASK over a long time and no key was on its way: the tool that moved the
-  slot ended before its time.
+  While a slot moves, the old owner answers for keys that it has and sends ASK for those it doesn't. The keys themselves go from
+  node to node with RESTORE-ASKING. Here clients got ASK for a long time and no key was moving: the tool that moved the
+  slot exited early.
 explains:
   - traffic/tryagain
   - traffic/ask-ignored
 evidence:
   - { source: "{node:node}", text: "ASK for slot {slot} to {target}: {count:plural(time)} in {seconds:duration}, first in frame {first_frame}" }
 falsepositives:
-  - "A reshard that makes progress: RESTORE-ASKING goes on."
-  - "A capture that lacks what the nodes say to each other."
+  - "A reshard that makes progress: RESTORE-ASKING continues."
+  - "A capture that lacks the traffic between nodes."
 references:
   - "https://redis.io/docs/latest/commands/cluster-setslot/"
 fix:
   - advice: |
-      Bring the move to its end or take it back; rcdoctor fix does it where it can reach the nodes:
+      Finish or undo the move; rcdoctor fix does it where it can reach the nodes:
         redis-cli --cluster fix {node}
 tests:
   - name: fourteen seconds of ASK

@@ -14,7 +14,7 @@ impact: "the client expects a protected node and talks to an open one; many clie
 explain: |
   The node answers "ERR AUTH <password> called without any password configured". Either this node lost its password, for
   example because CONFIG SET was never followed by CONFIG REWRITE and it was restarted, or the client has a password that
-  nobody wants. If other nodes of the cluster want one, this is the odd one out.
+  is not needed. If other nodes of the cluster require one, this is the odd one out.
 explains: []
 evidence:
   - { source: "{client} to {node:node}", text: "AUTH answered -ERR: frame {first_frame}" }
@@ -24,7 +24,7 @@ references:
   - "https://redis.io/docs/latest/commands/auth/"
 fix:
   - advice: |
-      Look whether the other nodes have a password, and set the same here, in the file too:
+      Check whether the other nodes have a password, and set the same one here, in the file too:
         redis-cli -u redis://{node} CONFIG GET requirepass
 tests:
   - name: a node that lost its password

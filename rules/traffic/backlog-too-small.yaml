@@ -9,23 +9,23 @@ sql: |
   FROM resync AS r
   WHERE r.answer = 'full' AND r.asked_replid = r.replid AND r.asked_replid <> '?' AND r.asked_offset > 0
   GROUP BY r.replica, r.replica_port, r.master
-message: "{replica:node} asked {master:node} to continue and was given everything: {missed:bytes} were missed, more than the backlog held, frame {frame}"
-impact: "a short break of the link costs a copy of all data"
+message: "{replica:node} asked {master:node} to resume but got a full sync: {missed:bytes} were missed, more than the backlog held, frame {frame}"
+impact: "a brief disconnection causes a full sync"
 explain: |
-  The replica asked for the same history by its id and for an offset that the master's backlog does not reach back to: more was written
-  during the break than repl-backlog-size (1 MB by default) holds. With another id the reason would be a new master or a restart.
+  The replica asked for the same history by its id and for an offset that is no longer in the master's backlog: more was written
+  during the outage than repl-backlog-size (1 MB by default) holds. With another id the reason would be a new master or a restart.
 explains:
   - traffic/full-resync-loop
 evidence:
   - { source: "{replica:node} to {master:node}", text: "PSYNC with the master's own id answered FULLRESYNC: frame {frame}, tcp.stream eq {stream}" }
 falsepositives:
   - "PSYNC ? -1 of a new replica."
-  - "A master that was restarted: its id is another."
+  - "A master that was restarted: its id has changed."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
-      Let the backlog hold what is written in the longest break, for example a minute:
+      Size the backlog for the writes of the longest outage, for example a minute:
         redis-cli -u redis://{master} CONFIG SET repl-backlog-size 256mb
 tests:
   - name: the same history

@@ -10,22 +10,22 @@ sql: |
     c.calls AS calls
   FROM traffic_command AS c
   WHERE c.largest_reply >= :bytes
-message: "{command} of {client} gets {bytes:bytes} at once from {node:node}, frame {frame}"
-impact: "the node must hold the reply in memory, and a slow reader makes it hold it for long; others wait while it is made"
+message: "{command} from {client} gets {bytes:bytes} at once from {node:node}, frame {frame}"
+impact: "the node must hold the reply in memory, and a slow reader makes it hold it longer; others wait while it is built"
 explain: |
   A reply of this size comes from a huge value, or from a command that asks for everything at once (LRANGE 0 -1, SMEMBERS, HGETALL,
-  KEYS). It counts against client-output-buffer-limit, fills the line between client and node, and its command is slow.
+  KEYS). It counts against client-output-buffer-limit, saturates the link between client and node, and its command is slow.
 explains:
   - traffic/slow-reader
 evidence:
   - { source: "{client} to {node:node}", text: "{command}: {bytes:bytes} in the reply that begins in frame {frame}" }
 falsepositives:
-  - "A client that copies data on purpose and seldom."
+  - "A client that occasionally copies data on purpose."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice: |
-      Fetch in pieces (SCAN, HSCAN, SSCAN, ranges), or split the value over several keys:
+      Fetch in batches (SCAN, HSCAN, SSCAN, ranges), or split the value over several keys:
         redis-cli -u redis://{node} --bigkeys
 tests:
   - name: a long list

@@ -10,11 +10,11 @@ sql: |
   FROM traffic_command AS c
   -- A node that moves a slot or a client that restores a dump sends whole keys.
   WHERE c.largest_request >= :bytes AND c.command NOT IN ('RESTORE', 'RESTORE-ASKING')
-message: "{client} sends {node:node} {bytes:bytes} in one {command}, calls from frame {frame} on"
+message: "{client} sends {node:node} {bytes:bytes} in one {command}, calls start in frame {frame}"
 impact: "the value goes to every replica and through the backlog in one piece; it may break the links of slow replicas"
 explain: |
   Large values cost more than their bytes: the master copies them into the buffer of each replica, and a value larger than
-  repl-backlog-size or the replica's output limit makes replicas start again. Moving its slot stops both nodes.
+  repl-backlog-size or the replica's output limit makes replicas resync. Moving its slot blocks both nodes.
 explains:
   - traffic/server-not-reading
 evidence:

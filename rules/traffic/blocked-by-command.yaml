@@ -43,12 +43,12 @@ sql: |
     AND e.seconds > b.began_s AND e.seconds < b.ended_s + e.delay
   WHERE b.place = 1
   GROUP BY b.node
-message: "{command} of {client} blocked {node:node} for {ms} ms from {at:time} on, so {outcome}"
-impact: "the node answers nobody meanwhile, neither clients nor the cluster bus: {lost:plural(request)} had no reply at all"
+message: "{command} from {client} blocked {node:node} for {ms} ms at {at:time}, so {outcome}"
+impact: "the node answers neither clients nor the cluster bus meanwhile: {lost:plural(request)} got no reply at all"
 explain: |
   A node does one thing at a time. While a long command runs (a script, KEYS, SORT, a union of large sets, DEL of a huge key) it does not answer
-  the pings of the others either, and at the node timeout they take it for dead. The replica that takes over gets the same command from the same
-  client, and goes the same way.
+  the pings of the others either, and at the node timeout they consider it down. The replica that takes over gets the same command from the same
+  client, and fails the same way.
 explains:
   - traffic/clusterdown
   - traffic/slow-command
@@ -70,15 +70,15 @@ evidence:
   - { source: "{client} to {node:node}", text: "{command}: {ms} ms, frame {request_frame}, tcp.stream eq {stream}; {count:plural(time)} among the slowest" }
   - { source: "the other nodes", text: "{reporters:plural(node)} suspected {node} meanwhile: first in frame {frame}" }
 falsepositives:
-  - "The command waited for something else itself, such as a machine that stood still."
+  - "The command waited for something else itself, such as a stalled machine."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice: |
-      End it if it runs again, and find out who sends it; SLOWLOG has its arguments:
+      Stop it if it runs again, and find out who sends it; SLOWLOG has its arguments:
         redis-cli -u redis://{node} SLOWLOG GET 10
         redis-cli -u redis://{node} SCRIPT KILL
-      Work on large collections in parts (SCAN, ranges, UNLINK), or on a replica.
+      Work on large collections in batches (SCAN, ranges, UNLINK), or on a replica.
 tests:
   - name: a union of sets, and its node is failed over
     given:

@@ -1,4 +1,4 @@
-title: Nodes of different software ages share the bus
+title: Nodes of different versions share the bus
 severity: notice
 applies: ">=3.0"
 key: [scope]
@@ -10,9 +10,9 @@ sql: |
   WHERE b.bus_version = 1
   HAVING SUM(b.extensions = 1) > 0 AND SUM(b.extensions = 0) > 0
 message: "{with_extensions:plural(node)} send extensions on the bus and {without_extensions} don't, among them {node:node}"
-impact: "versions before 7.0 drop pings with extensions as damaged: such nodes hold the others for failed"
+impact: "versions before 7.0 drop pings with extensions as corrupt: such nodes consider the others failed"
 explain: |
-  Extensions (hostname, shard id, …) came with 7.0. From 7.2 on every ping carries some; 7.2.0 to 7.2.6 and 7.4.0 to 7.4.1 send them to
+  Extensions (hostname, shard id, …) came with 7.0. Since 7.2 every ping carries some; 7.2.0 to 7.2.6 and 7.4.0 to 7.4.1 send them to
   everybody, and a node before 7.0 can't read these messages. Newer releases and Valkey ask first. During an upgrade from
   6.2 this decides whether the cluster holds together.
 explains:
@@ -21,7 +21,7 @@ explains:
 evidence:
   - { source: "the bus", text: "{with_extensions} with extensions, {without_extensions} without: {node}, frame {frame}" }
 falsepositives:
-  - "A rolling upgrade that is under way, between versions that understand each other."
+  - "A rolling upgrade in progress, between versions that understand each other."
   - "A node of 7.0 without a hostname sends none."
 references:
   - "redis/redis#13401"

@@ -8,7 +8,7 @@ sql: |
     MIN(c.first_frame) AS first_frame,
     CASE WHEN EXISTS (
       SELECT 1 FROM bus_node AS b WHERE b.node = c.node AND b.last_frame > c.first_frame
-    ) THEN 'and it speaks itself' ELSE 'and it is silent itself' END AS itself
+    ) THEN 'though the node itself is sending' ELSE 'and the node itself is silent' END AS itself
   FROM connect_failure AS c
   WHERE c.outcome = 'unanswered' AND c.bus = 1 AND c.syns >= 3
     -- Who is cut off reaches nobody; the others are not to blame for that.
@@ -20,11 +20,11 @@ sql: |
     )
   GROUP BY c.node, c.server
 message: "the bus port {server:node} of {node:node} does not answer: {count:plural(SYN)} from {hosts:plural(host)}, {itself}, first in frame {first_frame}"
-impact: "the others can't ping it; after the node timeout they hold it for failed"
+impact: "the others can't ping it; after the node timeout they consider it failed"
 explain: |
-  Each node opens a connection of its own to the bus port (client port + 10000) of every other, and tries again every 100 ms. Nobody
-  answers and nobody refuses here: a firewall lets the client port through and drops the bus port, or the machine is gone.
-  If the node speaks to others itself, only the one direction is blocked.
+  Each node opens its own connection to the bus port (client port + 10000) of every other, and retries every 100 ms. Here
+  the attempts are neither answered nor refused: a firewall lets the client port through and drops the bus port, or the machine is gone.
+  If the node sends to others itself, only the one direction is blocked.
 explains:
   - traffic/cluster-state-down
   - traffic/pfail
@@ -46,12 +46,12 @@ tests:
     given:
       connect_failure: [{ client: 10.0.0.1, server: "10.0.0.2:17001", node: "10.0.0.2:7001", outcome: unanswered, bus: 1, count: 30, syns: 30, first_frame: 5 }]
       bus_node: [{ node: "10.0.0.2:7001", last_frame: 90 }, { node: "10.0.0.3:7001", last_frame: 90 }]
-    expect: [{ node: "10.0.0.2:7001", count: 30, hosts: 1, itself: and it speaks itself }]
+    expect: [{ node: "10.0.0.2:7001", count: 30, hosts: 1, itself: though the node itself is sending }]
   - name: silent itself
     given:
       connect_failure: [{ client: 10.0.0.1, server: "10.0.0.2:17001", node: "10.0.0.2:7001", outcome: unanswered, bus: 1, count: 30, syns: 30, first_frame: 5 }]
       bus_node: [{ node: "10.0.0.2:7001", last_frame: 4 }, { node: "10.0.0.3:7001", last_frame: 90 }]
-    expect: [{ itself: and it is silent itself }]
+    expect: [{ itself: and the node itself is silent }]
   - name: a client port, refused, few
     given:
       connect_failure:

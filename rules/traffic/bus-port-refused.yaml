@@ -1,4 +1,4 @@
-title: Nobody listens on the bus port of a node
+title: Nothing listens on a node's bus port
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -17,7 +17,7 @@ sql: |
 message: "{node:node} refuses connections to its bus port {server:node}: {count:plural(SYN)}, {per_second} a second, first in frame {first_frame}"
 impact: "the node is not part of the cluster at this time; its slots fail over, or go down"
 explain: |
-  The nodes that live try to reach a peer every 100 ms, ten SYN a second from each, and the machine answers with RST: the process is
+  Live nodes try to reach a peer every 100 ms, ten SYNs a second from each, and the machine answers with RST: the process is
   gone, or it announces a bus port on which it does not listen (cluster-announce-bus-port).
 explains:
   - traffic/pfail
@@ -30,7 +30,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Look on its machine whether the node runs and what it listens on: ss -ltnp; compare with cluster-announce-bus-port.
+      Check on its machine whether the node is running and what it listens on: ss -ltnp; compare with cluster-announce-bus-port.
 tests:
   - name: a node that was killed
     given:

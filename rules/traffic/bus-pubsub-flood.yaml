@@ -1,4 +1,4 @@
-title: Published messages fill the bus
+title: Published messages flood the bus
 severity: warning
 applies: ">=3.0"
 key: [sender]
@@ -12,24 +12,24 @@ sql: |
   WHERE m.type IN ('PUBLISH', 'PUBLISHSHARD')
   GROUP BY m.sender
   HAVING SUM(m.bytes) * 100 >= t.bytes * :percent AND SUM(m.count) >= 200
-message: "{percent} % of the bytes on the bus are messages that {sender} passes on: {count:plural(message)}, {bytes:bytes}"
+message: "{percent} % of the bytes on the bus are messages that {sender} forwards: {count:plural(message)}, {bytes:bytes}"
 impact: "pings wait behind them; with large messages or slow links nodes suspect each other"
 explain: |
   PUBLISH on one node goes to every other node of the cluster, whether anybody listens there or not, with a header of 2.2 kB each
-  time (16 bytes between nodes of Valkey 8 on). A cluster of 50 nodes turns 1000 messages a second into 49,000. Sharded
-  Pub/Sub (SPUBLISH, 7.0 on) stays in one shard.
+  time (16 bytes between nodes since Valkey 8). A cluster of 50 nodes turns 1000 messages a second into 49,000. Sharded
+  Pub/Sub (SPUBLISH, since 7.0) stays in one shard.
 explains:
   - traffic/bus-slow
   - traffic/pfail
 evidence:
   - { source: "{sender}", text: "{count:plural(message)} with {bytes:bytes}: from frame {first_frame} on" }
 falsepositives:
-  - "A quiet cluster with some messages: few bytes in all."
+  - "A quiet cluster with a few messages: few bytes in total."
 references:
   - "https://redis.io/docs/latest/develop/interact/pubsub/"
 fix:
   - advice: |
-      Use SSUBSCRIBE and SPUBLISH, fewer and smaller messages, or a cluster of its own for Pub/Sub.
+      Use SSUBSCRIBE and SPUBLISH, fewer and smaller messages, or a separate cluster for Pub/Sub.
 tests:
   - name: a loop of PUBLISH
     given:

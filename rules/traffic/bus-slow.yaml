@@ -1,4 +1,4 @@
-title: A node answers pings of the others late
+title: A node is slow to answer bus pings
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -9,22 +9,22 @@ sql: |
   SELECT l.node AS node, CAST(l.max_ms AS INTEGER) AS ms, l.max_frame AS frame, l.stream AS stream, l.pongs AS pongs
   FROM bus_lag AS l
   WHERE l.max_ms >= :milliseconds
-message: "{node:node} let the others wait {ms} ms for its pong: frame {frame}"
-impact: "at the node timeout they hold it for failed"
+message: "{node:node} made the others wait {ms} ms for its pong: frame {frame}"
+impact: "after the node timeout they consider it failed"
 explain: |
-  The bus is served by the same thread that serves clients: whatever stops it (a slow command, fork, swap, a stopped machine) shows here
+  The bus is served by the same thread that serves clients: whatever blocks it (a slow command, fork, swap, a stopped machine) shows here
   as a late pong, even if no client is in the capture. A pong that takes longer than half the node timeout already makes the
   other side open a new connection.
 explains: []
 evidence:
   - { source: "{node:node}", text: "pong after {ms} ms: frame {frame}, tcp.stream eq {stream}, {pongs:plural(pong)} seen in all" }
 falsepositives:
-  - "A hole in the capture: pings around it are not counted."
+  - "A gap in the capture: pings around it are not counted."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice: |
-      See what stopped it: redis-cli -u redis://{node} SLOWLOG GET 10, LATENCY LATEST, and the load of its machine.
+      See what stalled it: redis-cli -u redis://{node} SLOWLOG GET 10, LATENCY LATEST, and the load of its machine.
 tests:
   - name: frozen for 700 ms
     given:

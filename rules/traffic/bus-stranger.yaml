@@ -1,4 +1,4 @@
-title: Something that is not a node speaks to a bus port
+title: Something other than a node talks to a bus port
 severity: warning
 applies: ">=3.0"
 key: [client, server]
@@ -7,21 +7,21 @@ sql: |
   SELECT s.client AS client, COALESCE(s.node, s.server) AS server, s.server AS port, s.kind AS kind, s.count AS count, s.first_frame AS first_frame, s.stream AS stream
   FROM traffic_stranger AS s
   WHERE s.bus = 1 AND NOT EXISTS (SELECT 1 FROM bus_node AS b WHERE b.host = s.client AND s.kind = 'tls' AND s.count >= 3)
-message: "{client} speaks something else to the bus port {port}: {count:plural(connection)}, first in frame {first_frame}"
-impact: "the node logs \"Bad message length or signature\" each time and closes; a scanner may look for open ports"
+message: "{client} speaks another protocol to the bus port {port}: {count:plural(connection)}, first in frame {first_frame}"
+impact: "the node logs \"Bad message length or signature\" each time and disconnects; a scanner may be looking for open ports"
 explain: |
-  The bus port understands messages of nodes only. Monitoring agents and port scanners that try every port, and clients that were given
-  port + 10000 by mistake, end with the connection being closed. The bus has no password: keep it to the nodes.
+  The bus port understands messages from nodes only. Monitoring agents and port scanners that try every port, and clients that were given
+  port + 10000 by mistake, get disconnected. The bus has no password: restrict it to the nodes.
 explains: []
 evidence:
   - { source: "{client} to {port}", text: "bytes that are no bus message ({kind}): frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
-  - "Nodes whose messages are cut in the capture."
+  - "Nodes whose messages are truncated in the capture."
 references:
   - "redis/redis#9781"
 fix:
   - advice: |
-      See what runs on {client}; let monitoring use the client port, and keep everybody but the nodes away from the bus ports.
+      See what runs on {client}; let monitoring use the client port, and allow only nodes to reach the bus ports.
 tests:
   - name: INFO to the bus port
     given:

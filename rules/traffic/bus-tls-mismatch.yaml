@@ -1,4 +1,4 @@
-title: A node speaks TLS to a bus port that does not
+title: A node speaks TLS to a plain-text bus port
 severity: error
 applies: ">=3.0"
 key: [client, server]
@@ -7,10 +7,10 @@ sql: |
   SELECT s.client AS client, COALESCE(s.node, s.server) AS server, s.server AS port, s.count AS count, s.first_frame AS first_frame, s.stream AS stream
   FROM traffic_stranger AS s
   WHERE s.bus = 1 AND s.kind = 'tls' AND s.count >= 3 AND EXISTS (SELECT 1 FROM bus_node AS b WHERE b.host = s.client)
-message: "a node on {client} speaks TLS to the bus port {port}, which speaks in clear: {count:plural(connection)}, first in frame {first_frame}"
-impact: "the two never hear each other, and hold each other for failed"
+message: "a node on {client} speaks TLS to the bus port {port}, which uses plain text: {count:plural(connection)}, first in frame {first_frame}"
+impact: "the two can't communicate and consider each other failed"
 explain: |
-  tls-cluster decides whether a node speaks TLS on the bus, for its own connections and for its bus port together. It must be equal on
+  tls-cluster decides whether a node speaks TLS on the bus, for its own connections and for its bus port together. It must be the same on
   all nodes; while it is changed from one to the other node by node, the two halves are separated.
 explains:
   - traffic/pfail
@@ -20,12 +20,12 @@ explains:
 evidence:
   - { source: "{client} to {port}", text: "TLS on a port of the bus in clear: frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
-  - "All nodes use TLS: then the bus can't be read, and this can't be told."
+  - "All nodes use TLS: then the bus can't be read, and this can't be detected."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"
 fix:
   - advice: |
-      Set tls-cluster to the same on all nodes.
+      Set tls-cluster to the same value on all nodes.
 tests:
   - name: one node with TLS
     given:

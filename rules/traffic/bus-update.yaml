@@ -9,9 +9,9 @@ sql: |
   WHERE e.kind = 'update' AND e.subject IS NOT NULL
   GROUP BY e.node, e.subject
 message: "{node:node} corrected a node that did not know {subject:node} as the owner of its slots (epoch {epoch}): frame {frame}"
-impact: "nothing, if it is over with that; a node that has to be corrected again and again does not listen"
+impact: "none if it happens once; a node that keeps being corrected is ignoring the updates"
 explain: |
-  UPDATE is sent to a node whose message claims slots that belong to another with a higher config epoch: mostly an old master that comes
+  UPDATE is sent to a node whose message claims slots that belong to another with a higher config epoch: usually an old master that comes
   back after a failover. It then becomes a replica of the new one.
 explains: []
 evidence:
@@ -22,7 +22,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Nothing has to be done. See that the node which was corrected follows now: redis-cli -u redis://{subject} CLUSTER NODES
+      No action is needed. Check that the corrected node now agrees: redis-cli -u redis://{subject} CLUSTER NODES
 tests:
   - name: an old master comes back
     given:

@@ -1,4 +1,4 @@
-title: Nodes on the bus speak versions that can't talk to each other
+title: Nodes use incompatible bus protocol versions
 severity: critical
 applies: ">=3.0"
 key: [scope]
@@ -12,8 +12,8 @@ message: "{old:plural(node)} speak version 0 of the bus ({node:node}) and {new} 
 impact: "the two groups drop each other's messages: they never form one cluster"
 explain: |
   Redis 3.0 and 3.2 write version 0 in the header, 4.0 and all later ones version 1, and a receiver drops the other one silently. So
-  there is no rolling upgrade from 3.2 to 4.0: MEET stays without answer, and nodes that were members before hold each other
-  for failed.
+  there is no rolling upgrade from 3.2 to 4.0: MEET goes unanswered, and nodes that were members before consider each
+  other failed.
 explains:
   - traffic/meet-unanswered
   - traffic/handshake-stuck
@@ -29,7 +29,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/upgrade/"
 fix:
   - advice: |
-      Make a new cluster of the new version and move the data (replicas of the old one, or redis-cli --cluster import).
+      Create a cluster on the new version and move the data (replicas of the old one, or redis-cli --cluster import).
 tests:
   - name: 3.2 and 4.0
     given:

@@ -1,4 +1,4 @@
-title: A client asks for work again and again without a pause
+title: A client polls for work in a tight loop
 severity: warning
 applies: ">=3.0"
 key: [client, node, command]
@@ -12,10 +12,11 @@ sql: |
   -- Of SET only SET NX can find nothing: a lock that is held.
   WHERE c.command IN ('LPOP', 'RPOP', 'LMPOP', 'LMOVE', 'RPOPLPUSH', 'SPOP', 'ZPOPMIN', 'ZPOPMAX', 'ZMPOP', 'XREAD', 'XREADGROUP', 'SET')
     AND c.misses * 10 >= c.calls * 9 AND c.calls >= :rate * MAX(c.last_s, 1)
-message: "{client} sends {node:node} {command} {per_second:number} times a second, and {percent} % find nothing: it polls without a pause"
-impact: "the node is busy with answers that say nothing, and has less time for others"
+message: "{client} sends {node:node} {command} {per_second:number} times a second, and {percent} % find nothing: it polls in a tight loop"
+impact: "the node is busy sending empty replies and has less time for others"
 explain: |
-  A worker that looks for jobs in a loop, or a program that waits for a lock, keeps the node busy while there is nothing to do. The commands that block until something comes cost nothing meanwhile.
+  A worker that looks for jobs in a loop, or a program that waits for a lock, keeps the node busy while there is nothing to do. The commands that block until something arrives cost nothing
+  meanwhile.
 explains:
   - traffic/hot-node
   - traffic/hot-slot
@@ -28,7 +29,7 @@ references:
   - "https://redis.io/docs/latest/commands/blpop/"
 fix:
   - advice: |
-      Let the program on {client} wait with BLPOP, BLMOVE, BZPOPMIN or XREADGROUP BLOCK, or pause between two tries of a lock.
+      Have the program on {client} wait with BLPOP, BLMOVE, BZPOPMIN or XREADGROUP BLOCK, or pause between lock attempts.
 tests:
   - name: an empty queue
     given:

@@ -13,8 +13,8 @@ sql: |
   FROM traffic_error AS e
   WHERE e.code = 'BUSY'
   GROUP BY e.node
-message: "{node:node} is busy with a script: {count:plural(refusal)} of {clients:plural(client)}, first in frame {first_frame}"
-impact: "nothing else is answered on this node; if it lasts longer than the node timeout, the others may take it for dead"
+message: "{node:node} is busy with a script: {count:plural(refusal)} for {clients:plural(client)}, first in frame {first_frame}"
+impact: "nothing else is answered on this node; if it lasts longer than the node timeout, the others may consider it down"
 explain: |
   Scripts and functions run alone. After busy-reply-threshold (5 s) the server answers others with BUSY. Where the capture shows
   whose EVAL or FCALL has no answer at that time, it is named below.
@@ -30,7 +30,7 @@ references:
   - "https://redis.io/docs/latest/commands/script-kill/"
 fix:
   - advice: |
-      End it, if it has not written yet; otherwise only SHUTDOWN NOSAVE ends it, with a failover before:
+      Kill it if it has not written yet; otherwise only SHUTDOWN NOSAVE ends it, after a failover:
         redis-cli -u redis://{node} SCRIPT KILL
         redis-cli -u redis://{node} FUNCTION KILL
 tests:

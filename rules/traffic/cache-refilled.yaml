@@ -1,4 +1,4 @@
-title: A cache does not hold what is asked for
+title: A cache has a high miss rate
 severity: notice
 applies: ">=2.8"
 key: [client, node]
@@ -13,8 +13,8 @@ sql: |
   GROUP BY g.client, g.node
   -- What is not found is fetched elsewhere and stored again: one SET for each miss.
   HAVING ABS(SUM(s.calls) - g.misses) * 20 <= g.misses
-message: "{percent} % of what {client} reads from {node:node} is not there and is stored again: {misses} of {reads:plural(read)}"
-impact: "the work that the cache should save is done all the same, and the database behind it gets the load"
+message: "{percent} % of what {client} reads from {node:node} is missing and is stored again: {misses} of {reads:plural(read)}"
+impact: "the work that the cache should save is done anyway, and the database behind it gets the load"
 explain: |
   Keys are gone before they are read again: maxmemory is too small for what is in use, so they are evicted; they expire too soon; or a key contains something
   that differs each time. A cache that was just emptied or started looks the same for a while.
@@ -27,7 +27,7 @@ references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:
   - advice: |
-      See whether keys are evicted or expire (evicted_keys, expired_keys, keyspace_misses), and give it the memory or the time that it needs:
+      See whether keys are evicted or expire (evicted_keys, expired_keys, keyspace_misses), and give it the memory or the TTL that it needs:
         redis-cli -u redis://{node} INFO stats
         redis-cli -u redis://{node} INFO memory
 tests:

@@ -1,4 +1,4 @@
-title: A node came back with another id
+title: A node came back with a new id
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -12,10 +12,10 @@ sql: |
     -- With slots that nobody took over, it is another matter.
     AND (o.slot_count = 0 OR EXISTS (SELECT 1 FROM traffic_event AS e WHERE e.kind = 'promoted' AND e.subject = o.node))
 message: "{node:node} has run under a new node id since {at:time}: it lost its nodes.conf, and the cluster still waits for the old one"
-impact: "the others don't know the new node, so its shard has one copy less"
+impact: "the others don't know the new node, so its shard has one fewer copy"
 explain: |
-  A node keeps its id in nodes.conf. Started without that file (deleted, another folder, a volume that was not mounted) it makes up a
-  new id and knows nobody. The others drop the address of the old id and wait.
+  A node keeps its id in nodes.conf. Started without that file (deleted, another folder, a volume that was not mounted) it generates a
+  new id and knows no other node. The others drop the address of the old id and wait.
   By hand: CLUSTER MYID on it, CLUSTER NODES on another (noaddr).
 explains:
   - traffic/server-gone
@@ -32,13 +32,14 @@ evidence:
   - { source: "the bus", text: "{node}: {old_id}, {role}, then {new_id}, frame {frame}" }
 falsepositives:
   - "A node that was removed and reset on purpose."
-  - "A master whose slots nobody took over: slots-of-lost-id speaks of that, and its old id must not be forgotten yet."
+  - "A master whose slots nobody took over: slots-of-lost-id covers that, and its old id must not be forgotten yet."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
       If nodes.conf still exists somewhere, stop the node, put the file back into its folder, and start it again.
-      Else see that the old id owns no slots any more: never forget one that does. Then let all others forget it, and add the node as a replica (rcdoctor fix does both):
+      Otherwise check that the old id no longer owns slots: never forget one that does. Then make all others forget it, and add the node as a replica (rcdoctor fix does
+      both):
         redis-cli --cluster call HOST:PORT CLUSTER NODES
         redis-cli --cluster call HOST:PORT CLUSTER FORGET {old_id}
 tests:

@@ -12,8 +12,8 @@ sql: |
 message: "{client} sends its commands to {port}, the cluster bus port of {node:node}: {count:plural(connection)}, first in frame {first_frame}"
 impact: "none of its commands is ever answered; the node closes the connection"
 explain: |
-  The bus port (client port + 10000) is for the nodes among themselves. An application that was given this port, often from CLUSTER NODES, where it follows
-  the @, gets no answer and connects again.
+  The bus port (client port + 10000) is for node-to-node traffic. An application that was given this port, often from CLUSTER NODES, where it follows
+  the @, gets no answer and reconnects.
 explains:
   - traffic/bus-stranger
   - traffic/connection-churn

@@ -1,4 +1,4 @@
-title: A client hangs up before a command is answered, and asks again
+title: A client disconnects before the reply arrives, then retries
 severity: error
 applies: ">=3.0"
 key: [client, node, command]
@@ -17,11 +17,11 @@ sql: |
     AND EXISTS (SELECT 1 FROM traffic_command AS o WHERE o.node = c.node AND o.command <> c.command AND o.replies >= :times AND o.last_s > c.last_s - 5)
   GROUP BY c.client, c.node, c.command
   HAVING COUNT(*) >= :times AND c.calls - c.replies >= :times
-message: "{client} does not wait long enough for {command}: it hangs up before {node:node} has answered, and asks again, {times:plural(time)}"
-impact: "the client never gets its answer, and the node does the work each time all the same, while others wait"
+message: "{client} does not wait long enough for {command}: it disconnects before {node:node} has answered, and retries, {times:plural(time)}"
+impact: "the client never gets its answer, and the node does the work each time anyway, while others wait"
 explain: |
-  The command takes longer than the time-out of the client. A server can't see that nobody waits any more while it works, so it finishes each of these requests. When the client
-  tries again at once, the server is busy with answers that nobody reads.
+  The command takes longer than the client's timeout. A busy server can't see that the client has left, so it finishes each of these requests. When the client
+  retries at once, the server is busy with answers that nobody reads.
 explains:
   - traffic/server-stall
   - traffic/slow-command
@@ -31,13 +31,13 @@ explains:
 evidence:
   - { source: "{client} to {node:node}", text: "{command}: {times} of {calls:plural(call)} without an answer when the client hung up, first in frame {frame}, tcp.stream eq {stream}" }
 falsepositives:
-  - "Commands that may block, such as BLPOP: they end with their own time-out."
+  - "Commands that may block, such as BLPOP: they end with their own timeout."
   - "A server that answers nobody."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
   - advice: |
-      Give the client on {client} a longer time-out for {command}, and a pause before it tries again. Then make the command cheaper: ask for less at once, or ask a replica. How long it takes:
+      Give the client on {client} a longer timeout for {command}, and a pause before it retries. Then make the command cheaper: ask for less at once, or ask a replica. See how long it takes:
         redis-cli -u redis://{node} SLOWLOG GET 10
 tests:
   - name: a report that takes longer than the client waits

@@ -1,4 +1,4 @@
-title: Nodes hold the cluster for down
+title: Nodes consider the cluster down
 severity: error
 applies: ">=3.0"
 key: [scope]
@@ -16,11 +16,11 @@ sql: |
     )
     AND (SELECT MAX(n.last_s) FROM bus_node AS n) - d.seconds >= :seconds
   HAVING COUNT(*) > 0
-message: "{nodes:plural(node)} hold the cluster for down, {node:node} first in frame {frame}"
+message: "{nodes:plural(node)} consider the cluster down, {node:node} first in frame {frame}"
 impact: "they refuse requests with CLUSTERDOWN, for all slots if full coverage is required"
 explain: |
-  Each message on the bus carries the state of the cluster as its sender sees it. A node says down when it does not reach the majority
-  of the masters, or when a slot has no living master and cluster-require-full-coverage is yes.
+  Each message on the bus carries the state of the cluster as its sender sees it. A node reports down when it can't reach the majority
+  of the masters, or when a slot has no live master and cluster-require-full-coverage is yes.
 explains:
   - traffic/clusterdown
 evidence:

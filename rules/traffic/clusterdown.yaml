@@ -21,12 +21,12 @@ sql: |
       )
     )
   GROUP BY e.node
-message: "{node:node} says that the cluster is down: {count:plural(refusal)} of {clients:plural(client)}, first in frame {first_frame}"
+message: "{node:node} says that the cluster is down: {count:plural(refusal)} for {clients:plural(client)}, first in frame {first_frame}"
 impact: "requests fail on this node, for all of its slots"
 explain: |
-  A node holds the cluster for down when it does not reach the majority of the masters, or when a slot has no master and
-  cluster-require-full-coverage is yes (the default). After a master died it lasts until its replica has taken over, for some
-  seconds; where there is no replica it lasts.
+  A node considers the cluster down when it can't reach the majority of the masters, or when a slot has no master and
+  cluster-require-full-coverage is yes (the default). After a master dies it lasts until its replica has taken over, for a few
+  seconds; without a replica it persists.
 explains:
   - traffic/slot-not-served
 evidence:
@@ -37,7 +37,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      See which node or slot is missing; cluster-require-full-coverage no keeps the other slots in use:
+      See which node or slot is missing; cluster-require-full-coverage no keeps the other slots available:
         redis-cli -u redis://{node} CLUSTER INFO
         rcdoctor scan {node}
 tests:

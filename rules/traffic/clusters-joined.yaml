@@ -1,4 +1,4 @@
-title: Two clusters were joined
+title: Two clusters were merged
 severity: critical
 applies: ">=3.0"
 key: [node, other]
@@ -16,9 +16,9 @@ sql: |
 message: "{node:node} of one cluster met {other:node} of another in frame {frame}: they are one cluster now"
 impact: "slots that both had belong to one side from now on; the keys of the other side can't be reached, and its masters may become replicas"
 explain: |
-  Both had members of their own that spoke to each other before the MEET. Cluster members tell each other of all that they know, so
-  that one connection is enough to make one cluster of two; for each slot the higher config epoch wins. It happens when an
-  address is used again: a node of a cluster that was thought gone comes up at it, or an operator mistypes a port.
+  Both had members of their own that spoke to each other before the MEET. Cluster members tell each other about every node they know,
+  so one connection is enough to merge two clusters; for each slot the higher config epoch wins. It happens when an
+  address is reused: a node of a cluster that was thought gone comes up at it, or an operator mistypes a port.
 explains:
   - traffic/bus-update
   - traffic/slot-claimed-twice
@@ -39,12 +39,12 @@ fix:
   - advice: |
       Stop writes, and see who serves which slots. Masters that lost theirs follow the other side by now, and hold its data instead of their own:
         redis-cli -u redis://{node} CLUSTER NODES
-      Only if no node has changed its role or lost slots, let each side forget all nodes of the other within a minute (CLUSTER FORGET). Else FORGET alone
-      leaves both broken. Take the losing side out first, on each of its nodes; this empties them:
+      Only if no node has changed its role or lost slots, make each side forget all nodes of the other within a minute (CLUSTER FORGET). Otherwise FORGET
+      alone leaves both broken. Take the losing side out first, on each of its nodes; this empties them:
         CLUSTER RESET HARD
       Within a minute, on each node of the side that serves the slots, for each id of the losing side:
         CLUSTER FORGET ID
-      Then create the lost cluster again, and load its data from the backup:
+      Then recreate the lost cluster, and load its data from the backup:
         redis-cli --cluster create HOST:PORT HOST:PORT HOST:PORT
 tests:
   - name: two clusters with slots

@@ -1,4 +1,4 @@
-title: Most commands of one kind that a client sends fail
+title: Most of a client's calls to one command fail
 severity: error
 applies: ">=2.8"
 key: [client, node, command, code]
@@ -20,21 +20,21 @@ sql: |
     AND e.command NOT IN ('HELLO', 'PSYNC', 'SYNC', 'REPLCONF')
   GROUP BY e.client, e.node, e.command, e.code
   HAVING SUM(e.count) >= :minimum AND SUM(e.count) * 2 >= c.calls
-message: "{command} of {client} fails at {node:node} with \"{reason}\": {count} of {calls:plural(call)}, first in frame {first_frame}"
-impact: "what the application wants with it is not done; the rest of it may go on and hide that"
+message: "{command} from {client} fails on {node:node} with \"{reason}\": {count} of {calls:plural(call)}, first in frame {first_frame}"
+impact: "the operation is not performed; the rest of the application may keep running and hide that"
 explain: |
-  The server takes the command and can't do what it says: a wrong number of words, a value of the wrong kind, something that a cluster or this configuration does not
-  allow. Mostly a new version of the application, or one that was written for another kind of server. What an error quotes of keys and values is not shown.
+  The server receives the command but can't execute it: a wrong number of arguments, a value of the wrong kind, something that a cluster or this configuration does
+  not allow. Usually a new version of the application, or one that was written for another kind of server. Keys and values quoted in an error are not shown.
 explains: []
 evidence:
   - { source: "{client} to {node:node}", text: "{command} answered -{reason}: first in frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
-  - "Errors that an application expects, such as BUSYGROUP at its start."
+  - "Errors that an application expects, such as BUSYGROUP at startup."
 references:
   - "https://redis.io/docs/latest/commands/"
 fix:
   - advice: |
-      See the whole text in Wireshark (frame {first_frame}), and what changed in the application on {client} at that time.
+      See the full error in Wireshark (frame {first_frame}), and what changed in the application on {client} at that time.
 tests:
   - name: SELECT in a cluster
     given:

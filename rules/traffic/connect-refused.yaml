@@ -1,4 +1,4 @@
-title: Nobody listens where clients connect to
+title: Nothing listens where clients connect
 severity: error
 applies: ">=3.0"
 key: [server]
@@ -10,9 +10,9 @@ sql: |
     SELECT MIN(f.server) FROM flow AS f WHERE RTRIM(f.server, '0123456789') = RTRIM(r.server, '0123456789') AND f.kind = 'resp' AND f.server_bytes > 0
   ) AS other,
     CASE
-      WHEN k.nodes IS NULL OR member.node IS NOT NULL OR sought.host IS NOT NULL THEN 'nobody listens there'
-      WHEN home.host IS NOT NULL THEN 'its machine has a node of the cluster on another port, so the clients have a wrong port'
-      ELSE 'it is not a node of the cluster, so the list of nodes that the clients have is out of date' END AS what
+      WHEN k.nodes IS NULL OR member.node IS NOT NULL OR sought.host IS NOT NULL THEN 'nothing listens there'
+      WHEN home.host IS NOT NULL THEN 'its machine has a cluster node on another port, so the clients have the wrong port'
+      ELSE 'it is not a node of the cluster, so the clients'' node list is out of date' END AS what
   FROM (
     SELECT c.server AS server, MIN(c.client) AS client, COUNT(DISTINCT c.client) AS clients, SUM(c.count) AS count,
       MIN(c.first_frame) AS first_frame, MIN(c.stream) AS stream, MAX(c.last_frame) AS last_frame, MAX(c.seconds) AS seconds
@@ -33,11 +33,11 @@ sql: |
     COALESCE(r.seconds, 2) < 2
     AND EXISTS (SELECT 1 FROM flow AS f WHERE f.server = r.server AND f.handshake = 'answered' AND f.first_frame > r.last_frame)
   )
-message: "{server:node} refuses connections: {count:plural(attempt)} of {clients:plural(host)}, first in frame {first_frame}; {what}"
-impact: "nothing can be asked there; its machine lives, for it answers each SYN with a RST"
+message: "{server:node} refuses connections: {count:plural(attempt)} from {clients:plural(host)}, first in frame {first_frame}; {what}"
+impact: "no requests are served there; its machine is up, since it answers each SYN with a RST"
 explain: |
-  The machine is there and has nothing that listens on this port: the node is not running, listens on another address (bind) or port,
-  or a firewall refuses by RST. If the node takes part in the cluster bus, only its client port is wrong.
+  The machine is up, but nothing listens on this port: the node is not running, listens on another address (bind) or port,
+  or a firewall rejects with RST. If the node takes part in the cluster bus, only its client port is wrong.
 explains:
   - traffic/masterdown
   - traffic/connection-churn
@@ -46,19 +46,19 @@ evidence:
   - { source: "{other:node}", text: "the same machine takes clients here: is this the port that was meant?" }
 falsepositives:
   - "A moment during a restart."
-  - "A bus port: bus-port-refused speaks of it."
+  - "A bus port: bus-port-refused covers it."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"
 fix:
   - advice: |
-      If the node was removed or moved, take its address out of the configuration of the clients ({client}). Otherwise look on that machine what listens: ss -ltn; start the node, or correct its port and bind.
+      If the node was removed or moved, remove its address from the client configuration ({client}). Otherwise check what listens on that machine: ss -ltn; start the node, or correct its port and bind.
 tests:
   - name: a node that is down
     given:
       connect_failure:
         - { client: 10.0.0.9, server: "10.0.0.1:7001", outcome: refused, count: 2, bus: 0, first_frame: 5, stream: 0 }
         - { client: 10.0.0.8, server: "10.0.0.1:7001", outcome: refused, count: 1, bus: 0, first_frame: 4, stream: 1 }
-    expect: [{ server: "10.0.0.1:7001", clients: 2, count: 3, first_frame: 4, what: nobody listens there }]
+    expect: [{ server: "10.0.0.1:7001", clients: 2, count: 3, first_frame: 4, what: nothing listens there }]
   - name: a client still looks for a node that was removed; another node is down, and the others look for it, too
     given:
       connect_failure:
@@ -68,9 +68,9 @@ tests:
         - { client: 10.0.0.1, server: "10.0.0.3:17001", server_host: 10.0.0.3, outcome: refused, count: 9, bus: 1, first_frame: 5, stream: 0 }
       bus_node: [{ node: "10.0.0.1:7001", host: 10.0.0.1 }, { node: "10.0.0.2:7001", host: 10.0.0.2 }]
     expect:
-      - { server: "10.0.0.4:7001", what: "it is not a node of the cluster, so the list of nodes that the clients have is out of date" }
-      - { server: "10.0.0.3:7001", what: nobody listens there }
-      - { server: "10.0.0.2:6379", what: "its machine has a node of the cluster on another port, so the clients have a wrong port" }
+      - { server: "10.0.0.4:7001", what: "it is not a node of the cluster, so the clients' node list is out of date" }
+      - { server: "10.0.0.3:7001", what: nothing listens there }
+      - { server: "10.0.0.2:6379", what: "its machine has a cluster node on another port, so the clients have the wrong port" }
   - name: a restart, a bus port, no answer
     given:
       connect_failure:

@@ -12,8 +12,8 @@ sql: |
         o.handshake = 'answered' AND o.first_frame > c.first_frame OR o.replies > 0 AND o.unanswered = 0 AND o.last_frame > c.last_frame
       )
     ) THEN 'others reach it, so something between the two drops the packets'
-      WHEN k.nodes IS NOT NULL AND member.node IS NULL AND sought.host IS NULL THEN 'it is not a node of the cluster, so the list of nodes that the clients have is out of date'
-      ELSE 'nobody was seen to reach it' END AS others
+      WHEN k.nodes IS NOT NULL AND member.node IS NULL AND sought.host IS NULL THEN 'it is not a node of the cluster, so the clients'' node list is out of date'
+      ELSE 'no client was seen to reach it' END AS others
   FROM connect_failure AS c
   -- Where nodes were heard: the addresses that they know, and the hosts that they look for, since they go on trying to reach a member that is down.
   LEFT JOIN (SELECT COUNT(*) AS nodes FROM bus_node) AS k ON k.nodes >= 2
@@ -28,19 +28,19 @@ sql: |
     AND EXISTS (SELECT 1 FROM flow AS f WHERE f.client_host = c.client AND (f.handshake = 'answered' OR f.server_bytes > 0) AND f.one_sided = 0)
   GROUP BY c.server
 message: "{server:node} does not answer {client}: {count:plural(attempt)}, first in frame {first_frame}; {others}"
-impact: "clients wait for their time-out each time; a firewall that drops, a machine that is gone, or an address that leads nowhere"
+impact: "clients wait for their timeout each time; a firewall drops packets, the machine is gone, or the address is unreachable"
 explain: |
-  SYN packets go out and neither an answer nor a refusal comes back. A machine that is up and has nobody on the port would refuse, so
-  something swallows the packets: a firewall rule (DROP), a security group, a route, a machine that is off, or an accept queue
-  that is full.
+  SYN packets go out and neither an answer nor a refusal comes back. A machine that is up with no listener on the port would refuse, so
+  something drops the packets: a firewall rule (DROP), a security group, a route, a machine that is off, or a full accept
+  queue.
 explains:
   - traffic/masterdown
   - traffic/connection-churn
 evidence:
   - { source: "{client} to {server:node}", text: "SYN without answer: first in frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
-  - "A capture on a place that the answers don't pass: other connections of this client show both directions."
-  - "A bus port: bus-port-blocked speaks of it."
+  - "A capture at a point that the answers don't pass: other connections of this client show both directions."
+  - "A bus port: bus-port-blocked covers it."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
@@ -51,7 +51,7 @@ tests:
     given:
       connect_failure: [{ client: 10.0.0.9, server: "10.0.0.1:7001", outcome: unanswered, count: 2, syns: 6, bus: 0, first_frame: 5, stream: 0 }]
       flow: [{ client_host: 10.0.0.9, server: "10.0.0.2:7001", handshake: answered, one_sided: 0 }]
-    expect: [{ server: "10.0.0.1:7001", client: 10.0.0.9, count: 2, others: nobody was seen to reach it }]
+    expect: [{ server: "10.0.0.1:7001", client: 10.0.0.9, count: 2, others: no client was seen to reach it }]
   - name: others were served until it died
     given:
       connect_failure: [{ client: 10.0.0.9, server: "10.0.0.1:7001", outcome: unanswered, count: 2, syns: 6, bus: 0, first_frame: 5, last_frame: 50, stream: 0 }]
@@ -60,7 +60,7 @@ tests:
         - { client_host: 10.0.0.8, server: "10.0.0.2:7001", handshake: answered, first_frame: 55, last_frame: 60, replies: 9, unanswered: 0 }
         - { client_host: 10.0.0.8, server: "10.0.0.1:7001", handshake: answered, first_frame: 1, last_frame: 20, replies: 9, unanswered: 0 }
         - { client_host: 10.0.0.7, server: "10.0.0.1:7001", handshake: answered, first_frame: 2, last_frame: 60, replies: 9, unanswered: 1 }
-    expect: [{ others: nobody was seen to reach it }]
+    expect: [{ others: no client was seen to reach it }]
   - name: others connect later, or go on to be served
     given:
       connect_failure:

@@ -12,11 +12,11 @@ sql: |
   JOIN capture_quality AS q
   WHERE p.short_lived >= :minimum AND p.short_lived * 10 >= p.connections * 8
     AND p.connections >= MAX(q.seconds, 1) * 2
-message: "{client} opens {per_second:plural(connection)} a second to {node:node}; {short_lived} of {connections} end after two commands or less"
-impact: "connecting costs more than the commands themselves, and each closed connection keeps a port of the client for a minute"
+message: "{client} opens {per_second:plural(connection)} a second to {node:node}; {short_lived} of {connections} end after two commands or fewer"
+impact: "connecting costs more than the commands themselves, and each closed connection ties up a client port for a minute"
 explain: |
   Opening a connection costs a round trip and the node some tens of microseconds, with TLS milliseconds. Clients should keep their
-  connections (a pool), also in PHP and in functions that are started for each request. Above some hundred a second the client runs
+  connections (a pool), also in PHP and in functions that are started for each request. Above a few hundred a second the client runs
   out of ports.
 explains: []
 evidence:

@@ -20,11 +20,11 @@ sql: |
   SELECT h.node AS node, h.client AS client, h.count AS count, h.total AS total, h.refusals AS refusals, h.first_frame AS first_frame, h.frame AS frame
   FROM held AS h
   WHERE h.count >= :minimum AND h.count * 2 > h.total
-message: "{client} holds {count} of the {total} connections that were seen to {node:node}, which has reached maxclients and turns others away"
+message: "{client} holds {count} of the {total} connections seen to {node:node}, which has reached maxclients and rejects others"
 impact: "{refusals:plural(connection)} refused: new clients, replicas and operators can't connect"
 explain: |
-  When the node began to refuse, most of its open connections came from this host. A program there opens connections and never closes
-  them, or has a pool for each thread or worker. A higher limit only helps until it has taken that, too.
+  When the node began to reject clients, most of its open connections came from this host. A program there opens connections and never
+  closes them, or has a pool for each thread or worker. A higher limit only helps until it has used that up, too.
 explains:
   - traffic/too-many-clients
   - traffic/connection-churn
@@ -37,7 +37,7 @@ references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
   - advice: |
-      Restart the program on {client} and correct its pool. See its connections by name and age; timeout closes those that rest:
+      Restart the program on {client} and fix its pool. See its connections by name and age; timeout closes idle ones:
         redis-cli -u redis://{node} CLIENT LIST
         redis-cli -u redis://{node} CONFIG SET timeout 300
 tests:

@@ -1,4 +1,4 @@
-title: A client uses keys of several slots in one command
+title: A client uses keys from several slots in one command
 severity: error
 applies: ">=3.0"
 key: [client, node]
@@ -9,11 +9,11 @@ sql: |
   FROM traffic_error AS e
   WHERE e.code = 'CROSSSLOT'
   GROUP BY e.client, e.node
-message: "{client} uses keys of several slots in one command at {node:node} ({commands}): {count:plural(CROSSSLOT)}, first in frame {first_frame}"
+message: "{client} uses keys from several slots in one command on {node:node} ({commands}): {count:plural(CROSSSLOT)}, first in frame {first_frame}"
 impact: "these commands always fail in a cluster"
 explain: |
   A command, a transaction or a script may touch keys of one slot only, since slots live on different nodes. Keys that belong
-  together get a common part in braces: {user7}:cart and {user7}:name lie in one slot. Code that was written for a single
+  together get a common part in braces: {user7}:cart and {user7}:name are in the same slot. Code that was written for a single
   server fails here.
 explains: []
 evidence:
@@ -24,7 +24,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Give the keys a common hash tag, or use one command per key. Show slots of keys: redis-cli -u redis://{node} CLUSTER KEYSLOT KEY
+      Give the keys a common hash tag, or use one command per key. Show a key's slot: redis-cli -u redis://{node} CLUSTER KEYSLOT KEY
 tests:
   - name: MSET of two slots
     given:

@@ -1,4 +1,4 @@
-title: A client uses a command that can stop a node or lose data
+title: A client uses a command that can block a node or lose data
 severity: warning
 applies: ">=3.0"
 key: [client, node, command]
@@ -14,10 +14,10 @@ sql: |
       SELECT 1 FROM traffic_action AS a WHERE a.client = c.client AND a.node = c.node AND a.command = c.command AND a.by_sentinel = 1
     )
 message: "{client} sends {command} to {node:node}: {calls:plural(time)}, first in frame {first_frame}"
-impact: "KEYS, SAVE and DEBUG stop the node while they run, MONITOR halves its speed, FLUSHALL and SHUTDOWN take the data or the node away"
+impact: "KEYS, SAVE and DEBUG block the node while they run, MONITOR halves its speed, FLUSHALL and SHUTDOWN wipe the data or stop the node"
 explain: |
   These commands are for administrators: KEYS, FLUSHALL, FLUSHDB, MONITOR, SAVE, SHUTDOWN, DEBUG, CLIENT PAUSE, SWAPDB,
-  REPLICAOF, CLUSTER RESET and the like. In the traffic of an application they are a mistake or a trace of somebody at
+  REPLICAOF, CLUSTER RESET and the like. In the traffic of an application they are a mistake or a sign of manual
   work; the time and the address help to find out which.
 explains:
   - traffic/slow-command
@@ -25,12 +25,12 @@ explains:
 evidence:
   - { source: "{client} to {node:node}, {first_at}", text: "{command}: frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
-  - "An administrator who knows what it does."
+  - "An administrator who knows what they are doing."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"
 fix:
   - advice: |
-      Ask who works on {client}. Use SCAN for KEYS; keep such commands from applications by ACL:
+      Find out who uses {client}. Use SCAN instead of KEYS; deny such commands to applications by ACL:
         redis-cli -u redis://{node} ACL SETUSER NAME -@dangerous
 tests:
   - name: KEYS from an application

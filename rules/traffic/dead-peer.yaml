@@ -1,4 +1,4 @@
-title: One end of a connection is gone without a word
+title: One end of a connection silently disappeared
 severity: error
 applies: ">=3.0"
 key: [server, client]
@@ -19,8 +19,8 @@ sql: |
     -- Between nodes the bus has its own words for it.
     AND f.kind <> 'bus'
   GROUP BY f.server, f.client_host
-message: "between {client} and {server:node} packets of {connections:plural(connection)} lead nowhere: they are sent again for up to {seconds} s and not even acknowledged, stream {stream}"
-impact: "the other end holds a connection that leads nowhere; a client waits on it for its time-out, a node counts it against maxclients"
+message: "between {client} and {server:node} packets of {connections:plural(connection)} are lost: they are retransmitted for up to {seconds} s and never acknowledged, stream {stream}"
+impact: "the other end holds a dead connection; a client waits on it until its timeout, a node counts it against maxclients"
 explain: |
   Every packet with data is acknowledged, and so are keep-alive probes. The kernel does that, so even a frozen program answers; silence means that the machine is gone, that the network is cut, or that a firewall or NAT has forgotten the connection.
 explains:
@@ -37,7 +37,7 @@ references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
   - advice: |
-      Look whether the other machine is up; where a firewall or NAT forgets idle connections, let keep-alive be more often:
+      Check whether the other machine is up; if a firewall or NAT drops idle connections, send keepalives more often:
         CONFIG SET tcp-keepalive 60
 tests:
   - name: three probes

@@ -17,12 +17,12 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM traffic_event AS p WHERE p.kind = 'promoted' AND p.node = e.node AND p.frame > e.frame)
   GROUP BY e.node
   HAVING MIN(e.seconds) + :seconds <= (SELECT MAX(n.last_s) FROM bus_node AS n)
-message: "{node:node} asked for votes {elections:plural(time)} in vain, last for epoch {epoch}: {votes:plural(vote)} were seen, first request in frame {first_frame}"
+message: "{node:node} asked for votes {elections:plural(time)} without success, last for epoch {epoch}: {votes:plural(vote)} were seen, first request in frame {first_frame}"
 impact: "its slots stay down"
 explain: |
-  A replica needs the votes of more than half of all masters with slots, also of those that are gone. Too few masters alive, a master
-  that voted for somebody else in this epoch, a replica whose data are too old (cluster-replica-validity-factor), or a bus that
-  does not carry its request: then it waits and tries with a new epoch.
+  A replica needs the votes of more than half of all masters with slots, including those that are gone. Too few masters alive, a master
+  that voted for somebody else in this epoch, a replica whose data is too old (cluster-replica-validity-factor), or a bus that
+  does not carry its request: then it waits and retries with a new epoch.
 explains:
   - traffic/cluster-state-down
   - traffic/clusterdown
@@ -35,7 +35,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Bring enough masters back; if that can't be, the slots can be taken without votes, and writes may be lost:
+      Bring enough masters back; if you can't, the slots can be taken without votes, and writes may be lost:
         redis-cli -u redis://{node} CLUSTER FAILOVER TAKEOVER
 tests:
   - name: two of three masters are dead

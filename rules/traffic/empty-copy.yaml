@@ -1,4 +1,4 @@
-title: A replica has replaced its data by nothing
+title: A replica synced an empty dataset
 severity: critical
 applies: ">=3.0"
 key: [replica, master]
@@ -12,11 +12,11 @@ sql: |
   WHERE r.answer = 'full' AND r.transfer_finished = 1 AND r.transfer_seen <= :bytes
     -- It had a history before, of more than pings.
     AND r.asked_replid <> '?' AND r.asked_offset > 10000 AND r.asked_replid <> r.replid
-message: "{master:node} has no keys, and {replica:node} copied that at {at:time}: the data are gone on both"
+message: "{master:node} has no keys, and {replica:node} copied that at {at:time}: the data is gone on both"
 impact: "reads find nothing; what was there is only in backups, and in RDB or AOF files that have not been overwritten yet"
 explain: |
-  The replica had followed a master with data. The one that it asks now has another history and an empty data set: the master was restarted without its RDB or AOF
-  file (persistence is off, the file is in another folder, a volume was not mounted), or the replica was told to follow the wrong server.
+  The replica had followed a master with data. The one that it asks now has a different history and an empty data set: the master was restarted without its RDB or
+  AOF file (persistence is off, the file is in another folder, a volume was not mounted), or the replica was told to follow the wrong server.
 explains:
   - traffic/full-resync-loop
   - traffic/server-gone
@@ -29,7 +29,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
-      Stop writes, and copy the RDB and AOF files of both machines away at once. Then restore the newest file that has the data on the master:
+      Stop writes, and back up the RDB and AOF files of both machines immediately. Then restore the newest file that has the data on the
+      master:
         redis-cli -u redis://{master} INFO persistence
         redis-cli -u redis://{master} CONFIG GET dir
       A master without persistence must not be restarted automatically.

@@ -13,10 +13,10 @@ sql: |
     AND a.messages >= 3 AND b.messages >= 3
     AND MIN(a.last_s, b.last_s) >= :seconds AND a.last_s - b.last_s < :seconds AND b.last_s - a.last_s < :seconds
 message: "{node:node} and {other:node} are masters with the same config epoch {epoch}: frame {frame}"
-impact: "if both claim a slot, nobody can tell who has it; it is healed only when the two hear each other"
+impact: "if both claim a slot, its owner is ambiguous; this resolves only when the two can communicate"
 explain: |
-  The config epoch says whose word about a slot is newer, so no two masters may share one. When two that share one ping each other,
-  the one with the smaller id takes a new one at once. If it lasts, they don't hear each other, or both claims were made by hand
+  The config epoch says whose claim to a slot is newer, so no two masters may share one. When two that share one ping each other,
+  the one with the smaller id takes a new one at once. If it persists, they don't hear each other, or both claims were made by hand
   (CLUSTER SET-CONFIG-EPOCH, FAILOVER TAKEOVER in two places).
 explains:
   - traffic/slot-claimed-twice
@@ -24,14 +24,14 @@ evidence:
   - { source: "{node:node} and {other:node}", text: "both say config epoch {epoch} to the end: frame {frame}" }
 falsepositives:
   - "Two clusters in one capture: their epochs have nothing to do with each other."
-  - "Epoch 0 when a cluster is made."
+  - "Epoch 0 when a cluster is created."
   - "A replica shows the epoch of its master."
   - "A moment, until the two have pinged each other."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Give one of them a new epoch; with slots in question, decide about these first:
+      Give one of them a new epoch; if slots are disputed, settle those first:
         redis-cli -u redis://{node} CLUSTER BUMPEPOCH
 tests:
   - name: both say 5

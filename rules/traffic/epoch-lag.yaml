@@ -1,4 +1,4 @@
-title: A node does not hear of the newest epoch
+title: A node has not learned the newest epoch
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -11,10 +11,10 @@ sql: |
   JOIN bus_node AS m ON m.cluster = b.cluster AND m.current_epoch > b.current_epoch
   WHERE b.last_s - m.epoch_s >= :seconds AND m.current_epoch = (SELECT MAX(x.current_epoch) FROM bus_node AS x WHERE x.cluster = b.cluster)
   GROUP BY b.node
-message: "{node:node} still says epoch {epoch} while {other:node} said {newest} {seconds:duration} before: frame {frame}"
-impact: "its vote in an election is worth nothing, and it does not see what the others have agreed on"
+message: "{node:node} still reports epoch {epoch} while {other:node} reported {newest} {seconds:duration} earlier: frame {frame}"
+impact: "its vote in an election does not count, and it does not see what the others have agreed on"
 explain: |
-  The current epoch is the cluster's logical clock. Every message carries it and whoever hears a higher one takes it over, so it is
+  The current epoch is the cluster's logical clock. Every message carries it and whoever hears a higher one adopts it, so it is
   everywhere within a second or two. A node that stays behind hears nobody: its bus is cut in one direction, or it belongs
   to another cluster.
 explains: []
@@ -27,7 +27,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Look whether it receives what others send (CLUSTER LINKS, 7.0 on), and whether it is in the same cluster:
+      Check whether it receives what others send (CLUSTER LINKS, since 7.0), and whether it is in the same cluster:
         redis-cli -u redis://{node} CLUSTER NODES
 tests:
   - name: six seconds behind

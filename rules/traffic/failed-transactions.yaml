@@ -1,4 +1,4 @@
-title: Many transactions of a client come to nothing
+title: Many of a client's transactions are aborted
 severity: warning
 applies: ">=3.0"
 key: [client, node]
@@ -14,11 +14,11 @@ sql: |
   WHERE e.command = 'EXEC' AND e.code IN ('(null)', 'EXECABORT')
   GROUP BY e.client, e.node
   HAVING SUM(e.count) >= :minimum AND SUM(e.count) * 4 >= c.calls
-message: "{percent} % of the transactions of {client} at {node:node} come to nothing: {count} of {calls}, first in frame {first_frame}"
-impact: "the work is done again or lost; {conflicts} of them met a watched key that had changed"
+message: "{percent} % of the transactions of {client} on {node:node} are aborted: {count} of {calls}, first in frame {first_frame}"
+impact: "the work is repeated or lost; {conflicts} of them hit a watched key that had changed"
 explain: |
-  EXEC gives null when a key under WATCH has changed meanwhile, and -EXECABORT when a command was refused while it was queued. Many
-  of the former mean that several clients fight for the same key; the latter is a mistake in the client, or a node that refuses
+  EXEC returns null when a key under WATCH has changed meanwhile, and -EXECABORT when a command was refused while it was queued. Many
+  of the former mean that several clients contend for the same key; the latter is a bug in the client, or a node that refuses
   writes.
 explains: []
 evidence:
@@ -29,7 +29,7 @@ references:
   - "https://redis.io/docs/latest/develop/interact/transactions/"
 fix:
   - advice: |
-      Use a script or a single command instead of WATCH for keys that many change. For EXECABORT see the errors before EXEC.
+      Use a script or a single command instead of WATCH for contended keys. For EXECABORT see the errors before EXEC.
 tests:
   - name: a fight for a key
     given:

@@ -9,9 +9,9 @@ sql: |
     (SELECT MIN(m.frame) FROM traffic_event AS m WHERE m.kind = 'election' AND m.node = p.node AND m.frame <= p.frame) AS election_frame,
     CASE
       WHEN EXISTS (SELECT 1 FROM traffic_event AS m WHERE m.kind = 'manual_failover' AND m.node = p.node AND m.frame <= p.frame)
-        THEN 'asked for by CLUSTER FAILOVER'
+        THEN 'requested by CLUSTER FAILOVER'
       WHEN EXISTS (SELECT 1 FROM traffic_event AS m WHERE m.kind IN ('election', 'fail', 'vote') AND m.frame <= p.frame)
-        THEN 'by itself, after its master had failed'
+        THEN 'automatically, after its master had failed'
       ELSE 'without votes, by CLUSTER FAILOVER TAKEOVER' END AS reason,
     (SELECT COUNT(*) FROM traffic_event AS v WHERE v.kind = 'vote' AND v.epoch = p.epoch) AS votes
   FROM traffic_event AS p
@@ -20,7 +20,7 @@ message: "{node:node} became master in frame {frame} ({reason}), config epoch {e
 impact: "clients of its slots are redirected once; writes that had not reached it are lost if the old master died"
 explain: |
   A replica asks the masters for their votes, and with a majority takes the slots of its master under a new config epoch. The
-  time line shows who voted, when the new master said it for the first time, and when the old one gave in.
+  timeline shows who voted, when the new master first announced itself, and when the old one stepped down.
 explains:
   - traffic/moved-no-refresh
   - traffic/wrong-node
@@ -35,7 +35,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Nothing has to be done. If it was not planned, look why the old master failed. To give it back its role: CLUSTER FAILOVER on it.
+      No action is needed. If it was not planned, check why the old master failed. To restore its role: CLUSTER FAILOVER on it.
 tests:
   - name: planned
     given:
@@ -44,7 +44,7 @@ tests:
         - { kind: vote, node: "10.0.0.1:7001", epoch: 7, frame: 11 }
         - { kind: vote, node: "10.0.0.1:7001", epoch: 6, frame: 3 }
         - { kind: promoted, node: "10.0.0.4:7001", epoch: 7, frame: 12, at: "2026-01-01T00:00:00Z" }
-    expect: [{ node: "10.0.0.4:7001", epoch: 7, manual_frame: 10, election_frame: null, reason: asked for by CLUSTER FAILOVER, votes: 1 }]
+    expect: [{ node: "10.0.0.4:7001", epoch: 7, manual_frame: 10, election_frame: null, reason: requested by CLUSTER FAILOVER, votes: 1 }]
   - name: after a failure
     given:
       traffic_event:
@@ -52,7 +52,7 @@ tests:
         - { kind: manual_failover, node: "10.0.0.5:7001", epoch: 7, frame: 10 }
         - { kind: manual_failover, node: "10.0.0.4:7001", epoch: 9, frame: 90 }
         - { kind: promoted, node: "10.0.0.4:7001", epoch: 7, frame: 12, at: "2026-01-01T00:00:00Z" }
-    expect: [{ manual_frame: null, election_frame: 10, reason: "by itself, after its master had failed" }]
+    expect: [{ manual_frame: null, election_frame: 10, reason: "automatically, after its master had failed" }]
   - name: a node that joins, and one that steps down
     given:
       traffic_event: [{ kind: promoted, node: "10.0.0.4:7001", epoch: 0, frame: 12 }, { kind: demoted, node: "10.0.0.5:7001", epoch: 7, frame: 12 }]

@@ -1,4 +1,4 @@
-title: A node is suspected and cleared again and again
+title: A node is repeatedly suspected and cleared
 severity: error
 applies: ">=3.0"
 key: [subject]
@@ -19,11 +19,11 @@ sql: |
   ) AS w
   GROUP BY w.subject
   HAVING COUNT(*) >= 3 AND MAX(w.seconds) - MIN(w.seconds) >= 2.0
-message: "{subject:node} fell out and came back {times:plural(time)} in {seconds:duration}: frames {first_frame} to {last_frame}"
-impact: "each time a failover may begin; clients lose connections and maps again and again"
+message: "{subject:node} dropped out and came back {times:plural(time)} in {seconds:duration}: frames {first_frame} to {last_frame}"
+impact: "each time a failover may begin; clients keep losing connections and slot maps"
 explain: |
-  A node that alternates between suspected and well is stopped now and then (long pauses, too little processor time, swap), or the
-  network between it and the others loses packets in spells, or the node timeout is too short for what it does.
+  A node that alternates between suspected and healthy stalls now and then (long pauses, too little CPU time, swap), or the
+  network between it and the others loses packets in bursts, or the node timeout is too short for its workload.
 explains:
   - traffic/lonely-suspicion
   - traffic/bus-slow
@@ -40,7 +40,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Look for what stops it (LATENCY LATEST, dmesg, steal time of the machine); a longer cluster-node-timeout hides short pauses:
+      Look for what stalls it (LATENCY LATEST, dmesg, steal time of the machine); a longer cluster-node-timeout hides short pauses:
         redis-cli -u redis://{subject} LATENCY LATEST
 tests:
   - name: three times

@@ -1,4 +1,4 @@
-title: A node that was told to be forgotten is still there
+title: A forgotten node is still active
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -10,11 +10,11 @@ sql: |
   FROM traffic_event AS e
   JOIN bus_node AS b ON b.node = e.subject
   WHERE e.kind = 'forgotten' AND b.last_s - e.seconds >= :seconds
-message: "{subject:node} told the others to forget {node:node} in frame {frame}; {seconds:duration} later it still speaks"
-impact: "it comes back into the cluster by itself as soon as the minute of CLUSTER FORGET is over somewhere"
+message: "{subject:node} told the others to forget {node:node} in frame {frame}; {seconds:duration} later it is still sending"
+impact: "it rejoins the cluster as soon as the one-minute ban of CLUSTER FORGET expires on any node"
 explain: |
-  CLUSTER FORGET keeps a node out for 60 seconds. From 7.2 on it is passed on to the others; before, it has to be sent to every
-  node within that minute. A node that runs on pings the others and is undone by the first that has not forgotten it.
+  CLUSTER FORGET keeps a node out for 60 seconds. Since 7.2 it is passed on to the others; before, it has to be sent to every
+  node within that minute. A node that keeps running pings the others and is brought back by the first that has not forgotten it.
 explains: []
 evidence:
   - { source: "{subject:node}", text: "CLUSTER FORGET passed on: frame {frame}" }

@@ -1,4 +1,4 @@
-title: A replica copies its master's whole data again and again
+title: A replica keeps repeating full syncs
 severity: error
 applies: ">=3.0"
 key: [replica, master]
@@ -10,11 +10,11 @@ sql: |
   WHERE r.answer IN ('full', 'sync')
   GROUP BY r.replica, r.replica_port, r.master
   HAVING COUNT(*) >= 2
-message: "{replica:node} got the whole data of {master:node} {count:plural(time)}: frames {first_frame} to {last_frame}"
-impact: "each copy costs the master a fork, disk and network; the replica has no data that can be used meanwhile"
+message: "{replica:node} got a full sync from {master:node} {count:plural(time)}: frames {first_frame} to {last_frame}"
+impact: "each sync costs the master a fork, disk and network; the replica has no usable data meanwhile"
 explain: |
-  After its first copy a replica should only ask for what it missed. A second full copy means that the link broke and the missing part
-  was not in the backlog any more, that the copy itself was cut (client-output-buffer-limit replica, repl-timeout), or that the
+  After its first sync a replica should only ask for what it missed. A second full sync means that the link broke and the missing part
+  was no longer in the backlog, that the sync itself was interrupted (client-output-buffer-limit replica, repl-timeout), or that the
   master was restarted without its state.
 explains:
   - traffic/masterdown
@@ -22,12 +22,12 @@ explains:
 evidence:
   - { source: "{master:node} to {replica:node}", text: "+FULLRESYNC: frames {first_frame} to {last_frame}, {by_master} of the links closed by the master" }
 falsepositives:
-  - "The first copy of a new replica, once."
+  - "The first sync of a new replica, once."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
-      Give the master more room for what replicas miss, and for the copy itself:
+      Give the master more room for what replicas miss, and for the sync itself:
         redis-cli -u redis://{master} CONFIG SET repl-backlog-size 256mb
         redis-cli -u redis://{master} CONFIG SET client-output-buffer-limit "replica 512mb 128mb 120"
 tests:

@@ -20,10 +20,10 @@ sql: |
     )
   GROUP BY c.node, c.client, c.server, c.outcome
 message: "{host} can't reach the bus port of {node:node}, which reaches it: {count:plural(attempt)} {outcome}, first in frame {first_frame}"
-impact: "{host} holds the node for failed while the node sees nothing wrong; a majority of such views takes it out"
+impact: "{host} considers the node failed while the node sees nothing wrong; if a majority agrees, it is marked fail"
 explain: |
-  Each node opens a connection of its own to every other, so that a firewall rule or an announced address can break one direction and
-  leave the other. The one that can't reach the other says PFAIL about it; the other pings it happily.
+  Each node opens its own connection to every other, so a firewall rule or an announced address can break one direction and
+  not the other. The one that can't reach the other marks it PFAIL; the other pings it normally.
 explains:
   - traffic/pfail
   - traffic/node-failed

@@ -1,4 +1,4 @@
-title: A node does not get beyond the handshake
+title: A node is stuck in the handshake
 severity: warning
 applies: ">=3.0"
 key: [subject]
@@ -11,11 +11,11 @@ sql: |
   FROM bus_gossip AS g
   WHERE g.state LIKE '%handshake%' AND g.seconds >= :seconds
   GROUP BY g.subject, g.state
-message: "{reporter:node} tells of {subject:node} as still shaking hands for {seconds:duration}: first in frame {first_frame}"
+message: "{reporter:node} reports {subject:node} as still in handshake for {seconds:duration}: first in frame {first_frame}"
 impact: "the node is half in the cluster: some know it, others don't, and a failover may leave it out"
 explain: |
-  A node that was met is in handshake until its PONG with its true id has come; that takes one round trip. If it stays there, answers
-  do not arrive: a firewall in one direction, a wrong announced address, or two nodes whose versions can't talk.
+  A node that was met is in handshake until its PONG with its real id arrives; that takes one round trip. If it stays there, answers
+  do not arrive: a firewall in one direction, a wrong announced address, or two nodes with incompatible versions.
 explains:
   - traffic/meet-unanswered
 evidence:
@@ -26,7 +26,7 @@ references:
   - "valkey-io/valkey#1251"
 fix:
   - advice: |
-      Look whether both sides reach each other's bus port; then forget it everywhere and meet it again:
+      Check whether both sides reach each other's bus port; then forget it everywhere and meet it again:
         redis-cli -u redis://{reporter} CLUSTER NODES
 tests:
   - name: ten seconds

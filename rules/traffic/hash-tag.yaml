@@ -1,4 +1,4 @@
-title: One hash tag holds most of the keys that are asked for
+title: One hash tag holds most of the requested keys
 severity: warning
 applies: ">=3.0"
 key: [slot]
@@ -17,24 +17,24 @@ sql: |
   HAVING SUM(s.tagged) * 100 >= t.total * :percent AND SUM(s.tagged) * 10 >= SUM(s.reads + s.writes) * 9
     AND SUM(s.tagged) >= :rate * COALESCE((SELECT MAX(c.last_s) FROM traffic_command AS c), 0)
 message: "{percent} % of all requests with a key are for keys with a hash tag in slot {slot} of {node:node}: {requests:plural(request)}"
-impact: "all keys with this tag stay on one node whatever is added to the cluster; its memory and its processor are the limit"
+impact: "all keys with this tag stay on one node whatever is added to the cluster; its memory and CPU are the limit"
 explain: |
-  Of a key with braces only what is in between decides about the slot. A tag is for the few keys that one command or transaction
-  needs together, such as those of one user. One that the whole application shares ({app}:…, {prod}:…) makes a single node of the
-  cluster. Names of keys are not kept; what counts is that nearly every request for this slot had a tag.
+  In a key with braces, only the text between them determines the slot. A tag is for the few keys that one command or transaction
+  needs together, such as those of one user. One that the whole application shares ({app}:…, {prod}:…) reduces the cluster to one
+  node. Key names are not kept; what counts is that nearly every request for this slot had a tag.
 explains:
   - traffic/hot-slot
   - traffic/hot-node
 evidence:
   - { source: "{node:node}", text: "{requests:plural(request)} for keys with a tag in slot {slot}, {percent} % of all" }
 falsepositives:
-  - "A hot key without a tag: hot-slot speaks of it."
+  - "A hot key without a tag: hot-slot covers it."
   - "Many tags, each with its own slot."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      See which tag it is (rcdoctor pcap --include-user-data shows keys), and make it finer, for example with the number of a user in it:
+      See which tag it is (rcdoctor pcap --include-user-data shows keys), and make it finer, for example with a user id in it:
         redis-cli -u redis://{node} CLUSTER GETKEYSINSLOT {slot} 10
 tests:
   - name: a tag for everything

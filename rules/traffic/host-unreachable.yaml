@@ -1,4 +1,4 @@
-title: A machine does not answer any more
+title: A machine has stopped responding
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -16,11 +16,11 @@ sql: |
     HAVING COUNT(DISTINCT c.server) >= 2
   ) AS t
   WHERE NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.server = t.node AND f.handshake = 'answered' AND f.first_frame > t.first_frame)
-message: "the machine of {node:node} answers nobody since {at:time}: {count:plural(SYN)} of {hosts:plural(host)} to {ports} of its ports, first in frame {first_frame}"
-impact: "everything on this machine is out of reach, maybe for itself, too: it may run on without knowing"
+message: "the machine of {node:node} has not responded since {at:time}: {count:plural(SYN)} from {hosts:plural(host)} to {ports} of its ports, first in frame {first_frame}"
+impact: "everything on this machine is unreachable; it may still be running, unaware that it is cut off"
 explain: |
-  Neither the client port nor the bus port answers, and neither refuses. A machine that is up refuses where nobody listens. So it is switched off, frozen,
-  or cut off from the network (a cable, a switch, a route, a firewall that drops everything).
+  Neither the client port nor the bus port answers, and neither refuses. A machine that is up refuses connections to closed ports. So it is switched off,
+  frozen, or cut off from the network (a cable, a switch, a route, a firewall that drops everything).
 explains:
   - traffic/connect-unanswered
   - traffic/bus-port-blocked
@@ -51,7 +51,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Look at the machine {host}: is it up, and does ping reach it from {client}? Then routes, switches and firewalls on the way.
+      Check the machine {host}: is it up, and does ping reach it from {client}? Then routes, switches and firewalls on the path.
 tests:
   - name: neither port answers
     given:

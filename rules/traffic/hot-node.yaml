@@ -17,21 +17,21 @@ sql: |
       SELECT 1 FROM traffic_slot AS o WHERE o.node <> n.node GROUP BY o.node HAVING SUM(o.reads + o.writes) * 3 > n.requests * 2
     )
 message: "{node:node} gets {percent} % of the requests with a key, as one of {nodes:plural(node)}"
-impact: "it is busy while the others rest; the cluster is only as fast as this node"
+impact: "it is busy while the others are idle; the cluster is only as fast as this node"
 explain: |
-  Requests are spread by slots. If one node gets more than twice its share, it has more slots than the others, or the slots with the keys
-  that everybody wants.
+  Requests are spread by slots. If one node gets more than twice its share, it has more slots than the others, or the slots with the hot
+  keys.
 explains: []
 evidence:
   - { source: "{node:node}", text: "{requests:plural(request)}, {percent} % of all" }
 falsepositives:
   - "Nodes that serve little by their nature, such as replicas: the second busiest must have much less, too."
-  - "A capture that was made on this node sees the others' requests not at all: then fewer nodes are seen."
+  - "A capture taken on this node does not see the others' requests: then fewer nodes are seen."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
   - advice: |
-      Spread the slots evenly, and look for hot keys first, since these move along:
+      Spread the slots evenly, and look for hot keys first, since they move with their slots:
         redis-cli --cluster rebalance {node}
 tests:
   - name: two thirds

@@ -14,10 +14,10 @@ sql: |
   ) AS h
   GROUP BY h.client, h.node
 message: "{client} speaks HTTP to {node:node}: {count:plural(request)}, first in frame {first_frame}"
-impact: "harmless by itself: the server closes at once; but a scanner looks for open servers, and a browser may be misused"
+impact: "harmless by itself: the server disconnects at once; but a scanner looks for open servers, and a browser may be misused"
 explain: |
-  A server that reads POST or Host: as a command takes it for an attack through a web page (cross-protocol scripting) and closes
-  without a word. Seen with port scanners, with monitoring that checks every port by HTTP, and with load balancers.
+  A server that reads POST or Host: as a command treats it as an attack through a web page (cross-protocol scripting) and silently
+  disconnects. Seen with port scanners, with monitoring that checks every port by HTTP, and with load balancers.
 explains: []
 evidence:
   - { source: "{client} to {node:node}", text: "POST or Host: as a command: frame {first_frame}, tcp.stream eq {stream}" }
@@ -27,7 +27,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/"
 fix:
   - advice: |
-      See what runs on {client}. If it is a health check, let it connect by TCP or send PING; if nobody knows it, close the port to it.
+      See what runs on {client}. If it is a health check, make it connect over TCP or send PING; if it is unknown, close the port to it.
 tests:
   - name: a scanner
     given:

@@ -1,4 +1,4 @@
-title: A node closes connections that rest
+title: A node closes idle connections
 severity: notice
 applies: ">=3.0"
 key: [server]
@@ -13,17 +13,17 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM traffic_outage AS o WHERE o.node = f.server)
   GROUP BY f.server
   HAVING COUNT(*) >= 2 AND MAX(f.idle_seconds) - MIN(f.idle_seconds) <= 2.0
-message: "{server:node} closes connections after {seconds:duration} of rest: {count:plural(connection)}, first in frame {frame}"
-impact: "a client that uses its connection after a rest meets an error first; with a pool this happens again and again"
+message: "{server:node} closes connections after {seconds:duration} of inactivity: {count:plural(connection)}, first in frame {frame}"
+impact: "a client that reuses an idle connection gets an error first; with a pool this keeps happening"
 explain: |
-  Several connections were closed by the server after the same time without a request: the setting timeout, or a firewall or load
-  balancer that ends idle connections in the server's name. Clients that check a connection before they use it do not mind.
+  Several connections were closed by the server after the same time without a request: the timeout setting, or a firewall or load
+  balancer that ends idle connections on the server's behalf. Clients that check a connection before they use it are unaffected.
 explains: []
 evidence:
   - { source: "{server:node}", text: "FIN after {seconds:duration} without a request, {clients:plural(host)}: frame {frame}" }
 falsepositives:
-  - "The client said QUIT."
-  - "A restart of the node closes all connections at once, after rests of all lengths."
+  - "The client sent QUIT."
+  - "A restart of the node closes all connections at once, whatever their idle time."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:

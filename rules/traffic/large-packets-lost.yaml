@@ -1,4 +1,4 @@
-title: Small packets come through, full-size ones are lost
+title: Small packets get through, full-size ones are lost
 severity: error
 applies: ">=3.0"
 key: [host]
@@ -13,11 +13,11 @@ sql: |
     AND (f.client_unheard_s >= 1 AND f.client_bytes BETWEEN 1000 AND 9000 OR f.server_unheard_s >= 1 AND f.server_bytes BETWEEN 1000 AND 9000)
   GROUP BY f.client_host
   HAVING COUNT(*) >= 2
-message: "{host} connects to {servers:plural(server)}, and then each full packet is lost, for example to {server:node}: the MTU on the way is too small"
-impact: "short commands work, and pings of the cluster bus (2 kB and more), replication and large values don't: nodes take each other for failed"
+message: "{host} connects to {servers:plural(server)}, and then each full-size packet is lost, for example to {server:node}: the path MTU is too small"
+impact: "short commands work, but cluster bus pings (2 kB and more), replication and large values don't: nodes consider each other failed"
 explain: |
-  Connections are made, so routes and firewalls are right. Then a segment of full size is sent again and again without an
-  acknowledgement: a tunnel, VPN or switch on the way takes smaller packets only, and its message about that (ICMP "fragmentation
+  Connections succeed, so routes and firewalls are fine. Then a full-size segment is retransmitted without an
+  acknowledgement: a tunnel, VPN or switch on the path passes smaller packets only, and its message about that (ICMP "fragmentation
   needed") does not get back.
   By hand: ping -M do -s 1472 fails where ping -s 1000 works.
 explains:
@@ -40,7 +40,7 @@ references:
   - "https://www.rfc-editor.org/rfc/rfc2923"
 fix:
   - advice: |
-      Find the largest packet that comes through, from {host}, and set that on all machines, or let ICMP type 3 code 4 pass:
+      Find the largest packet that gets through, from {host}, and set that on all machines, or let ICMP type 3 code 4 pass:
         ping -M do -s 1472 -c 3 HOST; ping -M do -s 1372 -c 3 HOST
         ip link set dev eth0 mtu 1400
 tests:

@@ -14,11 +14,11 @@ sql: |
   WHERE e.code = 'LOADING' AND e.command NOT IN ('PSYNC', 'SYNC') AND r.replica IS NULL
   GROUP BY e.node
   HAVING MAX(e.seconds) >= :seconds
-message: "{node:node} loads its data for {seconds:duration} or more: {count:plural(refusal)}, first in frame {first_frame}"
+message: "{node:node} is loading data for {seconds:duration} or more: {count:plural(refusal)}, first in frame {first_frame}"
 impact: "requests to this node fail until it has read its file"
 explain: |
   After a start a node reads its RDB or AOF file, and a replica the file that its master sent; for that time it answers LOADING to
-  nearly everything. Gigabytes take tens of seconds. A node that is restarted again and again never gets to its end.
+  nearly everything. Gigabytes take tens of seconds. A node that keeps restarting never finishes loading.
 explains: []
 evidence:
   - { source: "{node:node}", text: "-LOADING for {clients:plural(client)}: first in frame {first_frame}" }
@@ -28,8 +28,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice: |
-      See how far it is: redis-cli -u redis://{node} INFO persistence (loading_eta_seconds). Let clients use other nodes meanwhile: a
-      failover before the restart keeps the slots in use.
+      Check its progress: redis-cli -u redis://{node} INFO persistence (loading_eta_seconds). Let clients use other nodes meanwhile: a
+      failover before the restart keeps the slots available.
 tests:
   - name: a big file
     given:

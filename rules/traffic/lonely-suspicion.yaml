@@ -1,4 +1,4 @@
-title: One node suspects others whom nobody else suspects
+title: Only one node suspects certain others
 severity: warning
 applies: ">=3.0"
 key: [reporter]
@@ -15,11 +15,11 @@ sql: |
     -- Others must have been heard, or their silence says nothing.
     AND (SELECT COUNT(*) FROM bus_node AS b WHERE b.last_frame > g.last_frame AND b.node <> g.reporter AND b.node <> g.subject) >= 2
   GROUP BY g.reporter
-message: "only {reporter:node} suspects {subject:node} (PFAIL), nobody else does: first in frame {first_frame}"
-impact: "its own way to that node is broken; in a vote it may be missing, and clients get other answers from it"
+message: "only {reporter:node} suspects {subject:node} (PFAIL): first in frame {first_frame}"
+impact: "its own path to that node is broken; it may miss a vote, and clients get different answers from it"
 explain: |
-  PFAIL is each node's own opinion. If one of many has it, the trouble lies between the two: a firewall rule in one direction, an
-  address that this one alone has wrong, or this node itself stops now and then.
+  PFAIL is each node's own opinion. If one of many has it, the problem is between the two: a firewall rule in one direction, an
+  address that this one alone has wrong, or this node itself stalls now and then.
 explains: []
 evidence:
   - { source: "{reporter:node}", text: "gossip about {subject}: fail?, {count:plural(time)}, first in frame {first_frame}" }
@@ -29,7 +29,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      From the machine of {reporter}: nc -vz to the bus port of {subject}; compare what it believes with what the others do:
+      From the machine of {reporter}: nc -vz to the bus port of {subject}; compare its view with that of the others:
         redis-cli -u redis://{reporter} CLUSTER NODES
 tests:
   - name: one of four

@@ -18,11 +18,11 @@ sql: |
   -- Those that are left say so.
   WHERE EXISTS (SELECT 1 FROM bus_node AS n JOIN ending AS e WHERE n.cluster_down = 1 AND e.s - n.last_s < :seconds)
   HAVING (SUM(m.gone) + c.unheard) * 2 >= COUNT(*) + c.unheard AND SUM(m.gone) + c.unheard >= 2
-message: "{lost} of {masters} masters are gone ({nodes}): without the majority no node is declared failed and no replica takes over"
+message: "{lost} of {masters} masters are gone ({nodes}): without a majority no node is declared failed and no replica takes over"
 impact: "the whole cluster refuses requests until enough masters are back"
 explain: |
   More than half of the masters with slots must agree that a node has failed, and must vote for the replica that takes over. Where half or more are gone at the
-  same time (one machine with several masters, a rack, a network that was cut) nothing happens by itself any more.
+  same time (one machine with several masters, a rack, a network partition), nothing recovers automatically.
 explains:
   - traffic/cluster-state-down
   - traffic/clusterdown
@@ -47,14 +47,14 @@ evidence:
   - { source: "the cluster bus, {at}", text: "not heard any more: {nodes}, the first after frame {frame}" }
 falsepositives:
   - "One master of three: the others decide."
-  - "A capture that ends in the same moment."
+  - "A capture that ends at the same moment."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Bring the lost masters back; that heals it. If their machines are gone for good, their replicas can take over without votes, and writes may be lost:
+      Bring the lost masters back; that fixes it. If their machines are gone for good, their replicas can take over without votes, and writes may be lost:
         CLUSTER FAILOVER TAKEOVER    on one replica of each
-      Then put no two masters on one machine.
+      Then keep masters on separate machines.
 tests:
   - name: two of three
     given:

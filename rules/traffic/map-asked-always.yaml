@@ -1,4 +1,4 @@
-title: A client asks for the slot map all the time
+title: A client constantly requests the slot map
 severity: warning
 applies: ">=3.0"
 key: [client]
@@ -13,15 +13,15 @@ sql: |
   GROUP BY p.client
   HAVING SUM(p.map_reads) * 4 >= SUM(p.commands) AND SUM(p.map_reads) >= :rate * MAX(q.seconds, 1)
 message: "{client} asks for the slot map {per_second} times a second: {percent} % of its requests are CLUSTER SLOTS, SHARDS or NODES"
-impact: "the answer is large and made again each time, so the nodes have less time for real requests"
+impact: "the reply is large and rebuilt each time, so the nodes have less time for real requests"
 explain: |
-  A client needs the map at its start, and after a reshard or failover. One that fetches it before each command, or opens a new cluster client for each request, burdens the
+  A client needs the map at startup, and after a reshard or failover. One that fetches it before each command, or opens a new cluster client for each request, burdens the
   nodes more with the map than with its work.
 explains: []
 evidence:
   - { source: "{client} to {node:node} and others", text: "{count:number} requests for the map" }
 falsepositives:
-  - "A client that looks for a way while the cluster is down."
+  - "A client that keeps retrying while the cluster is down."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:

@@ -1,4 +1,4 @@
-title: A replica knocks at its master without a password
+title: A replica connects to its master without a password
 severity: critical
 applies: ">=3.0"
 key: [replica, master]
@@ -18,12 +18,12 @@ sql: |
       )
     )
 message: "{replica:node} asks {master:node} for its data without a password: {attempts:plural(attempt)}, first in frame {first_frame}"
-impact: "the replica copies nothing and can't take over; 7.0 and later try again without a pause, thousands of connections a second"
+impact: "the replica can't sync or take over; 7.0 and later retry without a pause, thousands of connections a second"
 explain: |
   A replica fetches its data over a client connection to its master: PING, REPLCONF, PSYNC. requirepass on the master refuses them
   with NOAUTH, and masterauth is the password that the replica would send. Here none was sent. The replica closes and
-  connects again; 7.0.15 does so without any pause (3,500 connections and 60,000 packets a second were measured), older ones
-  once a second. The storm costs the master processor time and ports, and buries everything else in the capture.
+  reconnects; 7.0.15 does so without any pause (3,500 connections and 60,000 packets a second were measured), older ones
+  once a second. The storm costs the master CPU time and ports, and buries everything else in the capture.
 explains:
   - traffic/masterdown
   - traffic/connection-churn
@@ -36,13 +36,13 @@ evidence:
   - { source: "{replica:node} to {master:node}, {first_at}", text: "PSYNC answered -NOAUTH: frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
   - "A client without a password: it sends no REPLCONF and no PSYNC."
-  - "A replica with a wrong password sends AUTH; masterauth-wrong speaks of it."
+  - "A replica with a wrong password sends AUTH; masterauth-wrong covers it."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
   - "src/replication.c"
 fix:
   - advice: |
-      Give every node masterauth, since roles change, and write it down; with a scan of the running cluster rcdoctor fix does it:
+      Give every node masterauth, since roles change, and persist it; with a scan of the running cluster rcdoctor fix does it:
         redis-cli -u redis://{replica} CONFIG SET masterauth PASSWORD
         redis-cli -u redis://{replica} CONFIG REWRITE
 tests:

@@ -1,4 +1,4 @@
-title: A replica sends its master a password that it refuses
+title: A master refuses its replica's password
 severity: critical
 applies: ">=3.0"
 key: [replica, master]
@@ -16,12 +16,12 @@ sql: |
         WHERE k.client = l.client AND k.node = l.node AND k.is_replica = 1 AND k.outcome = l.outcome AND k.replica IS NOT NULL
       )
     )
-message: "{replica:node} logs in to {master:node} with a wrong password: {attempts:plural(attempt)}, first in frame {first_frame}"
-impact: "the replica copies nothing and can't take over; it tries again once a second and resets each connection"
+message: "{replica:node} logs in to {master:node} with the wrong password: {attempts:plural(attempt)}, first in frame {first_frame}"
+impact: "the replica can't sync or take over; it retries once a second and resets each connection"
 explain: |
   masterauth of the replica and requirepass of the master differ. The replica sends AUTH and its REPLCONFs in one go, reads
-  -WRONGPASS (-ERR invalid password up to 5.0), and closes while answers are still due, so that each attempt ends with a RST.
-  These resets are no refused connections: the handshake before them went well.
+  -WRONGPASS (-ERR invalid password up to 5.0), and closes while replies are still pending, so each attempt ends with a RST.
+  These resets are not refused connections: the handshake before them succeeded.
 explains:
   - traffic/masterdown
   - traffic/connection-churn
@@ -32,7 +32,7 @@ evidence:
   - { source: "{replica:node} to {master:node}, {first_at}", text: "AUTH answered with an error: frame {first_frame}, tcp.stream eq {stream}" }
   - { source: "{replica:node} to {master:node}", text: "{attempts:plural(attempt)} in {seconds:duration}" }
 falsepositives:
-  - "A replica without any password sends no AUTH; masterauth-missing speaks of it."
+  - "A replica without any password sends no AUTH; masterauth-missing covers it."
   - "A client with a wrong password sends no REPLCONF."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"

@@ -16,18 +16,18 @@ sql: |
 message: "the replica {node:node} has lost its master and refuses reads: {count:plural(MASTERDOWN)}, first in frame {first_frame}"
 impact: "reads from this replica fail until it follows its master again"
 explain: |
-  With replica-serve-stale-data no a replica answers nothing while its link to the master is down or its first copy is not
-  complete. The refusal is what was asked for; the link is what is broken.
+  With replica-serve-stale-data no a replica answers nothing while its link to the master is down or its first sync is not
+  complete. The refusal is as configured; the link is what is broken.
 explains: []
 evidence:
   - { source: "{node:node}", text: "-MASTERDOWN for {clients:plural(client)}: first in frame {first_frame}" }
 falsepositives:
-  - "The first copy of a new replica, where the capture shows it."
+  - "The first sync of a new replica, where the capture shows it."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
-      Look why the link is down (master_link_status in INFO replication, the log of the replica):
+      Check why the link is down (master_link_status in INFO replication, the replica's log):
         redis-cli -u redis://{node} INFO replication
 tests:
   - name: the link is cut

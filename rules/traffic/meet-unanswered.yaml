@@ -1,4 +1,4 @@
-title: CLUSTER MEET to an address where nobody is
+title: CLUSTER MEET to an unreachable address
 severity: warning
 applies: ">=3.0"
 key: [client, node]
@@ -12,11 +12,11 @@ sql: |
     -- A client on the machine of the node that looks for the client port of a member is not a MEET.
     AND NOT EXISTS (SELECT 1 FROM bus_node AS o WHERE o.node = c.server)
     AND NOT EXISTS (SELECT 1 FROM traffic_peer AS p WHERE p.node = c.server)
-message: "{client} told {node:node} to meet somebody, and {server:node} does not answer its bus port: {count:plural(attempt)} ({outcome}), first in frame {first_frame}"
-impact: "the new node does not join; CLUSTER MEET said OK all the same"
+message: "{client} told {node:node} to meet a node, but {server:node} does not answer on its bus port: {count:plural(attempt)} ({outcome}), first in frame {first_frame}"
+impact: "the new node does not join; CLUSTER MEET still returned OK"
 explain: |
   CLUSTER MEET answers OK before anything has happened. The node then tries the bus port of the address (client port + 10000) every
-  100 ms for the node timeout, and forgets it without a word. The address was wrong, the bus port is closed, or the new node
+  100 ms for the node timeout, and then silently gives up. The address was wrong, the bus port is closed, or the new node
   runs without cluster mode.
 explains:
   - traffic/connect-refused
@@ -31,7 +31,7 @@ references:
   - "https://redis.io/docs/latest/commands/cluster-meet/"
 fix:
   - advice: |
-      Look whether the new node runs with cluster-enabled yes and listens on the bus port, then once more:
+      Check whether the new node runs with cluster-enabled yes and listens on the bus port, then retry:
         redis-cli -u redis://{node} CLUSTER MEET HOST PORT
 tests:
   - name: an unused port

@@ -20,7 +20,7 @@ sql: |
   -- It was full before this client wrote anything.
   HAVING MIN(e.first_frame) > w.first_frame
 message: "{client} wrote {bytes:bytes} to {node:node} until its memory was full, {percent} % of all that was written: {refusals:plural(refusal)} with OOM, first in frame {frame}"
-impact: "nobody can write to this node any more, whoever filled it"
+impact: "no client can write to this node, no matter which one filled it"
 explain: |
   The node reached maxmemory while the traffic was captured, and nearly all bytes that were written came from one host: a batch job, an import, or values that have
   grown (the largest request had {largest:bytes}).
@@ -37,7 +37,7 @@ references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:
   - advice: |
-      Stop the program on {client}, delete what it wrote (redis-cli --bigkeys finds it), or give the node room:
+      Stop the program on {client}, delete what it wrote (redis-cli --bigkeys finds it), or give the node more memory:
         redis-cli -u redis://{node} --bigkeys
         redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
 tests:

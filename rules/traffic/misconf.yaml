@@ -17,12 +17,12 @@ explains: []
 evidence:
   - { source: "{node:node}", text: "-MISCONF for {clients:plural(client)}: first in frame {first_frame}" }
 falsepositives:
-  - "None: the server says it itself."
+  - "None: the server reports it itself."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice: |
-      Find the reason (disk full, rights of the folder, vm.overcommit_memory) and save once more; a good save lifts it:
+      Find the reason (disk full, folder permissions, vm.overcommit_memory) and save again; a successful save clears the error:
         redis-cli -u redis://{node} INFO persistence
         redis-cli -u redis://{node} BGSAVE
 tests:

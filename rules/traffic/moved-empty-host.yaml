@@ -11,11 +11,11 @@ sql: |
       SELECT 1 FROM flow AS f WHERE f.client_host = r.client AND f.server <> r.node AND f.last_frame > r.first_frame
     )
   GROUP BY r.node, r.client
-message: "{node:node} redirects {client} to port {port} of no host: {count:plural(time)}, first in frame {first_frame}"
-impact: "a client that does not know this form can't use the slots of other nodes"
+message: "{node:node} redirects {client} to port {port} with no host: {count:plural(time)}, first in frame {first_frame}"
+impact: "a client that does not support this form can't use the slots of other nodes"
 explain: |
-  From 7.0 on a node that does not know the preferred endpoint of another (cluster-preferred-endpoint-type unknown-endpoint, or
-  hostname with none announced) leaves the host empty or says "?": the client shall use the host that it is connected to.
+  Since 7.0 a node that does not know the preferred endpoint of another (cluster-preferred-endpoint-type unknown-endpoint, or
+  hostname with none announced) leaves the host empty or says "?": the client should use the host that it is connected to.
   That is right behind one address for all nodes; older clients try to connect to an empty name. This client connected nowhere else.
 explains:
   - traffic/moved-no-refresh

@@ -12,10 +12,10 @@ sql: |
     -- Both at the same time: a slot that moved there and back gives one after the other.
     AND a.first_frame < b.last_frame AND b.first_frame < a.last_frame
 message: "{node:node} and {other:node} send {client} to each other for slot {slot}: {count:plural(MOVED)}, first in frame {first_frame}"
-impact: "no client can use the keys of this slot; clients run in circles until they give up"
+impact: "no client can use the keys of this slot; clients follow redirects until they give up"
 explain: |
-  Each of the two holds the other for the owner of the slot. It happens when CLUSTER SETSLOT NODE was sent to one of them only, or
-  when slots were edited by hand. By itself it is not healed: the bus carries only what a node claims for itself, and here
+  Each of the two considers the other the owner of the slot. It happens when CLUSTER SETSLOT NODE was sent to one of them only, or
+  when slots were edited by hand. It does not resolve itself: the bus carries only what a node claims for itself, and here
   nobody claims the slot.
 explains:
   - traffic/moved-no-refresh
@@ -23,7 +23,7 @@ explains:
 evidence:
   - { source: "{client}", text: "MOVED from {node} to {other} and back for slot {slot}: first in frame {first_frame}" }
 falsepositives:
-  - "A slot that was moved there and back: the redirections come one after the other."
+  - "A slot that was moved there and back: the redirections come one at a time."
   - "One round while the owner changes."
 references:
   - "https://redis.io/docs/latest/commands/cluster-setslot/"

@@ -1,4 +1,4 @@
-title: A client is redirected again and again and never asks for the map
+title: A client keeps being redirected and never fetches the slot map
 severity: error
 applies: ">=3.0"
 key: [client]
@@ -15,11 +15,11 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.client_host = r.client AND (f.holes > 0 OR f.one_sided = 1))
   GROUP BY r.client
   HAVING SUM(r.count) >= :minimum
-message: "{client} got MOVED {count:plural(time)} and never asked for the map of slots, first in frame {first_frame}"
-impact: "each such request takes two round trips, or fails if the client does not know MOVED"
+message: "{client} got MOVED {count:plural(time)} and never asked for the slot map, first in frame {first_frame}"
+impact: "each such request takes two round trips, or fails if the client does not handle MOVED"
 explain: |
   A cluster client learns with CLUSTER SLOTS, SHARDS or NODES which node has which slot, and does so again when MOVED tells it
-  that its map is old. This one never did while the capture ran, on none of its connections: a client without cluster support,
+  that its map is stale. This one never did while the capture ran, on any of its connections: a client without cluster support,
   one behind a proxy that hides the cluster, or one whose user may not use CLUSTER.
 explains:
   - traffic/wrong-node
@@ -27,13 +27,13 @@ evidence:
   - { source: "{client} to {node:node}", text: "MOVED {count:plural(time)}: first in frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
   - "A handful of MOVED after a failover or a reshard."
-  - "A client that asks another node for the map: all nodes of the capture are looked at."
+  - "A client that asks another node for the map: all nodes of the capture are checked."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
       Use the cluster class of the client library (RedisCluster, JedisCluster, NewClusterClient, …), redis-cli -c, and give its
-      user the right to ask: ACL SETUSER NAME +cluster|slots +cluster|shards +cluster|nodes
+      user permission to ask: ACL SETUSER NAME +cluster|slots +cluster|shards +cluster|nodes
 tests:
   - name: sixty MOVED and no question
     given:

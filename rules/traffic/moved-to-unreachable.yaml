@@ -36,7 +36,7 @@ evidence:
 falsepositives:
   - "A target that is being restarted: the next attempt succeeds."
   - "A client that reaches the target."
-  - "A capture on a place that the answers of the target don't pass."
+  - "A capture at a point that the answers of the target don't pass."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"
 fix:

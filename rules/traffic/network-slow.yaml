@@ -1,4 +1,4 @@
-title: The way to a node is long
+title: Network latency to a node is high
 severity: notice
 applies: ">=3.0"
 key: [server, client]
@@ -12,11 +12,11 @@ sql: |
   WHERE f.handshake = 'answered' AND f.handshake_ms IS NOT NULL AND f.kind IN ('resp', 'bus', 'replication', 'tls')
   GROUP BY f.server, f.client_host
   HAVING MIN(f.handshake_ms) >= :milliseconds AND COUNT(*) >= 2
-message: "from {client} to {server:node} and back takes {ms} ms before anything is asked: {connections:plural(connection)}"
-impact: "every request takes that long at least, however fast the node is"
+message: "a round trip from {client} to {server:node} takes {ms} ms before any request: {connections:plural(connection)}"
+impact: "every request takes at least that long, however fast the node is"
 explain: |
-  The kernel of the node answers a SYN at once, so the time to the SYN-ACK is the network's. In one data centre it is below one
-  millisecond. A capture on the node itself shows nothing of it: it must be made at the client's end.
+  The kernel of the node answers a SYN at once, so the time to the SYN-ACK is network latency. In one data centre it is below one
+  millisecond. A capture on the node itself shows nothing of it: it must be taken at the client's end.
 explains:
   - traffic/slow-command
 evidence:
@@ -28,7 +28,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice: |
-      Bring client and node together (region, zone), pipeline requests, or find what makes the way long (traceroute, VPN, load).
+      Move client and node closer (region, zone), pipeline requests, or find what adds the latency (traceroute, VPN, load).
 tests:
   - name: twelve milliseconds
     given:

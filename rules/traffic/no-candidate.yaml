@@ -1,4 +1,4 @@
-title: A master failed and nobody asks to take over
+title: A master failed and no replica asks to take over
 severity: critical
 applies: ">=3.0"
 key: [subject]
@@ -23,7 +23,7 @@ message: "{subject:node} failed in frame {frame} and no replica asked to take ov
 impact: "these slots are down until the master comes back; with full coverage required the whole cluster is"
 explain: |
   A replica of a failed master asks for votes within a second. Here none did: the master has no replica, its replicas are down or hold
-  data that are too old (cluster-replica-validity-factor), they never finished their first copy, or cluster-replica-no-failover is set.
+  data that is too old (cluster-replica-validity-factor), they never finished their first sync, or cluster-replica-no-failover is set.
 explains:
   - traffic/cluster-state-down
   - traffic/clusterdown
@@ -32,12 +32,12 @@ evidence:
   - { source: "{subject:node}, {at}", text: "FAIL: frame {frame}; {replicas:plural(replica)} of it heard after that" }
 falsepositives:
   - "A capture that ends a moment after the failure."
-  - "A capture on a place that does not see the replicas: they show as not heard."
+  - "A capture at a point that does not see the replicas: they show as not heard."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Start {subject} again. If its data are gone, a replica that is left can be told to take over (writes may be lost):
+      Start {subject} again. If its data is gone, a remaining replica can be told to take over (writes may be lost):
         CLUSTER FAILOVER TAKEOVER    on the replica
 tests:
   - name: a master without a replica

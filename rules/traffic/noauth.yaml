@@ -6,7 +6,7 @@ subjects: { node: node, client: about }
 sql: |
   SELECT l.client AS client, l.node AS node, l.count AS connections, l.first_frame AS first_frame, l.first_at AS first_at,
     l.stream AS stream,
-    CASE WHEN b.node IS NOT NULL AND e.client IS NOT NULL THEN ', but this node requires one, unlike others of the cluster' ELSE '' END AS difference
+    CASE WHEN b.node IS NOT NULL AND e.client IS NOT NULL THEN ', but this node requires one, unlike others in the cluster' ELSE '' END AS difference
   FROM traffic_login AS l
   LEFT JOIN (SELECT DISTINCT n.node AS node FROM bus_node AS n) AS b ON b.node = l.node
   LEFT JOIN (
@@ -15,11 +15,11 @@ sql: |
   ) AS e ON e.client = l.client
   WHERE l.is_replica = 0 AND l.outcome = 'no_password'
 message: "{client} sends {node:node} commands without a password{difference}: {connections:plural(connection)}, first in frame {first_frame}"
-impact: "every command of these connections fails with NOAUTH"
+impact: "every command on these connections fails with NOAUTH"
 explain: |
-  The node requires a password (requirepass, or an ACL user other than an open default), and on these connections none came, not
-  even after the first refusal. Mostly an application that was not told of the password, or one instance with an older
-  configuration. PING alone does not count, as health checks take the refusal for a sign of life.
+  The node requires a password (requirepass, or an ACL user other than an open default), and on these connections none was sent, not
+  even after the first refusal. Usually an application that was not given the password, or one instance with an older
+  configuration. PING alone does not count, as health checks take the refusal as a sign of life.
 explains:
   - traffic/connection-churn
 evidence:
@@ -39,7 +39,7 @@ tests:
       traffic_login: [{ client: 10.0.0.9, node: "10.0.0.2:7001", is_replica: 0, outcome: no_password, count: 1, first_frame: 5, first_at: "2026-12-17T17:40:12.000000Z", stream: 1 }]
       bus_node: [{ node: "10.0.0.1:7001" }, { node: "10.0.0.2:7001" }]
       flow: [{ stream: 2, client_host: 10.0.0.9, server: "10.0.0.1:7001", kind: resp, sent_password: 0, replies: 50, errors: 3 }]
-    expect: [{ client: 10.0.0.9, difference: ", but this node requires one, unlike others of the cluster" }]
+    expect: [{ client: 10.0.0.9, difference: ", but this node requires one, unlike others in the cluster" }]
   - name: an application that was not told
     given:
       traffic_login: [{ client: 10.0.0.9, node: "10.0.0.1:7001", is_replica: 0, outcome: no_password, count: 5, first_frame: 4, stream: 0 }]

@@ -14,9 +14,9 @@ sql: |
 message: "{subject:node} was declared failed by {reporter:node} in frame {frame}; {afterwards}"
 impact: "if it was a master, its slots are down until a replica has taken over; if it was a replica, its master has none"
 explain: |
-  The majority of the masters had no pong of it for the node timeout, and one of them said FAIL to all. What the time line shows
-  before tells why: SYNs that are refused (the process is gone), SYNs without an answer (the machine or the network), or nothing
-  at all (it was frozen: its kernel still took connections).
+  The majority of the masters got no pong from it for the node timeout, and one of them broadcast FAIL. The preceding timeline
+  shows why: SYNs that are refused (the process is gone), SYNs without an answer (the machine or the network), or nothing
+  at all (it was frozen: its kernel still accepted connections).
 explains:
   - traffic/pfail
   - traffic/clusterdown

@@ -17,19 +17,19 @@ sql: |
 message: "{node:node} has too few good replicas and refuses writes{why}: {count:plural(NOREPLICAS)}, first in frame {first_frame}"
 impact: "all writes to its slots fail"
 explain: |
-  min-replicas-to-write asks for replicas whose lag is below min-replicas-max-lag (10 s). With fewer, the master refuses writes,
+  min-replicas-to-write requires replicas whose lag is below min-replicas-max-lag (10 s). With fewer, the master refuses writes,
   so that less is lost if it dies.
 explains: []
 evidence:
   - { source: "{replica} to {node:node}", text: "replication ended at {left_at}" }
   - { source: "{node:node}", text: "-NOREPLICAS for {clients:plural(client)}: first in frame {first_frame}" }
 falsepositives:
-  - "None: the server says it itself."
+  - "None: the server reports it itself."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
-      See on {replica} why its server is gone, and start it again. To write without them meanwhile:
+      Check on {replica} why its server is down, and start it again. To write without them meanwhile:
         redis-cli -u redis://{node} INFO replication
         redis-cli -u redis://{node} CONFIG SET min-replicas-to-write 0
 tests:

@@ -29,7 +29,7 @@ references:
   - "https://redis.io/docs/latest/develop/programmability/eval-intro/"
 fix:
   - advice: |
-      Let the client send EVAL after NOSCRIPT, as most libraries do, or load the scripts on every master, or use functions (7.0 on).
+      Have the client send EVAL after NOSCRIPT, as most libraries do, or load the scripts on every master, or use functions (since 7.0).
 tests:
   - name: never loaded
     given:

@@ -1,4 +1,4 @@
-title: A client asks for a master that Sentinel has replaced
+title: A client still uses a master that Sentinel has replaced
 severity: error
 applies: ">=2.8"
 key: [server]
@@ -31,7 +31,7 @@ sql: |
 message: "{client} still uses {server:node}, which {state}; Sentinel has made {master:node} the master: {count:plural(failure)}, first in frame {first_frame}"
 impact: "the writes of this client fail, while others use the new master"
 explain: |
-  The address is fixed in the configuration of the client, or it asked Sentinel once, at its start. Clients have to ask Sentinel for the master each time they connect.
+  The address is hard-coded in the client's configuration, or it asked Sentinel once, at startup. Clients have to ask Sentinel for the master each time they connect.
 explains:
   - traffic/connect-refused
   - traffic/connect-unanswered
@@ -46,7 +46,8 @@ references:
   - "https://redis.io/docs/latest/develop/reference/sentinel-clients/"
 fix:
   - advice: |
-      Let the client on {client} ask the Sentinels (the Sentinel class of its library) instead of a fixed address; until then give it {master}.
+      Have the client on {client} ask the Sentinels (the Sentinel class of its library) instead of a fixed address; until then give it
+      {master}.
 tests:
   - name: a fixed address
     given:

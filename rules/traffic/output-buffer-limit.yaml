@@ -10,7 +10,7 @@ sql: |
   WHERE f.client_zero_windows > 0 AND f.closed_by = 'server' AND f.kind IN ('resp', 'replication') AND f.said_quit = 0
   GROUP BY f.client_host, f.server
 message: "{server:node} closed the connection of {client} ({who}), which did not read: {count:plural(time)}, frame {frame}"
-impact: "a subscriber loses messages; a replica starts its copy again, and may do so for ever"
+impact: "a subscriber loses messages; a replica restarts its sync, and may do so forever"
 explain: |
   What a client has not read yet waits in its output buffer. Above client-output-buffer-limit (normal: none; replica: 256 MB, or 64 MB
   for a minute; pubsub: 32 MB, or 8 MB for a minute) the server closes the connection at once. The client had closed its window before.
@@ -20,12 +20,12 @@ explains:
 evidence:
   - { source: "{server:node} to {client}", text: "closed by the server with the client's window at 0: frame {frame}, tcp.stream eq {stream}" }
 falsepositives:
-  - "A client that says QUIT, or closes itself."
+  - "A client that sends QUIT, or disconnects."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
   - advice: |
-      Let the client read faster; give more room where it is right:
+      Have the client read faster; raise the limit where appropriate:
         redis-cli -u redis://{server} CONFIG SET client-output-buffer-limit "replica 512mb 128mb 60"
 tests:
   - name: a subscriber

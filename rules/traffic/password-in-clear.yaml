@@ -1,4 +1,4 @@
-title: A password goes over the network in clear
+title: A password is sent in plain text
 severity: warning
 applies: ">=3.0"
 key: [client, node]
@@ -9,22 +9,22 @@ sql: |
   FROM clear_password AS p
   WHERE p.loopback = 0
   GROUP BY p.client, p.node
-message: "{client} sends {node:node} a password in clear: {count:plural(time)}, first in frame {first_frame}"
-impact: "whoever can capture here knows the password now; this capture holds it, too"
+message: "{client} sends {node:node} a password in plain text: {count:plural(time)}, first in frame {first_frame}"
+impact: "anyone who can capture traffic here knows the password; this capture contains it, too"
 explain: |
-  AUTH, HELLO with AUTH, CONFIG SET of a password, ACL SETUSER and MIGRATE with AUTH carry the password as it is. Without TLS
-  everybody on the way can read it. rcdoctor never keeps or shows it, but the capture file has it: handle it as a secret.
+  AUTH, HELLO with AUTH, CONFIG SET of a password, ACL SETUSER and MIGRATE with AUTH carry the password unencrypted. Without TLS
+  anyone on the network path can read it. rcdoctor never keeps or shows it, but the capture file has it: treat it as a secret.
 explains: []
 evidence:
   - { source: "{client} to {node:node}", text: "{commands}: frame {first_frame}" }
 falsepositives:
-  - "Inside one machine it does not leave the machine."
+  - "Local traffic does not leave the machine."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"
 fix:
   - advice: |
-      Use TLS (tls-port, tls-replication yes, tls-cluster yes), or keep the network to itself. Delete the capture, or change the
-      password after you gave the capture away.
+      Use TLS (tls-port, tls-replication yes, tls-cluster yes), or isolate the network. Delete the capture, or change the
+      password if you have shared the capture.
 tests:
   - name: across the network
     given:

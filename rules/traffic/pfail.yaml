@@ -14,21 +14,21 @@ sql: |
 message: "{reporters:plural(node)} suspect {subject:node} (PFAIL): first {reporter:node} in frame {first_frame}"
 impact: "if the majority of the masters suspects it at the same time, it is declared failed and its replica takes over"
 explain: |
-  A node that gets no pong from another for the node timeout marks it PFAIL and says so in its gossip. That is a suspicion of each for
-  itself; when enough masters share it, one declares FAIL. Short suspicions that are withdrawn come from a node that was
-  stopped for a moment, or from a network that loses packets.
+  A node that gets no pong from another for the node timeout marks it PFAIL and says so in its gossip. That is only a local
+  suspicion; when enough masters share it, one declares FAIL. Short suspicions that are withdrawn come from a node that stalled for a
+  moment, or from a network that loses packets.
 explains:
   - traffic/lonely-suspicion
   - traffic/bus-slow
 evidence:
   - { source: "{reporter:node}", text: "gossip about {subject}: fail?, first in frame {first_frame}" }
 falsepositives:
-  - "One reporter only: its own link is in trouble, and lonely-suspicion speaks of it."
+  - "One reporter only: its own link is in trouble, and lonely-suspicion covers it."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Look what the suspected node was doing at that time: its log, redis-cli -u redis://{subject} LATENCY LATEST, the load of its machine.
+      Check what the suspected node was doing at that time: its log, redis-cli -u redis://{subject} LATENCY LATEST, the load of its machine.
 tests:
   - name: two of three suspect it
     given:

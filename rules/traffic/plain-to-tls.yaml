@@ -1,4 +1,4 @@
-title: A client speaks without TLS to a port that wants it
+title: A client connects to a TLS port without TLS
 severity: error
 applies: ">=3.0"
 key: [client, node]
@@ -15,11 +15,11 @@ sql: |
         AND EXISTS (SELECT 1 FROM flow AS t WHERE t.server = f.server AND t.kind = 'tls' AND t.server_bytes > 0)
     )
   GROUP BY f.client_host, f.server
-message: "{client} talks to {node:node} in clear, which wants TLS: {connections:plural(connection)}, first in frame {first_frame}"
+message: "{client} sends plain text to {node:node}, which requires TLS: {connections:plural(connection)}, first in frame {first_frame}"
 impact: "no command gets through"
 explain: |
-  The client's first bytes are a command in clear. The server expects a TLS ClientHello, says so with a TLS alert, and closes.
-  What the client sent, maybe a password, went over the network in clear all the same.
+  The client's first bytes are a plain-text command. The server expects a TLS ClientHello, says so with a TLS alert, and closes.
+  What the client sent, maybe a password, went over the network unencrypted anyway.
 explains:
   - traffic/connection-churn
 evidence:

@@ -1,4 +1,4 @@
-title: Protected mode turns clients away
+title: Protected mode rejects clients
 severity: error
 applies: ">=3.0"
 key: [client, node]
@@ -7,11 +7,11 @@ sql: |
   SELECT l.client AS client, l.node AS node, l.count AS connections, l.first_frame AS first_frame, l.stream AS stream
   FROM traffic_login AS l
   WHERE l.outcome = 'protected'
-message: "{node:node} turns {client} away: protected mode, {connections:plural(connection)}, first in frame {first_frame}"
+message: "{node:node} rejects {client}: protected mode, {connections:plural(connection)}, first in frame {first_frame}"
 impact: "nobody outside of that machine can use the node, not even the other nodes' replicas"
 explain: |
-  A server without password and without bind directive answers everyone who does not come from its own machine with
-  -DENIED, unasked, and closes. It does so since 3.2. The bus port knows no protected mode, so that the cluster looks healthy.
+  A server with no password and no bind directive answers everyone who does not come from its own machine with
+  -DENIED at once and disconnects. It has done so since 3.2. The bus port has no protected mode, so the cluster looks healthy.
 explains:
   - traffic/masterdown
   - traffic/connection-churn
@@ -23,7 +23,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/"
 fix:
   - advice: |
-      Give the node a password on every node of the cluster (requirepass and masterauth), or bind it to an address of a network
+      Set a password on every node of the cluster (requirepass and masterauth), or bind it to an address on a network
       that only trusted machines reach. Only then: CONFIG SET protected-mode no
 tests:
   - name: from another machine

@@ -1,4 +1,4 @@
-title: A client sends what is not RESP
+title: A client sends invalid RESP
 severity: error
 applies: ">=3.0"
 key: [client, node]
@@ -20,11 +20,11 @@ sql: |
       'Protocol error: unauthenticated multibulk length', 'Protocol error: unauthenticated bulk length', 'Protocol error'
     )
   GROUP BY e.client, e.node
-message: "{node:node} can't understand {client} and closes ({reason}), since {meaning}: {count:plural(time)}, first in frame {first_frame}"
-impact: "the connection is lost, and with it every request that was under way"
+message: "{node:node} can't understand {client} and disconnects ({reason}), since {meaning}: {count:plural(time)}, first in frame {first_frame}"
+impact: "the connection is lost, and with it every request in flight"
 explain: |
-  The server found something that is not a request and closed. A client library with two threads on one connection, a broken proxy, a
-  scanner, or a large request before AUTH (from 6.0.16 on limited to 10 elements and 16 kB) does that.
+  The server found something that is not a request and disconnected. A client library with two threads on one connection, a broken proxy, a
+  scanner, or a large request before AUTH (since 6.0.16 limited to 10 elements and 16 kB) does that.
 explains:
   - traffic/connection-churn
 evidence:
@@ -37,7 +37,7 @@ fix:
   - advice: |
       Large values: store them in parts, or raise the limit (512 MB by default):
         redis-cli -u redis://{node} CONFIG GET proto-max-bulk-len
-      Otherwise look at the connection in Wireshark (tcp.stream eq {stream}). Update the client library; give each thread a connection of its own.
+      Otherwise look at the connection in Wireshark (tcp.stream eq {stream}). Update the client library; give each thread its own connection.
 tests:
   - name: a broken client
     given:

@@ -23,7 +23,7 @@ message: "{client} writes to the replica {node:node} ({commands}): {count:plural
 impact: "these writes fail"
 explain: |
   The node is a replica, and the connection asked for READONLY or the server is not a cluster node (a replica of a cluster sends MOVED
-  otherwise). Mostly this node was a master until a failover, and the client holds on to its address or to its name in DNS.
+  otherwise). Usually this node was a master until a failover, and the client holds on to its address or to its DNS name.
 explains: []
 evidence:
   - { source: "{client} to {node:node}", text: "{commands} answered -READONLY: first in frame {first_frame}" }
@@ -33,9 +33,9 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
-      The second line of this names the master to which the client has to write:
+      The second line of the output names the master that the client must write to:
         redis-cli -u redis://{node} ROLE
-      Do not give the client that address for good. Where Sentinels watch the servers, let it ask them for the master (the Sentinel class of its library);
+      Do not hard-code that address in the client. If Sentinels watch the servers, let it ask them for the master (the Sentinel class of its library);
       in a cluster, let it use a cluster client.
 tests:
   - name: an old master

@@ -1,4 +1,4 @@
-title: A replica never gets its copy, because too much is written meanwhile
+title: A replica never finishes its sync, because too much is written meanwhile
 severity: error
 applies: ">=3.0"
 key: [replica, master]
@@ -22,11 +22,11 @@ sql: |
     AND e.node IS NULL
   GROUP BY c.replica, c.master
   HAVING COUNT(*) >= 2
-message: "{master:node} ends each copy to {replica:node} before it is done ({count:plural(time)}): {written:bytes} are written meanwhile, more than client-output-buffer-limit allows a replica"
-impact: "the copy starts again and again and never ends: the shard has no replica, and its master does the work for nothing"
+message: "{master:node} aborts each sync to {replica:node} before it completes ({count:plural(time)}): {written:bytes} are written meanwhile, more than client-output-buffer-limit allows a replica"
+impact: "the sync keeps restarting and never completes: the shard has no replica, and its master does the work for nothing"
 explain: |
-  What is written during a full copy waits in the master's output buffer for the replica. Above client-output-buffer-limit replica (256 MB, or
-  64 MB for a minute, unless it was changed) the master closes the link, the replica asks again, and the next copy ends in the same way.
+  What is written during a full sync waits in the master's output buffer for the replica. Above client-output-buffer-limit replica (256 MB, or
+  64 MB for a minute, unless it was changed) the master closes the link, the replica asks again, and the next sync ends in the same way.
 explains:
   - traffic/transfer-cut
   - traffic/full-resync-loop
@@ -40,13 +40,13 @@ explains:
 evidence:
   - { source: "{master:node} to {replica:node}", text: "+FULLRESYNC, then closed by the master: {count:plural(time)}, frames {first_frame} to {last_frame}; {written:bytes} to {most:bytes} written each time" }
 falsepositives:
-  - "A master that can't save ends copies, too."
-  - "A replica that was restarted during its copy: it closes the link itself."
+  - "A master that can't save aborts syncs, too."
+  - "A replica that was restarted during its sync: it closes the link itself."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
-      Give replicas more room on the master, several times what is written during a copy; then the next one succeeds:
+      Raise the master's replica buffer limit to several times what is written during a sync; then the next one succeeds:
         redis-cli -u redis://{master} CONFIG SET client-output-buffer-limit "replica 1gb 512mb 300"
         redis-cli -u redis://{master} CONFIG REWRITE
 tests:

@@ -11,8 +11,8 @@ sql: |
   FROM resync AS r
   WHERE r.lag_last_bytes >= :bytes AND r.acks >= 2
   GROUP BY r.replica, r.replica_port, r.master
-message: "{replica:node} is {bytes:bytes} behind {master:node} at its last word"
-impact: "if the master fails now, that much is lost; reads from the replica are old"
+message: "{replica:node} is {bytes:bytes} behind {master:node} at its last ACK"
+impact: "if the master fails now, that much is lost; reads from the replica are stale"
 explain: |
   The lag is exact: the offset at which the stream began, plus what the master has sent since, minus the offset in the replica's last
   REPLCONF ACK. A replica acknowledges about once a second, so a second's worth of writes is normal.
@@ -21,12 +21,12 @@ evidence:
   - { source: "{replica:node} to {master:node}", text: "REPLCONF ACK {acks:plural(time)}: {bytes:bytes} behind at the last, {most:bytes} at most, tcp.stream eq {stream}" }
 falsepositives:
   - "A second's worth of heavy writing."
-  - "A link that was up before the capture: its base is not known, so nothing is said."
+  - "A link that was up before the capture: its base is not known, so nothing is reported."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
-      See what holds it up: its processor, its disk (AOF), the network: redis-cli -u redis://{replica} INFO replication
+      See what slows it down: its CPU, its disk (AOF), the network: redis-cli -u redis://{replica} INFO replication
 tests:
   - name: two megabytes
     given:

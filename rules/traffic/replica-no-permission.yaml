@@ -16,11 +16,11 @@ sql: |
         WHERE k.client = l.client AND k.node = l.node AND k.is_replica = 1 AND k.outcome = l.outcome AND k.replica IS NOT NULL
       )
     )
-message: "{replica:node} is let in by {master:node} and may not replicate: {attempts:plural(attempt)}, first in frame {first_frame}"
-impact: "the replica copies nothing and can't take over; it tries again for ever"
+message: "{replica:node} logs in to {master:node} but may not replicate: {attempts:plural(attempt)}, first in frame {first_frame}"
+impact: "the replica can't sync or take over; it retries forever"
 explain: |
   The replica logs in with masteruser and masterauth, and its ACL user lacks one of the commands that a replica needs: PING,
-  REPLCONF and PSYNC. The master answers -NOPERM. A replica that gets NOPERM for PING or REPLCONF goes on, one that gets it
+  REPLCONF and PSYNC. The master answers -NOPERM. A replica that gets NOPERM for PING or REPLCONF continues; one that gets it
   for PSYNC can't.
 explains:
   - traffic/masterdown
@@ -30,12 +30,12 @@ explains:
 evidence:
   - { source: "{replica:node} to {master:node}, {first_at}", text: "answered -NOPERM: frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
-  - "A client without rights sends no REPLCONF; acl-denied speaks of it."
+  - "A client without permissions sends no REPLCONF; acl-denied covers it."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"
 fix:
   - advice: |
-      Give the user what a replica needs, on every master; NAME is masteruser of the replica:
+      Give the user what a replica needs, on every master; NAME is the replica's masteruser:
         redis-cli -u redis://{master} ACL SETUSER NAME +psync +replconf +ping
         redis-cli -u redis://{master} ACL SAVE
 tests:

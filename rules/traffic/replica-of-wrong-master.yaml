@@ -1,4 +1,4 @@
-title: A replica follows another master than the cluster says
+title: A replica follows a different master than the cluster says
 severity: error
 applies: ">=3.0"
 key: [replica, master]
@@ -13,11 +13,11 @@ sql: |
   JOIN flow AS f ON f.stream = r.stream AND f.closed_by IS NULL AND f.seconds >= :seconds
   WHERE r.answer IN ('full', 'partial') AND r.master <> m.node
     AND NOT EXISTS (SELECT 1 FROM resync AS o WHERE o.replica = r.replica AND o.replica_port = r.replica_port AND o.frame > r.frame)
-message: "{replica:node} copies from {master:node}, and its cluster says that its master is {rightful:node}: frame {frame}"
+message: "{replica:node} replicates from {master:node}, but its cluster says that its master is {rightful:node}: frame {frame}"
 impact: "after a failover it would serve the data of another shard"
 explain: |
-  On the bus a replica says whose replica it is; its data come over a connection of its own. The two must be the same node. In cluster
-  mode REPLICAOF is refused, so that the difference comes from addresses: the master's announced address leads to another node
+  On the bus a replica says whose replica it is; its data comes over a separate connection. The two must be the same node. In cluster
+  mode REPLICAOF is refused, so the difference comes from addresses: the master's announced address leads to another node
   (a reused address, a port forward to the wrong place).
 explains: []
 evidence:
@@ -28,7 +28,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Compare where {rightful} really is with what it announces, and correct cluster-announce-ip and -port of it:
+      Compare where {rightful} really is with what it announces, and correct its cluster-announce-ip and -port:
         redis-cli -u redis://{replica} INFO replication
 tests:
   - name: another master

@@ -17,18 +17,18 @@ sql: |
       )
     )
   GROUP BY r.replica, r.replica_port, r.master, r.refusal
-message: "{master:node} refuses {replica:node} its data ({refusal}): {count:plural(time)}, first in frame {frame}"
-impact: "the replica waits and tries again; its copy grows old meanwhile"
+message: "{master:node} refuses to sync {replica:node} ({refusal}): {count:plural(time)}, first in frame {frame}"
+impact: "the replica waits and retries; its data goes stale meanwhile"
 explain: |
-  NOMASTERLINK: the node that is asked is itself a replica whose link is down, so that it has nothing to pass on. LOADING: it reads its own
-  file. Both pass by themselves if their reason does; a chain of replicas that waits for a dead master does not.
+  NOMASTERLINK: the node that is asked is itself a replica whose link is down, so it has nothing to pass on. LOADING: it is reading its own
+  file. Both clear up when their cause does; a chain of replicas that waits for a dead master does not.
 explains:
   - traffic/masterdown
 evidence:
   - { source: "{master:node} to {replica:node}", text: "PSYNC answered -{refusal}: frame {frame}, tcp.stream eq {stream}" }
 falsepositives:
   - "The start of a master: it says LOADING, and serves a moment later."
-  - "A missing password: masterauth-missing speaks of it."
+  - "A missing password: masterauth-missing covers it."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:

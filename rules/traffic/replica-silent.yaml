@@ -1,4 +1,4 @@
-title: A replica does not acknowledge any more
+title: A replica has stopped sending ACKs
 severity: error
 applies: ">=3.0"
 key: [replica, master]
@@ -18,24 +18,24 @@ sql: |
       -- It did at first, and then no more.
       OR r.silent_seconds >= :seconds AND f.closed_by IS NULL
     )
-message: "{replica:node} hardly acknowledges what {master:node} sends, or not any more: {acks:plural(time)} in {seconds:duration}, stream {stream}"
+message: "{replica:node} rarely or no longer acknowledges what {master:node} sends: {acks:plural(time)} in {seconds:duration}, stream {stream}"
 impact: "the master drops it after repl-timeout; it is behind, and may not take over"
 explain: |
-  A replica says once a second how far it is. One that is frozen, that has no processor time, or that loads a file for long says less
-  or nothing, while its kernel still takes the stream.
+  A replica reports its offset once a second. One that is frozen, that has no CPU time, or that is slow to load a file reports
+  rarely or never, while its kernel still accepts the stream.
 explains:
   - traffic/replica-lag
   - traffic/noreplicas
 evidence:
   - { source: "{replica:node} to {master:node}", text: "REPLCONF ACK {acks:plural(time)} in {seconds:duration}: tcp.stream eq {stream}, last packet {frame}" }
 falsepositives:
-  - "A replica that loads its first copy sends empty lines instead."
+  - "A replica that loads its first sync sends empty lines instead."
   - "A capture with one direction of the link."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
-      Look at the machine of the replica: is the process stopped, swapped, busy? redis-cli -u redis://{replica} INFO
+      Check the replica's machine: is the process stopped, swapped, busy? redis-cli -u redis://{replica} INFO
 tests:
   - name: it stopped six seconds before the end
     given:

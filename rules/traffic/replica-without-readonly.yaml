@@ -18,7 +18,7 @@ sql: |
     )
   GROUP BY r.client, r.node
 message: "{client} reads from the replica {node:node} without READONLY: {count:plural(MOVED)}, first in frame {first_frame}"
-impact: "the replica answers nothing and sends the client to its master, which takes two round trips and no load off it"
+impact: "the replica only redirects the client to its master, which costs two round trips and offloads nothing"
 explain: |
   A replica answers MOVED to everything until the connection has sent READONLY; then it serves reads of its master's slots. A
   client that was meant to read from replicas has to be told so (ReadOnly, read_from_replicas, ReadFrom.REPLICA).
@@ -29,12 +29,12 @@ evidence:
   - { source: "{client} to {node:node}", text: "MOVED by a replica, no READONLY before: first in frame {first_frame}" }
 falsepositives:
   - "A connection whose start is not in the capture."
-  - "A master that became a replica a moment ago: one redirection, then the client goes."
+  - "A master that became a replica a moment ago: one redirection, then the client moves on."
 references:
   - "https://redis.io/docs/latest/commands/readonly/"
 fix:
   - advice: |
-      Turn reading from replicas on in the client on {client}, or let it use masters only.
+      Enable replica reads in the client on {client}, or let it use masters only.
 tests:
   - name: four reads
     given:

@@ -1,4 +1,4 @@
-title: Segments are lost on the way to or from a node
+title: Segments are lost on the path to or from a node
 severity: warning
 applies: ">=3.0"
 key: [server]
@@ -12,11 +12,11 @@ sql: |
   WHERE f.kind <> 'bus' OR f.bus_messages > 0
   GROUP BY f.server
   HAVING SUM(f.retransmissions) >= 20 AND SUM(f.retransmissions) * 100 >= SUM(f.packets) * :percent
-message: "{percent} % of the packets of {server:node} are sent again: {count:plural(retransmission)} among {packets:plural(packet)}"
+message: "{percent} % of the packets of {server:node} are retransmitted: {count:plural(retransmission)} among {packets:plural(packet)}"
 impact: "each costs 200 ms or more; on the bus this looks like nodes that fail and come back"
 explain: |
   The same bytes were seen twice on the same connection, with time in between (packets that a mirror port shows twice are not counted).
-  The first ones were lost behind the place of the capture, or their acknowledgement was late. One per cent is much for a
+  The first ones were lost after the capture point, or their acknowledgement was late. One percent is a lot for a
   local network.
 explains:
   - traffic/server-stall
@@ -32,7 +32,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice: |
-      Look for errors and drops on the way: ip -s link on both machines, counters of the switch, limits of the cloud instance.
+      Look for errors and drops on the path: ip -s link on both machines, switch counters, limits of the cloud instance.
 tests:
   - name: one in twenty
     given:

@@ -8,9 +8,9 @@ sql: |
   FROM bus_collision AS c
   WHERE c.kind = 'node_id'
 message: "{node:node} and {other:node} run with the same node id {id}: one is a copy of the other"
-impact: "the others take them for one node whose address changes all the time; clients are sent now to the one and now to the other, and writes end up on both"
+impact: "the others see them as one node whose address keeps changing; clients are sent to either one, and writes end up on both"
 explain: |
-  A node keeps its id in nodes.conf. Whoever copies the data folder or the whole machine (a clone, a snapshot, a restored backup beside the
+  A node keeps its id in nodes.conf. Copying the data folder or the whole machine (a clone, a snapshot, a restored backup beside the
   original) copies the id. Both then speak on the cluster bus as the same member.
 explains:
   - traffic/clusterdown

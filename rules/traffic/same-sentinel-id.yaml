@@ -11,11 +11,11 @@ sql: |
   WHERE s.twin IS NOT NULL
   GROUP BY s.run_id
   HAVING COUNT(DISTINCT s.sentinel) >= 2
-message: "{count:plural(Sentinel)} run with the same id ({sentinels}): they take each other for one, so they never agree on a failover of {master:node}"
+message: "{count:plural(Sentinel)} run with the same id ({sentinels}): they count as one, so they never agree on a failover of {master:node}"
 impact: "if the master fails, no replica takes over"
 explain: |
-  A Sentinel writes its id (sentinel myid) into its config file at the first start. Whoever copies that file, or an image or machine in which a Sentinel has
-  run, copies the id. A Sentinel drops an address that another one of the same id had, and ignores messages with its own id. So each sees no others, and
+  A Sentinel writes its id (sentinel myid) into its config file at the first start. Copying that file, or an image or machine in which a Sentinel has
+  run, copies the id. A Sentinel drops an address that another one with the same id had, and ignores messages with its own id. So each sees no others, and
   neither the quorum nor a majority is ever reached.
 explains:
   - traffic/sentinel-no-failover
@@ -34,7 +34,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      On all of these Sentinels but one: stop it, delete the line "sentinel myid" from its config file, and start it again; it makes up a new id.
+      On all of these Sentinels but one: stop it, delete the line "sentinel myid" from its config file, and start it again; it generates a new
+      id.
       Then see whether they know each other, on each:
         redis-cli -p 26379 SENTINEL CKQUORUM {name}
 tests:

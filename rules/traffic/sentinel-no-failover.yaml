@@ -40,11 +40,11 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM traffic_sentinel AS o WHERE o.name = s.name AND o.master <> s.master AND o.last_frame > s.last_frame)
     AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.server = s.master AND f.handshake = 'answered' AND f.first_frame > g.frame)
   GROUP BY s.master
-message: "the master {master:node} is gone and Sentinel does not replace it: {reason}; {sentinels:plural(Sentinel)} spoke, {sentinel:node} among them"
+message: "the master {master:node} is gone and Sentinel does not replace it: {reason}; {sentinels:plural(Sentinel)} seen, {sentinel:node} among them"
 impact: "clients are still sent to {master}, and nothing can be written until it comes back or the other Sentinels do"
 explain: |
-  A Sentinel that wants to fail over needs the votes of more than half of all Sentinels, also of those that are down, whatever the quorum is. With two
-  Sentinels, one of them next to the master, the loss of that machine takes away both. Its epoch rises with each attempt ({epoch}), that of the master
+  A Sentinel that wants to fail over needs the votes of more than half of all Sentinels, including those that are down, whatever the quorum is. With
+  two Sentinels, one of them next to the master, the loss of that machine takes away both. Its epoch rises with each attempt ({epoch}); the master's
   stays where it was ({config_epoch}).
 explains:
   - traffic/server-gone
@@ -58,15 +58,15 @@ evidence:
   - { source: "{sentinel:node}", text: "names {master} as the master to the end, frame {last_frame}: epoch {epoch}, last failover {config_epoch}" }
   - { source: "{master:node}, {at}", text: "{attempts:plural(attempt)} to connect failed: first in frame {frame}" }
 falsepositives:
-  - "A failover that is under way, which takes some seconds."
+  - "A failover in progress, which takes a few seconds."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      Start the other Sentinels again, or {master}. If neither can be, make a replica the master by hand and tell the Sentinel:
+      Start the other Sentinels again, or {master}. If neither is possible, promote a replica by hand and tell the Sentinel:
         redis-cli -u redis://{sentinel} SENTINEL CKQUORUM NAME
         REPLICAOF NO ONE    on the replica
-      Then run three Sentinels or more, on machines of their own.
+      Then run three Sentinels or more, on separate machines.
 tests:
   - name: the quorum needs a Sentinel that is down
     given:

@@ -1,4 +1,4 @@
-title: The process of a node was gone
+title: A node's process was down
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -35,11 +35,11 @@ sql: |
     )
 parameters:
   seconds: { default: 1, unit: "s", meaning: "time that a restart may take" }
-message: "{node:node} was gone {times:plural(time)}, from {at:time} on, for up to {seconds} s: {afterwards}"
-impact: "{connections:plural(connection)} broke off with {requests:plural(request)} unanswered, {attempts:plural(attempt)} to connect were refused"
+message: "{node:node} was down {times:plural(time)}, starting at {at:time}, for up to {seconds} s: {afterwards}"
+impact: "{connections:plural(connection)} dropped with {requests:plural(request)} unanswered, {attempts:plural(attempt)} to connect were refused"
 explain: |
-  All connections of a node end in one moment, and its machine answers new ones with RST: the process is gone, the machine lives. That is a crash, a kill (by
-  the kernel when memory runs out, or by a supervisor), or a stop that was asked for. What follows (suspicions, a failover, refused clients,
+  All connections of a node end at once, and its machine answers new ones with RST: the process is gone, the machine is up. That is a crash, a kill (by
+  the kernel when memory runs out, or by a supervisor), or a requested shutdown. What follows (suspicions, a failover, refused clients,
   loading) is shown below.
 explains:
   - traffic/node-failed
@@ -68,13 +68,13 @@ explains:
 evidence:
   - { source: "{node:node}", text: "SYN answered by RST: first in frame {frame}, tcp.stream eq {stream}, {attempts:plural(time)}" }
 falsepositives:
-  - "A firewall that refuses by RST from one moment on."
+  - "A firewall that starts rejecting with RST."
   - "A stop that was planned."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      See why it ended: the last lines of its log, journalctl -u of its unit, and dmesg for "Out of memory: Killed process".
+      See why it exited: the last lines of its log, journalctl -u of its unit, and dmesg for "Out of memory: Killed process".
 tests:
   - name: the others had declared it failed before it came back
     given:

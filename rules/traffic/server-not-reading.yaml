@@ -8,23 +8,23 @@ sql: |
   FROM flow AS f
   WHERE f.server_zero_windows > 0 AND f.kind = 'resp' AND f.was_reset = 0
   GROUP BY f.server
-message: "{server:node} takes no more from {connections:plural(connection)}: {count:plural(zero window)}, stream {stream}"
+message: "{server:node} stopped reading from {connections:plural(connection)}: {count:plural(zero window)}, stream {stream}"
 impact: "clients can't even send their requests; all of them wait"
 explain: |
-  A window of zero from the node says that its receive buffer is full because the server does not read: it is busy with something that
-  takes long, stopped, or the machine has no processor time for it. A client that sends faster than one thread can work meets it too.
+  A zero window from the node means that its receive buffer is full because the server does not read: it is busy with something slow,
+  stopped, or the machine has no CPU time for it. A client that sends faster than one thread can work hits it too.
 explains:
   - traffic/server-stall
   - traffic/slow-command
 evidence:
   - { source: "{server:node}", text: "window 0 from the server: tcp.stream eq {stream}" }
 falsepositives:
-  - "A RST carries a window of zero, too."
+  - "A RST carries a zero window, too."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice: |
-      See what the node does: redis-cli -u redis://{server} SLOWLOG GET 10, and top on its machine.
+      See what the node is doing: redis-cli -u redis://{server} SLOWLOG GET 10, and top on its machine.
 tests:
   - name: a node that stands still
     given:

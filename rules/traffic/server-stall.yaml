@@ -1,4 +1,4 @@
-title: "A node stood still: clients waited together and were answered together"
+title: "A node stalled: clients waited together and were answered together"
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -21,11 +21,11 @@ sql: |
     AND s.command NOT IN ('PSYNC', 'SYNC', 'PUBLISH') AND o.command NOT IN ('PSYNC', 'SYNC')
   GROUP BY s.node, CAST(CASE s.unanswered WHEN 1 THEN s.began_s ELSE s.ended_s END AS INTEGER)
   HAVING COUNT(DISTINCT s.stream) >= 3 OR COUNT(DISTINCT s.stream) = 2 AND MIN(s.ms) >= 1000
-message: "{node:node} stood still for {ms} ms from {at:time} on: {connections:plural(connection)} waited, {outcome}"
-impact: "requests hang; if it takes longer than the node timeout, the others hold the node for failed"
+message: "{node:node} stalled for {ms} ms at {at:time}: {connections:plural(connection)} waited, {outcome}"
+impact: "requests hang; if it lasts longer than the node timeout, the others consider the node failed"
 explain: |
-  Several connections waited for different requests and got their answers within a moment: not their commands are slow, the node was
-  not there. Reasons: a slow command of one client (then it is shown as the cause, if it is in the capture), CLIENT PAUSE, fork with
+  Several connections waited for different requests and got their answers within a moment: their commands were not slow, the node was
+  stalled. Reasons: a slow command of one client (then it is shown as the cause, if it is in the capture), CLIENT PAUSE, fork with
   transparent huge pages, swap, a full disk with appendfsync always, a virtual machine that was stopped.
 explains:
   - traffic/clusterdown
@@ -40,7 +40,7 @@ evidence:
   - { source: "{node:node}", text: "{commands}: {connections:plural(connection)} waited up to {ms} ms from frame {request_frame} on" }
 falsepositives:
   - "One slow command alone: only its own connection waits."
-  - "A capture that paused itself: all nodes and both directions would be silent."
+  - "A capture that was paused: all nodes and both directions would be silent."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:

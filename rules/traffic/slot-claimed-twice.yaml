@@ -14,8 +14,8 @@ message: "{node:node} (epoch {epoch}) and {other:node} (epoch {other_epoch}) bot
 impact: "both accept writes for them; when the two meet, the writes of one of them are lost"
 explain: |
   Each message carries the slots of its sender. For a moment two may claim a slot while a move or a failover ends; then the higher
-  config epoch wins and the other one is told by UPDATE. If it lasts, the two don't hear each other (a partition, two clusters that
-  were joined), or their epochs are equal.
+  config epoch wins and the other one is told by UPDATE. If it persists, the two don't hear each other (a partition, two clusters that
+  were merged), or their epochs are equal.
 explains:
   - traffic/moved-loop
 evidence:

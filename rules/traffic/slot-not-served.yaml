@@ -13,11 +13,11 @@ sql: |
       WHERE c.node = e.node AND c.command IN ('CLUSTER ADDSLOTS', 'CLUSTER ADDSLOTSRANGE') AND c.last_frame > e.last_frame
     )
   GROUP BY e.node
-message: "{node:node} knows no owner for slots that clients ask for: {count:plural(refusal)} of {clients:plural(client)}, first in frame {first_frame}"
+message: "{node:node} knows no owner for slots that clients ask for: {count:plural(refusal)} for {clients:plural(client)}, first in frame {first_frame}"
 impact: "the keys of these slots can't be used"
 explain: |
   The rest of the cluster works (cluster-require-full-coverage is no, or only this node lacks the slot), but the slot of the key
-  belongs to nobody: it was deleted with DELSLOTS, never assigned, or its owner was forgotten.
+  has no owner: it was deleted with DELSLOTS, never assigned, or its owner was forgotten.
 explains: []
 evidence:
   - { source: "{node:node}", text: "-CLUSTERDOWN Hash slot not served: first in frame {first_frame}" }
@@ -27,7 +27,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      See which slots are missing, and give them back to who has their keys; rcdoctor fix does it with evidence:
+      See which slots are missing, and give them back to the node with their keys; rcdoctor fix does it with evidence:
         redis-cli --cluster check {node}
 tests:
   - name: a deleted slot

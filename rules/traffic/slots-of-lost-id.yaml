@@ -16,8 +16,8 @@ sql: |
 message: "{node:node} lost its nodes.conf and came back empty under a new node id at {at:time}: its slots {slots} belong to the old id, and nobody serves them"
 impact: "requests for these slots fail, and with cluster-require-full-coverage (the default) all others, too"
 explain: |
-  A node keeps its id in nodes.conf. Started without that file (deleted, another folder, a volume that was not mounted) it makes up a
-  new id and knows nobody. The others wait for the old id, and the master had no replica that could take over.
+  A node keeps its id in nodes.conf. Started without that file (deleted, another folder, a volume that was not mounted) it generates a
+  new id and knows no other node. The others wait for the old id, and the master had no replica that could take over.
 explains:
   - traffic/came-back-as-another
   - traffic/server-gone
@@ -35,18 +35,19 @@ explains:
 evidence:
   - { source: "the bus", text: "{node}: {old_id} with slots {slots}, then {new_id} without any, frame {frame}" }
 falsepositives:
-  - "A replica that took over the slots: came-back-as-another speaks of that."
+  - "A replica that took over the slots: came-back-as-another covers that."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      If the old folder or volume still exists, stop the node, put nodes.conf and the data files back, and start it again. That heals everything.
-      Else give the slots to the new node, in this order. Its data has to come from a backup. Do not forget the old id before the new node has the slots:
+      If the old folder or volume still exists, stop the node, put nodes.conf and the data files back, and start it again. That fixes everything.
+      Otherwise give the slots to the new node, in this order. Its data has to come from a backup. Do not forget the old id before the new node has the
+      slots:
         redis-cli -u redis://{other} CLUSTER MEET {ip} {port} {bus_port}
         redis-cli -u redis://{node} CLUSTER BUMPEPOCH
         redis-cli -u redis://{node} CLUSTER ADDSLOTSRANGE {ranges}
         redis-cli --cluster call {other} CLUSTER FORGET {old_id}
-      Before Redis 7.0 use ADDSLOTS with each single slot. Then give each master a replica.
+      Before Redis 7.0 use ADDSLOTS with each slot. Then give each master a replica.
 tests:
   - name: a master without replicas, and its volume is gone
     given:

@@ -1,4 +1,4 @@
-title: A command takes long
+title: A command is slow
 severity: warning
 applies: ">=3.0"
 key: [client, node, command]
@@ -33,11 +33,11 @@ sql: |
       ))
     )
   GROUP BY s.client, s.node, s.command
-message: "{command} of {client} took {node:node} {ms} ms: {count:plural(time)}, reply in frame {reply_frame}"
-impact: "a node does one thing at a time: all other clients of it wait meanwhile"
+message: "{command} from {client} took {ms} ms on {node:node}: {count:plural(time)}, reply in frame {reply_frame}"
+impact: "a node does one thing at a time: all its other clients wait meanwhile"
 explain: |
-  The time from the last byte of the request to the first byte of the reply, blocking commands left out. Commands that look at many
-  keys or elements (KEYS, SMEMBERS, LRANGE over everything, SORT, long scripts, DEL of a huge key) hold the whole node up.
+  The time from the last byte of the request to the first byte of the reply, excluding blocking commands. Commands that look at many
+  keys or elements (KEYS, SMEMBERS, LRANGE over everything, SORT, long scripts, DEL of a huge key) block the whole node.
 explains:
   - traffic/server-stall
 evidence:
@@ -45,7 +45,7 @@ evidence:
 falsepositives:
   - "Blocking commands (BLPOP, WAIT, XREAD BLOCK), and what is pipelined behind them."
   - "A slow network: the handshake takes as long."
-  - "A request that only waited behind a slow one of somebody else."
+  - "A request that only waited behind another client's slow one."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:

@@ -17,20 +17,21 @@ sql: |
 message: "{client} does not read what {server:node} sends: {count:plural(zero window)}, stream {stream}"
 impact: "the node keeps the replies in its memory, and closes the connection at client-output-buffer-limit"
 explain: |
-  A window of zero says: I can take no more. The program on this side does not read its socket: it is busy with what it got, stopped,
-  or too slow for a subscription or MONITOR. For a replica it means that its disk or processor can't keep up.
+  A zero window means the receiver is full. The program on this side does not read its socket: it is busy with what it got, stopped,
+  or too slow for a subscription or MONITOR. For a replica it means that its disk or CPU can't keep up.
 explains:
   - traffic/server-not-reading
   - traffic/output-buffer-limit
 evidence:
   - { source: "{client} from {server:node}", text: "window 0 from the client: tcp.stream eq {stream}, {bytes:bytes} received in all" }
 falsepositives:
-  - "A RST carries a window of zero, too."
+  - "A RST carries a zero window, too."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
   - advice: |
-      See how much waits: redis-cli -u redis://{server} CLIENT LIST (omem). Let the client read in a thread of its own, or fetch less at once.
+      See how much is queued: redis-cli -u redis://{server} CLIENT LIST (omem). Have the client read in a separate thread, or fetch less at
+      once.
 tests:
   - name: a subscriber that sleeps
     given:

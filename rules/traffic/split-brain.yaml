@@ -1,4 +1,4 @@
-title: Two masters hold each other for failed
+title: Two masters consider each other failed
 severity: critical
 applies: ">=3.0"
 key: [node, other]
@@ -16,11 +16,11 @@ sql: |
     -- One that comes back again and again stops now and then; flapping speaks of it.
     AND (SELECT COUNT(*) FROM traffic_event AS k WHERE k.kind = 'back' AND k.node IN (a.reporter, b.reporter)) < 2
   GROUP BY a.reporter, b.reporter
-message: "{node:node} and {other:node} live and hold each other for failed: first in frame {first_frame}"
-impact: "the network is split; on the side of the majority a failover begins, and writes on the other side are lost"
+message: "{node:node} and {other:node} are up but consider each other failed: first in frame {first_frame}"
+impact: "the network is partitioned; on the majority side a failover begins, and writes on the other side are lost"
 explain: |
   Both speak on the bus to others, and each says that the other does not answer. The network lets some pairs of nodes through and not
-  others, or it is cut in two and the capture sees both sides. cluster-node-timeout after the cut the side of the minority stops
+  others, or it is cut in two and the capture sees both sides. cluster-node-timeout after the cut the minority side stops
   taking writes.
 explains:
   - traffic/pfail
@@ -40,7 +40,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Look for the cut between the machines of {node} and {other}: nc -vz to the bus ports, both ways; firewall, routes, switches.
+      Look for the break between the machines of {node} and {other}: nc -vz to the bus ports, both ways; firewall, routes, switches.
 tests:
   - name: each about the other
     given:

@@ -1,4 +1,4 @@
-title: A replica waits long for its copy to begin
+title: A replica's full sync is slow to start
 severity: warning
 applies: ">=3.0"
 key: [replica, master]
@@ -12,11 +12,11 @@ sql: |
   WHERE r.answer IN ('full', 'sync') AND r.wait_seconds >= :seconds
   GROUP BY r.replica, r.replica_port, r.master
 message: "{replica:node} waited {seconds:duration} until {master:node} began to send its data, frame {frame}"
-impact: "the replica has no data meanwhile; after repl-timeout without a sign of life it gives up and asks again"
+impact: "the replica has no data meanwhile; after repl-timeout of silence it gives up and retries"
 explain: |
   A master answers PSYNC, forks, and sends the file when its child process writes it; until then it sends empty lines. A long wait
   has one of these reasons: repl-diskless-sync-delay (5 s by default, for others to join), another child process that has to end
-  first, a slow disk where the file is written before it is sent, or a fork that takes its time on a large master.
+  first, a slow disk where the file is written before it is sent, or a fork that is slow on a large master.
 explains:
   - traffic/masterdown
 evidence:
@@ -28,7 +28,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
-      See what the master does meanwhile, and how long its forks take:
+      See what the master is doing meanwhile, and how long its forks take:
         redis-cli -u redis://{master} INFO persistence
         redis-cli -u redis://{master} CONFIG GET repl-diskless-sync*
 tests:

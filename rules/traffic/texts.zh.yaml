@@ -23,16 +23,16 @@ admin-command:
     its memory counts as full: 它的内存被视为已满
     it has too few replicas to write: 它的从节点太少，不能写入
     it can't save: 它无法保存数据
-    it turns clients away: 它拒绝新的客户端
+    it rejects clients: 它拒绝新的客户端
     nobody can connect: 谁也连不上
     clients can't log in: 客户端无法登录
     the cluster refuses requests: 集群拒绝请求
-    clients lack rights: 客户端缺少权限
+    clients lack permissions: 客户端缺少权限
     scripts are missing: 脚本不存在
     its clients wait: 它的客户端在等待
-    connections of its clients break off: 它的客户端连接中断
+    its client connections drop: 它的客户端连接中断
     it is gone: 它消失了
-    clients are sent in a circle: 客户端被来回重定向
+    clients are redirected in a loop: 客户端被来回重定向
 announced-address-wrong:
   title: 节点宣告的地址无法到达
   message: "{node:node} 宣告 {announced}，{client} 在那里连接不上；节点本身在 {real}：{count:number} 次尝试，首次在第 {first_frame} 帧"
@@ -126,8 +126,8 @@ bus-port-blocked:
     - |
       在所有节点之间双向开放总线端口（客户端端口加 10000，或 cluster-port）；从 {client} 上测试：nc -vz HOST PORT
   words:
-    "and it speaks itself": 而它自己仍在发送消息
-    "and it is silent itself": 它自己也没有发出消息
+    "though the node itself is sending": 而它自己仍在发送消息
+    "and the node itself is silent": 它自己也没有发出消息
 bus-port-refused:
   title: 节点的总线端口上没有程序监听
   message: "{node:node} 拒绝到其总线端口 {server:node} 的连接：{count:number} 个 SYN，每秒 {per_second} 个，首次在第 {first_frame} 帧"
@@ -282,9 +282,9 @@ connect-refused:
   title: 客户端连接的端口上没有程序监听
   message: "{server:node} 拒绝连接：{clients:number} 台主机共尝试 {count:number} 次，首次在第 {first_frame} 帧；{what}"
   words:
-    "it is not a node of the cluster, so the list of nodes that the clients have is out of date": 它不是集群的节点，所以客户端的节点列表已过时
-    "its machine has a node of the cluster on another port, so the clients have a wrong port": 它的机器在另一个端口上有集群的节点，所以客户端的端口不对
-    nobody listens there: 那里没有程序监听
+    "it is not a node of the cluster, so the clients' node list is out of date": 它不是集群的节点，所以客户端的节点列表已过时
+    "its machine has a cluster node on another port, so the clients have the wrong port": 它的机器在另一个端口上有集群的节点，所以客户端的端口不对
+    nothing listens there: 那里没有程序监听
   impact: 那里无法处理任何请求；它的机器还在，因为每个 SYN 都得到 RST
   explain: "机器在线，但这个端口上没有程序监听：节点没有运行，监听的是别的地址（bind）或端口，或者防火墙以 RST 拒绝。如果该节点仍在集群总线上通信，就只是客户端端口不对。"
   fix:
@@ -300,8 +300,8 @@ connect-unanswered:
       在 {client} 上：先 ping 该主机，再执行 nc -vz HOST PORT，并检查两者之间的防火墙规则（iptables -L -n、安全组）。
   words:
     "others reach it, so something between the two drops the packets": 其他主机能到达它，所以是两者之间的某处丢弃了数据包
-    nobody was seen to reach it: 没有看到谁能到达它
-    "it is not a node of the cluster, so the list of nodes that the clients have is out of date": 它不是集群的节点，所以客户端的节点列表已过时
+    no client was seen to reach it: 没有看到谁能到达它
+    "it is not a node of the cluster, so the clients' node list is out of date": 它不是集群的节点，所以客户端的节点列表已过时
 connection-churn:
   title: 客户端几乎每条命令都新建连接
   message: "{client} 每秒向 {node:node} 新建 {per_second:number} 个连接；{connections} 个连接中有 {short_lived} 个执行不超过两条命令就结束"
@@ -399,8 +399,8 @@ failover:
     - |
       无需处理。如果不是计划中的，就查明旧主节点为何失效。要让它恢复原来的角色：在它上面执行 CLUSTER FAILOVER。
   words:
-    "asked for by CLUSTER FAILOVER": 由 CLUSTER FAILOVER 发起
-    "by itself, after its master had failed": 主节点失效后自动进行
+    "requested by CLUSTER FAILOVER": 由 CLUSTER FAILOVER 发起
+    "automatically, after its master had failed": 主节点失效后自动进行
     "without votes, by CLUSTER FAILOVER TAKEOVER": 未经投票，由 CLUSTER FAILOVER TAKEOVER 发起
 flapping:
   title: 某个节点一再被怀疑，又一再恢复
@@ -658,7 +658,7 @@ noauth:
   impact: 这些连接上的每条命令都以 NOAUTH 失败
   explain: "节点要求密码（设置了 requirepass，或者 ACL 中没有免密的 default 用户），而这些连接上从未发送过密码，第一次被拒绝之后也没有。多半是应用没有得到密码，或者某个实例还在使用旧配置。只有 PING 的不计算在内，因为健康检查把拒绝也当作存活的标志。"
   words:
-    ", but this node requires one, unlike others of the cluster": "，而它要求密码，与集群的其他节点不同"
+    ", but this node requires one, unlike others in the cluster": "，而它要求密码，与集群的其他节点不同"
   fix:
     - |
       如果只有这个节点设置了密码，就在所有节点上设置（先设 masterauth，再设 requirepass），或者在这里去掉它。然后把密码给 {client} 上的应用；在 URL 中写作 redis://:PASSWORD@HOST:PORT，redis-cli 用 REDISCLI_AUTH。
@@ -729,8 +729,8 @@ partial-resync-loop:
   title: 从节点一再失去复制连接
   message: "{replica:node} 接续 {master:node} 的复制流 {count:number} 次，又一再断开：{why}"
   words:
-    the master hangs up: 主节点断开连接
-    "it hangs up while the master is silent, so its repl-timeout is too short for the master's repl-ping-replica-period": 主节点没有数据可发时从节点就断开，因为它的 repl-timeout 短于主节点的 repl-ping-replica-period
+    the master disconnects: 主节点断开连接
+    "it disconnects while the master is silent, so its repl-timeout is too short for the master's repl-ping-replica-period": 主节点没有数据可发时从节点就断开，因为它的 repl-timeout 短于主节点的 repl-ping-replica-period
     the connection breaks: 连接中断
   impact: 从节点每次都落后；如果是主节点因输出缓冲区上限而断开，它就永远追不上
   explain: "+CONTINUE 让从节点从中断的地方继续。如果之后复制连接又一再断开，说明有什么在切断它：主节点对从节点的输出缓冲区上限（单个值就可能超过它，见 redis 11667）、repl-timeout，或者网络。主节点没有数据可发时，每隔 repl-ping-replica-period 秒（10）向从节点发送一次 ping。如果从节点的 repl-timeout（60）更短，它就会把这段停顿当作连接已断。"

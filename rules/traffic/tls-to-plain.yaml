@@ -1,4 +1,4 @@
-title: A client speaks TLS to a port that does not
+title: A client speaks TLS to a plain-text port
 severity: error
 applies: ">=3.0"
 key: [client, node]
@@ -10,10 +10,10 @@ sql: |
   WHERE f.kind = 'tls' AND f.handshake = 'answered' AND f.client_bytes > 0 AND f.server_bytes = 0 AND f.one_sided = 0
     AND f.holes = 0
   GROUP BY f.client_host, f.server
-message: "{client} greets {node:node} with TLS and gets no answer: {connections:plural(connection)}, first in frame {first_frame}"
-impact: "the client waits until its own time-out; the server waits for the end of a line that never comes"
+message: "{client} sends {node:node} a TLS hello and gets no answer: {connections:plural(connection)}, first in frame {first_frame}"
+impact: "the client waits until its own timeout; the server waits for the end of a line that never comes"
 explain: |
-  The first bytes of the connection are a TLS ClientHello. A server without TLS takes them for a command that one types and
+  The first bytes of the connection are a TLS ClientHello. A server without TLS treats them as an inline command and
   waits for its end, so it stays silent and keeps the connection. A port that speaks TLS answers with a ServerHello at once.
 explains:
   - traffic/idle-closed

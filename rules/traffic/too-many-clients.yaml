@@ -1,4 +1,4 @@
-title: A node turns clients away because it has too many
+title: A node rejects clients because it has too many
 severity: critical
 applies: ">=3.0"
 key: [node]
@@ -8,23 +8,23 @@ sql: |
   FROM traffic_login AS l
   WHERE l.outcome = 'too_many_clients'
   GROUP BY l.node
-message: "{node:node} turned {connections:plural(connection)} away: it has reached maxclients, first in frame {first_frame}"
-impact: "new clients, replicas and operators can't connect; who is connected already notices nothing"
+message: "{node:node} rejected {connections:plural(connection)}: it has reached maxclients, first in frame {first_frame}"
+impact: "new clients, replicas and operators can't connect; existing connections are unaffected"
 explain: |
-  The server accepts, says "ERR max number of clients reached" and closes. maxclients counts clients, replicas and, from 6.2.2
-  on together with them, the connections of the cluster bus. Mostly a client leaks connections or has a pool per thread.
+  The server accepts, says "ERR max number of clients reached" and closes. maxclients counts clients, replicas and, since
+  6.2.2 together with them, the connections of the cluster bus. Usually a client leaks connections or has a pool per thread.
 explains:
   - traffic/masterdown
   - traffic/connection-churn
 evidence:
   - { source: "{node:node}", text: "{connections:plural(connection)} of {hosts:plural(host)} refused, first in frame {first_frame}" }
 falsepositives:
-  - "Protected mode closes unasked, too, with other words."
+  - "Protected mode also closes connections, with a different error."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
   - advice: |
-      See who holds the connections, and give room if that is right; the limit of open files must allow it:
+      See who holds the connections, and raise the limit if they are legitimate; the open file limit must allow it:
         redis-cli -u redis://{node} CLIENT LIST
         redis-cli -u redis://{node} CONFIG SET maxclients 20000
 tests:

@@ -1,4 +1,4 @@
-title: The copy of the data to a replica was cut
+title: A full sync to a replica was interrupted
 severity: error
 applies: ">=3.0"
 key: [replica, master]
@@ -14,8 +14,8 @@ sql: |
   JOIN flow AS f ON f.stream = r.stream AND f.holes = 0 AND f.one_sided = 0
   WHERE r.answer IN ('full', 'sync') AND r.transfer_finished = 0
   GROUP BY r.replica, r.replica_port, r.master
-message: "the copy from {master:node} to {replica:node} ended before its end{why}: {count:plural(time)}, frame {frame}"
-impact: "the replica begins again; it has no data that can be used until a copy comes through"
+message: "the full sync from {master:node} to {replica:node} ended early{why}: {count:plural(time)}, frame {frame}"
+impact: "the replica starts over; it has no usable data until a sync completes"
 explain: |
   The connection ended in the middle of the RDB file. The master closes it when the replica's output buffer overflows meanwhile
   (client-output-buffer-limit replica) or when its child process dies; the replica when nothing comes for repl-timeout; or one of
@@ -27,12 +27,12 @@ evidence:
   - { source: "{master:node} to {replica:node}", text: "the link ended after {seen:bytes} of the file: tcp.stream eq {stream}" }
 falsepositives:
   - "The end of the capture: the link is still open then."
-  - "A hole in the capture: then the end of the file may lie in it."
+  - "A gap in the capture: then the end of the file may be in it."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
-      Look into both logs at that time; more room and more time:
+      Check both logs at that time; raise the buffer limit and timeout:
         redis-cli -u redis://{master} CONFIG SET client-output-buffer-limit "replica 512mb 128mb 120"
         CONFIG SET repl-timeout 120    on both
 tests:

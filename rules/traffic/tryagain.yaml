@@ -1,4 +1,4 @@
-title: Commands with several keys fail while a slot moves
+title: Multi-key commands fail while a slot moves
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -15,18 +15,18 @@ sql: |
 message: "a slot of {node:node} has been half moved for {seconds:duration}, so {commands} with several keys fail with TRYAGAIN: {count:plural(time)}, first in frame {first_frame}"
 impact: "these commands fail until the slot has moved"
 explain: |
-  The keys of one command lie partly on the old and partly on the new owner of a slot that moves. In a reshard that goes on this
-  lasts moments for each slot; for longer it means that the move stands still, or that a huge key takes its time.
+  The keys of one command are partly on the old and partly on the new owner of a migrating slot. In a running reshard this
+  lasts moments for each slot; any longer means that the move has stalled, or that a huge key is being moved.
 explains: []
 evidence:
   - { source: "{node:node}", text: "{commands} answered -TRYAGAIN, {clients:plural(client)}: first in frame {first_frame}" }
 falsepositives:
-  - "Short spells during a reshard."
+  - "Short bursts during a reshard."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Look whether the move goes on (redis-cli --cluster check {node}) and bring it to its end:
+      Check whether the move is progressing (redis-cli --cluster check {node}) and finish it:
         redis-cli --cluster fix {node}
 tests:
   - name: seven seconds

@@ -1,4 +1,4 @@
-title: A master and its former replica both take writes
+title: A master and its former replica both accept writes
 severity: critical
 applies: ">=2.8"
 key: [node, other]
@@ -33,7 +33,7 @@ sql: |
   )
   WHERE f.master IS NULL
   GROUP BY p.node, p.other
-message: "{node:node} became a master at {at:time}, and its former master {other:node} still takes writes, too: their data drift apart ({reason})"
+message: "{node:node} became a master at {at:time}, and its former master {other:node} still accepts writes, too: their data diverges ({reason})"
 impact: "each has writes that the other lacks; when one becomes the replica of the other again, its own are lost"
 explain: |
   The replica was promoted while the old master was alive and its clients could reach it. Nothing tells these clients: they hold a connection that works.
@@ -44,7 +44,7 @@ evidence:
   - { source: "{node:node}, {at}", text: "{reason}: frame {frame}" }
   - { source: "{client} to {other:node}", text: "writes that still succeed after that" }
 falsepositives:
-  - "Clients that follow to the new master within a moment."
+  - "Clients that switch to the new master within a moment."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:

@@ -20,19 +20,20 @@ sql: |
 message: "{node:node} does not know what {client} asks for ({commands}){why}: {count:plural(refusal)}, first in frame {first_frame}"
 impact: "these commands always fail here"
 explain: |
-  The command is newer than the server, belongs to a module that is not loaded, was renamed in the config file, or what comes is no
-  RESP of a client at all. Words that are no known command are not shown, as they may hold anything.
+  The command is newer than the server, belongs to a module that is not loaded, was renamed in the config file, or the input is not
+  client RESP at all. Words that are not known commands are not shown, as they may hold anything.
 explains: []
 evidence:
   - { source: "{client} to {node:node}", text: "{commands}: unknown, first in frame {first_frame}" }
 falsepositives:
-  - "Probes of clients at older servers: HELLO, CLIENT SETINFO, COMMAND DOCS."
-  - "A typing error."
+  - "Client probes of older servers: HELLO, CLIENT SETINFO, COMMAND DOCS."
+  - "A typo."
 references:
   - "https://redis.io/docs/latest/commands/"
 fix:
   - advice: |
-      A Sentinel only tells where the master is: let the application ask it for that (SENTINEL GET-MASTER-ADDR-BY-NAME, the Sentinel class of its library) and send its commands there. Otherwise compare versions (redis-cli -u redis://{node} INFO server) and modules (MODULE LIST) of this node with those of the others.
+      A Sentinel only reports where the master is: let the application ask it for that (SENTINEL GET-MASTER-ADDR-BY-NAME, the Sentinel class of its library) and send its commands there. Otherwise compare versions (redis-cli -u redis://{node} INFO server) and modules (MODULE LIST) of this node with those of the
+      others.
 tests:
   - name: a module's command
     given:

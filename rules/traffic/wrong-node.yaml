@@ -1,4 +1,4 @@
-title: A client keeps asking a node for slots of others
+title: A client keeps asking a node for other nodes' slots
 severity: warning
 applies: ">=3.0"
 key: [client, node]
@@ -18,8 +18,8 @@ message: "{percent} % of what {client} asks {node:node} is for other nodes: {cou
 impact: "each such request takes two round trips"
 explain: |
   The first MOVED after a start, a failover or a reshard is normal: the client fetches the map again and asks the right node. Here
-  redirections go on: the client follows them without remembering, spreads its requests over nodes blindly (a load balancer
-  in front of the cluster), or computes slots in another way.
+  redirections continue: the client follows them without remembering, spreads its requests over nodes blindly (a load balancer
+  in front of the cluster), or computes slots differently.
 explains: []
 evidence:
   - { source: "{client} to {node:node}", text: "{count} of {commands:plural(request)} answered MOVED: first in frame {first_frame}, tcp.stream eq {stream}" }
@@ -29,7 +29,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Let the client connect to the nodes themselves, not to a load balancer, and look whether its library keeps the map that it
+      Have the client connect directly to the nodes, not to a load balancer, and check whether its library keeps the map that it
       fetches (some versions fetch it at every MOVED and throw it away).
 tests:
   - name: most requests are redirected

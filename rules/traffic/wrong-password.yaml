@@ -1,4 +1,4 @@
-title: A client tries a wrong password again and again
+title: A client keeps trying a wrong password
 severity: error
 applies: ">=3.0"
 key: [client, node]
@@ -15,9 +15,9 @@ sql: |
   ) AS e ON e.client = l.client
   WHERE l.is_replica = 0 AND l.outcome = 'wrong_password' AND l.count >= 3
 message: "{client} logs in to {node:node} with a wrong password{difference}: {connections:plural(connection)}, first in frame {first_frame}"
-impact: "its commands fail with NOAUTH; if nobody knows this client, somebody is guessing"
+impact: "its commands fail with NOAUTH; if this client is unknown, somebody is guessing"
 explain: |
-  AUTH or HELLO with AUTH was answered -WRONGPASS (-ERR invalid password up to 5.0) on several connections. Mostly a password
+  AUTH or HELLO with AUTH was answered -WRONGPASS (-ERR invalid password up to 5.0) on several connections. Usually a password
   was changed and this client was not told; a client that tries many passwords in a short time may be an attacker, and then
   ACL LOG of the node names it, too.
 explains:
@@ -33,7 +33,8 @@ references:
   - "https://redis.io/docs/latest/commands/auth/"
 fix:
   - advice: |
-      Each node has its own users and passwords. If other nodes accept this one, compare ACL LIST there and here, and set the user here as it is there. Otherwise give the client on {client} the right password. If nobody knows it, close the port to it and look at:
+      Each node has its own users and passwords. If other nodes accept this one, compare ACL LIST there and here, and set the user here as it is there. Otherwise give the client on {client} the right password. If the client is unknown, close the port to it and
+      look at:
         redis-cli -u redis://{node} ACL LOG
 tests:
   - name: the user is missing on one node, and the others let it in

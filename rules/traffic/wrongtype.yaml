@@ -1,4 +1,4 @@
-title: A client uses keys as what they are not
+title: A client uses keys as the wrong type
 severity: warning
 applies: ">=3.0"
 key: [client, node, command]
@@ -12,21 +12,21 @@ sql: |
   WHERE e.code = 'WRONGTYPE'
   GROUP BY e.client, e.node, e.command
   HAVING SUM(e.count) >= :minimum
-message: "{command} of {client} meets keys of another type at {node:node}: {count:plural(WRONGTYPE)}, first in frame {first_frame}"
+message: "{command} from {client} hits keys of another type on {node:node}: {count:plural(WRONGTYPE)}, first in frame {first_frame}"
 impact: "these commands always fail"
 explain: |
   A key is a string, a list, a hash, a set, a sorted set or a stream, and each command is for one of them. Two parts of an application
-  that use the same name for different things, or two versions of it at the same time, meet like this.
+  that use the same name for different things, or two versions of it at the same time, collide like this.
 explains: []
 evidence:
   - { source: "{client} to {node:node}", text: "{command} answered -WRONGTYPE: first in frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
-  - "A typing error."
+  - "A typo."
 references:
   - "https://redis.io/docs/latest/develop/data-types/"
 fix:
   - advice: |
-      Find the key (rcdoctor keeps no names of keys; Wireshark shows it in frame {first_frame}) and give one of the uses another name.
+      Find the key (rcdoctor keeps no key names; Wireshark shows it in frame {first_frame}) and give one of the uses another name.
 tests:
   - name: GET of a list
     given:
