@@ -64,12 +64,18 @@ package struct LiveSample: Sendable {
     /// How fast the counters of each node rose between an earlier sample and this one.
     func rates(since earlier: LiveSample) -> [RateFact] {
         let before = Dictionary(earlier.nodes.map { ($0.name, $0) }) { first, _ in first }
+        let own = earlier.countingCommands
         return nodes.flatMap { node -> [RateFact] in
             guard let old = before[node.name], let oldInfo = old.info, let info = node.info,
                 let start = old.answeredAt, let end = node.answeredAt
             else { return [] }
-            return RateFact.between(oldInfo, info, node: node.name, window: end - start)
+            return RateFact.between(oldInfo, info, node: node.name, window: end - start, own: own[node.name] ?? 0)
         }
+    }
+
+    /// Counting keys takes one command for each slot, often more than clients send in the same time.
+    var countingCommands: [String: Int] {
+        Dictionary(censuses.map { ($0.node, $0.searched ? HashSlot.count : $0.ownedSlots) }) { first, _ in first }
     }
 
     /// Slots that stand open somewhere, that two masters claim, or that nobody owns in any view.

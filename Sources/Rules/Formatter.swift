@@ -15,7 +15,7 @@ package enum Formatter: Sendable, Hashable {
     case number
     /// The time of day of an RFC 3339 text, to the millisecond.
     case time
-    /// `1 slot`, `3 slots`.
+    /// `1 slot`, `3 slots`; with a verb, both forms are given: `plural(node runs|nodes run)`.
     case plural(String)
 
     static let names = "node, slots, duration, bytes, number, time, plural(word)"
@@ -96,6 +96,8 @@ package enum Formatter: Sendable, Hashable {
 
     /// `1 slot`, `2 slots`; a word in -y, -s or -ch is bent as English does.
     package static func plural(_ number: Int64, _ word: String) -> String {
+        let forms = word.split(separator: "|")
+        if forms.count == 2 { return "\(grouped(number)) \(forms[number == 1 ? 0 : 1])" }
         if number == 1 { return "1 \(word)" }
         if word.hasSuffix("ch") || word.hasSuffix("s") { return "\(grouped(number)) \(word)es" }
         let vowelBefore = word.dropLast().last.map { "aeiou".contains($0) } ?? false

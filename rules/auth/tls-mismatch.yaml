@@ -20,7 +20,7 @@ sql: |
   FROM held AS h
   JOIN counted AS c ON c.name = h.name AND c.place = 1
   WHERE h.value <> c.value
-message: "{node:node} has {name} {value}, {nodes:plural(node)} have {usual}"
+message: "{node:node} has {name} {value}, {nodes:plural(node has|nodes have)} {usual}"
 impact: "this node can't talk to the others on that channel: its links break at the next reconnect and stay broken"
 explain: |
   tls-cluster decides whether the cluster bus uses TLS, tls-replication whether replicas speak TLS to their masters. There is

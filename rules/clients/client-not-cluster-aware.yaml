@@ -15,10 +15,12 @@ sql: |
   WHERE e.error = 'MOVED'
     AND CASE
       -- Redirections are no commands that ran, so both together are what was asked.
+      -- The milliseconds of a first look may hold none; the mean then asks for a second look.
+      WHEN r.window_ms < 1000 AND e.per_second > 2 THEN 1
       WHEN r.node IS NOT NULL THEN r.per_second > 10 AND r.difference * 20 > COALESCE(c.difference, 0)
       ELSE e.per_second > 10 AND e.count * 20 > a.commands
     END
-message: "{node:node} redirects {per_second:plural(request)} per second with MOVED"
+message: "clients of {node:node} ignore the slot map: it redirects {per_second:plural(request)} per second with MOVED"
 impact: "each such request takes two round trips and a new connection, or fails if the client does not handle MOVED at all"
 explain: |
   A cluster client keeps a map of slots and asks the right node at once; MOVED tells it that the map is old, and it fetches a new one. So

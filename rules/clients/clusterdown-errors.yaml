@@ -15,7 +15,7 @@ sql: |
   SELECT COUNT(*) AS nodes, SUM(r.count) AS count, MIN(r.node) AS node, SUM(r.state = 'fail') AS failed
   FROM refusing AS r
   HAVING COUNT(*) > 0
-message: "{nodes:plural(node)} answer clients with CLUSTERDOWN, for example {node:node} ({count:number} times since startup)"
+message: "{nodes:plural(node answers|nodes answer)} clients with CLUSTERDOWN, for example {node:node} ({count:number} times since startup)"
 impact: "requests fail; with cluster-require-full-coverage yes, the default, one unserved slot stops all of them"
 explain: |
   A node answers CLUSTERDOWN when its own view says that the cluster is down: a slot has no owner, the owner of a slot is marked fail

@@ -11,13 +11,15 @@ sql: |
     COALESCE('; ' || h.connections || ' of ' || h.total || ' connections belong to ' || COALESCE(h.program || ' on ', '') || h.client_host, '')
       AS holder,
     -- Where nobody is let in, the limit can be told from the connections that there are.
-    CASE WHEN (SELECT MAX(CAST(o.value AS INTEGER)) FROM config AS o WHERE o.node <> n.node AND o.name = 'maxclients')
+    CASE WHEN e.node IS NOT NULL THEN ', which it lowered at startup because its open file limit (ulimit -n) is too low,'
+      WHEN (SELECT MAX(CAST(o.value AS INTEGER)) FROM config AS o WHERE o.node <> n.node AND o.name = 'maxclients')
       > 4 * COALESCE(l.limit_clients, CAST(c.value AS INTEGER), h.total)
       THEN ', which is much lower here than on other nodes,' ELSE '' END AS difference
   FROM node AS n
   LEFT JOIN client_load AS l ON l.node = n.node
   LEFT JOIN config AS c ON c.node = n.node AND c.origin = 'live' AND c.name = 'maxclients'
   LEFT JOIN rate AS r ON r.node = n.node AND r.name = 'rejected_connections'
+  LEFT JOIN log_event AS e ON e.node = n.node AND e.kind = 'file-limit' AND e.since_start IS NOT 0
   LEFT JOIN connection_holder AS h ON h.node = n.node
   -- Protected mode turns clients away, too, and counts them in the same place.
   WHERE n.state = 'max_clients'

@@ -9,14 +9,16 @@ sql: |
     CASE WHEN s.command <> 'save' THEN s.node END AS slow
   FROM slow_entry AS s
   JOIN node AS n ON n.node = s.node
-  WHERE s.kind = 'slow' AND s.age_seconds <= 3600 AND s.duration_us >= 100000
+  WHERE s.kind = 'slow' AND s.age_seconds <= 3600 AND s.duration_us >= 10000
     -- Longer ones are event-loop-blocked, moves of keys have their own rule.
     AND s.duration_us * 2 < COALESCE(n.node_timeout_ms, 15000) * 1000
     AND s.command NOT IN ('migrate', 'restore', 'restore-asking')
   GROUP BY s.node, s.command
-  HAVING COUNT(*) >= 3 OR MAX(s.duration_us) >= 1000000
+  HAVING SUM(s.duration_us >= 100000) >= 3 OR MAX(s.duration_us) >= 1000000
+    -- Shorter ones count if together they take a twentieth of the time.
+    OR COUNT(*) >= 10 AND SUM(s.duration_us) >= (MAX(s.age_seconds) + 1) * 50000
   ORDER BY s.node, SUM(s.duration_us) DESC
-message: "{node:node} took up to {longest_ms:number} ms for {command} ({times:plural(time)} over 100 ms in the last hour)"
+message: "{node:node} took up to {longest_ms:number} ms for {command} ({times:plural(time)} in the slow log of the last hour)"
 impact: "other clients wait meanwhile: the node serves all clients in one thread"
 explain: |
   Commands differ by a factor of a million in what they cost. KEYS, SMEMBERS, HGETALL, LRANGE 0 -1, SORT, SUNIONSTORE and scripts grow with
@@ -64,3 +66,8 @@ tests:
         - { node: "h:9001", kind: slow, command: flushall, duration_us: 9000000, age_seconds: 10 }
       node: [{ node: "h:9001", node_timeout_ms: 15000 }]
     expect: []
+  - name: many calls of 50 ms that together keep the node busy
+    given:
+      node: [{ node: "h:1" }]
+      slow_entry: [&call { node: "h:1", kind: slow, command: keys, duration_us: 50000, age_seconds: 2 }, *call, *call, *call, *call, *call, *call, *call, *call, *call]
+    expect: [{ command: keys, times: 10 }]

@@ -232,6 +232,7 @@ maxclients-reached:
       >
       只有当全部都需要时才调大上限：CONFIG SET maxclients 20000，然后 CONFIG REWRITE。如果服务器拒绝，说明它能打开的文件太少（ulimit -n）：在它的服务单元中设置 LimitNOFILE 并重启。
   words:
+    ", which it lowered at startup because its open file limit (ulimit -n) is too low,": "（因打开文件数限制 ulimit -n 过低，启动时被调低）"
     ", which is much lower here than on other nodes,": "（这里的值远小于其他节点）"
     "refuses new connections, including this scan": 拒绝新连接，包括本次扫描
 modules-drift:
@@ -341,7 +342,7 @@ slow-readers-cut-off:
       >
 slow-commands:
   title: 某条命令一再执行很久
-  message: "{node:node} 执行 {command} 最长用了 {longest_ms:number} 毫秒（过去一小时内有 {times:number} 次超过 100 毫秒）"
+  message: "{node:node} 执行 {command} 最长耗时 {longest_ms:number} 毫秒（最近一小时的慢日志中有 {times:number} 次）"
   impact: 期间其他人都在等：节点在一个线程中服务所有客户端
   explain: "命令的开销可以相差百万倍。KEYS、SMEMBERS、HGETALL、LRANGE 0 -1、SORT、SUNIONSTORE 和脚本的开销随数据增长；最初无害的命令会逐年变慢。慢日志记录执行时间超过 slowlog-log-slower-than 的命令，不包括等待的时间。手动查看：SLOWLOG GET 128。"
   fix:

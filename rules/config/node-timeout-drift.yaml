@@ -8,7 +8,7 @@ sql: |
   SELECT d.node AS node, CAST(d.value AS INTEGER) AS timeout_ms, CAST(d.usual AS INTEGER) AS usual_ms, d.nodes_usual AS nodes
   FROM config_drift AS d
   WHERE d.name = 'cluster-node-timeout'
-message: "{node:node} waits {timeout_ms:number} ms before it suspects a node, {nodes:plural(node)} wait {usual_ms:number} ms"
+message: "{node:node} waits {timeout_ms:number} ms before it suspects a node, {nodes:plural(node waits|nodes wait)} {usual_ms:number} ms"
 impact: "this node suspects healthy nodes, or fails to report dead ones, and failovers start early or late"
 explain: |
   cluster-node-timeout is how long a node may stay silent before the others suspect it. A master is marked fail when most

@@ -48,9 +48,10 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"
 fix:
   - advice: |
-      Compare the certificates and the CA of this node with those of the others:
+      Compare the certificates and the CA of this node with those of the others. On the bus a node is also a TLS client, so its
+      certificate must allow clientAuth:
         redis-cli --tls -u rediss://{node} CONFIG GET "tls-*-file"
-        openssl verify -CAfile CA-OF-THE-OTHERS CERTIFICATE
+        openssl verify -purpose sslclient -CAfile CA-OF-THE-OTHERS CERTIFICATE
       Put the right files in place, and set the directives again so that the server reloads them (CONFIG SET tls-ca-cert-file FILE).
 tests:
   - name: one node does not know the new authority

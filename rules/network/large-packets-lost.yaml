@@ -10,7 +10,7 @@ sql: |
   SELECT MIN(c.origin, c.target) AS node, MAX(c.origin, c.target) AS other, a.device AS device, a.mtu AS mtu, b.device AS other_device,
     b.mtu AS other_mtu, u.mtu AS usual_mtu, o.host AS host, MAX(CASE WHEN c.result = 'large_lost' THEN c.source END) AS source,
     CASE WHEN MIN(a.mtu, b.mtu) > u.mtu THEN 'their interfaces send larger ones than those of the other machines'
-      ELSE 'something between them lets only smaller ones through' END AS why
+      ELSE 'something between them lets only smaller ones through' END AS why, MAX(c.origin, c.target) AS peer
   FROM broken_contact AS c
   JOIN node AS o ON o.node = MAX(c.origin, c.target)
   LEFT JOIN network_card AS a ON a.node = MIN(c.origin, c.target)
@@ -20,7 +20,11 @@ sql: |
     -- Connected, and then silence: with interfaces that differ from the others', that is their size.
     OR c.result IN ('silent', 'down', 'unresponsive') AND c.holds = 'packets' AND MIN(a.mtu, b.mtu) > u.mtu)
   GROUP BY MIN(c.origin, c.target), MAX(c.origin, c.target)
-message: "large packets get lost between {node:node} and {other:node}: {why}"
+  UNION ALL
+  SELECT p.node, NULL, NULL, NULL, NULL, NULL, NULL, n.host, 'PING to ' || p.node, 'something between them lets only smaller ones through', 'this machine'
+  FROM probe AS p JOIN node AS n ON n.node = p.node
+  WHERE p.kind = 'path' AND p.result = 'large_lost'
+message: "large packets get lost between {node:node} and {peer:node} (MTU): {why}"
 impact: "they connect and then hang: bus pings, full syncs and large values never arrive"
 explain: |
   An interface sends packets up to its MTU. If a switch, a tunnel or the other machine accepts only smaller ones, larger ones are dropped
@@ -42,6 +46,10 @@ explains:
   - topology/orphaned-master
   - topology/node-comes-and-goes
   - topology/fail-flag-stuck
+  - topology/node-unresponsive
+  - replication/replica-sync-frozen
+  - replication/sync-breaks-off
+  - replication/full-sync-loop
 evidence:
   - { source: "{source}", text: "small packets are answered, one of 9,000 bytes is not" }
   - { source: "{node:node} {device}", text: "MTU {mtu}" }
@@ -80,3 +88,8 @@ tests:
       network_card: [{ node: "a:7000", device: eth0, mtu: 1500 }, { node: "d:7000", device: eth0, mtu: 1500 }]
       node: [{ node: "d:7000", host: d }]
     expect: []
+  - name: a large PING from here gets no answer
+    given:
+      node: [{ node: "a:1", host: a }, { node: "b:1", host: b }]
+      probe: [{ kind: path, node: "a:1", result: large_lost }, { kind: path, node: "b:1", result: clear }]
+    expect: [{ node: "a:1", peer: this machine }]

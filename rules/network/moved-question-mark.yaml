@@ -22,7 +22,7 @@ sql: |
   FROM teller AS t
   JOIN nameless AS h ON h.node <> t.node
   GROUP BY t.node
-message: "{node:node} gives clients host names only, and {nameless:plural(node)} have none, for example {other:node}"
+message: "{node:node} gives clients host names only, and {nameless:plural(node has|nodes have)} none, for example {other:node}"
 impact: "clients that ask it for keys of the nameless nodes get MOVED with a question mark as the host, and fail"
 explain: |
   cluster-preferred-endpoint-type hostname makes a node name the others by their cluster-announce-hostname in redirections and

@@ -16,7 +16,7 @@ sql: |
   -- Where most have no name, telling names is the mistake: moved-question-mark.
   WHERE h.name = '' AND (SELECT COUNT(*) FROM held AS o WHERE o.name <> '') * 2 > (SELECT COUNT(*) FROM held)
   GROUP BY h.node
-message: "{node:node} announces no host name, and {tellers:plural(node)} give clients host names only: clients are sent to \"?\""
+message: "{node:node} announces no host name, and {tellers:plural(node gives|nodes give)} clients host names only: clients are sent to \"?\""
 impact: "a client that asks another node for keys of {node:node} gets MOVED with a question mark as the host, and fails"
 explain: |
   With cluster-preferred-endpoint-type hostname a node tells clients the names that the others announce. One that announces none

@@ -12,7 +12,7 @@ sql: |
   JOIN node AS n ON n.node = c.node AND n.state = 'answered'
   WHERE c.own = 0
     AND (c.answers_id <> c.id OR (c.answers_id IS NULL AND c.result IN ('refused', 'timed_out', 'unreachable')))
-message: "{observers:plural(node)} still look for {node:node} at {claimed}"
+message: "{observers:plural(node still looks|nodes still look)} for {node:node} at {claimed}"
 impact: "they can't reach it, redirect clients to the old address, and it is about to be marked fail"
 explain: |
   A node that comes back with another address (a container, a lease, a new machine) tells it to the others over the bus
@@ -51,6 +51,8 @@ fix:
   - advice: |
       Introduce it at its new address from one of the others; the rest learn it from there:
         redis-cli -u redis://{living} CLUSTER MEET {host} {port}
+      If the other nodes have new addresses too, introduce each of them to this one:
+        redis-cli -u redis://{node} CLUSTER MEET NEW-IP PORT
       Give nodes stable addresses, or announce host names.
 tests:
   - name: moved, and the others do not know

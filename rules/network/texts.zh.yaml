@@ -257,6 +257,8 @@ stale-ip-after-restart:
     - |
       在任意其他节点上，用新地址对它执行 MEET；其余节点会由此得知：
       >
+      如果其他节点的地址也变了，把它们逐个介绍给该节点：
+      >
       给节点使用长期不变的地址，或者宣告主机名。
 unreachable-from-here:
   title: 节点在其他节点看来正常，但从这里无法到达
@@ -307,9 +309,10 @@ sent-elsewhere:
       >
 large-packets-lost:
   title: 两台机器之间丢失大数据包
-  message: "{node:node} 与 {other:node} 之间丢失大数据包：{why}"
+  message: "{node:node} 与 {peer:node} 之间的大数据包丢失（MTU）：{why}"
   impact: 它们能连上，然后就停住：总线的 ping、从节点的全量复制和大的值永远到不了
   words:
+    "this machine": "本机"
     their interfaces send larger ones than those of the other machines: 它们的网络接口发送的数据包比其他机器的大
     something between them lets only smaller ones through: 中间有什么只放行较小的数据包
   explain: "网络接口发送的数据包最大为它的 MTU。如果交换机、隧道或对方机器只接受更小的，大的就会被悄悄丢弃。小的仍能通过，所以能建立连接，PING 也有应答。常见的原因是只在部分机器上设置了巨型帧（MTU 9000），或者 VPN、叠加网络需要为自己的包头留出空间。手动查看：ping -s 100 成功，而 ping -M do -s 1472 失败。"

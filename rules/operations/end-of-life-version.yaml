@@ -21,7 +21,7 @@ sql: |
     -- Cloud services fix their servers without a new number.
     AND n.service IS NULL
   GROUP BY n.version
-message: "{nodes:plural(node)} run Redis {version}, for example {node:node}: the last release of {line} was {last}, {since}"
+message: "{nodes:plural(node runs|nodes run)} Redis {version}, for example {node:node}: the last release of {line} was {last}, {since}"
 impact: "new bugs and vulnerabilities are not fixed in this release line"
 explain: |
   The project fixes its newest lines only. Distributions may backport fixes to an old version without changing its number: what

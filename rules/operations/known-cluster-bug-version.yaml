@@ -18,7 +18,7 @@ sql: |
   JOIN known AS k ON k.flavour = n.flavour AND n.version_num BETWEEN k.low AND k.high
   WHERE EXISTS (SELECT 1 FROM placement AS l WHERE l.loopback = 0)
   GROUP BY n.version, n.flavour, k.bug
-message: "{nodes:plural(node)} run {flavour} {version}, for example {node:node}: {what} ({bug}, fixed in {fixed})"
+message: "{nodes:plural(node runs|nodes run)} {flavour} {version}, for example {node:node}: {what} ({bug}, fixed in {fixed})"
 impact: "nothing is wrong yet; the bug shows up in a failover, a reshard or a restart"
 explain: |
   Some bugs in the cluster code appear only in rare situations. They are listed here by version, so that somebody who has to

@@ -23,7 +23,7 @@ sql: |
     AND (o.number, o.flavour) <> (w.number, w.flavour)
     -- A rolling upgrade restarts nodes: as long as one is younger than a day it may be under way.
     AND (SELECT MIN(s.youngest) FROM seen AS s) > 86400
-message: "{old_nodes:plural(node)} run {old_version} ({old_node:node}), {new_nodes} run {new_version} ({new_node:node})"
+message: "{old_nodes:plural(node runs|nodes run)} {old_version} ({old_node:node}), {new_nodes} run {new_version} ({new_node:node})"
 impact: "an old replica can't read the data of a newer master, nodes miss what others tell them, and features work on some nodes only"
 explain: |
   A cluster of two versions is meant to exist during a rolling upgrade only. The bus protocol stays compatible between neighbouring

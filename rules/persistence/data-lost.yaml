@@ -49,7 +49,7 @@ sql: |
   GROUP BY e.node
   -- Else its keys may have expired, or never been written.
   HAVING how IS NOT NULL
-message: "{node:node} has lost its data, {keys:plural(key)} are left: {how}"
+message: "{node:node} has lost its data, {keys:plural(key is|keys are)} left: {how}"
 impact: "some of the keys are gone, and its replicas have copied that; clients see misses, not errors"
 explain: |
   Keys are spread over the slots by a hash, so each master has its share of them. One without any has lost its data: by FLUSHALL,

@@ -15,7 +15,7 @@ sql: |
   FROM shared AS s
   LEFT JOIN sentinel_master AS m ON m.node = s.node
   GROUP BY s.id
-message: "{sentinels:plural(Sentinel)} have the same id and count as one: {places}"
+message: "{sentinels:plural(Sentinel has|Sentinels have)} the same id and count as one: {places}"
 impact: "they ignore each other's votes, so none performs a failover"
 explain: |
   A Sentinel generates its id at its first start and writes it into its configuration file. Copying the file or the machine copies the

@@ -13,7 +13,7 @@ sql: |
   WHERE o.direction = 'migrating' AND o.keys_here IS NOT 0
   GROUP BY o.node, o.peer
 message: "MIGRATE from {node:node} to {peer:node} failed {failed} times, and the target refuses logins ({errors}); slot {slot} is still open"
-impact: "the reshard can't continue: {slots:plural(slot)} stay half moved"
+impact: "the reshard can't continue: {slots:plural(slot stays|slots stay)} half moved"
 explain: |
   MIGRATE makes the source connect to the target as a client. Where the target requires a password, MIGRATE must be given one (AUTH, or AUTH2
   with a user since 6.0). redis-trib.rb sends none, redis-cli before 6.0 has no user support, and a user without permission to RESTORE

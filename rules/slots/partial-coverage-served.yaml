@@ -10,7 +10,7 @@ sql: |
   JOIN config AS c ON c.node = i.node AND c.origin = 'live' AND c.name = 'cluster-require-full-coverage' AND c.value = 'no'
   WHERE i.state = 'ok' AND i.slots_ok < 16384 AND i.size > 0 AND i.slots_pfail = 0
   HAVING COUNT(*) > 0
-message: "{nodes:plural(node)} report cluster_state:ok with {slots_ok} of 16384 slots"
+message: "{nodes:plural(node reports|nodes report)} cluster_state:ok with {slots_ok} of 16384 slots"
 impact: "monitoring that looks at cluster_state sees nothing; clients get errors for the keys of {missing:plural(slot)}"
 explain: |
   cluster-require-full-coverage no means that nodes keep serving what they have while other slots are down. That is often right:

@@ -7,7 +7,7 @@ confirm: 2s
 sql: |
   SELECT d.node AS node, d.slots AS slots, d.slot_count AS slot_count, d.observers AS observers, d.keys AS keys
   FROM slot_disowned AS d
-message: "{node:node} does not claim {slot_count:plural(slot)} ({slots:slots}) that {observers:plural(other node)} assign to it"
+message: "{node:node} does not claim {slot_count:plural(slot)} ({slots:slots}) that {observers:plural(other node assigns|other nodes assign)} to it"
 impact: "keys in these slots get CLUSTERDOWN or a redirect loop; no other node has them"
 explain: |
   Somebody ran CLUSTER DELSLOTS on the owner alone, or a repair was interrupted. The owner dropped the slots in its own view; the others

@@ -11,7 +11,7 @@ sql: |
     AND o.health IN ('ok', 'pfail')
   WHERE a.own = 1 AND a.role = 'master' AND a.slots <> ''
   GROUP BY a.subject_id
-message: "{node:node} has config epoch {epoch}, but {observers:plural(node)} still have {seen_epoch}"
+message: "{node:node} has config epoch {epoch}, but {observers:plural(node still has|nodes still have)} {seen_epoch}"
 impact: "nothing fails; these nodes would resolve a conflict over its slots with a stale epoch"
 explain: |
   A master sends its config epoch with every ping, so a new one is known everywhere after a second or two. Nodes that keep an

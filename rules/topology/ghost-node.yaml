@@ -10,7 +10,7 @@ sql: |
   LEFT JOIN member AS m ON m.id = g.id
   -- One that still owns slots is a lost master, which is shard-down.
   WHERE g.slot_count = 0
-message: "{observers:plural(node)} still list {id} ({flags}), a node that no longer exists"
+message: "{observers:plural(node still lists|nodes still list)} {id} ({flags}), a node that no longer exists"
 impact: "tools and clients that read the list keep trying a dead node, and it counts as a replica that doesn't exist"
 explain: |
   A node's identity is its id, kept in nodes.conf. When a node is reset (CLUSTER RESET HARD) or starts without its nodes.conf

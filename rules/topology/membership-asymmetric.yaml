@@ -13,7 +13,7 @@ sql: |
   LEFT JOIN member AS m ON m.id = u.id
   WHERE NOT EXISTS (SELECT 1 FROM ghost_member AS g WHERE g.id = u.id)
   GROUP BY u.id
-message: "{node:node} is known to {known_by:plural(node)}, but {lacking:plural(node)} do not know it, for example {observer:node}{effect}"
+message: "{node:node} is known to {known_by:plural(node)}, but {lacking:plural(node does|nodes do)} not know it, for example {observer:node}{effect}"
 impact: "failovers, redirections and reshards that involve this node fail on those that do not know it, and cluster_state stays ok"
 explain: |
   Membership spreads by gossip: a node that one trusted node knows is known to all after a few seconds. CLUSTER FORGET removes a

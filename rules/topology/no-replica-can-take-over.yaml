@@ -12,7 +12,7 @@ sql: |
   HAVING SUM(t.eligible) = 0 AND SUM(t.obstacle = 'syncing') = 0
     -- If nothing but votes is missing, the findings about the masters say so: too few of them, or some are down.
     AND SUM(t.obstacle <> 'no-majority') > 0
-message: "none of the {replicas:plural(replica)} of {master:node} could take over from it"
+message: "{master:node} has {replicas:plural(replica that cannot|replicas, none of which can)} take over"
 impact: "nothing fails yet; if {master:node} fails, its slots stay down"
 explain: |
   rcdoctor simulates the failure of each master: is there a replica that answers, looks healthy to the others, may start an

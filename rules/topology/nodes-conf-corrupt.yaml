@@ -30,6 +30,7 @@ explains:
   - replication/min-replicas-blocks-writes
   - slots/slot-uncovered
   - clients/clusterdown-errors
+  - topology/node-identity-lost
 evidence:
   - { source: "{file}", text: "{problem}" }
   - { source: "{file}", text: "{problems:plural(problem)} in all" }

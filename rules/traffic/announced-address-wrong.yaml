@@ -39,6 +39,7 @@ explains:
   - traffic/bus-port-refused
   - traffic/bus-port-blocked
   - traffic/pfail
+  - traffic/host-unreachable
 evidence:
   - { source: "{node:node}", text: "announces {announced} and speaks from {host}: frame {frame}" }
   - { source: "{client} to {announced}", text: "connecting fails: first in frame {first_frame}" }

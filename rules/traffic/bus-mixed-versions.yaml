@@ -9,7 +9,7 @@ sql: |
   FROM bus_node AS b
   WHERE b.bus_version = 1
   HAVING SUM(b.extensions = 1) > 0 AND SUM(b.extensions = 0) > 0
-message: "{with_extensions:plural(node)} send extensions on the bus and {without_extensions} don't, among them {node:node}"
+message: "{with_extensions:plural(node sends|nodes send)} extensions on the bus and {without_extensions} don't, among them {node:node}"
 impact: "versions before 7.0 drop pings with extensions as corrupt: such nodes consider the others failed"
 explain: |
   Extensions (hostname, shard id, …) came with 7.0. Since 7.2 every ping carries some; 7.2.0 to 7.2.6 and 7.4.0 to 7.4.1 send them to

@@ -22,7 +22,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      No action is needed. Check that the corrected node now agrees: redis-cli -u redis://{subject} CLUSTER NODES
+      No action is needed. To check that all nodes now agree: rcdoctor scan {subject}
 tests:
   - name: an old master comes back
     given:

@@ -8,7 +8,7 @@ sql: |
     MIN(b.last_frame) AS frame
   FROM bus_node AS b
   HAVING SUM(b.bus_version = 0) > 0 AND SUM(b.bus_version = 1) > 0
-message: "{old:plural(node)} speak version 0 of the bus ({node:node}) and {new} version 1"
+message: "{old:plural(node speaks|nodes speak)} version 0 of the bus ({node:node}) and {new} version 1"
 impact: "the two groups drop each other's messages: they never form one cluster"
 explain: |
   Redis 3.0 and 3.2 write version 0 in the header, 4.0 and all later ones version 1, and a receiver drops the other one silently. So

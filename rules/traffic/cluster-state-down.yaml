@@ -16,7 +16,7 @@ sql: |
     )
     AND (SELECT MAX(n.last_s) FROM bus_node AS n) - d.seconds >= :seconds
   HAVING COUNT(*) > 0
-message: "{nodes:plural(node)} consider the cluster down, {node:node} first in frame {frame}"
+message: "{nodes:plural(node considers|nodes consider)} the cluster down, {node:node} first in frame {frame}"
 impact: "they refuse requests with CLUSTERDOWN, for all slots if full coverage is required"
 explain: |
   Each message on the bus carries the state of the cluster as its sender sees it. A node reports down when it can't reach the majority

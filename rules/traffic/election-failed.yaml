@@ -17,7 +17,7 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM traffic_event AS p WHERE p.kind = 'promoted' AND p.node = e.node AND p.frame > e.frame)
   GROUP BY e.node
   HAVING MIN(e.seconds) + :seconds <= (SELECT MAX(n.last_s) FROM bus_node AS n)
-message: "{node:node} asked for votes {elections:plural(time)} without success, last for epoch {epoch}: {votes:plural(vote)} were seen, first request in frame {first_frame}"
+message: "{node:node} asked for votes {elections:plural(time)} without success, last for epoch {epoch}: {votes:plural(vote was|votes were)} seen, first request in frame {first_frame}"
 impact: "its slots stay down"
 explain: |
   A replica needs the votes of more than half of all masters with slots, including those that are gone. Too few masters alive, a master

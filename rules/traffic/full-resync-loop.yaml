@@ -10,7 +10,7 @@ sql: |
   WHERE r.answer IN ('full', 'sync')
   GROUP BY r.replica, r.replica_port, r.master
   HAVING COUNT(*) >= 2
-message: "{replica:node} got a full sync from {master:node} {count:plural(time)}: frames {first_frame} to {last_frame}"
+message: "{replica:node} started a full sync from {master:node} {count:plural(time)}: frames {first_frame} to {last_frame}"
 impact: "each sync costs the master a fork, disk and network; the replica has no usable data meanwhile"
 explain: |
   After its first sync a replica should only ask for what it missed. A second full sync means that the link broke and the missing part

@@ -2,7 +2,7 @@ title: One hash tag holds most of the requested keys
 severity: warning
 applies: ">=3.0"
 key: [slot]
-subjects: { slots: slots, node: about }
+subjects: { slots: slots, node: node }
 parameters:
   requests: { default: 1000, unit: "requests", meaning: "fewer of them say nothing about a share" }
   rate: { default: 1000, unit: "requests/s", meaning: "what burdens no node, whatever its share" }
@@ -11,20 +11,21 @@ sql: |
   SELECT s.slot AS slot, CAST(s.slot AS TEXT) AS slots, MIN(s.node) AS node, SUM(s.tagged) AS requests, SUM(s.tagged) * 100 / t.total AS percent
   FROM traffic_slot AS s
   JOIN (SELECT SUM(reads + writes) AS total FROM traffic_slot) AS t
-  WHERE t.total >= :requests
+  LEFT JOIN (SELECT DISTINCT e.node AS node FROM traffic_error AS e WHERE e.code = 'OOM') AS filled ON filled.node = s.node
+  WHERE t.total >= :requests OR filled.node IS NOT NULL
   GROUP BY s.slot
   -- Nearly all of the slot: two tags, or a tag and a key without one, meet in a slot by chance only.
   HAVING SUM(s.tagged) * 100 >= t.total * :percent AND SUM(s.tagged) * 10 >= SUM(s.reads + s.writes) * 9
-    AND SUM(s.tagged) >= :rate * COALESCE((SELECT MAX(c.last_s) FROM traffic_command AS c), 0)
+    -- A low rate does no harm, unless the node is full or the other masters get next to nothing.
+    AND (MAX(filled.node) IS NOT NULL OR SUM(s.tagged) * 10 >= t.total * 8
+      OR SUM(s.tagged) >= :rate * COALESCE((SELECT MAX(c.last_s) FROM traffic_command AS c), 0))
 message: "{percent} % of all requests with a key are for keys with a hash tag in slot {slot} of {node:node}: {requests:plural(request)}"
 impact: "all keys with this tag stay on one node whatever is added to the cluster; its memory and CPU are the limit"
 explain: |
   In a key with braces, only the text between them determines the slot. A tag is for the few keys that one command or transaction
   needs together, such as those of one user. One that the whole application shares ({app}:…, {prod}:…) reduces the cluster to one
   node. Key names are not kept; what counts is that nearly every request for this slot had a tag.
-explains:
-  - traffic/hot-slot
-  - traffic/hot-node
+explains: [traffic/hot-slot, traffic/hot-node, traffic/out-of-memory, traffic/memory-filled]
 evidence:
   - { source: "{node:node}", text: "{requests:plural(request)} for keys with a tag in slot {slot}, {percent} % of all" }
 falsepositives:

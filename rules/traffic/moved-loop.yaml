@@ -5,23 +5,26 @@ key: [slot]
 subjects: { slots: slots, node: node, other: node }
 sql: |
   SELECT a.slot AS slot, CAST(a.slot AS TEXT) AS slots, a.node AS node, b.node AS other, a.client AS client, a.count + b.count AS count,
-    MIN(a.first_frame, b.first_frame) AS first_frame
+    MIN(a.first_frame, b.first_frame) AS first_frame,
+    CASE a.kind WHEN 'ask' THEN 'the first is migrating it, but the second is not importing it' ELSE 'each considers the other its owner' END AS why
   FROM redirect AS a
   JOIN redirect AS b ON b.client = a.client AND b.slot = a.slot AND b.kind = 'moved' AND b.node = a.target AND b.target = a.node
-  WHERE a.kind = 'moved' AND a.node < b.node AND a.count >= 2 AND b.count >= 2
+  WHERE a.count >= 2 AND b.count >= 2
+    -- Without ASKING it is the client's fault.
+    AND (a.kind = 'moved' AND a.node < b.node OR a.kind = 'ask' AND b.count * 2 > a.count AND EXISTS (
+      SELECT 1 FROM traffic_command AS c WHERE c.client = a.client AND c.node = a.target AND c.command = 'ASKING'
+    ))
     -- Both at the same time: a slot that moved there and back gives one after the other.
     AND a.first_frame < b.last_frame AND b.first_frame < a.last_frame
-message: "{node:node} and {other:node} send {client} to each other for slot {slot}: {count:plural(MOVED)}, first in frame {first_frame}"
+message: "{node:node} and {other:node} send {client} to each other for slot {slot}: {why}; {count:plural(redirect)}, first in frame {first_frame}"
 impact: "no client can use the keys of this slot; clients follow redirects until they give up"
 explain: |
   Each of the two considers the other the owner of the slot. It happens when CLUSTER SETSLOT NODE was sent to one of them only, or
   when slots were edited by hand. It does not resolve itself: the bus carries only what a node claims for itself, and here
   nobody claims the slot.
-explains:
-  - traffic/moved-no-refresh
-  - traffic/wrong-node
+explains: [traffic/moved-no-refresh, traffic/wrong-node, traffic/ask-stuck, traffic/map-asked-always]
 evidence:
-  - { source: "{client}", text: "MOVED from {node} to {other} and back for slot {slot}: first in frame {first_frame}" }
+  - { source: "{client}", text: "redirected from {node} to {other} and back for slot {slot}: first in frame {first_frame}" }
 falsepositives:
   - "A slot that was moved there and back: the redirections come one at a time."
   - "One round while the owner changes."
@@ -51,3 +54,10 @@ tests:
         - { client: 10.0.0.7, node: "10.0.0.2:7001", kind: moved, slot: 7, target: "10.0.0.1:7001", count: 4, first_frame: 7, last_frame: 52 }
         - { client: 10.0.0.6, node: "10.0.0.2:7001", kind: moved, slot: 5, target: "10.0.0.1:7001", count: 4, first_frame: 7, last_frame: 52 }
     expect: []
+  - name: the target of ASK does not import the slot
+    given:
+      redirect:
+        - { client: c, node: "h:2", kind: ask, slot: 7, target: "h:1", count: 9, first_frame: 1, last_frame: 90 }
+        - { client: c, node: "h:1", kind: moved, slot: 7, target: "h:2", count: 9, first_frame: 2, last_frame: 91 }
+      traffic_command: [{ client: c, node: "h:1", command: ASKING }]
+    expect: [{ node: "h:2", other: "h:1" }]

@@ -7,9 +7,14 @@ parameters:
   seconds: { default: 3, unit: "s", meaning: "time after FAIL within which a replica must have asked for votes" }
 sql: |
   SELECT f.subject AS subject, MIN(f.frame) AS frame, MIN(f.at) AS at, b.slot_count AS slot_count, b.slots AS slots,
-    (SELECT COUNT(*) FROM bus_node AS r WHERE r.master_id = b.id AND r.role = 'replica' AND r.last_s > f.seconds) AS replicas
+    COUNT(DISTINCT r.id) AS replicas, MIN(r.node) AS replica,
+    CASE WHEN COUNT(r.id) = 0 THEN 'it has no live replica'
+      WHEN MIN(r.no_failover) = 1 THEN 'its replicas have cluster-replica-no-failover yes'
+      WHEN MAX(r.replication_offset) <= 1 THEN 'its replicas have never synced'
+      ELSE 'its replicas probably consider their data too old (cluster-replica-validity-factor)' END AS why
   FROM traffic_event AS f
   JOIN bus_node AS b ON b.node = f.subject AND b.role = 'master' AND b.slot_count > 0
+  LEFT JOIN bus_node AS r ON r.master_id = b.id AND r.role = 'replica' AND r.last_s > f.seconds
   WHERE f.kind = 'fail'
     AND NOT EXISTS (
       SELECT 1 FROM traffic_event AS e
@@ -19,7 +24,7 @@ sql: |
     -- The rest of the cluster must have been heard long enough for its silence to mean something.
     AND (SELECT MAX(n.last_s) FROM bus_node AS n) - f.seconds >= :seconds
   GROUP BY f.subject
-message: "{subject:node} failed in frame {frame} and no replica asked to take over its {slot_count:plural(slot)}"
+message: "{subject:node} failed in frame {frame} and no replica asked to take over its {slot_count:plural(slot)}: {why}"
 impact: "these slots are down until the master comes back; with full coverage required the whole cluster is"
 explain: |
   A replica of a failed master asks for votes within a second. Here none did: the master has no replica, its replicas are down or hold
@@ -30,6 +35,7 @@ explains:
   - traffic/slots-uncovered
 evidence:
   - { source: "{subject:node}, {at}", text: "FAIL: frame {frame}; {replicas:plural(replica)} of it heard after that" }
+  - { source: "{replica:node}", text: "a live replica; it asked for no votes" }
 falsepositives:
   - "A capture that ends a moment after the failure."
   - "A capture at a point that does not see the replicas: they show as not heard."
@@ -69,3 +75,10 @@ tests:
         - { kind: election, node: "10.0.0.5:7001", frame: 70, seconds: 3.5 }
       bus_node: [{ node: "10.0.0.2:7001", id: bb, role: master, slot_count: 5461, slots: "0-5460", last_s: 1.0 }, { node: "10.0.0.1:7001", id: aa, role: master, slot_count: 5461, slots: "5461-9000", last_s: 9.0 }]
     expect: []
+  - name: its replica is not allowed to fail over
+    given:
+      traffic_event: [{ kind: fail, subject: "h:1", frame: 5, seconds: 1, at: "2026-12-24T10:00:00Z" }]
+      bus_node:
+        - { node: "h:1", id: a, role: master, slots: "0-9", slot_count: 10, last_s: 0 }
+        - { node: "h:2", id: b, role: replica, master_id: a, no_failover: 1, last_s: 9 }
+    expect: [{ replica: "h:2", why: its replicas have cluster-replica-no-failover yes }]

@@ -23,7 +23,7 @@ references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:
   - advice: |
-      Give it more memory, let it evict, or move slots to other nodes:
+      Give it more memory, move slots to other nodes, or, if it is only a cache, let it evict (this deletes keys):
         redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
         redis-cli -u redis://{node} CONFIG SET maxmemory-policy allkeys-lru
 tests:

@@ -11,7 +11,7 @@ sql: |
     -- A single node that suspects is more likely to be the one with the trouble.
     AND (SELECT COUNT(DISTINCT o.reporter) FROM bus_gossip AS o WHERE o.subject = g.subject AND o.state = 'fail?') >= 2
   GROUP BY g.subject
-message: "{reporters:plural(node)} suspect {subject:node} (PFAIL): first {reporter:node} in frame {first_frame}"
+message: "{reporters:plural(node suspects|nodes suspect)} {subject:node} (PFAIL): first {reporter:node} in frame {first_frame}"
 impact: "if the majority of the masters suspects it at the same time, it is declared failed and its replica takes over"
 explain: |
   A node that gets no pong from another for the node timeout marks it PFAIL and says so in its gossip. That is only a local

@@ -11,7 +11,7 @@ sql: |
   WHERE s.twin IS NOT NULL
   GROUP BY s.run_id
   HAVING COUNT(DISTINCT s.sentinel) >= 2
-message: "{count:plural(Sentinel)} run with the same id ({sentinels}): they count as one, so they never agree on a failover of {master:node}"
+message: "{count:plural(Sentinel runs|Sentinels run)} with the same id ({sentinels}): they count as one, so they never agree on a failover of {master:node}"
 impact: "if the master fails, no replica takes over"
 explain: |
   A Sentinel writes its id (sentinel myid) into its config file at the first start. Copying that file, or an image or machine in which a Sentinel has

@@ -54,7 +54,6 @@ explains:
   - traffic/cluster-state-down
   - traffic/clusterdown
   - traffic/slots-uncovered
-  - traffic/no-candidate
   - traffic/noreplicas
   - traffic/loading
   - traffic/masterdown

@@ -19,6 +19,8 @@ sql: |
   WHERE s.ms >= :milliseconds AND o.ms >= :milliseconds
     -- A replica waits for its master's child process, and nobody waits for the greetings of Sentinels.
     AND s.command NOT IN ('PSYNC', 'SYNC', 'PUBLISH') AND o.command NOT IN ('PSYNC', 'SYNC')
+    -- A request that was never acknowledged did not reach the server.
+    AND s.stream NOT IN (SELECT f.stream FROM flow AS f WHERE f.client_unheard_s >= 1 AND f.server_zero_windows = 0)
   GROUP BY s.node, CAST(CASE s.unanswered WHEN 1 THEN s.began_s ELSE s.ended_s END AS INTEGER)
   HAVING COUNT(DISTINCT s.stream) >= 3 OR COUNT(DISTINCT s.stream) = 2 AND MIN(s.ms) >= 1000
 message: "{node:node} stalled for {ms} ms at {at:time}: {connections:plural(connection)} waited, {outcome}"

@@ -8,7 +8,7 @@ sql: |
   FROM bus_coverage AS c
   -- Only if every master that anybody names was heard.
   WHERE c.missing_count > 0 AND c.unheard = 0 AND c.masters > 0
-message: "{slot_count:plural(slot)} belong to no live master: {slots:slots} ({masters:plural(master)} heard, frame {frame})"
+message: "{slot_count:plural(slot belongs|slots belong)} to no live master: {slots:slots} ({masters:plural(master)} heard, frame {frame})"
 impact: "their keys can't be used; with full coverage required the whole cluster refuses requests"
 explain: |
   The slots that all masters claim in their messages, put together, leave some out: they were deleted or never assigned, or their

@@ -608,7 +608,7 @@ moved-empty-host:
       >
 moved-loop:
   title: 两个节点为同一个槽把客户端互相推给对方
-  message: "{node:node} 和 {other:node} 为槽 {slot} 把 {client} 互相推给对方：{count:number} 次 MOVED，首次在第 {first_frame} 帧"
+  message: "{node:node} 和 {other:node} 就槽 {slot} 把 {client} 互相重定向：{why}；共 {count:number} 次，首次在第 {first_frame} 帧"
   impact: 没有客户端能使用这个槽中的键；客户端来回跳转，直到放弃
   explain: "两个节点都认为对方是槽的属主。只对其中一个执行了 CLUSTER SETSLOT NODE，或者手动修改过槽，就会出现这种情况。它不会自行恢复：节点在总线上只宣布自己拥有的槽，而这里谁也没有声称拥有这个槽。"
   fix:
@@ -617,6 +617,9 @@ moved-loop:
         redis-cli -u redis://{node} CLUSTER COUNTKEYSINSLOT {slot}
         redis-cli -u redis://{other} CLUSTER COUNTKEYSINSLOT {slot}
         CLUSTER SETSLOT {slot} NODE OWNER    在两者上执行
+  words:
+    "the first is migrating it, but the second is not importing it": "前者正在迁出该槽，后者却没有导入"
+    "each considers the other its owner": "双方都认为对方是该槽的所有者"
 moved-no-refresh:
   title: 客户端一再被重定向，却从不查询槽映射
   message: "{client} 收到 {count:number} 次 MOVED，却从未查询槽映射，首次在第 {first_frame} 帧"
@@ -645,13 +648,18 @@ network-slow:
       让客户端与节点靠近（地域、可用区），使用管道（pipeline）发送请求，或者查明链路为何这么慢（traceroute、VPN、负载）。
 no-candidate:
   title: 主节点失效，却没有从节点请求接管
-  message: "{subject:node} 在第 {frame} 帧失效，没有从节点请求接管它的 {slot_count:number} 个槽"
+  message: "{subject:node} 在第 {frame} 帧被判定故障，没有从节点请求接管它的 {slot_count:number} 个槽：{why}"
   impact: 在主节点恢复之前，这些槽一直下线；如果要求所有的槽都可用，则整个集群下线
   explain: "主节点失效后，它的从节点会在一秒之内请求投票。这里没有任何从节点这样做：主节点没有从节点，从节点已宕机或数据太旧（cluster-replica-validity-factor），从未完成第一次全量同步，或者设置了 cluster-replica-no-failover。"
   fix:
     - |
       重新启动 {subject}。如果它的数据已经没有了，可以让剩下的某个从节点接管（写入可能丢失）：
         CLUSTER FAILOVER TAKEOVER    在该从节点上执行
+  words:
+    "it has no live replica": "它没有存活的从节点"
+    "its replicas have cluster-replica-no-failover yes": "它的从节点设置了 cluster-replica-no-failover yes"
+    "its replicas have never synced": "它的从节点从未完成同步"
+    "its replicas probably consider their data too old (cluster-replica-validity-factor)": "它的从节点很可能认为自己的数据过旧（cluster-replica-validity-factor）"
 noauth:
   title: 客户端没有发送密码
   message: "{client} 不带密码向 {node:node} 发送命令{difference}：{connections:number} 个连接，首次在第 {first_frame} 帧"

@@ -10,7 +10,7 @@ sql: |
   LEFT JOIN node AS n ON n.node = s.node
   WHERE s.file IS NULL
   GROUP BY u.name
-message: "{target} does not know settings that {nodes:plural(node)} have now: {names}"
+message: "{target} does not know settings that {nodes:plural(node has|nodes have)} now: {names}"
 impact: "if they are in a config file, the new server refuses to start with it"
 explain: |
   A running server reports its settings, not whether they come from its config file or are its defaults. The files of these nodes could not be

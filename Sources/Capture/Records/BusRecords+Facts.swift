@@ -134,7 +134,8 @@ extension BusRecords {
             host: node.address.text,
             cluster: cluster,
             epochSeconds: origin.seconds(node.epochTime),
-            lastSeconds: origin.seconds(node.seen.lastTime)
+            lastSeconds: origin.seconds(node.seen.lastTime),
+            noFailover: node.hasHeader ? node.flags.contains(.nofailover) : nil
         )
     }
 

@@ -88,6 +88,15 @@ struct OutageRecords {
         outages[number].lastFrame = frame
     }
 
+    /// A connection worked from `start` to `end`, so the server was up, whoever else was refused meanwhile.
+    mutating func acquit(_ server: NodeKey, from start: UInt64, to end: UInt64) {
+        guard ports[server]?.outage != nil else { return }
+        for number in outages.indices where outages[number].server == server {
+            let refusal = outages[number].first.time
+            if start < refusal, end > refusal + Self.together { outages[number].isPartial = true }
+        }
+    }
+
     /// Those of a node's two ports are one.
     private func merged(_ members: [String: String]) -> [(node: String, outage: Outage)] {
         var all: [(node: String, outage: Outage)] = []

@@ -186,8 +186,12 @@ extension UnsafeMutablePointer<Flow> {
     private func noteEnd(_ outages: inout OutageRecords) {
         // Of a connection that is older than the capture the ports tell it.
         let client = pointee.clientDirection < 2 ? pointee.clientDirection : isHigherPort(0) ? 0 : 1
+        let server = pointee.address(Int(client ^ 1))
+        // The kernel goes on sending what a dead process left in a full buffer.
+        if pointee.client.replies > 0, directions[Int(client)].zeroWindows == 0 {
+            outages.acquit(server, from: pointee.firstTime, to: directions[Int(client ^ 1)].lastTime)
+        }
         guard pointee.closer == client ^ 1 else { return }
-        let server = pointee.address(Int(pointee.closer))
         if pointee.handshake == .refused {
             outages.refuse(server, pointee.start, at: pointee.closeTime)
         } else if !pointee.client.marks.contains(.quit) {

@@ -87,7 +87,8 @@ struct FollowUp {
 
     /// The counters of each node once more: what rises within milliseconds is what goes on now.
     private func rates(_ sample: LiveSample) async -> [RateFact] {
-        await withTaskGroup(of: [RateFact].self) { group in
+        let own = sample.countingCommands
+        return await withTaskGroup(of: [RateFact].self) { group in
             for node in sample.nodes where node.state == .answered {
                 guard let info = node.info, let start = node.answeredAt else { continue }
                 group.addTask {
@@ -97,7 +98,8 @@ struct FollowUp {
                     }
                     guard let replies = answers ?? nil else { return [] }
                     let later = InfoText(replies.compactMap(\.string).joined(separator: "\n"))
-                    return RateFact.between(info, later, node: node.name, window: ContinuousClock.now - start)
+                    let window = ContinuousClock.now - start
+                    return RateFact.between(info, later, node: node.name, window: window, own: own[node.name] ?? 0)
                 }
             }
             return await group.reduce(into: []) { $0 += $1 }.sorted { ($0.node, $0.name) < ($1.node, $1.name) }

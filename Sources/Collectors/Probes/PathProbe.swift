@@ -1,5 +1,6 @@
 import ClusterModel
 import Facts
+import RESP
 import ServerConnection
 
 /// Whether packets get lost on the way to a node that was slow to answer, or did not answer at all.
@@ -17,11 +18,41 @@ struct PathProbe {
         let times = nodes.compactMap(\.connectMilliseconds).sorted()
         let usual = times.isEmpty ? 0 : times[times.count / 2]
         let doubtful = nodes.filter { Self.isDoubtful($0, usual) }
-        return await withTaskGroup(of: ProbeFact.self) { group in
+        return await withTaskGroup(of: ProbeFact?.self) { group in
             // A few are enough to see it; a large cluster that is down as a whole has other trouble.
             for node in doubtful.prefix(8) { group.addTask { await ask(node) } }
-            return await group.reduce(into: []) { $0.append($1) }.sorted { $0.node < $1.node }
+            for node in Self.cutOff(nodes).prefix(8) { group.addTask { await sendLargePacket(to: node) } }
+            return await group.reduce(into: []) { if let fact = $1 { $0.append(fact) } }
+                .sorted { ($0.node, $0.result) < ($1.node, $1.result) }
         }
+    }
+
+    /// Nodes that accept connections, and yet do not answer this scan, other nodes, or their master.
+    private static func cutOff(_ nodes: [NodeSample]) -> [NodeSample] {
+        let views = nodes.lazy.compactMap(\.nodes).prefix(3)
+        let suspected = Set(views.flatMap(\.nodes).filter { !$0.flags.isDisjoint(with: [.fail, .pfail]) }.map(\.id))
+        return nodes.filter { node in
+            node.state == .unresponsive || node.info?["master_link_status"] == "down"
+                || node.state == .answered && node.id.map(suspected.contains) == true
+        }
+    }
+
+    /// A fact only if small packets get an answer and large ones do not, twice in a row: the path MTU is too small.
+    private func sendLargePacket(to node: NodeSample) async -> ProbeFact? {
+        for size in [1, 9000, 1, 9000, 1] {
+            guard await echoes(size, node.endpoint) == (size == 1) else { return nil }
+        }
+        return ProbeFact(kind: "path", node: node.name, target: node.name, ok: false, result: "large_lost")
+    }
+
+    private func echoes(_ size: Int, _ endpoint: Endpoint) async -> Bool {
+        let deadline = ContinuousClock.now + Self.patience
+        guard let connection = try? await access.connect(to: endpoint, deadline: deadline) else { return false }
+        let login = access.password(for: endpoint).map { [NodeInterview.auth(access.username, $0)] } ?? []
+        let ping = RESPCommand("PING", .text(String(repeating: "x", count: size)))
+        let replies = try? await connection.send(login + [ping], deadline: deadline)
+        await connection.close()
+        return replies != nil
     }
 
     private func ask(_ node: NodeSample) async -> ProbeFact {

@@ -14,7 +14,15 @@ extension RateFact {
     private static let shortest: Duration = .milliseconds(5)
 
     /// The rises from one INFO of a process to a later one; none if it was restarted in between.
-    static func between(_ earlier: InfoText, _ later: InfoText, node: String, window: Duration) -> [RateFact] {
+    ///
+    /// - Parameter own: commands that the scan itself sent in between.
+    static func between(
+        _ earlier: InfoText,
+        _ later: InfoText,
+        node: String,
+        window: Duration,
+        own: Int = 0
+    ) -> [RateFact] {
         // The later one may be an extract without section server.
         if let run = later["run_id"], run != earlier["run_id"] { return [] }
         guard window >= shortest else { return [] }
@@ -25,11 +33,12 @@ extension RateFact {
             let old = earlier[entry.field].flatMap(number)
             // A kind of error that was not there has just come up for the first time.
             guard let before = old ?? (isError ? 0 : nil), now >= before else { return nil }
+            let rise = max(0, now - before - (entry.field == "total_commands_processed" ? Double(own) : 0))
             return RateFact(
                 node: node,
                 name: entry.field,
-                difference: now - before,
-                perSecond: (now - before) * 1000 / milliseconds,
+                difference: rise,
+                perSecond: rise * 1000 / milliseconds,
                 windowMilliseconds: Int(milliseconds.rounded())
             )
         }

@@ -31,7 +31,9 @@ package enum PlacementDerivation: Derivation {
             let node: String = row["node"]
             guard let reached = row["host"] as String? ?? Endpoint(node)?.host else { return nil }
             // Where clients are sent, if it is this node that answers there; we may have come by another way, say by loopback on its own machine.
-            let announced = announcements[row["id"]].flatMap { Endpoint($0)?.host } ?? reached
+            // A host name may resolve to loopback, too.
+            let told = announcements[row["id"]].flatMap { Endpoint($0) }
+            let announced = told.flatMap { $0.hostIsAddress ? $0.host : nil } ?? reached
             let host = isLoopback(reached) ? announced : reached
             let machine = machines[node]
             let zone: String? = row["zone"]

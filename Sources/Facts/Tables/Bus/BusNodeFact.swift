@@ -54,4 +54,6 @@ package struct BusNodeFact: Fact {
     package var epochSeconds: Double  // epoch_s
     /// Seconds from the start of the capture to its last message.
     package var lastSeconds: Double  // last_s
+    /// 1 if it has cluster-replica-no-failover yes.
+    package var noFailover: Bool?
 }
