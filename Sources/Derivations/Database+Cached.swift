@@ -1,12 +1,12 @@
 import GRDB
 
-/// Short ways to ask; what is asked again is prepared once.
+/// Query helpers that cache prepared statements.
 extension Database {
     func rows(_ sql: String, _ arguments: StatementArguments = StatementArguments()) throws -> [Row] {
         try Row.fetchAll(cachedStatement(sql: sql), arguments: arguments)
     }
 
-    /// Rows one after the other; the same question must not be asked meanwhile.
+    /// Iterates over rows; don't run the same query until done.
     func cursor(_ sql: String, _ arguments: StatementArguments = StatementArguments()) throws -> RowCursor {
         try Row.fetchCursor(cachedStatement(sql: sql), arguments: arguments)
     }

@@ -13,14 +13,14 @@ package protocol ReplicationDerivation: Sendable {
     static func derive(from db: Database, _ reports: ReplicationReports) throws -> [Derived]
 }
 
-/// All derivations, in the order in which they build on one another.
+/// All derivations, in dependency order.
 package enum Derivations {
     /// Tables that show fields of INFO under names and types of their own.
     private static let views: [any InfoView.Type] = [
         ProcessView.self, MemoryView.self, PersistenceView.self, ActivityView.self, ClientLoadView.self,
         ReplicationView.self,
     ]
-    /// What INFO tells in lists, and who is in the cluster, as all see it.
+    /// INFO's list fields, and cluster membership as all nodes see it.
     private static let first: [any Derivation.Type] = [
         KeyspaceDerivation.self, CommandStatDerivation.self, ErrorStatDerivation.self, KeySizeDerivation.self,
         MemberDerivation.self, ShardDerivation.self,

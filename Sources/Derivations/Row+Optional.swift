@@ -1,7 +1,7 @@
 import GRDB
 
 extension Row {
-    /// The text of a column that may be NULL: comparing `row[name]` itself with a text would end the process then.
+    /// The text of a column that may be NULL: comparing `row[name]` itself with a text would crash on NULL.
     func text(_ name: String) -> String? { self[name] }
 
     /// The number in a column that may be NULL.

@@ -5,14 +5,14 @@ import Rules
 
 /// The advice of a rule for one finding.
 ///
-/// What speaks of something unknown, and what is for clusters where there is none, is left out: commands line by line, words
-/// sentence by sentence. With the last command of a block goes the sentence that leads to it.
+/// Omits commands (by line) and prose (by sentence) that refer to unknown values, or to clusters when there is none. If
+/// a block loses all its commands, its introductory sentence is dropped too.
 struct AdviceText {
     private let finding: Finding
     private let row: ResultRow
     private let topology: Topology
     private var lines: [String] = []
-    /// Lines of words since the last command, not filled yet.
+    /// Prose lines since the last command, placeholders unfilled.
     private var words: [String] = []
     private var hasCommand = false
     private var hasLostCommand = false
@@ -43,14 +43,14 @@ struct AdviceText {
         (hasCommand, hasLostCommand) = (false, false)
     }
 
-    /// - Parameter leadOn: what the last sentence announces follows.
+    /// - Parameter leadOn: whether the commands that the last sentence introduces follow.
     private mutating func endWords(leadOn: Bool) {
         let all = Self.sentences(words.joined(separator: " "))
         let left = all.enumerated().filter { index, sentence in
             guard index == all.count - 1, [":", "："].contains(sentence.last) else { return fits(sentence) }
             return leadOn
         }
-        // Lines stay as they are written where nothing is taken from them.
+        // Keep the original lines if nothing was removed.
         if left.count == all.count {
             lines += words.map(filled)
         } else if !left.isEmpty {
@@ -84,7 +84,7 @@ struct AdviceText {
 }
 
 extension Topology {
-    /// Whether words don't speak of clusters where there is none.
+    /// False if the text mentions clusters and there is none.
     func fits(_ text: String) -> Bool {
         self == .cluster
             || !["CLUSTER ", "--cluster", "cluster-", "In a cluster", "cluster_state", "cluster bus", "集群"]

@@ -1,15 +1,15 @@
 import Facts
 import RuleFormat
 
-/// Puts causes above their consequences, where the proper subjects of the two meet.
+/// Links causes to their consequences where their subjects overlap.
 ///
-/// A finding whose rule says on which rung of a contact it stands follows from one further down by construction; for all
-/// others the rule of the cause lists what it `explains`.
+/// A finding that names a contact step (rung) automatically follows from a failure at a lower step; for all others the
+/// rule of the cause lists what it `explains`.
 enum Causes {
     static func link(_ findings: inout [Finding], _ members: ShardMembers) {
         let order = findings.indices.sorted { rank(findings[$0]) > rank(findings[$1]) }
         let names = RuleNames(findings.map(\.rule))
-        // Most rules explain few others, so only those are looked at that could.
+        // Most rules explain few others, so check only the possible causes.
         var explainers: [String: [Int]] = [:]
         for index in order {
             for id in Set(findings[index].rule.explains.map(names.current)) {
@@ -52,7 +52,7 @@ enum Causes {
         return cause.subjects.meet(consequence.subjects, members.shard)
     }
 
-    /// Whether the candidate is itself a consequence of the finding: then linking would close a circle.
+    /// Whether the candidate is itself a consequence of the finding: then linking would create a cycle.
     private static func isBelow(
         _ candidate: Int,
         _ finding: Int,
@@ -71,10 +71,10 @@ enum Causes {
 }
 
 extension Finding {
-    /// Whether this, a broken rung, is what the other stands on.
+    /// Whether the other finding depends on this broken rung.
     ///
-    /// What is wrong with a node's address or its server is wrong for everybody; from the login on each purpose has rungs
-    /// of its own. A link carries only itself.
+    /// An address or server failure affects everyone; from login onward, each purpose has its own rungs. A link affects
+    /// only itself.
     fileprivate func carries(_ other: Finding) -> Bool {
         guard let rung, let higher = other.rung, rung < higher else { return false }
         let isCommon = (purpose ?? .client) == .client && rung <= .server

@@ -12,7 +12,7 @@ package struct ClusterSummary: Sendable, Hashable {
     package var replicas = 0
     package var slotsServed = 0
     package var version: String?
-    /// Who runs it, where that is a cloud service.
+    /// The cloud service that manages it, if any.
     package var service: String?
     package var topology = Topology.cluster
     package var sentinels = 0
@@ -49,7 +49,7 @@ package struct ClusterSummary: Sendable, Hashable {
                     """
             )
             guard let row else { throw DatabaseError(message: "no summary") }
-            // Of files alone nothing can be said about a state.
+            // Files alone don't reveal the cluster state.
             return row["at_rest"] ? ClusterSummary() : ClusterSummary(row, version: try Self.versions(db))
         }
     }

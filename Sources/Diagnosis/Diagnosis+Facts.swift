@@ -3,7 +3,7 @@ import RuleFormat
 import Rules
 
 extension Diagnosis {
-    /// Puts the results beside the facts, so that a snapshot holds both.
+    /// Stores the results with the facts, so that a snapshot holds both.
     package func write(to store: FactStore) throws {
         try store.add(
             findings.map {

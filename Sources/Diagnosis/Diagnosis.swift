@@ -2,19 +2,19 @@ package import Facts
 package import RuleFormat
 package import Rules
 
-/// What the examination comes to: findings with their causes, the verdict, and what could not be judged.
+/// The result of an examination: findings with their causes, the verdict, and what could not be evaluated.
 package struct Diagnosis: Sendable {
     package let findings: [Finding]
     package let problems: [Problem]
     package let outcomes: [RuleOutcome]
     package let verdict: Verdict
-    /// Whether everything could be looked at.
+    /// Whether everything could be examined.
     package let isComplete: Bool
     package let cluster: ClusterSummary
     package let collection: [CollectionFact]
     /// User data that was seen and not stored.
     package let leftOut: [LeftOutFact]
-    /// Mutes that did not hold, and pods behind addresses, in words.
+    /// Notes on mutes that did not apply, and on the pods behind addresses.
     package let notes: [String]
 
     package init(outcomes: [RuleOutcome], store: FactStore, policy: ReportPolicy = ReportPolicy()) throws {
@@ -30,7 +30,7 @@ package struct Diagnosis: Sendable {
                     let own = try outcome.rows.map { try Finding(outcome.rule, $0, quoter, topology) }
                     findings += own.sorted { $0.nodes.first ?? "" < $1.nodes.first ?? "" }
                 } catch {
-                    // Words that can't be filled are a fault of that rule alone.
+                    // A template that can't be filled breaks only its own rule.
                     outcomes[index].status = .broken("\(outcome.rule.id): \(error)")
                 }
             }
@@ -48,7 +48,7 @@ package struct Diagnosis: Sendable {
         Causes.link(&findings, members)
         self.outcomes = outcomes
         problems = Problem.group(findings.filter { !$0.isMuted })
-        // All reports have one order: each cause with what follows from it, then what is muted.
+        // All reports use one order: each cause with its consequences, then muted findings.
         self.findings = problems.flatMap { $0.findings + $0.consequences } + findings.filter(\.isMuted)
         notes = try mutes + store.pods(of: Set(findings.flatMap(\.nodes)))
         collection = try store.collection()
@@ -59,7 +59,7 @@ package struct Diagnosis: Sendable {
         verdict = Verdict(worst: problems.map(\.worst).max(), complete: isComplete)
     }
 
-    /// Findings that count.
+    /// Unmuted findings.
     package var open: [Finding] { findings.filter { !$0.isMuted } }
 
     package var mutedCount: Int { findings.count(where: \.isMuted) }

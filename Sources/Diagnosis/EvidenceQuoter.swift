@@ -5,12 +5,12 @@ import Rules
 
 /// Fetches the lines that prove a finding from the facts, word for word.
 ///
-/// What one finding quotes of its node others mostly quote of theirs: a field is read of all nodes at once.
+/// Findings tend to quote the same fields, so each field is read for all nodes at once.
 final class EvidenceQuoter {
     private let db: Database
     private var fields: [String: [String: [Evidence]]] = [:]
     private var secrets: [String: [String: (isSet: Bool, place: String?)]] = [:]
-    /// Whether only files were examined: then what a node would say stands there.
+    /// Whether only files were examined: if so, quote them instead of the node.
     private lazy var isOfFiles =
         (try? Bool.fetchOne(db, sql: "SELECT EXISTS (SELECT 1 FROM run WHERE kind = 'files')")) ?? false
 
@@ -27,7 +27,7 @@ final class EvidenceQuoter {
         }
     }
 
-    /// Words about something unknown prove nothing and are left out.
+    /// Text that refers to an unknown value proves nothing and is omitted.
     private func words(_ source: Template, _ text: Template, _ row: ResultRow) throws -> [Evidence] {
         let isKnown = (source.columns + text.columns).allSatisfy { row[$0]?.isNull == false }
         guard isKnown else { return [] }

@@ -3,7 +3,7 @@ import Foundation
 package import RuleFormat
 package import Rules
 
-/// One thing that is wrong, on one subject, with its proof.
+/// One thing that is wrong, on one subject, with its evidence.
 package struct Finding: Sendable {
     /// Stable between runs: the same fault on the same subject has the same id.
     package let id: String
@@ -11,13 +11,13 @@ package struct Finding: Sendable {
     package let severity: Severity
     package let message: String
     package let impact: String
-    /// Addresses it is about, the first one first.
+    /// The affected addresses, the main one first.
     package let nodes: [String]
     package let row: ResultRow
     package let evidence: [Evidence]
-    /// What causes and consequences meet on.
+    /// Used to match causes with consequences.
     package let subjects: Subjects
-    /// Why it does not count: an operator's reason, or the baseline that has it.
+    /// Why it is muted: an operator's reason, or the baseline that has it.
     package var muted: String?
     /// Id of the finding that explains this one.
     package var causedBy: String?
@@ -26,10 +26,10 @@ package struct Finding: Sendable {
 
     package var isMuted: Bool { muted != nil }
 
-    /// Where it stands on the ladder of contacts, if its rule says so with a column `rung`.
+    /// The contact step that failed, if its rule returns a `rung` column.
     package var rung: ContactRung? { row["rung"]?.text.flatMap(ContactRung.init) }
     package var purpose: ContactPurpose? { row["purpose"]?.text.flatMap(ContactPurpose.init) }
-    /// For how many seconds it has been so, if its rule says so; else it counts as new.
+    /// Seconds that it has lasted, if its rule reports that; otherwise it counts as new.
     package var sinceSeconds: Int64 { row["since_seconds"]?.integer ?? 0 }
     /// The frame of a capture in which it began.
     var frame: Int64? { row["first_frame"]?.integer ?? row["frame"]?.integer }
@@ -38,7 +38,7 @@ package struct Finding: Sendable {
         rule.key.map { ($0, row[$0] ?? .null) }
     }
 
-    /// Under its present id, or as a rule would have called it that this one has replaced.
+    /// Matches its current id, or its id under a rule that this one replaced.
     func isKnown(in baseline: Set<String>) -> Bool {
         baseline.contains(id) || rule.replaces.contains { baseline.contains(Fingerprint.of(rule, row, as: $0)) }
     }
@@ -47,7 +47,7 @@ package struct Finding: Sendable {
         rule.id == mute.rule && mute.key.allSatisfy { row[$0.key]?.description == $0.value }
     }
 
-    /// What a person can do about it, in the words of the rule, as far as that fits what was found.
+    /// The rule's advice, limited to what applies to this finding.
     package func advice(in topology: Topology = .cluster) -> [String] {
         rule.fixes.compactMap { fix in
             guard case .advice(let text) = fix else { return nil }
@@ -59,7 +59,7 @@ package struct Finding: Sendable {
 
 /// A quotation that proves a finding.
 package struct Evidence: Sendable, Hashable {
-    /// Who says it, and in answer to what: `127.0.0.1:9004 INFO replication`.
+    /// The node and command quoted: `127.0.0.1:9004 INFO replication`.
     package let source: String
     package let text: String
 

@@ -6,7 +6,7 @@ package import Rules
 ///
 /// Not cryptographic and need not be: it only has to stay the same between runs and differ between subjects.
 package enum Fingerprint {
-    /// - Parameter name: another id than the rule's own.
+    /// - Parameter name: an id to use instead of the rule's own.
     package static func of(_ rule: Rule, _ row: ResultRow, as name: String? = nil) -> String {
         let parts = [name ?? rule.id] + rule.key.flatMap { [$0, (row[$0] ?? .null).description] }
         var hash: UInt64 = 0xCBF2_9CE4_8422_2325

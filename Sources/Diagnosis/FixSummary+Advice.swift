@@ -2,7 +2,7 @@ import Foundation
 import RuleFormat
 
 extension FixSummary {
-    /// What a person must do, in the words of the rule; for examinations after which nothing is automatic.
+    /// The rule's manual advice, for examinations that allow no automatic repair.
     package init(adviceFor finding: Finding) {
         let words = finding.advice()
         self.init(

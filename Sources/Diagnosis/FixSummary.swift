@@ -1,8 +1,8 @@
 package import RuleFormat
 
-/// What can be done about one finding, in the words of a report.
+/// What can be done about one finding, as shown in a report.
 ///
-/// Passwords stand as `<masterauth>`.
+/// Passwords appear as `<masterauth>`.
 package struct FixSummary: Sendable, Hashable {
     package struct Step: Sendable, Hashable {
         package let on: String

@@ -12,8 +12,8 @@ package struct Problem: Sendable {
     /// The worst of the findings and of what follows from them.
     package var worst: Severity { max(severity, consequences.map(\.severity).max() ?? severity) }
 
-    /// The worse comes first, with what follows from it; among equals what began earlier, then what explains more, then
-    /// what comes first in a capture.
+    /// Orders by severity, including consequences; then by earliest start, most consequences, and position in a
+    /// capture.
     private var rank: (Severity, Severity, Int64, Int, Int64) {
         let frame = findings.compactMap(\.frame).min() ?? 0
         return (worst, severity, findings.map(\.sinceSeconds).max() ?? 0, consequences.count, -frame)

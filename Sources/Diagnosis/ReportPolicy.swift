@@ -5,7 +5,7 @@ import Rules
 /// What an operator knows already: findings that count, but do not fail the scan.
 package struct ReportPolicy: Sendable {
     package var mutes: [RuleMute]
-    /// Findings of an earlier scan, and the file that they stand in.
+    /// Findings of an earlier scan, and the file that contains them.
     package var baseline: (file: String, findings: Set<String>)?
     /// `2026-12-31`, in UTC.
     package var today: String
@@ -16,9 +16,9 @@ package struct ReportPolicy: Sendable {
         self.today = today
     }
 
-    /// Marks what is known.
+    /// Marks known findings.
     ///
-    /// - Returns: why mutes did not hold, in words.
+    /// - Returns: notes on why mutes did not apply.
     func apply(to findings: inout [Finding]) -> [String] {
         var notes: [String] = []
         if let baseline {

@@ -4,7 +4,7 @@ import GRDB
 package import RuleFormat
 package import Rules
 
-/// What a finding is about, by kind: the things on which causes and consequences meet.
+/// What a finding is about, by kind: used to match causes with consequences.
 package struct Subjects: Sendable, Hashable {
     /// A link, or another ordered pair; the far end may be unknown.
     package struct Pair: Sendable, Hashable {
@@ -45,7 +45,7 @@ package struct Subjects: Sendable, Hashable {
 
     /// Whether this, as a cause, and the other, as a consequence, are about the same thing or about one inside the other.
     ///
-    /// Slots decide alone where both sides have them.
+    /// If both sides have slots, only slots are compared.
     package func meet(_ other: Subjects, _ shardOf: (String) -> String?) -> Bool {
         if let slots, let others = other.slots { return !slots.intersection(others).isEmpty }
         func isIn(_ shard: String, _ node: String) -> Bool { node == shard || shardOf(node) == shard }

@@ -2,12 +2,11 @@ import Facts
 import RuleFormat
 import Rules
 
-/// What is not as a healthy server has it, and no finding speaks of: the last thing in a report, so that nothing unusual
-/// goes unmentioned.
+/// Anomalies that no finding covers, listed last in a report so that nothing unusual goes unmentioned.
 enum Unexplained {
     static let rule = "operations/unexplained"
 
-    /// Leaves out what another finding quotes, and what is odd at a node that has worse trouble.
+    /// Leaves out what another finding quotes, and anomalies on nodes with worse problems.
     static func leaveOutKnown(_ findings: inout [Finding], _ outcomes: inout [RuleOutcome]) {
         guard findings.contains(where: { $0.rule.id == rule }) else { return }
         let others = findings.filter { $0.rule.id != rule }

@@ -3,7 +3,7 @@ import RuleFormat
 /// The examination in one word.
 package enum Verdict: String, Sendable {
     case healthy, notices, warnings, errors, critical
-    /// Nothing bad was found, but not everything could be looked at.
+    /// Nothing bad was found, but not everything could be examined.
     case incomplete
 
     init(worst: Severity?, complete: Bool) {

@@ -3,11 +3,11 @@ import Facts
 import RuleFormat
 import Rules
 
-/// The second look: a rule with `confirm` keeps only findings that stood there the first time too.
+/// The recheck: a rule with `confirm` keeps only findings that were also present the first time.
 enum Confirmation {
-    /// The findings for whose sake the facts must be collected again.
+    /// The findings that require collecting the facts again.
     ///
-    /// What follows from a finding that is certain already needs no second look, so the usual fault is told at once.
+    /// Consequences of a confirmed finding need no recheck, so typical faults are reported at once.
     static func doubtful(in diagnosis: Diagnosis) -> [Finding] {
         let findings = Dictionary(diagnosis.findings.map { ($0.id, $0) }) { first, _ in first }
         func isDoubtful(_ finding: Finding) -> Bool {
@@ -17,7 +17,7 @@ enum Confirmation {
         return diagnosis.findings.filter(isDoubtful)
     }
 
-    /// What is said where there was no time for the second look.
+    /// Records that there was no time for the recheck.
     static func cutShort(_ doubtful: [Rule]) -> CollectionFact {
         let ids = Set(doubtful.map(\.id)).sorted().joined(separator: ", ")
         return CollectionFact(
@@ -28,13 +28,13 @@ enum Confirmation {
         )
     }
 
-    /// What an earlier look found, too.
+    /// Keeps what an earlier scan also found.
     static func keep(_ outcomes: [RuleOutcome], seenIn earlier: [RuleOutcome]) -> [RuleOutcome] {
         let ids = Set(earlier.flatMap { outcome in outcome.rows.map { Fingerprint.of(outcome.rule, $0) } })
         return keep(outcomes) { ids.contains(Fingerprint.of($0, $1)) }
     }
 
-    /// Drops rows that did not last, of rules that want a second look; the others' are certain.
+    /// Drops transient rows of rules that require a recheck; other rules keep theirs.
     static func keep(_ outcomes: [RuleOutcome], where isLasting: (Rule, ResultRow) -> Bool) -> [RuleOutcome] {
         outcomes.map { outcome in
             guard outcome.rule.confirmMilliseconds != nil, case .fired(let rows) = outcome.status else {

@@ -5,43 +5,43 @@ import RuleFormat
 import Rules
 import Synchronization
 
-/// What a watch saw before: its next look is the second one that some rules want, so no look has to wait for it.
+/// A watch's earlier results: its next scan serves as the recheck that some rules require, so no scan has to wait.
 package final class EarlierLooks: Sendable {
     private struct State {
-        /// When each finding was first seen, of those that all looks since have found.
+        /// When each finding was first seen, if every scan since has found it.
         var since: [String: Date] = [:]
-        /// An earlier look, while something that may pass by itself is not decided.
+        /// An earlier sample, kept while a possibly transient finding is unconfirmed.
         var doubtful: (time: Date, sample: LiveSample)?
-        /// What would explain each finding of the last look, if it lasts.
+        /// The cause of each finding of the last scan, should it persist.
         var causes: [String: String] = [:]
     }
 
-    /// Rules judge rates over the milliseconds of one look, or over the time between two looks of a scan.
+    /// Rules compute rates over the milliseconds of one pass, or between the two passes of a scan.
     private static let rateSeconds: TimeInterval = 2
 
     private let state = Mutex(State())
 
     package init() {}
 
-    /// Whether another look soon decides something.
+    /// Whether a prompt recheck would settle a finding.
     package var isUndecided: Bool { state.withLock { $0.doubtful != nil } }
 
-    /// When a finding was first seen, if its rule wants a second look.
+    /// When a finding was first seen, if its rule requires a recheck.
     package func beginning(of finding: String) -> Date? { state.withLock { $0.since[finding] } }
 
     /// What would explain a finding, if it lasts.
     package func cause(of finding: String) -> String? { state.withLock { $0.causes[finding] } }
 
-    /// What rates are told by, if it is long enough ago.
+    /// The baseline sample for rates, if it is old enough.
     func sample(before time: Date) -> LiveSample? {
         state.withLock { state in
             state.doubtful.flatMap { time.timeIntervalSince($0.time) >= Self.rateSeconds ? $0.sample : nil }
         }
     }
 
-    /// Takes what a look found.
+    /// Records a scan's findings.
     ///
-    /// - Returns: ids of findings that have lasted for as long as their rules want.
+    /// - Returns: ids of findings that have lasted for as long as their rules require.
     func take(_ outcomes: [RuleOutcome], at time: Date) -> Set<String> {
         state.withLock { state in
             var since: [String: Date] = [:]
@@ -60,7 +60,7 @@ package final class EarlierLooks: Sendable {
         }
     }
 
-    /// - Parameter sample: what was looked at, if another look has to decide.
+    /// - Parameter sample: the collected data, if a recheck is needed.
     func end(_ sample: LiveSample?, _ diagnosis: Diagnosis, at time: Date) {
         state.withLock { state in
             state.causes = [:]

@@ -2,9 +2,9 @@ package import Collectors
 package import Diagnosis
 package import Facts
 
-/// What an examination comes to: the facts, the diagnosis, and the passwords seen on the way (in memory only).
+/// The result of an examination: the facts, the diagnosis, and the passwords seen during it (in memory only).
 package struct Examination: Sendable {
-    /// What was looked at, or of several the one that tells most.
+    /// The source examined; if several, the most informative.
     package enum Kind: String, Sendable {
         case live, files, capture
     }
@@ -12,16 +12,16 @@ package struct Examination: Sendable {
     package let kind: Kind
     package let store: FactStore
     package let diagnosis: Diagnosis
-    /// What nodes, machine and files said; empty where a capture was examined, or a snapshot only to report it.
+    /// Data from nodes, machine and files; empty for a capture, or a snapshot that is only reported.
     package let sample: LiveSample
     package let vault: SecretVault
     /// Start, RFC 3339 in UTC.
     package let started: String
     package let targets: [String]
     package let seconds: Double
-    /// What was judged again, rather than looked at now.
+    /// The snapshot that was re-evaluated instead of a live scan.
     package let snapshot: Snapshot?
-    /// Where in the sample each node that answered stands.
+    /// Index in the sample of each node that answered.
     package let places: [String: Int]
 
     package init(

@@ -5,13 +5,13 @@ package import Facts
 package import RuleFormat
 package import Rules
 
-/// Examines a cluster, whatever there is of it: running nodes, machines, config files, captures, or a snapshot.
+/// Examines a cluster from whatever is available: running nodes, machines, config files, captures, or a snapshot.
 package struct Examiner: Sendable {
     package let rules: [Rule]
     package let toolVersion: String
     /// Rules that could not be read: counted as broken.
     package var unreadable: [RuleOutcome] = []
-    /// What is known already.
+    /// Findings that are already known.
     package var policy = ReportPolicy()
 
     package init(rules: [Rule], toolVersion: String) {
@@ -19,9 +19,9 @@ package struct Examiner: Sendable {
         self.toolVersion = toolVersion
     }
 
-    /// Collects facts, derives further ones, evaluates the rules, and diagnoses what is the cause of what.
+    /// Collects facts, derives further ones, evaluates the rules, and links causes to consequences.
     ///
-    /// - Parameter note: called with a word on what takes time, for the progress line.
+    /// - Parameter note: called with a label for each slow step, for the progress line.
     package func examine(
         _ sources: Sources,
         note: @Sendable (String) -> Void = { _ in }
@@ -32,8 +32,8 @@ package struct Examiner: Sendable {
         if let scan = sources.snapshot { outcomes = Confirmation.keep(outcomes, where: scan.confirms) }
         var diagnosis = try diagnose(outcomes, look.store)
 
-        // Some trouble passes by itself, a failover for example. It is reported if a second look finds it again.
-        // What no node answered to proves nothing.
+        // Some problems, such as a failover, are transient: report them only if a recheck finds them again. A scan that
+        // no node answered proves nothing.
         if let earlier = sources.earlierLooks, look.sample.nodes.contains(where: { $0.state == .answered }) {
             let lasting = earlier.take(outcomes, at: sources.started)
             let isDecided = Confirmation.doubtful(in: diagnosis).allSatisfy { lasting.contains($0.id) }
@@ -65,17 +65,18 @@ package struct Examiner: Sendable {
         try Derivations.run(on: store)
     }
 
-    /// Runs the rules that have something to judge.
+    /// Runs the rules that have data to evaluate.
     private func evaluate(_ store: FactStore, _ sources: Sources) async throws -> [RuleOutcome] {
         let hasTraffic = try store.holdsTraffic()
         let hasCluster = try store.run()?.kind != Examination.Kind.capture.rawValue
         let wanted = rules.filter { rule in
-            // An operator's own rules are always asked; they say themselves what they lack.
+            // Custom rules always run; they report missing data themselves.
             if rule.isUserMade { return true }
             if rule.id.hasPrefix("traffic/") { return hasTraffic }
             return hasCluster && (!rule.id.hasPrefix("upgrade/") || sources.upgrade != nil)
         }
-        // Two halves side by side. SQLite counts memory for the whole process, so rules with a tight budget run alone.
+        // Run two halves in parallel. SQLite counts memory for the whole process, so rules with a tight budget run
+        // alone.
         let half = wanted.contains(where: \.isUserMade) ? 0 : wanted.count / 2
         let engine = RuleEngine(store: store)
         async let first = engine.evaluate(Array(wanted[..<half]))
@@ -87,7 +88,7 @@ package struct Examiner: Sendable {
         try Diagnosis(outcomes: outcomes + unreadable, store: store, policy: policy)
     }
 
-    /// The same examination about nobody in particular: its facts under pseudonyms, judged by the same rules.
+    /// An anonymized copy of the examination, evaluated with the same rules.
     ///
     /// - Returns: also the pseudonyms, with those that were added.
     package func anonymize(

@@ -7,14 +7,14 @@ import Rules
 
 /// A saved examination: its facts, and what the scan made of them.
 ///
-/// For one further examination, which adds to the store.
+/// Single use: examining it adds to the store.
 package struct Snapshot: Sendable {
     package let store: FactStore
     /// Where it was read from; nil for one that was made in memory or comes from a history.
     package var file: URL?
-    /// What the scan offered to do, by the id of the finding.
+    /// The fixes that the scan offered, by finding id.
     package private(set) var fixes: [String: FixSummary] = [:]
-    /// What the nodes had said, for the one who plans a repair; empty otherwise.
+    /// The nodes' replies, when planning a repair; empty otherwise.
     package private(set) var sample = LiveSample()
     /// Ids of the scan's findings.
     private let findings: Set<String>
@@ -23,7 +23,7 @@ package struct Snapshot: Sendable {
 
     /// Throws `SnapshotError` for a file that is not a snapshot, or a damaged one.
     ///
-    /// - Parameter forRepair: also puts together what a repair plan is made from.
+    /// - Parameter forRepair: also rebuilds the input for a repair plan.
     package init(_ file: URL, forRepair: Bool = false) throws {
         let (findings, rules) = try FactStore.results(inSnapshot: file)
         self.init(store: try FactStore(snapshot: file), findings: findings, rules: rules)
@@ -32,7 +32,7 @@ package struct Snapshot: Sendable {
         if forRepair { sample = try SavedSample.read(store) }
     }
 
-    /// Scans of one cluster, each made at another place, as one.
+    /// Merges scans of one cluster taken from different locations.
     package init(joining scans: [Snapshot]) throws {
         self.init(store: try JoinedScans.join(scans.map(\.store)), findings: [], rules: [])
     }
@@ -43,7 +43,7 @@ package struct Snapshot: Sendable {
         self.rules = rules
     }
 
-    /// Nothing saved can be looked at twice, but the scan did: what it dropped as passing stays dropped.
+    /// A snapshot can't be rechecked, so findings that the original scan dropped as transient stay dropped.
     func confirms(_ rule: Rule, _ row: ResultRow) -> Bool {
         !rules.contains(rule.id) || findings.contains(Fingerprint.of(rule, row))
     }

@@ -5,29 +5,29 @@ import Facts
 import Foundation
 import RuleFormat
 
-/// What an examination looks at, alone or together.
+/// The inputs of an examination, alone or combined.
 package struct Sources: Sendable {
     /// Running nodes to start from; the others are found by asking these.
     package var seeds: [Endpoint] = []
     package var access = ClusterAccess()
-    /// Whether this machine is looked at, too, where nodes run on it.
+    /// Whether to also examine this machine if nodes run on it.
     package var examinesHost = true
     /// Where servers had their files when they last answered.
     package var known = KnownServers()
     /// Where to look for nodes whose address the cluster has lost.
     package var lostNodes = LostNodes()
-    /// An earlier scan whose machines and files still count, for one who scans the nodes often.
+    /// An earlier scan whose machine and file data is reused, for callers that scan often.
     package var surroundings: LiveSample?
-    /// What the looks before this one found, for one who looks again anyway.
+    /// Results of earlier scans, for callers that scan repeatedly.
     package var earlierLooks: EarlierLooks?
-    /// Looks at the programs of this machine, too.
+    /// Also checks the tools on this machine.
     package var tools: ToolCollector?
-    /// Config files of nodes, which need not run.
+    /// Config files of nodes, which need not be running.
     package var files: FileCollector?
     /// Captured traffic, and the files or the interface that it comes from.
     package var traffic: TrafficSummary?
     package var captures: [String] = []
-    /// The version that the servers are to get, where an upgrade is being prepared.
+    /// The target version, when preparing an upgrade.
     package var upgrade: UpgradeTarget?
     /// A saved examination; with one, nothing else is looked at.
     package let snapshot: Snapshot?
@@ -48,12 +48,12 @@ package struct Sources: Sendable {
 
     var canLookAgain: Bool { !seeds.isEmpty && earlierLooks == nil }
 
-    /// Asks and reads everything, and stores what came of it.
+    /// Collects from all sources and stores the results.
     func look(_ toolVersion: String) async throws -> Look {
         if let snapshot { return Look(store: snapshot.store, sample: snapshot.sample) }
         let collector = liveCollector
         let visit = await collector.visit(seeds)
-        // While the first answers are stored, follow-up questions are asked and the machine is looked at.
+        // Run follow-up queries and examine the machine while the first replies are being stored.
         async let answers = collector.complete(visit)
         async let around = collectMachines(visit.first.nodes)
         let store = try FactStore()
@@ -74,7 +74,7 @@ package struct Sources: Sendable {
         return Look(store: store, sample: sample, second: second)
     }
 
-    /// Asks the nodes once more, after the time that the doubtful rules want; nil if that was interrupted.
+    /// Queries the nodes again after the delay that the unconfirmed rules require; nil if interrupted.
     ///
     /// Files are read again, as what they are compared with changes, too; the machine is not looked at again.
     func lookAgain(
@@ -91,7 +91,7 @@ package struct Sources: Sendable {
             let wait = doubtful.compactMap(\.confirmMilliseconds).max() ?? 0
             note("checking again in \(wait) ms: \(Set(doubtful.map(\.id)).sorted().joined(separator: ", "))")
             try? await Task.sleep(for: .milliseconds(wait))
-            // A look that was interrupted knows less than the first one.
+            // An interrupted recheck has less data than the first pass.
             if Task.isCancelled { return nil }
             sample = await liveCollector.collect(from: seeds).first
         }
@@ -141,18 +141,18 @@ package struct Sources: Sendable {
         return files == nil ? .capture : .files
     }
 
-    /// What reports name as examined.
+    /// The targets listed in reports.
     var targets: [String] {
         if !seeds.isEmpty { return seeds.map(\.description) }
         return files?.targets ?? captures
     }
 }
 
-/// What the sources said at one time.
+/// The data from one collection pass.
 struct Look: Sendable {
     let store: FactStore
-    /// The same before it became facts, with passwords; empty where a snapshot or a capture was looked at.
+    /// The raw data behind the facts, with passwords; empty for a snapshot or a capture.
     var sample = LiveSample()
-    /// A second look at the nodes, taken while a silent one kept the first waiting.
+    /// A second sample, taken while the first pass waited for an unresponsive node.
     var second: LiveSample?
 }

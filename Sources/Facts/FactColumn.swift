@@ -13,23 +13,23 @@ package enum Sensitivity: Sendable {
     case userData
 }
 
-/// What a reader of the catalogue sees of a column.
+/// A column as shown in the catalogue.
 package struct FactColumnDescription: Sendable {
     package let name: String
     package let type: FactType
     package let meaning: String
     package let sensitivity: Sensitivity
-    /// Whether it may be NULL; what is never written as NULL is read as such from no snapshot, either.
+    /// Whether it may be NULL; this is also enforced when a snapshot is read.
     package let canBeUnknown: Bool
 }
 
-/// Binds a cell of the row at this address to a place, counted from 1, of an INSERT.
+/// Binds a cell of the row at this address to a 1-based parameter of an INSERT.
 typealias CellBinding = @Sendable (UnsafeRawPointer, OpaquePointer, Int32) -> Void
 
 /// A column: its documentation, and how a row's value is read.
 package struct FactColumn<Row: Sendable>: Sendable {
     package let description: FactColumnDescription
-    /// Fields of INFO of which the first that is there is the value; none for other columns.
+    /// INFO fields, of which the first one present supplies the value; empty for other columns.
     let fields: [String]
     /// Made when the table gets its first row, see ``RowInsertion``.
     let binding: @Sendable () -> CellBinding
@@ -44,11 +44,11 @@ package struct FactColumn<Row: Sendable>: Sendable {
         self.binding = binding
     }
 
-    /// A key path of a stored property; the runtime makes it when it is asked for, which takes longer than a cell.
+    /// A key path of a stored property; the runtime builds it on demand, which costs more than storing a cell.
     package typealias Path<Value> = @Sendable () -> any KeyPath<Row, Value> & Sendable
 
-    /// Reads a stored property where it lies: a scan of a thousand nodes adds millions of cells, and walking a key path
-    /// for each costs more than storing it.
+    /// Reads a stored property in place: a scan of a thousand nodes adds millions of cells, and walking a key path for
+    /// each costs more than storing it.
     private static func binding<Value: FactConvertible>(_ path: any KeyPath<Row, Value> & Sendable) -> CellBinding {
         guard let offset = MemoryLayout<Row>.offset(of: path) else {
             return { row, insertion, place in
@@ -97,7 +97,7 @@ package struct FactColumn<Row: Sendable>: Sendable {
         column(name, path, .text, meaning, sensitivity: .userData)
     }
 
-    /// A whole number; also true (1) and false (0).
+    /// An integer; also true (1) and false (0).
     package static func integer<Value: FactConvertible>(
         _ name: String,
         _ path: @autoclosure @escaping Path<Value>,

@@ -1,7 +1,7 @@
 import GRDB
 import GRDBSQLite
 
-/// An INSERT that is run for some rows, and then for the next ones.
+/// An INSERT that is reused for successive batches of rows.
 struct FactInsertion {
     private let statement: RawStatement
 
@@ -10,9 +10,9 @@ struct FactInsertion {
         sqlite3_clear_bindings(statement.handle)
     }
 
-    /// Adds rows that lie one behind the other.
+    /// Adds rows that are contiguous in memory.
     ///
-    /// Knows nothing of their type, so that there is one loop, and a fast one, for all tables.
+    /// Type-erased, so that one fast loop serves all tables.
     func run(_ rows: UnsafeRawPointer, _ count: Int, stride: Int, _ cells: [CellBinding]) throws {
         for number in 0..<count {
             let row = rows.advanced(by: number * stride)
@@ -21,7 +21,7 @@ struct FactInsertion {
         }
     }
 
-    /// Adds the row on which a query, of another database, stands.
+    /// Adds the current row of a query on another database.
     func run(copying row: StepCursor) throws {
         for column in 0..<row.columns { row.bind(column, to: statement.handle) }
         try run()
@@ -54,11 +54,11 @@ extension FactConvertible {
 
 extension String {
     package func bind(to insertion: OpaquePointer, _ place: Int32) {
-        // SQLITE_TRANSIENT: SQLite keeps a copy. The length is told, for a text may hold a zero byte.
+        // SQLITE_TRANSIENT: SQLite keeps a copy. Pass the length, as a text may contain a zero byte.
         let transient = unsafeBitCast(-1, to: sqlite3_destructor_type.self)
         var text = self
         text.withUTF8 { bytes in
-            // Without an address SQLite would take it for NULL.
+            // SQLite would treat a nil pointer as NULL.
             guard let start = bytes.baseAddress, !bytes.isEmpty else {
                 return _ = sqlite3_bind_text(insertion, place, "", 0, transient)
             }

@@ -17,11 +17,11 @@ package struct FactStore: Sendable {
         // A snapshot written by VACUUM INTO inherits this: it can be taken again, so it need not wait for the disk.
         configuration.prepareDatabase { db in
             try db.execute(sql: "PRAGMA synchronous = OFF")
-            // GRDB asks about every column of every statement, for observers, and here are none.
+            // GRDB checks every column of every statement for its observers, and we have none.
             sqlite3_set_authorizer(db.sqliteConnection, nil, nil)
             if SharedMemory.isThere { SharedMemory.unbound(db.sqliteConnection) }
         }
-        // A name of its own: rules get connections that can only read.
+        // A unique name, so that rules can open read-only connections.
         let name = "facts-" + String(UInt64.random(in: .min ... .max), radix: 16)
         database =
             if SharedMemory.isThere {
@@ -29,7 +29,7 @@ package struct FactStore: Sendable {
             } else {
                 try DatabaseQueue(named: name, configuration: configuration)
             }
-        // In one transaction: of their own, a hundred and more tables take longer than all that is written into them.
+        // Use one transaction: creating over a hundred tables separately takes longer than filling them.
         try database.write { db in
             try db.execute(sql: "PRAGMA application_id = \(Self.applicationID)")
             try db.execute(sql: "PRAGMA user_version = \(Self.formatVersion)")
@@ -37,7 +37,7 @@ package struct FactStore: Sendable {
         }
     }
 
-    /// Of the SQLite on this machine.
+    /// The SQLite version on this machine.
     package static var sqliteVersion: String { String(cString: sqlite3_libversion()) }
 
     /// SQLite's URI of this store, for another connection within this process.
@@ -48,7 +48,7 @@ package struct FactStore: Sendable {
         try database.write { db in try Self.insert(rows, db) }
     }
 
-    /// Reads and adds rows by turns, in one transaction.
+    /// Interleaves reads and inserts in one transaction.
     package func derive<Value>(_ work: (Database, borrowing FactWriter) throws -> Value) throws -> Value {
         try database.write { db in try work(db, FactWriter(db: db)) }
     }
@@ -85,23 +85,23 @@ package struct FactWriter: ~Copyable {
 extension FactStore {
     /// SQLite's application id of our snapshots: "rcdr".
     static let applicationID: Int32 = 0x7263_6472
-    /// Version of the tables of a snapshot; a reader of an older one takes no newer ones.
+    /// Snapshot schema version; older readers reject newer snapshots.
     static let formatVersion = 1
-    /// Rows that one table of a snapshot may have: far more than any real cluster fills, and little enough to hold.
+    /// Row limit per snapshot table: far more than any real cluster needs, yet small enough to fit in memory.
     private static let rowLimit = 5_000_000
 
     /// Reads a snapshot into a new store in memory.
     ///
-    /// A snapshot may come from anywhere, so nothing of it is trusted: only the known columns of plain tables are
-    /// copied, row by row, into a schema of our own, which checks their types. What it lacks stays unknown, and what is
-    /// never unknown must be there; derived tables and old findings are left out, since they are computed again.
+    /// A snapshot may come from anywhere, so nothing in it is trusted: only the known columns of plain tables are
+    /// copied, row by row, into a schema of our own, which checks their types. Missing data stays unknown, and non-null
+    /// columns are required; derived tables and old findings are left out, since they are computed again.
     package init(snapshot file: URL) throws {
         let source = try SnapshotFile(file)
         try self.init()
         try source.read { try copy(from: $0) }
     }
 
-    /// What the scan itself made of a snapshot: ids of its findings, and the rules that it had.
+    /// The original scan's results: its finding ids and the rules it had.
     package static func results(inSnapshot file: URL) throws -> (findings: Set<String>, rules: Set<String>) {
         try SnapshotFile(file).read { db in
             let tables = try SnapshotFile.tables(db)
@@ -113,7 +113,7 @@ extension FactStore {
         }
     }
 
-    /// What the scan itself offered to do about its findings.
+    /// The fixes that the original scan offered.
     package static func fixes(inSnapshot file: URL) throws -> [FixFact] {
         try SnapshotFile(file).read { db in
             guard try SnapshotFile.tables(db).contains("fix_step") else { return [] }
@@ -175,10 +175,10 @@ extension FactStore {
 }
 
 extension FactStore {
-    /// What was asked of whom, and how it went.
+    /// The outcome of each collector on each node.
     package func collection() throws -> [CollectionFact] {
         try read { db in
-            // By place and by a table of names: there are some twenty rows for each node.
+            // Read by position and use a lookup table: there are about twenty rows per node.
             let collectors = Dictionary(uniqueKeysWithValues: CollectorName.allCases.map { ($0.rawValue, $0) })
             let sql = "SELECT node, collector, status, ms, detail FROM collection"
             let rows = try Row.fetchCursor(db, sql: sql).compactMap { row -> CollectionFact? in
@@ -217,7 +217,7 @@ extension FactStore {
         }
     }
 
-    /// Which pods nodes are, in words.
+    /// Describes which pod each node is.
     package func pods(of nodes: Set<String>) throws -> [String] {
         try read { db in
             try Row.fetchAll(db, sql: "SELECT node, pod, machine FROM pod ORDER BY node").compactMap { row in
@@ -227,7 +227,7 @@ extension FactStore {
         }
     }
 
-    /// What was left out for being user data.
+    /// The user data that was omitted.
     package func leftOut() throws -> [LeftOutFact] {
         try read { db in
             try Row.fetchAll(db, sql: "SELECT what, count FROM left_out WHERE count > 0 ORDER BY what").map {
@@ -251,7 +251,7 @@ extension FactStore {
         }
         close(descriptor)
         do {
-            // Takes an empty file and leaves its permissions alone.
+            // Accepts an empty file and leaves its permissions alone.
             let target = SharedMemory.onDisk(partial.path)
             try database.writeWithoutTransaction { try $0.execute(sql: "VACUUM INTO ?", arguments: [target]) }
         } catch {
@@ -265,14 +265,14 @@ extension FactStore {
 
     private static func reason(_ error: any Error) -> String {
         guard let code = (error as? DatabaseError)?.resultCode else { return "\(error)" }
-        // In the words that every other program has for a full disk.
+        // Use the standard message for a full disk.
         if code == .SQLITE_FULL { return String(cString: strerror(ENOSPC)) }
         return String(cString: sqlite3_errstr(code.rawValue))
     }
 
 }
 
-/// Which scan a snapshot holds; its facts are not read for this.
+/// Identifies the scan in a snapshot without loading its facts.
 package struct SnapshotTitle: Sendable {
     /// RFC 3339, UTC.
     package let started: String
@@ -292,7 +292,7 @@ package struct SnapshotTitle: Sendable {
     package init(_ file: URL) throws {
         self = try SnapshotFile(file).read { db in
             let row = try Row.fetchOne(db, sql: "SELECT started, kind, targets FROM run")
-            // Whatever stands there: a value of another type is ignored.
+            // The cell may hold anything: ignore values of another type.
             let texts = ["started", "kind", "targets"].map { name in
                 row.flatMap { String.fromDatabaseValue($0[name] as DatabaseValue) } ?? ""
             }
@@ -322,9 +322,9 @@ package struct SnapshotError: Error, CustomStringConvertible {
 }
 
 extension FactStore {
-    /// A snapshot in a third of the space: without what is derived when it is read, and without empty tables.
+    /// A snapshot at a third of the size: derived and empty tables are omitted.
     ///
-    /// - Parameter folder: where it is put together; nothing stays there.
+    /// - Parameter folder: scratch folder; nothing is left in it.
     package func compactSnapshot(in folder: URL) throws -> Data {
         let file = folder.appending(path: "snapshot-\(UInt64.random(in: .min ... .max)).tmp")
         defer { try? FileManager.default.removeItem(at: file) }
@@ -346,7 +346,7 @@ extension FactStore {
 }
 
 extension FactStore {
-    /// Adds the rows of another store that are wanted, with some texts changed.
+    /// Copies selected rows from another store, rewriting some texts.
     ///
     /// - Parameters:
     ///   - words: what takes the place of a text.

@@ -7,13 +7,13 @@ package protocol Fact: Sendable {
 }
 
 extension Fact {
-    /// Collectors of which at least one must have succeeded somewhere before an absence of rows means anything.
+    /// At least one of these collectors must have succeeded somewhere for an empty table to mean anything.
     static var filledBy: [CollectorName] { [] }
-    /// Columns by which rules look for rows, where a table is too long to be read through for each of them.
+    /// Columns to index, for tables too large to scan on each lookup.
     static var index: [String] { [] }
 }
 
-/// Text of users: names of keys and clients, left out of the store unless the operator asks for it.
+/// User data: key and client names, left out of the store unless the operator asks for it.
 package typealias UserText = String
 
 /// The declaration of a table.
@@ -43,7 +43,7 @@ package struct FactTable<Row: Sendable>: Sendable {
     }
 }
 
-/// A table as rules, the catalogue and the tests see it: names and words, no Swift type.
+/// A table as rules, the catalogue and the tests see it: names and descriptions, no Swift type.
 package struct FactTableDescription: Sendable {
     package let name: String
     package let meaning: String
@@ -66,7 +66,7 @@ package struct FactTableDescription: Sendable {
     }
 }
 
-/// Who fills tables.
+/// The collectors that fill tables.
 ///
 /// A rule whose tables nobody could fill is *not evaluated*, never *clean*.
 package enum CollectorName: String, Sendable, CaseIterable {
@@ -103,32 +103,32 @@ package enum CollectorName: String, Sendable, CaseIterable {
     case aclFile = "aclfile"
     case dataFiles = "data files"
     case capture
-    /// What a capture holds of clients, of the bus and of replication.
+    /// Client, bus and replication traffic in a capture.
     case captureClients = "captured clients"
     case captureBus = "captured bus"
     case captureReplication = "captured replication"
 
-    /// Those that every node is asked as soon as it lets us in.
+    /// Collectors that run on every node right after authentication.
     package static let answeredByNodes: [CollectorName] = [.info, .config, .clusterNodes, .clusterInfo]
-    /// Those that need a running node.
+    /// Collectors that need a running node.
     package static let live =
         [.connect] + answeredByNodes + questions + [.slotKeys, .busProbe, .loginRehearsal, .addressProbe]
-    /// Those that not every version can answer, or that ask only some nodes.
+    /// Collectors that only some versions support, or that query only some nodes.
     package static let questions: [CollectorName] = [
         .clientList, .slowlog, .commandLog, .latency, .aclUsers, .aclLog, .modules, .functions, .busLinks,
         .clusterSlots, .clusterShards, .memoryStats, .memoryDoctor, .slotStats, .slotMigrations,
         .sentinel,
     ]
-    /// Those that only nodes of a cluster can answer.
+    /// Collectors that need cluster mode.
     package static let ofClusters: [CollectorName] = [
         .clusterNodes, .clusterInfo, .slotKeys, .busProbe, .busLinks, .clusterSlots, .clusterShards, .slotStats,
         .slotMigrations,
     ]
-    /// Those that read files.
+    /// Collectors that read files.
     package static let files: [CollectorName] = [.configFile, .nodesConf, .serverLog, .aclFile, .dataFiles]
-    /// Those that read captured traffic.
+    /// Collectors that read captured traffic.
     package static let traffic: [CollectorName] = [.capture, .captureClients, .captureBus, .captureReplication]
-    /// Those that look at the machine itself.
+    /// Collectors that inspect the machine.
     package static let machine: [CollectorName] = [.host, .tools]
 }
 
@@ -136,10 +136,10 @@ extension CollectorName: FactConvertible {
     package var factValue: FactValue { .text(rawValue) }
 }
 
-/// How a collector fared at a node.
+/// A collector's outcome on a node.
 package enum CollectionStatus: String, Sendable {
     case ok, denied, unsupported, unreachable
-    /// A command that its version has, but that the server says it does not know.
+    /// The server rejects the command as unknown, although its version has it.
     case renamed
     case timedOut = "timed_out"
     case notAsked = "not_asked"

@@ -31,13 +31,13 @@ extension FactValue: CustomStringConvertible {
     }
 }
 
-/// A Swift value that has a place in a fact table.
+/// A Swift value that can be stored in a fact table.
 package protocol FactConvertible: SendableMetatype {
     /// Whether it may be unknown: NULL in its table.
     static var canBeUnknown: Bool { get }
     var factValue: FactValue { get }
 
-    /// Binds the value to a place, counted from 1, of a prepared statement.
+    /// Binds the value to a 1-based parameter of a prepared statement.
     func bind(to insertion: OpaquePointer, _ place: Int32)
 }
 
@@ -63,7 +63,7 @@ extension Bool: FactConvertible {
 
 extension Double: FactConvertible {
     package static var canBeUnknown: Bool { true }
-    /// What is not a number (NaN) or none that was measured (infinite) is unknown.
+    /// NaN and infinity are stored as unknown.
     package var factValue: FactValue { isFinite ? .real(self) : .null }
 }
 

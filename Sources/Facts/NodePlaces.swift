@@ -1,7 +1,7 @@
 package import Foundation
 import GRDB
 
-/// Where a node had its files, by a snapshot in which it answered.
+/// A node's file locations, from a snapshot in which it answered.
 package struct NodePlaces: Sendable {
     package var config: String?
     package var folder: String?
@@ -39,7 +39,7 @@ package struct NodePlaces: Sendable {
         self = places
     }
 
-    /// Where the node with this id answered, by a snapshot; nil if it is not in it.
+    /// The address of this node id in a snapshot; nil if absent.
     package static func address(of id: String, inSnapshot file: URL) throws -> String? {
         try SnapshotFile(file).read { db in
             guard try SnapshotFile.tables(db).contains("node") else { return nil }

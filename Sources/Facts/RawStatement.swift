@@ -1,8 +1,8 @@
 import GRDB
 import GRDBSQLite
 
-/// A statement that is stepped by SQLite itself, for half a million rows: boxing each cell for a general interface costs more
-/// than storing it.
+/// A statement that is stepped directly through SQLite, for half a million rows: boxing each cell for a general
+/// interface costs more than storing it.
 struct RawStatement {
     let handle: OpaquePointer
     private let statement: Statement
@@ -14,7 +14,7 @@ struct RawStatement {
         handle = statement.sqliteStatement
     }
 
-    /// Whether it stands on a row now; false when it is done.
+    /// Returns true if a row is available, false when done.
     func step() throws -> Bool {
         switch sqlite3_step(handle) {
         case SQLITE_ROW: return true

@@ -1,6 +1,6 @@
 import Synchronization
 
-/// How rows get into a table, worked out when the first one comes: most tables stay empty in most scans.
+/// A table's insert logic, built on the first row: most tables stay empty in most scans.
 final class RowInsertion: Sendable {
     struct Plan: Sendable {
         /// One for each column.

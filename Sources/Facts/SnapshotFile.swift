@@ -1,9 +1,9 @@
 import Foundation
 import GRDB
 
-/// A snapshot on disk, opened with the distrust that a file from anywhere deserves.
+/// A snapshot on disk, opened as untrusted input.
 struct SnapshotFile {
-    /// A snapshot of a thousand nodes has some 50 MB.
+    /// A snapshot of a thousand nodes is about 50 MB.
     private static let sizeLimit = 2 << 30
 
     private let file: URL
@@ -37,7 +37,7 @@ struct SnapshotFile {
         }
     }
 
-    /// Names of plain tables: a view or a virtual table runs what its maker wrote.
+    /// Names of plain tables: a view or a virtual table runs its author's code.
     static func tables(_ db: Database) throws -> Set<String> {
         try String.fetchSet(
             db,
@@ -80,7 +80,7 @@ struct SnapshotFile {
             throw SnapshotError("is not an rcdoctor snapshot. Make one with: rcdoctor scan HOST:PORT --save FILE.rcd")
         }
         let format = try Int.fetchOne(db, sql: "PRAGMA user_version") ?? 0
-        // 0: written before formats were counted, and the same as 1.
+        // 0: written before formats were versioned, and the same as 1.
         guard format >= 0 else { throw SnapshotError("is damaged: it says that its format is \(format)") }
         guard format <= FactStore.formatVersion else {
             throw SnapshotError(

@@ -1,7 +1,7 @@
 import GRDB
 import GRDBSQLite
 
-/// The rows of a query on a database that is not trusted, one after the other.
+/// Iterates over the rows of a query on an untrusted database.
 struct StepCursor {
     private let statement: RawStatement
     private var handle: OpaquePointer { statement.handle }
@@ -12,12 +12,12 @@ struct StepCursor {
 
     var columns: Int { Int(sqlite3_column_count(handle)) }
 
-    /// Goes on to the next row; false behind the last one.
+    /// Advances to the next row; false after the last one.
     func next() throws -> Bool { try statement.step() }
 
     func isNull(_ column: Int) -> Bool { sqlite3_column_type(handle, Int32(column)) == SQLITE_NULL }
 
-    /// Binds a cell to the same place of an insertion; a text that is not UTF-8 is repaired on the way.
+    /// Binds a cell to the same position of an insertion, repairing invalid UTF-8.
     func bind(_ column: Int, to insertion: OpaquePointer) {
         let (column, place) = (Int32(column), Int32(column + 1))
         guard sqlite3_column_type(handle, column) == SQLITE_TEXT, let start = sqlite3_column_text(handle, column) else {

@@ -2,15 +2,15 @@ import Facts
 import GRDB
 import RuleFormat
 
-/// What was collected, and from which versions: decides whether a rule may speak at all.
+/// What was collected, and from which versions: decides whether a rule can be evaluated at all.
 struct EvaluationScope {
     private let newestVersion: Int64?
-    /// What was looked at; both where that is unknown.
+    /// The topologies examined; both if unknown.
     private let topologies: Set<Topology>
     /// Tables that nothing could fill, and why.
     private let unfillable: [String: String]
     let emptyTables: Set<String>
-    /// On how many machines somebody looked for what fills a table about them.
+    /// For each machine table, on how many machines collection was attempted.
     private let machines: [String: MachineCount]
     /// Tables that only clusters or Sentinels fill, where there are none: that is known, so these are empty, not unknown.
     private let foreign: [String: String]
@@ -31,11 +31,11 @@ struct EvaluationScope {
             guard let name = (row[0] as String?).flatMap(CollectorName.init(rawValue:)) else { continue }
             if row[2] == 0 { unused.insert(name) } else { blind[name] = row[1] as String? }
         }
-        // Where no node answered, no question was put to any: what nodes tell is unknown, not clean.
+        // If no node answered, none was queried: node facts are unknown, not clean.
         if let silence = blind[.connect] {
             for name in CollectorName.answeredByNodes where blind[name] == nil { blind[name] = silence }
         }
-        // What was not booked at all was not tried; an empty store, as tests have it, forbids nothing.
+        // A collector with no record was not tried; an empty store, as in tests, blocks no rule.
         let booked = try String.fetchSet(db, sql: "SELECT DISTINCT collector FROM collection")
         if !booked.isEmpty {
             let optional =
@@ -86,7 +86,7 @@ struct EvaluationScope {
         ) { first, _ in first }
     }
 
-    /// The least of what was seen for any of these tables; nil where none is about machines.
+    /// The lowest machine coverage among these tables; nil where none is about machines.
     func machines(_ tables: [String]) -> MachineCount? {
         machines.isEmpty ? nil : tables.compactMap { machines[$0] }.min { $0.seen < $1.seen }
     }
@@ -100,8 +100,8 @@ struct EvaluationScope {
 
     private static let noCluster = "it is about clusters, and this is not one"
 
-    /// Why it has nothing to say about such servers: by its own word, or because its query has no row without a table that
-    /// others fill.
+    /// Why the rule does not apply to this topology: it declares so, or its query needs a table that only another
+    /// topology fills.
     func topologyReason(_ rule: Rule) -> String? {
         if let topology = rule.topology, !topologies.contains(topology) {
             return topology == .cluster ? Self.noCluster : "it applies to servers outside of clusters"
@@ -116,9 +116,9 @@ struct EvaluationScope {
     }
 }
 
-/// Which questions were answered by nobody.
+/// Which collectors returned no data.
 private struct Sight {
-    /// Collectors that were tried and succeeded nowhere, with the first refusal.
+    /// Collectors that were tried and succeeded nowhere, with the first error.
     let blind: [CollectorName: String]
     /// Collectors that nobody used: only files were examined, or no files were.
     let unused: Set<CollectorName>

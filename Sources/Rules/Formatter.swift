@@ -1,12 +1,12 @@
 package import Facts
 package import RuleFormat
 
-/// How a cell of a finding becomes words.
+/// Formats a cell of a finding as text.
 package enum Formatter: Sendable, Hashable {
     case plain
     /// An address.
     case node
-    /// Slot ranges, long lists cut.
+    /// Slot ranges, long lists truncated.
     case slots
     /// Seconds, in the largest unit that reads well.
     case duration
@@ -94,7 +94,7 @@ package enum Formatter: Sendable, Hashable {
         return (number < 0 ? "-" : "") + ([digits] + groups).joined(separator: ",")
     }
 
-    /// `1 slot`, `2 slots`; a word in -y, -s or -ch is bent as English does.
+    /// `1 slot`, `2 slots`; handles words ending in -y, -s or -ch.
     package static func plural(_ number: Int64, _ word: String) -> String {
         if number == 1 { return "1 \(word)" }
         if word.hasSuffix("ch") || word.hasSuffix("s") { return "\(grouped(number)) \(word)es" }

@@ -18,7 +18,7 @@ package struct ResultRow: Sendable, Hashable {
     /// The columns with their values, in order.
     package var cells: [(column: String, value: FactValue)] { Array(zip(columns, values)) }
 
-    /// The row as the rule's language words it; for texts only, the data stays what it is.
+    /// The row translated into the rule's language; for display only, the data is unchanged.
     package func worded(_ rule: Rule) -> ResultRow {
         rule.words.isEmpty ? self : mapTexts { rule.words[$1] ?? $1 }
     }

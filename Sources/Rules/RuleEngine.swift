@@ -4,7 +4,7 @@ package import RuleFormat
 
 /// Runs rules over a store.
 ///
-/// A rule that fails is an outcome, never the end of the scan.
+/// A failing rule yields an outcome; it never aborts the scan.
 package struct RuleEngine: Sendable {
     private let store: FactStore
 
@@ -32,12 +32,12 @@ package struct RuleEngine: Sendable {
         _ connection: RuleConnection
     ) throws -> RuleOutcome.Status {
         if let reason = scope.versionReason(rule) ?? scope.topologyReason(rule) { return .notEvaluated(reason) }
-        // What a damaged capture still holds may prove a fault, never that there is none.
+        // A damaged capture can prove a fault, but never its absence.
         var doubt: String?
         if let reading = rule.reading {
             doubt = scope.reasonNotToEvaluate(reading.needed)
             if let doubt, !scope.emptyTables.isDisjoint(with: reading.needed) { return .notEvaluated(doubt) }
-            // Preparing costs more than running: a query that can't have a row is not even read.
+            // Preparing costs more than running: skip queries that can't return a row.
             if !scope.emptyTables.isDisjoint(with: reading.decisive) {
                 return doubt.map { .notEvaluated($0) } ?? .clean
             }
@@ -52,7 +52,7 @@ package struct RuleEngine: Sendable {
         return rows.isEmpty ? doubt.map { .notEvaluated($0) } ?? .clean : .fired(rows)
     }
 
-    /// Runs one read-only query of a person, with the columns it has even if it has no rows.
+    /// Runs a user's read-only query; returns its columns even if there are no rows.
     package func query(_ sql: String) throws -> (columns: [String], rows: [ResultRow]) {
         try store.read { db in
             let statement = try db.makeStatement(sql: sql)

@@ -1,6 +1,6 @@
 package import RuleFormat
 
-/// Machines of a cluster, and those that were looked at from within.
+/// How many machines a cluster has, and how many were examined locally.
 package struct MachineCount: Sendable, Hashable {
     package let seen: Int
     package let all: Int
@@ -11,22 +11,22 @@ package struct MachineCount: Sendable, Hashable {
     }
 }
 
-/// How a rule fared on one store of facts.
+/// A rule's result on one store of facts.
 package struct RuleOutcome: Sendable {
     package enum Status: Sendable {
         /// Its rows are findings.
         case fired([ResultRow])
         /// Evaluated, nothing found.
         case clean
-        /// It says nothing about this cluster, for this reason.
+        /// Not evaluated on this cluster, for this reason.
         case notEvaluated(String)
-        /// It failed; the scan goes on.
+        /// It failed; the scan continues.
         case broken(String)
     }
 
     package let rule: Rule
     package var status: Status
-    /// For a rule about machines: on how many of the cluster's it could look.
+    /// For a machine rule: how many of the cluster's machines it covered.
     package var machines: MachineCount?
 
     package init(rule: Rule, status: Status, machines: MachineCount? = nil) {

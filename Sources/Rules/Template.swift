@@ -1,7 +1,7 @@
 import Facts
 package import RuleFormat
 
-/// Words with placeholders: `{column}`, `{column:formatter}`, and in commands `{secret:column.name}`.
+/// Text with placeholders: `{column}`, `{column:formatter}`, and in commands `{secret:column.name}`.
 ///
 /// Parsed strictly: an unclosed brace, an unknown formatter or an empty name is an error, so that a rule that loads
 /// also reads well. `{{` and `}}` stand for braces.
@@ -13,7 +13,7 @@ package struct Template: Sendable, Hashable {
         case secret(column: String, name: String)
     }
 
-    /// A placeholder and where in the text its name stands.
+    /// A placeholder and the position of its name.
     package struct Placeholder: Sendable, Hashable {
         package let column: String
         /// nil for a password, which needs none.
@@ -80,7 +80,7 @@ package struct Template: Sendable, Hashable {
         }.joined()
     }
 
-    /// The text for no row in particular: each placeholder stands as its column's name in capitals.
+    /// The text without a row: each placeholder appears as its column name in capitals.
     package var generic: String {
         parts.map { part in
             switch part {

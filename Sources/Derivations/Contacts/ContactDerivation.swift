@@ -1,17 +1,17 @@
 package import Facts
 package import GRDB
 
-/// Everything that the facts say about who gets how far with whom.
+/// Derives from all facts how far each party gets when contacting each node.
 package enum ContactDerivation: Derivation {
     package static func derive(from db: Database) throws -> [ContactFact] {
         try ContactSource.all.flatMap { try $0.contacts(db) }
     }
 }
 
-/// The cause of each relation that does not work: the lowest rung that fails.
+/// The cause of each broken contact: the lowest rung that fails.
 ///
-/// Who gets to a rung has passed those below it, so a rung that holds acquits them, and so does one that fails for a
-/// reason of its own. Only `data` proves nothing by failing: silence may come from any rung.
+/// Reaching a rung implies passing those below it, so they are cleared if it works or fails for its own reason. Only
+/// `data` proves nothing by failing: silence may come from any rung.
 package enum BrokenContactDerivation: Derivation {
     package static func derive(from db: Database) throws -> [BrokenContactFact] {
         let contacts = try ContactSource(sql: "SELECT * FROM contact").contacts(db)
@@ -38,7 +38,7 @@ package enum BrokenContactDerivation: Derivation {
 
     private static func broken(_ words: [ContactFact], _ firewalls: Firewalls) -> BrokenContactFact? {
         let failures = words.filter { $0.result != .ok }
-        // What once failed need not do so now, but it may tell why something else does.
+        // A past failure may be over, but it can still explain a current one.
         guard failures.contains(where: \.isNow) else { return nil }
         let standing = failures.filter { failure in !words.contains { $0.acquits(failure) } }
         guard standing.contains(where: \.isNow),
@@ -64,21 +64,21 @@ package enum BrokenContactDerivation: Derivation {
 }
 
 extension ContactFact {
-    /// Who tries again and again complains at least once a minute.
+    /// A party that keeps retrying reports the failure at least once a minute.
     fileprivate var isNow: Bool { age <= 60 }
 
-    /// That nothing comes is the least that can be said.
+    /// Silence is the least specific result.
     fileprivate var vagueness: Int { [.silent, .down].contains(result) ? 1 : 0 }
 
-    /// What nobody can date is older than what is dated.
+    /// Undated observations count as the oldest.
     fileprivate var age: Int { ageSeconds ?? .max }
 
-    /// Whether this, which is as new, proves that the other, a failure, is over or was never so.
+    /// Whether this equally recent observation proves that the failure is over or never happened.
     fileprivate func acquits(_ failure: ContactFact) -> Bool {
         guard age <= failure.age else { return false }
-        // Connections are made of small packets.
+        // Connecting takes only small packets.
         if failure.result == .largeLost, rung == .packets { return false }
-        // A trial in another's place goes another way through the network, so it speaks of its own rung only.
+        // A probe on another's behalf takes a different network path, so it is evidence for its own rung only.
         if trial, origin != "rcdoctor" { return result == .ok && rung == failure.rung }
         return result == .ok ? rung >= failure.rung : rung > failure.rung && rung != .data
     }

@@ -1,6 +1,6 @@
-/// How far Sentinels get with the servers that they watch, and with each other.
+/// Contacts from Sentinels to the servers that they monitor, and to each other.
 extension ContactSource {
-    /// Who is watched by whom: whether that one thinks it down, and since when it has not answered, or not well.
+    /// Each Sentinel and server: whether it is considered down, and the time since its last reply and last valid reply.
     private static let watched = """
         SELECT node AS origin, master AS target, down, reply_age_ms, ok_reply_age_ms, down_ms FROM sentinel_master
         UNION ALL
@@ -29,7 +29,7 @@ extension ContactSource {
                 GROUP BY w.origin, w.target
                 """
         ),
-        // Where nobody answers this scan, either, its own trial tells why.
+        // If the server doesn't answer this scan either, the scan's own attempt shows why.
         ContactSource(
             sql: """
                 SELECT w.origin, w.target, 'watch' AS purpose, 1 AS trial, 0 AS age_seconds, n.state AS result,

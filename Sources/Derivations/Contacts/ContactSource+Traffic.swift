@@ -1,6 +1,6 @@
 /// What captures show of nodes that were scanned as well.
 extension ContactSource {
-    /// How long before the scan somebody was seen last.
+    /// How long before the scan a party was last seen.
     private static let age = "max(0, strftime('%s', (SELECT started FROM run LIMIT 1)) - strftime('%s', t.last_at))"
 
     static let traffic = [
@@ -22,7 +22,7 @@ extension ContactSource {
                 WHERE t.bus = 0 AND (t.outcome = 'refused' OR t.syns > 1)
                 """
         ),
-        // Who gets replies has passed all rungs.
+        // Getting replies means that all rungs work.
         ContactSource(
             sql: """
                 SELECT t.client_host AS origin, t.server AS target, 'client' AS purpose, sum(t.replies) AS count,

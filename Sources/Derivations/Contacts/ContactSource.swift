@@ -3,8 +3,8 @@ import GRDB
 
 /// One source of contacts: a query over facts that are known already.
 ///
-/// To teach the doctor something new about a relation, add a source here or in a file beside this one, and list it in
-/// `all`. Its columns:
+/// To support a new kind of observation, add a source here or in a file beside this one, and list it in `all`. Its
+/// columns:
 ///
 /// * `origin`, `target`, `purpose`, `source`: who wants what of whom, and who says so;
 /// * `result`: a word of ``ContactResult``, from which the rung follows; a row with any other word is left out;
@@ -98,8 +98,8 @@ extension ContactSource {
 
 extension ContactSource {
     private static let replication = [
-        // The replica's own word. That the link is down says nothing of why; a full copy under way has passed the login.
-        // Servers of which there are only files have no link yet.
+        // The replica's own report. A down link doesn't say why; a full sync in progress has passed the login. Servers
+        // known only from files have no link yet.
         ContactSource(
             sql: """
                 SELECT node AS origin, master AS target, 'replication' AS purpose, 0 AS age_seconds,
@@ -109,7 +109,7 @@ extension ContactSource {
                 FROM replica_link WHERE NOT EXISTS (SELECT 1 FROM run WHERE kind = 'files')
                 """
         ),
-        // The login with what the replica has: tried from here, else compared with what the master wants.
+        // The replica's credentials: tried from here, or else compared with what the master requires.
         ContactSource(
             sql: """
                 SELECT r.node AS origin, r.master AS target, 'replication' AS purpose, 1 AS trial, 0 AS age_seconds,
@@ -123,7 +123,7 @@ extension ContactSource {
                 LEFT JOIN probe AS p ON p.kind = 'replication-login' AND p.origin = r.node AND p.node = r.master
                 """
         ),
-        // What its master was deprived of.
+        // Commands removed from its master.
         ContactSource(
             sql: """
                 SELECT r.node AS origin, r.master AS target, 'replication' AS purpose, 0 AS age_seconds,
@@ -133,7 +133,7 @@ extension ContactSource {
                 GROUP BY r.node
                 """
         ),
-        // What would stop it, by the files of both.
+        // What would block it, based on both nodes' files.
         ContactSource(
             sql: """
                 SELECT r.node AS origin, r.master AS target, 'replication' AS purpose, 1 AS trial, 0 AS age_seconds,
@@ -142,7 +142,7 @@ extension ContactSource {
                 JOIN probe AS p ON p.kind = 'replication-start' AND p.origin = r.node AND p.node = r.master
                 """
         ),
-        // What it waits for: an answer to its SYN, or to what it said then. One that is refused passes both states, too.
+        // It is waiting for a reply to its SYN or to its handshake. A rejected replica also passes through both states.
         ContactSource(
             sql: """
                 SELECT p.node AS origin, l.master AS target, 'replication' AS purpose, 0 AS age_seconds,
@@ -153,7 +153,7 @@ extension ContactSource {
                 WHERE p.kind = 'replication-state' AND coalesce(t.result, 'accepted') = 'accepted'
                 """
         ),
-        // What its log says of the last trouble.
+        // The latest error in its log.
         ContactSource(
             sql: """
                 SELECT e.node AS origin, r.master AS target, 'replication' AS purpose, e.age_seconds, e.count,
@@ -183,7 +183,7 @@ extension ContactSource {
                     AND NOT (e.kind IN ('sync-timeout', 'sync-failed') AND EXISTS (SELECT 1 FROM run WHERE kind = 'files'))
                 """
         ),
-        // Its master cuts it off when too much waits to be sent to it.
+        // Its master disconnects it when its output buffer grows too large.
         ContactSource(
             sql: """
                 SELECT r.node AS origin, r.master AS target, 'replication' AS purpose, e.age_seconds, e.recent_count AS count,
@@ -199,7 +199,7 @@ extension ContactSource {
 
 extension ContactSource {
     private static let bus = [
-        // Pings that wait for longer than the servers let a healthy node wait before they connect again.
+        // Pings pending for longer than servers wait before they reconnect.
         ContactSource(
             sql: """
                 SELECT s.observer AS origin, s.node AS target, 'bus' AS purpose, 0 AS age_seconds,
@@ -216,7 +216,7 @@ extension ContactSource {
                 FROM blind_spot AS b WHERE b.health IN ('pfail', 'fail')
                 """
         ),
-        // How far the observer's own connection gets, where its pings wait.
+        // How far the observer's own connection gets, if its pings are pending.
         ContactSource(
             sql: """
                 SELECT l.observer AS origin, l.peer AS target, 'bus' AS purpose, 0 AS age_seconds,
@@ -244,7 +244,7 @@ extension ContactSource {
                 GROUP BY client_host, node, reason = 'auth'
                 """
         ),
-        // Counters say how often, and a rise while the scan looks says that it goes on.
+        // Counters give the total; an increase during the scan shows that it is ongoing.
         ContactSource(
             sql: """
                 SELECT 'clients' AS origin, e.node AS target, 'client' AS purpose, e.count,

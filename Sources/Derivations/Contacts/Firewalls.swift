@@ -2,7 +2,7 @@ import ClusterModel
 import Facts
 import GRDB
 
-/// The firewalls of the machines that were looked at, asked for what keeps two nodes apart.
+/// Searches the firewalls of the examined machines for what blocks traffic between two nodes.
 struct Firewalls {
     private struct Place {
         let host: String?
@@ -16,7 +16,7 @@ struct Firewalls {
         let text: String
         let ports: ClosedRange<Int>?
         let peers: [AddressRange]?
-        /// For a policy: what gets through all the same.
+        /// For a policy: the ports still allowed.
         let exceptions: [ClosedRange<Int>]?
         let packets: Int
     }
@@ -57,7 +57,7 @@ struct Firewalls {
         return first...last
     }
 
-    /// The end whose machine drops what one wants to send to the other, and the rule that does it.
+    /// The end whose machine drops the traffic, and the rule that does it.
     func filter(of contact: ContactFact) -> (node: String, rule: String)? {
         guard !rules.isEmpty, contact.rung == .packets, let target = places[contact.target] else { return nil }
         let port = contact.purpose == .bus ? target.busPort : target.port
@@ -66,7 +66,7 @@ struct Firewalls {
         func judge(_ node: String, _ place: Place?, _ direction: String, _ other: String?) {
             guard let machine = place?.machine else { return }
             for rule in rules[machine] ?? [] where rule.drops(port, other, direction) {
-                // The more closely a rule fits, the more likely it is the one.
+                // The most specific rule is the most likely cause.
                 if let known = best?.rule, (known.fit, known.packets) >= (rule.fit, rule.packets) { continue }
                 best = (node, rule)
             }
@@ -82,7 +82,7 @@ extension Firewalls.Rule {
         guard self.direction == nil || self.direction == direction else { return false }
         if let exceptions { return !exceptions.contains { $0.contains(port) } }
         if let peers, let other, !peers.contains(where: { $0.contains(other) }) { return false }
-        // One that names neither port nor address speaks of anything; then it must have caught something.
+        // A rule with no port or address matches anything, so it counts only if it has matched packets.
         return ports?.contains(port) ?? (peers != nil || packets > 0)
     }
 

@@ -3,7 +3,7 @@ package import GRDB
 
 /// Pairs of nodes that both answered, of which one has lost or suspects the other.
 ///
-/// Only such pairs have rows; what most nodes say of a node is spread to those who say it only where it is bad.
+/// Only such pairs have rows; the consensus is expanded per observer only if it is unhealthy.
 package enum BlindSpotDerivation: Derivation {
     package static func derive(from db: Database) throws -> [BlindSpotFact] {
         let views = try Views(db)
@@ -37,7 +37,7 @@ package enum BlindSpotDerivation: Derivation {
         }
     }
 
-    /// A handshake is the start of an acquaintance, and an id without address is a ghost.
+    /// A node in handshake is still joining, and an id without an address is a ghost.
     private static func isBad(_ belief: Views.Belief) -> Bool {
         belief.isTroubled || (belief.health == "ok" && !belief.connected)
     }

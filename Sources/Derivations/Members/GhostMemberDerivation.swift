@@ -2,7 +2,7 @@ import ClusterModel
 package import Facts
 package import GRDB
 
-/// Ids that nobody answers to: without an address, or at an address where another id lives now.
+/// Ids that no server has: without an address, or at an address now used by another id.
 ///
 /// A member that is only down does not count: its address is its own.
 package enum GhostMemberDerivation: Derivation {

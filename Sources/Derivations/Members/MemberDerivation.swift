@@ -4,7 +4,7 @@ package import GRDB
 
 /// Who belongs to the cluster: one row for each node id that anyone knows, with what the others say of it.
 package enum MemberDerivation: Derivation {
-    /// Node states in which the process is known to run: it said something, be it a refusal.
+    /// Node states in which the process is known to run: it replied, even if with an error.
     private static let alive: Set<String> = [
         "answered", "no_password", "wrong_password", "no_permission", "protected", "max_clients", "busy", "loading",
         "not_cluster",
@@ -16,7 +16,7 @@ package enum MemberDerivation: Derivation {
         let beliefs = try db.rows("SELECT * FROM belief ORDER BY subject_id, observers DESC")
         let groups = Dictionary(grouping: beliefs) { $0["subject_id"] as String }
         let silences = try silences(db)
-        // A member without files among those of others is no less alive than they.
+        // When only files are examined, a member without files counts as alive like the rest.
         let isOfFiles = try Bool.fetchOne(db, sql: "SELECT EXISTS (SELECT 1 FROM run WHERE kind = 'files')") ?? false
         let addresses = groups.compactMapValues { $0.first?["subject"] as String? }
         let members: [MemberFact] = groups.keys.sorted().compactMap { id in
@@ -67,7 +67,7 @@ package enum MemberDerivation: Derivation {
         return fact
     }
 
-    /// Nodes for whose pong somebody waits, and whether one has waited for longer than its node timeout and a second.
+    /// Nodes with a pending ping, and whether one has waited for longer than its node timeout plus a second.
     private static func silences(_ db: Database) throws -> [String: Bool] {
         let sql = """
             SELECT s.node, max(coalesce(s.ping_age_ms > o.node_timeout_ms + 1000, 0)) AS long
@@ -76,10 +76,10 @@ package enum MemberDerivation: Derivation {
         return try db.rows(sql).reduce(into: [:]) { $0[$1["node"] as String] = $1["long"] as Bool }
     }
 
-    /// A node at whose address nobody is, and which no other node suspects, lives at another address.
+    /// A node that is absent from its address, but that no other node suspects, runs at another address.
     ///
-    /// Either all links to it stand; or they do not, but a ping has waited for so long that it would be suspected, were it
-    /// not for the pings that come from it (`clusterCron` counts any data from a node as a sign of life).
+    /// Either all links to it are up; or they are not, but a ping has waited for so long that it would be suspected,
+    /// were it not for the pings that come from it (`clusterCron` counts any data from a node as a sign of life).
     private static func livesElsewhere(_ member: MemberFact, state: String?, silence: Bool?) -> Bool {
         guard ["refused", "timed_out", "unreachable"].contains(state ?? ""), member.observers > 0,
             member.failVotes == 0, member.pfailVotes * 2 < member.observers

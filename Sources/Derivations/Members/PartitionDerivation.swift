@@ -1,7 +1,7 @@
 package import Facts
 package import GRDB
 
-/// The parts into which the cluster has fallen: nodes are apart if each suspects the other.
+/// The cluster's partitions: two nodes are separated if each suspects the other.
 ///
 /// One side alone is not enough: a node that is wrongly marked fail still sees everybody. A link that is merely
 /// disconnected at this moment does not count.
@@ -32,9 +32,9 @@ package enum PartitionDerivation: Derivation {
         }
     }
 
-    /// Connected components of the graph in which all are neighbours but those who are apart.
+    /// Connected components of the graph in which all nodes are adjacent except separated pairs.
     ///
-    /// Each step looks only at nodes that no part has yet, so the work grows with the nodes and the pairs apart.
+    /// Each step visits only unassigned nodes, so the work grows with the number of nodes and separated pairs.
     private static func components(of nodes: [String], isApart: (String, String) -> Bool) -> [[String]] {
         var left = nodes
         var parts: [[String]] = []

@@ -2,7 +2,7 @@ import ClusterModel
 package import Facts
 package import GRDB
 
-/// On which machine each member runs: by examination from within, else by the host of its address.
+/// The machine of each member: from local examination, or else the host of its address.
 package enum PlacementDerivation: Derivation {
     package static func derive(from db: Database) throws -> [PlacementFact] {
         let sql = """
@@ -13,7 +13,7 @@ package enum PlacementDerivation: Derivation {
             WHERE m.elsewhere IS NOT 1 AND m.id NOT IN (SELECT id FROM ghost_member)
             ORDER BY m.node
             """
-        // From within a pod looks like a machine, and several share one.
+        // From inside, a pod looks like a machine, but several pods share one.
         let pods = try texts("SELECT node, machine FROM pod WHERE machine IS NOT NULL", db)
         let machines = try texts("SELECT node, min(machine) FROM host_process GROUP BY node", db)
             .merging(pods) { $1 }
@@ -30,7 +30,8 @@ package enum PlacementDerivation: Derivation {
         return try db.rows(sql).compactMap { row in
             let node: String = row["node"]
             guard let reached = row["host"] as String? ?? Endpoint(node)?.host else { return nil }
-            // Where clients are sent, if it is this node that answers there; we may have come by another way, say by loopback on its own machine.
+            // Where clients are sent, if it is this node that answers there; we may have connected differently, such as
+            // over loopback on its own machine.
             let announced = announcements[row["id"]].flatMap { Endpoint($0)?.host } ?? reached
             let host = isLoopback(reached) ? announced : reached
             let machine = machines[node]
@@ -47,7 +48,7 @@ package enum PlacementDerivation: Derivation {
         }
     }
 
-    /// The second column by the first; of several rows the last.
+    /// Maps the first column to the second; the last row wins.
     private static func texts(_ sql: String, _ db: Database) throws -> [String: String] {
         try db.rows(sql).reduce(into: [:]) { $0[$1[0] as String] = $1[1] as String? }
     }

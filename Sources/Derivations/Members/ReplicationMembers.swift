@@ -8,7 +8,7 @@ struct ReplicationMembers {
         "answered", "no_password", "wrong_password", "no_permission", "protected", "max_clients", "busy", "loading",
     ]
 
-    /// What others say of a server.
+    /// What others report about a server.
     private struct Word {
         var master: String?
         var isReplica = false
@@ -59,14 +59,14 @@ struct ReplicationMembers {
             let other = name(Endpoint(host: replica.ip, port: replica.port), told: node)
             note(node, about: other, isHeard: true)
             if replica.state == "online" { words[other, default: Word()].isStreaming = true }
-            // Its own word counts more, where it was asked.
+            // The server's own report takes precedence.
             guard reports[other] == nil else { continue }
             words[other, default: Word()].isReplica = true
             words[other, default: Word()].master = node
         }
     }
 
-    /// They remember servers that nobody else names any more.
+    /// Sentinels remember servers that nobody else lists any more.
     private mutating func takeSentinels(_ db: Database) throws {
         for row in try db.rows("SELECT node, master, down FROM sentinel_master ORDER BY node, name") {
             note(row["node"], about: row["master"], isHeard: row.number("down") == 0)
@@ -118,7 +118,7 @@ struct ReplicationMembers {
                 pfailVotes: 0,
                 disconnectedVotes: 0,
                 answered: Self.alive.contains(state),
-                // Only its address leads nowhere from here.
+                // It is only unreachable from here.
                 elsewhere: isSilent && word.isStreaming
             )
         }

@@ -2,7 +2,7 @@ import ClusterModel
 import Facts
 import GRDB
 
-/// What the nodes that answered believe of one another, still interned: shared by the derivations that compare views.
+/// How the responding nodes see one another, still interned: shared by the derivations that compare views.
 struct Views {
     struct Belief {
         let number: Int
@@ -21,13 +21,13 @@ struct Views {
 
     /// Nodes that gave their view, by address, in order.
     let observers: [String]
-    /// Each node's own word about itself, by id.
+    /// Each node's own view of itself, by id.
     let own: [String: Belief]
     /// What most others say, by id.
     let consensus: [String: Belief]
-    /// Who says something else, by id of the subject.
+    /// Observers that disagree, by subject id.
     let dissents: [String: [(observer: String, belief: Belief)]]
-    /// Who does not know the subject at all, by its id.
+    /// Observers that don't know the subject, by subject id.
     let unaware: [String: Set<String>]
 
     init(_ db: Database) throws {
@@ -58,7 +58,7 @@ struct Views {
         self.dissents = dissents
     }
 
-    /// Everybody who holds the consensus about a node: all who gave a view, less the others.
+    /// Observers that share the consensus about a node: all except the dissenting and unaware.
     func followers(of id: String) -> [String] {
         let others = Set((dissents[id] ?? []).map(\.observer))
         let lacking = unaware[id] ?? []

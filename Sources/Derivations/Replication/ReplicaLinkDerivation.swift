@@ -2,7 +2,7 @@ import ClusterModel
 package import Facts
 package import GRDB
 
-/// Each replica's link to its master, beside what that master says about the replica.
+/// Each replica's link to its master, with what that master says about the replica.
 package enum ReplicaLinkDerivation: ReplicationDerivation {
     package static func derive(from db: Database, _ reports: ReplicationReports) throws -> [ReplicaLinkFact] {
         let reports = reports.byNode
@@ -29,8 +29,8 @@ package enum ReplicaLinkDerivation: ReplicationDerivation {
         }
     }
 
-    /// Behind NAT the master sees another host than we do, so the port decides; an address that belongs to another node
-    /// of the cluster is that node.
+    /// Behind NAT the master sees a different host than we do, so match by port; an address that belongs to another
+    /// node of the cluster is that node.
     private static func attachedReplica(
         _ node: String,
         in master: ReplicationInfo,

@@ -2,10 +2,10 @@ import ClusterModel
 package import Facts
 package import GRDB
 
-/// The rehearsal of a failover, for each replica of a master that owns slots.
+/// Simulates a failover for each replica of a master that owns slots.
 ///
 /// The conditions are the servers' own (`clusterHandleSlaveFailover` in `cluster.c`, `cluster_legacy.c` from 7.2 on):
-/// failover not disabled, data that came once and is not too old, and the votes of most slot owners.
+/// failover not disabled, data synced at least once and not too old, and the votes of most slot owners.
 package enum TakeoverDerivation: Derivation {
     package static func derive(from db: Database) throws -> [TakeoverFact] {
         let owners = try Int.fetchOne(db, sql: "SELECT count(*) FROM shard") ?? 0
@@ -78,14 +78,14 @@ package enum TakeoverDerivation: Derivation {
         let failVotes = row.number("fail_votes") ?? 0
         if failVotes > (row.number("observers") ?? 0).minus(failVotes) { return "failed-in-view" }
         if row.text("no_failover") == "yes" { return "failover-disabled" }
-        // A full sync that runs has thrown the old data away already, but it ends by itself.
+        // A running full sync has already discarded the old data, but will finish on its own.
         if row.number("syncing") == 1 || ["wait_bgsave", "send_bulk"].contains(row.text("attached_state")) {
             return "syncing"
         }
         if row.number("never_connected") == 1 { return "no-data" }
         if let age, let allowed, age > allowed { return "too-old" }
         if votes < needed { return "no-majority" }
-        // A master is found dead after a timeout or two, and votes are asked for a second or two later.
+        // A master is marked as failed after a timeout or two, and votes are requested a second or two later.
         if let gone = row.number("gone_ms"), let timeout = row.number("timeout_ms"),
             gone > timeout.times(2).plus(3_000)
         {
@@ -94,7 +94,7 @@ package enum TakeoverDerivation: Derivation {
         return nil
     }
 
-    /// Longest age of data in seconds: node timeout, a ping period, and the timeout as often as the factor says.
+    /// Maximum data age in seconds: node timeout, plus a ping period, plus the timeout times the factor.
     private static func allowedAge(_ row: Row) -> Int? {
         guard let factor: Int = row["factor"], factor > 0, let timeout: Int = row["timeout_ms"] else { return nil }
         return (timeout.times(factor.plus(1)) / 1000).plus(row["ping_seconds"] ?? 10)

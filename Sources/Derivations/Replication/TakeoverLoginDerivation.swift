@@ -1,7 +1,7 @@
 package import Facts
 package import GRDB
 
-/// Whether each node of a shard could log in at each other one, from what the nodes have set and from real trials.
+/// Whether the nodes of a shard could authenticate to each other, based on their settings and on real attempts.
 ///
 /// Only pairs within a shard: there a failover makes one the master of the other.
 package enum TakeoverLoginDerivation: Derivation {
@@ -31,7 +31,7 @@ package enum TakeoverLoginDerivation: Derivation {
         let target: String
     }
 
-    /// What a node would present as a replica, and what it asks for as a master.
+    /// The credentials that a node presents as a replica and requires as a master.
     private struct Door {
         var user: String?
         var hasKey: Bool?
@@ -50,7 +50,7 @@ package enum TakeoverLoginDerivation: Derivation {
         guard let visitor = doors[name], let door = doors[goal] else { return nil }
         let trial = trials[Pair(node: name, target: goal)].flatMap(seen)
         var result = trial ?? expected(visitor, door)
-        // A server says the same of a wrong password, of a user that it does not have and of one that may not log in.
+        // A server returns the same error for a wrong password, an unknown user and a disabled user.
         let account = door.users[visitor.user ?? "default"]
         if result != "works", !door.users.isEmpty {
             if account == nil { result = "unknown_user" } else if account?.number("is_on") == 0 { result = "user_off" }
@@ -66,7 +66,7 @@ package enum TakeoverLoginDerivation: Derivation {
         )
     }
 
-    /// What a real trial says, as far as it says anything about the password.
+    /// What a real login attempt shows about the password, if anything.
     private static func seen(_ result: String) -> String? {
         switch result {
         case "accepted": "works"
@@ -82,7 +82,7 @@ package enum TakeoverLoginDerivation: Derivation {
         guard let isLocked = door.isLocked else { return "unknown" }
         if !isLocked { return hasKey ? "no_password_wanted" : "works" }
         guard hasKey else { return "no_password" }
-        // A door that is locked without requirepass has its password from ACL SETUSER, which can't be compared.
+        // A node that requires auth without requirepass has its password from ACL SETUSER, which can't be compared.
         guard let key = visitor.key, let lock = door.lock else { return "unknown" }
         return key == lock ? "works" : "wrong_password"
     }

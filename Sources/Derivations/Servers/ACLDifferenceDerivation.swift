@@ -1,7 +1,7 @@
 package import Facts
 package import GRDB
 
-/// Users that a node has otherwise than the file from which it would load them at its next start.
+/// Users that differ between a running node and the file that it would load them from on restart.
 ///
 /// Before 7.2 a server rewrites command rules as it likes, so there only their effect is compared.
 package enum ACLDifferenceDerivation: Derivation {
@@ -19,7 +19,7 @@ package enum ACLDifferenceDerivation: Derivation {
             .flatMap { node, users in differences(node, users, silent[node]) }
     }
 
-    /// Config files of nodes that have no aclfile: users that don't stand there are in memory only.
+    /// Config files of nodes that have no aclfile: users not listed there are in memory only.
     private static func filesWithoutUsers(_ db: Database) throws -> [String: String] {
         let sql = """
             SELECT r.node, r.origin FROM runs_from AS r
@@ -94,7 +94,7 @@ package enum ACLDifferenceDerivation: Derivation {
         Set((text ?? "").split(separator: " ")).sorted().joined(separator: " ")
     }
 
-    /// What stands before the last rule about everything has no effect; nothing is allowed at the beginning.
+    /// Rules before the last catch-all rule have no effect; initially nothing is allowed.
     private static func rules(_ text: String?) -> String {
         let rules = (text ?? "").split(separator: " ")
         let start = rules.lastIndex { $0 == "+@all" || $0 == "-@all" }

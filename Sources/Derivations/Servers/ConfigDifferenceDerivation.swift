@@ -2,10 +2,10 @@ import ClusterModel
 package import Facts
 package import GRDB
 
-/// Where a node runs with another setting than its config file would give it.
+/// Settings whose runtime value differs from the config file.
 ///
-/// Units, old names and the order of words are evened out first; a line that is missing stands for the default, as far as
-/// that is known.
+/// Units, old names and the order of words are normalized first; a line that is missing stands for the default, as far
+/// as that is known.
 package enum ConfigDifferenceDerivation: Derivation {
     package static func derive(from db: Database) throws -> [ConfigDifferenceFact] {
         let nodes = try db.rows(
@@ -28,7 +28,7 @@ package enum ConfigDifferenceDerivation: Derivation {
         let origin: String
         let version: ServerVersion
         let isComplete: Bool
-        /// Whether the file is older than the process, so that it was read as it stands there.
+        /// Whether the file is older than the process, so its current contents were loaded.
         let wasReadAsIs: Bool?
 
         init?(_ row: Row) {
@@ -45,7 +45,7 @@ package enum ConfigDifferenceDerivation: Derivation {
         }
     }
 
-    /// How a node runs, and what stands in its file.
+    /// A node's runtime and file settings.
     private struct Settings {
         var live: [(name: String, value: String)] = []
         var written: [String: Written] = [:]
@@ -56,7 +56,7 @@ package enum ConfigDifferenceDerivation: Derivation {
         var file: String?
         var line: Int?
 
-        /// Takes another line of the same name; where it stands is where the last one stands.
+        /// Adds another line of the same directive; the last line sets the location.
         mutating func add(_ row: Row) {
             values.append(row[3])
             file = row[4]
@@ -72,7 +72,7 @@ package enum ConfigDifferenceDerivation: Derivation {
         let sql = "SELECT node, origin, name, value, file, line FROM config ORDER BY rowid"
         let rows = try db.cursor(sql)
         while let row = try rows.next() {
-            // Mostly it is the node of the row before.
+            // Usually the same node as in the previous row.
             let next: String = row[0]
             if next != node { (node, own) = (next, places[next] ?? []) }
             guard !own.isEmpty else { continue }
@@ -94,7 +94,7 @@ package enum ConfigDifferenceDerivation: Derivation {
             guard subject.isComplete || written != nil else { return nil }
             let standard = SettingDefaults.value(of: name, in: subject.version)
             guard let values = written?.values ?? standard.map({ [$0] }) else { return nil }
-            // Most are the same letter by letter.
+            // Most values are identical.
             guard values != [running], SettingText.isComparable(name) else { return nil }
             guard SettingText.normal(running, of: name) != SettingText.normal(values, of: name) else { return nil }
             return ConfigDifferenceFact(

@@ -4,10 +4,10 @@ package import GRDB
 
 /// Settings in which a node differs from most others of its flavour and version.
 ///
-/// What belongs to one node by nature (ports, addresses, folders, names of files) is not compared; and neither are nodes
-/// of different versions, whose defaults differ, but for what the cluster must agree on. Outside of clusters a master is
-/// compared with its replicas only, and not with one that is never to take its place. A node that does not run has what its
-/// config file says, and defaults where that is silent.
+/// Per-node settings (ports, addresses, folders, file names) are not compared, and neither are nodes of different
+/// versions, whose defaults differ, except for what the cluster must agree on. Outside of clusters a master is compared
+/// with its replicas only, and not with one that can never be promoted. A stopped node uses its config file, with
+/// defaults for anything unset.
 package enum ConfigDriftDerivation: Derivation {
     package static func derive(from db: Database) throws -> [ConfigDriftFact] {
         let sql = """
@@ -48,7 +48,7 @@ package enum ConfigDriftDerivation: Derivation {
             .flatMap { setting, values in drift(setting.name, values) }
     }
 
-    /// The master at the top of each server outside of clusters.
+    /// The root master of each non-cluster server.
     private static func groups(_ db: Database) throws -> [String: String] {
         let sql = """
             SELECT n.node, m.master FROM node AS n LEFT JOIN member AS m ON m.node = n.node WHERE n.cluster_enabled = 0
@@ -56,7 +56,7 @@ package enum ConfigDriftDerivation: Derivation {
         let masters = try db.rows(sql).reduce(into: [String: String?]()) { $0[$1["node"]] = $1.text("master") }
         return masters.reduce(into: [:]) { groups, entry in
             var top = entry.key
-            // Servers that follow each other in a circle have no top.
+            // A replication cycle has no root.
             for _ in 0..<16 { top = (masters[top] ?? nil) ?? top }
             groups[entry.key] = top
         }

@@ -3,7 +3,7 @@ import GRDB
 
 /// INFO of nodes, read once for all typed views.
 struct InfoReports {
-    /// Fields of each node; of a field written twice the first counts, which is the server's own.
+    /// Fields of each node; if a field appears twice, the first counts, which is the server's own.
     private let nodes: [(node: String, fields: [String: String])]
 
     /// - Parameter wanted: the fields that matter; a node has two hundred and more.
@@ -18,7 +18,7 @@ struct InfoReports {
         )
         while let row = try rows.next() {
             let node: String = row[0]
-            // Mostly it is the node of the row before.
+            // Usually the same node as in the previous row.
             if nodes.isEmpty || nodes[place].node != node {
                 place = places[node] ?? nodes.count
                 if place == nodes.count {

@@ -1,7 +1,7 @@
 package import Facts
 package import GRDB
 
-/// What is not as a healthy server has it, without any idea of what it means.
+/// Detects deviations from a healthy server without interpreting them.
 package enum OddityDerivation: Derivation {
     package static func derive(from db: Database) throws -> [OddityFact] {
         try (statuses + errors + warnings).map { sql in try db.rows(sql) }.joined().map { row in
@@ -18,7 +18,7 @@ package enum OddityDerivation: Derivation {
         """
     ]
 
-    /// Redirections are daily business, and some questions of a scan are answered with ERR by old versions.
+    /// Redirections are routine, and old versions answer some scan commands with ERR.
     private static let errors = [
         """
         SELECT r.node, r.name, r.node || ' INFO errorstats' AS source,
@@ -31,7 +31,7 @@ package enum OddityDerivation: Derivation {
         """
     ]
 
-    /// The kinds that no start and no failover brings along.
+    /// Kinds that a startup or failover doesn't produce.
     private static let warnings = [
         """
         SELECT node, kind AS name, node || ' log' AS source, text

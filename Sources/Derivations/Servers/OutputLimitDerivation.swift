@@ -1,7 +1,7 @@
 package import Facts
 package import GRDB
 
-/// client-output-buffer-limit, taken apart: `normal 0 0 0 slave 268435456 67108864 60 pubsub …` in every version.
+/// client-output-buffer-limit, parsed: `normal 0 0 0 slave 268435456 67108864 60 pubsub …` in every version.
 package enum OutputLimitDerivation: Derivation {
     package static func derive(from db: Database) throws -> [OutputLimitFact] {
         let sql = "SELECT node, value FROM config WHERE origin = 'live' AND name = 'client-output-buffer-limit'"

@@ -1,7 +1,7 @@
 package import Facts
 package import GRDB
 
-/// save, taken apart: `3600 1 300 100 60 10000`.
+/// save, parsed: `3600 1 300 100 60 10000`.
 package enum SavePointDerivation: Derivation {
     package static func derive(from db: Database) throws -> [SavePointFact] {
         let sql = "SELECT node, value FROM config WHERE origin = 'live' AND name = 'save'"

@@ -19,7 +19,7 @@ enum SettingKind {
         "cluster-port", "cluster-config-file", "replica-priority", "replica-announced", "oom-score-adj-values",
         "proc-title-template", "supervised", "daemonize", "maxclients", "rdma-bind", "rdma-port",
     ]
-    /// Beginnings and ends of such names.
+    /// Prefixes and suffixes of such names.
     private static let personalParts = [
         "cluster-announce-", "replica-announce-", "-cpulist", "-file", "-path", "_cpulist",
     ]

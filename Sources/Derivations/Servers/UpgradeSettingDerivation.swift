@@ -4,8 +4,8 @@ package import GRDB
 
 /// Settings that the version of `rcdoctor upgrade --to` does not know: a server refuses to start with them.
 ///
-/// Lines of config files are certain. A node whose file nobody could read has the settings that it tells, which may come from
-/// its file or from nowhere.
+/// Config file lines are definitive. If a node's file is unreadable, its reported settings are used, which may not come
+/// from the file.
 package enum UpgradeSettingDerivation: Derivation {
     package static func derive(from db: Database) throws -> [UpgradeSettingFact] {
         guard let target = try db.rows("SELECT flavour, version_num FROM upgrade").first,

@@ -2,7 +2,7 @@ import ClusterModel
 package import Facts
 package import GRDB
 
-/// Open slots with both sides beside one another.
+/// Open slots, with both sides paired up.
 package enum OpenSlotDerivation: Derivation {
     package static func derive(from db: Database) throws -> [OpenSlotFact] {
         let sql = """
@@ -23,7 +23,7 @@ package enum OpenSlotDerivation: Derivation {
             .map { (node: $0["subject"] as String, slots: SlotText.set($0["slots"])) }
         let rows = try db.rows(sql)
         let views = rows.isEmpty ? nil : try Views(db)
-        /// Whether the other side gives the slot to this node.
+        /// Whether the other side assigns the slot to this node.
         func isGiven(_ row: Row) -> Bool {
             guard row.text("direction") == "importing", let peer = row.text("peer"), let id = row.text("own_id"),
                 let views

@@ -1,7 +1,7 @@
 import ClusterModel
 import GRDB
 
-/// Who claims which slots, each by its own word; of a master that gave no view, the word of most others.
+/// The slots that each master claims; for a master that reported no view, the majority view is used.
 struct SlotClaims {
     struct Claim {
         let id: String

@@ -15,7 +15,7 @@ package enum SlotConflictDerivation: Derivation {
             for other in parties[..<index] {
                 let slots = party.slots.intersection(other.slots)
                 guard !slots.isEmpty else { continue }
-                // Of equal epochs the smaller id gives way, as it does in the servers' own rule for collisions.
+                // With equal epochs the smaller id gives way, as it does in the servers' own rule for collisions.
                 let isLower = (party.claim.epoch, party.claim.id) < (other.claim.epoch, other.claim.id)
                 let (loser, winner) = isLower ? (party.claim, other.claim) : (other.claim, party.claim)
                 conflicts.append(

@@ -2,7 +2,7 @@ import ClusterModel
 package import Facts
 package import GRDB
 
-/// Slots that the others give to a master which does not claim them, and that nobody else claims.
+/// Slots that the others assign to a master which does not claim them, and that nobody else claims.
 package enum SlotDisownedDerivation: Derivation {
     package static func derive(from db: Database) throws -> [SlotDisownedFact] {
         let views = try Views(db)

@@ -2,7 +2,7 @@ import ClusterModel
 package import Facts
 package import GRDB
 
-/// Nodes whose slot map differs from what the owners say of themselves.
+/// Nodes whose slot map differs from what the owners claim.
 ///
 /// Works on the differences alone: a cluster in which all maps agree costs one pass over its beliefs. Slots that two
 /// masters claim, or none, are other facts (slot_conflict, slot_disowned) and left out here.
@@ -22,7 +22,7 @@ package enum SlotDissentDerivation: Derivation {
                 let slots = SlotText.set(belief.slots)
                 note(slots, seen: belief, by: [observer], claims, &found)
                 guard let owner = views.own[id] ?? views.consensus[id] else { continue }
-                // What the observer does not give to its owner, and to nobody else either.
+                // Slots that the observer assigns neither to their owner nor to anyone else.
                 let missing = SlotText.set(owner.slots).subtracting(slots).subtracting(claims.contested)
                     .subtracting(given[observer] ?? SlotSet())
                 if !missing.isEmpty { found[Difference(observer, nil, owner), default: SlotSet()].formUnion(missing) }
@@ -57,7 +57,7 @@ package enum SlotDissentDerivation: Derivation {
         }
     }
 
-    /// Books those of these slots that somebody else than the one seen claims.
+    /// Records the slots that are claimed by a node other than the observed owner.
     private static func note(
         _ slots: SlotSet,
         seen: Views.Belief,
@@ -75,13 +75,13 @@ package enum SlotDissentDerivation: Derivation {
         }
     }
 
-    /// All who give these very slots to this master, whatever else they think of it.
+    /// Observers that assign exactly these slots to this master, whatever else they think of it.
     private static func followers(_ said: Views.Belief, _ views: Views) -> [String] {
         let sameSlots = (views.dissents[said.id] ?? []).filter { $0.belief.slots == said.slots }.map(\.observer)
         return views.followers(of: said.id) + sameSlots
     }
 
-    /// For each observer all slots that it gives to somebody against the consensus, or claims itself.
+    /// For each observer all slots that it assigns against the consensus, or claims itself.
     private static func given(_ views: Views) -> [String: SlotSet] {
         var given: [String: SlotSet] = [:]
         for (observer, belief) in views.dissents.values.joined() where !belief.slots.isEmpty {

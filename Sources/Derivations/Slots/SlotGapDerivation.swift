@@ -2,7 +2,8 @@ import ClusterModel
 package import Facts
 package import GRDB
 
-/// Slots that no master claims and most nodes give to nobody, with the master that the evidence names as their owner.
+/// Slots that no master claims and most nodes see as unassigned, with the master that the evidence names as their
+/// owner.
 ///
 /// Evidence in this order: keys of the slot in a master's memory, the owner on both sides, the owner on one side, the
 /// master with the fewest slots. A cluster in which nobody owns anything is not formed, and has no gaps.
@@ -15,7 +16,7 @@ package enum SlotGapDerivation: Derivation {
         return SlotSet.all.subtracting(owned).ranges.flatMap { range in split(range, evidence) }
     }
 
-    /// Cuts a gap where the evidence names different owners.
+    /// Splits a gap where the evidence names different owners.
     private static func split(_ range: ClosedRange<Int>, _ evidence: Evidence) -> [SlotGapFact] {
         var gaps: [(range: ClosedRange<Int>, owner: Owner?)] = []
         for slot in range {
@@ -48,7 +49,7 @@ package enum SlotGapDerivation: Derivation {
         var keys = 0
     }
 
-    /// What speaks for an owner: only masters that answer can be one.
+    /// Evidence of ownership; only responding masters qualify.
     private struct Evidence {
         private let holders: [Int: Owner]
         private let masters: [(node: String, slots: SlotSet)]

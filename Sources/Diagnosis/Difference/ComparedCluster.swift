@@ -2,7 +2,7 @@ import ClusterModel
 package import Facts
 import GRDB
 
-/// What two looks at a cluster are compared by.
+/// The cluster state that is compared between two scans.
 package struct ComparedCluster: Sendable {
     package struct Member: Sendable {
         package let node: String
@@ -17,7 +17,7 @@ package struct ComparedCluster: Sendable {
         let version: String?
         let currentEpoch: Int?
         let clusterState: String?
-        /// Id of the run of its process.
+        /// Run id of its process.
         let run: String?
     }
 
@@ -28,7 +28,7 @@ package struct ComparedCluster: Sendable {
 
         var words: String { isLive ? name : "\(name) in \(origin)" }
         var isLive: Bool { origin == "live" }
-        /// The same setting as the node runs with it.
+        /// The runtime counterpart of this setting.
         var running: Self { Self(name: name, origin: "live") }
     }
 
@@ -71,11 +71,11 @@ package struct ComparedCluster: Sendable {
                 guard let node = row["node"] as String?, let name = row["name"] as String? else { continue }
                 let setting = Setting(name: name, origin: row["origin"] ?? "live")
                 guard let value = row["value"] as String? else { continue }
-                // `save` and its like stand on several lines of a file, and come as one value from a node.
+                // `save` and similar directives span several lines of a file, and come as one value from a node.
                 let before = settings[node]?[setting].map { $0 + " " } ?? ""
                 settings[node, default: [:]][setting] = before + value
             }
-            // CONFIG REWRITE adds a line `user` for each ACL user; what changes about users is for the rules to say.
+            // CONFIG REWRITE adds a `user` line for each ACL user; user changes are left to the rules.
             let passwords = "SELECT node, name, is_set, origin FROM secret WHERE name <> 'user'"
             for row in try Row.fetchAll(db, sql: passwords) {
                 guard let node = row["node"] as String?, let name = row["name"] as String? else { continue }
@@ -84,7 +84,7 @@ package struct ComparedCluster: Sendable {
         }
     }
 
-    /// Of nodes that do not answer now it keeps what they said before, so that a change meanwhile is seen when they are back.
+    /// Keeps the last known state of unresponsive nodes, so that changes are detected when they return.
     package mutating func remember(_ earlier: ComparedCluster) {
         if members.isEmpty { members = earlier.members }
         for (name, old) in earlier.nodes where nodes[name]?.run == nil {

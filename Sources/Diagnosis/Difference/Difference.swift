@@ -1,7 +1,7 @@
 import ClusterModel
 package import Facts
 
-/// What became of a cluster between two snapshots.
+/// How a cluster changed between two snapshots.
 package struct Difference: Sendable {
     /// One fact that differs.
     package struct Change: Sendable, Hashable {
@@ -76,7 +76,7 @@ package struct Difference: Sendable {
     private static func nodeChanges(_ before: ComparedCluster, _ after: ComparedCluster) -> [Change] {
         Set(before.nodes.keys).intersection(after.nodes.keys).sorted().flatMap { node -> [Change] in
             guard let old = before.nodes[node], let new = after.nodes[node] else { return [] }
-            // What a node that did not answer would have said is unknown, not different.
+            // Values of a node that did not answer are unknown, not changed.
             let told = [
                 Change(.restart, node, old.run, new.run), Change(.version, node, old.version, new.version),
                 Change(.clusterState, node, old.clusterState, new.clusterState),
@@ -86,7 +86,7 @@ package struct Difference: Sendable {
         }
     }
 
-    /// The same change on several nodes is one.
+    /// Merges identical changes on several nodes.
     ///
     /// A password in a snapshot is `set` or `not set`.
     private static func settingChanges(
@@ -114,7 +114,7 @@ package struct Difference: Sendable {
         }
     }
 
-    /// Whether a file has nothing to say beyond what its node runs with: CONFIG REWRITE adds and drops such lines.
+    /// Whether a file only repeats the runtime value: CONFIG REWRITE adds and drops such lines.
     private static func follows(
         _ setting: ComparedCluster.Setting,
         _ settings: [ComparedCluster.Setting: String]

@@ -1,6 +1,6 @@
 import ClusterModel
 
-/// Which cell of which table holds what, so that states and kinds stay and names go.
+/// Knows what each column holds, so that names are replaced but states and kinds are kept.
 struct CellScrubber {
     var scrubber: Scrubber
 
@@ -24,7 +24,7 @@ struct CellScrubber {
         "cluster-announce-human-nodename", "master_host", "server_name",
     ]
 
-    /// Settings whose words the owner chose: relative names of files, and names for other programs.
+    /// Settings with user-chosen values: relative file names, and names for other programs.
     private static let ownWords: Set<String> = [
         "aclfile", "appenddirname", "appendfilename", "availability-zone", "availability_zone", "cluster-config-file",
         "dbfilename", "dir", "include", "logfile", "pidfile", "proc-title-template", "syslog-ident", "tls-ca-cert-dir",
@@ -32,7 +32,7 @@ struct CellScrubber {
         "tls-key-file", "unixsocket", "unixsocketgroup",
     ]
 
-    /// Takes note of the hosts and files of a row, which other texts may name.
+    /// Records a row's hosts and files, which other texts may mention.
     mutating func learn(_ row: [String: String]) {
         for (column, text) in row where Self.addresses.contains(column) {
             for word in text.split(separator: " ") where !word.hasPrefix("/") {

@@ -1,7 +1,7 @@
 import GRDB
 
 extension FactStore {
-    /// A store with the collected facts of this one under pseudonyms, and how to put other texts under the same ones.
+    /// Returns an anonymized copy of the collected facts, and a way to apply the same pseudonyms to other texts.
     package func anonymized(
         _ pseudonyms: Pseudonyms
     ) throws -> (store: FactStore, scrub: @Sendable (_ column: String, _ text: String) -> String, Pseudonyms) {

@@ -1,4 +1,4 @@
-/// Real names and the numbers that stand for them, the same number for the same name as long as this is kept.
+/// Maps real names to numbers; a name keeps its number for the lifetime of the map.
 ///
 /// A number gives nothing away: unlike a hash it can't be tried against a list of likely names. Whoever holds this can
 /// tell what a pseudonym stands for, so it stays where the snapshot was made.
@@ -11,7 +11,7 @@ package struct Pseudonyms: Sendable, Codable {
 
     package init() {}
 
-    /// What stands for a name; a new name gets the next number.
+    /// The pseudonym of a name; a new name gets the next number.
     mutating func pseudonym(of name: String, _ kind: Kind) -> String {
         if let known = numbers[kind.rawValue]?[name] { return Self.text(known, kind) }
         let number = (numbers[kind.rawValue]?.count ?? 0) + 1
@@ -24,7 +24,7 @@ package struct Pseudonyms: Sendable, Codable {
     private static func text(_ number: Int, _ kind: Kind) -> String {
         let hex = String(number, radix: 16)
         return switch kind {
-        // Valid addresses and ids, so that everything that reads them goes on working.
+        // Valid addresses and ids, so that everything that reads them keeps working.
         case .ipv4: "10.\(number >> 16 & 255).\(number >> 8 & 255).\(number & 255)"
         case .ipv6: "fd00::\(hex)"
         case .id: String(repeating: String(repeating: "0", count: max(0, 8 - hex.count)) + hex, count: 5)

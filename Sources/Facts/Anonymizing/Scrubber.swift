@@ -2,17 +2,18 @@ import ClusterModel
 
 /// Replaces what identifies a cluster and its owner in texts: addresses, host names, node ids, users, paths.
 ///
-/// Loopback and wildcard addresses stay: they identify nobody, and rules tell by them that all is on one machine.
+/// Loopback and wildcard addresses stay: they identify nobody, and rules use them to detect that all nodes share one
+/// machine.
 struct Scrubber {
     private(set) var pseudonyms: Pseudonyms
-    /// Host names and IPv6 addresses that stand in address columns; other texts are searched for them.
+    /// Host names and IPv6 addresses found in address columns; other texts are searched for them.
     private var hosts: Set<String> = []
 
     init(_ pseudonyms: Pseudonyms) {
         self.pseudonyms = pseudonyms
     }
 
-    /// Takes note of a host before any text is scrubbed.
+    /// Records a host before any text is scrubbed.
     mutating func learn(_ host: String) {
         guard !Self.isPublic(host), !Self.isIPv4(host) else { return }
         hosts.insert(host)
@@ -24,7 +25,7 @@ struct Scrubber {
         return pseudonyms.pseudonym(of: host, host.contains(":") ? .ipv6 : .host)
     }
 
-    /// One or more addresses or hosts with spaces between.
+    /// One or more space-separated addresses or hosts.
     mutating func addresses(_ text: String) -> String {
         if let short = Self.shortID(in: text) { return "node \(id(prefix: short))" }
         return text.split(separator: " ", omittingEmptySubsequences: false).map { word in
@@ -37,7 +38,7 @@ struct Scrubber {
     }
 
     mutating func id(_ id: String) -> String {
-        // No replication history, or an id that was never told.
+        // No replication history, or an id that was never reported.
         id.allSatisfy { $0 == "0" } ? id : pseudonyms.pseudonym(of: id, .id)
     }
 
@@ -47,7 +48,7 @@ struct Scrubber {
 
     mutating func name(_ name: String) -> String { name.isEmpty ? name : pseudonyms.pseudonym(of: name, .name) }
 
-    /// A path with every part replaced that is not usual on any machine; equal parts stay equal, endings stay.
+    /// Replaces every non-standard path component; equal components stay equal, and extensions are kept.
     mutating func path(_ path: String) -> String {
         path.split(separator: "/", omittingEmptySubsequences: false).map { part in
             if Self.usualParts.contains(String(part)) || part.allSatisfy(\.isNumber) { return String(part) }
@@ -59,13 +60,13 @@ struct Scrubber {
         }.joined(separator: "/")
     }
 
-    /// Names with spaces between; `{placeholders}` stay.
+    /// Space-separated names; `{placeholders}` stay.
     mutating func paths(_ text: String) -> String {
         text.split(separator: " ", omittingEmptySubsequences: false)
             .map { $0.hasPrefix("{") ? String($0) : path(String($0)) }.joined(separator: " ")
     }
 
-    /// Patterns of keys or channels in ACL rules, `~app:* %R~x:*`: what says nothing of anybody stays.
+    /// Patterns of keys or channels in ACL rules, `~app:* %R~x:*`: those that identify nobody are kept.
     mutating func patterns(_ text: String) -> String {
         text.split(separator: " ", omittingEmptySubsequences: false).map { word in
             guard let mark = word.firstIndex(where: { $0 == "~" || $0 == "&" }) else { return String(word) }
@@ -75,7 +76,7 @@ struct Scrubber {
         }.joined(separator: " ")
     }
 
-    /// Anything else: ids, addresses, known hosts, and paths wherever they stand.
+    /// Anything else: ids, addresses, known hosts, and paths wherever they appear.
     mutating func text(_ text: String) -> String {
         var result = ""
         var rest = text[...]
@@ -108,7 +109,7 @@ struct Scrubber {
         if let dot = bare.lastIndex(of: "."), pseudonyms.known(.path)[String(bare[..<dot])] != nil {
             return path(bare) + stop
         }
-        // A host may be called as a plain word is: it is meant where a port follows, or when no such word exists.
+        // A host name can be an ordinary word: treat it as a host if a port follows, or if it can't be a word.
         let isMeant = bare.contains { $0 == "." || $0 == "-" || $0.isNumber } || rest.hasPrefix(":")
         return hosts.contains(bare) && isMeant ? host(bare) + stop : word
     }

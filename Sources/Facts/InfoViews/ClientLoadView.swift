@@ -1,4 +1,4 @@
-/// Clients of a node, in numbers.
+/// Client counts of a node.
 package struct ClientLoadView: InfoView {
     package let node: String
     package let fields: [String: String]

@@ -17,7 +17,7 @@ extension InfoView {
 extension FactColumn where Row: InfoView {
     static var node: Self { .text("node", \.node, "Address of the node.") }
 
-    /// A column with the text of a field; of several fields the first that is there.
+    /// A column with the text of a field; given several fields, the first one present.
     static func text(_ name: String, from fields: String..., meaning: String) -> Self {
         column(name, .text, meaning, fields) { .text($0) }
     }

@@ -1,4 +1,4 @@
-/// What a node writes to disk, and how that went.
+/// Persistence activity and status of a node.
 package struct PersistenceView: InfoView {
     package let node: String
     package let fields: [String: String]

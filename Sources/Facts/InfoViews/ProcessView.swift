@@ -1,4 +1,4 @@
-/// The server process of a node, by its own word.
+/// The server process of a node, as self-reported.
 package struct ProcessView: InfoView {
     package let node: String
     package let fields: [String: String]

@@ -1,4 +1,4 @@
-/// Replication as a node sees its own side.
+/// Replication state as the node reports it.
 package struct ReplicationView: InfoView {
     package let node: String
     package let fields: [String: String]

@@ -1,10 +1,10 @@
 package import Facts
 import GRDBSQLite
 
-/// A connection of its own to the facts, on which rules are prepared and run.
+/// A dedicated connection to the facts, on which rules are prepared and run.
 ///
-/// It can't write, attach, load, recurse or read anything but fact tables, whatever the rule says: rules of an operator's
-/// folder are treated as hostile. Prepared statements must not outlive it.
+/// It can't write, attach, load, recurse or read anything but fact tables, whatever the rule says: rules from an
+/// operator's folder are treated as hostile. Prepared statements must not outlive it.
 package final class RuleConnection {
     let handle: OpaquePointer
     let guardian = RuleGuard()
@@ -33,7 +33,7 @@ package final class RuleConnection {
         }
         for (limit, value) in Self.limits { sqlite3_limit(handle, limit, value) }
         watchReading(true)
-        // Every thousand steps of SQLite's machine, some 20 microseconds.
+        // Every thousand SQLite VM steps, about 20 microseconds.
         sqlite3_progress_handler(
             handle,
             1000,
@@ -45,7 +45,7 @@ package final class RuleConnection {
         )
     }
 
-    /// Whether the guardian is asked about all that a statement will read; only while none is prepared.
+    /// Turns the guard's read checks on or off; call only while no statement is prepared.
     private func watchReading(_ isWanted: Bool) {
         guard isWanted != isReadingWatched else { return }
         isReadingWatched = isWanted
@@ -76,8 +76,8 @@ package final class RuleConnection {
 
     /// Prepares exactly one statement.
     ///
-    /// - Parameter isChecked: it was prepared under the guardian's eyes before, by `rules check`: it is not asked again,
-    ///   which costs more than all the rest, and what the statement reads is not told.
+    /// - Parameter isChecked: `rules check` has already vetted it, so the guard, which costs more than all the rest, is
+    ///   skipped, and the statement's reads are not recorded.
     package func prepare(_ sql: String, isChecked: Bool = false) throws -> RuleStatement {
         watchReading(!isChecked)
         guardian.beginPreparing()

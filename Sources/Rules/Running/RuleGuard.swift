@@ -1,12 +1,12 @@
 import Facts
 import GRDBSQLite
 
-/// Watches SQLite while it prepares and runs a rule: lets through what reads fact tables, says no to the rest, and
-/// writes down which columns are read.
+/// Watches SQLite while it prepares and runs a rule: allows reads of fact tables, denies everything else, and records
+/// which columns are read.
 final class RuleGuard {
     /// Columns read, by table.
     private(set) var reads: [String: Set<String>] = [:]
-    /// What was asked for and refused first.
+    /// The first operation that was denied.
     private(set) var refusal: String?
     /// Why it was stopped while it ran.
     private(set) var stop: String?
@@ -14,7 +14,7 @@ final class RuleGuard {
     private var budget = RuleBudget.stock
     private var memoryBefore: Int64 = 0
 
-    /// Everything that aggregates, compares and picks; nothing that loads, writes, or makes big things of small ones.
+    /// Functions that aggregate, compare or select; none that load, write, or inflate small inputs.
     private static let functions: Set<String> = [
         "abs", "avg", "ceil", "ceiling", "char", "coalesce", "count", "cume_dist", "dense_rank", "first_value", "floor",
         "format", "glob", "group_concat", "hex", "ifnull", "iif", "instr", "lag", "last_value", "lead", "length",
@@ -36,7 +36,7 @@ final class RuleGuard {
         memoryBefore = sqlite3_memory_used()
     }
 
-    /// Whether SQLite may go on.
+    /// Whether SQLite may continue.
     func mayGoOn() -> Bool {
         if ContinuousClock.now > deadline {
             stop = "it was stopped after \(budget.seconds) s"
@@ -56,7 +56,7 @@ final class RuleGuard {
         case SQLITE_ATTACH, SQLITE_DETACH: return refuse("a rule may not attach another database")
         case SQLITE_PRAGMA: return refuse("a rule may not use PRAGMA")
         case SQLITE_INSERT, SQLITE_UPDATE, SQLITE_DELETE:
-            // CREATE, DROP, and functions that give tables, write to SQLite's own catalogue first.
+            // CREATE, DROP, and table-valued functions write to SQLite's own catalogue first.
             if first.hasPrefix("sqlite_") {
                 return refuse("a rule only reads fact tables")
             }
@@ -68,7 +68,7 @@ final class RuleGuard {
 
     private func allowsReading(_ table: String, _ column: String) -> Bool {
         guard Self.tables.contains(table) else {
-            // Where no column is taken, as in count(*), the name may also be one that the query gave itself.
+            // Where no column is read, as in count(*), the name may also be one that the query defined itself.
             let isOwn = column.isEmpty && !table.hasPrefix("sqlite_") && !table.hasPrefix("pragma_")
             return isOwn || refuse("'\(table)' is not a fact table")
         }

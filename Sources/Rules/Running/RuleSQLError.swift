@@ -1,13 +1,13 @@
 /// Why a rule's query can't be prepared or run.
 package struct RuleSQLError: Error, Sendable, Hashable, CustomStringConvertible {
     package let message: String
-    /// Bytes into the query, where SQLite can tell.
+    /// Byte offset in the query, if SQLite reports it.
     package var offset: Int?
 
     package var description: String { message }
 }
 
-/// How much time and room the query of one rule may take.
+/// Time and memory limits for a rule's query.
 package struct RuleBudget: Sendable, Hashable {
     package var seconds: Double
     package var rows: Int
@@ -15,10 +15,10 @@ package struct RuleBudget: Sendable, Hashable {
     package var characters: Int
     /// Memory that SQLite may take in addition while it runs, bytes.
     package var memory: Int64
-    /// Whether too many rows are cut, or break the rule.
+    /// Whether excess rows are dropped or fail the rule.
     package var cutsRows: Bool
 
-    /// Rules from the binary, which were measured.
+    /// For built-in rules, whose cost was measured.
     package static let stock = RuleBudget(
         seconds: 10,
         rows: 10_000,
@@ -26,7 +26,7 @@ package struct RuleBudget: Sendable, Hashable {
         memory: 512 << 20,
         cutsRows: true
     )
-    /// Rules from wherever an operator has them.
+    /// For an operator's custom rules.
     package static let user = RuleBudget(
         seconds: 1,
         rows: 10_000,

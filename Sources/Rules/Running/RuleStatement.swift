@@ -2,11 +2,11 @@ package import Facts
 import GRDBSQLite
 package import RuleFormat
 
-/// A prepared query of a rule: what it reads, what it gives.
+/// A prepared query of a rule: what it reads, what it returns.
 package final class RuleStatement {
     private let statement: OpaquePointer
     private let connection: RuleConnection
-    /// Columns that it reads, by table, as SQLite itself found out.
+    /// Columns that it reads, by table, as SQLite reports them.
     package let reads: [String: Set<String>]
     package let columns: [String]
     /// Declared type of the columns that are columns of a table; nil for what is computed.
@@ -38,7 +38,7 @@ package final class RuleStatement {
 
     /// Runs it from the start.
     ///
-    /// Rows beyond the budget are cut or break it, as the budget says.
+    /// Rows beyond the budget are dropped or cause an error, as the budget says.
     package func rows(_ values: [RuleParameter] = [], budget: RuleBudget = .stock) throws -> [ResultRow] {
         sqlite3_reset(statement)
         defer { sqlite3_reset(statement) }

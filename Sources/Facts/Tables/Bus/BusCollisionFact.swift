@@ -1,5 +1,5 @@
-/// Two masters that claim the same slots or the same config epoch, or two servers with the same node id, as their own
-/// messages have it.
+/// Two masters that claim the same slots or the same config epoch, or two servers with the same node id, according to
+/// their own messages.
 package struct BusCollisionFact: Fact {
     static let filledBy: [CollectorName] = [.captureBus]
 
@@ -13,24 +13,24 @@ package struct BusCollisionFact: Fact {
     package var otherNode: String
     /// Its id.
     package var otherID: String
-    /// Slots that both claimed at any time of it.
+    /// Slots that both claimed at any point.
     package var slots: String?
-    /// How many they are.
+    /// Slot count.
     package var slotCount: Int?
     /// The config epoch.
     package var epoch: Int?
-    /// Since when, RFC 3339 in UTC.
+    /// Start time, RFC 3339 in UTC.
     package var sinceAt: String
     /// Frame in which the second claim was seen.
     package var sinceFrame: Int
     /// The capture.
     package var file: String
-    /// Until when; NULL if it was not over at the end of the capture.
+    /// End time; NULL if ongoing at the end of the capture.
     package var untilAt: String?
-    /// Frame of that.
+    /// Its frame number.
     package var untilFrame: Int?
-    /// Seconds that it lasted.
+    /// Duration, seconds.
     ///
-    /// During a failover some hundred milliseconds are normal.
+    /// A few hundred milliseconds is normal during a failover.
     package var seconds: Double?
 }

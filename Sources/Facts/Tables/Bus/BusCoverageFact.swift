@@ -1,14 +1,14 @@
-/// Slots of the whole cluster, by the masters' own messages at the end of the capture; one row.
+/// Cluster-wide slot coverage, from the masters' own messages at the end of the capture; one row.
 package struct BusCoverageFact: Fact {
     static let filledBy: [CollectorName] = [.captureBus]
 
-    /// Slots that no master claims that is not held for failed.
+    /// Slots not claimed by any master, ignoring masters marked as failed.
     package var missing: String
-    /// How many these are.
+    /// Slot count.
     package var missingCount: Int
-    /// Masters with slots that were heard.
+    /// Slot-owning masters seen sending.
     package var masters: Int
-    /// Masters that others name and that were not heard: their slots are not known.
+    /// Masters only mentioned by others: their slots are unknown.
     package var unheard: Int
     /// Frame of the last message that counts.
     package var frame: Int

@@ -1,4 +1,4 @@
-/// Tries of replicas to take over, as the bus shows them.
+/// Failover attempts by replicas, as seen on the bus.
 package struct BusElectionFact: Fact {
     static let filledBy: [CollectorName] = [.captureBus]
 
@@ -6,7 +6,7 @@ package struct BusElectionFact: Fact {
     package var node: String
     /// Its id.
     package var id: String
-    /// Current epoch that it asks with; its config epoch if it wins.
+    /// Current epoch of its request; its config epoch if it wins.
     package var epoch: Int
     /// Address of the master whose slots it wants.
     package var master: String?
@@ -14,13 +14,13 @@ package struct BusElectionFact: Fact {
     package var masterID: String?
     /// 1 if an operator started it: votes are asked for although the master is up.
     package var isManual: Bool  // manual
-    /// When the master was heard last before that, RFC 3339 in UTC.
+    /// When the master was last heard before that, RFC 3339 in UTC.
     package var masterHeardAt: String?
-    /// Frame of that.
+    /// Its frame number.
     package var masterHeardFrame: Int?
-    /// When it asked first.
+    /// Time of its first request.
     package var askedAt: String
-    /// Frame of that, as Wireshark counts.
+    /// Its frame number, as in Wireshark.
     package var askedFrame: Int
     /// The capture.
     package var file: String
@@ -28,15 +28,15 @@ package struct BusElectionFact: Fact {
     package var requests: Int
     /// Masters that voted for it.
     package var votes: Int
-    /// Masters with slots that were heard before.
+    /// Slot-owning masters seen earlier.
     package var masters: Int?
-    /// Votes that win.
+    /// Votes needed to win.
     package var majority: Int?
     /// won, lost (it asked again, or another took the slots), or open at the end of the capture.
     package var outcome: String
     /// When that was seen.
     package var endedAt: String?
-    /// Frame of that.
+    /// Its frame number.
     package var endedFrame: Int?
     /// Seconds from the first request to that.
     package var seconds: Double?

@@ -1,4 +1,4 @@
-/// What a member says about another that is in trouble.
+/// Gossip from one member about an unhealthy member.
 package struct BusGossipFact: Fact {
     static let filledBy: [CollectorName] = [.captureBus]
 
@@ -12,13 +12,13 @@ package struct BusGossipFact: Fact {
     package var subjectID: String
     /// Flags as CLUSTER NODES writes them: fail?, fail, handshake, noaddr.
     package var state: String
-    /// How often.
+    /// Occurrences.
     package var count: Int
-    /// Time of the first, RFC 3339 in UTC.
+    /// Time first seen, RFC 3339 in UTC.
     package var firstAt: String
-    /// Time of the last.
+    /// Time last seen.
     package var lastAt: String
-    /// Frame number of the first, as Wireshark counts.
+    /// Frame number of the first, as in Wireshark.
     package var firstFrame: Int
     /// Frame number of the last.
     package var lastFrame: Int

@@ -1,4 +1,4 @@
-/// How long a member let the others wait for its pongs.
+/// How long a member took to answer pings.
 package struct BusLagFact: Fact {
     static let filledBy: [CollectorName] = [.captureBus]
 

@@ -15,13 +15,13 @@ package struct BusMessageFact: Fact {
     package var type: String
     /// Bytes.
     package var bytes: Int
-    /// How often.
+    /// Occurrences.
     package var count: Int
-    /// Time of the first, RFC 3339 in UTC.
+    /// Time first seen, RFC 3339 in UTC.
     package var firstAt: String
-    /// Time of the last.
+    /// Time last seen.
     package var lastAt: String
-    /// Frame number of the first, as Wireshark counts.
+    /// Frame number of the first, as in Wireshark.
     package var firstFrame: Int
     /// Frame number of the last.
     package var lastFrame: Int

@@ -1,4 +1,4 @@
-/// Slots that two masters claim at the same time, by their own messages at the end of the capture.
+/// Slots that two masters claim at the same time, according to their own messages at the end of the capture.
 package struct BusSlotClaimFact: Fact {
     static let filledBy: [CollectorName] = [.captureBus]
 
@@ -8,14 +8,14 @@ package struct BusSlotClaimFact: Fact {
     package var second: String  // other
     /// Slots that both claim.
     package var slots: String
-    /// How many these are.
+    /// Slot count.
     package var slotCount: Int
-    /// Config epoch of the one.
+    /// Config epoch of the first.
     package var firstEpoch: Int  // config_epoch
     /// Config epoch of the other.
     package var secondEpoch: Int  // other_epoch
-    /// A frame in which it is said.
+    /// A frame that shows the claim.
     package var frame: Int
-    /// Seconds for which both said so at least.
+    /// Minimum duration of the conflict, seconds.
     package var seconds: Double
 }

@@ -10,7 +10,7 @@ package struct AddressClaimFact: Fact {
     package var address: String
     /// Bus port that is announced.
     package var busPort: Int?
-    /// How many nodes believe this address.
+    /// How many nodes list this address.
     package var observers: Int
     /// 1 if the node announces it itself.
     package var own: Bool

@@ -1,4 +1,4 @@
-/// Further addresses at which a node answered: names, and what others call it.
+/// Other addresses at which a node answered: names, and what others call it.
 package struct AliasFact: Fact {
     static let filledBy: [CollectorName] = [.connect]
 

@@ -1,4 +1,4 @@
-/// What nodes believe about a node: each distinct belief once, with the number of nodes that hold it.
+/// How nodes see a node: one row per distinct view (belief), with the number of nodes that hold it.
 package struct BeliefFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
 
@@ -12,7 +12,7 @@ package struct BeliefFact: Fact {
     package var role: String
     /// ok, pfail (fail?), fail, handshake or noaddr.
     package var health: String
-    /// 1 if the bus link is there.
+    /// 1 if the bus link is up.
     package var connected: Bool
     /// Id of its master, for a replica.
     package var masterID: String?
@@ -24,6 +24,6 @@ package struct BeliefFact: Fact {
     package var observers: Int
     /// 1 for the belief that most other nodes share.
     package var isConsensus: Bool
-    /// 1 if it is the node's own word about itself.
+    /// 1 if it is the node's own view of itself.
     package var own: Bool
 }

@@ -6,7 +6,7 @@ package struct BlindSpotFact: Fact {
     package var observer: String
     /// Address of the node that it does not see.
     package var node: String
-    /// ok, pfail or fail, as the observer has it.
+    /// ok, pfail or fail, as the observer sees it.
     package var health: String
     /// 1 if the observer has a bus link to it.
     package var connected: Bool

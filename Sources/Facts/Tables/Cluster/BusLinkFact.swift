@@ -1,4 +1,4 @@
-/// A connection of the cluster bus, as CLUSTER LINKS shows it (7.0 on).
+/// A connection of the cluster bus, as CLUSTER LINKS shows it (7.0+).
 package struct BusLinkFact: Fact {
     static let filledBy: [CollectorName] = [.busLinks]
 
@@ -10,12 +10,12 @@ package struct BusLinkFact: Fact {
     package var peer: String?
     /// to (made by the observer) or from (accepted by it).
     package var direction: String
-    /// 1 once it is made, 0 while the observer waits for an answer to its SYN.
+    /// 1 once established, 0 while the observer waits for an answer to its SYN.
     package var made: Bool?
     /// Age of the connection, milliseconds.
     package var ageMilliseconds: Int?  // age_ms
-    /// Bytes allocated for what is to be sent.
+    /// Bytes allocated for the send buffer.
     package var bufferBytes: Int?
-    /// Bytes that wait to be sent.
+    /// Bytes waiting to be sent.
     package var waitingBytes: Int?
 }

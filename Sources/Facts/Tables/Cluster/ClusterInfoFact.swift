@@ -1,4 +1,4 @@
-/// CLUSTER INFO: each node's own opinion of the cluster.
+/// CLUSTER INFO: each node's own view of the cluster.
 package struct ClusterInfoFact: Fact {
     static let filledBy: [CollectorName] = [.clusterInfo]
 
@@ -24,11 +24,11 @@ package struct ClusterInfoFact: Fact {
     package var myEpoch: Int
     /// Messages that it has sent on the cluster bus.
     package var messagesSent: Int?
-    /// Those of them that carry PUBLISH (4.0 on).
+    /// How many of them carry PUBLISH (4.0+).
     package var publishSent: Int?
-    /// Bus links that it dropped because their buffer exceeded cluster-link-sendbuf-limit (7.0 on).
+    /// Bus links that it dropped because their buffer exceeded cluster-link-sendbuf-limit (7.0+).
     package var linksOverLimit: Int?
-    /// Messages by which it asked others for their vote, as a replica that wants to take over.
+    /// Failover vote requests that it sent as a replica.
     package var votesAsked: Int?
     /// Votes that it gave to replicas of other masters since its start.
     package var votesGiven: Int?

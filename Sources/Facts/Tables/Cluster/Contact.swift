@@ -1,4 +1,4 @@
-/// What somebody wants of a node.
+/// Why someone connects to a node.
 package enum ContactPurpose: String, Sendable, CaseIterable {
     case client, replication, bus, redirect, watch
 
@@ -15,7 +15,7 @@ package enum ContactPurpose: String, Sendable, CaseIterable {
     static var glossary: String { allCases.map { "\($0.rawValue) (\($0.meaning))" }.joined(separator: ", ") }
 }
 
-/// The steps of a contact, from the lowest to the highest: each needs those before it.
+/// The steps (rungs) of a contact, lowest first: each depends on those before it.
 package enum ContactRung: String, Sendable, CaseIterable, Comparable {
     case name, address, packets, tls, server, login, rights
     case step = "protocol"
@@ -42,7 +42,7 @@ package enum ContactRung: String, Sendable, CaseIterable, Comparable {
     package static func < (left: Self, right: Self) -> Bool { (heights[left] ?? 0) < (heights[right] ?? 0) }
 }
 
-/// How a step of a contact went; everything but `ok` belongs to one rung.
+/// The result of a contact step; everything but `ok` belongs to one rung.
 package enum ContactResult: String, Sendable, CaseIterable {
     case ok
     case unresolvable
@@ -73,7 +73,7 @@ package enum ContactResult: String, Sendable, CaseIterable {
     case noRoom = "no_room"
     case cutOff = "cut_off"
 
-    /// The rung that fails; nil for `ok`, which can be said of any.
+    /// The rung that fails; nil for `ok`, which applies to any.
     package var rung: ContactRung? {
         switch self {
         case .ok: nil

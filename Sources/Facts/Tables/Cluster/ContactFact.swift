@@ -1,44 +1,44 @@
-/// How far somebody gets who wants something of a node.
+/// How far an attempt to reach and use a node gets.
 ///
-/// One row is one word about one rung of such a relation; all sources fill this table, see ContactSource.
+/// Each row is one observation about one step (rung); all sources fill this table, see ContactSource.
 package struct ContactFact: Fact {
     static let filledBy: [CollectorName] = [.connect]
 
-    /// Who wants something: the address of a node, the host of a client, clients for any of them, or rcdoctor.
+    /// The initiator: the address of a node, the host of a client, clients for any client, or rcdoctor.
     package var origin: String
-    /// Address of the node that it wants something of.
+    /// Address of the target node.
     package var target: String
-    /// What for: \(ContactPurpose.glossary).
+    /// Purpose: \(ContactPurpose.glossary).
     package var purpose: ContactPurpose
-    /// Step that this is about, each needs those before it: \(ContactRung.glossary).
+    /// The step; each depends on those before it: \(ContactRung.glossary).
     package var rung: ContactRung
     /// ok, or what is wrong: \(ContactResult.glossary).
     package var result: ContactResult
-    /// 1 if rcdoctor tried it, for itself or in the place of the origin; 0 if somebody says so.
+    /// 1 if rcdoctor tried it, for itself or on behalf of the origin; 0 if it was only reported.
     package var trial: Bool
-    /// For how many seconds it has been so; NULL if unknown.
+    /// Seconds in this state; NULL if unknown.
     package var sinceSeconds: Int?
     /// How many seconds ago it was seen: 0 for now, NULL if unknown.
     package var ageSeconds: Int?
-    /// How often it was seen; NULL if nobody counts.
+    /// How often it was seen; NULL if not counted.
     package var count: Int?
-    /// Who says so, and in answer to what.
+    /// Who reported it, in reply to what.
     package var source: String
-    /// Its own words.
+    /// Verbatim text.
     package var text: String?
 }
 
-/// A relation that does not work now, with its cause: the lowest rung of its contact that fails.
+/// A contact that is currently broken, with its cause: the lowest step (rung) that fails.
 ///
-/// One row for each origin, target and purpose; no rows while everybody gets what it wants.
+/// One row for each origin, target and purpose; no rows while all contacts work.
 package struct BrokenContactFact: Fact {
     static let filledBy: [CollectorName] = [.connect]
 
-    /// Who wants something, as in contact.
+    /// The initiator, as in contact.
     package var origin: String
-    /// Address of the node that it wants something of.
+    /// Address of the target node.
     package var target: String
-    /// What for, as in contact.
+    /// Purpose, as in contact.
     package var purpose: ContactPurpose
     /// Lowest rung that fails.
     package var rung: ContactRung
@@ -46,18 +46,18 @@ package struct BrokenContactFact: Fact {
     package var result: ContactResult
     /// 1 if rcdoctor tried it.
     package var trial: Bool
-    /// For how many seconds the relation has been broken; NULL if unknown.
+    /// For how many seconds the contact has been broken; NULL if unknown.
     package var sinceSeconds: Int?
-    /// How often this was seen; NULL if nobody counts.
+    /// How often this was seen; NULL if not counted.
     package var count: Int?
-    /// Highest rung that is known to hold; NULL if none is.
+    /// Highest rung that is known to work; NULL if none is.
     package var holds: ContactRung?
     /// The end whose machine has a firewall that drops these packets; NULL if none is known.
     package var filterNode: String?
-    /// The rule that does it.
+    /// The firewall rule.
     package var filter: String?
-    /// Who says so, and in answer to what.
+    /// Who reported it, in reply to what.
     package var source: String
-    /// Its own words.
+    /// Verbatim text.
     package var text: String?
 }

@@ -1,4 +1,4 @@
-/// Who holds a belief that is not the consensus.
+/// Nodes whose view differs from the consensus.
 ///
 /// Nodes that agree have no row here.
 package struct DissentFact: Fact {

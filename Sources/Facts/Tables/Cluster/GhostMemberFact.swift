@@ -1,4 +1,4 @@
-/// A node id that nobody answers to any more but some still list.
+/// A node id that no server has any more but some nodes still list.
 package struct GhostMemberFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
 
@@ -8,7 +8,7 @@ package struct GhostMemberFact: Fact {
     package var address: String?
     /// How many nodes list it.
     package var observers: Int
-    /// What they say of it: fail, noaddr, handshake.
+    /// Its flags in their views: fail, noaddr, handshake.
     package var flags: String
     /// Id that answers at that address now.
     package var newID: String?

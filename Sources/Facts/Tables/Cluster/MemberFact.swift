@@ -1,5 +1,5 @@
-/// Who belongs together: the members of a cluster as the nodes that answered see them, or masters and replicas outside
-/// of one as INFO replication and Sentinels name them.
+/// Cluster members as the responding nodes see them; outside a cluster, masters and replicas as listed by INFO
+/// replication and Sentinels.
 package struct MemberFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes, .info]
 
@@ -7,7 +7,7 @@ package struct MemberFact: Fact {
     package var id: String
     /// Its address.
     package var node: String
-    /// master or replica, by its own word or the consensus.
+    /// master or replica, as self-reported or by consensus.
     package var role: String
     /// Id of its master, for a replica.
     package var masterID: String?
@@ -27,8 +27,8 @@ package struct MemberFact: Fact {
     package var pfailVotes: Int
     /// How many of them have no bus link to it.
     package var disconnectedVotes: Int
-    /// 1 if its process answered rcdoctor, be it with a refusal; another id at its address is not it.
+    /// 1 if its process answered rcdoctor, even with an error; another id at its address does not count.
     package var answered: Bool
-    /// 1 if nobody answers at its address and yet the others hear from it: it lives somewhere else.
+    /// 1 if nothing answers at its address but other nodes hear from it: it runs elsewhere.
     package var elsewhere: Bool?
 }

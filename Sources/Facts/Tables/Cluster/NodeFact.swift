@@ -1,4 +1,4 @@
-/// Every node that anyone named: where it is, whether it answered us, and what it says of itself.
+/// Every known node: its address, whether it answered, and what it reports about itself.
 package struct NodeFact: Fact {
     static let filledBy: [CollectorName] = [.connect]
 
@@ -14,25 +14,25 @@ package struct NodeFact: Fact {
     /// wrong_password, no_permission, protected, max_clients, busy, loading, not_cluster, tls, closed, not_redis,
     /// unresolvable, unreachable.
     package var state: String
-    /// The refusal in the server's or the system's own words.
+    /// The verbatim server or system error.
     package var detail: String?
     /// 1 if the operator named it, 0 if it was found through another node.
     package var seed: Bool
     /// Time to connect, milliseconds.
     package var connectMilliseconds: Double?  // connect_ms
-    /// Time from the questions to the last answer, milliseconds.
+    /// Time from sending the commands to the last reply, milliseconds.
     package var replyMilliseconds: Double?  // reply_ms
     /// redis or valkey.
     package var flavour: String?
     /// Version, for example 7.0.15.
     package var version: String?
-    /// Version as a number that compares rightly: 7.0.15 is 70015.
+    /// Version as a sortable number: 7.0.15 is 70015.
     package var versionNumber: Int?  // version_num
     /// Version of the RDB files that it writes, which is the newest that it reads.
     package var rdbVersion: Int?
     /// 1 if the server runs in cluster mode.
     package var clusterEnabled: Bool?
-    /// master, replica or sentinel, by its own word.
+    /// master, replica or sentinel, as self-reported.
     package var role: String?
     /// 1 if the default user needs a password here, 0 if not.
     package var authRequired: Bool?
@@ -50,12 +50,12 @@ package struct NodeFact: Fact {
     package var busPort: Int?
     /// cluster-node-timeout, milliseconds.
     package var nodeTimeoutMilliseconds: Int?  // node_timeout_ms
-    /// ACL user of this scan (6.0 on).
+    /// ACL user of this scan (6.0+).
     package var user: String?
-    /// Id of its shard (7.2 on).
+    /// Id of its shard (7.2+).
     package var shardID: String?
     /// Commands that it knows.
     package var commandCount: Int?
-    /// Who runs it, where that is a cloud service: its settings are changed there.
+    /// The cloud service that manages it, if any: settings are changed there.
     package var service: String?
 }

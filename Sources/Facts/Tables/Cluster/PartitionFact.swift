@@ -1,15 +1,15 @@
-/// The part of the cluster that a node belongs to, by who sees whom; no rows while all see one another.
+/// The partition that a node belongs to, based on who sees whom; no rows while all see one another.
 package struct PartitionFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
 
     /// Address of the node.
     package var node: String
-    /// Number of its part, 1 for the one with most slot owners.
+    /// Number of its partition, 1 for the one with the most slot owners.
     package var part: Int
-    /// Nodes in this part.
+    /// Nodes in this partition.
     package var nodes: Int
-    /// Slot owners in this part.
+    /// Slot owners in this partition.
     package var owners: Int
-    /// 1 if this part has most of the cluster's slot owners.
+    /// 1 if this partition has a majority of the slot owners.
     package var hasMajority: Bool
 }

@@ -1,13 +1,13 @@
-/// On which machine each member runs, as far as it can be told.
+/// The machine that each member runs on, as far as is known.
 package struct PlacementFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes, .info]
 
     /// Address of the member.
     package var node: String
-    /// Name of the machine: its host name if it was examined from within or has a loopback address here, else the host
-    /// of its address; loopback if no machine was examined.
+    /// Name of the machine: its host name if it was examined locally or has a loopback address here, else the host of
+    /// its address; loopback if no machine was examined.
     package var machine: String
-    /// 1 if it was examined from within; 0 if only its address says so.
+    /// 1 if it was examined locally; 0 if inferred from its address.
     package var certain: Bool
     /// Availability zone that it announces (Valkey 8 on).
     package var zone: String?

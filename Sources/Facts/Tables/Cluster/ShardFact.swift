@@ -1,4 +1,4 @@
-/// A master that owns slots, or stands outside a cluster, with its replicas.
+/// A master that owns slots, or runs outside a cluster, with its replicas.
 package struct ShardFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes, .info]
 
@@ -16,6 +16,6 @@ package struct ShardFact: Fact {
     package var liveReplicas: Int
     /// 1 if the master answered, or no majority marks it fail.
     package var masterAlive: Bool
-    /// In how many ranges its slots lie.
+    /// Number of its slot ranges.
     package var ranges: Int?
 }

@@ -8,11 +8,11 @@ package struct ToldEndpointFact: Fact {
     package var id: String?
     /// Address of that node as used elsewhere.
     package var node: String?
-    /// Host that clients are told; empty for 'the host you asked', '?' or NULL for unknown.
+    /// Host advertised to clients; empty for 'the host you asked', '?' or NULL for unknown.
     package var endpoint: String?
-    /// Port that clients are told; 0 for none.
+    /// Port advertised to clients; 0 for none.
     package var port: Int?
-    /// TLS port that clients are told.
+    /// TLS port advertised to clients.
     package var tlsPort: Int?
     /// Host name besides the endpoint.
     package var hostname: String?

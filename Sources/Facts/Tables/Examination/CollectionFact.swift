@@ -1,4 +1,4 @@
-/// Which question was put to which node, and how it went.
+/// The outcome of each query to each node.
 package struct CollectionFact: Fact {
     /// Address of the node.
     package var node: String
@@ -8,6 +8,6 @@ package struct CollectionFact: Fact {
     package var status: CollectionStatus
     /// Time it took, in milliseconds.
     package var milliseconds: Double?  // ms
-    /// The refusal in the server's or the system's own words.
+    /// The verbatim server or system error.
     package var detail: String?
 }

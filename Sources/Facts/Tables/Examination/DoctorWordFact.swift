@@ -1,4 +1,4 @@
-/// What the server's own doctors say, sentence for sentence.
+/// The output of the server's DOCTOR commands, by sentence.
 package struct DoctorWordFact: Fact {
     static let filledBy: [CollectorName] = [.memoryDoctor, .latency]
 

@@ -1,4 +1,4 @@
-/// What the rules found: the result is next to the facts it was drawn from.
+/// What the rules found, stored with the underlying facts.
 package struct FindingFact: Fact {
     /// Stable fingerprint.
     package var id: String

@@ -12,8 +12,8 @@ package struct FixFact: Fact {  // fix_step
     package var step: Int?
     /// Address of the node.
     package var target: String?
-    /// Command; passwords stand as <masterauth>.
+    /// Command; passwords appear as <masterauth>.
     package var command: String?
-    /// Command that takes it back.
+    /// Command that undoes it.
     package var undo: String?
 }

@@ -1,5 +1,5 @@
-/// Something that a healthy server does not say, whatever it means: a status that isn't ok, errors that go on, a fresh
-/// warning in a log.
+/// Anything a healthy server does not report, whatever the cause: a status that isn't ok, ongoing errors, a recent log
+/// warning.
 package struct OddityFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 
@@ -7,8 +7,8 @@ package struct OddityFact: Fact {
     package var node: String
     /// Field of INFO, or kind of log line.
     package var name: String
-    /// Who says so, and in answer to what.
+    /// Who reported it, in reply to what.
     package var source: String
-    /// Its own words.
+    /// Verbatim text.
     package var text: String
 }

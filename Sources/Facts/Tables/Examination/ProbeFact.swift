@@ -1,9 +1,9 @@
-/// Trials made from here: bus ports, announced addresses, and whether the password of a replica opens its master.
+/// Probes run from here: bus ports, announced addresses, and whether a master accepts its replica's password.
 package struct ProbeFact: Fact {
     static let filledBy: [CollectorName] = [.busProbe, .loginRehearsal, .addressProbe]
 
-    /// bus-port, replication-login, announced-address, replication-state (what a replica without a link does about it), or
-    /// replication-start (what would keep it from its master, by the files of servers that don't run).
+    /// bus-port, replication-login, announced-address, replication-state (what a replica without a link does about it),
+    /// or replication-start (what would keep it from its master, based on the files of stopped servers).
     package var kind: String
     /// For a login: the node whose password was tried.
     package var origin: String?
@@ -15,11 +15,11 @@ package struct ProbeFact: Fact {
     package var ok: Bool
     /// open, refused, timed_out, unreachable, unresolvable, or what the kind of probe adds.
     ///
-    /// For an address: same_node, other_node (then detail is the id that answers there), or clone (another process with the
-    /// same id). For a login: accepted, wrong_password, password_needed, no_password_wanted, no_permission, error. For a
-    /// state: connect, connecting, handshake, sync or connected, as ROLE has it.
+    /// For an address: same_node, other_node (then detail is the id that answers there), or clone (another process with
+    /// the same id). For a login: accepted, wrong_password, password_needed, no_password_wanted, no_permission, error.
+    /// For a state: connect, connecting, handshake, sync or connected, as ROLE reports it.
     package var result: String
-    /// The answer in the server's or the system's own words.
+    /// The verbatim server or system response.
     package var detail: String?
     /// Time it took, milliseconds.
     package var milliseconds: Double?  // ms

@@ -1,4 +1,4 @@
-/// How each rule fared.
+/// The result of each rule.
 package struct RuleResultFact: Fact {
     /// Rule id.
     package var rule: String

@@ -8,6 +8,6 @@ package struct RunFact: Fact {
     package var targets: String
     /// Version of rcdoctor.
     package var toolVersion: String
-    /// Deadline given to each node, in milliseconds.
+    /// Timeout per node, in milliseconds.
     package var timeoutMilliseconds: Int  // timeout_ms
 }

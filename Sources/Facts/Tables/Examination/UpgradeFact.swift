@@ -4,9 +4,9 @@ package import ClusterModel
 package struct UpgradeFact: Fact {
     /// redis or valkey.
     package var flavour: String
-    /// Version as a number that compares rightly: 9.1.2 is 90102, and 9.1 is 90199, its newest release.
+    /// Version as a sortable number: 9.1.2 is 90102, and 9.1 is 90199, its newest release.
     package var versionNumber: Int  // version_num
-    /// The version in words, for example Valkey 9.1.
+    /// Display name, for example Valkey 9.1.
     package var name: String
     /// Version of the RDB files that it writes, which is the newest that it reads.
     package var rdbVersion: Int?

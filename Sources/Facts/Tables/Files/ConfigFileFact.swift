@@ -6,7 +6,7 @@ package struct ConfigFileFact: Fact {
     package var node: String
     /// Path of the file that the server is started with.
     package var file: String
-    /// Folder of that file, taken for the one that the server is started in.
+    /// Folder of that file, assumed to be the server's working directory.
     package var folder: String
     /// cluster-announce-ip, else the first address of bind that is neither loopback nor a wildcard, else 127.0.0.1.
     package var host: String?
@@ -16,17 +16,17 @@ package struct ConfigFileFact: Fact {
     package var busPort: Int?
     /// 1 if cluster-enabled is yes, 0 if not; NULL if not all of it could be read.
     package var clusterEnabled: Bool?
-    /// cluster-config-file, nodes.conf if the file is silent.
+    /// cluster-config-file, nodes.conf if not set.
     package var nodesFile: String?
-    /// 1 if it tells a Sentinel other names of commands.
+    /// 1 if it configures renamed commands for a Sentinel.
     package var renamesForSentinel: Bool?
-    /// Where nodes.conf and the data lie: dir, or the folder.
+    /// Where nodes.conf and the data are: dir, or the folder.
     package var dataFolder: String?
     /// 1 if the file could be read.
     package var readable: Bool
     /// 1 if it and all that it includes could be read.
     package var complete: Bool
-    /// Why not, in words.
+    /// Why it could not be read.
     package var problem: String?
     /// Seconds since it, or a file that it includes, was written.
     package var ageSeconds: Int?

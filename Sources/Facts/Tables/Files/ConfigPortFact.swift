@@ -1,4 +1,4 @@
-/// Each port on which a node would listen by its config file.
+/// Each port that a node is configured to listen on.
 package struct ConfigPortFact: Fact {
     static let filledBy: [CollectorName] = [.configFile]
 

@@ -13,7 +13,7 @@ package struct ConfigProblemFact: Fact {
     /// unknown-directive, unlisted-directive (a newer server may know it), bad-value, unbalanced-quotes, not-utf8,
     /// unreadable, include-cycle, include-depth, conflict (lines exclude each other), missing-path, bad-acl-line or young-acl-rule.
     package var kind: String
-    /// What stands there, as far as it can be shown: never a value.
+    /// The offending text, as far as it can be shown: never a value.
     package var text: String
     /// For an unknown directive: the known one that was probably meant.
     package var nearest: String?

@@ -4,11 +4,12 @@ package struct DataFileFact: Fact {
 
     /// Address of the node.
     package var node: String
-    /// rdb, aof, aof-manifest, aof-base, aof-incr, temp, or other-rdb: one that the node does not use, beside it or where its config file leads.
+    /// rdb, aof, aof-manifest, aof-base, aof-incr, temp, or other-rdb: one that the node does not use, in its folder or
+    /// where its config file points.
     package var kind: String
     /// Path of the file.
     package var path: String
-    /// Path without symbolic links: equal for one and the same file.
+    /// Path without symbolic links: equal for the same file.
     package var realPath: String?
     /// Size.
     package var bytes: Int?

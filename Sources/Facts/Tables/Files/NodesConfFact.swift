@@ -8,7 +8,7 @@ package struct NodesConfFact: Fact {
     package var origin: String
     /// Path as the server would open it.
     package var file: String
-    /// Path without symbolic links: equal for one and the same file.
+    /// Path without symbolic links: equal for the same file.
     package var realPath: String
     /// ok, missing (never started), empty (a new node), corrupt (the server refuses to start) or unreadable.
     package var state: String
@@ -26,7 +26,7 @@ package struct NodesConfFact: Fact {
     package var currentEpoch: Int64?
     /// Seconds since it was written.
     package var ageSeconds: Int?
-    /// 1 if the running server may write it again, by owner, group and mode; 0 also if it is not a regular file.
+    /// 1 if the running server may rewrite it, given owner, group and mode; 0 also if it is not a regular file.
     ///
     /// NULL for a server that does not run here.
     package var writable: Bool?

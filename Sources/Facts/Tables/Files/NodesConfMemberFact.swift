@@ -20,10 +20,10 @@ package struct NodesConfMemberFact: Fact {
     package var flags: String
     /// Its slots, as ranges.
     package var slots: String?
-    /// How many.
+    /// Slot count.
     package var slotCount: Int
     /// Config epoch.
     package var configEpoch: Int?
-    /// Shard id (7.2 on).
+    /// Shard id (7.2+).
     package var shardID: String?
 }

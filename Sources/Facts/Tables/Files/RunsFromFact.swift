@@ -4,10 +4,10 @@ package struct RunsFromFact: Fact {
 
     /// Address of the running node.
     package var node: String
-    /// Path of the file by the node's own word; NULL if it runs without one.
+    /// Path of the file as the node reports it; NULL if it runs without one.
     package var file: String?
-    /// Path under which config, secret and config_file have what stands in it: that one, or that of the copy that was
-    /// given; NULL if it was not read.
+    /// Path under which config, secret and config_file list its contents: that one, or that of the copy that was given;
+    /// NULL if it was not read.
     package var origin: String?
     /// 1 if that file was read.
     package var read: Bool

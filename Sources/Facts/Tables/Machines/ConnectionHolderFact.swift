@@ -1,4 +1,5 @@
-/// Who holds most connections to a server that takes no more, by the kernel of its machine: CLIENT LIST can't be asked there.
+/// Who holds the most connections to a server that accepts no more, according to the kernel: CLIENT LIST is unavailable
+/// then.
 package struct ConnectionHolderFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
@@ -6,10 +7,10 @@ package struct ConnectionHolderFact: Fact {
     package var node: String
     /// Host from which most connections come.
     package var clientHost: String  // client_host
-    /// Name of the program that holds them; NULL if it runs on another machine or may not be seen.
+    /// Name of the program that holds them; NULL if it runs on another machine or is not visible.
     package var program: String?
     /// How many connections it holds.
     package var connections: Int
-    /// How many there are in all.
+    /// Total connections.
     package var total: Int
 }

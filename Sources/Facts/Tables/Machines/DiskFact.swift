@@ -4,7 +4,7 @@ package struct DiskFact: Fact {
 
     /// Address of the node.
     package var node: String
-    /// Folder of the data.
+    /// Data folder.
     package var path: String
     /// Size of the file system.
     package var totalBytes: Int?
@@ -18,7 +18,7 @@ package struct DiskFact: Fact {
     package var device: String?
     /// 1 if it is mounted read-only.
     package var readOnly: Bool?
-    /// Folder on the way to the data on which /etc/fstab wants a disk and none is mounted.
+    /// Mount point on the data path that is listed in /etc/fstab but not mounted.
     package var unmounted: String?
     /// 1 if the server's user may write in that folder.
     package var writable: Bool?
@@ -26,6 +26,6 @@ package struct DiskFact: Fact {
     package var largestFile: String?
     /// Its size.
     package var largestBytes: Int?
-    /// Program that holds it open although it was deleted, so that its room is not free; NULL if it is still there.
+    /// Program that holds it open although it was deleted, so its space is not freed; NULL if it is still there.
     package var largestHolder: String?
 }

@@ -1,4 +1,4 @@
-/// A machine that was examined from within.
+/// A machine that was examined locally.
 package struct HostFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
@@ -8,7 +8,7 @@ package struct HostFact: Fact {
     package var nodes: Int
     /// Kernel release.
     package var kernel: String?
-    /// Kernel release as a number that compares rightly: 6.1.0 is 60100.
+    /// Kernel release as a sortable number: 6.1.0 is 60100.
     package var kernelNumber: Int?  // kernel_num
     /// x86_64, aarch64 and so on.
     package var architecture: String?
@@ -16,7 +16,7 @@ package struct HostFact: Fact {
     package var cpus: Int?
     /// Memory.
     package var memoryBytes: Int?
-    /// Memory that could be had without swapping.
+    /// Memory available without swapping.
     package var memoryAvailableBytes: Int?
     /// Swap space.
     package var swapBytes: Int?
@@ -30,20 +30,20 @@ package struct HostFact: Fact {
     package var somaxconn: Int?
     /// Clock source in use.
     package var clocksource: String?
-    /// Those that the machine has, separated by spaces.
+    /// Available clock sources, separated by spaces.
     package var clocksources: String?
-    /// Processes that the kernel has killed for want of memory since it started.
+    /// Processes OOM-killed by the kernel since boot.
     package var oomKills: Int?
     /// docker, podman, kubernetes, lxc …; NULL on a plain machine.
     package var container: String?
     /// Connections that its firewall keeps track of.
     package var trackedConnections: Int?
-    /// How many it can; packets of further ones are dropped.
+    /// Connection tracking limit; packets of further connections are dropped.
     package var trackedConnectionsMost: Int?
     /// Ports for outgoing connections.
     package var localPorts: Int?
     /// Seconds since the machine started.
     package var uptimeSeconds: Int?
-    /// Its addresses, separated by spaces; only of other machines.
+    /// Its addresses, separated by spaces; only for other machines.
     package var addresses: String?
 }

@@ -14,9 +14,9 @@ package struct HostProcessFact: Fact {
     package var user: String?
     /// Resident memory.
     package var rssBytes: Int?
-    /// Memory of it that lies in swap.
+    /// Its swapped-out memory.
     package var swapBytes: Int?
-    /// Memory of it in transparent huge pages.
+    /// Its memory in transparent huge pages.
     package var hugeBytes: Int?
     /// 1 if the process has switched transparent huge pages off for itself.
     package var hugePagesOff: Bool?
@@ -38,24 +38,24 @@ package struct HostProcessFact: Fact {
     package var coreLimit: Int?
     /// Seconds since it started.
     package var startedSeconds: Int?
-    /// Its current folder.
+    /// Its working directory.
     package var workingFolder: String?
     /// 1 if it is stopped (SIGSTOP or a debugger).
     package var stopped: Bool?
     /// 1 if its cgroup is frozen, as by docker pause.
     package var frozen: Bool?
-    /// Processes that its user may have; NULL for no limit.
+    /// Process limit of its user; NULL for no limit.
     package var processLimit: Int?
     /// Largest file that it may write, bytes.
     package var fileSizeLimit: Int?
-    /// Address space that it may have, bytes.
+    /// Address space limit, bytes.
     package var addressLimit: Int?
-    /// Tasks that its cgroup may have.
+    /// Task limit of its cgroup.
     package var taskLimit: Int?
-    /// Tasks that its cgroup has.
+    /// Tasks in its cgroup.
     package var tasks: Int?
-    /// Processor time that its cgroup may have, in percent of one processor.
+    /// CPU limit of its cgroup, in percent of one CPU.
     package var processorLimit: Int?
-    /// In how many percent of the periods its cgroup had to wait for the next one.
+    /// Percentage of periods in which its cgroup was throttled.
     package var throttledPercent: Int?
 }

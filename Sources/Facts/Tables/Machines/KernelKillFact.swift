@@ -1,4 +1,4 @@
-/// A process that the kernel killed for want of memory, by its own log.
+/// A process that was OOM-killed, according to the kernel log.
 package struct KernelKillFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
@@ -8,12 +8,12 @@ package struct KernelKillFact: Fact {
     package var pid: Int
     /// Name of the program.
     package var program: String
-    /// Address of the node that it was; NULL for another process, or if nobody knows.
+    /// Address of the killed node; NULL for another process, or if unknown.
     package var node: String?
-    /// How long ago, if the line tells.
+    /// How long ago, if the line says.
     package var ageSeconds: Int?
-    /// Where the line stands: dmesg or a file.
+    /// Source of the line: dmesg or a file.
     package var source: String
-    /// The kernel's words.
+    /// The kernel message.
     package var text: String
 }

@@ -1,4 +1,4 @@
-/// What the kernel of a machine complains of, folded: one row for each kind and device.
+/// Kernel errors on a machine: one row for each kind and device.
 package struct KernelTroubleFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
@@ -8,12 +8,12 @@ package struct KernelTroubleFact: Fact {
     package var kind: String
     /// Disk that it is about, such as sda1.
     package var device: String?
-    /// How often it stands in the log.
+    /// How often it appears in the log.
     package var count: Int
-    /// How long ago the last was, if the line tells.
+    /// How long ago the last was, if the line says.
     package var ageSeconds: Int?
-    /// Where the line stands: dmesg or a file.
+    /// Source of the line: dmesg or a file.
     package var source: String
-    /// The last one, in the kernel's words.
+    /// The latest kernel message.
     package var text: String
 }

@@ -8,11 +8,11 @@ package struct ListenerFact: Fact {
     package var address: String
     /// Port.
     package var port: Int
-    /// Process id; NULL if it may not be seen.
+    /// Process id; NULL if not visible.
     package var pid: Int?
     /// Name of the program.
     package var program: String?
-    /// Address of the node whose process it is; NULL for a stranger.
+    /// Address of the node whose process it is; NULL for other processes.
     package var node: String?
     /// Longest queue of connections that are not accepted yet.
     package var backlog: Int?

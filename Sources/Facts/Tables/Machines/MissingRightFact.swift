@@ -1,4 +1,4 @@
-/// What the user of a server that does not run may not do with one of its files.
+/// A file permission that the user of a stopped server lacks.
 package struct MissingRightFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
@@ -10,6 +10,6 @@ package struct MissingRightFact: Fact {
     package var path: String
     /// read or write.
     package var right: String
-    /// Whose it is.
+    /// Its owner.
     package var owner: String
 }

@@ -12,10 +12,10 @@ package struct NetworkCardFact: Fact {
     package var card: String?
     /// Its queueing discipline; netem and tbf delay, limit or drop packets on purpose.
     package var queue: String?
-    /// Packets with errors since it is up.
+    /// Packets with errors since it came up.
     package var errors: Int?
-    /// Packets that the machine had to send again while it tried the ports of the others.
+    /// Packets that the machine retransmitted while probing the other nodes' ports.
     package var resent: Int?
-    /// How often it has lost its link since it is there.
+    /// How often it has lost its link since it was created.
     package var linkLosses: Int?
 }

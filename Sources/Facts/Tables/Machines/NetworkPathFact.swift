@@ -1,4 +1,4 @@
-/// The way from the machine of one node to another node, by the kernel there.
+/// The network path from one node's machine to another node, according to its kernel.
 package struct NetworkPathFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
@@ -10,18 +10,18 @@ package struct NetworkPathFact: Fact {
     package var device: String?
     /// Interface with the node's own address.
     package var home: String?
-    /// Router that they are sent to; NULL if they go to the other machine itself.
+    /// Router that they are sent to; NULL if they go directly to the other machine.
     package var gateway: String?
     /// 1 if both addresses are in one network, so that no router is needed.
     package var near: Bool?
-    /// The route, or why there is none, in the words of ip.
+    /// The route, or why there is none, as printed by ip.
     package var route: String?
     /// Hardware address to which the packets are sent.
     package var card: String?
-    /// Time for there and back that TCP has measured, milliseconds.
+    /// Round-trip time measured by TCP, milliseconds.
     package var roundTrip: Double?  // round_trip_ms
     /// Packets with data that were sent over the open connections between the two.
     package var sent: Int?
-    /// Packets of these that had to be sent again.
+    /// How many of them were retransmitted.
     package var resent: Int?
 }

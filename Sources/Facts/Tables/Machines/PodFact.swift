@@ -1,4 +1,4 @@
-/// The pod of a node, by what Kubernetes says.
+/// The pod of a node, according to Kubernetes.
 package struct PodFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
@@ -12,11 +12,11 @@ package struct PodFact: Fact {
     package var machine: String?
     /// Container with the server.
     package var container: String
-    /// How often that was started again.
+    /// Restart count of that container.
     package var restarts: Int
-    /// Why it ended the last time, or waits now: OOMKilled, Error, Completed, CrashLoopBackOff and so on.
+    /// Why it last terminated, or is waiting: OOMKilled, Error, Completed, CrashLoopBackOff and so on.
     package var reason: String?
-    /// Exit code of the last end.
+    /// Its last exit code.
     package var exitCode: Int?
     /// Seconds since then.
     package var ageSeconds: Int?

@@ -1,4 +1,4 @@
-/// A node that does not run although its machine could be looked at.
+/// A node that is not running, on a machine that could be examined.
 package struct StoppedServerFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
@@ -6,7 +6,7 @@ package struct StoppedServerFact: Fact {
     package var node: String
     /// Host name of the machine.
     package var machine: String
-    /// Config file that it was started with, by the last scan that saw it alive, a unit of systemd, or its port.
+    /// Config file that it was started with, from the last scan that saw it alive, a systemd unit, or its port.
     package var configFile: String?
     /// Its log.
     package var logFile: String?
@@ -16,34 +16,34 @@ package struct StoppedServerFact: Fact {
     package var startFolder: String?
     /// User that it ran as, or that its unit names.
     package var user: String?
-    /// Its program, by the last scan that saw it alive or its unit.
+    /// Its program, from the last scan that saw it alive or its unit.
     package var program: String?
-    /// 1 if it goes to the background by itself, by its config file.
+    /// 1 if its config file makes it daemonize.
     package var daemonize: Bool?
-    /// 1 if it has a log of its writes (appendonly), so that it comes back with all it had.
+    /// 1 if AOF is enabled (appendonly), so that it restarts with all its data.
     package var appendonly: Bool?
     /// Its last process id.
     package var pid: Int?
-    /// Seconds since it last wrote into its log.
+    /// Seconds since it last wrote to its log.
     package var silentSeconds: Int?
-    /// Unit of systemd that starts it.
+    /// The systemd unit that starts it.
     package var unit: String?
     /// active, inactive, failed and so on.
     package var unitState: String?
     /// Why the unit ended: success, exit-code, signal, oom-kill, timeout and so on.
     package var unitResult: String?
-    /// enabled: it is started with the machine; disabled, masked and so on.
+    /// enabled: starts at boot; disabled, masked and so on.
     package var unitEnabled: String?
     /// Port on which its config file makes it listen now.
     package var configPort: Int?
-    /// Drop-in that makes its unit start with another config file than before.
+    /// Drop-in that makes its unit start with a different config file.
     package var dropIn: String?
-    /// The port that another process has, of the two that it needs.
+    /// Which of its two ports is in use by another process.
     package var takenPort: Int?
-    /// Name of the program that has it.
+    /// Name of the program using it.
     package var takenBy: String?
-    /// Process id of that.
+    /// Its process id.
     package var takenPID: Int?
-    /// Address to which that is connected from the port; NULL if it listens there.
+    /// Remote address of that process's connection on the port; NULL if it is listening.
     package var takenFor: String?
 }

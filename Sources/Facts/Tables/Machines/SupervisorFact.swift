@@ -1,4 +1,4 @@
-/// A unit of systemd that starts a server with a config file.
+/// A systemd unit that starts a server with a config file.
 package struct SupervisorFact: Fact {
     static let filledBy: [CollectorName] = [.tools]
 

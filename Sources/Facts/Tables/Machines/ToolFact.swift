@@ -1,17 +1,17 @@
-/// A program that an operator of a cluster uses, as found on an examined machine.
+/// A cluster administration tool, as found on an examined machine.
 package struct ToolFact: Fact {
     static let filledBy: [CollectorName] = [.tools]
 
     /// Host name of the machine.
     package var machine: String
     /// redis-server, redis-cli, valkey-server, valkey-cli, redis-trib.rb, ruby, gem redis, ruby openssl, ruby zlib;
-    /// apt-get, dnf, yum, apk, pacman or zypper only where it is there.
+    /// apt-get, dnf, yum, apk, pacman or zypper only if installed.
     package var name: String
     /// Where it was found; NULL if it was not.
     package var path: String?
-    /// Version that it gives.
+    /// Version that it reports.
     package var version: String?
-    /// Version as a number that compares rightly: 7.0.15 is 70015.
+    /// Version as a sortable number: 7.0.15 is 70015.
     package var versionNum: Int?
     /// 1 if it ran, 0 if it failed, NULL if it was not tried.
     package var works: Bool?

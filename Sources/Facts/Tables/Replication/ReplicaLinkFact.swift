@@ -1,4 +1,4 @@
-/// A replica's link to its master, by the replica's word.
+/// A replica's link to its master, as the replica reports it.
 package struct ReplicaLinkFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 
@@ -12,9 +12,9 @@ package struct ReplicaLinkFact: Fact {
     package var downSeconds: Int?
     /// 1 if the link was never up since this process started.
     package var neverConnected: Bool
-    /// Seconds since the master's last word; NULL while not connected.
+    /// Seconds since the last I/O with the master; NULL while not connected.
     package var lastIOSeconds: Int?
-    /// 1 while a full sync moves bytes.
+    /// 1 while a full sync is transferring data.
     package var syncing: Bool
     /// Replication offset of the replica, bytes.
     package var offset: Int?

@@ -1,4 +1,4 @@
-/// What stands between each replica and taking over from its master now.
+/// What would prevent each replica from taking over from its master now.
 package struct TakeoverFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
 
@@ -6,14 +6,14 @@ package struct TakeoverFact: Fact {
     package var replica: String
     /// Address of its master.
     package var master: String
-    /// 1 if nothing stands in its way.
+    /// 1 if nothing prevents it.
     package var eligible: Bool
-    /// The first thing that does: not-answering, failed-in-view, failover-disabled, syncing, no-data, too-old,
-    /// no-majority, no-election (its master has been gone for longer than an election takes).
+    /// The first obstacle: not-answering, failed-in-view, failover-disabled, syncing, no-data, too-old, no-majority,
+    /// no-election (its master has been gone for longer than an election takes).
     package var obstacle: String?
     /// Seconds since it last heard from its master; 0 while the link is up.
     package var dataAgeSeconds: Int?
-    /// Longest age with which it may still stand for election; NULL for no limit.
+    /// Maximum data age at which it may still stand for election; NULL for no limit.
     package var allowedAgeSeconds: Int?
     /// How far its data is behind the master's, bytes.
     package var behindBytes: Int?

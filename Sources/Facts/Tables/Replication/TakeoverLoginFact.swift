@@ -1,4 +1,4 @@
-/// Whether a node of a shard could log in at another one, if that one became its master.
+/// Whether a node of a shard could authenticate to another one, if that one became its master.
 package struct TakeoverLoginFact: Fact {
     static let filledBy: [CollectorName] = [.config]
 

@@ -1,4 +1,4 @@
-/// Each Sentinel, by its own word.
+/// Each Sentinel's own status.
 package struct SentinelFact: Fact {
     static let filledBy: [CollectorName] = [.sentinel]
 
@@ -6,14 +6,14 @@ package struct SentinelFact: Fact {
     package var node: String
     /// Id by which the other Sentinels know it.
     package var id: String?
-    /// How many masters it watches.
+    /// How many masters it monitors.
     package var masters: Int
-    /// 1 while it does nothing but watch, because its clock jumped or it was not running for a while.
+    /// 1 while it only monitors (TILT mode), because its clock jumped or it was not running for a while.
     package var tilt: Bool?
-    /// For how many seconds.
+    /// Seconds in TILT mode.
     package var tiltSeconds: Int?
-    /// Notification and reconfiguration scripts that run now.
+    /// Notification and reconfiguration scripts now running.
     package var runningScripts: Int?
-    /// Scripts that wait, those that failed and are tried again included.
+    /// Queued scripts, including retries of failed ones.
     package var queuedScripts: Int?
 }

@@ -4,7 +4,7 @@ package struct SentinelMasterFact: Fact {
 
     /// Address of the Sentinel.
     package var node: String
-    /// Name under which it watches the master.
+    /// Name under which it monitors the master.
     package var name: String
     /// Address of the master, as other tables call it.
     package var master: String
@@ -18,7 +18,7 @@ package struct SentinelMasterFact: Fact {
     package var down: Bool
     /// 1 if enough Sentinels think so.
     package var agreedDown: Bool
-    /// master or slave, as the server said when it was asked last.
+    /// master or slave, as the server last reported.
     package var roleReported: String?
     /// How many Sentinels must agree that it is down.
     package var quorum: Int?
@@ -30,7 +30,7 @@ package struct SentinelMasterFact: Fact {
     package var hasQuorum: Bool?
     /// The answer to SENTINEL CKQUORUM.
     package var quorumWord: String?
-    /// After how many milliseconds of silence it is taken for dead.
+    /// Milliseconds without a reply before it is considered down.
     package var downAfterMilliseconds: Int?  // down_after_ms
     /// failover-timeout, milliseconds.
     package var failoverTimeoutMilliseconds: Int?  // failover_timeout_ms
@@ -38,11 +38,11 @@ package struct SentinelMasterFact: Fact {
     package var parallelSyncs: Int?
     /// Epoch of the last failover.
     package var configEpoch: Int?
-    /// The step of a failover under way.
+    /// State of the failover in progress.
     package var failoverState: String?
-    /// Since when no answer came to a PING, not even an error, milliseconds.
+    /// Time since the last reply to a PING, including errors, milliseconds.
     package var replyAgeMilliseconds: Int?  // reply_age_ms
-    /// Since when no good answer came, milliseconds: with a younger reply_age_ms the server refuses this Sentinel.
+    /// Time since the last valid reply, milliseconds: if reply_age_ms is lower, the server is rejecting this Sentinel.
     package var okReplyAgeMilliseconds: Int?  // ok_reply_age_ms
     /// For how long this Sentinel has thought that it is down, milliseconds; NULL while it does not.
     package var downMilliseconds: Int?  // down_ms

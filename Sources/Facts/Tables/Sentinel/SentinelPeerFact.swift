@@ -4,7 +4,7 @@ package struct SentinelPeerFact: Fact {
 
     /// Address of the Sentinel.
     package var node: String
-    /// Name under which both watch the master.
+    /// Name under which both monitor the master.
     package var name: String
     /// Address of the other one, as other tables call it.
     package var peer: String
@@ -12,6 +12,6 @@ package struct SentinelPeerFact: Fact {
     package var peerID: String?
     /// 1 if this Sentinel thinks that the other one is down.
     package var down: Bool
-    /// Since when no hello came from it, milliseconds.
+    /// Time since its last hello, milliseconds.
     package var helloAgeMilliseconds: Int?  // hello_age_ms
 }

@@ -4,11 +4,11 @@ package struct SentinelReplicaFact: Fact {
 
     /// Address of the Sentinel.
     package var node: String
-    /// Name under which it watches the master.
+    /// Name under which it monitors the master.
     package var name: String
     /// Address of the replica, as other tables call it.
     package var replica: String
-    /// Address of the master that the replica follows, by its own word.
+    /// Address of the master that the replica follows, as self-reported.
     package var master: String?
     /// 1 if this Sentinel thinks that the replica is down.
     package var down: Bool
@@ -18,12 +18,12 @@ package struct SentinelReplicaFact: Fact {
     package var priority: Int?
     /// Replication offset, bytes.
     package var offset: Int?
-    /// 1 if it has answered this Sentinel at least once since that was started.
+    /// 1 if it has answered this Sentinel at least once since the Sentinel started.
     package var heard: Bool?
-    /// For how long the replica has had no link to its master, milliseconds: a copy that is too old is not promoted.
+    /// For how long the replica has had no link to its master, milliseconds: a stale replica is not promoted.
     package var linkDownMilliseconds: Int?  // link_down_ms
-    /// Since when no answer came to a PING, not even an error, milliseconds.
+    /// Time since the last reply to a PING, including errors, milliseconds.
     package var replyAgeMilliseconds: Int?  // reply_age_ms
-    /// Since when no good answer came, milliseconds.
+    /// Time since the last valid reply, milliseconds.
     package var okReplyAgeMilliseconds: Int?  // ok_reply_age_ms
 }

@@ -14,7 +14,7 @@ package struct ACLLogFact: Fact {
     package var user: String?
     /// Host of the client.
     package var clientHost: String?
-    /// How often.
+    /// Occurrences.
     package var count: Int?
     /// How long ago the last one was, seconds.
     package var ageSeconds: Double?

@@ -1,10 +1,10 @@
-/// The certificate that a node showed when rcdoctor connected to it over TLS.
+/// The certificate that a node presented when rcdoctor connected to it over TLS.
 package struct CertificateFact: Fact {
     static let filledBy: [CollectorName] = [.connect]
 
     /// Address of the node.
     package var node: String
-    /// End of its validity, RFC 3339 in UTC.
+    /// Expiry time, RFC 3339 in UTC.
     package var validUntil: String
     /// Whole days until then when the scan was made; negative once it has expired.
     package var daysLeft: Int

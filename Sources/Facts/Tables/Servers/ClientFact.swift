@@ -14,33 +14,33 @@ package struct ClientFact: Fact {
     package var name: UserText?
     /// First digits of its id, for a connection of a Sentinel; each has two, for commands and for messages.
     package var sentinel: String?
-    /// ACL user (6.0 on).
+    /// ACL user (6.0+).
     package var user: String?
     /// normal, replica, master, pubsub, monitor or migration; by its flags.
     package var kind: String
     /// The flags as the server writes them.
     package var flags: String
-    /// How long it is connected.
+    /// Age of the connection.
     package var ageSeconds: Int?
-    /// How long it has said nothing.
+    /// How long it has been idle.
     package var idleSeconds: Int?
     /// Name of its last command.
     package var command: String?
     /// Database that it has selected.
     package var database: Int?
-    /// Channels, patterns and shard channels that it listens to.
+    /// Channels, patterns and shard channels that it subscribes to.
     package var subscriptions: Int?
-    /// Bytes of unparsed questions that the server holds for it.
+    /// Unparsed bytes in its query buffer.
     package var queryBytes: Int?
-    /// Bytes of answers that the server holds for it (omem).
+    /// Bytes in its output buffer (omem).
     package var outputBytes: Int?
-    /// All memory that the connection costs (tot-mem, 6.2 on).
+    /// Total memory used by the connection (tot-mem, 6.2+).
     package var memoryBytes: Int?
-    /// Client library and version, if it said so (7.2 on).
+    /// Client library and version, if reported (7.2+).
     package var library: String?
-    /// Version of the library as a number that compares rightly: 9.7.3 is 90703.
+    /// Version of the library as a sortable number: 9.7.3 is 90703.
     package var libraryNumber: Int?  // library_num
-    /// RESP version: 2 or 3 (7.0 on).
+    /// RESP version: 2 or 3 (7.0+).
     package var protocolVersion: Int?  // protocol
     /// 1 for the connection of this scan.
     package var own: Bool?

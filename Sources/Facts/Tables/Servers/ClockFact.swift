@@ -1,4 +1,4 @@
-/// The clock of a node (TIME) beside the clock of the machine that the scan ran on.
+/// The clock of a node (TIME) compared with that of the machine that the scan ran on.
 package struct ClockFact: Fact {
     static let filledBy: [CollectorName] = [.connect]
 
@@ -6,8 +6,8 @@ package struct ClockFact: Fact {
     package var node: String
     /// Unix time of the node when it answered.
     package var unixSeconds: Int
-    /// How far it goes ahead of this machine's clock, milliseconds; negative if behind.
+    /// How far it is ahead of this machine's clock, milliseconds; negative if behind.
     package var skewMilliseconds: Int  // skew_ms
-    /// The difference may be wrong by so much: the answer was that long under way.
+    /// Margin of error of the skew, due to the reply's transit time.
     package var uncertaintyMilliseconds: Int  // uncertainty_ms
 }

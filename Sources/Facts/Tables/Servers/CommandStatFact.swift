@@ -4,14 +4,14 @@ package struct CommandStatFact: Fact {
 
     /// Address of the node.
     package var node: String
-    /// Command, lower case; subcommands as config|get (7.0 on).
+    /// Command, lower case; subcommands as config|get (7.0+).
     package var command: String
     /// How often it ran.
     package var calls: Int
-    /// Time it took in all, microseconds.
+    /// Total time, microseconds.
     package var durationMicroseconds: Int?  // duration_us
-    /// Calls refused before they ran (6.2 on).
+    /// Calls refused before they ran (6.2+).
     package var rejected: Int?
-    /// Calls that failed while they ran (6.2 on).
+    /// Calls that failed while they ran (6.2+).
     package var failed: Int?
 }

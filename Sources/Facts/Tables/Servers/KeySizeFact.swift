@@ -1,4 +1,4 @@
-/// How many keys are about as large, in powers of two (INFO keysizes, Redis 8.0 on).
+/// Histogram of key sizes, in powers of two (INFO keysizes, Redis 8.0+).
 package struct KeySizeFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 

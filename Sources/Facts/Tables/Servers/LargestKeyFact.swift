@@ -1,6 +1,6 @@
-/// The largest key of a master that is nearly full, or has much data in few keys.
+/// The largest key of a master that is nearly full, or has a lot of data in few keys.
 ///
-/// Other masters are not searched. Of many keys some are looked at; the name of the key is not kept.
+/// Other masters are not searched. Large keyspaces are sampled; the name of the key is not kept.
 package struct LargestKeyFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 
@@ -10,8 +10,8 @@ package struct LargestKeyFact: Fact {
     package var database: Int
     /// string, list, set, zset, hash or stream.
     package var kind: String
-    /// What it takes in memory, by MEMORY USAGE.
+    /// Its size according to MEMORY USAGE.
     package var bytes: Int
-    /// How many keys were looked at.
+    /// How many keys were sampled.
     package var searched: Int
 }

@@ -1,4 +1,4 @@
-/// MEMORY STATS: each number of it (4.0 on).
+/// MEMORY STATS: one row per metric (4.0+).
 package struct MemoryStatFact: Fact {
     static let filledBy: [CollectorName] = [.memoryStats]
 

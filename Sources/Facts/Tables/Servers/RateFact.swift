@@ -1,5 +1,5 @@
-/// How fast a counter of INFO rises now, from two looks at it within this scan: some milliseconds apart, or two seconds
-/// where a second look was needed.
+/// Current rate of an INFO counter, from two samples in this scan: a few milliseconds apart, or two seconds if a
+/// recheck was needed.
 package struct RateFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 
@@ -7,10 +7,10 @@ package struct RateFact: Fact {
     package var node: String
     /// Field of INFO, for example evicted_keys, used_cpu_user_main_thread, errorstat_MOVED.
     package var name: String
-    /// How much it rose between the two looks, the scan's own questions included.
+    /// Increase between the two samples, including the scan's own commands.
     package var difference: Double
     /// The same per second; for CPU time the share of one processor.
     package var perSecond: Double
-    /// Time between the two looks, milliseconds.
+    /// Time between the two samples, milliseconds.
     package var windowMilliseconds: Int  // window_ms
 }

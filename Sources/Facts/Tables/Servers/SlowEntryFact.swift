@@ -1,4 +1,4 @@
-/// An entry of SLOWLOG or COMMANDLOG: a command that took long, or was large.
+/// An entry of SLOWLOG or COMMANDLOG: a command that was slow or large.
 package struct SlowEntryFact: Fact {
     static let filledBy: [CollectorName] = [.slowlog]
 
@@ -16,8 +16,8 @@ package struct SlowEntryFact: Fact {
     package var bytes: Int?
     /// Name of the command, lower case, with the subcommand where it has one; never an argument.
     package var command: String
-    /// Number of words, the command's own included.
+    /// Number of arguments, including the command name.
     package var arguments: Int
-    /// Host of the client (4.0 on).
+    /// Host of the client (4.0+).
     package var clientHost: String?
 }

@@ -1,4 +1,4 @@
-/// An ACL user that is not the same in a running node and in the file from which it loads its users at start.
+/// An ACL user that differs between a running node and the file that it loads users from at startup.
 package struct ACLDifferenceFact: Fact {
     static let filledBy: [CollectorName] = [.aclFile, .configFile]
 
@@ -8,9 +8,9 @@ package struct ACLDifferenceFact: Fact {
     package var user: String
     /// What differs: only-running, only-written, state, password, keys, channels, commands or selectors.
     package var aspect: String
-    /// As the node holds it; NULL for passwords and where there is none.
+    /// Runtime value; NULL for passwords and where there is none.
     package var running: String?
-    /// As the file has it; NULL for passwords and where there is none.
+    /// Value in the file; NULL for passwords and where there is none.
     package var written: String?
     /// The aclfile; for a node without one its config file.
     package var file: String

@@ -1,4 +1,4 @@
-/// An ACL user, as the node holds it or as its aclfile says.
+/// An ACL user, from the running node or its aclfile.
 ///
 /// Passwords and their hashes are not here.
 package struct ACLUserFact: Fact {
@@ -14,7 +14,7 @@ package struct ACLUserFact: Fact {
     package var user: String
     /// 1 if it may log in.
     package var isOn: Bool?
-    /// 1 if any password opens it.
+    /// 1 if any password is accepted.
     package var nopass: Bool?
     /// How many passwords it has.
     package var passwords: Int?
@@ -24,19 +24,19 @@ package struct ACLUserFact: Fact {
     package var passwordNo: Int?
     /// Its command rules, in the order in which they apply.
     package var commands: String?
-    /// Its key patterns and their rights.
+    /// Its key patterns and their permissions.
     package var keys: String?
     /// Its channel patterns.
     package var channels: String?
-    /// How many selectors it has besides (7.0 on).
+    /// Number of additional selectors (7.0+).
     package var selectors: Int?
-    /// Number of the distinct whole of its rules within this run, passwords included: equal numbers are equal users.
+    /// Number that identifies its full rule set within this run, passwords included: equal numbers are equal users.
     package var rulesNo: Int
     /// 1 if its command rules allow psync, replconf and ping, which a replica needs.
     package var canReplicate: Bool?
-    /// Rules that it lacks to be the user of Sentinels, as ACL SETUSER takes them; NULL if none.
+    /// Rules that it lacks for use by Sentinels, in ACL SETUSER syntax; NULL if none.
     package var missingForSentinels: String?
-    /// 1 if its channel patterns hold the one on which Sentinels find each other (6.2 on).
+    /// 1 if its channel patterns cover the channel on which Sentinels find each other (6.2+).
     package var hearsSentinels: Bool?
     /// 1 if its command rules allow a command of the category dangerous.
     package var dangerous: Bool?

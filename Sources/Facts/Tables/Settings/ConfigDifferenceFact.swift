@@ -1,4 +1,4 @@
-/// A setting with which a node runs, but which is not what its config file says.
+/// A setting whose runtime value differs from the config file.
 package struct ConfigDifferenceFact: Fact {
     static let filledBy: [CollectorName] = [.configFile]
 
@@ -6,9 +6,9 @@ package struct ConfigDifferenceFact: Fact {
     package var node: String
     /// Directive.
     package var name: String
-    /// Value with which it runs; NULL for a password.
+    /// Runtime value; NULL for a password.
     package var running: String?
-    /// Value in the file, or the default if it does not stand there; NULL for a password.
+    /// Value in the file, or the default if not set there; NULL for a password.
     package var written: String?
     /// File with the line.
     package var file: String?
@@ -16,6 +16,6 @@ package struct ConfigDifferenceFact: Fact {
     package var line: Int?
     /// 1 if it is a password: the values are not shown.
     package var secret: Bool
-    /// 1 if it was set while running and never written; NULL if the file may have been edited since the start.
+    /// 1 if it was set at runtime and never written; NULL if the file may have been edited since the start.
     package var lostOnRestart: Bool?
 }

@@ -13,12 +13,12 @@ package struct ConfigFact: Fact {
     package var value: String
     /// live, or the path of the config file that the node starts with.
     package var origin: String
-    /// File in which it stands: that one or one that it includes; NULL for live.
+    /// File that sets it: that one or one that it includes; NULL for live.
     package var file: String?
     /// Line in that file, NULL for live.
     package var line: Int?
-    /// 1 for a line of a config file whose node runs: what the node says counts, not this.
+    /// 1 for a config file line of a running node: the runtime value takes precedence.
     ///
-    /// NULL for what is in force, or will be when the node is started.
+    /// NULL for a value that is in effect, or will be when the node is started.
     package var shadowed: Bool?
 }

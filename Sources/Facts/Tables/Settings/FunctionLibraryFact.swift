@@ -1,4 +1,4 @@
-/// A function library of a node (7.0 on).
+/// A function library of a node (7.0+).
 package struct FunctionLibraryFact: Fact {
     static let filledBy: [CollectorName] = [.functions]
 

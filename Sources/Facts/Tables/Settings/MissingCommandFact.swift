@@ -1,6 +1,6 @@
-/// A command that every server of its version has and this one does not: `rename-command` took it away.
+/// A command that every server of its version has and this one does not: `rename-command` removed it.
 ///
-/// Only those are asked for that Sentinels and replicas need.
+/// Only commands that Sentinels and replicas need are checked.
 package struct MissingCommandFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 

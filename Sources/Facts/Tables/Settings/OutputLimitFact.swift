@@ -1,4 +1,4 @@
-/// A limit of output buffers (client-output-buffer-limit), one row for each class of clients.
+/// An output buffer limit (client-output-buffer-limit), one row for each class of clients.
 package struct OutputLimitFact: Fact {
     static let filledBy: [CollectorName] = [.config]
 
@@ -6,9 +6,9 @@ package struct OutputLimitFact: Fact {
     package var node: String
     /// normal, replica or pubsub.
     package var kind: String
-    /// A client above this is cut off at once; 0 for no limit.
+    /// A client above this is disconnected at once; 0 for no limit.
     package var hardBytes: Int
-    /// A client that stays above this is cut off; 0 for no limit.
+    /// A client that stays above this is disconnected; 0 for no limit.
     package var softBytes: Int
     /// For how long it may stay above it.
     package var softSeconds: Int

@@ -1,6 +1,6 @@
 /// A save point (directive save): after this number of seconds, if this many keys changed, an RDB is written.
 ///
-/// A node without rows saves none by itself.
+/// A node without rows never saves automatically.
 package struct SavePointFact: Fact {
     static let filledBy: [CollectorName] = [.config]
 
@@ -8,6 +8,6 @@ package struct SavePointFact: Fact {
     package var node: String
     /// Seconds since the last RDB.
     package var seconds: Int
-    /// Least number of changes since then.
+    /// Minimum number of changes since then.
     package var changes: Int
 }

@@ -16,8 +16,8 @@ package struct SecretFact: Fact {
     package var valueNumber: Int?  // value_no
     /// Path of the config file that the node starts with, NULL for live.
     package var origin: String?
-    /// File in which it stands; NULL for live and if it stands nowhere.
+    /// File that sets it; NULL for live and if no file sets it.
     package var file: String?
-    /// Line in that file; NULL for live and if it stands nowhere.
+    /// Line in that file; NULL for live and if no file sets it.
     package var line: Int?
 }

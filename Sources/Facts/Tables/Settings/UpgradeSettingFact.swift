@@ -4,7 +4,8 @@ package struct UpgradeSettingFact: Fact {
     package var node: String
     /// Directive, under its modern name.
     package var name: String
-    /// File in which it stands; NULL if no config file of the node could be read, and the node only says that it has the setting.
+    /// File that sets it; NULL if no config file of the node could be read, and the node only says that it has the
+    /// setting.
     package var file: String?
     /// Line in that file.
     package var line: Int?

@@ -12,11 +12,11 @@ package struct YoungDirectiveFact: Fact {
     package var line: Int
     /// The directive as written.
     package var name: String
-    /// First Redis that takes it, as a number: 70000 is 7.0.
+    /// First Redis that accepts it, as a number: 70000 is 7.0.
     ///
     /// NULL if none does.
     package var redisSince: Int?
-    /// First Valkey that takes it.
+    /// First Valkey that accepts it.
     ///
     /// NULL if none does.
     package var valkeySince: Int?

@@ -1,16 +1,16 @@
-/// Keys of a master beside the keys in the slots that it owns.
+/// A master's total key count, compared with the keys in its own slots.
 package struct KeyCensusFact: Fact {
     static let filledBy: [CollectorName] = [.slotKeys]
 
     /// Address of the node.
     package var node: String
-    /// Keys in database 0; the smaller of two counts if it moved meanwhile.
+    /// Keys in database 0; the smaller of two counts if it changed meanwhile.
     package var keys: Int
     /// Keys in the slots that it owns.
     package var ownedKeys: Int
     /// How many slots it owns.
     package var ownedSlots: Int
-    /// The slot of its own that has most keys; NULL if none has any.
+    /// Its slot with the most keys; NULL if all are empty.
     package var fullestSlot: Int?
     /// Keys in that slot.
     package var fullestKeys: Int?

@@ -20,6 +20,6 @@ package struct OpenSlotFact: Fact {
     package var keysHere: Int?
     /// Keys of the slot on the other side; NULL if not counted.
     package var keysThere: Int?
-    /// Master that owns the slot by its own claim.
+    /// Master that claims the slot.
     package var owner: String?
 }

@@ -8,7 +8,7 @@ package struct SlotConflictFact: Fact {
     package var other: String
     /// The slots, as ranges.
     package var slots: String
-    /// How many.
+    /// Slot count.
     package var slotCount: Int
     /// Config epoch of the first.
     package var epoch: Int

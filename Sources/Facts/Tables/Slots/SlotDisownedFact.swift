@@ -1,4 +1,4 @@
-/// Slots that a master does not claim itself, though the others give them to it.
+/// Slots that a master does not claim itself, though the others assign them to it.
 package struct SlotDisownedFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
 
@@ -6,9 +6,9 @@ package struct SlotDisownedFact: Fact {
     package var node: String
     /// The slots, as ranges.
     package var slots: String
-    /// How many.
+    /// Slot count.
     package var slotCount: Int
-    /// How many others give it these slots.
+    /// How many others assign it these slots.
     package var observers: Int
     /// Keys of these slots that it holds; NULL if not counted.
     package var keys: Int?

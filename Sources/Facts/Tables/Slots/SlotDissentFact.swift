@@ -1,4 +1,4 @@
-/// A node that gives slots to another owner than the one who claims them.
+/// A node that maps slots to an owner other than the master that claims them.
 package struct SlotDissentFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
 
@@ -6,7 +6,7 @@ package struct SlotDissentFact: Fact {
     package var observer: String
     /// The slots, as ranges.
     package var slots: String
-    /// How many.
+    /// Slot count.
     package var slotCount: Int
     /// Address of the owner in its map; NULL for nobody.
     package var seenOwner: String?

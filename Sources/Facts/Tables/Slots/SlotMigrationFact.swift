@@ -1,12 +1,12 @@
 import ClusterModel
 
-/// A move of slots that servers carry out by themselves (Valkey 9.0 and Redis 8.4 on), as one of its two ends remembers it.
+/// A server-managed slot migration (Valkey 9.0+ and Redis 8.4+), as one of its two ends records it.
 package struct SlotMigrationFact: Fact {
     static let filledBy: [CollectorName] = [.slotMigrations]
 
-    /// Address of the node that says so.
+    /// Address of the reporting node.
     package var node: String
-    /// Name of the move, the same at both ends.
+    /// Name of the migration, the same at both ends.
     package var name: String
     /// export or import.
     package var direction: String
@@ -16,11 +16,11 @@ package struct SlotMigrationFact: Fact {
     package var peerID: String?
     /// running, done or failed.
     package var result: String
-    /// Its state in the server's word.
+    /// Its state as the server reports it.
     package var state: String
     /// Why it failed: \(MigrationFailure.glossary).
     package var cause: String?
-    /// The same in the server's words.
+    /// The server's error message.
     package var text: String?
     /// How long ago it last changed.
     package var ageSeconds: Int?

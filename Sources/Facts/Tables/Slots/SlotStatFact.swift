@@ -1,4 +1,4 @@
-/// The busiest and the fullest slots of a node, from CLUSTER SLOT-STATS (Redis 8.2, Valkey 8.0 on).
+/// The busiest and the fullest slots of a node, from CLUSTER SLOT-STATS (Redis 8.2+, Valkey 8.0+).
 package struct SlotStatFact: Fact {
     static let filledBy: [CollectorName] = [.slotStats]
 

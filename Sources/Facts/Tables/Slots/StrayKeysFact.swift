@@ -6,12 +6,12 @@ package struct StrayKeysFact: Fact {
     package var node: String
     /// The slots, as ranges.
     package var slots: String
-    /// How many.
+    /// Slot count.
     package var slotCount: Int
     /// How many keys.
     package var keys: Int
     /// Address of the owner of these slots; NULL if there are several or none.
     package var owner: String?
-    /// 1 if these slots are being moved: this node imports them, or their owner is giving them away.
+    /// 1 if these slots are being moved: this node imports them, or their owner is migrating them.
     package var importing: Bool
 }

@@ -6,9 +6,9 @@ package struct CaptureFileFact: Fact {
     package var file: String
     /// Frames.
     package var frames: Int
-    /// Bytes of the file, unpacked.
+    /// Uncompressed file size, bytes.
     package var bytes: Int
-    /// Interfaces that it has packets of.
+    /// Interfaces that it has packets from.
     package var interfaces: Int
     /// Snap length, bytes; NULL in pcapng.
     package var snapLength: Int?

@@ -1,4 +1,4 @@
-/// How far captures can be believed: one row for all that were read together.
+/// How reliable the captures are: one row for all that were read together.
 package struct CaptureQualityFact: Fact {
     static let filledBy: [CollectorName] = [.capture]
 
@@ -12,7 +12,7 @@ package struct CaptureQualityFact: Fact {
     package var lastAt: String?
     /// Seconds between them.
     package var seconds: Double
-    /// Frames that the snap length cut.
+    /// Frames truncated by the snap length.
     package var cutFrames: Int
     /// Frames older than the one before.
     package var timeReversals: Int
@@ -20,52 +20,52 @@ package struct CaptureQualityFact: Fact {
     package var notIP: Int
     /// IP packets without TCP.
     package var notTCP: Int
-    /// IP fragments, which are not put together.
+    /// IP fragments, which are not reassembled.
     package var fragments: Int
-    /// Packets whose headers are cut or wrong.
+    /// Packets with truncated or invalid headers.
     package var cutHeaders: Int
     /// Frames of a link type that is not known.
     package var unknownLinks: Int
     /// TCP connections.
     package var connections: Int
-    /// Of clients.
+    /// Client connections.
     package var respConnections: Int
-    /// Of the cluster bus.
+    /// Cluster bus connections.
     package var busConnections: Int
-    /// Of replicas to their masters.
+    /// Replication connections.
     package var replicationConnections: Int
-    /// Encrypted ones, of which nothing is read.
+    /// TLS connections, which are not decoded.
     package var tlsConnections: Int
-    /// Of other protocols.
+    /// Connections of other protocols.
     package var otherConnections: Int
-    /// Without any data that tell what they are.
+    /// Connections with no identifying data.
     package var silentConnections: Int
-    /// Places where bytes of ours are missing in the capture.
+    /// Gaps in the captured Redis traffic.
     package var holes: Int
     /// Bytes missing there.
     package var holeBytes: Int
-    /// Bytes of ours that are there.
+    /// Captured bytes of Redis traffic.
     package var payloadBytes: Int
-    /// Connections of ours whose start is not in the capture.
+    /// Redis connections whose start is not in the capture.
     package var midStream: Int
-    /// Connections of ours of which one direction is missing altogether.
+    /// Redis connections captured in one direction only.
     package var oneSided: Int
-    /// Segments that came again.
+    /// Retransmitted segments.
     package var retransmissions: Int
     /// Packets that were captured twice.
     package var duplicates: Int
-    /// Segments that came before their turn.
+    /// Out-of-order segments.
     package var outOfOrder: Int
     /// Requests.
     package var commands: Int
     /// Requests whose reply is known.
     package var replies: Int
-    /// Requests whose reply can not be told, because something is missing.
+    /// Requests that can't be matched to a reply because data is missing.
     package var unpaired: Int
-    /// Messages of the bus.
+    /// Cluster bus messages.
     package var busMessages: Int
-    /// Messages of the bus that are cut or have a wrong length.
+    /// Cluster bus messages that are truncated or have a wrong length.
     package var busDamaged: Int
-    /// 1 if all was read and every number counts all there was.
+    /// 1 if everything was read and all counts are complete.
     package var isComplete: Bool  // complete
 }

@@ -1,4 +1,4 @@
-/// A password that went over the wire in clear: who sent it to whom, never which.
+/// A password sent in plain text: sender and receiver, never the value.
 package struct ClearPasswordFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
 
@@ -8,13 +8,13 @@ package struct ClearPasswordFact: Fact {
     package var node: String
     /// Command that held it.
     package var command: String
-    /// How often.
+    /// Occurrences.
     package var count: Int
-    /// Time of the first, RFC 3339 in UTC.
+    /// Time first seen, RFC 3339 in UTC.
     package var firstAt: String
-    /// Time of the last.
+    /// Time last seen.
     package var lastAt: String
-    /// Frame number of the first, as Wireshark counts.
+    /// Frame number of the first, as in Wireshark.
     package var firstFrame: Int
     /// Frame number of the last.
     package var lastFrame: Int

@@ -1,4 +1,4 @@
-/// Attempts to connect that led to nothing.
+/// Failed connection attempts.
 package struct ConnectFailureFact: Fact {
     static let filledBy: [CollectorName] = [.capture]
 
@@ -8,15 +8,15 @@ package struct ConnectFailureFact: Fact {
     package var server: String
     /// refused, or unanswered.
     package var outcome: String
-    /// How often.
+    /// Occurrences.
     package var count: Int
-    /// SYN packets of all of them: more than one each where nobody answered for a second or more.
+    /// Total SYN packets: more than one each where nobody answered for a second or more.
     package var syns: Int
-    /// Time of the first, RFC 3339 in UTC.
+    /// Time first seen, RFC 3339 in UTC.
     package var firstAt: String
-    /// Time of the last.
+    /// Time last seen.
     package var lastAt: String
-    /// Frame number of the first, as Wireshark counts.
+    /// Frame number of the first, as in Wireshark.
     package var firstFrame: Int
     /// Frame number of the last.
     package var lastFrame: Int
@@ -24,7 +24,7 @@ package struct ConnectFailureFact: Fact {
     package var stream: Int
     /// Seconds from the first to the last.
     package var seconds: Double
-    /// How often in a second; NULL for a single one.
+    /// Rate per second; NULL if seen only once.
     package var perSecond: Double?
     /// Host of the address that was tried.
     package var serverHost: String

@@ -1,4 +1,4 @@
-/// A TCP connection of clients, of the bus, of replication, with TLS, or one that was made and not used.
+/// A TCP connection: client, bus, replication, TLS, or opened but never used.
 package struct FlowFact: Fact {
     static let filledBy: [CollectorName] = [.capture]
 
@@ -6,11 +6,11 @@ package struct FlowFact: Fact {
     package var stream: Int
     /// The capture that it starts in.
     package var file: String
-    /// resp, bus, replication, tls, or unknown: nothing was said that tells.
+    /// resp, bus, replication, tls, or unknown: no identifying data was sent.
     package var kind: String
-    /// Who opened it, or who asks: host:port.
+    /// The end that opened it, or sends requests: host:port.
     package var client: String
-    /// The host of that.
+    /// The client's host.
     package var clientHost: String
     /// The other end: host:port.
     package var server: String
@@ -36,11 +36,11 @@ package struct FlowFact: Fact {
     package var replies: Int
     /// Errors in replies.
     package var errors: Int
-    /// Requests whose reply can not be told.
+    /// Requests not matched to a reply.
     package var unpaired: Int
     /// Values from the server that answer no request: pushes, messages, MONITOR.
     package var unasked: Int
-    /// Most requests that waited at the same time.
+    /// Most requests in flight at once.
     package var deepestPipeline: Int
     /// 2 or 3; NULL where there is no RESP.
     package var protocolVersion: Int?  // protocol
@@ -58,36 +58,36 @@ package struct FlowFact: Fact {
     package var holes: Int
     /// Bytes missing there.
     package var holeBytes: Int
-    /// How often replies could not be told to requests any more.
+    /// How often request/reply matching was lost.
     package var lostSteps: Int
-    /// Segments that came again.
+    /// Retransmitted segments.
     package var retransmissions: Int
-    /// Segments that came before their turn.
+    /// Out-of-order segments.
     package var outOfOrder: Int
     /// Packets that were captured twice.
     package var duplicates: Int
-    /// Packets that the snap length cut.
+    /// Packets truncated by the snap length.
     package var cutPackets: Int
-    /// Packets in which the client said that it can take no more.
+    /// Packets in which the client advertised a zero window.
     package var clientZeroWindows: Int
-    /// The same of the server.
+    /// The same for the server.
     package var serverZeroWindows: Int
-    /// 1 if AUTH or HELLO with a password went over it in clear.
+    /// 1 if AUTH or HELLO with a password went over it in plain text.
     package var sentPassword: Bool
-    /// Messages of the bus.
+    /// Cluster bus messages.
     package var busMessages: Int
     /// Seconds without a request or reply before its end; NULL if it was open at the end.
     package var idleSeconds: Double?
     /// TCP keep-alive probes in a row without any packet from the other side.
     package var unansweredProbes: Int
-    /// 1 if the server answered a request in clear with a TLS record.
+    /// 1 if the server answered a request in plain text with a TLS record.
     package var answeredTLS: Bool
-    /// 1 if the client said QUIT.
+    /// 1 if the client sent QUIT.
     package var saidQuit: Bool
-    /// Requests without a reply when it or the capture ended, but for those that may block.
+    /// Requests without a reply when it or the capture ended, except those that may block.
     package var unanswered: Int
-    /// Longest time for which the client sent the same bytes again and again, seconds: nobody acknowledged them.
+    /// Longest time that the client kept retransmitting unacknowledged bytes, seconds.
     package var clientUnheard: Double  // client_unheard_s
-    /// The same of the server.
+    /// The same for the server.
     package var serverUnheard: Double  // server_unheard_s
 }

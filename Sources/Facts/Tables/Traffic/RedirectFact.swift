@@ -10,15 +10,15 @@ package struct RedirectFact: Fact {
     package var kind: String
     /// The slot; NULL where there were too many to list.
     package var slot: Int?
-    /// Where to: host:port, as the node says it.
+    /// Target host:port, as the node reports it.
     package var target: String
-    /// How often.
+    /// Occurrences.
     package var count: Int
-    /// Time of the first, RFC 3339 in UTC.
+    /// Time first seen, RFC 3339 in UTC.
     package var firstAt: String
-    /// Time of the last.
+    /// Time last seen.
     package var lastAt: String
-    /// Frame number of the first, as Wireshark counts.
+    /// Frame number of the first, as in Wireshark.
     package var firstFrame: Int
     /// Frame number of the last.
     package var lastFrame: Int
@@ -30,6 +30,6 @@ package struct RedirectFact: Fact {
     package var targetHost: String?
     /// Port of the target.
     package var targetPort: Int?
-    /// How often in a second; NULL for a single one.
+    /// Rate per second; NULL if seen only once.
     package var perSecond: Double?
 }

@@ -1,4 +1,4 @@
-/// How a replica asked for the data of its master, and what came of it.
+/// A replica's sync request and its outcome.
 package struct ResyncFact: Fact {
     static let filledBy: [CollectorName] = [.captureReplication]
 
@@ -31,16 +31,16 @@ package struct ResyncFact: Fact {
     package var transferBytes: Int?
     /// Bytes of it that were seen.
     package var transferSeen: Int
-    /// 1 if it came whole, 0 if the connection ended before.
+    /// 1 if the transfer completed, 0 if the connection ended first.
     package var transferFinished: Bool?
     /// Seconds from the answer to the end of the file.
     package var transferSeconds: Double?
-    /// Seconds from the question to the start of the file, or as long as empty lines said that it is to come; NULL
-    /// where neither was seen.
+    /// Seconds from the request to the start of the file, or how long keepalive newlines were sent; NULL where neither
+    /// was seen.
     package var waitSeconds: Double?
     /// Seconds from the first REPLCONF ACK to the end of the connection; NULL if there was none.
     ///
-    /// While it loads its copy a replica sends empty lines instead.
+    /// While loading the RDB, a replica sends newlines instead.
     package var ackSeconds: Double?
     /// Seconds from the last REPLCONF ACK to the end of the connection, or of the capture if it was open then; NULL if
     /// there was none.

@@ -1,4 +1,4 @@
-/// What somebody told a server to do, beyond the use of keys: roles, settings, members, slots, users, a pause, the end.
+/// An administrative command sent to a server: roles, settings, members, slots, users, pause, shutdown.
 package struct TrafficActionFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
 
@@ -8,7 +8,7 @@ package struct TrafficActionFact: Fact {
     package var node: String
     /// Command, with its subcommand.
     package var command: String
-    /// Setting that CONFIG SET changes, or the word that says how, in small letters: force, hard, write, node, no one.
+    /// Setting that CONFIG SET changes, or the command's option, in lower case: force, hard, write, node, no one.
     package var name: String?
     /// New value of the setting, unless it is a secret; milliseconds of a pause, a slot.
     package var value: String?
@@ -20,22 +20,22 @@ package struct TrafficActionFact: Fact {
     package var user: String?
     /// 1 if a Sentinel sent it.
     package var isSentinel: Bool  // by_sentinel
-    /// Code of the error with which it was answered; NULL if it was carried out, or if that was not seen.
+    /// Error code of the reply; NULL if it was executed, or if that was not seen.
     package var refusal: String?
     /// Time, RFC 3339 in UTC.
     package var at: String
-    /// Frame number, as Wireshark counts.
+    /// Frame number, as in Wireshark.
     package var frame: Int
     /// The connection.
     package var stream: Int
     /// Seconds from the start of the capture.
     package var seconds: Double
-    /// Requests that read keys of the node before; only for what can empty a node.
+    /// Key reads on the node before it; only for commands that can empty a node.
     package var readsBefore: Int?
-    /// Those that found nothing.
+    /// How many of them missed.
     package var missesBefore: Int?
-    /// The same after it.
+    /// Key reads after it.
     package var readsAfter: Int?
-    /// The same after it.
+    /// Misses after it.
     package var missesAfter: Int?
 }

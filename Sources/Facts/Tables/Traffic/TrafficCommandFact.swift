@@ -1,4 +1,4 @@
-/// What a client host did with a command at a node, and how long it took.
+/// Usage and latency of a command, per client host and node.
 package struct TrafficCommandFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
 
@@ -6,7 +6,7 @@ package struct TrafficCommandFact: Fact {
     package var client: String
     /// Address of the node, as the client used it.
     package var node: String
-    /// Command, with its subcommand; (unknown) for words that are no command.
+    /// Command, with its subcommand; (unknown) for unrecognized commands.
     package var command: String
     /// 1 if it writes.
     package var writes: Bool
@@ -14,11 +14,11 @@ package struct TrafficCommandFact: Fact {
     package var isDangerous: Bool  // dangerous
     /// Requests.
     package var calls: Int
-    /// Those whose reply is known.
+    /// Requests whose reply is known.
     package var replies: Int
     /// Errors in the replies.
     package var errors: Int
-    /// Replies that say that there is nothing.
+    /// Replies that report a miss.
     package var misses: Int
     /// Bytes of the requests.
     package var requestBytes: Int
@@ -30,17 +30,17 @@ package struct TrafficCommandFact: Fact {
     package var largestReply: Int
     /// Its frame number.
     package var largestReplyFrame: Int
-    /// Requests with a latency that counts: not blocking, and surely paired.
+    /// Requests with a usable latency: non-blocking and reliably paired.
     package var timed: Int
     /// Mean latency, microseconds, from the last byte of the request to the first of the reply.
     package var meanMicroseconds: Double?  // mean_us
-    /// Half of the latencies were below; NULL where nothing was timed or memory was short.
+    /// Median latency; NULL where nothing was timed or memory was short.
     package var p50: Double?  // p50_us
-    /// Nine of ten were below.
+    /// 90th percentile.
     package var p90: Double?  // p90_us
-    /// 99 of 100 were below.
+    /// 99th percentile.
     package var p99: Double?  // p99_us
-    /// 999 of 1000 were below.
+    /// 99.9th percentile.
     package var p999: Double?  // p999_us
     /// The longest latency, microseconds.
     package var maximum: Double?  // max_us
@@ -48,13 +48,13 @@ package struct TrafficCommandFact: Fact {
     package var maximumFrame: Int?  // max_frame
     /// Time of the first request, RFC 3339 in UTC.
     package var firstAt: String
-    /// Time of the last.
+    /// Time last seen.
     package var lastAt: String
     /// Seconds from the start of the capture to the last one.
     package var lastSeconds: Double  // last_s
     /// Frame of the first request.
     package var firstFrame: Int
-    /// Frame of the last.
+    /// Frame last seen.
     package var lastFrame: Int
     /// Connection of the first.
     package var stream: Int

@@ -8,19 +8,19 @@ package struct TrafficErrorFact: Fact {
     package var client: String
     /// Address of the node.
     package var node: String
-    /// Command that got it; (connect) if it came unasked.
+    /// Command that got it; (connect) if unsolicited.
     package var command: String
     /// The code, for example CLUSTERDOWN.
     package var code: String
-    /// The start of the text, where it is one that servers have in their source; NULL otherwise: it may hold user data.
+    /// The start of the text, if it is a built-in server message; NULL otherwise: it may hold user data.
     package var reason: String?
-    /// How often.
+    /// Occurrences.
     package var count: Int
-    /// Time of the first, RFC 3339 in UTC.
+    /// Time first seen, RFC 3339 in UTC.
     package var firstAt: String
-    /// Time of the last.
+    /// Time last seen.
     package var lastAt: String
-    /// Frame number of the first, as Wireshark counts.
+    /// Frame number of the first, as in Wireshark.
     package var firstFrame: Int
     /// Frame number of the last.
     package var lastFrame: Int
@@ -28,6 +28,6 @@ package struct TrafficErrorFact: Fact {
     package var stream: Int
     /// Seconds from the first to the last.
     package var seconds: Double
-    /// How often in a second; NULL for a single one.
+    /// Rate per second; NULL if seen only once.
     package var perSecond: Double?
 }

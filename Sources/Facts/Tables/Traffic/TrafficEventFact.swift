@@ -1,10 +1,10 @@
-/// The life of the cluster as the wire shows it, in the order of time.
+/// Cluster events seen on the wire, in chronological order.
 package struct TrafficEventFact: Fact {
     static let filledBy: [CollectorName] = [.captureBus, .captureReplication]
 
     /// Time, RFC 3339 in UTC.
     package var at: String
-    /// Frame number, as Wireshark counts.
+    /// Frame number, as in Wireshark.
     package var frame: Int
     /// The connection.
     package var stream: Int
@@ -15,7 +15,7 @@ package struct TrafficEventFact: Fact {
     /// clusters_joined, server_down, server_up, resync_full, resync_partial, resync_refused, resync_sync, resync_second_channel, resync_unknown
     /// or slot_migration.
     package var kind: String
-    /// Who says or does it.
+    /// The node that reports or acts.
     package var node: String
     /// About whom, or to whom.
     package var subject: String?

@@ -1,4 +1,4 @@
-/// Connections that wanted to be let in and were not, or not at once.
+/// Connections that were denied access, at least at first.
 package struct TrafficLoginFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
 
@@ -8,20 +8,20 @@ package struct TrafficLoginFact: Fact {
     package var replica: String?
     /// Address that they went to.
     package var node: String
-    /// 1 if a replica shook hands on them.
+    /// 1 if they carried a replica handshake.
     package var isReplica: Bool
     /// no_password, late (a password came after the first refusal), wrong_password, no_permission, protected (mode),
     /// too_many_clients, or refused (a master that can not serve a replica now).
     package var outcome: String
-    /// How often.
+    /// Occurrences.
     package var count: Int
-    /// How often in a second; NULL for a single one.
+    /// Rate per second; NULL if seen only once.
     package var perSecond: Double?
-    /// Time of the first, RFC 3339 in UTC.
+    /// Time first seen, RFC 3339 in UTC.
     package var firstAt: String
-    /// Time of the last.
+    /// Time last seen.
     package var lastAt: String
-    /// Frame number of the first, as Wireshark counts.
+    /// Frame number of the first, as in Wireshark.
     package var firstFrame: Int
     /// Frame number of the last.
     package var lastFrame: Int

@@ -1,12 +1,12 @@
-/// When nobody listened on the ports of a node, while its machine answered: its process was gone.
+/// A period when a node's machine responded but nothing listened on its ports: the process was down.
 package struct TrafficOutageFact: Fact {
     static let filledBy: [CollectorName] = [.capture]
 
-    /// Client address of the node, if the bus tells it; else the address that was tried.
+    /// Client address of the node, if known from the bus; else the address that was tried.
     package var node: String
-    /// From when, RFC 3339 in UTC: its connections broke off, or the first attempt was refused.
+    /// Start, RFC 3339 in UTC: its connections dropped, or the first attempt was refused.
     package var beganAt: String
-    /// Until when: the next connection was accepted.
+    /// End: the next connection was accepted.
     ///
     /// NULL if it did not come back in this capture.
     package var endedAt: String?
@@ -16,11 +16,11 @@ package struct TrafficOutageFact: Fact {
     package var ended: Double?  // ended_s
     /// How long, or until the end of the capture.
     package var seconds: Double
-    /// 1 if connections that broke off show when it began.
+    /// 1 if dropped connections show when it began.
     package var wasUp: Bool
     /// Attempts to connect that were refused meanwhile.
     package var attempts: Int
-    /// Connections that it ended in the moment in which it went.
+    /// Connections that it closed as it went down.
     package var connections: Int
     /// Requests of clients that had no reply then.
     package var requests: Int

@@ -1,4 +1,4 @@
-/// All that a host did at a node.
+/// Totals per client host and node.
 package struct TrafficPeerFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
 
@@ -8,7 +8,7 @@ package struct TrafficPeerFact: Fact {
     package var node: String
     /// Connections.
     package var connections: Int
-    /// Connections with at most two commands that ended.
+    /// Connections that closed after at most two commands.
     package var shortLived: Int
     /// Connections that a RST ended.
     package var resets: Int

@@ -1,4 +1,4 @@
-/// Requests whose first key lies in a slot.
+/// Requests whose first key is in a slot.
 package struct TrafficSlotFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
 
@@ -6,10 +6,10 @@ package struct TrafficSlotFact: Fact {
     package var node: String
     /// The slot.
     package var slot: Int
-    /// Requests that read, or of which it is not known.
+    /// Reads, and requests of unknown type.
     package var reads: Int
     /// Requests that write.
     package var writes: Int
-    /// Requests whose key has a hash tag, of both kinds.
+    /// Reads and writes whose key has a hash tag.
     package var tagged: Int
 }

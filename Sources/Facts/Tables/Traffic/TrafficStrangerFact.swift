@@ -1,4 +1,4 @@
-/// Connections whose client spoke, and on which neither RESP was answered nor the bus was spoken.
+/// Connections with data from the client, but no RESP replies or bus messages.
 package struct TrafficStrangerFact: Fact {
     static let filledBy: [CollectorName] = [.capture]
 
@@ -12,15 +12,15 @@ package struct TrafficStrangerFact: Fact {
     package var isBus: Bool  // bus
     /// Client address of that member.
     package var node: String?
-    /// How often.
+    /// Occurrences.
     package var count: Int
-    /// How often in a second; NULL for a single one.
+    /// Rate per second; NULL if seen only once.
     package var perSecond: Double?
-    /// Time of the first, RFC 3339 in UTC.
+    /// Time first seen, RFC 3339 in UTC.
     package var firstAt: String
-    /// Time of the last.
+    /// Time last seen.
     package var lastAt: String
-    /// Frame number of the first, as Wireshark counts.
+    /// Frame number of the first, as in Wireshark.
     package var firstFrame: Int
     /// Frame number of the last.
     package var lastFrame: Int

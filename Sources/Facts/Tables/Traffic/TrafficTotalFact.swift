@@ -6,7 +6,7 @@ package struct TrafficTotalFact: Fact {
     package var command: String
     /// Requests.
     package var calls: Int
-    /// Those whose reply is known.
+    /// Requests whose reply is known.
     package var replies: Int
     /// Errors in the replies.
     package var errors: Int
@@ -16,13 +16,13 @@ package struct TrafficTotalFact: Fact {
     package var replyBytes: Int
     /// Mean latency, microseconds.
     package var meanMicroseconds: Double?  // mean_us
-    /// Half of the latencies were below.
+    /// Median latency.
     package var p50: Double?  // p50_us
-    /// Nine of ten were below.
+    /// 90th percentile.
     package var p90: Double?  // p90_us
-    /// 99 of 100 were below.
+    /// 99th percentile.
     package var p99: Double?  // p99_us
-    /// 999 of 1000 were below.
+    /// 99.9th percentile.
     package var p999: Double?  // p999_us
     /// The longest latency, microseconds.
     package var maximum: Double?  // max_us
