@@ -5,18 +5,18 @@ package import ServerConnection
 package struct ClusterAccess: Sendable {
     package var username: String?
     package var password: Secret?
-    /// Passwords of single nodes, tried in place of `password`.
+    /// Per-node passwords, tried in place of `password`.
     package var nodePasswords: [Endpoint: Secret] = [:]
     /// Passwords of other nodes, which a repair may have given to a node that refuses its own.
     package var laterPasswords: Set<Secret> = []
     package var options: ConnectionOptions
-    /// Deadline for all that is asked of one node.
+    /// Timeout for all queries to one node.
     package var timeout: Duration
     /// How many sockets may be open at once.
     package var parallel = 64
-    /// Where nodes are reached whose own addresses lead nowhere from here.
+    /// Alternative addresses for nodes that are not directly reachable.
     package var routes = Routes()
-    /// The way to the machines of the nodes; nil if only the nodes are asked.
+    /// Access to the nodes' machines; nil if only the nodes are queried.
     package var machines: MachineAccess?
     /// Whether key names and client names may become facts.
     package var includesUserData = false
@@ -48,14 +48,14 @@ package struct ClusterAccess: Sendable {
         try await ServerConnection.connect(to: routes.address(of: node), options: options, deadline: deadline)
     }
 
-    /// Every address of a name that was typed; none where the first one that accepts has to do.
+    /// All addresses of a user-supplied name; empty if the first that accepts must be used.
     func addresses(behind name: Endpoint) async -> [Endpoint] {
         // A certificate is checked against the name.
         guard options.tls == nil, !routes.leadsElsewhere(name) else { return [] }
         return await Sockets.addresses(of: name, family: options.addressFamily)
     }
 
-    /// Looks whether a port of a node is open, by the node's own address.
+    /// Checks whether a port of a node is open, by the node's own address.
     package func probe(_ target: Endpoint, deadline: ContinuousClock.Instant) async -> Sockets.Probe {
         guard case .tcp(let outside) = routes.address(of: target) else {
             return await Sockets.probe(target, deadline: deadline, family: options.addressFamily)

@@ -1,5 +1,5 @@
 extension Array where Element: Sendable {
-    /// What the work makes of each, in their order; it is done on all processors.
+    /// Maps the elements on all CPUs, preserving order.
     func concurrentMap<Result: Sendable>(_ work: @Sendable @escaping (Element) -> Result) async -> [Result] {
         await withTaskGroup(of: (Int, Result).self) { group in
             for (index, element) in enumerated() { group.addTask { (index, work(element)) } }

@@ -3,13 +3,13 @@ import ServerConnection
 
 /// Connections to many nodes, with a bound on the sockets that are open at once.
 ///
-/// A node's connection is kept for later questions as long as nobody needs its place: a small cluster is asked over one
-/// connection for each node, a large one a part at a time.
+/// A connection is kept for reuse until its permit is needed: a small cluster uses one connection per node, a large one
+/// is queried in parts.
 actor ConnectionPool {
     private let access: ClusterAccess
     private let limit: Int
     private var open = 0
-    /// Connections that nobody uses, the one that was used longest ago first; each holds a place.
+    /// Idle connections, least recently used first; each holds a permit.
     private var idle: [(node: Endpoint, connection: ServerConnection)] = []
     private var waiting: [CheckedContinuation<Void, Never>] = []
 
@@ -18,7 +18,7 @@ actor ConnectionPool {
         limit = max(1, access.parallel)
     }
 
-    /// Takes a place for one socket, and waits for it if all are taken.
+    /// Acquires a permit for one socket, waiting if none is free.
     ///
     /// - Returns: whether it had to wait.
     @discardableResult
@@ -28,7 +28,7 @@ actor ConnectionPool {
             return false
         }
         if !idle.isEmpty {
-            // Its place goes to the caller.
+            // Its permit goes to the caller.
             await idle.removeFirst().connection.close()
             return false
         }
@@ -36,7 +36,7 @@ actor ConnectionPool {
         return true
     }
 
-    /// Gives the place of a socket back that has been closed.
+    /// Releases the permit of a closed socket.
     func leave() {
         if waiting.isEmpty {
             open -= 1
@@ -45,7 +45,7 @@ actor ConnectionPool {
         }
     }
 
-    /// Gives a connection back, whose caller holds a place.
+    /// Returns a connection to the pool; the caller must hold a permit.
     func keep(_ connection: ServerConnection, to node: Endpoint) async {
         if waiting.isEmpty, !Task.isCancelled {
             idle.append((node, connection))
@@ -80,7 +80,7 @@ actor ConnectionPool {
         return result
     }
 
-    /// The idle connection to a node; its place goes to the caller.
+    /// The idle connection to a node; its permit goes to the caller.
     private func take(_ node: Endpoint) -> ServerConnection? {
         guard let place = idle.firstIndex(where: { $0.node == node }) else { return nil }
         return idle.remove(at: place).connection

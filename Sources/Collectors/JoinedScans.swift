@@ -2,14 +2,14 @@ import ClusterModel
 package import Facts
 import GRDB
 
-/// Scans of one cluster that were made at several places, put together as one.
+/// Merges scans of one cluster taken from different locations.
 ///
-/// Of each node the scan counts in which it answered, if possible the one that was made on its machine. Numbers of passwords
-/// hold for one scan. A password that two scans saw at the same node connects them; whether others are equal is unknown.
+/// Each node comes from a scan in which it answered, preferably one run on its machine. Password numbers are per scan:
+/// a password that two scans saw on the same node links them; whether others are equal is unknown.
 package enum JoinedScans {
     package static func join(_ stores: [FactStore]) throws -> FactStore {
         var samples = try stores.map(SavedSample.read)
-        // Who was scanned on its own machine goes by the address that the others have for it.
+        // A node scanned on its own machine goes by the address that the others have for it.
         let lines = samples.flatMap(\.nodes).compactMap(\.nodes).flatMap(\.nodes)
         let addresses = lines.compactMap { line -> (NodeID, Endpoint)? in
             guard let endpoint = line.endpoint, !endpoint.isOnlyLocal else { return nil }
@@ -59,7 +59,7 @@ package enum JoinedScans {
                 table,
                 node,
                 machine in
-                // One row tells of the whole examination; these three were computed above.
+                // One row describes the whole examination; these three were computed above.
                 if table == "run" { return scan == 0 }
                 if ["belief", "dissent", "unaware"].contains(table) { return false }
                 if let node, let owner = owners[node] { return owner.scan == scan }
@@ -71,7 +71,7 @@ package enum JoinedScans {
         return joined
     }
 
-    /// The numbers that passwords of one scan have in another, where both saw them at the same place.
+    /// Maps one scan's password numbers to another's, where both saw the same setting.
     private static func passwords(
         of store: FactStore,
         _ words: [String: String],

@@ -2,38 +2,38 @@ package import ClusterModel
 import Facts
 import ServerConnection
 
-/// Finds every node of a cluster from any of its nodes and asks many of them at once.
+/// Finds every node of a cluster from any of its nodes and queries them concurrently.
 ///
-/// A node that does not answer costs its deadline once. While the others wait for it, those that answered are looked
-/// at a second time, so that what passes by itself needs no further wait.
+/// An unresponsive node costs one timeout. Meanwhile the other nodes are sampled again, so that ruling out transient
+/// problems needs no extra wait.
 package struct LiveCollector: Sendable {
     package let access: ClusterAccess
     /// Where to look for members whose address the cluster has lost.
     package var lostNodes = LostNodes()
-    /// Distance between two looks at things that pass by themselves.
+    /// Delay before rechecking possibly transient problems.
     package static let secondLook: Duration = .milliseconds(2050)
-    /// The part of a node's time that its first questions may take; the rest is kept for follow-up questions.
+    /// The share of a node's timeout for the first batch; the rest is reserved for follow-up queries.
     private static let share = 0.85
-    /// Those who are asked follow-up questions have answered before, but the first answers of a thousand nodes are being
-    /// stored meanwhile.
+    /// Minimum time for follow-ups: the nodes are responsive, but replies from a thousand nodes are being stored
+    /// meanwhile.
     private static let leastForFollowUp: Duration = .seconds(2)
-    /// After this, or twenty times the timeout, nodes whose turn has not come are left out.
+    /// After this, or twenty times the timeout, nodes still queued are skipped.
     private static let patience: Duration = .seconds(30)
 
     package init(access: ClusterAccess) {
         self.access = access
     }
 
-    /// One look, and a second one if a node kept us waiting long enough for it.
+    /// Takes one sample, and a second one if a node kept us waiting long enough for it.
     package func collect(from seeds: [Endpoint]) async -> (first: LiveSample, second: LiveSample?) {
         await complete(await visit(seeds))
     }
 
-    /// What all nodes say to the questions that each of them gets; call `complete` with it.
+    /// Sends the common queries to all nodes; pass the result to `complete`.
     package func visit(_ seeds: [Endpoint]) async -> LiveVisit {
         let visit = Visit(access)
         var discovery = Discovery(seeds: seeds, parallel: access.parallel, lostNodes: lostNodes)
-        // A cluster of thousands of dead addresses ends, too.
+        // Bounds the scan even with thousands of dead addresses.
         let patience = visit.started + max(Self.patience, access.timeout * 20)
         await withTaskGroup(of: Report.self) { group in
             for seed in Set(seeds) { group.addTask { await interview(seed, seed: true, visit, patience) } }
@@ -66,11 +66,11 @@ package struct LiveCollector: Sendable {
         return LiveVisit(first: first, second: second, visit: visit)
     }
 
-    /// Asks what the answers give rise to, and ends the visit.
+    /// Runs the follow-up queries and ends the visit.
     package func complete(_ visited: LiveVisit) async -> (first: LiveSample, second: LiveSample?) {
         let visit = visited.visit
         var (first, second) = (visited.first, visited.second)
-        // A large cluster takes its time, but each follow-up question keeps its share.
+        // A large cluster takes longer, but each follow-up query still gets its share of time.
         let share = max(access.timeout * (1 - Self.share), Self.leastForFollowUp)
         let end = max(visit.started + access.timeout, ContinuousClock.now + share)
         await FollowUp(access: access, pool: visit.pool, deadline: end).complete(&first)
@@ -98,7 +98,7 @@ package struct LiveCollector: Sendable {
             await visit.pool.leave()
             return .leftOut
         }
-        // Time that was spent in the queue is not the node's.
+        // Time in the queue doesn't count against the node.
         let deadline = (hasWaited ? .now : visit.started) + access.timeout * Self.share
         let interview = NodeInterview(access: access, endpoint: endpoint, seed: seed, lines: visit.lines)
         var (sample, connection) = await interview.run(until: deadline)
@@ -125,7 +125,7 @@ package struct LiveCollector: Sendable {
         return .interviewed(sample)
     }
 
-    /// Each Sentinel says where it is every two seconds.
+    /// Each Sentinel announces its address every two seconds.
     private func listen(
         to node: NodeSample,
         for sentinels: [String: Set<Endpoint>]
@@ -185,9 +185,9 @@ package struct LiveCollector: Sendable {
     }
 }
 
-/// What nodes said first, and the connections to them.
+/// The nodes' first replies, and the connections to them.
 package struct LiveVisit: Sendable {
-    /// Without what follow-up questions bring.
+    /// Excludes follow-up results.
     package let first: LiveSample
     let second: LiveSample?
     fileprivate let visit: Visit

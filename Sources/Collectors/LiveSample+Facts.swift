@@ -3,7 +3,7 @@ package import Facts
 import Foundation
 
 extension LiveSample {
-    /// Writes everything that was said into a store.
+    /// Writes everything collected into a store.
     ///
     /// Passwords become "set" and a number.
     package func write(to store: FactStore) throws {
@@ -12,12 +12,12 @@ extension LiveSample {
         try writeRest(to: store, &numbers)
     }
 
-    /// What the nodes said when they were asked first: nearly all of it, and there while follow-up questions are open.
+    /// Writes the nodes' first replies: most of the data, available while follow-ups are still running.
     package func writeNodes(to store: FactStore, _ numbers: inout SampleNumbers) throws {
         let ledger = BeliefLedger(self)
         let (beliefs, dissents) = ledger.facts()
         let names = Dictionary(nodes.compactMap { node in node.id.map { ($0, node.name) } }) { first, _ in first }
-        // Name after name, in the order of the table's index, which is quicker by far.
+        // Insert by name, in index order, which is much faster.
         let settings = Dictionary(grouping: nodes.lazy.flatMap(\.configFacts), by: \.name)
         try store.add { writer in
             try writer.add(nodes.map(\.fact))
@@ -47,7 +47,7 @@ extension LiveSample {
         }
     }
 
-    /// What came of follow-up questions, and what this machine and the config files say.
+    /// Writes follow-up results, and data from this machine and the config files.
     package func writeRest(to store: FactStore, _ numbers: inout SampleNumbers) throws {
         try store.add { writer in
             try writer.add(rates)
@@ -72,7 +72,7 @@ package struct SampleNumbers {
 }
 
 extension LiveSample {
-    /// Follow-up questions as entries of the collection; whoever was not asked has none.
+    /// Collection entries for follow-up queries; none for nodes that were not queried.
     var followUpCollections: [CollectionFact] {
         let counted = Set(slotKeys.map(\.node)).union(censuses.map(\.node)).subtracting(uncounted.map(\.node))
             .sorted().map { CollectionFact(node: $0, collector: .slotKeys, status: .ok) }
@@ -111,7 +111,7 @@ extension LiveSample {
 }
 
 extension LiveSample {
-    /// Writes what the second batch says of other nodes, and what was too much of it.
+    /// Writes second-batch facts about other nodes, and what was omitted.
     func writeExtra(to writer: borrowing FactWriter) throws {
         let names = Dictionary(nodes.compactMap { node in node.id.map { ($0.text, node.name) } }) { first, _ in first }
         for node in nodes {
@@ -124,7 +124,7 @@ extension LiveSample {
         try writer.add(Self.interned(nodes.flatMap { $0.extra?.toldEndpoints ?? [] }, names))
     }
 
-    /// A link with the address of its other end: the node's, or what the observer says of one that could not be asked.
+    /// Adds the peer's address to a link, using the observer's view if the peer could not be queried.
     private func named(_ link: BusLinkFact, _ observer: NodeSample, _ names: [String: String]) -> BusLinkFact {
         var link = link
         link.peer =

@@ -1,15 +1,15 @@
 package import ClusterModel
 package import Facts
 
-/// What a whole cluster said at one moment, before it becomes facts.
+/// A cluster's replies at one moment, before they become facts.
 package struct LiveSample: Sendable {
     package var nodes: [NodeSample]
     package var probes: [ProbeFact]
-    /// Nodes that others told of and that were not asked: there were too many, or the time was over.
+    /// Nodes discovered but not queried: there were too many, or time ran out.
     package var leftOut = 0
-    /// Further addresses at which nodes answered.
+    /// Other addresses at which nodes answered.
     package var aliases: [Alias] = []
-    /// The questions that the answers gave rise to were not asked to the end.
+    /// The follow-up queries did not finish.
     package var wasCutShort = false
     package var slotKeys: [SlotKeysFact]
     package var censuses: [KeyCensusFact] = []
@@ -17,7 +17,7 @@ package struct LiveSample: Sendable {
     /// Why keys could not be counted at some nodes.
     package var uncounted: [CollectionFact] = []
     package var rates: [RateFact] = []
-    /// What machines say of themselves and hold of nodes: config files and what lies beside them.
+    /// Data from the machines, including the nodes' config files and related files.
     package var machines = MachineSample()
     /// The password that was given for all nodes; memory only.
     package var givenPassword: Secret?
@@ -30,7 +30,7 @@ package struct LiveSample: Sendable {
         self.slotKeys = slotKeys
     }
 
-    /// Passwords that the nodes gave away to CONFIG GET.
+    /// Passwords that the nodes returned for CONFIG GET.
     ///
     /// Memory only.
     package var vault: SecretVault {
@@ -55,7 +55,7 @@ package struct LiveSample: Sendable {
         return nodes.first { $0.endpoint == endpoint }
     }
 
-    /// Over a second or more a rate says more than over the milliseconds of one look.
+    /// Rates over a second or more are more reliable than over the milliseconds of one pass.
     package mutating func setRates(since earlier: LiveSample) {
         let new = rates(since: earlier)
         if !new.isEmpty { rates = new }
@@ -72,7 +72,7 @@ package struct LiveSample: Sendable {
         }
     }
 
-    /// Slots that stand open somewhere, that two masters claim, or that nobody owns in any view.
+    /// Slots that are open somewhere, that two masters claim, or that nobody owns in any view.
     var doubtfulSlots: SlotSet {
         var owned = SlotSet()
         var open = SlotSet()
@@ -87,7 +87,7 @@ package struct LiveSample: Sendable {
         return owned.isEmpty ? open : open.union(SlotSet.all.subtracting(owned))
     }
 
-    /// Slots in the own lines of two masters; none where whole shards are in dispute, as in the middle of a failover.
+    /// Slots that two masters claim; none where whole shards are in dispute, as in the middle of a failover.
     private var disputedSlots: SlotSet {
         var claimed = SlotSet()
         var disputed = SlotSet()
@@ -99,7 +99,7 @@ package struct LiveSample: Sendable {
     }
 }
 
-/// An address that leads to a node which goes by another one.
+/// An alternative address of a node.
 package struct Alias: Sendable, Hashable {
     package let address: Endpoint
     package let node: String
@@ -110,7 +110,7 @@ package struct Alias: Sendable, Hashable {
 /// It has no description that shows them and is never stored.
 package struct SecretVault: Sendable {
     private var secrets: [String: [String: Secret]] = [:]
-    /// The one that the person gave for all nodes, and so the one that all should have.
+    /// The password that the operator gave for all nodes, and so the one that all should have.
     package var given: Secret?
 
     /// What a directive is set to on any node.

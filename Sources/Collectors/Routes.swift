@@ -26,10 +26,10 @@ package struct Routes: Sendable {
 
     package var isEmpty: Bool { hosts.isEmpty && endpoints.isEmpty }
 
-    /// The name of a Unix socket, by its absolute path, until its server has told its address.
+    /// The name of a Unix socket, by its absolute path, until its server has reported its address.
     package static func socket(_ path: String) -> Endpoint { Endpoint(host: path, port: 0) }
 
-    /// Where a connection to this node goes; a single address counts before its host.
+    /// Where a connection to this node goes; an exact address mapping overrides a host mapping.
     package func address(of node: Endpoint) -> ServerAddress {
         if node.port == 0, node.host.hasPrefix("/") { return .unixSocket(node.host) }
         return endpoints[node] ?? .tcp(Endpoint(host: hosts[node.host] ?? node.host, port: node.port))

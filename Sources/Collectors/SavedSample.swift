@@ -2,9 +2,9 @@ import ClusterModel
 package import Facts
 import GRDB
 
-/// Puts together from a snapshot what its nodes had said, so that a repair can be planned without them.
+/// Rebuilds the nodes' replies from a snapshot, so that a repair can be planned offline.
 ///
-/// Passwords were never saved. Each is a stand-in here, the same for equal ones, that opens nothing.
+/// Passwords are never saved. Each gets an unusable placeholder; equal passwords share one.
 package struct SavedSample {
     private let db: Database
 
@@ -71,7 +71,7 @@ package struct SavedSample {
         }
     }
 
-    /// Gives each node its view of the others: the consensus, but where it dissents or lacks somebody.
+    /// Gives each node its view of the others: the consensus, except where it dissents or lacks a node.
     private func addViews(to nodes: inout [NodeSample]) throws {
         var beliefs: [Int: ClusterNode] = [:]
         var consensus: [NodeID: ClusterNode] = [:]

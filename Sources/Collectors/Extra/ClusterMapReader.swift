@@ -17,7 +17,7 @@ struct ClusterMapReader {
             (entry.array ?? []).dropFirst(2).prefix(100).enumerated().compactMap { place, node -> ToldEndpointFact? in
                 guard let parts = node.array, parts.count >= 2 else { return nil }
                 let id = parts.count > 2 ? parts[2].string : nil
-                // A master with many ranges comes with each of them.
+                // A master is listed once per range.
                 guard seen.insert(id ?? "\(parts[0].string ?? "")|\(parts[1].integer ?? 0)").inserted else {
                     return nil
                 }

@@ -1,6 +1,6 @@
 import ClusterModel
 
-/// How a logged command is named: its own words and never an argument.
+/// The name of a logged command, without its arguments.
 enum CommandTitle {
     /// Commands whose second word is a subcommand.
     private static let containers: Set<String> = [
@@ -16,8 +16,7 @@ enum CommandTitle {
 
     /// Number of words of the command.
     ///
-    /// Where it was cut for its length, the last word tells how many more there were (`slowlogCreateEntry` in
-    /// `src/slowlog.c`).
+    /// If it was truncated, the last word tells how many more there were (`slowlogCreateEntry` in `src/slowlog.c`).
     static func count(_ words: [String]) -> Int {
         guard let last = words.last, last.hasPrefix("... ("), last.hasSuffix(" more arguments)"),
             let more = Int(last.dropFirst(5).prefix(while: \.isNumber))

@@ -1,9 +1,9 @@
 import ClusterModel
 import Facts
 
-/// What a node said to the second batch, parsed.
+/// A node's parsed replies to the second batch.
 ///
-/// Users and libraries keep their passwords and code in memory until the whole cluster is there to be compared.
+/// Users and libraries keep their passwords and code in memory until the whole cluster can be compared.
 struct ExtraFacts: Sendable {
     struct Library: Sendable {
         let name: String
@@ -12,9 +12,9 @@ struct ExtraFacts: Sendable {
         let code: Secret
     }
 
-    /// Which questions were asked.
+    /// Which queries were sent.
     var asked: Set<ExtraQuestion> = []
-    /// Refusals in the server's words.
+    /// Verbatim error replies.
     var refusals: [ExtraQuestion: String] = [:]
 
     /// User data that was seen and not kept, by kind.
@@ -25,7 +25,7 @@ struct ExtraFacts: Sendable {
     var commandCount: Int?
     var commandStats: [InfoText.Entry] = []
     var clients: [ClientFact] = []
-    /// The first digits of the ids of Sentinels that are its clients, and how many have each: copied ones share it.
+    /// Id prefixes of the connected Sentinels, with a count for each: cloned Sentinels share an id.
     var sentinels: [String: Int] = [:]
     /// Commands that other servers of its version have and this one does not.
     var missingCommands: [MissingCommandFact] = []
@@ -42,14 +42,14 @@ struct ExtraFacts: Sendable {
     var slotStats: [SlotStatFact] = []
     var slotMigrations: [SlotMigrationFact] = []
 
-    /// Hosts from which Sentinels try to log in, and fail: nobody else asks these four things of a server.
+    /// Hosts from which Sentinels try to log in, and fail: nobody else sends these four commands.
     var refusedSentinels: Set<String> {
         let questions = ["ping", "info", "publish", "subscribe"]
         let refused = commandStats.filter {
             $0.value.contains("rejected_calls=") && !$0.value.contains("rejected_calls=0,")
         }
         guard Set(refused.map(\.field)).isSuperset(of: questions.map { "cmdstat_\($0)" }) else { return [] }
-        // One that is let in has a name.
+        // An authenticated Sentinel has a client name.
         let strangers = clients.filter {
             $0.sentinel == nil && $0.subscriptions == 0 && ["publish", "subscribe"].contains($0.command)
         }

@@ -5,10 +5,10 @@ import ServerConnection
 
 /// The second batch to a node that has answered the first one.
 ///
-/// It never changes what is thought of the node: a refusal is booked, and a silence leaves the rest unasked.
+/// It never changes the node's state: an error is recorded, and a timeout skips the remaining queries.
 struct ExtraInterview {
     let access: ClusterAccess
-    /// Answers that grow with the cluster are asked of few nodes.
+    /// Queries whose replies grow with the cluster go to only a few nodes.
     let quotas: LargeAnswerQuotas
 
     func run(_ sample: inout NodeSample, over connection: ServerConnection, until deadline: ContinuousClock.Instant)

@@ -2,17 +2,17 @@ import ClusterModel
 import Facts
 import RESP
 
-/// The questions of the second batch: those that a node of its version can answer, asked once it has let us in.
+/// The second batch of queries, sent after authentication if the node's version supports them.
 enum ExtraQuestion: CaseIterable {
     case whoAmI, aclList, aclLog
     case clientList, slowlog, largeRequests, largeReplies, latencyLatest
     case memoryStats, memoryDoctor, moduleList, functionList, commandCount, neededCommands, commandStats
     case myShardID, busLinks, clusterSlots, clusterShards, slotStats, slotMigrations
 
-    /// More clients than this are not listed: the answer would be megabytes, and the totals stand in INFO.
+    /// More clients than this are not listed: the answer would be megabytes, and the totals are in INFO.
     static let clientLimit = 2_000
     static let slowLimit = 128
-    /// What Sentinels and replicas send, in all versions; `rename-command` may have taken it away.
+    /// What Sentinels and replicas send, in all versions; `rename-command` may have removed it.
     static let needed = [
         "slaveof", "config", "multi", "exec", "publish", "subscribe", "client", "info", "ping", "psync", "replconf",
     ]
@@ -45,7 +45,7 @@ enum ExtraQuestion: CaseIterable {
         }
     }
 
-    /// The collector under whose name the answer is booked; nil where it only completes a table that others fill.
+    /// The collector under whose name the answer is recorded; nil where it only completes a table that others fill.
     var collector: CollectorName? {
         switch self {
         case .whoAmI, .commandCount, .neededCommands, .commandStats, .myShardID: nil
@@ -70,7 +70,7 @@ enum ExtraQuestion: CaseIterable {
 
     var isAboutCluster: Bool { collector.map(CollectorName.ofClusters.contains) ?? (self == .myShardID) }
 
-    /// The first versions that know it, as numbers that compare; nil for a flavour that never did.
+    /// The first versions that support it, as sortable numbers; nil for a flavour that never did.
     ///
     /// Probed on 18 builds of Redis 3.0 to 8.2 and Valkey 7.2 to 9.1; CLUSTER MIGRATION of Redis 8.4 by its source.
     private var since: (redis: Int?, valkey: Int?) {

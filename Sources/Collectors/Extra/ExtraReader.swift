@@ -53,7 +53,7 @@ struct ExtraReader {
         }
     }
 
-    /// No server has more to list; one that does is not listened to any longer.
+    /// No real server lists more; anything beyond this is ignored.
     private static let most = 10_000
 
     private func items(_ reply: RESPValue) -> ArraySlice<RESPValue> { (reply.array ?? []).prefix(Self.most) }
@@ -133,7 +133,7 @@ struct ExtraReader {
             node: node,
             reason: reason,
             context: reply["context"]?.string,
-            // For keys and channels the object is the name of one.
+            // For keys and channels the object is their name.
             object: reason == "command" || includesUserData ? object?.lowercased() : nil,
             user: reply["username"]?.string,
             clientHost: client?.endpoint?.host,
@@ -164,7 +164,7 @@ struct ExtraReader {
             observer: node,
             peerID: peer,
             direction: direction,
-            // The server reads from a connection as soon as it has one.
+            // The server reads from a connection as soon as it is established.
             made: reply["events"]?.string.map { $0.contains("r") },
             ageMilliseconds: created.flatMap { created in
                 clockSeconds.map { max(0, $0.times(1000).minus(Int(created))) }
@@ -174,7 +174,7 @@ struct ExtraReader {
         )
     }
 
-    /// Names and numbers; numbers inside lists get the outer name before a dot.
+    /// Names and values; nested values are prefixed with the outer name and a dot.
     private func memoryStats(_ reply: RESPValue, prefix: String) -> [MemoryStatFact] {
         (reply.pairs ?? []).prefix(Self.most).flatMap { pair -> [MemoryStatFact] in
             guard let key = pair.key.string else { return [] }
@@ -185,7 +185,7 @@ struct ExtraReader {
         }
     }
 
-    /// The advice of MEMORY DOCTOR: a paragraph for each thing it does not like, marked with ` * `.
+    /// The advice of MEMORY DOCTOR: a paragraph for each complaint, marked with ` * `.
     private func doctorWords(_ text: String) -> [DoctorWordFact] {
         text.split(separator: "\n").filter { $0.hasPrefix(" * ") }.prefix(100).map {
             DoctorWordFact(node: node, doctor: "memory", text: String($0.dropFirst(3)))

@@ -1,6 +1,6 @@
 import Synchronization
 
-/// How many nodes may still be asked what grows with the cluster; asked of every node it would cost the square of it.
+/// Limits how many nodes get queries whose replies grow with the cluster; asking all would cost quadratic time.
 final class LargeAnswerQuotas: Sendable {
     /// Nodes that are asked where they send clients (CLUSTER SLOTS and SHARDS).
     private static let maps = 16

@@ -2,7 +2,7 @@ import ClusterModel
 import Facts
 import RESP
 
-/// Reads moves of slots from CLUSTER GETSLOTMIGRATIONS (Valkey 9.0) and CLUSTER MIGRATION STATUS ALL (Redis 8.4).
+/// Reads slot migrations from CLUSTER GETSLOTMIGRATIONS (Valkey 9.0) and CLUSTER MIGRATION STATUS ALL (Redis 8.4).
 struct SlotMigrationReader {
     let node: String
     let clockSeconds: Int?

@@ -1,7 +1,7 @@
 import ClusterModel
 import Facts
 
-/// The users of a node that stand in files: in its aclfile, or in lines `user` of its config file.
+/// A node's users as defined in its aclfile, or in `user` lines of its config file.
 struct ACLFileSample: Sendable {
     let node: String
     let file: String
@@ -39,7 +39,7 @@ struct ACLFileSample: Sendable {
         }
     }
 
-    /// The lines `user` of a config file.
+    /// The `user` lines of a config file.
     init(_ config: ConfigSample) {
         node = config.node
         file = config.file

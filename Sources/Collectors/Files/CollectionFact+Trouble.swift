@@ -1,13 +1,13 @@
 import Facts
 
 extension CollectionFact {
-    /// How reading a file went.
+    /// The outcome of reading a file.
     init(node: String, collector: CollectorName, trouble: FileTrouble?) {
         let status: CollectionStatus = trouble.map { $0.isDenied ? .denied : .unreachable } ?? .ok
         self.init(node: node, collector: collector, status: status, detail: trouble?.description)
     }
 
-    /// For files that nobody asked for: what can't be read is left out, and makes no examination incomplete.
+    /// For files not explicitly requested: unreadable ones are skipped without making the examination incomplete.
     var asExtra: CollectionFact {
         var fact = self
         if fact.status != .ok { fact.status = .notAsked }

@@ -31,7 +31,7 @@ struct ConfigFinder {
             lines = ConfigLines(path, files: files)
         }
 
-        /// A file under one of these names is taken in any case, so that a damaged one is not passed over.
+        /// Files with these names are always included, so that a damaged one is not missed.
         var isUsual: Bool { ["redis.conf", "valkey.conf"].contains(FilePath.name(of: path)) }
 
         var isNode: Bool {
@@ -56,7 +56,7 @@ struct ConfigFinder {
             entries += 1
             guard !entry.name.hasPrefix(".") else { continue }
             let path = FilePath.absolute(entry.name, in: folder)
-            // A link to a folder is not followed: it may lead in a circle. A link to a file is a file.
+            // A link to a folder is not followed: it may form a cycle. A link to a file is a file.
             if entry.isFolder {
                 if depth < Self.deepest { look(in: path, depth: depth + 1) }
             } else if entry.name.hasSuffix(".conf"), !files.isFolder(path) {

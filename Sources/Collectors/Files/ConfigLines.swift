@@ -1,13 +1,13 @@
 import ClusterModel
 
-/// The directives of a config file and of all files that it includes, in the order in which a server takes them.
+/// The directives of a config file and of all files that it includes, in the order in which a server reads them.
 struct ConfigLines: Sendable {
     struct Line: Sendable {
         let file: String
         let directive: ConfigDirective
     }
 
-    /// Something that a server would not take, or that could not be read; never holds a value.
+    /// Something that a server would reject, or that could not be read; never holds a value.
     struct Problem: Sendable {
         let file: String
         let line: Int
@@ -16,7 +16,7 @@ struct ConfigLines: Sendable {
         var nearest: String?
     }
 
-    /// A server has no such bound and dies of a cycle; real files include one or two levels.
+    /// A server has no such bound and crashes on a cycle; real files include one or two levels.
     private static let deepest = 8
     private static let mostFiles = 200
 
@@ -75,7 +75,7 @@ struct ConfigLines: Sendable {
     }
 
     private mutating func take(_ directive: ConfigDirective, _ file: String) {
-        // A module brings directives of its own, module.name.
+        // A module adds its own directives, module.name.
         guard !KnownDirectives.contains(directive.name), !directive.name.contains(".") else {
             lines.append(Line(file: file, directive: directive))
             if let expected = SettingTable.expectation(of: directive) {

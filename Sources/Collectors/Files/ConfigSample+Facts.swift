@@ -74,14 +74,14 @@ extension ConfigSample {
         }
     }
 
-    /// Directives that add up instead of replacing one another.
+    /// Directives that accumulate instead of replacing one another.
     private static let additive: Set<String> = [
         "save", "loadmodule", "client-output-buffer-limit", "oom-score-adj-values", "module",
     ]
 
-    /// The lines that count.
+    /// The effective lines.
     ///
-    /// What is unknown is left out: it may be a misspelt password.
+    /// Unknown directives are omitted: one may be a misspelt password.
     var configFacts: [ConfigFact] {
         var last: [String: Int] = [:]
         for (index, line) in lines.lines.enumerated() { last[ConfigName.canonical(line.directive.name)] = index }
@@ -102,7 +102,7 @@ extension ConfigSample {
         }
     }
 
-    /// Passwords that are set, and the two of a cluster also where they are not.
+    /// Passwords that are set, plus the two cluster passwords even if unset.
     func secretFacts(_ numbers: inout SecretNumbers) -> [SecretFact] {
         guard isReadable else { return [] }
         var last: [String: ConfigLines.Line] = [:]
@@ -121,7 +121,7 @@ extension ConfigSample {
                 line: line.directive.line
             )
         }
-        // Where a file is missing, it may be the one with the password. A Sentinel has no master to log in at.
+        // A missing file may hold the password. A Sentinel has no master to log in to.
         guard self.last("sentinel") == nil else { return facts }
         for name in ["masterauth", "requirepass"] where isComplete && last[name] == nil {
             facts.append(SecretFact(node: node, name: name, isSet: false, origin: file))
@@ -129,7 +129,7 @@ extension ConfigSample {
         return facts
     }
 
-    /// Commands that rename-command takes away, as far as somebody needs them.
+    /// Required commands that rename-command removes.
     var missingCommands: [MissingCommandFact] {
         lines.lines.compactMap { line in
             guard line.directive.name == "rename-command", let words = line.directive.value.secret?.reveal(),

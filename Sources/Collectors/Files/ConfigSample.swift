@@ -5,7 +5,7 @@ struct ConfigSample: Sendable {
     let file: String
     let lines: ConfigLines
     let files: FileTree
-    /// Name of the running node that was started with it; of files that are examined alone, the node that they describe.
+    /// Name of the running node that was started with it; for files examined alone, the node that they describe.
     var runningNode: String?
     /// The machine, where the file does not name it.
     var machine: String?
@@ -20,7 +20,7 @@ struct ConfigSample: Sendable {
     var isComplete: Bool { lines.trouble == nil }
     var folder: String { FilePath.folder(of: file) }
 
-    /// The line that counts: the last one.
+    /// The effective line: the last one.
     func last(_ name: String) -> ConfigLines.Line? {
         let name = ConfigName.canonical(name)
         return lines.lines.last { ConfigName.canonical($0.directive.name) == name }
@@ -31,7 +31,7 @@ struct ConfigSample: Sendable {
     /// Nil where none is set.
     func secret(_ name: String) -> Secret? { last(name)?.directive.value.secret.flatMap { $0.isEmpty ? nil : $0 } }
 
-    /// An earlier line in another file, whose value the line that counts replaces: mostly an include at the end does that.
+    /// An earlier line in another file that the effective line overrides, usually through a trailing include.
     func overridden(_ name: String) -> ConfigLines.Line? {
         guard let counting = last(name) else { return nil }
         let name = ConfigName.canonical(name)
@@ -70,13 +70,13 @@ struct ConfigSample: Sendable {
 
     /// Names the machine: two files with one host are two nodes on one machine.
     ///
-    /// What it announces may have been copied, so that counts last.
+    /// The announced address may have been copied, so it is the last resort.
     var host: String { boundHost ?? machine ?? text("cluster-announce-ip") ?? "127.0.0.1" }
 
-    /// The address by which the line bind tells its machine from others.
+    /// The bind address that identifies its machine.
     var boundHost: String? { boundAddresses.first { !Self.everywhere.contains($0) && !Self.isLoopback($0) } }
 
-    /// Where it would tell the others that it is, if that is set.
+    /// The address that it would announce, if set.
     var announced: Endpoint? {
         let ip = text("cluster-announce-ip"), port = number("cluster-announce-port").flatMap { $0 == 0 ? nil : $0 }
         guard ip != nil || port != nil else { return nil }
@@ -86,7 +86,7 @@ struct ConfigSample: Sendable {
     /// Whether it can be reached from its own machine only.
     var isOnlyLocal: Bool { !boundAddresses.isEmpty && boundAddresses.allSatisfy(Self.isLoopback) }
 
-    /// Whether somebody who looks for it at this address would find it.
+    /// Whether it would be reachable at this address.
     func listens(at address: Endpoint) -> Bool {
         if text("cluster-announce-ip") == address.host { return true }
         let isBound =
@@ -105,17 +105,17 @@ struct ConfigSample: Sendable {
         address.hasPrefix("127.") || ["::1", "localhost"].contains(address)
     }
 
-    /// The file itself where it names no port.
+    /// Falls back to the file path if no port is set.
     var node: String { runningNode ?? describedNode }
 
-    /// By the file's own word.
+    /// The node's name according to the file.
     var describedNode: String { isReadable ? port.map { Endpoint(host: host, port: $0).description } ?? file : file }
 
-    /// Where the server changes to before it opens its files.
+    /// The server's working directory when it opens its files.
     var dataFolder: String { FilePath.absolute(text("dir") ?? ".", in: folder) }
 
     var nodesFile: String { text("cluster-config-file") ?? "nodes.conf" }
 
-    /// Where a setting stands, for evidence.
+    /// Where a setting is defined, for evidence.
     func place(_ name: String) -> String { last(name).map { "\($0.file):\($0.directive.line)" } ?? file }
 }

@@ -1,9 +1,9 @@
 import ClusterModel
 import Facts
 
-/// The files of a node's persistence: their heads and ends, never their contents.
+/// A node's persistence files: only headers and tails, never their contents.
 struct DataFileSample: Sendable {
-    /// Much more than most commands have; what ends in a longer one is not judged.
+    /// Far longer than most commands; a file that ends in a longer one is not checked.
     private static let tail = 256 << 10
     private static let mostTemporary = 20
     private static let mostOthers = 5
@@ -28,7 +28,7 @@ struct DataFileSample: Sendable {
         if let stray, files.written(stray) != nil { addRDB(stray, "other-rdb") }
     }
 
-    /// As a child process names what it writes, and as it stays behind if the child was killed.
+    /// Matches the temp files that a child process writes, and leaves behind if killed.
     private static func isTemporary(_ name: String) -> Bool {
         name.hasPrefix("temp-") && (name.hasSuffix(".rdb") || name.hasSuffix(".aof"))
     }
@@ -37,7 +37,7 @@ struct DataFileSample: Sendable {
         DataFileFact(node: node, kind: kind, path: path, realPath: files.identity(path), state: "ok")
     }
 
-    /// What a file holds at its beginning and its end; nil if it can't be judged further.
+    /// The head and tail of a file; nil if it can't be checked further.
     private func look(
         _ fact: inout DataFileFact,
         head: Int,
@@ -120,7 +120,7 @@ struct DataFileSample: Sendable {
         }
     }
 
-    /// A file of commands, which before 7.0 may begin with an RDB.
+    /// An AOF, which before 7.0 may begin with an RDB.
     ///
     /// - Parameter isLast: only the last file may end within a command.
     private mutating func addCommands(_ path: String, _ kind: String, isLast: Bool) {

@@ -1,6 +1,6 @@
 import ClusterModel
 
-/// Where a node keeps its data, by its settings.
+/// Where a node keeps its data, according to its settings.
 struct DataFolder: Sendable {
     /// Absolute.
     var folder: String
@@ -8,7 +8,7 @@ struct DataFolder: Sendable {
     var aofName = "appendonly.aof"
     /// Folder of the AOF's parts from 7.0 on.
     var aofFolderName = "appendonlydir"
-    /// Nil where nobody says.
+    /// Nil if unknown.
     var writesAOF: Bool?
     /// Whether the server keeps its AOF in a folder (7.0 on); nil if its version is not known.
     var hasAOFFolder: Bool?
@@ -25,7 +25,7 @@ struct DataFolder: Sendable {
     }
 
     var rdb: String { FilePath.absolute(rdbName, in: folder) }
-    /// The file of servers before 7.0.
+    /// The AOF path before 7.0.
     var aof: String { FilePath.absolute(aofName, in: folder) }
     var aofFolder: String { FilePath.absolute(aofFolderName, in: folder) }
     var manifest: String { FilePath.absolute(aofName + ".manifest", in: aofFolder) }

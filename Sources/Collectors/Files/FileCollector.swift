@@ -1,7 +1,7 @@
 import ClusterModel
 import Facts
 
-/// The config files of nodes that need not run, and what lies beside them.
+/// Reads the config files and related files of nodes, running or not.
 package struct FileCollector: Sendable {
     let configs: [ConfigSample]
     /// The folders and files that were named.
@@ -9,7 +9,7 @@ package struct FileCollector: Sendable {
 
     /// Takes config files, and folders in which to look for them.
     ///
-    /// Throws `FileExaminationError` if not one config file could be read.
+    /// Throws `FileExaminationError` if no config file could be read.
     package init(files: [String], folders: [String]) throws(FileExaminationError) {
         targets = folders + files
         let tree = FileTree()
@@ -30,8 +30,8 @@ package struct FileCollector: Sendable {
         )
     }
 
-    /// Tells machines apart where the files themselves do not: by the address in nodes.conf, or by their folders if most have
-    /// one port, which a machine has only once.
+    /// Tells machines apart where the files themselves do not: by the address in nodes.conf, or by their folders if
+    /// most use the same port and so can't share a machine.
     private static func placed(_ configs: [ConfigSample]) -> [ConfigSample] {
         let ports = configs.reduce(into: [Int: Int]()) { if let port = $1.port { $0[port, default: 0] += 1 } }
         let folders = configs.map { $0.file.split(separator: "/").map(String.init) }
@@ -53,9 +53,9 @@ package struct FileCollector: Sendable {
         }
     }
 
-    /// What only a running node could have told.
+    /// Records the collectors that need a running node.
     ///
-    /// - Parameter answered: what its files say instead.
+    /// - Parameter answered: those that its files replace.
     static func unasked(_ config: ConfigSample, but answered: [CollectorName] = []) -> [CollectionFact] {
         CollectorName.live.filter { !answered.contains($0) }.map {
             CollectionFact(node: config.node, collector: $0, status: .notAsked)

@@ -9,7 +9,7 @@ package struct FileSample: Sendable {
     var aclFiles: [ACLFileSample] = []
     var dataFiles: [DataFileSample] = []
     var runsFrom: [RunsFromFact] = []
-    /// How reading them went, and what could not be asked.
+    /// The outcome of reading them, and what could not be collected.
     var collections: [CollectionFact] = []
 
     mutating func add(_ other: FileSample) {
@@ -46,7 +46,7 @@ package struct FileSample: Sendable {
 }
 
 extension FileSample {
-    /// What a config file leads to, where no running node tells more.
+    /// The files that a config file refers to, when no running node provides more.
     init(_ config: ConfigSample) {
         configs = [config]
         nodesConfs = [NodesConfSample(config)].compactMap { $0 }

@@ -1,7 +1,7 @@
 import ClusterModel
 import Facts
 
-/// A running node whose process is on the machine that is looked at, so that its files can be read where it has them.
+/// A node running on the examined machine, so that its files can be read in place.
 struct LocalNode: Sendable {
     let sample: NodeSample
     let process: HostProcessFact
@@ -27,7 +27,7 @@ struct LocalNode: Sendable {
         sample.config?[name]?.text.flatMap { $0.isEmpty ? nil : $0 }
     }
 
-    /// Where relative paths begin: the server changes to `dir`.
+    /// The base for relative paths: the server changes to `dir`.
     private var folder: String? { setting("dir") ?? process.workingFolder }
 
     private func path(_ name: String?) -> String? {
@@ -49,9 +49,9 @@ struct LocalNode: Sendable {
         return data
     }
 
-    /// Its files by its own word, with the config file for what it does not tell.
+    /// Its files at the paths that it reports, falling back to the config file.
     ///
-    /// - Parameter lines: what the nodes.conf of several nodes say alike.
+    /// - Parameter lines: nodes.conf lines shared by several nodes.
     func files(_ config: ConfigSample?, sharing lines: SharedLines) -> FileSample {
         var files = FileSample()
         if let config { files.configs = [config] }
@@ -63,7 +63,7 @@ struct LocalNode: Sendable {
             files.aclFiles = [ACLFileSample(config)]
         }
         if let data {
-            // With a relative `dir` the data may lie where the server was started before.
+            // With a relative `dir` the data may be where the server was started before.
             let home = config?.dataFolder ?? data.folder
             let stray = home == data.folder ? nil : FilePath.absolute(data.rdbName, in: home)
             files.dataFiles = [DataFileSample(node: name, data: data, stray: stray, files: tree)]
@@ -91,14 +91,14 @@ struct LocalNode: Sendable {
         return (try? tree.status(target)).map(rights.mayWrite)
     }
 
-    /// The config file by the server's own word.
+    /// The config file that the server reports.
     func config(_ path: String) -> ConfigSample { ConfigSample(path, files: tree) }
 
     func isSame(_ path: String, as config: ConfigSample) -> Bool {
         tree.identity(path) == config.files.identity(config.file)
     }
 
-    /// What `logfile` names, else the file into which its standard output goes; a Sentinel tells no settings.
+    /// What `logfile` names, else the file into which its standard output goes; a Sentinel reports no settings.
     private func log(_ config: ConfigSample?) -> LogSample? {
         if let path = path(setting("logfile") ?? config?.text("logfile")) {
             return LogSample(node: name, file: path, files: tree)

@@ -1,7 +1,7 @@
 import ClusterModel
 import Facts
 
-/// A node's log, as far as its end goes.
+/// The tail of a node's log.
 struct LogSample: Sendable {
     /// A server that is refused by its master writes megabytes in a second, so only the end is read.
     static let limit = 2 << 20
@@ -31,7 +31,7 @@ struct LogSample: Sendable {
         }
     }
 
-    /// What a server said elsewhere than into a log of its own.
+    /// Server output from somewhere other than its log file.
     init(node: String, source: String, text: String, clock: MachineClock) {
         self.node = node
         file = source
@@ -41,7 +41,7 @@ struct LogSample: Sendable {
         summary = LogSummary(text, isTail: true)
     }
 
-    /// The last process that wrote into it.
+    /// The last process that wrote to it.
     var processID: Int? { summary?.processID }
 
     /// Servers that it followed, or that followed it.
@@ -85,7 +85,7 @@ struct LogSample: Sendable {
         }
     }
 
-    /// Nil for a log without a year; a log without a zone is taken for one of the machine's zone.
+    /// Nil for a log without a year; a log without a zone is assumed to use the machine's zone.
     private func age(_ time: LogTime) -> Int? {
         guard let year = time.year else { return nil }
         let moment =

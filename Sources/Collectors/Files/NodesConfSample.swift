@@ -56,7 +56,7 @@ struct NodesConfSample: Sendable {
         _ fact: inout NodesConfFact,
         sharing lines: SharedLines?
     ) -> [NodesConfMemberFact] {
-        // A server takes a file without a byte for that of a new node.
+        // A server treats an empty file as a new node.
         guard !bytes.isEmpty else {
             fact.state = "empty"
             return []
@@ -67,7 +67,7 @@ struct NodesConfSample: Sendable {
         fact.currentEpoch = conf.currentEpoch
         fact.myID = conf.myself?.id.text
         fact.slots = conf.myself?.slots.description
-        // The cause stands in a line; what is said of the text as a whole only follows from it.
+        // Prefer an error on a specific line; whole-file errors only follow from it.
         if let problem = conf.problems.first(where: { $0.line > 0 }) ?? conf.problems.first {
             fact.state = "corrupt"
             fact.problem = "\(problem)"

@@ -1,13 +1,13 @@
 import ClusterModel
 import Facts
 
-/// The servers of config files as they would find each other right after their start.
+/// Simulates, from config files, how servers would see each other right after startup.
 ///
-/// They fill the tables that running ones fill, so whatever a rule says of settings, passwords, users, slots and members it says
-/// before anything runs, too. Of INFO there is what follows from the files.
+/// They fill the same tables as running servers, so rules on settings, passwords, users, slots and members also work
+/// before anything runs. INFO holds what can be inferred from the files.
 struct RestingServers {
     private(set) var nodes: [NodeSample] = []
-    /// What would come of logins and addresses.
+    /// Predicted results of login and address probes.
     private(set) var probes: [ProbeFact] = []
 
     /// A server and what its files say.
@@ -70,8 +70,8 @@ struct RestingServers {
         return conf.myself == nil ? [] : conf.nodes.filter { !$0.flags.contains(.handshake) }
     }
 
-    /// Leaves out what the nodes of another cluster remember; one at an address that the others know has their nodes.conf by
-    /// mistake, and that shows.
+    /// Ignores the views of nodes from another cluster. If the others know such a node's address, it has the wrong
+    /// nodes.conf, which stays visible.
     private static func related(_ servers: [Server]) -> [Server] {
         var groups: [Set<NodeID>] = []
         for server in servers where server.own != nil {
@@ -93,13 +93,13 @@ struct RestingServers {
                 server.view = []
                 return server
             }
-            // Its masters have nothing to say about slots here.
+            // Ignore the slot claims of its masters.
             for place in server.view.indices { server.view[place].slots = SlotSet() }
             return server
         }
     }
 
-    /// Gives a node whose nodes.conf is gone, though others know its address, the new id that it would make up.
+    /// Gives a node whose nodes.conf is gone, though others know its address, the new id that it would generate.
     private static func renewed(_ servers: [Server]) -> [Server] {
         let told = Set(servers.flatMap(\.view).compactMap(\.endpoint))
         return servers.map { server in
@@ -114,7 +114,7 @@ struct RestingServers {
         }
     }
 
-    /// Whom a replica outside of a cluster follows: a name that leads to none of these means the one with that port.
+    /// The master of a non-cluster replica: if the name matches no server, match by port.
     private static func master(of server: Server, among servers: [Server]) -> Endpoint? {
         guard let words = server.config.last("replicaof")?.directive.arguments, words.count == 2,
             let port = Int(words[1]), (1...65535).contains(port)
@@ -128,7 +128,7 @@ struct RestingServers {
 // MARK: - Users and passwords
 
 extension RestingServers {
-    /// Without an aclfile or a line `user default`, requirepass is the password of the default user.
+    /// Without an aclfile or a `user default` line, requirepass is the password of the default user.
     private static func users(_ config: ConfigSample, _ written: [ACLRules]?) -> [ACLRules] {
         let users = written ?? []
         guard !users.contains(where: { $0.user == "default" }) else { return users }
@@ -137,13 +137,13 @@ extension RestingServers {
         return users + [ACLRules("user default on \(lock) ~* &* +@all")].compactMap(\.self)
     }
 
-    /// What requirepass would say: of a password in an aclfile there is only the hash, but some node has it as its masterauth.
+    /// The effective requirepass: an aclfile has only the hash, but some node has the password as its masterauth.
     private static func lock(_ server: Server, _ keys: Set<Secret>) -> Secret {
         guard let user = server.user("default"), !user.nopass else { return Secret("") }
         return keys.first(where: user.accepts) ?? user.passwordSet ?? Secret("")
     }
 
-    /// What each node of a shard would hear if it logged in at another one as its replica.
+    /// Predicts the result of each node logging in as a replica to the others in its shard.
     private mutating func tryLogins(_ servers: [Server]) {
         let shards = Dictionary(
             nodes.map { ($0.name, $0.nodes?.myself?.masterID?.text ?? $0.id?.text ?? master(of: $0)) }
@@ -241,7 +241,7 @@ extension RestingServers {
         nodes.append(node)
     }
 
-    /// As CONFIG GET would give them; what no line says has its default, where all versions have the same.
+    /// As CONFIG GET would return them; unset ones get their default if it is the same in all versions.
     private static func settings(_ server: Server, lock: Secret) -> ConfigReply {
         let config = server.config
         let lines = Dictionary(grouping: config.lines.lines) { ConfigName.canonical($0.directive.name) }
@@ -283,7 +283,7 @@ extension RestingServers {
         )
     }
 
-    /// A node that sends the others to one that lives there, or that says to be there, too.
+    /// Records nodes that announce an address that another node uses or also announces.
     private mutating func noteAnnouncements(_ servers: [Server]) {
         let told = Dictionary(servers.map { ($0.name, $0.config.announced ?? $0.endpoint) }) { first, _ in first }
         for server in servers {
@@ -334,7 +334,7 @@ extension RestingServers {
         for place in nodes.indices {
             let node = nodes[place]
             guard let info = node.info, info["role"] == "master" else { continue }
-            // It was counted itself.
+            // The count includes the node itself.
             let replicas = "\((counts[node.name] ?? 1) - 1)"
             let known = ["connected_slaves", "min_slaves_good_slaves"].map {
                 InfoText.Entry(section: "Replication", field: $0, value: replicas)
@@ -348,15 +348,15 @@ extension RestingServers {
 
 /// What the nodes of a cluster tell each other in its first second.
 ///
-/// Files that were written at different times differ; most of that passes by itself. Of two claims to a slot
-/// the one with the higher epoch counts, an owner without slots follows the winner, and who is known to one that a node
-/// knows is soon known to that node.
+/// Files that were written at different times differ; most of that resolves itself. Of two claims to a slot the one
+/// with the higher epoch wins, an owner without slots follows the winner, and nodes soon learn of every node that their
+/// peers know.
 extension RestingServers {
     private struct Agreement {
         let servers: [Server]
         private(set) var views: [ClusterNodes?] = []
         private(set) var clones: [ProbeFact] = []
-        /// Where the others look for each node, if nobody is where anybody looks: all have moved at once.
+        /// The old address of each node, if all nodes have moved at once.
         private(set) var left: [String: Endpoint] = [:]
         /// Each member as most would see it.
         private var lines: [NodeID: ClusterNode] = [:]
@@ -367,7 +367,7 @@ extension RestingServers {
             for (place, server) in servers.enumerated() {
                 guard let id = server.own?.id else { continue }
                 if let first = places[id] {
-                    // One file for both is another finding.
+                    // A shared file is a separate finding.
                     guard servers[first].nodesFile != server.nodesFile else { continue }
                     clones.append(Self.clone(of: servers[first], server, id))
                 } else {
@@ -411,7 +411,7 @@ extension RestingServers {
             var left: [String: Endpoint] = [:]
             for line in servers.flatMap(\.view) where !line.isMyself {
                 guard let told = line.endpoint else { continue }
-                // Of one without a file nobody knows where it is now.
+                // Without its file, a node's current address is unknown.
                 guard let place = places[line.id] else { return [:] }
                 if servers[place].config.listens(at: told) { return [:] }
                 left[servers[place].name] = told
@@ -419,7 +419,7 @@ extension RestingServers {
             return left
         }
 
-        /// Takes a node's own word, else the newest that somebody has of it.
+        /// Uses a node's own line, or else the newest line that another node has for it.
         private mutating func collect(_ places: [NodeID: Int]) {
             for line in servers.flatMap(\.view) where places[line.id] == nil {
                 if let known = lines[line.id], known.configEpoch >= line.configEpoch { continue }
@@ -459,7 +459,7 @@ extension RestingServers {
             }
         }
 
-        /// Whom a replica follows in the end, where its master has become one itself.
+        /// The master that a replica ends up following if its own master has become a replica.
         private func master(of id: NodeID) -> NodeID? {
             var master = lines[id]?.masterID
             for _ in 0..<5 {
@@ -472,7 +472,7 @@ extension RestingServers {
             return master
         }
 
-        /// Slots that the others give to a node and nobody claims: they go on doing so.
+        /// Slots that the others assign to a node and nobody claims stay assigned.
         private mutating func addDisowned(_ places: [NodeID: Int]) {
             let claimed = lines.values.reduce(SlotSet()) { $0.union($1.slots) }
             guard claimed != SlotSet.all else { return }

@@ -1,11 +1,11 @@
 import ClusterModel
 import Facts
 
-/// Brings together running nodes and config files: which node was started with which file.
+/// Matches running nodes to the config files that they were started with.
 struct RunningFiles: Sendable {
-    /// What the operator named besides the nodes.
+    /// Config files that the operator passed along with the nodes.
     private let given: [ConfigSample]
-    /// Those of the machine that is looked at.
+    /// The files of the examined machine.
     private let files: FileTree
 
     init(given: FileCollector? = nil, files: FileTree = FileTree()) {
@@ -28,7 +28,7 @@ struct RunningFiles: Sendable {
             }
             config?.runningNode = node.name
             if let word { files.runsFrom.append(Self.runsFrom(node.name, word, config)) }
-            // A file that can't be read tells nothing beyond that.
+            // An unreadable file provides no further facts.
             let readable = config.flatMap { $0.isReadable ? $0 : nil }
             if let here {
                 local.append((here, readable))
@@ -37,9 +37,9 @@ struct RunningFiles: Sendable {
             }
         }
         let lines = SharedLines()
-        // Logs take their time.
+        // Logs are slow to read.
         for found in await local.concurrentMap({ $0.node.files($0.config, sharing: lines) }) { files.add(found) }
-        // Alone, they stand for the nodes that they describe.
+        // Without running nodes, the files stand for the nodes that they describe.
         if nodes.isEmpty { for place in left.indices { left[place].runningNode = left[place].node } }
         for config in left { files.add(FileSample(config)) }
         let names = Set(nodes.map(\.name))
@@ -68,10 +68,10 @@ struct RunningFiles: Sendable {
         )
     }
 
-    /// Takes the file of a node out of those that were given.
+    /// Removes a node's file from the given files and returns it.
     ///
-    /// On this machine the node's own word decides. Elsewhere the files are copies: the node id in the nodes.conf beside
-    /// one says whose it is, else its address, else a port that only one of the nodes has.
+    /// On this machine use the path that the node reports. Elsewhere the files are copies: the node id in the
+    /// nodes.conf beside one says whose it is, else its address, else a port that only one of the nodes has.
     private func take(
         of node: NodeSample,
         among nodes: [NodeSample],

@@ -1,6 +1,6 @@
 import ClusterModel
 
-/// What stops a server at its start although each line of its config file is right by itself.
+/// What prevents a server from starting even though each config line is valid on its own.
 struct StartObstacles {
     private let config: ConfigSample
     private(set) var problems: [ConfigLines.Problem] = []
@@ -24,9 +24,9 @@ struct StartObstacles {
         }
     }
 
-    /// Files and folders that must be there.
+    /// Files and folders that must exist.
     ///
-    /// The file may be a copy from another machine, so nothing is said unless the folder is there in which they should lie.
+    /// The file may be a copy from another machine, so nothing is reported unless their parent folder exists.
     private mutating func judgePaths() {
         let data = config.dataFolder
         guard exists(data) else {
@@ -47,7 +47,7 @@ struct StartObstacles {
         }
     }
 
-    /// What may not be looked at is taken to be there.
+    /// Assume that an inaccessible path exists.
     private func exists(_ path: String) -> Bool {
         do throws(FileTrouble) {
             _ = try config.files.status(path)

@@ -1,13 +1,13 @@
 import ClusterModel
 
-/// A directive that no server knows, in words that can be shown.
+/// An unknown directive, in a form that is safe to show.
 ///
 /// It may be a password that slipped onto a line of its own or was glued to its directive, so it is quoted only where
 /// it looks like a directive with a value; the line number says the rest.
 struct UnknownDirective {
     let text: String
     let nearest: String?
-    /// It looks like a directive and like none that is known: servers newer than our tables may have it.
+    /// It looks like a directive but resembles no known one: servers newer than our tables may have it.
     let mayBeNewer: Bool
 
     init(_ directive: ConfigDirective) {

@@ -39,7 +39,7 @@ struct ConnectionReader {
         let clients = all.filter { $0.local.port == node.endpoint.port }
         let hosts = Dictionary(grouping: clients, by: \.remote.host)
         guard let most = hosts.max(by: { $0.value.count < $1.value.count }) else { return nil }
-        // The other ends of connections within this machine, and whose they are.
+        // The client ends of local connections, and their owners.
         let ports = Set(most.value.map(\.remote.port))
         let ends = Set(
             all.filter { ports.contains($0.local.port) && $0.remote.port == node.endpoint.port }.map(\.inode)

@@ -1,10 +1,10 @@
 import Facts
 
-/// The largest file on a disk that runs full: what takes the room is seldom the server's own.
+/// The largest file on a nearly full disk, which is rarely one of the server's.
 struct DiskHog {
     private(set) var path: String
     private(set) var bytes: Int
-    /// Who holds a deleted file open; its room comes back when that process ends.
+    /// The process that holds a deleted file open; the space is freed when it exits.
     private(set) var holder: String?
 
     /// - Parameter mount: where the disk is mounted.
@@ -15,7 +15,7 @@ struct DiskHog {
             guard bytes >= least, bytes > found?.bytes ?? 0 else { return }
             found = DiskHog(path: path, bytes: bytes, holder: holder)
         }
-        // What was found in a second counts: a disk may hold millions of files.
+        // Search for one second only: a disk may hold millions of files.
         let large = [
             "1", "find", mount, "-xdev", "-type", "f", "-size", "+\(least >> 10)k", "-exec", "ls", "-ln", "{}", "+",
         ]
@@ -28,7 +28,7 @@ struct DiskHog {
         for line in (files.output(of: "timeout", open) ?? "").split(separator: "\n") where line.hasPrefix("/proc/") {
             let path = String(line)
             guard let bytes = (try? files.status(path))?.size, let link = files.link(path),
-                // Memory that looks like files.
+                // Memory-backed pseudo-files.
                 !["/memfd:", "/dev/", "/SYSV"].contains(where: link.hasPrefix),
                 let process = path.split(separator: "/").dropFirst().first
             else { continue }

@@ -2,12 +2,12 @@ import Facts
 
 /// The file system on which a node keeps its data.
 struct DiskReader {
-    /// With less than this part of it free, it is worth knowing what fills a disk.
+    /// Below this share of free space, find out what fills the disk.
     private static let littleRoom = 10
 
     private let files: FileTree
     private let mounts: [Mount]
-    /// Folders on which a disk of their own should be mounted.
+    /// Folders on which a separate disk should be mounted.
     private let wanted: [String]
 
     private struct Mount {
@@ -39,7 +39,7 @@ struct DiskReader {
     ///   - rights: those of the server, as far as they are known.
     func fact(_ node: String, _ folder: String, _ files: FileTree, _ rights: ProcessRights?) -> DiskFact? {
         guard let space = files.space(folder) else { return nil }
-        // Of two at one place the later one lies on top.
+        // Of two mounts on one path, the later hides the earlier.
         let mount = mounts.reversed().filter { Self.leads($0.path, to: folder) }.max { $0.path.count < $1.path.count }
         let isFull = space.free < space.total / Self.littleRoom
         let hog = isFull ? mount.flatMap { DiskHog(below: $0.path, of: space.total, self.files) } : nil

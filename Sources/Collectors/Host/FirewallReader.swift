@@ -1,6 +1,6 @@
 import Facts
 
-/// Rules of a machine's firewall that keep packets out, by nft or iptables; only root is told them.
+/// Reads blocking firewall rules with nft or iptables; requires root.
 struct FirewallReader {
     let files: FileTree
 
@@ -18,7 +18,7 @@ struct FirewallReader {
                 own.take(words, text)
             }
         }
-        // Where iptables is a face of nftables, both list the same.
+        // If iptables is a front end to nftables, both list the same rules.
         return own.facts.isEmpty ? old.facts : own.facts
     }
 }
@@ -75,7 +75,7 @@ private struct Table {
         "input": "in", "ingress": "in", "prerouting": "in", "output": "out", "postrouting": "out", "forward": "forward",
     ]
 
-    /// - Parameter sides: what stands before an address of the other side, by the direction.
+    /// - Parameter sides: the keyword that precedes the remote address, per direction.
     private mutating func add(
         _ text: String,
         _ words: [String],
@@ -115,7 +115,7 @@ private struct Table {
     private mutating func allow(_ words: [String], _ portName: String) {
         guard let index = facts.firstIndex(where: { $0.chain == chain && $0.exceptPorts != nil }) else { return }
         var ports = Self.ports(after: portName, in: words).map { "\($0.lowerBound)-\($0.upperBound)" }
-        // One about certain states, interfaces or protocols says nothing of new connections between nodes.
+        // A rule limited to certain states, interfaces or protocols says nothing about new connections between nodes.
         let isNarrow = words.contains { word in
             ["state", "ctstate", "--ctstate", "--state", "-i", "iif", "iifname", "icmp", "icmpv6", "udp"].contains(word)
         }
@@ -125,7 +125,7 @@ private struct Table {
         )
     }
 
-    /// Those that a rule names: `17000`, `17000-17010`, `17000:17010`, `{ 22 80 }`.
+    /// The ports that a rule names: `17000`, `17000-17010`, `17000:17010`, `{ 22 80 }`.
     private static func ports(after name: String, in words: [String]) -> [ClosedRange<Int>] {
         guard let start = words.firstIndex(where: { $0 == name || $0 == name + "s" }) else { return [] }
         let list = words[(start + 1)...].prefix { word in
@@ -138,7 +138,7 @@ private struct Table {
         }
     }
 
-    /// Nil for a rule about all, or about all but some.
+    /// Nil if the rule matches all addresses, or all but some.
     private static func addresses(after name: String, in words: [String]) -> String? {
         guard let start = words.firstIndex(of: name), start == 0 || words[start - 1] != "!" else { return nil }
         let list = words[(start + 1)...].prefix { word in

@@ -1,7 +1,7 @@
 import ClusterModel
 package import Facts
 
-/// Looks at a machine, for the nodes that run on it or should.
+/// Examines a machine for the nodes that run, or should run, on it.
 package struct HostCollector: Sendable {
     private let files: FileTree
     private let known: KnownServers
@@ -19,7 +19,7 @@ package struct HostCollector: Sendable {
             LocalProcess(node, files, byInode, formerPID: node.info == nil ? silentProcess(node, listeners) : nil)
         }.compactMap { $0 }
         let processes = ownProcesses(among: found)
-        // Another machine was asked because nodes live there; this one may have nothing to do with them.
+        // A remote machine is examined because it hosts nodes; the local one may be unrelated.
         guard !processes.isEmpty || files.isRemote || isMissingHere(nodes) else { return HostSample() }
         let machine = files.line("/proc/sys/kernel/hostname") ?? "this machine"
         let owners = Dictionary(
@@ -57,11 +57,11 @@ package struct HostCollector: Sendable {
         )
     }
 
-    /// Of several nodes that seem to be one process, only those with an address of this machine.
+    /// If several nodes match one process, keeps those with an address of this machine.
     ///
     /// On machines that are alike, servers have the same port and often the same process id, in containers always.
     private func ownProcesses(among found: [LocalProcess]) -> [LocalProcess] {
-        // Its threads have numbers of their own in /proc, and the same sockets.
+        // Its threads have their own ids in /proc, and the same sockets.
         func identity(_ process: LocalProcess) -> Int { process.sockets.min() ?? -process.pid }
         let claims = Dictionary(grouping: found, by: identity)
         guard claims.contains(where: { $0.value.count > 1 }) else { return found }
@@ -92,7 +92,7 @@ package struct HostCollector: Sendable {
         return own
     }
 
-    /// The process of a node that does not tell it: by its title, else the one that it had when it last answered.
+    /// Finds the process of a node that reports no pid: by process title, or else by its last known pid.
     private func silentProcess(_ node: NodeSample, _ listeners: [ListeningSocket]) -> Int? {
         if files.isRemote {
             let title = "server [^ ]*:\(node.endpoint.port)( |$)"
@@ -107,7 +107,7 @@ package struct HostCollector: Sendable {
     }
 }
 
-/// What machines say of themselves and of the nodes that run on them.
+/// Data collected about machines and the nodes on them.
 package struct HostSample: Sendable {
     var hosts: [HostFact] = []
     var processes: [HostProcessFact] = []
@@ -122,9 +122,9 @@ package struct HostSample: Sendable {
     var cards: [NetworkCardFact] = []
     var paths: [NetworkPathFact] = []
     var pods: [PodFact] = []
-    /// What the machines tried of one another.
+    /// Results of probes between machines.
     var trials: [ProbeFact] = []
-    /// Machines that could not be looked at, by the nodes on them.
+    /// Machines that could not be examined, by the nodes on them.
     var refusals: [CollectionFact] = []
 
     mutating func add(_ other: HostSample) {
@@ -145,7 +145,7 @@ package struct HostSample: Sendable {
         refusals += other.refusals
     }
 
-    /// Gives a machine another name in all that was said about it.
+    /// Renames a machine in all its facts.
     mutating func rename(_ machine: String, to name: String) {
         for index in hosts.indices where hosts[index].machine == machine { hosts[index].machine = name }
         for index in processes.indices where processes[index].machine == machine { processes[index].machine = name }

@@ -1,6 +1,6 @@
 import Foundation
 
-/// A TCP socket that waits for connections: in netlink's answer, or a line of `/proc/net/tcp` or `tcp6` in state 0A.
+/// A listening TCP socket: from netlink, or a line of `/proc/net/tcp` or `tcp6` in state 0A.
 ///
 /// Source: `get_tcp4_sock` in the kernel's `net/ipv4/tcp_ipv4.c`; for such a socket the receive queue is the number of
 /// connections that were not accepted yet.

@@ -1,10 +1,10 @@
 import ClusterModel
 
-/// A node's process on the machine that is looked at.
+/// A node's process on the examined machine.
 ///
-/// A node runs here if the process whose id it gives listens on the node's port.
+/// A node runs here if the process whose id it reports listens on the node's port.
 ///
-/// A process id alone says nothing, since a container counts its own, and neither does the program's name: Debian's
+/// A process id alone says nothing, since a container has its own pids, and neither does the program's name: Debian's
 /// redis-server is a link to redis-check-rdb.
 struct LocalProcess: Sendable {
     let node: String
@@ -14,10 +14,10 @@ struct LocalProcess: Sendable {
     let sockets: [Int]
     let dataFolder: String?
 
-    /// A server opens the sockets on which it listens first and one behind the other; beyond this many descriptors without
-    /// one there are clients and files.
+    /// A server opens its listeners first, consecutively; after this many descriptors without one, the rest are clients
+    /// and files.
     private static let fartherThanListeners = 16
-    /// Of so many the numbers are tried; if no listener was among them, the folder is read.
+    /// Try this many descriptors directly; if none is a listener, list the folder.
     private static let tried = 256
 
     /// Nil for a node that does not run here.

@@ -85,7 +85,7 @@ struct MachineReader {
             .flatMap { Int($0.dropFirst(name.count + 1)) }
     }
 
-    /// Marks that container engines leave.
+    /// Detected from the markers that container engines leave.
     private var container: String? {
         if files.text("/.dockerenv") != nil { return "docker" }
         if files.text("/run/.containerenv") != nil { return "podman" }

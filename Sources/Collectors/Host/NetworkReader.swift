@@ -1,7 +1,7 @@
 import ClusterModel
 import Facts
 
-/// How packets leave a machine for the nodes on others: interfaces, routes, and what TCP has measured on the way.
+/// The network paths from a machine to remote nodes: interfaces, routes, and TCP statistics.
 struct NetworkReader {
     let files: FileTree
 
@@ -91,7 +91,7 @@ struct NetworkReader {
         return numbers.count > 10 ? numbers[2].plus(numbers[10]) : nil
     }
 
-    /// Hardware addresses of other machines, by their addresses: `10.0.0.4 dev eth0 lladdr 02:… REACHABLE`.
+    /// Hardware addresses of other machines, by IP address: `10.0.0.4 dev eth0 lladdr 02:… REACHABLE`.
     private func neighbours() -> [String: String] {
         var cards: [String: String] = [:]
         for words in lines("ip", "neigh") {
@@ -128,7 +128,7 @@ struct NetworkReader {
             if words[0] == ">" {
                 host = String(words[1])
                 var route = Route(device: value(after: "dev", in: words), gateway: value(after: "via", in: words))
-                // `RTNETLINK answers: Permission denied` for a route that prohibits.
+                // `RTNETLINK answers: Permission denied` for a prohibit route.
                 if route.device == nil { route.text = words.dropFirst(2).joined(separator: " ") }
                 routes[host] = route
             } else if words[0] == "<",
@@ -150,7 +150,7 @@ struct NetworkReader {
         var resent = 0
     }
 
-    /// What TCP knows of the connections to nodes, by their hosts.
+    /// TCP statistics of the connections to nodes, by host.
     ///
     /// `ESTAB 0 0 10.0.0.1:40000 10.0.0.4:17000`, and below it, indented, `cubic rtt:0.1/0.05 retrans:0/3 …`.
     private func flights(_ hosts: [String], _ view: PeerView) -> [String: Flight] {
@@ -177,7 +177,7 @@ struct NetworkReader {
                     return parts.count == 2 ? (parts[0], parts[1]) : nil
                 }
             ) { first, _ in first }
-            // One that gets no answer any more tells of a way that is closed, not of one that loses packets.
+            // A connection that gets no more replies indicates a blocked path, not a lossy one.
             if fields["backoff"].flatMap({ Int($0) }) ?? 0 > 1 { continue }
             var flight = flights[host] ?? Flight()
             if let time = fields["rtt"].flatMap({ Double($0.prefix { $0 != "/" }) }) {

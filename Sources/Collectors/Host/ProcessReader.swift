@@ -8,7 +8,7 @@ struct ProcessReader {
     private let users: UserTable
     /// Whether any process has transparent huge pages.
     private let hasHugePages: Bool
-    /// Of the machine, in seconds.
+    /// The machine's uptime, in seconds.
     private let uptime: Double?
 
     init(files: FileTree) {
@@ -57,8 +57,7 @@ struct ProcessReader {
         )
     }
 
-    /// Asked only where there are any: the kernel goes through all pages for it, and a server of many gigabytes that wants
-    /// more memory meanwhile has to wait.
+    /// Read only if huge pages are in use: the kernel walks all pages, which blocks allocations by a large server.
     private func hugeBytes(_ folder: String) -> Int? {
         hasHugePages ? files.fields(folder + "/smaps_rollup")["AnonHugePages"] : 0
     }
@@ -70,7 +69,7 @@ struct ProcessReader {
         return values.count < 2 ? nil : (Int(Substring(values[0])), Int(Substring(values[1])))
     }
 
-    /// Fields 3 and 22 of `stat`, counted behind the program's name, which stands in parentheses and may hold anything.
+    /// Fields 3 and 22 of `stat`, counted after the program's name, which is in parentheses and may hold anything.
     private func stat(_ folder: String) -> (state: String?, started: Double?) {
         guard let text = files.line(folder + "/stat"), let end = text.utf8.lastIndex(of: UInt8(ascii: ")")) else {
             return (nil, nil)
@@ -80,11 +79,11 @@ struct ProcessReader {
         return (fields.first.map { String(Substring($0)) }, started)
     }
 
-    /// Seconds since a start that is given in clock ticks, a hundred a second, from the machine's start.
+    /// Seconds since a start time given in clock ticks (a hundred per second) since boot.
     private func seconds(since ticks: Double) -> Int? { uptime.map { Int($0 - ticks / 100) } }
 }
 
-/// What the control groups of a process allow it, version 2 or 1.
+/// The cgroup limits of a process, version 2 or 1.
 private struct ControlGroup {
     var memoryLimit: Int?
     var memory: Int?
@@ -111,7 +110,7 @@ private struct ControlGroup {
     }
 
     private mutating func readSecond(_ files: FileTree, _ folder: String) {
-        // Where both versions are there, this one has no controllers.
+        // If both versions are mounted, this one has no controllers.
         if let used = files.integer(folder + "/memory.current") {
             memory = used
             memoryLimit = files.integer(folder + "/memory.max")

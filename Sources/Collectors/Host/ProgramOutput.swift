@@ -1,10 +1,10 @@
 import Glibc
 
-/// What a program said when it was asked something harmless, such as its version.
+/// The output of a harmless program call, such as a version query.
 struct ProgramOutput: Sendable {
-    /// Exit status; nil if it was killed, also for taking too long.
+    /// Exit status; nil if it was killed, including on timeout.
     let status: Int32?
-    /// Both outputs together, the first 64 kB.
+    /// Combined stdout and stderr, the first 64 kB.
     let text: String
 
     private static let limit = 64 << 10

@@ -1,6 +1,6 @@
 import Foundation
 
-/// Asks the kernel over netlink for the TCP sockets that listen: unlike `/proc/net/tcp` it need not walk through all the
+/// Asks the kernel over netlink for listening TCP sockets: unlike `/proc/net/tcp` it need not walk through all the
 /// connections of the machine for them.
 ///
 /// Source: sock_diag(7); `linux/netlink.h`, `linux/inet_diag.h`.

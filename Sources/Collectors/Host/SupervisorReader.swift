@@ -1,7 +1,7 @@
 import ClusterModel
 import Facts
 
-/// Services of systemd that start a server with a config file.
+/// Reads systemd services that start a server with a config file.
 struct SupervisorReader {
     let files: FileTree
 
@@ -13,7 +13,7 @@ struct SupervisorReader {
         var seen: Set<String> = []
         return found.flatMap { folder, names in
             names.compactMap { name -> SupervisorFact? in
-                // A unit in /etc hides the one of its package.
+                // A unit in /etc overrides the packaged one.
                 guard name.hasSuffix(".service"), !name.contains("/"), seen.insert(name).inserted,
                     let text = files.text("\(folder)/\(name)"),
                     var fact = Self.fact(machine, "\(folder)/\(name)", text)
@@ -33,8 +33,8 @@ struct SupervisorReader {
         }
     }
 
-    /// A machine has hundreds of units; only those that speak of a server are of interest, and from another machine only
-    /// they are fetched.
+    /// A machine has hundreds of units; only those that mention a server matter, and only they are fetched from a
+    /// remote machine.
     private func names(in folder: String) -> [String] {
         guard files.isRemote else {
             return files.names(in: folder).sorted().flatMap { name in

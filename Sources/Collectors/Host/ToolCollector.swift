@@ -4,7 +4,7 @@ import Glibc
 
 /// Looks for the programs that an operator of a cluster needs, and asks them for their versions.
 ///
-/// Only what stands in the search path is run; what lies in an examined folder is named and never started.
+/// Only programs on the search path are run; those in an examined folder are listed, never executed.
 package struct ToolCollector: Sendable {
     private let searchPath: [String]
     private let folders: [String]
@@ -92,7 +92,7 @@ package struct ToolCollector: Sendable {
         return String(line.prefix(160))
     }
 
-    /// Ruby and what redis-trib.rb needs of it, asked in one process.
+    /// Checks Ruby and the dependencies of redis-trib.rb in one process.
     private func ruby(_ machine: String) -> [ToolFact] {
         let names = [("openssl", "ruby openssl"), ("zlib", "ruby zlib"), ("redis", "gem redis")]
         guard let path = found("ruby") else { return [ToolFact(machine: machine, name: "ruby")] }

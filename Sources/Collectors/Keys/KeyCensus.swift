@@ -1,8 +1,8 @@
 import ClusterModel
 import Facts
 
-/// Counts the keys of a master beside the keys in the slots that it owns: more keys than that lie in slots of others,
-/// where no client finds them.
+/// Compares a master's key count with the keys in its own slots: any surplus is in other slots, where no client can
+/// reach it.
 ///
 /// The cost is bounded by the 16384 slots that the whole cluster has, however many nodes it has. Only a node whose numbers
 /// disagree is asked about all other slots as well.

@@ -1,7 +1,7 @@
 import ClusterModel
 import Facts
 
-/// Counts keys at the masters of a cluster, and says of whom it could not.
+/// Counts keys on a cluster's masters, and records where that failed.
 struct KeyCounting {
     /// More slots than this are not counted: a cluster that lost thousands needs no proof by keys.
     static let slotLimit = 4096
@@ -9,7 +9,7 @@ struct KeyCounting {
     let pool: ConnectionPool
     let deadline: ContinuousClock.Instant
 
-    /// Keys in doubtful slots, and every master's keys beside those in its own slots.
+    /// Counts keys in suspect slots, and compares each master's total with the keys in its own slots.
     func count(_ sample: LiveSample) async -> KeyCounts {
         let masters = sample.nodes.filter { $0.state == .answered && $0.nodes?.myself?.isMaster == true }
         let doubtful = await keys(in: sample.doubtfulSlots, at: masters)

@@ -17,14 +17,14 @@ struct KeyCounts {
         uncounted = [failure.fact].compactMap { $0 }
     }
 
-    /// Adds what another node let itself be counted.
+    /// Adds the counts of another node.
     static func += (counts: inout KeyCounts, other: KeyCounts) {
         counts.slotKeys += other.slotKeys
         counts.censuses += other.censuses
         counts.uncounted += other.uncounted
     }
 
-    /// Adds a second counting of the same nodes: of one node's slot, and of one node's failure, the first stays.
+    /// Merges a recount of the same nodes; the first count of a slot, and the first failure of a node, are kept.
     func adding(again other: KeyCounts) -> KeyCounts {
         var counts = self
         let known = Set(slotKeys.map(SlotAtNode.init))

@@ -3,15 +3,15 @@ import Facts
 import RESP
 import ServerConnection
 
-/// Asks one node for its numbers of keys, in all of its databases together.
+/// Queries one node for key counts, summed over its databases.
 struct KeyQuestion {
     private static let batch = 2048
-    /// What a busy node may take for a batch, and for a new connection.
+    /// Time allowed to a busy node for a batch, or for a new connection.
     static let patience = Duration.seconds(2)
 
     let connection: ServerConnection
     let node: String
-    /// Those that hold keys; what the servers count is the selected one.
+    /// Databases that hold keys; the server counts only the selected one.
     let databases: [Int]
     let deadline: ContinuousClock.Instant
 
@@ -28,7 +28,7 @@ struct KeyQuestion {
         return Self.sums(try await numbers(counts), of: slots.count)
     }
 
-    /// Keys in each of the slots, and in all of them, of which the smaller number counts: writes go on meanwhile.
+    /// Keys per slot and the total; the smaller total is used, since writes continue meanwhile.
     func keysAndTotal(in slots: [Int]) async throws(Uncounted) -> (keys: [Int], total: Int) {
         let size = RESPCommand("DBSIZE")
         let counts = slots.map { RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number($0)) }
@@ -47,7 +47,7 @@ struct KeyQuestion {
     private func numbers(_ commands: [RESPCommand]) async throws(Uncounted) -> [[Int]] {
         var all: [[Int]] = []
         for database in databases {
-            // The connection goes on to other questions, about the first database.
+            // Later queries on this connection expect the first database.
             let isFirst = database == 0
             let batch =
                 isFirst
@@ -69,9 +69,9 @@ struct KeyQuestion {
         return all
     }
 
-    /// A busy node may take long for thousands of questions; as long as it answers, it gets further time.
+    /// Thousands of queries can be slow on a busy node; the deadline is extended while it keeps answering.
     ///
-    /// Where the first ones are refused, the others are not asked: the server would count and log each refusal.
+    /// If the first commands are rejected, the rest are skipped: the server would count and log each rejection.
     private func send(_ commands: [RESPCommand]) async throws(ConnectionError) -> [RESPValue] {
         var replies: [RESPValue] = []
         while replies.count < commands.count, !replies.contains(where: { $0.error != nil }) {
@@ -84,7 +84,7 @@ struct KeyQuestion {
 
 /// Why the keys of a node were not counted.
 struct Uncounted: Error {
-    /// Nil where it was interrupted, which is said once for all nodes.
+    /// Nil if interrupted, which is reported once for all nodes.
     let fact: CollectionFact?
 
     private init(_ fact: CollectionFact?) {
@@ -101,7 +101,7 @@ struct Uncounted: Error {
         self.init(status.map { Self.fact(node, $0, "\(error) \(Self.consequence)") })
     }
 
-    /// What came in place of a number.
+    /// For a reply that is not a number.
     init(_ node: String, _ reply: RESPValue) {
         let refusal = reply.error.map(String.init(describing:)) ?? "no key count"
         self.init(Self.fact(node, CollectionStatus(refusal: refusal), refusal))

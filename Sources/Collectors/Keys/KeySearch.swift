@@ -3,11 +3,11 @@ import Facts
 import RESP
 import ServerConnection
 
-/// Looks for the one key that takes the memory of a master.
+/// Looks for a single key that dominates a master's memory.
 ///
-/// Only where that is likely and cheap: the master is nearly full, or has much data in few keys.
+/// Only where that is likely and cheap: the master is nearly full, or has a lot of data in few keys.
 struct KeySearch {
-    /// What is worth a look; smaller keys fill no server.
+    /// Minimum size of interest; smaller keys can't fill a server.
     private static let least = 8 << 20
     private static let batch = 1_000
     private static let mostKeys = 20_000
@@ -36,7 +36,7 @@ struct KeySearch {
             var cursor = "0"
             repeat {
                 let scan = RESPCommand("SCAN", .text(cursor), "COUNT", .number(Self.batch))
-                // The connection goes on to other questions, about the first database.
+                // Later queries on this connection expect the first database.
                 let there = database == 0 ? [] : [RESPCommand("SELECT", .number(database))]
                 guard let replies = try? await connection.send(there + [scan], deadline: deadline),
                     let page = replies.last?.array, page.count == 2, let next = page[0].string

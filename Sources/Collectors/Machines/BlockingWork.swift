@@ -1,11 +1,11 @@
 import Foundation
 
-/// Work that waits for others, on a thread of its own: the tasks of Swift share as many threads as there are processors.
+/// Runs blocking work on a dedicated thread: Swift tasks share only one thread per CPU.
 enum BlockingWork {
     static func run<Result: Sendable>(_ work: @escaping @Sendable () -> Result) async -> Result {
         await withCheckedContinuation { continuation in
             Thread.detachNewThread {
-                // Whoever is written to may be gone.
+                // The reader of a pipe may have exited.
                 var signals = sigset_t()
                 sigemptyset(&signals)
                 sigaddset(&signals, SIGPIPE)
@@ -16,7 +16,7 @@ enum BlockingWork {
     }
 }
 
-/// A list of strings as C wants it, with nil at its end.
+/// A nil-terminated array of C strings.
 struct CWords {
     let pointers: [UnsafeMutablePointer<CChar>?]
 

@@ -1,6 +1,6 @@
 import Glibc
 
-/// What kind of thing lies at a path, and whose it is.
+/// The type and owner of the file at a path.
 struct FileStatus: Sendable {
     let mode: UInt32
     let user: Int
@@ -17,7 +17,7 @@ struct FileStatus: Sendable {
 struct ProcessRights {
     let user: Int
     let group: Int
-    /// Others that the user belongs to.
+    /// Supplementary groups.
     var groups: Set<Int> = []
 
     func mayWrite(_ file: FileStatus) -> Bool { may(S_IWOTH, file) }
@@ -25,7 +25,7 @@ struct ProcessRights {
 
     /// Root may do everything.
     ///
-    /// - Parameter right: as others have it.
+    /// - Parameter right: the mode bit for "other".
     private func may(_ right: UInt32, _ file: FileStatus) -> Bool {
         if user == 0 { return true }
         if file.user == user { return file.mode & right << 6 != 0 }

@@ -1,13 +1,12 @@
 import ClusterModel
 import Glibc
 
-/// The files of a machine, as all collectors read them: of this one, of a folder that stands for one, or of one that a
-/// shell tells about.
+/// A machine's files, as collectors read them: local, from a folder that represents a machine, or through a shell.
 ///
-/// Paths are absolute and those that the machine, or a container on it, has itself.
+/// Paths are absolute, as the machine or its container sees them.
 package struct FileTree: Sendable {
     private let source: any FileSource
-    /// What stands before each path: a folder with a machine's files, or the root of a container's process.
+    /// The prefix of each path: a folder with a machine's files, or the root of a container's process.
     private let root: String
     private let isContainer: Bool
 
@@ -20,7 +19,7 @@ package struct FileTree: Sendable {
         self.isContainer = isContainer
     }
 
-    /// As a process sees them: from its own root where it lives in another mount namespace than we do.
+    /// The files as a process sees them: from its own root if it is in a different mount namespace.
     func seen(by pid: Int) -> FileTree {
         let own = link("/proc/self/ns/mnt")
         let other = link("/proc/\(pid)/ns/mnt")
@@ -28,24 +27,24 @@ package struct FileTree: Sendable {
         return FileTree(source, root: root + "/proc/\(pid)/root", isContainer: true)
     }
 
-    /// Whether it is this machine's own, which can also be asked otherwise than through files.
+    /// Whether this is the local machine, which can also be queried by other means than files.
     var isOwn: Bool { source is SystemFiles && root.isEmpty }
 
-    /// Whether all that is read must be carried here.
+    /// Whether reads go to a remote machine.
     var isRemote: Bool { source is RemoteFiles }
 
     var clock: MachineClock { source.clock }
 
     // MARK: Files that a server reads and writes
 
-    /// All of a regular file; one of more than 16 MB is refused.
+    /// Reads a whole regular file; fails above 16 MB.
     func read(_ path: String) throws(FileTrouble) -> [UInt8] {
         let bytes = try source.read(root + path, .start(Self.limit + 1))
         guard bytes.count <= Self.limit else { throw FileTrouble("\(path) is larger than \(Self.limit >> 20) MB") }
         return bytes
     }
 
-    /// More than any config file or `nodes.conf` of a thousand nodes has.
+    /// Larger than any config file or `nodes.conf` of a thousand nodes.
     static let limit = 16 << 20
 
     func read(_ path: String, _ part: FilePart) throws(FileTrouble) -> [UInt8] { try source.read(root + path, part) }
@@ -57,10 +56,10 @@ package struct FileTree: Sendable {
     /// When a file was last written, Unix time.
     func written(_ path: String) -> Int? { (try? status(path))?.written }
 
-    /// The file system on which a path lies.
+    /// The file system that contains a path.
     func space(_ path: String) -> DiskSpace? { source.space(root + path) }
 
-    /// Equal for one and the same file, different for files of different containers and machines.
+    /// Equal for the same file, different for files of different containers and machines.
     func identity(_ path: String) -> String { source.identity(root + path, resolvesLinks: !isContainer) }
 
     func entries(in folder: String) -> [FileEntry] { source.entries(in: root + folder) }
@@ -85,21 +84,21 @@ package struct FileTree: Sendable {
 
     package func link(_ path: String) -> String? { source.link(root + path) }
 
-    /// Lets read links of a folder by their names; the kernel walks the path to it only once.
+    /// Reads a folder's symlinks by name; the kernel walks the path to it only once.
     func withLinks(in folder: String, _ body: ((String) -> String?) -> Void) {
         source.withLinks(in: root + folder, body)
     }
 
-    /// What a program says that only looks, nil where it is not there; in a folder that stands for a machine none is run.
+    /// The output of a read-only program, nil if not installed; nothing is run for a folder that represents a machine.
     func output(of program: String, _ arguments: [String] = []) -> String? {
         root.isEmpty ? source.output(of: program, arguments) : nil
     }
 
     // MARK: Files in which Linux tells about itself
 
-    /// The whole of a file of /proc or /sys; longer ones than 4 MB are cut.
+    /// Reads a file in /proc or /sys, truncated at 4 MB.
     ///
-    /// What can't be read is nil: a container hides much, and another user's process more.
+    /// Nil if unreadable, as is common in containers and for other users' processes.
     func text(_ path: String) -> String? {
         (try? source.read(root + path, .start(4 << 20))).map { String(decoding: $0, as: UTF8.self) }
     }
@@ -116,7 +115,7 @@ package struct FileTree: Sendable {
 
     func integer(_ path: String) -> Int? { line(path).flatMap { Int($0) } }
 
-    /// `Name:  123 kB` lines, in bytes where a unit stands.
+    /// `Name:  123 kB` lines, in bytes if they have a unit.
     func fields(_ path: String) -> [String: Int] {
         guard var text = text(path) else { return [:] }
         var fields: [String: Int] = [:]
@@ -143,9 +142,9 @@ package struct FileTree: Sendable {
         line(path)?.split(separator: " ").first { $0.hasPrefix("[") }.map { String($0.dropFirst().dropLast()) }
     }
 
-    /// How many descriptors a process has; since Linux 6.2 their folder tells it as its size.
+    /// How many descriptors a process has; since Linux 6.2 their folder reports it as its size.
     ///
-    /// Nil where they may not be seen.
+    /// Nil if access is denied.
     func descriptors(of pid: Int) -> Int? {
         let folder = "/proc/\(pid)/fd"
         if root.isEmpty, let size = (try? status(folder))?.size, size > 0 { return size }
@@ -157,7 +156,7 @@ package struct FileTree: Sendable {
 /// Where a machine's files come from.
 protocol FileSource: Sendable {
     var clock: MachineClock { get }
-    /// Of what a path leads to, links followed.
+    /// The status of a path, following symlinks.
     func status(_ path: String) throws(FileTrouble) -> FileStatus
     /// A part of a regular file; never waits for a pipe.
     func read(_ path: String, _ part: FilePart) throws(FileTrouble) -> [UInt8]
@@ -170,7 +169,7 @@ protocol FileSource: Sendable {
     func output(of program: String, _ arguments: [String]) -> String?
 }
 
-/// At most so many bytes from the start or the end of a file.
+/// At most this many bytes from the start or the end of a file.
 enum FilePart: Hashable {
     case start(Int), end(Int)
 }
@@ -183,7 +182,7 @@ struct FileEntry: Sendable, Hashable {
 
 struct DiskSpace: Sendable {
     let total: Int
-    /// For others than root.
+    /// Available to non-root users.
     let free: Int
     /// Nil where there is no limit.
     let freeInodes: Int?

@@ -1,11 +1,11 @@
 import ClusterModel
 import Facts
 
-/// What the kernel of a machine has written down about trouble.
+/// Problems reported in a machine's kernel log.
 struct KernelLog {
     let files: FileTree
 
-    /// Signs of trouble, and what kind it is.
+    /// Message patterns, with the kind of problem that each indicates.
     private static let signs: [(sign: String, kind: String)] = [
         ("I/O error", "disk"), ("Remounting filesystem read-only", "disk"), ("EXT4-fs error", "disk"),
         ("Corruption detected", "disk"), ("medium error", "disk"), ("conntrack: table full", "conntrack-full"),
@@ -15,10 +15,10 @@ struct KernelLog {
     ]
     private static let killing = "Killed process "
 
-    /// Finds the lines that tell something, for `grep -E`.
+    /// Matches the relevant lines, for `grep -E`.
     static let pattern = ([killing] + signs.map(\.sign)).joined(separator: "|")
 
-    /// In its own log while the machine runs, else where syslog puts it.
+    /// OOM kills from the kernel's log since boot, or else from syslog.
     func kills(_ machine: String, _ servers: [StoppedServerFact]) -> [KernelKillFact] {
         for source in Self.sources {
             let kills = lines(of: source).compactMap { line -> KernelKillFact? in
@@ -61,14 +61,14 @@ struct KernelLog {
         if source.hasPrefix("/") {
             text = String(decoding: (try? files.read(source, .end(256 << 10))) ?? [], as: UTF8.self)
         } else {
-            // A machine's own log is long, and only a few lines of it are worth the way here.
+            // The kernel log is long, and only a few lines are worth transferring.
             text = files.output(of: files.isRemote ? ShellQuestion.kernelLog : source) ?? ""
         }
         return text.split(separator: "\n")
     }
 
-    /// By its process id; a server in a container has another one there than for the kernel, but if it is the only one that
-    /// is missing, and wrote into its log until then, it was that.
+    /// Matches by pid. In a container the pid differs from the kernel's, so a server also matches if it is the only one
+    /// missing and was logging until the kill.
     private static func victim(_ kill: KernelKillFact, _ servers: [StoppedServerFact]) -> StoppedServerFact? {
         if let server = servers.first(where: { $0.pid == kill.pid }) { return server }
         guard servers.count == 1, let silent = servers[0].silentSeconds, let age = kill.ageSeconds,

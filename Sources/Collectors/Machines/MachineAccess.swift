@@ -12,12 +12,12 @@ package struct MachineAccess: Sendable {
         case pods(Pods)
     }
 
-    /// Machines that are looked at side by side.
+    /// How many machines are examined in parallel.
     static let parallel = 16
 
     let way: Way
     private let usesSudo: Bool
-    /// For a machine to say something; one that is slow but goes on answering gets more.
+    /// Inactivity timeout; a slow machine that keeps responding gets more time.
     package var timeout: Duration = .seconds(5)
 
     /// A shell on this machine.
@@ -28,7 +28,7 @@ package struct MachineAccess: Sendable {
         self.usesSudo = usesSudo
     }
 
-    /// Servers that are known by the way to them; nil where it tells of none.
+    /// Servers that the access method itself lists; nil if it lists none.
     package var endpoints: [Endpoint]? {
         guard case .pods(let pods) = way else { return nil }
         return pods.endpoints
@@ -36,7 +36,7 @@ package struct MachineAccess: Sendable {
 
     /// The program to start here, and the shell that it starts there.
     ///
-    /// Nodes may lie about their addresses: anything else is refused, and no shell here reads the words.
+    /// Node addresses are untrusted: invalid ones are rejected, and no local shell parses the arguments.
     func command(for node: Endpoint, _ routes: Routes) throws(ShellTrouble) -> [String] {
         var host = node.host
         if case .tcp(let outside) = routes.address(of: node) { host = outside.host }
@@ -59,9 +59,9 @@ package struct MachineAccess: Sendable {
         }
     }
 
-    /// Has the machine of a node do something in a shell of its own, one call after the other.
+    /// Runs calls in sequence in a dedicated shell on a node's machine.
     ///
-    /// - Parameter functions: those that are called, in the language of the shell.
+    /// - Parameter functions: shell definitions of the called functions.
     package func call(
         _ calls: [any ShellCall],
         functions: String = "",

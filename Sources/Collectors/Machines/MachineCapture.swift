@@ -16,7 +16,7 @@ package struct MachineCapture: Sendable {
         let hosts = Dictionary(grouping: nodes.filter { !$0.endpoint.isOnlyLocal }, by: \.endpoint.host)
         let ports = Set(nodes.flatMap { [$0.endpoint.port, $0.busEndpoint?.port ?? $0.endpoint.port + 10_000] })
         let wanted = "tcp and (" + ports.sorted().map { "port \($0)" }.joined(separator: " or ") + ")"
-        // Each machine tells what it sent itself; of the rest only what comes from others than these.
+        // Each machine captures what it sends, plus traffic from hosts outside this set.
         let own = hosts.keys.sorted().map { "src host \($0)" }.joined(separator: " or ")
         let question = ShellQuestion.capture("\(wanted) and (outbound or not (\(own)))", seconds: seconds)
         return await withTaskGroup(of: (String, Result<Recording, ShellTrouble>).self) { group in
@@ -54,12 +54,12 @@ package struct MachineCapture: Sendable {
     }
 }
 
-/// What one machine captured, in memory: traffic holds passwords, which must never lie on a disk.
+/// What one machine captured, in memory: traffic holds passwords, which must never be written to disk.
 package final class Recording: Sendable {
     package let machine: String
     private let descriptor: Int32
 
-    /// For whoever reads files.
+    /// A path for code that expects a file.
     package var path: String { "/proc/self/fd/\(descriptor)" }
 
     init(_ machine: String, _ bytes: [UInt8]) throws(ShellTrouble) {

@@ -1,12 +1,12 @@
 import ClusterModel
 package import Facts
 
-/// Looks at the machines of a cluster: at this one, and at the others where there is a way to them.
+/// Examines a cluster's machines: the local one, and any others that are accessible.
 package struct MachineCollector: Sendable {
     /// Config files that the operator named besides the nodes.
     package var given: FileCollector?
     package var examinesThisOne = true
-    /// The way to other machines.
+    /// Access to other machines.
     package var access: MachineAccess?
     package var routes = Routes()
     package var known = KnownServers()
@@ -86,21 +86,21 @@ package struct MachineCollector: Sendable {
     }
 }
 
-/// What machines say of themselves and of the servers on them.
+/// Data collected about machines and the servers on them.
 package struct MachineSample: Sendable {
     var host = HostSample()
     /// Files of this machine, and those that the operator named.
     var files = FileSample()
-    /// Files of other machines, and of servers that do not run.
+    /// Files of other machines, and of stopped servers.
     var settled = FileSample()
-    /// Nodes whose machine was looked at from within, as far as it isn't this one.
+    /// Nodes on remote machines that were examined.
     var visited: Set<String> = []
     /// Nodes whose machine is this one.
     package var here: Set<String> = []
 
     package init() {}
 
-    /// Whether no other machine than this one was looked at.
+    /// Whether no remote machine was examined.
     package var isEmpty: Bool { visited.isEmpty }
 
     /// The servers of files that were examined alone, as if they had just been started.
@@ -109,18 +109,18 @@ package struct MachineSample: Sendable {
         return LiveSample(nodes: servers.nodes, probes: servers.probes)
     }
 
-    /// Whether the files of a server that does not run were found.
+    /// Whether the files of a stopped server were found.
     package var knowsStopped: Bool { host.stopped.contains { $0.configFile != nil || $0.logFile != nil } }
 
-    /// Whether there is a way to the machine of a node.
+    /// Whether a node's machine is accessible.
     package func isOpen(_ node: String) -> Bool { visited.contains(node) || here.contains(node) }
 
-    /// What is left of a node that does not run, on a machine to which there is a way.
+    /// What is known of a stopped node on an accessible machine.
     package func stopped(_ node: String) -> StoppedServerFact? {
         isOpen(node) ? host.stopped.first { $0.node == node } : nil
     }
 
-    /// Servers with which others have replicated, by their logs.
+    /// Replication peers mentioned in the logs.
     var partners: Set<Endpoint> { Set((files.logs + settled.logs).flatMap(\.partners)) }
 
     mutating func add(_ other: MachineSample) {
@@ -130,12 +130,13 @@ package struct MachineSample: Sendable {
         visited.formUnion(other.visited)
     }
 
-    /// Looks for what is left of the nodes that do not run.
+    /// Looks for the files of stopped nodes.
     mutating func addStopped(_ nodes: [NodeSample], _ files: FileTree, _ known: KnownServers) {
         let running = Set(host.processes.map(\.node))
         let ports = Set(host.listeners.map(\.port))
         let dead = nodes.filter { node in
-            // Whatever listens there may be the server, seen by somebody without rights, unless it speaks something else.
+            // Without permission to see the process, assume that the listener may be the server, unless it speaks
+            // another protocol.
             node.info == nil && !running.contains(node.name)
                 && (node.state == .notRedis || !ports.contains(node.endpoint.port))
         }

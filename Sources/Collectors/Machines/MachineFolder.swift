@@ -1,12 +1,12 @@
 import ClusterModel
 import Facts
 
-/// A folder that stands for a machine: what somebody has copied of its `/`.
+/// A folder that represents a machine: a copy of parts of its `/`.
 struct MachineFolder {
     private let files: FileTree
     private let name: String
 
-    /// Those that a folder is or holds, one for each machine.
+    /// The machine folders that a folder is or holds, one for each machine.
     static func all(in folder: String) -> [MachineFolder] {
         let here = FileTree()
         let inner = here.entries(in: folder).filter(\.isFolder).map { "\(folder)/\($0.name)" }.sorted()

@@ -1,11 +1,11 @@
 import Facts
 
-/// A look at one other machine, for the nodes that live there.
+/// Examines one remote machine for the nodes on it.
 struct MachineVisit: Sendable {
     /// Address by which the nodes call it.
     let name: String
     var nodes: [NodeSample] = []
-    /// All of the cluster.
+    /// All nodes of the cluster.
     private let peers: [NodeSample]
     private let command: [String]
     private let timeout: Duration
@@ -20,7 +20,7 @@ struct MachineVisit: Sendable {
         self.timeout = timeout
     }
 
-    /// The collectors look again and again, until the machine has answered all that they want to know.
+    /// Reruns the collectors until the machine has answered all their requests.
     func run(_ known: KnownServers) async -> (String, MachineSample) {
         let files = RemoteFiles(name)
         do throws(ShellTrouble) {
@@ -61,7 +61,7 @@ struct MachineVisit: Sendable {
 }
 
 extension CollectionFact {
-    /// A machine that could not be looked at.
+    /// A machine that could not be examined.
     static func refused(_ node: String, _ trouble: ShellTrouble) -> CollectionFact {
         let detail = "the machine of \(node): \(trouble)"
         return CollectionFact(node: node, collector: .host, status: .unreachable, detail: detail)

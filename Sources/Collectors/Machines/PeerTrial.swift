@@ -1,7 +1,7 @@
 import ClusterModel
 import Facts
 
-/// Tries from a node's machine whether it reaches the ports of the others, and whether large packets get there, too.
+/// Tests from a node's machine whether it reaches the ports of the others, and whether large packets get there, too.
 struct PeerTrial {
     let files: FileTree
 
@@ -31,7 +31,7 @@ struct PeerTrial {
         }
     }
 
-    /// How many packets the machine had to send again meanwhile.
+    /// How many packets the machine retransmitted meanwhile.
     func resent(_ view: PeerView) -> Int? {
         let counts = answers(targets(view)).filter { $0.hasPrefix("Tcp: ") }.compactMap { line -> Int? in
             let numbers = line.split(separator: " ")
@@ -62,18 +62,18 @@ struct PeerTrial {
         return (files.output(of: ShellQuestion.tryPorts, words) ?? "").split(separator: "\n")
     }
 
-    /// Nil if what was used to try did not tell.
+    /// Nil if the probing tool gave no clear result.
     private static func result(_ status: Substring, _ words: Substring) -> String? {
         if status == "0" { return "open" }
         if words.contains("large packet") { return "large_lost" }
         if words.contains("refused") { return "refused" }
-        // A route that prohibits or swallows, no free port: the kernel sends nothing.
+        // A prohibit or blackhole route, or no free port: the kernel sends nothing.
         let refusals = [
             "No route", "unreachable", "Permission denied", "Operation not permitted", "Invalid argument",
             "assign requested address",
         ]
         if refusals.contains(where: { words.contains($0) }) { return "unreachable" }
-        // What `timeout` ends with.
+        // The exit codes of `timeout`.
         return status == "124" || status == "143" || words.contains("timed out") ? "timed_out" : nil
     }
 }

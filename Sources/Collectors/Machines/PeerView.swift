@@ -1,9 +1,9 @@
 import ClusterModel
 import Facts
 
-/// The other nodes, as they are looked at from the machine of some.
+/// The other nodes, as seen from one machine.
 struct PeerView {
-    /// Nodes that one machine looks at.
+    /// Maximum nodes probed from one machine.
     private static let most = 64
 
     /// Nodes that run there.
@@ -12,7 +12,7 @@ struct PeerView {
 
     /// - Parameter processes: those of the nodes that run there.
     init(from processes: [HostProcessFact], in cluster: [NodeSample], _ files: FileTree) {
-        // A server in a container has a network of its own, and what the machine reaches says nothing of it.
+        // A containerized server has its own network, so probes from the machine don't apply.
         let network = files.link("/proc/self/ns/net")
         let own = Set(processes.filter { files.link("/proc/\($0.pid)/ns/net") == network }.map(\.node))
         origins = cluster.filter { own.contains($0.name) }.map { ($0.name, $0.endpoint) }
@@ -20,7 +20,7 @@ struct PeerView {
         peers = origins.isEmpty ? [] : Array(others.prefix(Self.most))
     }
 
-    /// Those on which the nodes listen.
+    /// The ports on which the nodes listen.
     var ports: Set<Int> {
         Set(
             (origins.map(\.endpoint.port) + peers.map(\.endpoint.port)).flatMap { [$0, $0 + 10_000] }

@@ -17,7 +17,7 @@ package struct Pods: Sendable {
         let here = Endpoint(host: "localhost", port: 0)
         let answer = try await MachineAccess(.command([])).call([question], at: here, Routes(), within: .seconds(15))[0]
         if answer.status == 127 { throw ShellTrouble("kubectl was not found") }
-        // Warnings stand before and behind.
+        // Warnings may precede and follow the JSON.
         guard let start = answer.bytes.firstIndex(of: UInt8(ascii: "{")),
             let end = answer.bytes.lastIndex(of: UInt8(ascii: "}")), answer.status == 0,
             let list = try? Self.decoder.decode(PodList.self, from: Data(answer.bytes[start...end]))
@@ -42,7 +42,7 @@ package struct Pods: Sendable {
             .map { Endpoint(host: $0.key, port: $0.value.server.port) }
     }
 
-    /// What starts a program in the pod with this address.
+    /// The command that runs a program in the pod with this address.
     func command(for host: String) throws(ShellTrouble) -> [String] {
         guard let pod = pods[host] else { throw ShellTrouble("no pod has its address") }
         return [
@@ -71,7 +71,7 @@ package struct Pods: Sendable {
     }
 }
 
-/// What `kubectl get pods -o json` gives, as far as it is of use.
+/// The relevant parts of `kubectl get pods -o json`.
 private struct PodList: Decodable {
     let items: [Pod]
 }
@@ -98,7 +98,7 @@ private struct Pod: Decodable, Sendable {
                 && ["redis", "valkey"].contains { name.contains($0) || image.hasPrefix($0) }
         }
 
-        /// The lower one is that of clients.
+        /// The lowest port is the client port.
         var port: Int { ports?.map(\.containerPort).min() ?? 6379 }
     }
     struct Status: Decodable {
@@ -135,7 +135,7 @@ private struct Pod: Decodable, Sendable {
 
     var isServer: Bool { spec.containers.contains(where: \.isServer) }
 
-    /// Others export metrics or write backups.
+    /// Other containers export metrics or write backups.
     var server: Container {
         spec.containers.first(where: \.isServer) ?? spec.containers.first
             ?? Container(name: "redis", image: nil, ports: nil)

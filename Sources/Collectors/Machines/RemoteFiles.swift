@@ -2,10 +2,10 @@ import ClusterModel
 import Glibc
 import Synchronization
 
-/// The files of another machine, as a shell there has told of them.
+/// The files of a remote machine, read through a shell.
 ///
-/// Collectors read them as they read any others. What was not asked yet is noted and taken for missing; once it has been
-/// answered, they look again. So a config file leads to what it includes, to its log and to its data, and nobody has to
+/// Collectors read them as they read any others. Anything not yet fetched is queued and treated as missing; once it
+/// arrives, they run again. So a config file leads to what it includes, to its log and to its data, and nobody has to
 /// know beforehand what a collector will want.
 final class RemoteFiles: FileSource {
     /// What the operator calls the machine.
@@ -28,7 +28,7 @@ final class RemoteFiles: FileSource {
         }
     }
 
-    /// What was wanted and is not known.
+    /// Requests that have no answer yet.
     func takeOpen() -> [ShellQuestion] {
         state.withLock { state in
             defer { state.open = [] }
@@ -42,7 +42,7 @@ final class RemoteFiles: FileSource {
         }
     }
 
-    /// The answer of a question that succeeded.
+    /// The output of a successful request.
     private func bytes(_ question: ShellQuestion, _ path: String) throws(FileTrouble) -> [UInt8] {
         guard let answer = ask(question) else { throw FileTrouble("\(path) was not read in time") }
         guard answer.status != 0 else { return answer.bytes }
@@ -78,7 +78,7 @@ final class RemoteFiles: FileSource {
     }
 
     func read(_ path: String, _ part: FilePart) throws(FileTrouble) -> [UInt8] {
-        // Whoever reads a file mostly wants to know its size and age, too: one round less.
+        // Callers usually need a file's size and age too: this saves a round trip.
         if !path.hasPrefix("/proc/"), !path.hasPrefix("/sys/") { _ = ask(.status(path)) }
         return try bytes(.read(path, part), path)
     }

@@ -1,9 +1,9 @@
 import ClusterModel
 import Facts
 
-/// Whether the user of a server that does not run may read and write what it needs at its start.
+/// Whether a stopped server's user can read and write the files needed at startup.
 ///
-/// Where it may not, the server ends, and mostly before it has a log to say so.
+/// If not, the server exits, usually before it can log why.
 struct ServerRights {
     let files: FileTree
     let users: UserTable

@@ -1,4 +1,4 @@
-/// A function that a shell was told of, with its arguments.
+/// A call to a function defined in the shell, with its arguments.
 package protocol ShellCall: Sendable {
     var words: [String] { get }
 }
@@ -12,9 +12,9 @@ extension ShellCall {
     }
 }
 
-/// What a shell is asked: a function of the script below with its arguments.
+/// A shell request: a function of the script below with its arguments.
 ///
-/// All of them only read.
+/// All are read-only.
 package struct ShellQuestion: ShellCall, Hashable {
     package let words: [String]
 
@@ -43,7 +43,7 @@ package struct ShellQuestion: ShellCall, Hashable {
     package static func end(of path: String, _ count: Int) -> ShellQuestion { read(path, .end(count)) }
     /// A whole config file, for a repair.
     package static func file(_ path: String) -> ShellQuestion { read(path, .start(FileTree.limit)) }
-    /// The end of what a unit of systemd has said.
+    /// The tail of a systemd unit's journal.
     package static func journal(of unit: String) -> ShellQuestion {
         output(["journalctl"] + StoppedServers.journalOptions(unit))
     }
@@ -53,7 +53,7 @@ package struct ShellQuestion: ShellCall, Hashable {
         ShellQuestion("f_capture", "\(Int(seconds.rounded(.up)))", filter)
     }
 
-    /// Begins every conversation.
+    /// Sent at the start of every session.
     ///
     /// POSIX sh with the usual programs, those of busybox too.
     ///
@@ -131,7 +131,7 @@ package struct ShellQuestion: ShellCall, Hashable {
     }
 }
 
-/// What it said, errors included, and how that ended.
+/// A call's output, including errors, and its exit status.
 package struct ShellAnswer: Sendable {
     package let status: Int
     package let bytes: [UInt8]

@@ -1,7 +1,7 @@
 import Foundation
 import Glibc
 
-/// A shell on another machine that answers one question after the other, through the program that leads there.
+/// A remote shell that answers requests in sequence, through a transport program.
 struct ShellSession: Sendable {
     /// More than all that the collectors read of one machine.
     private static let mostBytes = 64 << 20
@@ -67,7 +67,7 @@ struct ShellSession: Sendable {
         }
     }
 
-    /// That of the operator, whose agent and settings lead the way, without passwords of servers.
+    /// The operator's environment, for its agent and settings, minus server passwords.
     private static var environment: [String] {
         ProcessInfo.processInfo.environment.filter { !["REDISCLI_AUTH", "VALKEYCLI_AUTH"].contains($0.key) }
             .map { "\($0.key)=\($0.value)" }
@@ -77,7 +77,7 @@ struct ShellSession: Sendable {
         for descriptor in [input, output, errors] { Glibc.close(descriptor) }
         kill(process, SIGTERM)
         var status: Int32 = 0
-        // It has lost its pipes; who still doesn't end is not waited for.
+        // Its pipes are closed; if it still doesn't exit, stop waiting.
         for _ in 0..<50 where waitpid(process, &status, WNOHANG) == 0 { usleep(2000) }
         if waitpid(process, &status, WNOHANG) == 0 {
             kill(process, SIGKILL)
@@ -85,7 +85,7 @@ struct ShellSession: Sendable {
         }
     }
 
-    /// The answers, in the order of the questions; fewer, with the reason, if it ended early.
+    /// The answers, in request order; fewer, with the reason, if it ended early.
     ///
     /// - Parameters:
     ///   - isFirst: the script goes ahead of the first questions.
@@ -100,12 +100,12 @@ struct ShellSession: Sendable {
         return await BlockingWork.run {
             var talk = Talk(session: self, left: Array(script.utf8)[...], wanted: questions.count + (isFirst ? 1 : 0))
             let trouble = talk.run()
-            // Whatever a login says of itself stands before the first mark.
+            // Any login banner comes before the first mark.
             return (Array(isFirst ? talk.answers.dropFirst() : talk.answers[...]), trouble)
         }
     }
 
-    /// Writes and reads at once, as both sides would wait for each other otherwise.
+    /// Writes and reads concurrently to avoid deadlock.
     private struct Talk {
         let session: ShellSession
         var left: ArraySlice<UInt8>
@@ -154,7 +154,7 @@ struct ShellSession: Sendable {
             return nil
         }
 
-        /// What the program on this side says tells more than our words.
+        /// Prefers the local program's error output to our own message.
         private func trouble(_ words: String) -> ShellTrouble {
             let lines = String(decoding: complaints, as: UTF8.self).split(whereSeparator: \.isNewline)
             return ShellTrouble(lines.last.map { String($0.prefix(200)) } ?? words)
@@ -166,7 +166,7 @@ struct ShellSession: Sendable {
             return count > 0 || errno == EAGAIN
         }
 
-        /// Nil at the end.
+        /// Nil at EOF.
         private static func read(_ descriptor: Int32, into bytes: inout [UInt8]) -> Int? {
             var chunk = [UInt8](repeating: 0, count: 64 << 10)
             let count = Glibc.read(descriptor, &chunk, chunk.count)
@@ -174,7 +174,7 @@ struct ShellSession: Sendable {
             return count > 0 ? count : count < 0 && errno == EAGAIN ? 0 : nil
         }
 
-        /// Takes out the answers that are complete.
+        /// Extracts the complete answers.
         private mutating func cut() {
             var start = 0
             while let found = position(from: max(start, searched)),
@@ -186,7 +186,7 @@ struct ShellSession: Sendable {
                 searched = start
             }
             heard.removeFirst(start)
-            // The sign may have come in part.
+            // The mark may have arrived only in part.
             searched = max(0, heard.count - sign.count - 8)
         }
 

@@ -1,16 +1,16 @@
 import ClusterModel
 import Facts
 
-/// What is left of servers that do not run: their config files, logs and data, and who should have started them.
+/// Finds what stopped servers left behind: their config files, logs and data, and who should have started them.
 struct StoppedServers {
     let files: FileTree
     let known: KnownServers
-    /// Running nodes of the machine: those beside them mostly have their files beside theirs.
+    /// Running nodes on the machine: a stopped node's files are usually next to theirs.
     var neighbours: [NodeSample] = []
     /// Whether the machine has a single node.
     var isAlone = false
 
-    /// Where packages, images and handbooks put config files.
+    /// Where packages, images and guides put config files.
     private static let usualFolders = [
         "/etc/redis", "/etc/valkey", "/usr/local/etc", "/opt/redis", "/opt/valkey", "/var/lib/redis", "/var/lib/valkey",
         "/data",
@@ -34,7 +34,7 @@ struct StoppedServers {
             if let unit { sample.logs += [journal(node.name, unit)].compactMap { $0 } }
             sample.collections = sample.collections.map(\.asExtra)
             let folder = before?.folder ?? config.flatMap { $0.isReadable ? $0.dataFolder : nil }
-            // The next start is that of the unit, whoever ran it last.
+            // The unit will start it next, whoever ran it last.
             let user = unit.map { $0.user ?? "root" } ?? before?.user
             if let user, let rights = users.rights(of: user), let config {
                 host.missingRights += ServerRights(files: files, users: users).missing(node.name, user, rights, config)
@@ -84,7 +84,7 @@ struct StoppedServers {
             + ["/etc/redis*.conf", "/etc/valkey*.conf"].flatMap(files.matches)
     }
 
-    /// The file by the last word of the server, else the one with its port, else that of the only unit on a machine
+    /// The file that the server last reported, else the one with its port, else that of the only unit on a machine
     /// without other nodes.
     private func config(of node: NodeSample, _ before: NodePlaces?, _ units: [SupervisorFact]) -> ConfigSample? {
         var config: ConfigSample?
@@ -115,7 +115,7 @@ struct StoppedServers {
             .flatMap { ConfigFinder.files(below: $0, in: files) }
     }
 
-    /// The paths of a neighbour with this node's port in place of its own, as far as they are there.
+    /// The paths of a neighbour with this node's port in place of its own, if they exist.
     private func placesLikeNeighbours(_ node: NodeSample) -> NodePlaces? {
         for other in neighbours {
             let port = "\(other.endpoint.port)"
@@ -137,11 +137,11 @@ struct StoppedServers {
         return nil
     }
 
-    /// Where the server was started: a relative `dir` begins there.
+    /// Where the server was started: a relative `dir` is resolved from there.
     private func startFolder(_ data: String?, _ config: ConfigSample?) -> String? {
         let dir = config?.text("dir") ?? "."
         guard let data = data ?? (dir.hasPrefix("/") ? dir : nil) else { return nil }
-        // Without its nodes.conf, as on a disk that is not mounted, a node of a cluster would come back as a stranger.
+        // Without its nodes.conf, as on a disk that is not mounted, a node of a cluster would come back as a new node.
         let isNode = config?.text("cluster-enabled")?.lowercased() == "yes"
         let map = FilePath.absolute(config?.text("cluster-config-file") ?? "nodes.conf", in: data)
         if isNode, !files.isFile(map) { return nil }
@@ -150,7 +150,7 @@ struct StoppedServers {
         return data.hasSuffix(path) ? String(data.dropLast(path.count)) : nil
     }
 
-    /// Whether it has a log of its writes: the setting alone brings nothing back from an empty folder.
+    /// Whether it has an AOF: the setting alone restores nothing from an empty folder.
     private func logsWrites(_ config: ConfigSample, in folder: String?) -> Bool {
         guard config.text("appendonly")?.lowercased() == "yes", let folder else { return false }
         let names = [
@@ -159,12 +159,12 @@ struct StoppedServers {
         return names.contains { files.written(FilePath.absolute($0, in: folder)) != nil }
     }
 
-    /// Packages make the server a link to the program that checks RDB files, which goes by the name it is called by.
+    /// Packages symlink the server to the RDB checker, which behaves according to the name it is invoked by.
     private static func server(_ program: String) -> String {
         program.replacing("-check-rdb", with: "-server")
     }
 
-    /// What the unit's last start said, errors from before the server had a log included.
+    /// Output of the unit's last start, including errors from before the log was opened.
     private func journal(_ node: String, _ unit: SupervisorFact) -> LogSample? {
         let arguments = Self.journalOptions(FilePath.name(of: unit.source))
         guard let text = files.output(of: "journalctl", arguments), !text.isEmpty else { return nil }

@@ -1,6 +1,6 @@
 import Glibc
 
-/// The files of this machine, which anybody may have put there.
+/// Local files, treated as untrusted.
 struct SystemFiles: FileSource {
     /// More than a process has descriptors.
     private static let mostEntries = 200_000

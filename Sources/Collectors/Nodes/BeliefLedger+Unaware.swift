@@ -2,10 +2,10 @@ import ClusterModel
 import Facts
 
 extension BeliefLedger {
-    /// Who does not list whom.
+    /// Which nodes are missing from which views.
     ///
-    /// A lone node lacks everybody, which its own number of known nodes tells in one row; an id that everybody has only
-    /// in handshake is made up and changes. So a healthy cluster of any size has no rows.
+    /// A lone node knows nobody, which its known-node count already shows; an id that everybody has only in handshake
+    /// is random and temporary. So a healthy cluster of any size has no rows.
     var unaware: [UnawareFact] {
         let everybody = views.filter { $0.value > 1 }.keys.sorted()
         var holders: [NodeID: Set<String>] = [:]
@@ -20,7 +20,7 @@ extension BeliefLedger {
         }
         return holders.keys.sorted().flatMap { id -> [UnawareFact] in
             let aware = holders[id] ?? []
-            // The word of a lone node about itself is not a view of the cluster.
+            // A lone node's own line is not a view of the cluster.
             guard aware.contains(where: { (views[$0] ?? 0) > 1 }) else { return [] }
             return everybody.filter { !aware.contains($0) }.map { UnawareFact(observer: $0, subjectID: id.text) }
         }

@@ -19,12 +19,12 @@ struct BeliefLedger {
     /// A belief and who holds it.
     struct Held {
         let belief: Belief
-        /// Places in `names`, in order.
+        /// Indexes into `names`, in order.
         var holders: [Int32]
     }
 
     private(set) var held: [Held] = []
-    /// Who has a view, sorted.
+    /// Nodes that have a view, sorted.
     private(set) var names: [String] = []
     /// How many nodes each node lists, itself included.
     private(set) var views: [String: Int] = [:]
@@ -36,7 +36,7 @@ struct BeliefLedger {
             if let id = node.id { addresses[id] = name }
         }
         let reached = Dictionary(named.map { ($0.node.endpoint, $0.name) }) { first, _ in first }
-        // Lines that observers share are looked at once.
+        // Lines that observers share are processed once.
         var known: [ObjectIdentifier: Int] = [:]
         var places: [Belief: Int] = [:]
         for (name, node) in named {

@@ -1,7 +1,7 @@
 import Facts
 
 extension CollectionStatus {
-    /// What a refusal of a command that the node's version should know means, in the server's many wordings.
+    /// Classifies the many errors that a server can return for a command that its version should support.
     init(refusal: String) {
         let text = refusal.lowercased()
         self =

@@ -1,22 +1,22 @@
 import ClusterModel
 import Facts
 
-/// What a task of the collector comes back with.
+/// The result of a collector task.
 enum Report: Sendable {
     case interviewed(NodeSample)
     case lookedAgain(NodeSample)
     /// A Sentinel that watches a server, by the first digits of its id.
     case heard((id: String, address: Endpoint)?)
-    /// All addresses behind a name that was typed.
+    /// All addresses of a user-supplied name.
     case resolved(Endpoint, [Endpoint])
     /// Nil for a port that can't be tried from here.
     case probed(ProbeFact?)
     case timeForSecondLook
-    /// The time for the whole scan was over before its turn came.
+    /// The scan timed out before its turn.
     case leftOut
 }
 
-/// Keeps the books of a collection: who was asked, who answered, whom to ask next.
+/// Tracks a collection: who was asked, who answered, whom to ask next.
 ///
 /// No sockets, so it is tested alone.
 struct Discovery {
@@ -24,18 +24,18 @@ struct Discovery {
         case interview(Endpoint)
         case probeBus(node: NodeSample, target: Endpoint)
         case lookAgain(NodeSample)
-        /// Sentinels that nobody has named say on a channel of each server that they watch where they are.
+        /// Finds unlisted Sentinels, which announce their address on a channel of each server that they monitor.
         ///
-        /// By the first digits of their ids, with the addresses where one of the same id is known already.
+        /// Keyed by id prefix, with the addresses already known for that id.
         case listen(NodeSample, sentinels: [String: Set<Endpoint>])
     }
 
-    /// More nodes than this are not asked, whatever a node may tell of: no cluster that was ever seen has so many.
+    /// Maximum nodes to query, however many are listed: no known cluster is this large.
     static let most = 4_096
 
     private let parallel: Int
     private let most: Int
-    /// Nodes that were told of but not asked.
+    /// Nodes discovered but not queried.
     private(set) var leftOut = 0
     private var asked: Set<Endpoint>
     private var openInterviews: Int
@@ -43,24 +43,24 @@ struct Discovery {
     private var first: [NodeSample] = []
     private var ids: Set<NodeID> = []
     private let lostNodes: LostNodes
-    /// Missing members whose former places are known, or not to be had.
+    /// Missing members whose former addresses were already looked up.
     private var sought: Set<NodeID> = []
-    /// Places where no member is said to be: whoever is found there has to prove that it is one, or was.
+    /// Addresses not listed for any member: a server there must prove that it is or was one.
     private var unlisted: Set<Endpoint> = []
     /// Those of them where a lost member was when it last answered.
     private var former: Set<Endpoint> = []
-    /// Names that were typed; each may lead to several servers.
+    /// User-supplied names; each may resolve to several servers.
     let names: [Endpoint]
-    /// Addresses behind them: one where nobody answers is of no interest if another does.
+    /// Their addresses: an unresponsive one is ignored if another answers.
     private var behind: [Endpoint: Endpoint] = [:]
     private var aliases: [Endpoint: NodeID] = [:]
-    /// Addresses of Sentinels that were named or asked, by the first digits of their ids; copied ones share an id.
+    /// Addresses of Sentinels that were named or asked, by id prefix; cloned ones share an id.
     private var sentinels: [String: Set<Endpoint>] = [:]
-    /// Whom the nodes tell of, by the address that they have for it.
+    /// Members that the nodes list, by address.
     private var members: [Endpoint: [ClusterNode]] = [:]
-    /// Whom they know and have no address for.
+    /// Members listed without an address.
     private var homeless: [ClusterNode] = []
-    /// Lines that have been looked at; thousands of observers share them.
+    /// Lines already processed; thousands of observers share them.
     private var lines: Set<ObjectIdentifier> = []
     private var second: [Endpoint: NodeSample] = [:]
     private var probes: [ProbeFact] = []
@@ -76,7 +76,7 @@ struct Discovery {
         openOthers = names.count
     }
 
-    /// Whether a name that was typed leads there.
+    /// Whether a user-supplied name resolves to it.
     func isNamed(_ endpoint: Endpoint) -> Bool { behind[endpoint] != nil }
 
     var isFinished: Bool { openInterviews == 0 && openOthers == 0 }
@@ -94,7 +94,7 @@ struct Discovery {
             second[sample.endpoint] = sample
         case .heard(let sentinel):
             openOthers -= 1
-            // Who hears nothing once hears nothing later, either.
+            // If nothing was heard, listening again won't help.
             guard let sentinel else { return [] }
             sentinels[sentinel.id, default: []].insert(sentinel.address)
             guard asked.insert(sentinel.address).inserted else { return listenForStrangers() }
@@ -114,7 +114,7 @@ struct Discovery {
             openOthers -= 1
             if let probe { probes.append(probe) }
         case .timeForSecondLook:
-            // Where nodes wait for their turn, nobody is idle, and what is late says nothing of any node.
+            // While nodes are queued there is no idle time, and a delay says nothing about any node.
             guard openInterviews > 0, asked.count <= parallel else { return [] }
             // Where the password was wrong nothing more is asked over that connection: the answer would be NOAUTH, which
             // is another finding.
@@ -126,10 +126,10 @@ struct Discovery {
         return []
     }
 
-    /// The first look, and the second if there was one: nodes that gave no second answer keep their first.
+    /// The first sample, and the second if there was one: nodes that gave no second answer keep their first.
     func samples() -> (first: LiveSample, second: LiveSample?) {
         let found = first.filter { sample in
-            // Nobody is where a node was expected that has been found at another address.
+            // Drop the dead address of a node that was found elsewhere.
             sample.seed || sample.id != nil || members[sample.endpoint]?.allSatisfy { ids.contains($0.id) } != true
         }
         let ordered = found.sorted { $0.endpoint < $1.endpoint }.map(judged)
@@ -145,7 +145,7 @@ struct Discovery {
         return (look, later)
     }
 
-    /// Two processes with one id: the machine of a node was copied.
+    /// Two processes with one id: the machine of a node was cloned.
     private func cloned(_ sample: NodeSample) -> ProbeFact? {
         guard let run = sample.info?["run_id"],
             let twin = first.first(where: { $0.id == sample.id && $0.state == .answered }),
@@ -161,7 +161,7 @@ struct Discovery {
         )
     }
 
-    /// When all who were named have been asked: each Sentinel among the clients of a server should be one of them.
+    /// Runs after all listed Sentinels were queried: each Sentinel among the clients of a server should be one of them.
     private mutating func listenForStrangers() -> [Step] {
         for node in first where node.nodes == nil {
             let strangers = (node.extra?.sentinels ?? [:]).filter { $0.value > sentinels[$0.key]?.count ?? 0 }
@@ -172,7 +172,8 @@ struct Discovery {
         return []
     }
 
-    /// A server that the others take for a member of their cluster and that runs without cluster mode is not a plain server.
+    /// A server that the others consider a member of their cluster and that runs without cluster mode is not a plain
+    /// server.
     private func judged(_ sample: NodeSample) -> NodeSample {
         guard sample.isOutsideCluster, members[sample.endpoint] != nil else { return sample }
         var sample = sample
@@ -181,8 +182,8 @@ struct Discovery {
         return sample
     }
 
-    /// When all who are listed have been asked, or keep us waiting: members that are not where the cluster has them, and
-    /// replicas that their masters alone know.
+    /// Once all listed nodes have answered or stalled, looks for members that have moved, and replicas known only to
+    /// their masters.
     private mutating func lookElsewhere() -> [Step] {
         let silent = first.filter { [.refused, .timedOut, .unreachable, .unresolvable].contains($0.state) }
         let waiting = asked.subtracting(first.map(\.endpoint))
@@ -205,8 +206,8 @@ struct Discovery {
         return untried.map { .interview($0) }
     }
 
-    /// Whether a lone, empty node was started when a member that has no address any more had been heard for the last time:
-    /// that one has lost its nodes.conf, and with a replica or data also what else would prove who it was.
+    /// Whether a lone, empty node started when a member with no address was last heard from: that member lost its
+    /// nodes.conf, and has no replica or data to identify it.
     private func isSuccessor(_ sample: NodeSample) -> Bool {
         guard sample.nodes?.myself?.slots.isEmpty == true, let now = sample.clockMilliseconds,
             let uptime = sample.info?.integer("uptime_in_seconds")
@@ -219,7 +220,7 @@ struct Discovery {
     }
 
     private mutating func admit(_ sample: NodeSample) -> [Step] {
-        // Whoever is found where no member is said to be has to prove that it is one, or was.
+        // A server at an unlisted address must prove that it is or was a member.
         if unlisted.contains(sample.endpoint), let view = sample.sentinel {
             let watched = Set(view.endpoints.map { $0.told(by: sample.endpoint) })
             guard first.contains(where: { watched.contains($0.endpoint) }) else { return [] }
@@ -242,13 +243,13 @@ struct Discovery {
         // The same node under two addresses, say localhost and 127.0.0.1, is one node.
         if let id = sample.id, !ids.insert(id).inserted {
             if let clone = cloned(sample) { probes.append(clone) }
-            // Of two looks at it, the one that broke off gives way to the one that did not.
+            // Prefer a complete sample to an interrupted one.
             let broken = first.firstIndex { $0.id == id && $0.state != .answered }
             guard sample.state == .answered, let broken else { return [] }
             first.remove(at: broken)
         }
         first.append(sample)
-        // A node that is reached by a detour goes by another name than the one that it was asked under.
+        // A node reached indirectly has a name other than the address that was queried.
         asked.insert(sample.endpoint)
         var steps: [Step] = []
         if sample.state == .answered, let target = sample.busEndpoint {
@@ -281,7 +282,7 @@ struct Discovery {
         for endpoint in sample.neighbours where asked.count < most && asked.insert(endpoint).inserted {
             told.append(endpoint)
         }
-        // A master that came back as somebody else has no address in any view, but its replicas still call it.
+        // A master that came back with a new id has no address in any view, but its replicas still connect to it.
         if let master = sample.masterWithoutAddress, asked.count < most, asked.insert(master).inserted {
             told.append(master)
         }

@@ -2,20 +2,20 @@ package import ClusterModel
 import Facts
 import Foundation
 
-/// Where nodes may be whose address the cluster has lost, and Sentinels that no server lets in.
+/// Where to look for nodes whose address the cluster has lost, and for Sentinels that every server rejects.
 ///
 /// A node that is reset, or starts without its nodes.conf, gets a new id; the others then drop the address of the old one.
 package struct LostNodes: Sendable {
-    /// Clusters on one machine use neighbouring ports: others there are somebody else's.
+    /// Clusters on one machine use neighbouring ports: more distant ones are unrelated.
     private static let distance = 10
-    /// With more machines than these, none is tried for the sake of another.
+    /// With more machines than this, a node is not searched for on the others.
     private static let fewMachines = 3
     /// Hosts on which Sentinels are looked for.
     private static let mostHosts = 8
 
     private let remembered: @Sendable (NodeID) -> Endpoint?
     private let listeningPorts: @Sendable () -> Set<Int>
-    /// Where else one may be.
+    /// Additional candidate addresses.
     package var told: Set<Endpoint> = []
 
     /// - Parameters:
@@ -32,8 +32,8 @@ package struct LostNodes: Sendable {
     /// The ports on which anything listens on this machine.
     package static let ownPorts: @Sendable () -> Set<Int> = { Set(ListeningSocket.all(FileTree()).map(\.port)) }
 
-    /// Where members may be that are not at the address they announce: the port that fits their bus port, the machine of
-    /// another, or the address at which their master or their replicas have them.
+    /// Candidate addresses for members that are not at their announced one: the port that fits their bus port, another
+    /// member's machine, or the address at which their master or their replicas have them.
     static func places(of lost: [ClusterNode], toldBy nodes: [NodeSample]) -> [Endpoint] {
         guard !lost.isEmpty else { return [] }
         var places = lost.compactMap { node in
@@ -62,8 +62,7 @@ package struct LostNodes: Sendable {
         ids.isEmpty ? [] : told.union(ids.compactMap(remembered))
     }
 
-    /// Where the logs of others had masters and replicas of theirs that nobody has found, while the cluster misses a member
-    /// whose address it has dropped.
+    /// Addresses in the logs of masters and replicas not found yet, if the cluster has lost a member's address.
     package static func placesInLogs(_ sample: LiveSample) -> Set<Endpoint> {
         let found = Set(sample.nodes.compactMap(\.id))
         let isMissing = sample.nodes.contains { node in
@@ -73,7 +72,8 @@ package struct LostNodes: Sendable {
         return sample.machines.partners.subtracting(sample.nodes.map(\.endpoint)).filter { !$0.isOnlyLocal }
     }
 
-    /// Where Sentinels may listen that a server refuses: at their usual port, on loopback also at one near the server's.
+    /// Candidate addresses of Sentinels that a server rejects: the default port, and on loopback also ports near the
+    /// server's.
     func places(ofSentinelsRefusedBy node: NodeSample) -> [Endpoint] {
         let hosts = (node.extra?.refusedSentinels ?? []).sorted().prefix(Self.mostHosts)
         let ports = hosts.isEmpty ? [] : listeningPorts().sorted()

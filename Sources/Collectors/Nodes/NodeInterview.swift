@@ -4,17 +4,17 @@ import Foundation
 import RESP
 import ServerConnection
 
-/// One pipelined batch of questions to one node, and what comes of the answers.
+/// Sends one pipelined batch of queries to a node and interprets the replies.
 struct NodeInterview {
     var access: ClusterAccess
     let endpoint: Endpoint
     let seed: Bool
-    /// Keeps what nodes say alike only once.
+    /// Deduplicates lines that several nodes report.
     var lines: SharedLines?
 
     /// Connects and asks.
     ///
-    /// Never throws: whatever goes wrong is the node's state.
+    /// Never throws: any failure becomes the node's state.
     func run(until deadline: ContinuousClock.Instant) async -> (sample: NodeSample, connection: ServerConnection?) {
         do throws(ConnectionError) {
             // A node that was still in the queue at Ctrl-C.
@@ -44,7 +44,7 @@ struct NodeInterview {
         }
     }
 
-    /// A TLS port closes a connection that begins with a plain command, and so does a server that ends.
+    /// A TLS port closes a connection that begins with a plain command, and so does a server that is shutting down.
     private func speaksTLS(_ deadline: ContinuousClock.Instant) async -> Bool {
         guard access.options.tls == nil, let tls = try? TLSContext(TLSOptions(skipsVerification: true)) else {
             return false
@@ -61,8 +61,8 @@ struct NodeInterview {
         return all.subtracting([access.password(for: endpoint)].compactMap(\.self))
     }
 
-    /// What was typed is one of many ways to a node, and no fact about it: it goes by the address that the cluster has for
-    /// it, if that leads to it from here as well, else by the address at which it was reached.
+    /// The user-supplied address is just one way to reach a node: name it by its cluster address if that also works
+    /// from here, or else by the address that it was reached at.
     private func clusterAddress(
         of sample: NodeSample,
         _ connection: ServerConnection,
@@ -79,7 +79,7 @@ struct NodeInterview {
         return probe.ok ? told : reached
     }
 
-    /// Asks over a connection that is there already; used for the second look.
+    /// Queries over an existing connection; used for the recheck.
     func ask(
         _ connection: ServerConnection,
         authenticate: Bool,
@@ -118,7 +118,7 @@ struct NodeInterview {
         return RESPCommand("AUTH", .text(username), secret)
     }
 
-    /// `AUTH` to a default user without a password is an error, but no refusal: the node is open.
+    /// `AUTH` to a default user without a password is an error, but not a rejection: the node is open.
     private func noteAuthentication(_ reply: RESPValue, _ sample: inout NodeSample) {
         guard let error = reply.error else {
             if access.username == nil { sample.authRequired = true }
@@ -135,7 +135,7 @@ struct NodeInterview {
     /// Decides the node's state from what was answered and what was not.
     private func conclude(_ failure: ConnectionError?, _ sample: inout NodeSample) {
         if let info = sample.info, sample.nodes != nil || sample.isOutsideCluster {
-            // Whatever says OK to everything is not a server.
+            // Something that says OK to everything is not a server.
             guard !info.entries.isEmpty, sample.nodes?.nodes.isEmpty != true else {
                 sample.state = .notRedis
                 sample.detail =

@@ -132,7 +132,7 @@ extension NodeSample {
         }
     }
 
-    /// Pings of this node that wait for their pong for a second or longer.
+    /// Pings of this node that have been pending for a second or longer.
     ///
     /// - Parameter names: addresses of the nodes that answered.
     func silences(_ names: [NodeID: String]) -> [BusSilenceFact] {
@@ -150,7 +150,7 @@ extension NodeSample {
         }
     }
 
-    /// What the files of a server that does not run say in its place.
+    /// Collectors that a stopped server's files can replace.
     static let answeredByFiles: [CollectorName] = [.clusterNodes, .config, .aclUsers]
 
     var collectionFacts: [CollectionFact] {
@@ -172,7 +172,7 @@ extension NodeSample {
             guard let collector = question.collector else { return nil }
             let refusal = refusals[collector]
             var status = refusal.map { CollectionStatus(refusal: $0) } ?? .ok
-            // What a Sentinel does not know was not taken from it.
+            // On a Sentinel, an unknown command is unsupported, not renamed.
             if refusal != nil, isSentinel { status = .unsupported }
             return CollectionFact(
                 node: name,
@@ -302,7 +302,7 @@ extension NodeSample {
 // MARK: - What the second batch of questions brought
 
 extension NodeSample {
-    /// Writes what the second batch brought, but for what names other nodes; passwords and code become numbers.
+    /// Writes second-batch facts, except those about other nodes; passwords and code become numbers.
     func writeExtra(to writer: borrowing FactWriter, _ numbers: inout SampleNumbers) throws {
         guard let extra else { return }
         try writer.add(extra.clients)
@@ -331,7 +331,7 @@ extension NodeSample {
         try writer.add(extra.slotMigrations)
     }
 
-    /// How the questions of the second batch fared, those that its version can't answer included.
+    /// The outcome of each second-batch query, including unsupported ones.
     var extraCollectionFacts: [CollectionFact] {
         guard state == .answered, writtenIn == nil else { return [] }
         return ExtraQuestion.allCases.compactMap { question in

@@ -3,17 +3,17 @@ import Facts
 import Foundation
 import ServerConnection
 
-/// What one node said, parsed, at one moment.
+/// One node's parsed replies at one moment.
 package struct NodeSample: Sendable {
     /// Where it was reached.
     package var endpoint: Endpoint
-    /// Where it was looked for: a name that was typed, or an address that another node gave.
+    /// Where it was looked for: a user-supplied name, or an address that another node gave.
     let asked: Endpoint
     package var seed: Bool
     package var state: NodeState
     package var detail: String?
     package var connectMilliseconds: Double?
-    /// End of its certificate's validity, Unix time in seconds.
+    /// Certificate expiry, Unix time in seconds.
     package var certificateEnd: Int?
     package var replyMilliseconds: Double?
     package var info: InfoText?
@@ -23,19 +23,19 @@ package struct NodeSample: Sendable {
     package var config: ConfigReply?
     /// The node's clock, Unix time in milliseconds.
     package var clockMilliseconds: Int64?
-    /// This machine's clock half-way between the questions and the answers, Unix time in milliseconds.
+    /// This machine's clock half-way between request and reply, Unix time in milliseconds.
     var localMilliseconds: Int64?
     /// When it gave its answers.
     package var answeredAt: ContinuousClock.Instant?
     /// Whether the default user needs a password here.
     package var authRequired: Bool?
-    /// The config file of a server that does not run: what it would say was read there.
+    /// For a stopped server, the config file that this sample was built from.
     var writtenIn: ConfigSample?
-    /// What it says as a Sentinel.
+    /// Its view as a Sentinel.
     var sentinel: SentinelView?
-    /// What it said to the second batch; nil if that was not asked.
+    /// Its replies to the second batch; nil if not sent.
     var extra: ExtraFacts?
-    /// Questions that were refused, in the server's words.
+    /// Rejected queries, with the server's error.
     var refusals: [CollectorName: String] = [:]
 
     package init(endpoint: Endpoint, seed: Bool, state: NodeState, detail: String? = nil) {
@@ -61,7 +61,7 @@ package struct NodeSample: Sendable {
         return detail.contains(name) ? detail : "\(name): \(detail)"
     }
 
-    /// A node that was named by its address outside, or by its socket, goes by its own address, as the others call it.
+    /// Renames a node given by its external address or socket to the address that other nodes use.
     mutating func takeInsideName(_ routes: Routes) {
         if endpoint.port == 0 {
             let told = nodes?.myself?.endpoint
@@ -72,17 +72,17 @@ package struct NodeSample: Sendable {
         }
     }
 
-    /// Where its cluster bus should listen, by its own word.
+    /// The cluster bus address that it reports.
     package var busEndpoint: Endpoint? {
         guard let own = nodes?.myself else { return nil }
         let host = own.host.isEmpty ? endpoint.host : own.host
         return Endpoint(host: host, port: own.busPort ?? own.port + 10_000)
     }
 
-    /// What a user of the access control list may do here.
+    /// The permissions of an ACL user on this node.
     package func rules(of user: String) -> ACLRules? { extra?.users.first { $0.user == user } }
 
-    /// Whether a user of the access control list exists here; nil if that could not be asked.
+    /// Whether an ACL user exists here; nil if that could not be asked.
     package func hasUser(_ name: String) -> Bool? {
         guard let users = extra?.users, !users.isEmpty else { return nil }
         return users.contains { $0.user == name }
@@ -95,7 +95,7 @@ extension NodeSample {
     /// A server that runs without cluster mode, or a Sentinel, and answers as such.
     var isOutsideCluster: Bool {
         guard nodes == nil, let info, let refusal = refusals[.clusterNodes] else { return false }
-        // A server that loads its data or runs a long script tells nothing else about itself than that.
+        // A server that is loading data or running a long script reports nothing else.
         return info["cluster_enabled"] != "1" && CollectionStatus(refusal: refusal) != .denied
             && !["LOADING", "BUSY"].contains { refusal.hasPrefix($0) }
     }
@@ -109,7 +109,8 @@ extension NodeSample {
 
     package var isSentinel: Bool { (info?["server_mode"] ?? info?["redis_mode"]) == "sentinel" }
 
-    /// Whom it names: in a cluster the other members, else its master, its replicas, and whatever a Sentinel watches.
+    /// The servers that it lists: in a cluster the other members, else its master, its replicas, and whatever a
+    /// Sentinel watches.
     var neighbours: [Endpoint] {
         guard nodes == nil else { return [] }
         var told = sentinel?.endpoints ?? []
@@ -123,7 +124,7 @@ extension NodeSample {
         return told.filter { !$0.host.isEmpty && (1...65535).contains($0.port) }.map { $0.told(by: endpoint) }
     }
 
-    /// Where this replica looks for its master, if the cluster has lost that one's address.
+    /// Where this replica looks for its master, if the cluster has lost the master's address.
     var masterWithoutAddress: Endpoint? {
         guard let nodes, let master = nodes.myself?.masterID, nodes[master]?.endpoint == nil,
             let link = info.flatMap({ ReplicationInfo($0) }), let host = link.masterHost, let port = link.masterPort
@@ -131,8 +132,7 @@ extension NodeSample {
         return Endpoint(host: host, port: port)
     }
 
-    /// Where replicas are that are connected to this master: only if there are more of them than members that follow it and
-    /// were reached.
+    /// Addresses of this master's connected replicas, if they outnumber its replicas that were reached as members.
     func unlistedReplicas(_ reached: Set<NodeID>) -> [Endpoint] {
         guard nodes != nil, let id, let replicas = info.flatMap({ ReplicationInfo($0) })?.replicas,
             replicas.count > nodes?.nodes.count(where: { $0.masterID == id && reached.contains($0.id) }) ?? 0
@@ -150,7 +150,7 @@ extension NodeSample {
         return endpoint.isOnlyLocal && Endpoint(host: told, port: endpoint.port).isOnlyLocal
     }
 
-    /// The host that it announces: a node that was asked at another address lives on no other machine.
+    /// The host that it announces: reaching a node at another address doesn't put it on another machine.
     package var machine: String {
         guard let host = nodes?.myself?.host, !host.isEmpty else { return endpoint.host }
         return host
@@ -180,7 +180,7 @@ extension Endpoint {
 // MARK: - What it was
 
 extension NodeSample {
-    /// Whether one of the two replicated from the other before it became a master by itself: it keeps the id of that stream.
+    /// Whether one of the two replicated from the other before it became a master itself: it keeps that replication id.
     package func sharesHistory(with other: NodeSample) -> Bool {
         followed(other) || other.followed(self)
     }

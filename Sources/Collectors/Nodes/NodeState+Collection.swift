@@ -1,7 +1,7 @@
 import Facts
 
 extension NodeState {
-    /// How the questions to a node in this state fared.
+    /// The collection status of a node in this state.
     var collectionStatus: CollectionStatus {
         switch self {
         case .answered: .ok

@@ -1,7 +1,7 @@
 import RESP
 import ServerConnection
 
-/// Whether a node answered, and if not, in which of the many ways a node does not: each is a finding of its own.
+/// Whether a node answered, and if not, why: each reason is a separate finding.
 package enum NodeState: String, Sendable {
     case answered
     case refused

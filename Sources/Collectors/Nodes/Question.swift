@@ -2,7 +2,7 @@ import ClusterModel
 import Facts
 import RESP
 
-/// The questions of the batch that every node gets, in order.
+/// The queries of the batch that every node gets, in order.
 enum Question: CaseIterable {
     case clusterNodes, clusterInfo, info, config, time
 
@@ -16,7 +16,7 @@ enum Question: CaseIterable {
         }
     }
 
-    /// The collector under whose name the answer is booked.
+    /// The collector under whose name the answer is recorded.
     var collector: CollectorName? {
         switch self {
         case .clusterNodes: .clusterNodes
@@ -27,7 +27,7 @@ enum Question: CaseIterable {
         }
     }
 
-    /// Puts an answer into its place in the sample.
+    /// Stores a reply in the sample.
     func take(_ reply: RESPValue, _ sample: inout NodeSample, _ lines: SharedLines? = nil) {
         if let error = reply.error {
             if let collector { sample.refusals[collector] = error.description }

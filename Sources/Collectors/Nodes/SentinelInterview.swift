@@ -2,7 +2,7 @@ import ClusterModel
 import RESP
 import ServerConnection
 
-/// What a Sentinel is asked once it has let us in: whom it watches, and how it sees each of them.
+/// Queries a Sentinel after authentication: what it monitors, and how it sees each server.
 struct SentinelInterview {
     /// Some installations watch hundreds of masters with the same Sentinels.
     private static let mostMasters = 200
@@ -50,7 +50,7 @@ struct SentinelInterview {
     }
 }
 
-/// What a Sentinel says.
+/// What a Sentinel reports.
 struct SentinelView: Sendable {
     /// One of the masters that it watches.
     struct Master: Sendable {
@@ -70,7 +70,7 @@ struct SentinelView: Sendable {
     var refusal: String?
     var masters: [Master] = []
 
-    /// Where the other Sentinels are that it knows, by the first digits of their ids.
+    /// Addresses of the other Sentinels that it knows, by id prefix.
     var others: [(id: String, address: Endpoint)] {
         masters.flatMap(\.sentinels).compactMap { line in
             guard let id = line.text("runid"), let address = line.endpoint else { return nil }
@@ -78,7 +78,7 @@ struct SentinelView: Sendable {
         }
     }
 
-    /// Addresses of all whom it knows.
+    /// Addresses of all servers that it knows.
     var endpoints: [Endpoint] {
         masters.flatMap { [$0.line] + $0.replicas + $0.sentinels }.compactMap(\.endpoint)
     }

@@ -5,20 +5,20 @@ import ServerConnection
 
 /// Tries an address that is announced for a node but is not the one at which it was reached.
 ///
-/// Is anybody there, and is it who it should be?
+/// Checks that something answers there, and that it is the expected node.
 struct AddressProbe: Hashable {
     let id: NodeID
     /// The node's name in all tables.
     let node: String
     let target: Endpoint
-    /// Of its process: a clone has the same id and another one.
+    /// Its run id: a clone has the same node id but a different run id.
     let run: String?
 
-    /// Of one node: a few interfaces, and names for them.
+    /// Limit per node: enough for a few interfaces and their names.
     private static let mostOfOne = 8
     private static let most = 2_048
 
-    /// Addresses worth a trial: what members say about others, and where clients are sent.
+    /// Addresses worth probing: what members say about others, and where clients are sent.
     static func needed(in sample: LiveSample) -> [AddressProbe] {
         let known = sample.nodes.compactMap { node in
             node.id.map { ($0, (name: node.name, endpoint: node.endpoint, run: node.info?["run_id"])) }
@@ -36,7 +36,7 @@ struct AddressProbe: Hashable {
                 if let endpoint = line.endpoint { note(line.id, endpoint) }
             }
         }
-        // Nodes say the same of each other over and over.
+        // Many nodes report the same addresses.
         var told: Set<Told> = []
         for fact in sample.nodes.flatMap({ $0.extra?.toldEndpoints ?? [] }) {
             guard let id = fact.id, let host = fact.endpoint, !host.isEmpty, host != "?", let port = fact.port,

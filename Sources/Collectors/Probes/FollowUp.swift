@@ -3,8 +3,8 @@ import Facts
 import RESP
 import ServerConnection
 
-/// Questions that only some clusters give rise to: keys in slots that are open or nobody's, and whether the password
-/// that a replica holds really opens its master.
+/// Queries that only some clusters need: keys in open or unowned slots, and whether a master accepts its replica's
+/// password.
 struct FollowUp {
     let access: ClusterAccess
     let pool: ConnectionPool
@@ -33,7 +33,7 @@ struct FollowUp {
         sample.probes += await linkStates(sample) + silent + pauses + paths
     }
 
-    /// Waits for a place, and gives the time that is left then.
+    /// Waits for a pool permit, then runs the probe with the time left.
     private func inTurn(_ probe: (ContinuousClock.Instant) async -> ProbeFact) async -> ProbeFact {
         let hasWaited = await pool.enter()
         let fact = await probe(hasWaited ? max(deadline, .now + .seconds(1)) : deadline)
@@ -41,7 +41,7 @@ struct FollowUp {
         return fact
     }
 
-    /// Tries the bus ports of nodes whose client port does not let us in, which tells whether the machine answers at all.
+    /// Probes the bus ports of nodes whose client port is inaccessible, which tells whether the machine answers at all.
     private func busPorts(_ sample: LiveSample) async -> [ProbeFact] {
         let lost = sample.nodes.filter { [.refused, .timedOut, .unreachable].contains($0.state) }
         guard !lost.isEmpty, let view = sample.nodes.lazy.compactMap(\.nodes).first else { return [] }
@@ -85,7 +85,7 @@ struct FollowUp {
         }
     }
 
-    /// The counters of each node once more: what rises within milliseconds is what goes on now.
+    /// Rereads each node's counters: an increase within milliseconds shows current activity.
     private func rates(_ sample: LiveSample) async -> [RateFact] {
         await withTaskGroup(of: [RateFact].self) { group in
             for node in sample.nodes where node.state == .answered {

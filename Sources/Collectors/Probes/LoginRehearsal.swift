@@ -3,9 +3,9 @@ import Facts
 import RESP
 import ServerConnection
 
-/// Tries what a replica with a broken link tries: to log in to its master with the password that it holds.
+/// Reproduces the login of a replica with a broken link to its master, using the replica's password.
 ///
-/// The attempt runs over a connection of its own and sends AUTH and PING, nothing else.
+/// The attempt runs over a separate connection and sends AUTH and PING, nothing else.
 struct LoginRehearsal {
     let replica: String
     let master: NodeSample
@@ -19,7 +19,7 @@ struct LoginRehearsal {
                 let config = node.config, let masterID = node.nodes?.myself?.masterID,
                 let master = sample.nodes.first(where: { $0.id == masterID || $0.listens(at: link) })
                     ?? sample.node(seenAs: masterID, by: node),
-                // A master that is silent anyway would only cost its deadline again.
+                // An unresponsive master would only cost another timeout.
                 master.speaks
             else { return nil }
             let user = config["masteruser"]?.text.flatMap { $0.isEmpty ? nil : $0 }

@@ -2,13 +2,13 @@ import ClusterModel
 import Facts
 import ServerConnection
 
-/// Whether packets get lost on the way to a node that was slow to answer, or did not answer at all.
+/// Whether packets are lost on the path to a node that was slow to answer, or did not answer at all.
 ///
-/// The kernel of a machine takes a connection at once, whatever its server is doing. If some of several attempts get no answer
-/// and others do, it is the way there and not the server.
+/// The kernel accepts a connection at once, whatever its server is doing. If some of several attempts get no answer and
+/// others do, the network is at fault, not the server.
 struct PathProbe {
     private static let attempts = 12
-    /// A lost first packet is sent again after a second.
+    /// A lost first packet is retransmitted after a second.
     private static let patience: Duration = .milliseconds(700)
 
     let access: ClusterAccess
@@ -44,7 +44,7 @@ struct PathProbe {
 
     private static func isDoubtful(_ node: NodeSample, _ usual: Double) -> Bool {
         if [.unresponsive, .timedOut].contains(node.state) { return true }
-        // Packets that are sent again come 200 ms late, the first one a second.
+        // A retransmission adds 200 ms, or a second for the first packet.
         return node.state == .answered
             && ((node.connectMilliseconds ?? 0) > usual + 900 || (node.replyMilliseconds ?? 0) > usual * 2 + 600)
     }

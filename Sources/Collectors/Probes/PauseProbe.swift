@@ -3,9 +3,9 @@ import Facts
 import RESP
 import ServerConnection
 
-/// Whether the writes of a master are paused, where its version does not say so itself.
+/// Whether the writes of a master are paused, for versions that don't report it.
 ///
-/// PFCOUNT changes nothing where there is no such key, and waits for the end of a pause all the same.
+/// PFCOUNT on a missing key changes nothing, but still blocks during a pause.
 struct PauseProbe {
     private static let patience: Duration = .milliseconds(400)
 
@@ -13,7 +13,7 @@ struct PauseProbe {
     let pool: ConnectionPool
 
     func run(_ nodes: [NodeSample]) async -> [ProbeFact] {
-        // In a large cluster somebody waits already, which CLIENT LIST shows.
+        // In a large cluster some client is already blocked, which CLIENT LIST shows.
         guard nodes.count <= access.parallel else { return [] }
         return await withTaskGroup(of: ProbeFact?.self) { group in
             for node in nodes where Self.hidesPauses(node) {
@@ -28,7 +28,7 @@ struct PauseProbe {
         }
     }
 
-    /// Over a connection of its own, as it may get stuck.
+    /// Uses a separate connection, as it may block.
     private func ask(_ node: NodeSample) async -> ProbeFact? {
         let deadline = ContinuousClock.now + Self.patience
         guard let key = Self.freeKey(of: node),
@@ -50,9 +50,9 @@ struct PauseProbe {
         return ProbeFact(kind: "pause", node: node.name, target: node.name, ok: false, result: "write")
     }
 
-    /// Writes can be paused from 6.2 on; newer versions tell.
+    /// Writes can be paused from 6.2 on; newer versions report it.
     ///
-    /// A cluster that is down would refuse the question, and count it like a client's.
+    /// A cluster that is down would reject the probe and count it as a client error.
     private static func hidesPauses(_ node: NodeSample) -> Bool {
         guard node.state == .answered, let info = node.info, info["role"] == "master", info["paused_actions"] == nil,
             node.clusterInfo?.state != "fail",
@@ -61,7 +61,7 @@ struct PauseProbe {
         return info["client_recent_max_input_buffer"] != nil || info["tracking_clients"] != nil
     }
 
-    /// A key that nobody has, in a slot of this node.
+    /// An unused key in a slot of this node.
     private static func freeKey(of node: NodeSample) -> String? {
         guard let slots = node.nodes?.myself?.slots else { return "rcdoctor:pause" }
         return slots.isEmpty

@@ -3,7 +3,7 @@ import Facts
 import ServerConnection
 
 extension ProbeFact {
-    /// A trial of a cluster bus port from here.
+    /// A probe of a cluster bus port from here.
     init(bus probe: Sockets.Probe, node: String, target: Endpoint) {
         let result =
             switch probe.outcome {

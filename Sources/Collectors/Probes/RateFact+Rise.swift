@@ -2,7 +2,7 @@ import ClusterModel
 import Facts
 
 extension RateFact {
-    /// Counters whose present rate matters; those of errors are all taken.
+    /// Counters whose current rate matters; all error counters are included too.
     private static let counters: Set<String> = [
         "total_connections_received", "total_commands_processed", "rejected_connections", "evicted_keys",
         "evicted_clients", "expired_keys", "keyspace_hits", "keyspace_misses", "sync_full", "sync_partial_err",
@@ -10,12 +10,12 @@ extension RateFact {
         "used_cpu_user",
         "used_cpu_sys_main_thread", "used_cpu_user_main_thread",
     ]
-    /// Over less than this, one event more or less is all there is to see.
+    /// In a shorter window, a single event dominates the rate.
     private static let shortest: Duration = .milliseconds(5)
 
-    /// The rises from one INFO of a process to a later one; none if it was restarted in between.
+    /// Counter increases from one INFO of a process to a later one; none if it was restarted in between.
     static func between(_ earlier: InfoText, _ later: InfoText, node: String, window: Duration) -> [RateFact] {
-        // The later one may be an extract without section server.
+        // The later one may be partial, without the server section.
         if let run = later["run_id"], run != earlier["run_id"] { return [] }
         guard window >= shortest else { return [] }
         let milliseconds = window.milliseconds
@@ -23,7 +23,7 @@ extension RateFact {
             let isError = entry.field.hasPrefix("errorstat_")
             guard isError || counters.contains(entry.field), let now = number(entry.value) else { return nil }
             let old = earlier[entry.field].flatMap(number)
-            // A kind of error that was not there has just come up for the first time.
+            // An error type missing from the earlier sample has just occurred for the first time.
             guard let before = old ?? (isError ? 0 : nil), now >= before else { return nil }
             return RateFact(
                 node: node,

@@ -9,7 +9,7 @@ package struct FileRepair: Sendable {
         self.journal = journal
     }
 
-    /// Throws at the first file that can't be changed; files before it stay changed, and undo takes them back.
+    /// Throws at the first file that can't be changed; files before it stay changed, and undo restores them.
     package func run(_ plan: FilePlan, report: (Int, FileStep, _ backup: String) -> Void) throws {
         for (index, step) in plan.steps.enumerated() {
             let backup = try apply(step, number: index + 1)
@@ -57,7 +57,7 @@ package struct FileRepair: Sendable {
     }
 }
 
-/// How a changed file is brought back.
+/// How a changed file is restored.
 package struct FileRestore: Sendable, Hashable, Codable {
     package let file: String
     package let backup: String

@@ -1,15 +1,15 @@
 package import RuleFormat
 
-/// One change of one file, of a cluster that does not run.
+/// One change to one file of a stopped cluster.
 package struct FileStep: Sendable, Hashable, Codable {
     package enum Edit: Sendable, Hashable, Codable {
-        /// The directive in this line gets another name.
+        /// Renames the directive on this line.
         case rename(line: Int, from: String, to: String)
-        /// A setting gets a value.
+        /// Sets a value.
         case set(name: String, value: String)
         /// A password is copied from another setting, perhaps of another file: `masterauth` from `requirepass`.
         case copySecret(name: String, from: String, ofFile: String)
-        /// A node's memory is rewritten from a peer's.
+        /// Rebuilds a node's nodes.conf from a peer's.
         case rebuild(peer: String, port: Int)
     }
 
@@ -20,7 +20,7 @@ package struct FileStep: Sendable, Hashable, Codable {
     package let edit: Edit
     package let risk: Risk
 
-    /// What is changed, in words; a password is named only.
+    /// Describes the change; passwords appear by name only.
     package var words: String {
         switch edit {
         case .rename(let line, let from, let to): "line \(line): \(from) -> \(to)"

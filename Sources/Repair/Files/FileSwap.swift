@@ -1,9 +1,9 @@
 import ClusterModel
 import Foundation
 
-/// Writing files so that at every moment either the old or the new one is there, whole.
+/// Atomic file replacement.
 enum FileSwap {
-    /// Writes beside the file, with its mode and owner, waits for the disk, and takes its place.
+    /// Writes a temp file with the same mode and owner, syncs it, and renames it over the original.
     static func replace(_ path: String, with data: Data) throws {
         // A link stays a link: what it points to is replaced.
         let real = URL(fileURLWithPath: path).resolvingSymlinksInPath().path
@@ -25,7 +25,7 @@ enum FileSwap {
         }
         let handle = FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
         fchmod(descriptor, mode)
-        // Only root can give it to the server's user; otherwise it is that user who runs this.
+        // Only root can chown to the server's user; otherwise we are running as that user.
         if fchown(descriptor, info.st_uid, info.st_gid) != 0, getuid() == 0 {
             throw JournalError("cannot give \(path) the owner of \(other). Nothing was changed.")
         }
@@ -38,7 +38,7 @@ enum FileSwap {
         }
     }
 
-    /// What tells a file from any later version of it.
+    /// Distinguishes a file from any later version of it.
     static func stamp(of path: String) -> String? {
         var info = stat()
         guard stat(path, &info) == 0 else { return nil }

@@ -1,6 +1,6 @@
 import Foundation
 
-/// Brings files back from the backups of a repair, the last one first.
+/// Restores files from a repair's backups, in reverse order.
 package struct FileUndo: Sendable {
     package let restores: [(number: Int, restore: FileRestore)]
     private let journal: Journal
@@ -17,7 +17,7 @@ package struct FileUndo: Sendable {
         restores = latest.sorted { $0.key > $1.key }.map { ($0.key, $0.value) }
     }
 
-    /// - Returns: whether everything was brought back.
+    /// - Returns: whether everything was restored.
     package func run(report: (FileRestore, String?) -> Void) throws -> Bool {
         for (number, restore) in restores {
             let problem = bringBack(restore)
@@ -32,7 +32,7 @@ package struct FileUndo: Sendable {
 
     private func bringBack(_ restore: FileRestore) -> String? {
         guard let old = FileManager.default.contents(atPath: restore.backup) else {
-            // Cut off before the backup was written: then the file was not touched either.
+            // Interrupted before the backup was written: then the file was not touched either.
             return restore.stamp == nil ? nil : "\(restore.backup) is gone"
         }
         if let stamp = restore.stamp, FileSwap.stamp(of: restore.file) != stamp {

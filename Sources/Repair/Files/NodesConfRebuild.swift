@@ -1,6 +1,6 @@
 import ClusterModel
 
-/// A node's `nodes.conf`, written from a peer's: the same lines, with the mark `myself` at the other node.
+/// A node's `nodes.conf`, written from a peer's: the same lines, with the `myself` flag moved to this node.
 struct NodesConfRebuild {
     private let lines: [String]
     private let peer: NodesConf
@@ -15,7 +15,7 @@ struct NodesConfRebuild {
         }
     }
 
-    /// - Parameter port: client port of the node whose file it shall be.
+    /// - Parameter port: client port of the node whose file is rebuilt.
     func text(forPort port: Int) throws -> String {
         let candidates = peer.nodes.filter { $0.port == port && !$0.isMyself }
         guard candidates.count == 1, let own = candidates.first else {
@@ -29,16 +29,16 @@ struct NodesConfRebuild {
             var words = line.split(separator: " ").map(String.init)
             guard words.count >= 8, let id = NodeID(words[0]) else { return line }
             var flags = words[2].split(separator: ",").map(String.init).filter { $0 != "myself" }
-            // What the peer thought of this node's health is not business of the node itself.
+            // The peer's failure flags for this node don't belong in the node's own file.
             if id == own.id { flags = ["myself"] + flags.filter { !["fail", "fail?", "handshake"].contains($0) } }
             words[2] = flags.joined(separator: ",")
-            // Slots that stood open stood open at the peer.
+            // Open slot markers belong to the peer.
             return words.filter {
                 !$0.hasPrefix("[") || $0.hasPrefix("[") && !$0.contains("->-") && !$0.contains("-<-")
             }
             .joined(separator: " ")
         }
-        // As if it had voted in the last epoch, so that it votes in none twice.
+        // As if it had voted in the last epoch, so that it never votes twice.
         return (nodes + ["vars currentEpoch \(epoch) lastVoteEpoch \(epoch)"]).joined(separator: "\n") + "\n"
     }
 }

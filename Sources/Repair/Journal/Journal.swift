@@ -3,7 +3,7 @@ package import Foundation
 
 /// The record of a repair: one JSON line for each event, on disk before the command goes out.
 ///
-/// Whatever kills the process, the file tells what was done and how to take it back.
+/// Whatever kills the process, the file tells what was done and how to undo it.
 package struct Journal: Sendable {
     package let path: String
 
@@ -25,14 +25,14 @@ package struct Journal: Sendable {
         try append(entry)
     }
 
-    /// Writes down what is about to be done, so that it can be gone on with.
+    /// Records the plan, so that it can be resumed.
     package func write(_ plan: RepairPlan) throws {
         var entry = entry(.planned)
         entry.plan = plan
         try append(entry)
     }
 
-    /// A journal that is there already.
+    /// Opens an existing journal.
     package init(path: String) {
         self.path = path
     }
@@ -45,16 +45,16 @@ package struct Journal: Sendable {
         return entries.contains { $0.event == .begin }
     }
 
-    /// Tells this repair from all others.
+    /// Uniquely identifies this repair.
     var name: String { URL(fileURLWithPath: path).deletingPathExtension().lastPathComponent }
 
     func entry(_ event: JournalEntry.Event) -> JournalEntry {
         JournalEntry(event, at: Date.now.formatted(.iso8601))
     }
 
-    /// Appends and waits until the disk has it.
+    /// Appends and syncs to disk.
     ///
-    /// What can't be written down is not done, so its failure ends a repair.
+    /// Nothing runs unless it is journaled, so a failure here ends the repair.
     func append(_ entry: JournalEntry) throws {
         do {
             try appendLine(entry)
@@ -77,7 +77,7 @@ package struct Journal: Sendable {
         TestKill.journalWritten()
     }
 
-    /// Goes to the end, and drops what a crash left of a last line, so that the next entry does not run into it.
+    /// Seeks to the end and drops any partial line left by a crash, so that the next entry starts cleanly.
     private static func seekBehindLastLine(_ handle: FileHandle) throws {
         let end = try handle.seekToEnd()
         if end == 0 { return }

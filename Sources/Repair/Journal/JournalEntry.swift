@@ -2,7 +2,7 @@ import RuleFormat
 
 /// One line of a journal.
 ///
-/// It holds no password: commands stand with `<masterauth>` in their place.
+/// It holds no password: commands contain `<masterauth>` instead.
 package struct JournalEntry: Codable, Sendable {
     package enum Event: String, Codable, Sendable {
         /// The plan as it was confirmed; one for each round of the repair.
@@ -27,16 +27,16 @@ package struct JournalEntry: Codable, Sendable {
     package var rule: String?
     package var node: String?
     package var run: String?
-    /// The way back, as words; a password is named, never written.
+    /// The undo command; a password is named, never written.
     package var undo: [CommandWord]?
     package var undoMove: SlotMove?
-    /// The way back on the machine of `node`.
+    /// The undo action on the machine of `node`.
     package var undoMachine: MachineWork?
     /// Where it is sent, if not to `node`.
     package var undoNodes: [String]?
     /// The same in journals up to version 0.1.
     package var undoNode: String?
-    /// How a changed file is brought back.
+    /// How a changed file is restored.
     package var restore: FileRestore?
     package var undoLast: Bool?
     /// Nodes that must hold no keys before this step is undone.
@@ -46,7 +46,7 @@ package struct JournalEntry: Codable, Sendable {
     package var plan: RepairPlan?
     /// Only in the first line: targets of the repair, and the tool's version.
     package var targets: [String]?
-    /// Ids of the nodes then: another cluster may have the same addresses later.
+    /// Node ids at the time: another cluster may have the same addresses later.
     package var members: [String]?
     package var tool: String?
 

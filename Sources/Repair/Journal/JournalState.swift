@@ -1,7 +1,7 @@
 /// How far a repair got, read from its journal.
 package struct JournalState: Sendable {
     package enum Step: Sendable, Hashable {
-        /// Begun, and the end is not known: it may have happened.
+        /// Started, outcome unknown: it may have happened.
         case begun
         case done
         case failed
@@ -15,7 +15,7 @@ package struct JournalState: Sendable {
     package let isFinished: Bool
     package let isTakenBack: Bool
 
-    /// Whether something is left to be gone on with.
+    /// Whether anything is left to resume.
     package var isOpen: Bool { !isFinished && !isTakenBack && !steps.isEmpty }
 
     /// Whether it was about the cluster with these node ids.
@@ -26,7 +26,7 @@ package struct JournalState: Sendable {
         guard let first = entries.first, first.event == .started, let targets = first.targets else {
             throw JournalError("\(journal.path) is not an rcdoctor journal. Give the path that rcdoctor fix printed.")
         }
-        // Steps of later rounds continue the numbers.
+        // Steps of later rounds continue the numbering.
         guard let last = entries.lastIndex(where: { $0.event == .planned }), var plan = entries[last].plan else {
             throw JournalError(
                 "\(journal.path) has no plan, so there is nothing to resume. Run rcdoctor fix for a new one."

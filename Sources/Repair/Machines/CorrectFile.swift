@@ -5,7 +5,7 @@ import Facts
 import RuleFormat
 import Rules
 
-/// Corrects a line of a config file on the node's machine, and starts the server that did not start with it.
+/// Corrects a line of a config file on the node's machine, and starts the server that failed to start with it.
 struct CorrectFile: Procedure {
     static let name = "correct-file"
     static let stage = RepairStage.answers

@@ -1,19 +1,19 @@
 /// What a repair does on the machine of a node.
 package enum MachineWork: Sendable, Hashable, Codable {
-    /// Edits a config file; what it was stays beside it, once the repair has given that a name.
+    /// Edits a config file, keeping a backup next to it once the repair has assigned a backup name.
     case edit(FileStep, backup: String?)
-    /// Puts back what an edit has replaced, unless somebody has changed the file since.
+    /// Reverts an edit, unless somebody has changed the file since.
     case restore(FileStep, backup: String)
     case start(ServerStart)
     case stop(ServerStart)
 
-    /// With a name for what is kept of a file.
+    /// The same work with a backup name.
     func keeping(_ name: String) -> MachineWork {
         guard case .edit(let step, _) = self else { return self }
         return .edit(step, backup: "\(step.file).before-\(name)")
     }
 
-    /// The way back.
+    /// The undo action.
     var reversed: MachineWork? {
         switch self {
         case .edit(let step, let backup?): .restore(step, backup: backup)
@@ -35,16 +35,16 @@ package enum MachineWork: Sendable, Hashable, Codable {
     private static func words(_ text: String) -> [CommandWord] { text.split(separator: " ").map { .text(String($0)) } }
 }
 
-/// How a server is started: by its unit of systemd, or as a program with its config file.
+/// How a server is started: by its systemd unit, or as a program with its config file.
 package struct ServerStart: Sendable, Hashable, Codable {
     var unit: String?
     var program: String
     var config: String
-    /// Where it is started.
+    /// The working directory.
     var folder: String
-    /// Nil: as the user who repairs.
+    /// Nil: the user running the repair.
     var user: String?
-    /// Where it says why it ends.
+    /// Where it logs why it exits.
     var log: String?
 
     fileprivate var command: String { "\(program) \(config)" }

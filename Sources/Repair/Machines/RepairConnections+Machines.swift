@@ -5,9 +5,9 @@ import RESP
 
 /// Work on the machines of nodes.
 extension RepairConnections {
-    /// A server that loads much data may take longer; it is on its way then.
+    /// A server loading a lot of data may take longer, but is starting up by then.
     private static let startsWithin: Duration = .seconds(60)
-    /// Whoever refuses connections for so long after its start has ended.
+    /// A server that still refuses connections this long after starting has exited.
     private static let silence: Duration = .seconds(3)
 
     func carryOut(_ work: MachineWork, at node: String) async throws(RepairFailure) {
@@ -18,7 +18,7 @@ extension RepairConnections {
             guard new != old, let backup else { return }
             try await order(.replace(step.file, keeping: backup, with: new), at: node)
         case .restore(let step, let backup):
-            // Without one the file was not touched either.
+            // Without a backup the file was not touched either.
             guard let old = try? await file(backup, at: node) else { return }
             guard try await file(step.file, at: node) == edited(old, step) else {
                 throw RepairFailure("\(step.file) has since changed; compare it with \(backup) and decide")
@@ -100,7 +100,7 @@ extension RepairConnections {
         return true
     }
 
-    /// Why a server ends, by its own last words: on the way to its log, in the log, or in the journal of its unit.
+    /// Why a server exited: from its startup output, its log, or its unit's journal.
     private func reason(_ server: ServerStart, _ said: String, at node: String) async -> String {
         var questions: [ShellQuestion] = []
         if let log = server.log { questions.append(.end(of: log, 64 << 10)) }

@@ -1,8 +1,8 @@
 import Collectors
 
-/// What a repair has the shell of a machine do.
+/// A shell operation that a repair runs on a machine.
 ///
-/// These few forms are all that is ever changed there; each word is quoted on its way.
+/// These few operations are the only changes ever made there; every argument is quoted.
 struct ShellOrder: ShellCall {
     let words: [String]
 
@@ -23,7 +23,7 @@ struct ShellOrder: ShellCall {
     static func stop(unit: String) -> ShellOrder { ShellOrder("r_unit", "stop", unit) }
     static func stop(process: Int) -> ShellOrder { ShellOrder("r_stop", "\(process)") }
 
-    /// In POSIX sh; at every moment the old or the new file is there, whole.
+    /// In POSIX sh; files are replaced atomically.
     static let functions = """
         r_replace() {
           file=$(readlink -f "$1") && new=$file.rcdoctor-new && cp -p "$file" "$2" && cp -p "$file" "$new" &&

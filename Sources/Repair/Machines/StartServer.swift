@@ -6,16 +6,15 @@ import Facts
 import RuleFormat
 import Rules
 
-/// Starts a server that does not run, on its machine, as it was started before.
+/// Starts a stopped server on its machine, as it was started before.
 ///
-/// Not a master whose replicas wait for it and that has no log of its writes: they would copy the older data, or none, with
-/// which it comes back.
+/// Never starts a master without an AOF whose replicas are waiting for it: they would sync its stale or empty dataset.
 struct StartServer: Procedure {
     static let name = "start-server"
     static let stage = RepairStage.answers
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
-        // What has another cause would end again.
+        // If another finding caused the exit, the server would just exit again.
         guard finding.causedBy == nil else { return ProcedureResult() }
         if let node = finding.row["node"]?.text, let replica = Self.endangered(by: node, examination) {
             return ProcedureResult(advice: [
@@ -39,7 +38,7 @@ struct StartServer: Procedure {
         }?.name
     }
 
-    /// Nil where there is no way to the machine, or nobody knows how the server was started.
+    /// Nil if the machine is inaccessible, or it is unknown how the server was started.
     static func step(_ finding: Finding, _ examination: Examination) -> RepairStep? {
         guard let node = finding.row["node"]?.text, endangered(by: node, examination) == nil,
             let server = examination.sample.machines.stopped(node),
@@ -62,9 +61,9 @@ struct StartServer: Procedure {
 
     private static func start(_ server: StoppedServerFact) -> ServerStart? {
         guard let config = server.configFile else { return nil }
-        // Without a state there is a unit, and no systemd.
+        // No state means a unit file without systemd.
         let unit = server.unitState == nil ? nil : server.unit
-        // One that stays in the foreground was started by something that we don't know.
+        // A foreground server was started by something that we don't know.
         guard unit != nil || server.daemonize == true, let folder = server.startFolder else { return nil }
         let program = server.program ?? (config.contains("valkey") ? "valkey-server" : "redis-server")
         return ServerStart(

@@ -7,7 +7,7 @@ package enum CommandWord: Sendable, Hashable, Codable {
     case text(String)
     /// The password called `name` of a node, shown as `<shown>`.
     case secret(node: String, name: String, shown: String)
-    /// The same behind a sign, as ACL SETUSER takes it: `>password` adds it, `<password` takes it away.
+    /// The same with a prefix, as ACL SETUSER takes it: `>password` adds it, `<password` removes it.
     case marked(String, node: String, name: String, shown: String)
     /// All rules of an ACL user as a node lists them, hashes of passwords included: read when the step runs.
     case aclRules(node: String, user: String)

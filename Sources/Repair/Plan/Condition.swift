@@ -15,7 +15,7 @@ package struct Condition: Sendable, Hashable, Codable {
         case keysInSlot(Int, Int)
         /// The node holds no key in any database.
         case noKeys
-        /// The node's own line has this slot open no more.
+        /// The node's own line no longer shows this slot as open.
         case slotClosed(Int)
         /// The node's own line has this slot open in this direction.
         case slotOpen(Int)
@@ -33,7 +33,7 @@ package struct Condition: Sendable, Hashable, Codable {
         case isMaster(NodeID)
         /// The node answers PING.
         case answers
-        /// The node lets this user in with this password.
+        /// The node accepts this user with this password.
         case admits(user: String, password: CommandWord)
         /// The node says cluster_state:ok and has all slots assigned.
         case stateOK
@@ -74,7 +74,7 @@ extension Condition: CustomStringConvertible {
 }
 
 extension Condition {
-    /// The question to put to the node.
+    /// The query to send to the node.
     var question: RESPCommand {
         switch kind {
         case .config(let name, _): RESPCommand("CONFIG", "GET", .text(name))

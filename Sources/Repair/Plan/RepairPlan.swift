@@ -39,7 +39,7 @@ package struct RepairPlan: Sendable, Hashable, Codable {
 }
 
 extension RepairPlan {
-    /// Steps in a row that repair the same finding, or findings of one rule by safe steps, with their numbers.
+    /// Consecutive steps that repair the same finding, or findings of one rule by safe steps, with their numbers.
     ///
     /// - Parameter count: how many steps earlier rounds of the same repair had.
     func groups(after count: Int = 0) -> [[(number: Int, step: RepairStep)]] {
@@ -55,7 +55,7 @@ extension RepairPlan {
         return groups
     }
 
-    /// What is carried out: all that is broken, or, where somebody chose a rule, all that this one found.
+    /// The steps to run: those for everything broken or, if a rule was selected, for all its findings.
     package func chosen(_ rule: String?) -> RepairPlan {
         var plan = self
         guard let rule else {
@@ -63,7 +63,7 @@ extension RepairPlan {
             return plan
         }
         plan.steps.removeAll { $0.rule != rule }
-        // The advice is to choose them.
+        // Their advice only says to select them.
         let chosen = Set(plan.steps.filter { $0.isOptional == true }.flatMap(\.findings))
         plan.advice.removeAll { $0.rule != rule || chosen.contains($0.finding) }
         return plan
@@ -72,9 +72,9 @@ extension RepairPlan {
     /// The step that does the same work.
     func step(like other: RepairStep) -> RepairStep? { steps.first { $0.isSameWork(as: other) } }
 
-    /// Numbers of the steps of an earlier plan's group that this plan has no more.
+    /// Numbers of the steps of an earlier plan's group that this plan no longer has.
     ///
-    /// Replicas are exchanged between shards, or none is: the one without the other would leave a master alone.
+    /// A replica swap is all or nothing: half of it would leave a master without a replica.
     func lacks(of group: [(number: Int, step: RepairStep)]) -> Set<Int> {
         let gone = group.filter { step(like: $0.step) == nil }
         let replicate = [CommandWord].plain("CLUSTER", "REPLICATE")

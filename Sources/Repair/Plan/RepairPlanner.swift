@@ -8,7 +8,7 @@ import Rules
 
 /// Turns the findings of an examination into a plan.
 ///
-/// Causes come first; a step that two findings ask for stands once. `RepairPlan.chosen` tells what of it is carried out.
+/// Causes come first; a step that two findings ask for appears once. `RepairPlan.chosen` selects the steps to run.
 package struct RepairPlanner: Sendable {
     private static let mergedClusters = "topology/clusters-merged"
 
@@ -28,7 +28,7 @@ package struct RepairPlanner: Sendable {
                     for text in finding.advice(in: topology) { plan.advise(finding, text) }
                 }
             }
-            // Consequences go with their cause; only steps of their own are of use, no advice.
+            // Consequences disappear with their cause; use only their steps, not their advice.
             for finding in problem.consequences where handled.insert(finding.id).inserted { _ = take(finding) }
         }
         plan.steps = RepairStage.allCases.flatMap { stage in
@@ -79,7 +79,7 @@ package struct RepairPlanner: Sendable {
         return .settings
     }
 
-    /// Whoever may be on the smaller side of a split network decides nothing about owners, roles and members.
+    /// Don't change slot owners, roles or members from what may be the minority side of a partition.
     private static func leaveTopology(_ plan: inout RepairPlan, _ examination: Examination) {
         guard let doubt = examination.minorityDoubt, let step = plan.steps.first(where: \.decidesTopology) else {
             return
@@ -89,7 +89,8 @@ package struct RepairPlanner: Sendable {
         plan.advice.insert(advice, at: 0)
     }
 
-    /// What a cloud service runs is set and restarted there, so no command for it is offered, but what it would do is said.
+    /// Managed servers are configured and restarted through their service, so describe the change instead of offering a
+    /// command.
     private static func leaveServices(_ plan: inout RepairPlan, _ examination: Examination) {
         let nodes = examination.sample.nodes.compactMap { node in node.service.map { (node.name, $0) } }
         let services = Dictionary(nodes) { first, _ in first }
@@ -109,7 +110,7 @@ package struct RepairPlanner: Sendable {
         }
     }
 
-    /// A node follows one master: of several findings that want it the first one gets it, and the others are looked at again
+    /// A node follows only one master: the first finding that needs it gets it, and the others are re-examined
     /// afterwards.
     private static func shareReplicas(_ plan: inout RepairPlan, _ examination: Examination) {
         let replicate = [CommandWord].plain("CLUSTER", "REPLICATE")
@@ -133,7 +134,7 @@ package struct RepairPlanner: Sendable {
         }
     }
 
-    /// The steps for a finding; nil if there is neither a step nor a word, and then the rule's own advice is called for.
+    /// The steps for a finding; nil if there are no steps and no advice, in which case the rule's advice applies.
     private static func automatic(
         _ finding: Finding,
         _ examination: Examination,
@@ -148,7 +149,7 @@ package struct RepairPlanner: Sendable {
                 var step = step(command, finding)
                 // Whoever set a limit had a reason, even if others have none.
                 if step.liftsLimit { return nil }
-                // Running it once more brings back what was set before it; alone it has no way back.
+                // Rerunning it persists the restored settings; on its own it has no undo.
                 if step.undoLast, !steps.contains(where: { $0.node == step.node }) {
                     step.undo = []
                     step.undoLast = false
@@ -161,20 +162,20 @@ package struct RepairPlanner: Sendable {
                 }
                 let result = procedure.plan(finding, examination)
                 steps += result.steps
-                // A procedure's words are about this cluster, so they are always meant.
+                // A procedure's advice is specific to this cluster, so it always applies.
                 for text in result.advice { plan.advise(finding, text) }
             }
         }
         return steps.isEmpty && plan.advice.count == words ? nil : steps
     }
 
-    /// The same command on the same node, asked for by several findings, is one step, where it stands first.
+    /// Merges the same command on the same node from several findings into its first occurrence.
     ///
-    /// CONFIG REWRITE keeps what was set before it: of several for one finding the last one stays, and each finding keeps
-    /// its own, since the other may be gone by then.
+    /// CONFIG REWRITE persists what was set before it: of several for one finding the last one stays, and each finding
+    /// keeps its own, since the other may be gone by then.
     private static func merged(_ steps: [RepairStep]) -> [RepairStep] {
         var result: [RepairStep?] = []
-        // Where the steps of each node stand, in order: a fault of the whole cluster has one for each of a thousand.
+        // Step indexes per node, in order: a cluster-wide fault can have a step for each of a thousand nodes.
         var places: [String: [Int]] = [:]
         func append(_ step: RepairStep) {
             places[step.node, default: []].append(result.count)
@@ -205,7 +206,7 @@ package struct RepairPlanner: Sendable {
         return result.compactMap { $0 }
     }
 
-    /// A node without a config file refuses CONFIG REWRITE, and what it was told is gone after its next start.
+    /// A node without a config file refuses CONFIG REWRITE, and loses runtime changes on restart.
     private static func dropRewrites(_ plan: inout RepairPlan, _ examination: Examination) {
         let rewrite = [CommandWord].plain("CONFIG", "REWRITE")
         let steps = plan.steps.filter { step in

@@ -3,14 +3,14 @@ import Collectors
 import Diagnosis
 package import RuleFormat
 
-/// One command on one node, or one move of slots, with what must hold before and after it and the way back.
+/// One command on one node, or one slot migration, with its guards, checks and undo.
 package struct RepairStep: Sendable, Hashable, Codable {
     package var rule: String
     /// Ids of the findings that it repairs.
     package var findings: [String]
     package var title: String
     package var node: String
-    /// The command; for a move, the words that stand for it.
+    /// The command; for a move, its description.
     package var run: [CommandWord]
     package var risk: Risk
     /// Commands that run right before it, in one transaction with it.
@@ -21,25 +21,25 @@ package struct RepairStep: Sendable, Hashable, Codable {
     package var machine: MachineWork?
     package var guards: [Condition] = []
     package var checks: [Condition] = []
-    /// Bound for the checks, milliseconds.
+    /// Timeout for the checks, milliseconds.
     package var checkWithin = 10_000
-    /// How long to wait before the checks, milliseconds: for what comes back only after a while.
+    /// How long to wait before the checks, milliseconds: for faults that return only after a while.
     package var settle: Int?
-    /// How long the checks must go on to hold, milliseconds: for what others may revoke.
+    /// How long the checks must keep passing, milliseconds: for changes that others may revert.
     package var lastsFor: Int?
-    /// The finding must be gone after so many milliseconds.
+    /// The finding must be gone within this many milliseconds.
     package var goneWithin: Int?
-    /// Empty: there is no way back, or none is needed.
+    /// Empty if undo is impossible or unnecessary.
     package var undo: [CommandWord] = []
     package var undoMove: SlotMove?
-    /// Where the way back is gone, if not at the node itself.
+    /// The nodes to run the undo on, if not the node itself.
     package var undoNodes: [String]?
     /// CONFIG REWRITE is undone by running it once more, after all other steps were undone.
     package var undoLast = false
     package var undoGuards: [Condition] = []
     /// Done only if the step before it was refused.
     package var isAlternative: Bool?
-    /// Nothing is broken without it, so it is done only where its finding was chosen.
+    /// Nothing is broken without it, so it is run only if its finding was selected.
     package var isOptional: Bool?
     /// What is lost, if anything is.
     package var loses: String?
@@ -62,7 +62,7 @@ package struct RepairStep: Sendable, Hashable, Codable {
 
     /// A move of slots or keys.
     ///
-    /// Slots can be moved back; keys that went home stay there.
+    /// Slots can be moved back; keys moved to their slot's owner stay there.
     package init(rule: String, findings: [String], title: String, move: SlotMove) {
         self.init(
             rule: rule,
@@ -78,26 +78,26 @@ package struct RepairStep: Sendable, Hashable, Codable {
         undo = move.reversed.words
     }
 
-    /// Whether the cluster need not be looked at again between the two.
+    /// Whether no rescan is needed between the two steps.
     func belongsTogether(with next: RepairStep) -> Bool {
         findings.first == next.findings.first || (rule == next.rule && risk == .safe && next.risk == .safe)
     }
 
     private func runs(_ words: String...) -> Bool { run.starts(with: words.map { .text($0) }) }
 
-    /// An introduction that leads to no link is undone: the address would go on spreading.
+    /// A MEET that produces no link is undone: the address would keep spreading.
     var introduces: Bool { runs("CLUSTER", "MEET") }
 
-    /// A password that opens nothing is undone, too.
+    /// A password change that doesn't work is also undone.
     var isUndoneUnlessProved: Bool { introduces || runs("CONFIG", "SET", "masterauth") }
 
-    /// What of the cluster's vital signs it has to worsen: who is to be forgotten, or met again, is unknown meanwhile.
+    /// Vital signs that it necessarily worsens: a node being forgotten or met again is temporarily unknown.
     var unsettles: Set<VitalSigns.Sign> { runs("CLUSTER", "FORGET") ? [.members] : [] }
 
     /// Whether it decides who owns slots, who is master, or who belongs to the cluster.
     var decidesTopology: Bool { move != nil || [.text("CLUSTER"), .text("FLUSHALL")].contains(run.first) }
 
-    /// Whether it takes a limit of memory or of buffers away altogether.
+    /// Whether it removes a memory or buffer limit entirely.
     var liftsLimit: Bool {
         guard run.count == 4, runs("CONFIG", "SET"), case .text(let name) = run[2],
             case .text(let value) = run[3]
@@ -147,7 +147,7 @@ extension RepairStep {
         self.init(rule: finding.rule.id, findings: [finding.id], title: title, node: node.name, run: run, risk: risk)
     }
 
-    /// Writes the settings of a node down, after steps that changed them; undone last, when they are what they were.
+    /// Persists a node's changed settings; undone last, once they are restored.
     static func keep(_ finding: Finding, on node: NodeSample) -> RepairStep {
         var step = RepairStep(finding, on: node, "persist the change", .plain("CONFIG", "REWRITE"))
         step.undo = step.run
@@ -157,11 +157,9 @@ extension RepairStep {
 }
 
 extension [RepairStep] {
-    /// Moves between the same two nodes are one step, though each is for a finding of its own and others stand between
-    /// them.
+    /// Merges moves between the same two nodes into one step, even if they are for different findings and not adjacent.
     ///
-    /// A reshard that was interrupted leaves slots here and there, each of them a finding, and after every finding the whole
-    /// cluster is looked at again.
+    /// An interrupted reshard leaves scattered slots, each a finding, and the cluster is rescanned after every finding.
     func joiningMoves() -> [RepairStep] {
         var result: [RepairStep] = []
         for step in self {
@@ -180,8 +178,8 @@ extension [RepairStep] {
 }
 
 extension [RepairStep] {
-    /// Slots that one node is to claim are claimed by one command, though each range is a finding of its own: the cluster
-    /// serves nobody until the last of them has an owner.
+    /// Merges a node's slot claims into one command, though each range is a separate finding: the cluster serves nobody
+    /// until the last of them has an owner.
     func joiningClaims() -> [RepairStep] {
         var result: [RepairStep] = []
         for step in self {
@@ -211,7 +209,7 @@ extension RepairStep {
 }
 
 extension RepairStep {
-    /// nil if the two are not one move.
+    /// nil if the two can't be merged.
     fileprivate func joined(with other: RepairStep) -> RepairStep? {
         guard var move, let more = other.move, rule == other.rule, title == other.title, risk == other.risk,
             findings.first != other.findings.first, guards.isEmpty, other.guards.isEmpty,
@@ -227,7 +225,7 @@ extension RepairStep {
         return step
     }
 
-    /// Adds a condition; slots that a view must give to the same owner are asked for at once.
+    /// Adds a condition; slots that a view must assign to the same owner are checked together.
     private static func add(_ condition: Condition, to list: inout [Condition]) {
         if case .slotsBelong(let more, let owner) = condition.kind {
             for (index, own) in list.enumerated() where own.node == condition.node {

@@ -1,7 +1,7 @@
 import ClusterModel
 import Foundation
 
-/// A plan in a file, to be looked at, approved, and carried out later if nothing has changed.
+/// A plan in a file, to be reviewed, approved, and carried out later if nothing has changed.
 ///
 /// JSON; passwords are named, never written.
 package struct SavedPlan: Codable, Sendable {
@@ -46,11 +46,11 @@ package struct SavedPlan: Codable, Sendable {
         }
     }
 
-    /// What makes the plan unfit, given the plan that today's facts come to; nil if they are the same.
+    /// Why the saved plan no longer matches the plan for the current facts; nil if it does.
     ///
     /// A plan follows from the facts that it depends on: commands, guards and checks hold nodes, ids, slots and values,
-    /// so equal steps mean that none of these has changed. Whether one more finding would be healed by the same step does
-    /// not matter.
+    /// so equal steps mean that none of these has changed. Whether one more finding would be repaired by the same step
+    /// does not matter.
     package func objection(_ today: RepairPlan) -> String? {
         let (before, after) = (plan.steps.map(Self.deed), today.steps.map(Self.deed))
         if before == after { return nil }

@@ -5,7 +5,7 @@ import Examination
 import Facts
 import RuleFormat
 
-/// What procedures ask about the members.
+/// Membership queries for procedures.
 extension Examination {
     func member(_ name: String?) -> NodeSample? {
         name.flatMap { places[$0] }.map { sample.nodes[$0] }
@@ -19,14 +19,14 @@ extension Examination {
         sample.nodes.filter { $0.state == .answered && ($0.nodes?.nodes.count ?? 0) > 1 }
     }
 
-    /// Servers of which any may become the master of another: the nodes of the cluster, or all outside of one.
+    /// Servers that may become each other's master: the nodes of the cluster, or all outside of one.
     var servers: [NodeSample] {
         formed.isEmpty ? sample.nodes.filter { $0.state == .answered && !$0.isSentinel } : formed
     }
 
     var masters: [NodeSample] { formed.filter { $0.nodes?.myself?.isMaster == true } }
 
-    /// Masters that the others know and that gave no view of their own: a partial view decides no ownership.
+    /// Masters that the others know and that gave no view of their own: ownership is never decided from a partial view.
     ///
     /// One that failed and was replaced owns nothing, and follows its successor when it comes back.
     var unseenMasters: [String] {
@@ -52,10 +52,10 @@ extension Examination {
             + "remove it from the cluster, then run rcdoctor fix again."
     }
 
-    /// Why this may be the smaller side of a split network; nil if most masters with slots were reached, or those that
-    /// were not are dead for sure.
+    /// Why this may be the minority side of a partition; nil if most masters with slots were reached, or those that
+    /// were not are definitely down.
     ///
-    /// A machine that refuses connections is there, and its server is not. Silence proves nothing.
+    /// A refused connection shows that the machine is up and the server is down. A timeout proves nothing.
     var minorityDoubt: String? {
         guard let view = masters.first?.nodes ?? formed.first?.nodes else { return nil }
         let owners = view.nodes.filter { $0.isMaster && !$0.slots.isEmpty }
@@ -78,7 +78,7 @@ extension Examination {
     /// The address under which `other` can reach this node: the one over which members talk to it, else the one at which
     /// it was reached, else the one that it announces.
     ///
-    /// Nil if all that is known leads another machine to itself.
+    /// Nil if every known address would point another machine to itself.
     func address(of node: NodeSample, for other: NodeSample) -> Endpoint? {
         let used = node.id.flatMap { id in
             formed.lazy.compactMap { $0.nodes?[id] }.first { $0.isHeard && !$0.isMyself }?.endpoint
@@ -129,7 +129,7 @@ extension Examination {
         masters.first { $0.nodes?.myself?.slots.isEmpty == false && $0.sharesHistory(with: node) }
     }
 
-    /// All masters with slots, as the first living node sees them.
+    /// All masters with slots, as the first live node sees them.
     var slotOwners: [ClusterNode] {
         formed.first?.nodes?.nodes.filter { $0.isMaster && !$0.slots.isEmpty } ?? []
     }
@@ -140,7 +140,7 @@ extension Examination {
             && slotOwners.contains { sample.name(of: $0.id) == nil && !liveReplicas(of: $0.id).isEmpty }
     }
 
-    /// Replicas of a master that answer.
+    /// A master's responding replicas.
     func liveReplicas(of master: NodeID) -> [NodeSample] {
         formed.filter { $0.nodes?.myself?.masterID == master }
     }

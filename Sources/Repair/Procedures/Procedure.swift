@@ -10,7 +10,7 @@ protocol Procedure: Sendable {
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult
 }
 
-/// When a repair's turn comes, whatever finding asks for it: each stage builds on those before.
+/// The order of repairs, regardless of finding: each stage builds on those before.
 enum RepairStage: Int, CaseIterable, Comparable {
     /// Nodes that are busy or paused answer again.
     case answers
@@ -23,15 +23,15 @@ enum RepairStage: Int, CaseIterable, Comparable {
     /// Who owns which slot; keys move only to an owner that is settled.
     case owners
     case keys
-    /// Replicas and slots are spread well.
+    /// Replicas and slots are balanced.
     case layout
-    /// What the cluster is then measured by.
+    /// Thresholds that the repaired cluster must meet.
     case thresholds
 
     static func < (left: RepairStage, right: RepairStage) -> Bool { left.rawValue < right.rawValue }
 }
 
-/// What a procedure comes to: steps, or words for a person where it may not act.
+/// A procedure's result: steps, or advice if it must not act.
 struct ProcedureResult {
     var steps: [RepairStep] = []
     var advice: [String] = []

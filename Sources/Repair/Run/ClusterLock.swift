@@ -3,13 +3,13 @@ package import Examination
 import Foundation
 import RESP
 
-/// Keeps two doctors, on whatever machines, from operating on one cluster at the same time.
+/// Keeps two rcdoctor processes, on any machines, from operating on one cluster at the same time.
 ///
 /// The lock is the name of one connection to every node that answers (CLIENT SETNAME), and lasts as long as these
-/// connections: no key is written, it works in cluster mode, and it is gone when its process is. First all names are set
-/// as a claim, then every node is asked for the names of others (CLIENT LIST), so that of two doctors at least one sees
-/// the other. A lock goes before every claim, an earlier claim before a later one; whoever sees a later claim waits
-/// until that has withdrawn. A node that only one of the two can reach protects nothing.
+/// connections: no key is written, it works in cluster mode, and it is gone when its process is. First all names are
+/// set as a claim, then every node is asked for the names of others (CLIENT LIST), so that of two processes at least
+/// one sees the other. A lock beats every claim, and an earlier claim beats a later one; a process that sees a later
+/// claim waits until it is withdrawn. A node that only one of the two can reach protects nothing.
 package actor ClusterLock {
     private let connections: RepairConnections
     private let nodes: [String]
@@ -22,7 +22,7 @@ package actor ClusterLock {
         self.me = me
     }
 
-    /// Takes the lock, or throws with the name of who holds it.
+    /// Takes the lock, or throws with the holder's name.
     package static func take(access: ClusterAccess, examination: Examination) async throws -> ClusterLock {
         let lock = ClusterLock(
             connections: RepairConnections(access: access, examination: examination),
@@ -62,7 +62,7 @@ package actor ClusterLock {
             try await Task.sleep(for: .milliseconds(100))
         }
         try await call(.lock)
-        // Servers close connections that are silent for longer than their `timeout`.
+        // Servers close connections that are idle for longer than their `timeout`.
         heartbeat = Task { [weak self] in
             while !Task.isCancelled {
                 try? await Task.sleep(for: .seconds(1))

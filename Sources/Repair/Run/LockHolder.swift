@@ -1,6 +1,6 @@
-/// Who holds, or asks for, the lock over a cluster: what the names of its connections say.
+/// The holder of, or a candidate for, the cluster lock, as encoded in connection names.
 ///
-/// `rcdoctor-lock/HOST/PID/MILLISECONDS/RANDOM`, and `rcdoctor-claim/…` as long as it is not decided. Unix time.
+/// `rcdoctor-lock/HOST/PID/MILLISECONDS/RANDOM`, and `rcdoctor-claim/…` while pending. Unix time.
 package struct LockHolder: Sendable, Hashable {
     enum State: String, Sendable {
         case claim = "rcdoctor-claim"
@@ -13,7 +13,7 @@ package struct LockHolder: Sendable, Hashable {
     let random: UInt32
 
     init(host: String, processID: Int, since: Int64, random: UInt32 = .random(in: 0...UInt32.max)) {
-        // A client's name may hold neither spaces nor line ends, and the slash is ours.
+        // Client names can't contain spaces or newlines, and the slash is our separator.
         self.host = String(host.map { $0.isASCII && ($0.isLetter || $0.isNumber || "-._".contains($0)) ? $0 : "_" })
         self.processID = processID
         self.since = since
@@ -22,7 +22,7 @@ package struct LockHolder: Sendable, Hashable {
 
     func name(_ state: State) -> String { "\(state.rawValue)/\(host)/\(processID)/\(since)/\(random)" }
 
-    /// The earlier claim goes first; which of two equal ones does not matter, as long as both say the same.
+    /// The earlier claim wins; any tie-break works, as long as both sides agree.
     func goesBefore(_ other: LockHolder) -> Bool {
         (since, random, processID) < (other.since, other.random, other.processID)
     }

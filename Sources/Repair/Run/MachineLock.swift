@@ -1,6 +1,6 @@
 package import Foundation
 
-/// Keeps two doctors on this machine from operating on one cluster at the same time.
+/// Keeps two rcdoctor processes on this machine from operating on one cluster at the same time.
 ///
 /// An advisory lock (flock) on a file, so that the kernel drops it when the process ends, however it ends.
 package struct MachineLock: ~Copyable {

@@ -4,10 +4,10 @@ import Examination
 import RESP
 import ServerConnection
 
-/// Connections through which a repair speaks: logged in, allowed to write.
+/// A repair's connections: authenticated and allowed to write.
 ///
-/// A node has lanes, each a connection of its own, so that a long command holds up only its own lane. What has been
-/// sent is waited for even when the task is cancelled: a step ends, it does not break off.
+/// A node has lanes, each a separate connection, so that a long command holds up only its own lane. Replies are awaited
+/// even if the task is cancelled, so a step is never abandoned halfway.
 actor RepairConnections {
     /// What a connection of a node is for.
     enum Lane: Hashable { case main, survey, handOver, lock, vitalSigns, login }
@@ -21,7 +21,7 @@ actor RepairConnections {
     let access: ClusterAccess
     /// Nodes by name, with the address at which they were reached.
     let endpoints: [String: Endpoint]
-    /// Nodes of this machine that are known by a loopback address: only they may be told of one.
+    /// Nodes of this machine that are known by a loopback address: only they may be given one.
     private let localNodes: Set<String>
     /// Nodes whose files and processes are those of this machine.
     let nodesHere: Set<String>
@@ -41,7 +41,7 @@ actor RepairConnections {
     /// Passwords may have changed since the start.
     func use(_ vault: SecretVault) { self.vault = vault }
 
-    /// Sends one command and gives its reply; an error reply is a reply.
+    /// Sends one command and returns its reply; error replies are returned, not thrown.
     func send(
         _ command: RESPCommand,
         to node: String,
@@ -53,7 +53,7 @@ actor RepairConnections {
         return reply
     }
 
-    /// Sends commands of which all are carried out or none, and gives the reply to the last one, or the first error.
+    /// Sends commands as a transaction and returns the last reply, or the first error.
     func sendAsOne(_ commands: [RESPCommand], to node: String) async throws(RepairFailure) -> RESPValue {
         guard commands.count > 1 else { return try await send(commands[0], to: node) }
         let replies = try await sendAll([RESPCommand("MULTI")] + commands + [RESPCommand("EXEC")], to: node)
@@ -65,7 +65,7 @@ actor RepairConnections {
         return results.first { $0.error != nil } ?? last
     }
 
-    /// Sends several at once and gives their replies.
+    /// Pipelines commands and returns their replies.
     func sendAll(
         _ commands: [RESPCommand],
         to node: String,
@@ -75,7 +75,7 @@ actor RepairConnections {
     ) async throws(RepairFailure) -> [RESPValue] {
         for command in commands { try refuseLocalAddress(in: command, to: node) }
         let line = Line(node: node, lane: lane, database: database)
-        // A task of its own is not cancelled with its parent.
+        // An unstructured task is not cancelled with its parent.
         let work = Task { () -> Result<[RESPValue], RepairFailure> in
             let deadline = ContinuousClock.now + within
             let opening = connections[line] ?? open(line, until: deadline)
@@ -107,7 +107,7 @@ actor RepairConnections {
         }
     }
 
-    /// A server that is told to go to 127.0.0.1 finds itself there, and tells everybody else of that address.
+    /// A server pointed at 127.0.0.1 reaches itself, and gossips that address to all others.
     func refuseLocalAddress(in command: RESPCommand, to node: String) throws(RepairFailure) {
         let words: (name: String, place: Int)? =
             switch (command.name, command.word(1)) {
@@ -130,7 +130,7 @@ actor RepairConnections {
         let reply: RESPValue
         if case .admits(let user, let password) = condition.kind {
             guard let password = password.argument(vault) else { return false }
-            // A connection of its own: whoever logs in is somebody else from then on.
+            // Use a separate connection: AUTH changes its user.
             let login = RESPCommand("AUTH", arguments: [.text(user), password])
             reply = try await send(login, to: condition.node, lane: .login)
             let line = Line(node: condition.node, lane: .login, database: 0)
@@ -143,9 +143,9 @@ actor RepairConnections {
         return condition.holds(reply, vault)
     }
 
-    /// Waits until the condition holds, at most so long.
+    /// Waits until the condition holds, up to a timeout.
     ///
-    /// Failures to ask count as "not yet".
+    /// Failed queries count as "not yet".
     func await(_ condition: Condition, within: Duration) async -> Bool {
         let deadline = ContinuousClock.now + within
         while true {
@@ -210,7 +210,7 @@ actor RepairConnections {
         return code
     }
 
-    /// The rules behind `user NAME` in ACL LIST; they hold hashes of passwords, so all of them are secret.
+    /// The rules after `user NAME` in ACL LIST; they hold hashes of passwords, so all of them are secret.
     private func aclRules(of user: String, at node: String) async throws(RepairFailure) -> [RESPCommand.Argument] {
         let reply = try await send(RESPCommand("ACL", "LIST"), to: node)
         guard let lines = reply.array?.compactMap(\.string) else {
@@ -220,7 +220,7 @@ actor RepairConnections {
         guard let line = lines.first(where: { $0.hasPrefix(start) }) else {
             throw RepairFailure("\(node) has no user \(user)")
         }
-        // Selectors stand in brackets and may hold blanks.
+        // Selectors are in parentheses and may contain spaces.
         var rules: [String] = []
         var depth = 0
         for part in line.dropFirst(start.count).split(separator: " ") {
@@ -230,7 +230,7 @@ actor RepairConnections {
         return rules.map { .secret($0, named: "rule") }
     }
 
-    /// How another server would log in at this node; empty if it asks for no password.
+    /// How another server would log in to this node; empty if it requires no password.
     func credentials(for node: String) -> [RESPCommand.Argument] {
         if let username = access.username, let password = password(ofUserAt: node) {
             return ["AUTH2", .text(username), .secret(password.reveal(), named: "password")]
@@ -257,8 +257,8 @@ actor RepairConnections {
         }
         let connection = try await access.connect(to: endpoint, deadline: deadline)
         do {
-            // The node's own requirepass opens it even where the operator's password differs; but its default user may have
-            // got another one since, and the operator's was accepted once.
+            // The node's own requirepass works even if the operator's password differs; but its default user may have
+            // been given another one since, and the operator's was accepted once.
             let own = vault[node, "requirepass"].flatMap { $0.isEmpty ? nil : $0 }
             let given = access.password(for: endpoint)
             if access.username == nil, let own, let given, own != given {
@@ -300,7 +300,7 @@ actor RepairConnections {
 /// Why a step could not be carried out.
 package struct RepairFailure: Error, CustomStringConvertible, Sendable {
     package let description: String
-    /// Whether something may have changed all the same.
+    /// Whether something may have changed anyway.
     let leavesTrace: Bool
 
     init(_ description: String, leavesTrace: Bool = false) {

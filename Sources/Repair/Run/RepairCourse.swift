@@ -3,11 +3,10 @@ import Diagnosis
 package import Examination
 import Facts
 
-/// One round of a repair: finding after finding, with a fresh look in between.
+/// One round of a repair: one finding at a time, with a rescan in between.
 ///
-/// What the plan says about a finding that is gone by then is dropped. Nothing is run that was not in the plan: what
-/// comes up on the way is left for the next one. A step that fails without a trace ends the repair of its finding, and the
-/// others go on; anything else that fails ends all.
+/// Steps for a finding that is already gone are dropped. Only planned steps run: new findings wait for the next round.
+/// A step that fails with no side effects ends only its finding's repair; any other failure ends the whole repair.
 package struct RepairCourse: Sendable {
     package typealias Report = @Sendable (RepairExecutor.Event) -> Void
 
@@ -34,7 +33,7 @@ package struct RepairCourse: Sendable {
         return try await go(plan.groups(after: count), [:], report)
     }
 
-    /// Continues an interrupted repair: what is done is left alone, what was begun is looked at.
+    /// Resumes an interrupted repair: skips finished steps and checks those that were started.
     package func resume(_ state: JournalState, report: @escaping Report) async throws -> Bool {
         try await go(state.plan.groups(), state.steps, report)
     }
@@ -45,7 +44,7 @@ package struct RepairCourse: Sendable {
         _ report: @escaping Report
     ) async throws -> Bool {
         var view = examination
-        // Whether a step was carried out since.
+        // Whether a step has run since the last scan.
         var isStale = false
         var hasActed = false
         var previous: [RepairStep] = []
@@ -77,7 +76,7 @@ package struct RepairCourse: Sendable {
                 }
                 var step = planned
                 if let wanted {
-                    // What can't be seen is not gone.
+                    // A finding isn't gone just because its node can't be seen.
                     let state = view.sample.nodes.first { $0.name == planned.node }?.state
                     guard state == .answered || state == .busy || planned.machine != nil else {
                         let reason = "\(planned.node) can no longer be queried"
@@ -121,18 +120,18 @@ package struct RepairCourse: Sendable {
         return true
     }
 
-    /// Whether these steps need no look at the whole cluster before them.
+    /// Whether these steps can run without a rescan first.
     ///
-    /// A move that was interrupted leaves dozens of open slots, each of them a finding; what their guards ask is all that
-    /// matters for closing the next one.
+    /// An interrupted migration leaves dozens of open slots, each a finding; the guards are enough to close the next
+    /// one.
     private func goesOn(_ steps: [RepairStep], after previous: [RepairStep]) async -> Bool {
         let isAlike = steps.allSatisfy { $0.closesSlot && $0.rule == previous.first?.rule }
         return isAlike && !Task.isCancelled ? await executor.guardsHold(steps) : false
     }
 
-    /// Looks until these findings are gone, as long as they may take.
+    /// Rescans until these findings are gone or their time is up.
     ///
-    /// - Returns: the last look; nil if interrupted.
+    /// - Returns: the last scan; nil if interrupted.
     private func look(until gone: [String: Int], within limit: Duration) async throws -> Examination? {
         let deadline = ContinuousClock.now + limit
         while let view = try await look() {
@@ -166,7 +165,7 @@ package struct RepairCourse: Sendable {
 /// A step may serve several, and a finding may need steps of several groups: it is due when the last of them is over.
 private struct Promises {
     private var last: [String: Int] = [:]
-    /// Milliseconds that a finding may take to go, of those for which something was done.
+    /// Milliseconds allowed for each repaired finding to clear.
     private var limits: [String: Int] = [:]
 
     init(_ steps: [(number: Int, step: RepairStep)]) {
@@ -175,18 +174,18 @@ private struct Promises {
         }
     }
 
-    /// Notes what a step is to repair; whom it serves besides promises nothing by it.
+    /// Records what a step must repair; nothing is promised for other findings that it serves.
     mutating func note(_ step: RepairStep) {
         guard let limit = step.goneWithin, let finding = step.findings.first else { return }
         limits[finding] = max(limits[finding] ?? 0, limit)
     }
 
-    /// Of findings whose repair has failed nothing is expected.
+    /// Stops expecting findings to clear once their repair has failed.
     mutating func release(_ findings: Set<String>) {
         for finding in findings { limits[finding] = nil }
     }
 
-    /// What must be gone after this step, and within which time.
+    /// What must be gone after this step, and how soon.
     mutating func due(at number: Int) -> [String: Int] {
         let due = limits.filter { finding, _ in last[finding].map { $0 <= number } ?? true }
         for finding in due.keys { limits[finding] = nil }

@@ -4,28 +4,28 @@ import Examination
 import RESP
 import RuleFormat
 
-/// Carries out single steps of a plan: guard, journal, run, check, and a look at the cluster's vital signs.
+/// Runs individual steps of a plan: guard, journal, run, check, and a look at the cluster's vital signs.
 package struct RepairExecutor: Sendable {
-    /// What happened, as it happens.
+    /// Progress events.
     package enum Event: Sendable {
         case done(number: Int, RepairStep, milliseconds: Double, checks: [Condition])
         case failed(number: Int, RepairStep, reason: String, wasRun: Bool)
-        /// A finding is gone, so what would have repaired it is not done.
+        /// The step is skipped because its finding is gone.
         case dropped(number: Int, RepairStep)
-        /// A step that takes long says how far it is.
+        /// Progress of a long step.
         case progress(number: Int, RepairStep, String)
     }
 
-    /// What came of a step.
+    /// The result of a step.
     enum Outcome: Sendable {
         case done
-        /// It was refused, or undone, and nothing of it is left: other findings can be repaired all the same.
+        /// Rejected or undone with no side effects: other findings can still be repaired.
         case withoutTrace
-        /// Nothing more is to be done before somebody has looked.
+        /// Nothing more may run until a person has checked.
         case stopped
     }
 
-    /// An id that was forgotten is banned for a minute, so an introduction is repeated until that is over.
+    /// A forgotten id is banned for a minute, so MEET is retried until the ban expires.
     private static let ban: Duration = .seconds(90)
 
     private let connections: RepairConnections
@@ -96,8 +96,8 @@ package struct RepairExecutor: Sendable {
         return .done
     }
 
-    /// What speaks against a step that was carried out; one that did harm, introduced a node to nobody, or gave a replica a
-    /// password that opens nothing is undone.
+    /// What is wrong after a step; it is undone if it did harm, was a MEET that produced no link, or gave a replica a
+    /// password that doesn't work.
     private func trouble(after step: RepairStep, _ number: Int, _ merged: Int) async throws -> RepairFailure? {
         if let failure = await failedCheck(step) {
             guard step.isUndoneUnlessProved, !step.undo.isEmpty, !Task.isCancelled else {
@@ -114,7 +114,7 @@ package struct RepairExecutor: Sendable {
         )
     }
 
-    /// Whether a step that was interrupted shows its effect.
+    /// Whether an interrupted step took effect.
     private func hasHappened(_ step: RepairStep) async -> Bool {
         guard !step.checks.isEmpty else { return false }
         for condition in step.checks where (try? await connections.holds(condition)) != true { return false }
@@ -123,7 +123,7 @@ package struct RepairExecutor: Sendable {
 
     /// Why a step must not run now; nil if its guards hold.
     private func objection(to step: RepairStep, _ before: JournalState.Step?) async -> String? {
-        // A move that was interrupted has changed what its guards ask for; it finds out by itself what is left.
+        // An interrupted move no longer meets its guards; it works out what is left itself.
         if before != nil, step.move != nil { return nil }
         for condition in step.guards {
             do throws(RepairFailure) {
@@ -135,7 +135,7 @@ package struct RepairExecutor: Sendable {
         return nil
     }
 
-    /// - Returns: how many keys that were there twice were made one, or why it could not be done.
+    /// - Returns: how many duplicate keys were merged, or why it could not be done.
     private func carryOut(
         _ step: RepairStep,
         _ number: Int,
@@ -179,7 +179,7 @@ package struct RepairExecutor: Sendable {
         do throws(RepairFailure) {
             reply = try await connections.sendAsOne(commands, to: step.node)
         } catch {
-            // The command may have been carried out all the same, so the journal keeps it as begun, for undo.
+            // The command may have run anyway, so the journal keeps it as begun, for undo.
             return .failure(RepairFailure("\(error); whether it was carried out is not known", leavesTrace: true))
         }
         if let error = reply.error {
@@ -192,7 +192,7 @@ package struct RepairExecutor: Sendable {
         return .success(0)
     }
 
-    /// - Returns: which check does not hold.
+    /// - Returns: the check that failed.
     private func failedCheck(_ step: RepairStep) async -> String? {
         let end = ContinuousClock.now + Self.ban
         var failure = await failedCheckOnce(step)
@@ -230,7 +230,7 @@ package struct RepairExecutor: Sendable {
         return (true, "it was undone")
     }
 
-    /// Ends the name of what a step on a machine keeps of a file.
+    /// The suffix of a step's backup file on a machine.
     private func backup(_ number: Int) -> String { "\(journal.name)-\(number)" }
 
     private func entry(_ event: JournalEntry.Event, _ step: RepairStep, _ number: Int) -> JournalEntry {

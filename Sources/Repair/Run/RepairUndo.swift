@@ -2,7 +2,7 @@ package import Collectors
 package import Examination
 import RESP
 
-/// Takes a repair back: its steps in reverse order, CONFIG REWRITE last.
+/// Undoes a repair: its steps in reverse order, CONFIG REWRITE last.
 package struct RepairUndo: Sendable {
     package let targets: [String]
     package let steps: [UndoStep]
@@ -10,7 +10,7 @@ package struct RepairUndo: Sendable {
 
     /// Reads what is left to undo.
     ///
-    /// A step whose begin has no end may have happened; taking it back is harmless.
+    /// A step with no recorded end may have run; undoing it is harmless.
     package init(_ journal: Journal) throws {
         self.journal = journal
         let entries = try journal.entries()
@@ -45,7 +45,7 @@ package struct RepairUndo: Sendable {
                 try journal.append(entry)
             } else {
                 complete = false
-                // What needs a person is told and passed over; anything else ends it, as forward steps do.
+                // Steps that need a person are reported and skipped; any other failure stops the undo, as in a repair.
                 if !step.needsOldPassword { break }
             }
         }
@@ -54,7 +54,7 @@ package struct RepairUndo: Sendable {
     }
 }
 
-/// The way back of one step.
+/// The undo of one step.
 package struct UndoStep: Sendable {
     package let number: Int
     package let nodes: [String]
@@ -62,12 +62,12 @@ package struct UndoStep: Sendable {
     private let move: SlotMove?
     private let machine: MachineWork?
     private let needsEmpty: [String]
-    /// Whether the step was carried out for sure; else it may or may not have been.
+    /// Whether the step definitely ran.
     private let isCertain: Bool
 
-    /// Nil where there is no way back.
+    /// Nil if the step can't be undone.
     ///
-    /// - Parameter entry: what was written down before the step.
+    /// - Parameter entry: the journal entry written before the step.
     init?(_ entry: JournalEntry, isCertain: Bool) {
         guard let number = entry.step, let node = entry.node, let words = entry.undo else { return nil }
         self.number = number
@@ -79,7 +79,7 @@ package struct UndoStep: Sendable {
         self.isCertain = isCertain
     }
 
-    /// Passwords that were replaced are not in the journal, so such a step can't be undone by machine.
+    /// Passwords that were replaced are not in the journal, so such a step can't be undone automatically.
     package var needsOldPassword: Bool {
         words.contains { word in
             if case .secret = word { true } else { false }

@@ -3,7 +3,7 @@ import RESP
 import ServerConnection
 import Synchronization
 
-/// Tests kill a debug build in the middle of a repair; a release build has nothing of this.
+/// Tests kill a debug build in the middle of a repair; a release build omits this.
 ///
 /// `RCDOCTOR_TEST_DIE_AFTER=n` ends it after the nth line of its journal, `RCDOCTOR_TEST_DIE_AFTER_COMMANDS=n` after
 /// the nth batch of commands that change something.

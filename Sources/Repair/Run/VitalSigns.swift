@@ -1,8 +1,9 @@
 import ClusterModel
 
-/// What clients have of a cluster at one moment: slots that are served, keys, copies, and nodes that know each other.
+/// The cluster's health for clients at one moment: slots that are served, keys, replicas, and nodes that know each
+/// other.
 ///
-/// It is found out by means that no rule and no procedure shares, so that an error of theirs can't hide itself.
+/// Measured independently of rules and procedures, so that their bugs can't hide themselves.
 struct VitalSigns: Sendable {
     enum Sign: Sendable, Hashable {
         case nodes
@@ -12,7 +13,7 @@ struct VitalSigns: Sendable {
         case members
     }
 
-    /// What one node says of itself.
+    /// What one node reports about itself.
     struct Node: Sendable {
         var id: NodeID?
         var isMaster = false
@@ -26,12 +27,12 @@ struct VitalSigns: Sendable {
 
     /// Nodes that answered, by name.
     var nodes: [String: Node] = [:]
-    /// Slots of which a client gets an answer if it uses the map of this node.
+    /// Slots that are served to a client using this node's slot map.
     var served: [String: SlotSet] = [:]
     /// Members that this node knows.
     var known: [String: Set<NodeID>] = [:]
 
-    /// What is worse than it was, in words; empty if nothing is.
+    /// Describes what got worse; empty if nothing did.
     ///
     /// - Parameters:
     ///   - expected: signs that the step in between had to worsen.
@@ -70,7 +71,7 @@ struct VitalSigns: Sendable {
     }
 
     private func lostLinks(since before: VitalSigns) -> String? {
-        // A replica that was promoted has no link, and the master that it relieved has one, if it lives.
+        // A replica that was promoted has no link, and the master that it replaced has one, if it is up.
         let (old, new) = (before.linked.subtracting(nodes.filter { $1.isMaster }.keys), linked)
         guard new.count < old.count else { return nil }
         return Self.list(old.subtracting(new)).map { "\($0) has lost its link to its master" }
@@ -84,7 +85,7 @@ struct VitalSigns: Sendable {
         return Self.list(Set(forgetful.keys)).map { "\($0) no longer knows all members" }
     }
 
-    /// Keys of the cluster's masters; what a node holds that nobody else knows is out of every client's reach.
+    /// Keys of the cluster's masters; clients can't reach keys on a node that no other node knows.
     private var keys: Int {
         var members: Set<NodeID> = []
         for (node, ids) in known { members.formUnion(ids.subtracting([nodes[node]?.id].compactMap { $0 })) }
@@ -99,9 +100,9 @@ struct VitalSigns: Sendable {
     }
 }
 
-/// What a server counts of keys that went away without a fault of the cluster.
+/// A server's counters of legitimately removed keys.
 struct KeyLosses: Sendable {
-    /// These may name many keys; a loss beyond so many for each call is not the clients' doing.
+    /// These commands may name many keys; a loss beyond this many per call is not the clients' doing.
     private static let keysOfOneCall = 1_000
     private static let removingMany: Set<String> = ["del", "unlink"]
     private static let removingOne: Set<String> = [
@@ -133,9 +134,9 @@ struct KeyLosses: Sendable {
         }
     }
 
-    /// How many keys at most went away since then by expiry, eviction and the commands of clients.
+    /// Upper bound on the keys removed since then by expiry, eviction and the commands of clients.
     func most(since before: KeyLosses) -> Int {
-        // After a restart the counters begin again.
+        // Counters reset on restart.
         func rise(_ count: KeyPath<KeyLosses, Int>) -> Int {
             let (old, new) = (before[keyPath: count], self[keyPath: count])
             return new < old ? new : new - old

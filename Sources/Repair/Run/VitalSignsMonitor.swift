@@ -6,11 +6,11 @@ import RuleFormat
 
 /// Watches the vital signs of a cluster while it is repaired: as they are before the first step, and after each one.
 actor VitalSignsMonitor {
-    /// Of so many nodes the view of the cluster is read, which is as long as the cluster is large.
+    /// How many nodes' views are read; each grows with the cluster.
     private static let observers = 16
-    /// Larger clusters are looked at only where something is at stake: each look takes as long as a step.
+    /// Larger clusters are checked only after risky steps: each check takes as long as a step.
     private static let smallCluster = 100
-    /// How long gossip, links and elections may take to be as well as before.
+    /// How long gossip, links and elections may take to recover.
     private static let patience: Duration = .seconds(15)
 
     private let connections: RepairConnections
@@ -26,14 +26,14 @@ actor VitalSignsMonitor {
         names = Dictionary(answered.map { ($0.nodes?.myself?.endpoint?.description ?? $0.name, $0.name) }) { $1 }
     }
 
-    /// The state that no step may worsen.
+    /// Records the baseline that no step may worsen.
     func begin() async {
         if last == nil { last = await look() }
     }
 
-    /// Waits until the cluster is as well as before the step.
+    /// Waits until the cluster is as healthy as before the step.
     ///
-    /// - Returns: what is worse all the same; nil if nothing is.
+    /// - Returns: what is still worse; nil if nothing is.
     func harm(by step: RepairStep, merged: Int) async -> String? {
         guard let before = last, nodes.count <= Self.smallCluster || step.risk > .safe else { return nil }
         let deadline = ContinuousClock.now + Self.patience
@@ -87,7 +87,7 @@ actor VitalSignsMonitor {
         sign.id = replies[sections.count].string.flatMap { NodeID($0) }
         sign.isServing = replies[sections.count + 1].string.map { ClusterInfo.parse($0).state == "ok" } ?? true
         sign.isMaster = replication?.role == .master
-        // A full sync of much data takes its time, and is on its way to a link.
+        // A large full sync is slow, but will end in a working link.
         sign.linkIsUp = replication?.linkStatus == .up || replication?.syncMoves == true
         sign.keys = info.databases.values.reduce(0) { $0.plus($1) }
         sign.losses = KeyLosses(info)
@@ -101,7 +101,7 @@ actor VitalSignsMonitor {
         let slot: Int
     }
 
-    /// Goes where each map sends a client, and asks for a key of each range of slots there.
+    /// Follows each slot map as a client would, and requests a key in each slot range.
     private func served(_ maps: [String: ClusterNodes], _ refusing: Set<String>) async -> [String: SlotSet] {
         var ranges: [String: [(question: Question, slots: ClosedRange<Int>)]] = [:]
         for (node, map) in maps {
@@ -118,7 +118,7 @@ actor VitalSignsMonitor {
         return ranges.mapValues { SlotSet($0.filter { answered.contains($0.question) }.map(\.slots)) }
     }
 
-    /// Which of the questions get an answer, at the place or where MOVED sends the client.
+    /// Which requests are served, directly or after following MOVED.
     private func answered(_ questions: Set<Question>) async -> Set<Question> {
         let replies = await ask(questions)
         var answered: Set<Question> = []
@@ -133,7 +133,7 @@ actor VitalSignsMonitor {
                 guard let told = error.text.split(separator: " ").last.map(String.init) else { continue }
                 moved[question] = Question(address: names[told] ?? told, slot: question.slot)
             case "CLUSTERDOWN", "LOADING", "MASTERDOWN", "BUSY", "NOAUTH": continue
-            // ASK is an answer; and where the user may not read keys, nothing speaks against the slot.
+            // ASK counts as served; so does an error because the user may not read keys.
             default: answered.insert(question)
             }
         }
@@ -168,7 +168,7 @@ actor VitalSignsMonitor {
 
 /// A key for each slot.
 private enum SlotKeys {
-    /// CRC16 maps the texts of two bytes onto all slots.
+    /// CRC16 maps two-byte strings onto all slots.
     private static let keys: [[UInt8]] = {
         var keys = [[UInt8]](repeating: [], count: HashSlot.count)
         for high in UInt8.min...UInt8.max {

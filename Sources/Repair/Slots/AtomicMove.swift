@@ -1,11 +1,11 @@
 import ClusterModel
 import RESP
 
-/// Lets the servers move slots by themselves (Valkey 9.0 on, CLUSTER MIGRATESLOTS): no slot stands open meanwhile, clients
+/// Lets the servers move slots by themselves (Valkey 9.0+, CLUSTER MIGRATESLOTS): no slot is open meanwhile, clients
 /// see one change of owner at the end, and big keys block nobody.
 ///
-/// The source logs in to the target with its own primaryauth. Where that fails, or anything else speaks against it,
-/// nothing has changed, and the keys can be moved one by one.
+/// The source logs in to the target with its own primaryauth. Where that fails, or anything else prevents it, nothing
+/// has changed, and the keys can be moved one by one.
 struct AtomicMove {
     let connections: RepairConnections
     let move: SlotMove
@@ -17,7 +17,7 @@ struct AtomicMove {
     /// - Returns: whether the slots are the target's now; if not, nothing was changed.
     func run(_ slots: [Int]) async throws(RepairFailure) -> Bool {
         guard try await isSupported() else { return false }
-        // A job that an earlier doctor began goes on without it.
+        // A job started by an earlier rcdoctor run continues without it.
         for job in try await jobs() where job.isRunning && !job.slots.isDisjoint(with: slots) {
             _ = try await end(of: job.name)
         }
@@ -50,7 +50,7 @@ struct AtomicMove {
         }
     }
 
-    /// The servers can only call all of a node's migrations off, so one that runs beside others is left to itself.
+    /// Servers can only cancel all of a node's migrations, so this one is left running if there are others.
     private func callOff(_ job: Job) async throws(RepairFailure) -> RepairFailure {
         let isAlone = try await jobs().allSatisfy { !$0.isRunning || $0.name == job.name }
         guard isAlone else { return RepairFailure("interrupted: \(goesOn), as it runs others, too") }
@@ -73,7 +73,7 @@ struct AtomicMove {
         return true
     }
 
-    /// Slots that stand open, or of which the target holds keys already, are for those who look at each key.
+    /// Slots that are open, or already have keys on the target, need key-by-key migration.
     private func isClear(_ slots: [Int]) async throws(RepairFailure) -> Bool {
         for node in [source, target] {
             let reply = try await connections.send(RESPCommand("CLUSTER", "NODES"), to: node)
@@ -89,7 +89,7 @@ struct AtomicMove {
         return reply.string.flatMap { ClusterNodes.parse($0).myself?.slots } ?? SlotSet()
     }
 
-    /// Exports that run, and those that ended lately, the newest first.
+    /// Running and recently finished exports, newest first.
     private func jobs() async throws(RepairFailure) -> [Job] {
         let reply = try await connections.send(RESPCommand("CLUSTER", "GETSLOTMIGRATIONS"), to: source)
         return (reply.array ?? []).compactMap { Job($0) }

@@ -4,18 +4,18 @@ struct KeyBatch {
     /// Bytes in memory, as far as they are known.
     var bytes: Int
     var attempts = 0
-    /// How often it was waited for its slots to be served.
+    /// How many times it has waited for its slots to be served.
     var waits = 0
 
     /// Milliseconds that source and target may take: five seconds, and a second more for each 2 MB; doubled each time.
     var timeout: Int { (5_000 + bytes >> 11) << attempts }
 
-    /// Cuts a slot's keys into batches within the bounds; a big key stands alone.
+    /// Splits a slot's keys into batches within the limits; a big key gets its own.
     static func cut(_ keys: [[UInt8]], _ sizes: [Int?]) -> [KeyBatch] {
         var batches: [KeyBatch] = []
         var current = KeyBatch(keys: [], bytes: 0)
         for (key, size) in zip(keys, sizes) {
-            // A key of unknown size counts as one of a kilobyte.
+            // A key of unknown size counts as one kilobyte.
             let size = size ?? 1024
             let isFull = current.keys.count >= KeyCarrier.batchKeys || current.bytes + size > KeyCarrier.batchBytes
             if isFull, !current.keys.isEmpty {
@@ -29,8 +29,7 @@ struct KeyBatch {
         return batches
     }
 
-    /// Batches that are sent together: a few small ones, so that the way to the node and back is not waited for each
-    /// time, and no more than a client may be held up for.
+    /// Groups a few small batches to save round trips, without blocking clients for too long.
     static func groups(_ batches: [KeyBatch]) -> [[KeyBatch]] {
         var groups: [[KeyBatch]] = []
         var keys = 0

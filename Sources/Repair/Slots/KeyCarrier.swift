@@ -3,15 +3,15 @@ import RESP
 
 /// Moves the keys of open slots with MIGRATE, in batches bounded by count and bytes; a big key goes alone.
 ///
-/// MIGRATE blocks the source while it runs, so the bounds are what a client may have to wait. It sees one database, and
-/// so does each carrier. Names of keys are user data and stand in no message.
+/// MIGRATE blocks the source while it runs, so the bounds limit how long a client may have to wait. It sees one
+/// database, and so does each carrier. Names of keys are user data and never appear in messages.
 struct KeyCarrier {
     /// Keys asked for at once, for each slot.
     static let listed = 1_000
     static let batchKeys = 400
     static let batchBytes = 256 << 10
     static let bigBytes = 1 << 20
-    /// How often a quarter of a second is waited for a slot to be served.
+    /// How many quarter-second waits are allowed for a slot to be served.
     private static let patience = 40
 
     let connections: RepairConnections
@@ -21,7 +21,7 @@ struct KeyCarrier {
     private var source: String { move.source.node }
     private var target: String { move.target.node }
 
-    /// - Parameter known: what is known about the slots already, as far as somebody looked.
+    /// - Parameter known: an earlier survey of the slots, if any.
     func carry(_ slots: [Int], known: KeySurvey? = nil) async throws(RepairFailure) -> CarriedKeys {
         var known = known
         let login = await connections.credentials(for: target)
@@ -34,7 +34,7 @@ struct KeyCarrier {
             // Seen before the slot was open, so that clients may have written since: each is listed once more.
             let isEarly = known != nil
             known = nil
-            // Those of which both sides have another value stay.
+            // Keys whose values differ on the two sides stay.
             let lists = survey.lists.map { keys in keys.filter { !carried.conflicts.contains($0) } }
             guard isEarly || lists != previous || lists.allSatisfy(\.isEmpty) else {
                 throw RepairFailure("\(source) keeps keys that it says it has moved to \(target); nothing is lost")
@@ -55,14 +55,14 @@ struct KeyCarrier {
         return carried
     }
 
-    /// Which keys lie in the slots, up to ``listed`` of each, and how large they are.
+    /// Which keys are in the slots, up to ``listed`` of each, and how large they are.
     func survey(
         _ slots: [Int],
         lane: RepairConnections.Lane = .main
     ) async throws(RepairFailure) -> KeySurvey {
         var survey = KeySurvey()
         survey.lists = try await keys(of: slots, lane)
-        // One batch of questions for all slots: what each costs is the way to the node and back.
+        // One pipeline for all slots: round trips dominate the cost.
         var sizes = try await sizes(Array(survey.lists.joined()), lane)[...]
         for list in survey.lists {
             survey.sizes.append(Array(sizes.prefix(list.count)))
@@ -105,7 +105,7 @@ struct KeyCarrier {
 
     // MARK: - MIGRATE, and what its refusals mean
 
-    /// While one group travels the next one waits at the source already, so that it is never idle.
+    /// Queues the next group at the source while one is in transit, so that it is never idle.
     private func send(
         _ groups: [[KeyBatch]],
         _ login: [RESPCommand.Argument]
@@ -123,7 +123,7 @@ struct KeyCarrier {
             }
             let result = await underWay?.value
             underWay = next
-            // Of what was sent the end is waited for, whatever came of the group before.
+            // Always wait for what was sent, whatever happened to the previous group.
             if case .failure? = result { _ = await next.value }
             if let result { carried += try result.get() }
         }
@@ -150,7 +150,7 @@ struct KeyCarrier {
                 carried += try await settle(batch, error, login)
                 continue
             }
-            // Some of them have gone over; each by itself tells which one it is.
+            // Some keys have moved; retry one by one to find the one that failed.
             for key in batch.keys {
                 carried += try await send([KeyBatch(keys: [key], bytes: batch.bytes)], login)
             }
@@ -166,7 +166,7 @@ struct KeyCarrier {
         return RESPCommand("MIGRATE", arguments: words + login + ["KEYS"] + batch.keys.map { .bytes($0) })
     }
 
-    /// What one key's refusal means: it is tried again, two equal copies become one, and different ones are a conflict.
+    /// Handles a rejected key: retries it, merges identical copies, or records a conflict.
     private func settle(
         _ batch: KeyBatch,
         _ error: RESPErrorReply,
@@ -195,7 +195,7 @@ struct KeyCarrier {
         guard here == there else { return CarriedKeys(conflicts: [key]) }
         switch move.kind {
         case .slots:
-            // Clients are served by the source as long as it has the key, so its copy is the one that counts.
+            // Clients are served by the source as long as it has the key, so its copy is authoritative.
             let replies = try await connections.sendAll(
                 [migrate(batch, login, replace: true)],
                 to: source,
@@ -206,7 +206,7 @@ struct KeyCarrier {
                 throw RepairFailure("\(source) could not move a key to \(target): \(error)")
             }
         case .keys:
-            // The owner's copy counts, and may change at any time; the equal one here is dropped.
+            // The owner's copy is authoritative, and may change at any time; the equal one here is dropped.
             let replies = try await connections.sendAll(
                 [RESPCommand("ASKING"), RESPCommand("DEL", .bytes(key))],
                 to: source,
@@ -219,7 +219,7 @@ struct KeyCarrier {
         return CarriedKeys(merged: 1)
     }
 
-    /// The value as one piece of bytes, null if there is none.
+    /// The serialized value; null if the key doesn't exist.
     ///
     /// ASKING, since one of the two sides does not own the slot.
     private func dump(_ key: [UInt8], at node: String) async throws(RepairFailure) -> RESPValue {
@@ -234,7 +234,7 @@ struct KeyCarrier {
 /// What became of the keys that were to be moved.
 struct CarriedKeys: Sendable {
     var moved = 0
-    /// Keys that both sides had with the same value, and that one of them has now.
+    /// Identical duplicates that were merged.
     var merged = 0
     /// Keys that both sides have with different values.
     var conflicts: Set<[UInt8]> = []

@@ -1,6 +1,6 @@
 package import ClusterModel
 
-/// Slots that go from one master to another with their keys, or keys that go home to the owner of their slot.
+/// Slots that move from one master to another with their keys, or keys that move to the owner of their slot.
 package struct SlotMove: Sendable, Hashable, Codable {
     package enum Kind: String, Sendable, Hashable, Codable {
         /// The target becomes the owner of the slots.
@@ -9,7 +9,7 @@ package struct SlotMove: Sendable, Hashable, Codable {
         case keys
     }
 
-    /// A master, with the address at which the other one reaches it.
+    /// A master, with the address at which the other master reaches it.
     package struct Party: Sendable, Hashable, Codable {
         package var node: String
         package var id: NodeID

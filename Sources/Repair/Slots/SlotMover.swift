@@ -4,11 +4,11 @@ import RESP
 /// Carries out a ``SlotMove``: SETSLOT, MIGRATE, SETSLOT, a window of slots at a time; or the servers do it (AtomicMove).
 ///
 /// It asks both sides first and does what is left to do, so it can be run again after any interruption. Keys are moved
-/// without REPLACE; where both sides have a key, equal copies are made one and different ones are left alone. A server
-/// that gives a slot up deletes the keys that it still has of it, so no slot is handed over before it is empty in every
+/// without REPLACE; where both sides have a key, equal copies are merged and different ones are left alone. A server
+/// that gives a slot up deletes the keys that it still has in it, so no slot is handed over before it is empty in every
 /// database.
 struct SlotMover {
-    /// Slots that stand open at the same time.
+    /// How many slots are open at once.
     static let window = 32
 
     let connections: RepairConnections
@@ -18,7 +18,7 @@ struct SlotMover {
     private var source: String { move.source.node }
     private var target: String { move.target.node }
 
-    /// - Returns: how many keys were there twice, with the same value, and are there once now.
+    /// - Returns: how many identical duplicate keys were merged.
     @discardableResult
     func run() async throws(RepairFailure) -> Int {
         var todo: [Int]
@@ -41,7 +41,7 @@ struct SlotMover {
             }
             let slots = Array(todo[done..<min(done + Self.window, todo.count)])
             done += slots.count
-            // While the keys of these slots travel, those of the next ones are measured, and those before change owners.
+            // While this window's keys move, the next window is measured and the previous one changes owner.
             let ahead = lookAhead(Array(todo[done..<min(done + Self.window, todo.count)]))
             let result: Result<CarriedKeys, RepairFailure>
             do throws(RepairFailure) {
@@ -92,7 +92,7 @@ struct SlotMover {
     private func conflict(_ keys: Set<[UInt8]>) -> RepairFailure {
         let slots = SlotSet(keys.map { HashSlot.of(key: $0) }.map { $0...$0 })
         let slot = slots.min() ?? 0
-        // The one that does not serve the slot answers only to a client that was sent there, and only while it is open.
+        // The side that doesn't serve the slot answers only redirected clients, and only while the slot is open.
         let other = move.kind == .slots ? target : source
         let opening =
             move.kind == .slots ? "" : "first CLUSTER SETSLOT \(slot) IMPORTING \(move.target.id.text), then "
@@ -108,7 +108,7 @@ struct SlotMover {
 
     /// Which slots the source still owns.
     ///
-    /// A slot that an interrupted way back left open is first brought over, so that it starts from one side.
+    /// A slot that an interrupted undo left open is first moved over, so that it starts from one side.
     private func slotsLeft() async throws(RepairFailure) -> [Int] {
         let (from, to) = (try await own(source), try await own(target))
         let back = to.openSlots.filter {
@@ -166,7 +166,7 @@ struct SlotMover {
         }
     }
 
-    /// Target, source, then all other masters: the order in which nobody is sent in circles.
+    /// Target, source, then all other masters: this order avoids redirect loops.
     private func hand(over slots: [Int]) async throws(RepairFailure) {
         try await requireEmpty(slots)
         try await setSlots(slots, target, "NODE", move.target.id, lane: .handOver)
@@ -180,7 +180,7 @@ struct SlotMover {
         }
     }
 
-    /// The last look before the source gives slots up.
+    /// The final check before the source gives slots up.
     private func requireEmpty(_ slots: [Int]) async throws(RepairFailure) {
         let left = zip(slots, try await connections.keys(in: slots, at: source, lane: .handOver)).filter { $1 > 0 }
         guard let (slot, keys) = left.first else { return }
@@ -211,7 +211,7 @@ struct SlotMover {
 
     // MARK: - Keys that go home
 
-    /// Keys that lie at the source, whose slots belong to the target.
+    /// Moves keys on the source whose slots belong to the target.
     private func carryHome(_ slots: [Int]) async throws(RepairFailure) -> CarriedKeys {
         let view = try await view(of: source)
         let claimed = view.myself?.slots ?? SlotSet()
@@ -225,7 +225,7 @@ struct SlotMover {
         } catch {
             result = .failure(error)
         }
-        // Closed again whatever came of it: the slot is the target's and must not stand open here.
+        // Always close it again: the slot is the target's and must not stay open here.
         try await setSlots(strays, source, "STABLE", nil)
         if case .success = result {
             try await requireEmpty(disputed)
@@ -234,10 +234,11 @@ struct SlotMover {
         return try result.get()
     }
 
-    /// Slots that the source claims beside a target that it does not know, so that they can't be opened towards it.
+    /// Slots that the source claims in conflict with a target that it does not know, so that they can't be opened
+    /// towards it.
     ///
-    /// What clients write between the last MIGRATE and DELSLOTS is found afterwards, and brought over as well. Until it
-    /// has given way the two must not hear each other: the servers would drop the keys of one of them.
+    /// What clients write between the last MIGRATE and DELSLOTS is found afterwards, and moved as well. Until the
+    /// source has released the slots, the two must not hear each other: the servers would drop the keys of one of them.
     private func giveWay(_ slots: [Int]) async throws(RepairFailure) -> CarriedKeys {
         var carried = CarriedKeys()
         for _ in 0..<5 {

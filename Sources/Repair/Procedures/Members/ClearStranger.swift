@@ -6,10 +6,10 @@ import Facts
 import RuleFormat
 import Rules
 
-/// Frees a node that belongs to no cluster of slots from an earlier life, so that it can be added.
+/// Clears leftover slots from a node that belongs to no cluster, so that it can be added.
 ///
-/// One with keys is emptied only where they are a copy: its old id belonged to the shard of the living master that owns all
-/// of these slots, as a replica, or as the master that was relieved. That shard takes it in again.
+/// A node with keys is flushed only if they are a copy: its old id belonged to the shard of the live master that owns
+/// all of these slots, as a replica, or as the master that was replaced. It then rejoins that shard.
 struct ClearStranger: Procedure {
     static let name = "clear-stranger"
     static let stage = RepairStage.members
@@ -81,8 +81,8 @@ struct ClearStranger: Procedure {
 }
 
 extension Examination {
-    /// Under which id a node was known at its address before, if that belonged to the shard of a living master which owns
-    /// all the slots that the node claims by itself now.
+    /// The node's previous id at this address, if it belonged to the shard of a live master that owns all the slots
+    /// that the node now claims.
     func past(of node: NodeSample) -> (id: NodeID, master: NodeSample)? {
         guard let own = node.nodes?.myself, node.nodes?.nodes.count == 1 else { return nil }
         let lines = formed.filter { $0.name != node.name }.compactMap(\.nodes).flatMap(\.nodes)

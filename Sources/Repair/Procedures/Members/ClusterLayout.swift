@@ -1,9 +1,9 @@
 import ClusterModel
 
-/// Who shall be master, who replica of whom, and which slots each master gets.
+/// Assigns masters, their replicas and their slots.
 ///
-/// Hosts take turns, so that masters are spread over the hosts and no replica sits on its master's host where that can
-/// be had. One replica for each master if there are nodes enough; a third master comes before a first replica.
+/// Hosts are used round-robin, so that masters are spread over the hosts and no replica sits on its master's host where
+/// possible. One replica for each master if there are enough nodes; a third master comes before a first replica.
 struct ClusterLayout {
     struct Shard {
         let master: Endpoint
@@ -59,7 +59,7 @@ struct ClusterLayout {
 }
 
 extension [(Endpoint, Endpoint)] {
-    /// Swaps masters between pairs until no replica shares its master's host, as far as swapping can bring that about.
+    /// Swaps masters between pairs until no replica shares its master's host, as far as possible.
     fileprivate func separated() -> Self {
         var pairs = self
         for index in pairs.indices where pairs[index].0.host == pairs[index].1.host {

@@ -6,10 +6,10 @@ import Facts
 import RuleFormat
 import Rules
 
-/// Lets every node forget an id in one burst, so that gossip does not bring it back.
+/// Makes every node forget an id in one burst, so that gossip does not bring it back.
 ///
-/// A forgotten id is banned for 60 s (cluster-blacklist-ttl in Valkey). Whoever still lists it afterwards would spread it
-/// again, so where not every member could be told, the check waits until the ban is over.
+/// A forgotten id is banned for 60 s (cluster-blacklist-ttl in Valkey). A node that still lists it afterwards would
+/// spread it again, so where not every member could be told, the check waits until the ban is over.
 struct ForgetNode: Procedure {
     static let name = "forget-node"
     static let stage = RepairStage.members
@@ -18,7 +18,7 @@ struct ForgetNode: Procedure {
         guard let text = (finding.row["old_id"] ?? finding.row["id"])?.text, let id = NodeID(text) else {
             return ProcedureResult()
         }
-        // It tells whose copy the node at its address holds, so that node comes first.
+        // The id shows whose data the node at its address holds, so repair that node first.
         if let heir = examination.sample.nodes.first(where: { examination.past(of: $0)?.id == id }),
             heir.nodes?.myself?.slots.isEmpty == false
         {

@@ -38,7 +38,8 @@ struct FormCluster: Procedure {
             )
             step.guards = [.init(node.name, .noKeys)]
             step.checks = [.init(node.name, .ownEpoch(index + 1))]
-            // RESET is refused by a master with keys, and the guard says so for all of them before anything is undone.
+            // RESET is refused by a master with keys, and the guard checks this for all of them before anything is
+            // undone.
             step.undo = .plain("CLUSTER", "RESET", "HARD")
             step.undoGuards = names.map { .init($0, .noKeys) }
             steps.append(step)
@@ -80,7 +81,7 @@ struct FormCluster: Procedure {
             steps.append(step)
         }
         if var last = steps.popLast() {
-            // What takes its time is waited for once, at the end: gossip a second or two for each node, links up to
+            // Wait for slow things once, at the end: gossip a second or two for each node, links up to
             // repl-diskless-sync-delay, 5 s by default.
             last.checks += views + links + names.map { .init($0, .stateOK) }
             last.checkWithin = 60_000
@@ -89,7 +90,7 @@ struct FormCluster: Procedure {
         return ProcedureResult(steps: (links.isEmpty ? [] : passwords(finding, examination)) + steps)
     }
 
-    /// Where nodes ask for a password, a replica without masterauth would never sync, and forming would wait in vain.
+    /// If nodes require a password, a replica without masterauth would never sync, and forming would time out.
     private func passwords(_ finding: Finding, _ examination: Examination) -> [RepairStep] {
         let isLocked = examination.sample.nodes.contains { examination.vault[$0.name, "requirepass"]?.isEmpty == false }
         return isLocked ? AlignPasswords().plan(finding, examination).steps : []

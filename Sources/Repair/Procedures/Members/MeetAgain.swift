@@ -6,7 +6,7 @@ import Facts
 import RuleFormat
 import Rules
 
-/// Where a node that is well is still marked fail: the observers forget it and meet it again.
+/// If a healthy node is still marked fail: the observers forget it and meet it again.
 struct MeetAgain: Procedure {
     static let name = "meet-again"
     static let stage = RepairStage.members

@@ -17,7 +17,7 @@ struct MeetNode: Procedure {
         guard let node = examination.member(finding.row["node"]?.text), let id = node.id else {
             return ProcedureResult(steps: forgetNobody(finding, examination))
         }
-        // Through a member all others are introduced that it knows.
+        // Meeting a member also introduces all the nodes that it knows.
         let company = [node] + examination.masters.filter { $0.id.map { node.nodes?[$0] != nil } ?? false }
         for claimant in company {
             guard let rival = examination.rival(of: claimant) else { continue }
@@ -28,12 +28,12 @@ struct MeetNode: Procedure {
         }
         let isStranger = (node.nodes?.nodes.count ?? 0) <= 1
         let others = examination.formed.filter { $0.id != id }
-        // Who knows it only by an address where it is no more learns the new one; the rest hear of that by gossip.
+        // Nodes that have only its old address are given the new one; the rest learn it by gossip.
         let misled = others.filter { $0.nodes?[id]?.isHeard == false }.prefix(1)
         let lacking = others.filter { $0.nodes?[id] == nil } + misled
         guard isStranger else {
             var result = meet(finding, node, id, from: lacking, examination)
-            // Whoever was not introduced hears of it by gossip.
+            // The remaining nodes learn of it by gossip.
             if !result.steps.isEmpty { result.steps[result.steps.count - 1].goneWithin = 30_000 }
             return result
         }
@@ -43,7 +43,7 @@ struct MeetNode: Procedure {
             ])
         }
         let old = finding.row["old_id"]?.text.flatMap { NodeID($0) }
-        // A master that is somebody else now will not come back for its slots, and the others may never mark it fail.
+        // A master with a new id will not come back for its slots, and the others may never mark it fail.
         if let old, let lost = examination.formed.lazy.compactMap({ $0.nodes?[old] }).first, !lost.slots.isEmpty {
             let why = "which came back as another node"
             let takeover = PromoteReplica.takeover(from: lost, why, finding, examination)
@@ -64,7 +64,7 @@ struct MeetNode: Procedure {
         return result
     }
 
-    /// An id that some list and others do not, without an address in any view, is nobody: those who list it forget it.
+    /// An id that some list and others do not, without an address in any view, is stale: nodes that list it forget it.
     private func forgetNobody(_ finding: Finding, _ examination: Examination) -> [RepairStep] {
         guard let id = finding.row["id"]?.text.flatMap({ NodeID($0) }) else { return [] }
         let lines = examination.formed.compactMap { $0.nodes?[id] }
@@ -74,8 +74,8 @@ struct MeetNode: Procedure {
         return ForgetNode.steps(id, finding, examination)
     }
 
-    /// Steps that make a node known, each proved by the two that it introduces to each other; a newcomer has to know all
-    /// masters, and be known by all members, before anything is built on it.
+    /// Steps that introduce a node, each verified on both sides; a newcomer has to know all masters, and be known by
+    /// all members, before later steps rely on it.
     func meet(
         _ finding: Finding,
         _ node: NodeSample,
@@ -105,7 +105,7 @@ struct MeetNode: Procedure {
             let others = isNewcomer ? examination.masters : [introducer]
             step.checks.append(Condition(node.name, .knows(others.compactMap(\.id))))
             step.checkWithin = 30_000
-            // From 7.2 on nodes tell each other for a minute whom one of them has forgotten, and forget it, too.
+            // From 7.2 on, a forgotten id is gossiped for a minute, and other nodes forget it too.
             let version = introducer.info.flatMap { ServerVersion(info: $0) }?.number ?? 0
             if !isNewcomer, version >= 70_200 { step.lastsFor = 3_000 }
             result.steps.append(step)

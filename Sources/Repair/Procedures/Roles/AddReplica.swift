@@ -16,7 +16,7 @@ struct AddReplica: Procedure {
             master.nodes?.myself?.isMaster == true
         else { return ProcedureResult() }
         let own = examination.liveReplicas(of: masterID).count
-        // The shard with the most replicas gives one, as long as it keeps more than the needy one gets.
+        // The shard with the most replicas gives one, as long as it keeps more than the recipient will have.
         let donors = examination.masters.compactMap { donor -> (donor: NodeSample, replicas: [NodeSample])? in
             guard let id = donor.id, id != masterID else { return nil }
             let replicas = examination.liveReplicas(of: id)
@@ -28,7 +28,7 @@ struct AddReplica: Procedure {
         return ProcedureResult(steps: Replicate(examination).steps(finding, spare, master, why: why))
     }
 
-    /// On another host than the master, if one is.
+    /// Prefers a replica on a different host than the master.
     private static func spare(_ replicas: [NodeSample], for master: NodeSample) -> NodeSample? {
         let ordered = replicas.sorted { $0.name < $1.name }
         return ordered.last { $0.machine != master.machine } ?? ordered.last

@@ -6,10 +6,10 @@ import Facts
 import RuleFormat
 import Rules
 
-/// Lets a replica that has dropped keys of its own accord copy all data from its master again.
+/// Forces a full sync on a replica that has dropped keys on its own.
 ///
-/// What a replica has written itself may be somebody's only copy, so there a person decides. In a cluster only a restart leads
-/// to a full copy.
+/// Data written directly to a replica may be the only copy, so a person decides that case. In a cluster, only a restart
+/// forces a full sync.
 struct CopyAgain: Procedure {
     static let name = "copy-again"
     static let stage = RepairStage.roles
@@ -25,7 +25,7 @@ struct CopyAgain: Procedure {
         setting.run = .plain("CONFIG", "SET", name, "yes")
         setting.undo = .plain("CONFIG", "SET", name, "no")
         var copy = RepairStep(finding, on: replica, "do a full sync from its master", risk: .disruptive)
-        // With a history of its own the master grants it no partial sync.
+        // With its own replication history, it can't get a partial sync.
         copy.first = [.plain("REPLICAOF", "NO", "ONE")]
         copy.run = .plain("REPLICAOF", host, String(port))
         copy.loses = "it serves no reads while it loads the data"

@@ -6,7 +6,7 @@ import Facts
 import RuleFormat
 import Rules
 
-/// Hands masters over to replicas on other machines until none holds the majority.
+/// Fails masters over to replicas on other machines until no machine holds the majority.
 struct FailoverElsewhere: Procedure {
     static let name = "failover-elsewhere"
     static let stage = RepairStage.layout
@@ -17,7 +17,7 @@ struct FailoverElsewhere: Procedure {
         let owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }
         let here = owners.filter { $0.machine == host }
         var counts = Dictionary(grouping: owners, by: \.machine).mapValues(\.count)
-        // What a machine may hold so that the others are a majority without it.
+        // The most masters that a machine may have so that the others are a majority without it.
         let most = owners.count - (owners.count / 2 + 1)
         let machines = Set(examination.formed.map(\.machine)).count
         guard machines * most >= owners.count else {

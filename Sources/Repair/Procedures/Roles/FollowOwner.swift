@@ -6,7 +6,7 @@ import Facts
 import RuleFormat
 import Rules
 
-/// Lets a replica whose master is unknown, gone, or a replica itself follow a master that owns slots.
+/// Makes a replica whose master is unknown, gone, or a replica itself follow a master that owns slots.
 struct FollowOwner: Procedure {
     static let name = "follow-owner"
     static let stage = RepairStage.roles
@@ -16,7 +16,7 @@ struct FollowOwner: Procedure {
             return ProcedureResult()
         }
         let owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }
-        // A chain ends at the master of the node that it hangs on; otherwise whoever has the fewest replicas is served.
+        // In a chain, use the upstream node's master; otherwise the master with the fewest replicas.
         let upstream = finding.row["upstream"]?.text.flatMap { name in owners.first { $0.name == name } }
         let neediest = owners.min { replicas(of: $0, examination) < replicas(of: $1, examination) }
         guard let master = upstream ?? neediest else { return ProcedureResult() }

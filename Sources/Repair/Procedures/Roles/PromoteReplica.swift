@@ -6,10 +6,10 @@ import Facts
 import RuleFormat
 import Rules
 
-/// Promotes the replica with the newest data of a shard whose master is gone and which nobody else can help.
+/// Promotes the replica with the newest data of a shard whose master is gone and that can't recover otherwise.
 ///
 /// FORCE where a majority of masters can vote, TAKEOVER where none is left. What the replica does not have is lost, and
-/// the offsets of all replicas stand in the plan.
+/// the offsets of all replicas are shown in the plan.
 struct PromoteReplica: Procedure {
     static let name = "promote-replica"
     static let stage = RepairStage.roles
@@ -18,7 +18,7 @@ struct PromoteReplica: Procedure {
         let wanted = finding.row["master"]?.text
         let steps = examination.slotOwners.compactMap { line -> RepairStep? in
             guard examination.sample.name(of: line.id) == nil else { return nil }
-            // One without an address goes by its id.
+            // A master without an address goes by its id.
             guard wanted == nil || [line.endpoint?.description, "node \(line.id.short)"].contains(wanted) else {
                 return nil
             }
@@ -29,7 +29,7 @@ struct PromoteReplica: Procedure {
 
     /// The step by which the best replica takes a master's place without its consent; nil if it has none.
     ///
-    /// - Parameter why: what is the matter with the master.
+    /// - Parameter why: what is wrong with the master.
     static func takeover(
         from line: ClusterNode,
         _ why: String,

@@ -12,7 +12,7 @@ struct Replicate {
         self.examination = examination
     }
 
-    /// - Parameter why: what is the matter with the master, for the title.
+    /// - Parameter why: what is wrong with the master, for the title.
     func steps(_ finding: Finding, _ node: NodeSample, _ master: NodeSample, why: String) -> [RepairStep] {
         guard let id = node.id, let masterID = master.id, id != masterID else { return [] }
         var step = RepairStep(
@@ -24,7 +24,7 @@ struct Replicate {
         )
         if let old = node.nodes?.myself?.masterID {
             step.guards = [Condition(node.name, .follows(replica: id, master: old))]
-            // Nobody can follow a replica, so out of a chain there is no way back.
+            // A node can't be made to follow a replica, so leaving a chain can't be undone.
             if let line = node.nodes?[old], line.isMaster, line.flags.isDisjoint(with: [.fail, .noaddr]),
                 old != masterID
             {
@@ -42,11 +42,11 @@ struct Replicate {
         return [step]
     }
 
-    /// The same for a node that a step before this one makes known.
+    /// The same for a node that an earlier step introduces.
     func newcomer(_ finding: Finding, _ node: NodeSample, _ master: NodeSample, why: String) -> [RepairStep] {
         steps(finding, node, master, why: why).map { step in
             var step = step
-            // It knows the master only by then.
+            // It doesn't know the master until then.
             step.guards = [Condition(node.name, .noKeys)]
             step.undo = .plain("CLUSTER", "RESET")
             return step

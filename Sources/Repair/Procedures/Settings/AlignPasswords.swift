@@ -5,7 +5,7 @@ import Examination
 import Facts
 import RuleFormat
 
-/// Gives all nodes one password, in the order in which nothing breaks on the way.
+/// Gives all nodes one password, in an order that breaks nothing.
 ///
 /// masterauth comes first, on *every* node, since roles change; then requirepass where it is missing; then the config
 /// files. A node without a password refuses a replica that sends one, so masterauth alone would only move the fault.
@@ -33,7 +33,7 @@ struct AlignPasswords: Procedure {
             change.door = node.nodes?.myself?.masterID.flatMap { examination.sample.name(of: $0) }
             return change
         }
-        // Until all have the new one, a node that has another takes both.
+        // Until all have the new password, a node with a different one accepts both.
         for change in changes where change.takesTwo { result.steps.append(addPassword(change, reference, finding)) }
         for change in changes where change.masterauth { result.steps.append(setMasterauth(change, reference, finding)) }
         for change in changes where change.requirepass {
@@ -43,7 +43,7 @@ struct AlignPasswords: Procedure {
             let title = "apply the password in its requirepass; its default user has a different one"
             result.steps.append(addPassword(change, reference, finding, title))
         }
-        // CONFIG REWRITE keeps everything that runs, so it is for those alone that were changed.
+        // CONFIG REWRITE persists all runtime settings, so run it only on changed nodes.
         let changed = changes.filter { $0.masterauth || $0.requirepass || $0.refusesReference }
         let kept = changed.filter { $0.sample.info?["config_file"]?.isEmpty == false }
         result.steps += kept.map { rewrite($0, finding) }
@@ -85,7 +85,7 @@ struct AlignPasswords: Procedure {
     ) -> RepairStep {
         var step = base(change, finding, title, ["ACL", "SETUSER", "default"], .safe)
         step.run.append(reference.marked(">"))
-        // No way back: once requirepass has been set the new one is the only one, and taking it away would lock all out.
+        // No undo: once requirepass has been set the new one is the only one, and removing it would lock everyone out.
         step.guards = [.init(change.name, .config(name: "requirepass", oneOf: [change.previous("requirepass")]))]
         return step
     }
@@ -163,17 +163,17 @@ struct AlignPasswords: Procedure {
 /// What one node lacks.
 private struct NodeChange {
     let sample: NodeSample
-    /// Where it replicates as a user of its own.
+    /// Set if it replicates as a dedicated user.
     let login: ReplicationLogin?
-    /// Its master, if that can be asked.
+    /// Its master, if reachable.
     var door: String?
     let masterauth: Bool
     let requirepass: Bool
     let holdsReference: Bool
-    /// Whether it refuses the very password that its requirepass says: a line `user default` in its file came after that.
+    /// Whether it rejects its own requirepass, because a later `user default` line overrode it.
     let refusesReference: Bool
 
-    /// - Parameter login: nil where it logs in as the user default; nil in that if nobody has a password for its user.
+    /// - Parameter login: nil for the default user; the inner value is nil if no node has a password for its user.
     init(
         _ sample: NodeSample,
         _ vault: SecretVault,
@@ -192,7 +192,7 @@ private struct NodeChange {
 
     var name: String { sample.name }
 
-    /// Whether it has another password and a server that can take two (6.0 on).
+    /// Whether its password differs and its server supports two (6.0+).
     var takesTwo: Bool {
         guard requirepass, sample.config?["requirepass"]?.isEmpty == false else { return false }
         return (sample.info.flatMap { ServerVersion(info: $0) }?.number ?? 0) >= 60_000
@@ -201,15 +201,15 @@ private struct NodeChange {
     func previous(_ directive: String) -> CommandWord { sample.previous(directive) }
 }
 
-/// The password that all nodes shall have, and none where no node asks for one.
+/// The password that all nodes should have; none if no node requires one.
 ///
-/// Where they have several, as in the middle of a rotation, it is the one that was given for all nodes, however few have
-/// it: the majority knows nothing of what is meant. Where they have one, most masters with slots must ask for it.
+/// If they have several, as in the middle of a rotation, it is the one that was given for all nodes, however few have
+/// it: the majority doesn't show the intent. If they have one, most masters with slots must require it.
 private struct Reference {
     let password: Secret
     let holder: String
 
-    /// Nil if it is a person's choice.
+    /// Nil if a person must choose.
     init?(_ examination: Examination) {
         let open = examination.sample.nodes.filter { $0.config != nil }
         let owners = open.filter { $0.nodes?.myself?.slots.isEmpty == false }
@@ -219,7 +219,7 @@ private struct Reference {
             guard let password = examination.vault[node.name, "requirepass"], !password.isEmpty else { continue }
             holders[password, default: []].append(node.name)
         }
-        // A default user whose password was set by ACL SETUSER wants one without requirepass.
+        // A default user whose password was set by ACL SETUSER requires one even without requirepass.
         let isOpen = open.allSatisfy {
             $0.authRequired == false && examination.vault[$0.name, "requirepass"]?.isEmpty == true
         }

@@ -8,8 +8,8 @@ import Rules
 
 /// Gives a node the value that a setting has on most others.
 ///
-/// What a node writes to disk, and how it stores small values, may differ by plan and breaks nothing: that is aligned only if
-/// somebody chose this finding.
+/// Persistence and encoding settings may differ on purpose and break nothing: they are aligned only if this finding is
+/// selected.
 struct AlignSetting: Procedure {
     static let name = "align-setting"
     static let stage = RepairStage.settings

@@ -6,7 +6,7 @@ import Facts
 import RuleFormat
 import Rules
 
-/// Lets a replica stand for election, and its master, which is a replica after the next failover.
+/// Enables failover on a replica, and on its master, which will be a replica after the next failover.
 struct AllowFailover: Procedure {
     static let name = "allow-failover"
     static let stage = RepairStage.settings

@@ -6,7 +6,7 @@ import Facts
 import RuleFormat
 import Rules
 
-/// Lets the user that replicas log in as replicate on every node, since any may become the master.
+/// Grants the replication user its permissions on every node, since any may become the master.
 ///
 /// Where the user does not exist it is copied, hashes of passwords included, from a node that has it; the hashes pass
 /// through memory only.

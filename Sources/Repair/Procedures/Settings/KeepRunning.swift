@@ -6,16 +6,16 @@ import Facts
 import RuleFormat
 import Rules
 
-/// Writes down what runs, where the file has never had it.
+/// Persists runtime settings that were never in the file.
 ///
-/// Where the file was edited since, or has a password that the server lacks, only a person knows which one is meant, unless
-/// the rest of the cluster tells.
+/// Where the file was edited since, or has a password that the server lacks, only a person knows which one is meant,
+/// unless the rest of the cluster settles it.
 struct KeepRunning: Procedure {
     static let name = "keep-running"
     static let stage = RepairStage.settings
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
-        // What another finding calls a mistake is not to be made permanent.
+        // Don't persist a value that another finding flags as wrong.
         guard let node = examination.member(finding.row["node"]?.text), finding.causedBy == nil,
             finding.row["is_new"]?.integer == 1 || isOnlyFileWithOtherPassword(finding, examination)
         else { return ProcedureResult() }
@@ -37,7 +37,7 @@ struct KeepRunning: Procedure {
     }
 }
 
-/// Writes users down where they are kept: the aclfile, else the config file.
+/// Persists users to the aclfile, or else the config file.
 struct KeepUsers: Procedure {
     static let name = "keep-users"
     static let stage = RepairStage.settings
@@ -46,7 +46,7 @@ struct KeepUsers: Procedure {
         guard let node = examination.member(finding.row["node"]?.text), finding.row["is_new"]?.integer == 1 else {
             return ProcedureResult()
         }
-        // Whether a user of this node alone is to stay is for a person to say.
+        // A person must decide whether to keep a user that exists only on this node.
         let isExtra = examination.diagnosis.findings.contains {
             $0.rule.id == "auth/acl-users-drift" && $0.row["node"]?.text == node.name && $0.row["how"]?.text == "extra"
         }

@@ -6,10 +6,10 @@ import Facts
 import RuleFormat
 import Rules
 
-/// Lowers min-replicas-to-write to the number of replicas that the shard has, where it asks for more than there are.
+/// Lowers min-replicas-to-write to the shard's replica count, if it is higher.
 ///
-/// Where a replica is missing that the shard does have, that one is to be brought back instead. Outside of clusters only
-/// Sentinels remember one that is gone.
+/// If one of the shard's replicas is down, it should be restored instead. Outside of clusters only Sentinels remember
+/// one that is gone.
 struct LowerMinReplicas: Procedure {
     static let name = "lower-min-replicas"
     static let stage = RepairStage.thresholds
@@ -18,7 +18,7 @@ struct LowerMinReplicas: Procedure {
         guard let node = examination.member(finding.row["node"]?.text),
             let wanted = finding.row["wanted"]?.integer, let replicas = finding.row["replicas"]?.integer
         else { return ProcedureResult() }
-        // Without any replica the limit does what it is there for.
+        // Without any replica the limit is working as intended.
         guard replicas > 0, replicas < wanted else { return ProcedureResult() }
         let name = node.config?["min-replicas-to-write"] == nil ? "min-slaves-to-write" : "min-replicas-to-write"
         var step = RepairStep(finding, on: node, "require the \(replicas) replicas that the shard has")

@@ -3,7 +3,7 @@ import Collectors
 import Diagnosis
 import RuleFormat
 
-/// Keeps changed users over a restart: ACL SAVE where there is an aclfile, else CONFIG REWRITE.
+/// Persists changed users: ACL SAVE where there is an aclfile, else CONFIG REWRITE.
 enum PersistUsers {
     static func step(_ finding: Finding, _ node: NodeSample) -> RepairStep {
         let hasFile = node.config?["aclfile"]?.text?.isEmpty == false

@@ -6,14 +6,14 @@ import Facts
 import RuleFormat
 import Rules
 
-/// Gives all nodes a timeout that is longer than twice the pause that was seen; not beyond half a minute.
+/// Sets the timeout on all nodes to more than twice the observed pause, up to half a minute.
 struct RaiseNodeTimeout: Procedure {
     static let name = "raise-node-timeout"
     static let stage = RepairStage.settings
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let pause = finding.row["pause_ms"]?.integer else { return ProcedureResult() }
-        // More than any timeout that is given here.
+        // Too long for any timeout set here.
         guard pause < 15_000 else { return ProcedureResult() }
         let wanted = (Int(pause) * 2 / 1_000 + 1) * 1_000
         guard wanted <= 30_000 else { return ProcedureResult() }

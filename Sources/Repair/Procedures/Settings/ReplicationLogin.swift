@@ -2,16 +2,16 @@ import ClusterModel
 import Collectors
 import Examination
 
-/// A user of their own as which nodes log in at their masters: masteruser, and its password in masterauth.
+/// A dedicated replication user: masteruser, and its password in masterauth.
 ///
-/// The two belong together: the password of one user opens nothing for another, and requirepass is that of the user default.
+/// The two belong together: a password works only for its user, and requirepass belongs to the default user.
 struct ReplicationLogin {
     let user: String
     /// A node that has both.
     let holder: String
     let password: Secret
 
-    /// The one that most nodes with this user have, those before all others that replicate with it; nil if none has any.
+    /// The most common password for this user, preferring nodes that replicate with it; nil if no node has one.
     init?(_ user: String, _ examination: Examination) {
         let nodes = examination.sample.nodes.filter { $0.replicationUser == user }
         let working = nodes.filter { $0.info.flatMap { ReplicationInfo($0) }?.linkStatus == .up }
@@ -31,7 +31,7 @@ struct ReplicationLogin {
 }
 
 extension NodeSample {
-    /// Nil where it logs in as the user default.
+    /// Nil if it logs in as the default user.
     var replicationUser: String? {
         guard let user = config?["masteruser"]?.text, !user.isEmpty, user != "default" else { return nil }
         return user

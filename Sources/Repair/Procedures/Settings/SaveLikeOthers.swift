@@ -6,7 +6,7 @@ import Facts
 import RuleFormat
 import Rules
 
-/// Lets a shard that saves nothing save as the others do, or its master as its replica does.
+/// Enables persistence on a shard that has none, matching the other shards, or on a master, matching its replica.
 struct SaveLikeOthers: Procedure {
     static let name = "save-like-others"
     static let stage = RepairStage.settings

@@ -6,7 +6,7 @@ import Facts
 import RuleFormat
 import Rules
 
-/// Ends the script that keeps a node from answering; from one that has written, and can't be ended, a replica takes over.
+/// Kills the script that blocks a node; if it has written and can't be killed, fails over to a replica.
 struct StopScript: Procedure {
     static let name = "stop-script"
     static let stage = RepairStage.answers

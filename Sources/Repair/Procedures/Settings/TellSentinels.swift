@@ -8,13 +8,13 @@ import Rules
 
 /// Gives Sentinels the password of the master that refuses them.
 ///
-/// They never tell what they had before, and that opens nothing, so there is no way back.
+/// There is no undo: Sentinels never reveal the old password, and it didn't work anyway.
 struct TellSentinels: Procedure {
     static let name = "tell-sentinels"
     static let stage = RepairStage.settings
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
-        // A replica that alone refuses them has another password than its master, and Sentinels have one for both.
+        // If only a replica rejects them, its password differs from its master's, and Sentinels use one for both.
         guard let master = finding.row["teach"]?.text, let name = finding.row["name"]?.text,
             examination.vault[master, "requirepass"]?.isEmpty == false
         else { return ProcedureResult() }

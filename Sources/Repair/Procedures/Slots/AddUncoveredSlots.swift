@@ -6,7 +6,7 @@ import Facts
 import RuleFormat
 import Rules
 
-/// Gives slots that nobody owns to the master that the evidence names.
+/// Assigns unowned slots to the master that the evidence points to.
 ///
 /// Refuses on a partial view: a master that can't be asked may own them, and two owners are worse than none.
 struct AddUncoveredSlots: Procedure {
@@ -25,7 +25,7 @@ struct AddUncoveredSlots: Procedure {
                     + "Bring it back, or remove it from the cluster, then run rcdoctor fix again."
             ])
         }
-        // So many were not lost by a slip: somebody owned them, and may live and hold their keys.
+        // This many slots are not lost by accident: their owner may still be running with the keys.
         let isShare = slots.count * 2 * max(1, examination.masters.count) >= HashSlot.count
         guard !isShare || finding.row["owner_reason"]?.text == "keys" else {
             return ProcedureResult(advice: [
@@ -42,7 +42,7 @@ struct AddUncoveredSlots: Procedure {
             run: .plain("CLUSTER", "ADDSLOTS") + slots.map { .text(String($0)) },
             risk: .disruptive
         )
-        // Those that still remember somebody for them learn the new owner later.
+        // Nodes that still list an old owner learn the new one later.
         let views = examination.sample.nodes.filter { node in
             node.state == .answered
                 && node.nodes?.nodes.allSatisfy { $0.slots.intersection(slots).isEmpty } == true
@@ -55,7 +55,7 @@ struct AddUncoveredSlots: Procedure {
         return ProcedureResult(steps: [step] + gather(slots, at: node, finding, examination))
     }
 
-    /// Keys of these slots at other masters are brought to the new owner.
+    /// Keys of these slots at other masters are moved to the new owner.
     private func gather(
         _ slots: SlotSet,
         at owner: NodeSample,

@@ -6,7 +6,7 @@ import Facts
 import RuleFormat
 import Rules
 
-/// Closes a slot that stands open on one side only where no key has been moved; else finishes what was begun.
+/// Closes a slot that is open on one side only if no key has moved; otherwise finishes the migration.
 struct CloseOpenSlot: Procedure {
     static let name = "close-open-slot"
     static let stage = RepairStage.keys
@@ -45,7 +45,7 @@ struct CloseOpenSlot: Procedure {
         return ProcedureResult(steps: [step])
     }
 
-    /// The slot is another's by now, and only the mark is left, or some keys with it.
+    /// Another node owns the slot now; only the marker is left, possibly with some keys.
     private func leftOpen(
         _ finding: Finding,
         _ examination: Examination,

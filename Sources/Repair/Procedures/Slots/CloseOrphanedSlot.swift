@@ -6,10 +6,10 @@ import Facts
 import RuleFormat
 import Rules
 
-/// Settles a slot whose other side is gone.
+/// Resolves an open slot whose migration peer is gone.
 ///
-/// Whoever took over from the lost side has the keys that had moved, and the move is finished with it: closing the slot
-/// would hide them. Where no other master has a key of it, the slot is closed.
+/// The node that took over from the lost side has the keys that had moved, and the move is finished with it: closing
+/// the slot would hide them. Where no other master has a key of it, the slot is closed.
 struct CloseOrphanedSlot: Procedure {
     static let name = "close-orphaned-slot"
     static let stage = RepairStage.keys

@@ -6,10 +6,10 @@ import Facts
 import RuleFormat
 import Rules
 
-/// Finishes the move of a slot that was interrupted: opens the half that is missing, moves the keys that are left, and hands
-/// the slot over.
+/// Finishes an interrupted slot migration: opens the half that is missing, moves the keys that are left, and hands the
+/// slot over.
 ///
-/// Forward, since back would hide the keys that have been moved for as long as it takes.
+/// Rolls forward, since rolling back would temporarily hide the keys already moved.
 struct FinishMove: Procedure {
     static let name = "finish-move"
     static let stage = RepairStage.keys

@@ -6,10 +6,11 @@ import Facts
 import RuleFormat
 import Rules
 
-/// Lets an owner claim slots again that it dropped while all others go on giving them to it.
+/// Makes an owner reclaim slots that it dropped while all other nodes still assign them to it.
 ///
-/// Plans nothing where anybody else claims one of them: then it is a dispute, and not for this node to decide. Two nodes may
-/// each give them to the other, after a SETSLOT that only one side was told: whom more nodes name has them then.
+/// Plans nothing where anybody else claims one of them: then it is a dispute, and not for this node to decide. Two
+/// nodes may each assign them to the other, after a SETSLOT that reached only one side: the one that more nodes name
+/// wins.
 struct ReclaimSlots: Procedure {
     static let name = "reclaim-slots"
     static let stage = RepairStage.owners
@@ -35,7 +36,7 @@ struct ReclaimSlots: Procedure {
         if let winner = rival?.row["node"]?.text {
             return ProcedureResult(advice: ["slots \(text): more nodes name \(winner), so it gets them."])
         }
-        // Its own belief that somebody else has them is repaired without a moment in which nobody does.
+        // If it thinks that another node owns them, correct that without ever leaving them unowned.
         let unowned = (node.nodes?.nodes ?? []).reduce(slots) { $0.subtracting($1.slots) }
         let title = "claim the slots that the others give to this node anyway"
         var (handed, steps): ([RepairStep], [RepairStep]) = ([], [])
@@ -63,7 +64,7 @@ struct ReclaimSlots: Procedure {
         return ProcedureResult(steps: handed + steps + [last])
     }
 
-    /// Who has all keys of the slot already.
+    /// The node that already has all keys of the slot.
     ///
     /// A reshard ended after the source gave the slot away and before the target took it. Back at the source, clients would
     /// find it empty.
@@ -93,7 +94,7 @@ struct ReclaimSlots: Procedure {
         examination.sample.nodes.filter { $0.state == .answered }.map(\.name)
     }
 
-    /// Keys first, then the nodes that name it; the name decides between equals.
+    /// Ranks by keys, then by how many nodes name it; ties go by name.
     private static func votes(_ finding: Finding) -> (Int64, Int64, String) {
         (
             finding.row["keys"]?.integer ?? 0, finding.row["observers"]?.integer ?? 0, finding.row["node"]?.text ?? ""

@@ -6,9 +6,9 @@ import Facts
 import RuleFormat
 import Rules
 
-/// Moves keys that lie at a node which does not own their slot to the owner.
+/// Moves keys from a node that doesn't own their slot to the owner.
 ///
-/// Never over a key that the owner has: an equal copy is dropped here, of a different one neither is touched.
+/// Never overwrites the owner's key: an identical stray copy is deleted; if they differ, both are kept.
 struct SendKeysHome: Procedure {
     static let name = "send-keys-home"
     static let stage = RepairStage.keys

@@ -6,10 +6,10 @@ import Facts
 import RuleFormat
 import Rules
 
-/// Settles who owns slots that two masters claim, or that some nodes give to somebody else.
+/// Settles who owns slots that two masters claim, or that some nodes assign to another node.
 ///
-/// Two claims: the higher epoch keeps them, unless only the other holds keys; that one then gets a new epoch. Keys at the
-/// loser are brought to the winner before it gives way.
+/// Two claims: the higher epoch keeps them, unless only the other holds keys; that one then gets a new epoch. Keys at
+/// the loser are moved to the winner before it gives up the slots.
 struct SettleOwners: Procedure {
     static let name = "settle-owners"
     static let stage = RepairStage.owners
@@ -26,7 +26,7 @@ struct SettleOwners: Procedure {
         return judge(finding, examination, slots, node, other)
     }
 
-    /// Everybody is to believe the owner.
+    /// Makes all nodes agree on the owner.
     private func agree(
         _ finding: Finding,
         _ examination: Examination,
@@ -86,7 +86,8 @@ struct SettleOwners: Procedure {
         }
         if let move = examination.move(.keys, slots, from: loser, to: winner), let id = winner.id {
             var step = examination.moveStep(finding, "move its keys to \(winner.name), then give way", move)
-            // Two that do not know each other can claim the same slots for long, and who does not know has no say.
+            // Two masters that don't know each other can claim the same slots for a long time; uninformed nodes have no
+            // say.
             let seers = examination.formed.filter { $0.nodes?[id] != nil }
             step.checks = seers.map { Condition($0.name, .slotsBelong(slots, to: id)) }
             result.steps.append(step)

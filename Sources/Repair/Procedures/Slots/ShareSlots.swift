@@ -10,7 +10,7 @@ import Rules
 struct ShareSlots: Procedure {
     static let name = "share-slots"
     static let stage = RepairStage.layout
-    /// Slots of one step: a stop in between is a stop between steps.
+    /// Slots per step, so that the repair can stop between steps.
     static let stepSize = 256
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
@@ -56,7 +56,7 @@ struct SlotShares {
     init(_ owned: [SlotSet]) {
         let total = owned.reduce(0) { $0 + $1.count }
         let (share, rest) = (total / owned.count, total % owned.count)
-        // Who has most keeps the odd slot, so that it need not travel.
+        // The master with the most keeps the extra slot, to save a move.
         let byCount = owned.indices.sorted { (owned[$1].count, $0) < (owned[$0].count, $1) }
         var wanted = owned.map { _ in share }
         for index in byCount.prefix(rest) { wanted[index] += 1 }
@@ -78,7 +78,7 @@ struct SlotShares {
 }
 
 extension SlotSet {
-    /// Cut into sets of so many slots at most, in order.
+    /// Splits into sets of at most this many slots, in order.
     func parts(of size: Int) -> [SlotSet] {
         let slots = Array(self)
         return stride(from: 0, to: slots.count, by: size).map { start in
