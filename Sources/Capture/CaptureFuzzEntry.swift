@@ -1,9 +1,9 @@
 import Facts
 import Glibc
 
-/// The reading of captures under hostile bytes; it must return, whatever it is given.
+/// Fuzz entry points for the capture reader, which must return on any input.
 package enum CaptureFuzzEntry {
-    /// The bytes as a capture, of at most 64 kB; how many packets it had.
+    /// Reads the bytes as a capture of at most 64 kB; returns the packet count.
     @discardableResult
     package static func file(_ bytes: [UInt8]) -> Int {
         var ends: [Int32] = [0, 0]
@@ -24,11 +24,11 @@ package enum CaptureFuzzEntry {
         return frames
     }
 
-    /// The bytes as what the two sides of four connections send, and how it is cut, lost, doubled and put out of order on
-    /// the way; how many packets that made.
+    /// Reads the bytes as traffic on four connections, with truncation, loss, duplication and reordering; returns the
+    /// packet count.
     ///
-    /// Each packet is told by two bytes: connection, direction and what happens to it; and the length of its payload, which
-    /// follows.
+    /// Each packet is described by two bytes: connection, direction and what happens to it; and the length of its
+    /// payload, which follows.
     @discardableResult
     package static func segments(_ bytes: [UInt8]) -> Int {
         var engine = TrafficEngine(keepsUserData: true)
@@ -60,7 +60,7 @@ package enum CaptureFuzzEntry {
     }
 }
 
-/// A wire that harms packets.
+/// A simulated network that damages packets.
 private struct FuzzWire {
     private var sequence: [UInt32] = (0..<8).map { 0xFFFF_FF00 &+ $0 &* 7919 }
     private var time: UInt64 = 1_700_000_000_000_000_000

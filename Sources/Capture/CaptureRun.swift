@@ -1,8 +1,8 @@
-/// Reads captures from start to end and says what they come to.
+/// Reads captures from start to end and summarizes them.
 package struct CaptureRun: Sendable {
     /// Files, `-` for standard input.
     package let paths: [String]
-    /// In the language of tcpdump.
+    /// In tcpdump syntax.
     package let filter: String?
     package let keepsUserData: Bool
     /// What reports call the files, if that is not their path.
@@ -16,20 +16,20 @@ package struct CaptureRun: Sendable {
         self.keepsUserData = keepsUserData
     }
 
-    /// How far it is, for a progress line.
+    /// State for the progress line.
     package struct Progress: Sendable {
         package let file: String
         package let frames: Int
         package let bytes: Int
     }
 
-    /// Packets between two looks at the clock and at cancellation.
+    /// Packets between checks of the clock and for cancellation.
     private static let beat = 1 << 17
 
     /// - Parameter progress: called now and then; false stops the reading, and what was seen so far is returned.
     ///
-    /// Throws for a file that can't be opened, is empty or is not a capture. One that is cut or damaged is read as far as
-    /// it goes; its `trouble` says so.
+    /// Throws for a file that can't be opened, is empty or is not a capture. One that is truncated or damaged is read
+    /// as far as it goes; its `trouble` says so.
     package func analyze(_ progress: (Progress) -> Bool = { _ in true }) throws(CaptureError) -> TrafficSummary {
         var engine = TrafficEngine(keepsUserData: keepsUserData)
         let shifts = alignsClocks ? CaptureClocks.shifts(paths) : [:]

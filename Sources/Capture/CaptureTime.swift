@@ -1,6 +1,6 @@
 import Glibc
 
-/// Times of packets as facts tell them.
+/// Formats packet times for facts.
 package enum CaptureTime {
     /// RFC 3339 in UTC with microseconds: `2026-11-25T19:04:11.123456Z`.
     package static func text(_ nanoseconds: UInt64) -> String {

@@ -1,4 +1,4 @@
-/// Where and when in the capture bytes of a stream came.
+/// Where and when a stream's bytes appear in the capture.
 struct Moment {
     /// Nanoseconds since 1970.
     var time: UInt64
@@ -6,13 +6,13 @@ struct Moment {
     /// Number of the connection, and of the file that it starts in.
     var stream: UInt32
     var file: Int32
-    /// Sequence number behind the last of the bytes.
+    /// Sequence number after the last byte.
     var end: UInt32 = 0
     /// What their segment acknowledges of the other direction.
     var acknowledged: UInt32 = 0
 }
 
-/// How often, and first and last when.
+/// A count, with the first and last occurrence.
 struct Occurrences {
     private(set) var count = 0
     private(set) var firstTime: UInt64 = 0
@@ -34,11 +34,11 @@ struct Occurrences {
         lastFrame = moment.frame
     }
 
-    // As facts tell it.
+    // Formatted for facts.
     var firstAt: String { CaptureTime.text(firstTime) }
     var lastAt: String { CaptureTime.text(lastTime) }
     var stream: Int { Int(firstStream) }
     var seconds: Double { CaptureTime.seconds(from: firstTime, to: lastTime) }
-    /// How often in a second, if it happened more than once.
+    /// Rate per second, if it happened more than once.
     var perSecond: Double? { count > 1 && seconds > 0 ? Double(count - 1) / seconds : nil }
 }

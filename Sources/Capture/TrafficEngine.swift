@@ -3,7 +3,7 @@
 ///     packet ── Segment ── Flow ── Reassembly ──► ClientSession · ReplicationSession · BusSession ──► TrafficRecords ──► facts
 ///
 /// Memory is bounded by the connections that are open at the same time, never by the length of the capture: values of a
-/// known length are passed over, what is held back is limited, tables have limits and say when they are full.
+/// known length are skipped, buffering is limited, tables have limits and say when they are full.
 ///
 /// All state of the inner loop is plain memory: no references, no existentials, no arrays of arrays.
 struct TrafficEngine: ~Copyable {
@@ -111,7 +111,7 @@ struct TrafficEngine: ~Copyable {
         for flow in flows.open { close(flow, endedOpen: true) }
     }
 
-    /// What all packets came to.
+    /// Summarizes all packets.
     func summary(files: [CaptureFile], isWhole: Bool) -> TrafficSummary {
         let origin = CaptureOrigin(start: quality.firstTime, files: files.map(\.name))
         var summary = TrafficSummary(files: files, quality: quality.fact(records, files, isWhole: isWhole))

@@ -1,15 +1,15 @@
 package import Facts
 
-/// What captures come to, as facts: no bytes of any packet.
+/// The facts extracted from captures, without any packet bytes.
 package struct TrafficSummary: Sendable {
     package let files: [CaptureFile]
-    /// Before a word of the rest is believed.
+    /// How reliable the other facts are.
     package let quality: CaptureQualityFact
     package internal(set) var flows: [FlowFact] = []
     package internal(set) var commands: [TrafficCommandFact] = []
     package internal(set) var totals: [TrafficTotalFact] = []
     package internal(set) var slots: [TrafficSlotFact] = []
-    /// The hottest keys, if the user wants names of keys.
+    /// The hottest keys, if the user wants key names.
     package internal(set) var keys: [TrafficKeyFact] = []
     package internal(set) var peers: [TrafficPeerFact] = []
     package internal(set) var errors: [TrafficErrorFact] = []
@@ -39,7 +39,7 @@ package struct TrafficSummary: Sendable {
         self.quality = quality
     }
 
-    /// - Parameter isAlone: nobody else is asked: what nodes and files would have said is not known.
+    /// - Parameter isAlone: the capture is the only source, so node and file facts are unknown.
     package func write(to store: FactStore, isAlone: Bool = true) throws {
         try store.add { writer in
             try writer.add([quality])
@@ -110,7 +110,7 @@ extension TrafficSummary {
             ]
     }
 
-    /// A capture tells nothing of what nodes and files would have said.
+    /// A capture provides no node or file facts.
     var unasked: [CollectionFact] {
         (CollectorName.live + CollectorName.files).map {
             CollectionFact(node: files.first?.name ?? "", collector: $0, status: .notAsked)

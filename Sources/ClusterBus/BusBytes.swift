@@ -1,13 +1,13 @@
 import ClusterModel
 
-// Callers check the length first: these are the inner reads of the decoders, on memory that is not theirs.
+// Callers check the length first: these are the inner reads of the decoders, on memory they don't own.
 extension UnsafeRawBufferPointer {
     /// A big-endian number, as all numbers of the bus are.
     func number<Number: FixedWidthInteger>(at offset: Int, as _: Number.Type = Number.self) -> Number {
         Number(bigEndian: loadUnaligned(fromByteOffset: offset, as: Number.self))
     }
 
-    /// The bytes from `offset` on, at most `length` of them; nothing where the memory ends before.
+    /// The bytes from `offset` on, at most `length` of them; empty if the buffer ends earlier.
     func piece(_ offset: Int, _ length: Int) -> UnsafeRawBufferPointer {
         guard offset >= 0, length >= 0, offset < count else { return UnsafeRawBufferPointer(start: nil, count: 0) }
         return UnsafeRawBufferPointer(rebasing: self[offset..<(offset + Swift.min(length, count - offset))])
@@ -21,12 +21,12 @@ extension UnsafeRawBufferPointer {
         String(decoding: piece(offset, length).prefix { $0 != 0 }, as: UTF8.self)
     }
 
-    /// Whether the signature `RCmb` stands here.
+    /// Whether the signature `RCmb` is at this offset.
     func isSigned(at offset: Int = 0) -> Bool {
         count - offset >= 4 && number(at: offset, as: UInt32.self) == BusEnvelope.signature
     }
 
-    /// Where the next `RCmb` starts, or the first bytes of one that the end of the memory cuts; `count` if none does.
+    /// Where the next `RCmb` starts, or a partial one at the end of the buffer; `count` if none does.
     func firstSignature(from start: Int) -> Int {
         let initial = UInt8(ascii: "R")
         var index = start

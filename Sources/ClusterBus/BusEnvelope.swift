@@ -9,7 +9,7 @@ package struct BusEnvelope: Sendable, Hashable {
     /// 0 in 3.0 and 3.2, 1 in all releases since; servers drop the other one silently.
     package let version: UInt16
     package let type: BusMessageType
-    /// Whether a light header stands here, which names no sender (Valkey 8.0 on).
+    /// Whether this is a light header, which names no sender (Valkey 8.0 on).
     package let isLight: Bool
     /// How many gossip entries follow the header; only heartbeats have some.
     package let gossipCount: Int

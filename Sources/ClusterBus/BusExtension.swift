@@ -1,6 +1,6 @@
 package import ClusterModel
 
-/// Something more that a heartbeat says (7.0 on).
+/// A heartbeat extension (7.0+).
 ///
 /// Source: `clusterMsgPingExt` in `cluster_legacy.h` of Redis and Valkey, who gave number 4 to different things.
 package enum BusExtension: Sendable, Hashable {
@@ -8,7 +8,7 @@ package enum BusExtension: Sendable, Hashable {
     case hostname(String)
     /// `cluster-announce-human-nodename` (7.2 on).
     case nodeName(String)
-    /// A node that was told to be forgotten, and for how many seconds more (7.2 on).
+    /// A forgotten node, and the remaining seconds of its ban (7.2+).
     case forgotten(NodeID?, seconds: UInt64)
     /// The shard of the sender (7.2 on); it has the form of a node id.
     case shard(NodeID?)
@@ -25,10 +25,10 @@ package enum BusExtension: Sendable, Hashable {
 
     /// Length and type.
     static let headLength = 8
-    /// Only this length is the secret of Redis: the addresses of Valkey are shorter.
+    /// The length identifies the Redis secret: Valkey's addresses are shorter.
     private static let secretLength = 48
 
-    /// Reads an extension with its head, which must be there; data that are too short for the type make it unknown.
+    /// Reads an extension, whose header must be present; if the data is too short for the type, it is unknown.
     init(_ bytes: UnsafeRawBufferPointer) {
         let data = bytes.piece(Self.headLength, bytes.count)
         let number: UInt16 = bytes.number(at: 4)
@@ -47,7 +47,7 @@ package enum BusExtension: Sendable, Hashable {
     }
 }
 
-/// The extensions of a heartbeat, read one by one; it ends before the first whose length cannot be.
+/// The extensions of a heartbeat, read one by one; stops at the first invalid length.
 package struct BusExtensionList: Sequence, IteratorProtocol {
     private var bytes: UnsafeRawBufferPointer
     private var left: Int

@@ -1,6 +1,6 @@
-/// The decoder under hostile bytes: reads everything that any message offers, from pieces of many sizes.
+/// Fuzzes the decoder: reads everything that any message offers, from chunks of many sizes.
 package enum BusFuzzEntry {
-    /// Decodes the bytes, cut as the first of them say; how many messages there were.
+    /// Decodes the bytes in chunks sized by the first ones; returns the message count.
     ///
     /// It must return, whatever it is given.
     @discardableResult

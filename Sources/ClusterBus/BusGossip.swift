@@ -18,7 +18,7 @@ package struct BusGossip: Sendable, Hashable {
 
     static let length = 104
 
-    /// Reads an entry, which must be all there.
+    /// Reads an entry, which must be complete.
     init(_ bytes: UnsafeRawBufferPointer, version: UInt16) {
         id = bytes.nodeID(at: 0)
         pingSent = bytes.number(at: 40)
@@ -42,7 +42,7 @@ package struct BusGossipList: RandomAccessCollection {
     private let bytes: UnsafeRawBufferPointer
     private let version: UInt16
     package let startIndex = 0
-    /// How many entries are there; fewer than announced where the message is cut.
+    /// How many entries are there; fewer than announced where the message is truncated.
     package let endIndex: Int
 
     init(_ bytes: UnsafeRawBufferPointer, announced: Int, version: UInt16) {

@@ -16,11 +16,11 @@ package struct BusHeader: Sendable, Hashable {
     /// How many extensions follow the gossip (7.0 on).
     package let extensionCount: Int
     package let flags: BusNodeFlags
-    /// Whether the cluster is down in the eyes of the sender.
+    /// Whether the sender considers the cluster down.
     package let isClusterDown: Bool
     package let messageFlags: BusMessageFlags
 
-    /// Reads it, nil for light headers, unknown versions and where it is not all there.
+    /// Reads it, nil for light headers, unknown versions and incomplete data.
     init?(_ bytes: UnsafeRawBufferPointer, _ envelope: BusEnvelope) {
         guard let layout = envelope.layout, bytes.count >= layout.headerLength, let sender = BusSender(bytes) else {
             return nil
@@ -51,7 +51,7 @@ package struct BusMessageFlags: OptionSet, Sendable, Hashable {
 
     package init(rawValue: UInt8) { self.rawValue = rawValue }
 
-    /// The master has stopped its clients for a manual failover, so that the offset stands still.
+    /// The master has paused its clients for a manual failover, so that the offset stops advancing.
     package static let paused = BusMessageFlags(rawValue: 1)
     /// Vote although the master is up: the sign of a manual failover.
     package static let forceAck = BusMessageFlags(rawValue: 2)

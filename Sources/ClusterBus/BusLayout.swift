@@ -1,4 +1,4 @@
-/// Where the fields of a full header stand; there are two versions, and all releases use one of them.
+/// Field offsets in a full header; there are two versions, and all releases use one of them.
 ///
 /// Source: `clusterMsg` in `cluster.h` of 3.0, 3.2 and 4.0 to 8; since 7.0 the servers assert these offsets when compiled.
 struct BusLayout: Sendable, Hashable {
@@ -26,7 +26,7 @@ struct BusLayout: Sendable, Hashable {
     static let configEpoch = 24
     static let replicationOffset = 32
     static let sender = 40
-    /// Up to and with the sender: what a capture with a small snap length still holds.
+    /// Up to and including the sender: what a capture with a small snap length still holds.
     static let senderEnd = 80
     static let slotMap = 80
     static let master = 2128
@@ -51,7 +51,7 @@ struct BusLayout: Sendable, Hashable {
         newer: Newer(announcedIP: 2168, extensionCount: 2214, secondPort: 2246, busPort: 2248)
     )
 
-    /// The layout of a version, nil for one that nobody knows yet.
+    /// The layout of a version, nil for an unknown one.
     static func of(version: UInt16) -> BusLayout? {
         switch version {
         case 0: version0

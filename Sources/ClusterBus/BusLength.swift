@@ -1,15 +1,15 @@
-/// Whether the length that a message gives fits its type: the test that servers make, and a lie's undoing.
+/// Whether a message's declared length fits its type: the check that servers make, which exposes false lengths.
 enum BusLength: Hashable {
-    /// It fits, as far as can be said before all is there.
+    /// It fits, as far as the available bytes show.
     case fits
     /// It cannot be a message of this type.
     case wrong
-    /// This many bytes are needed to say.
+    /// This many bytes are needed to decide.
     case needs(Int)
 
-    /// What one extension may have at most in bytes: names of hosts have 255, and there is nothing longer.
+    /// Maximum extension size in bytes: host names, the longest, have 255.
     private static let extensionLimit = 4096
-    /// What is believed in bytes where nothing but the length itself tells how long a message is.
+    /// The largest length accepted, in bytes, when it can't be cross-checked.
     private static let longestUnknown = 64 << 20
 
     static func judge(_ bytes: UnsafeRawBufferPointer, _ envelope: BusEnvelope) -> BusLength {
@@ -33,7 +33,7 @@ enum BusLength: Hashable {
         }
     }
 
-    /// Whether this is a message, for somebody who found `RCmb` in the middle of other bytes.
+    /// Whether an `RCmb` found mid-stream really starts a message.
     static func isBelievable(_ bytes: UnsafeRawBufferPointer, _ envelope: BusEnvelope) -> BusLength {
         guard envelope.version <= 1, envelope.type.isKnown, envelope.length <= longestUnknown else { return .wrong }
         if envelope.isLight {

@@ -1,11 +1,11 @@
 package import ClusterModel
 
-/// A message as a value to keep, with all that it says.
+/// A fully decoded message that can be stored.
 package struct BusMessage: Sendable, Hashable {
     package let envelope: BusEnvelope
-    /// Nil for light headers, and where a capture cut it.
+    /// Nil for light headers, and where a capture truncated it.
     package let sender: BusSender?
-    /// Nil for light headers, and where a capture cut it.
+    /// Nil for light headers, and where a capture truncated it.
     package let header: BusHeader?
     package let slots: SlotSet?
     package let payload: Payload
@@ -17,7 +17,7 @@ package struct BusMessage: Sendable, Hashable {
         case publish(BusPublish)
         case update(BusUpdate, slots: SlotSet?)
         case module(BusModuleMessage)
-        /// The type has none, or is not known, or a capture cut it.
+        /// The type has none, or is not known, or a capture truncated it.
         case none
     }
 

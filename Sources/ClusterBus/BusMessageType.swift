@@ -1,4 +1,4 @@
-/// What a message of the bus says; types that no release is known to send are kept as numbers.
+/// The type of a bus message; types that no release is known to send are kept as numbers.
 ///
 /// Source: `CLUSTERMSG_TYPE_*` in `cluster.h` (Redis) and `cluster_legacy.h` (Redis 7.2 on, Valkey).
 package struct BusMessageType: RawRepresentable, Sendable, Hashable {
@@ -7,11 +7,11 @@ package struct BusMessageType: RawRepresentable, Sendable, Hashable {
     package init(rawValue: UInt16) { self.rawValue = rawValue }
 
     package static let ping = BusMessageType(rawValue: 0)
-    /// The answer to a ping or meet; also sent unasked when roles or slots change.
+    /// The answer to a ping or meet; also sent unsolicited when roles or slots change.
     package static let pong = BusMessageType(rawValue: 1)
-    /// A ping that asks to be taken into the cluster.
+    /// A ping that asks to join the cluster.
     package static let meet = BusMessageType(rawValue: 2)
-    /// The majority of masters holds a node for failed.
+    /// A majority of masters considers a node failed.
     package static let fail = BusMessageType(rawValue: 3)
     /// A PUBLISH, passed on to every node.
     package static let publish = BusMessageType(rawValue: 4)
@@ -19,9 +19,9 @@ package struct BusMessageType: RawRepresentable, Sendable, Hashable {
     package static let failoverAuthRequest = BusMessageType(rawValue: 5)
     /// A vote.
     package static let failoverAuthAck = BusMessageType(rawValue: 6)
-    /// Tells a node whose slot map is old the newer one.
+    /// Sends the newer slot map to a node with a stale one.
     package static let update = BusMessageType(rawValue: 7)
-    /// A replica asks its master to stop clients for a manual failover.
+    /// A replica asks its master to pause clients for a manual failover.
     package static let failoverStart = BusMessageType(rawValue: 8)
     /// A message between modules (5.0 on).
     package static let module = BusMessageType(rawValue: 9)

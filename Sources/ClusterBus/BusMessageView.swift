@@ -1,11 +1,11 @@
 package import ClusterModel
 
-/// A message where it lies in memory: nothing is copied, and each part is read when it is asked for.
+/// A zero-copy view of a message: each part is decoded on demand.
 ///
-/// It holds only as long as the call that was given it; ``value`` makes something to keep. Where a capture lacks bytes,
-/// parts that are not all there are nil or shorter, and nothing else.
+/// It is valid only during the call that receives it; ``value`` makes a copy to keep. Where a capture lacks bytes, only
+/// the incomplete parts are nil or shorter.
 package struct BusMessageView {
-    /// What there is of the message.
+    /// The available bytes of the message.
     ///
     /// May hold the internal secret of Redis 8: never print it.
     package let bytes: UnsafeRawBufferPointer
@@ -29,7 +29,7 @@ package struct BusMessageView {
     /// Nil for light headers, and where less than 80 bytes are there.
     package var sender: BusSender? { envelope.layout == nil ? nil : BusSender(bytes) }
 
-    /// Nil for light headers, and where it is not all there.
+    /// Nil for light headers, and if incomplete.
     package var header: BusHeader? { BusHeader(bytes, envelope) }
 
     /// The slots of the sender; a replica repeats its master's.
@@ -65,9 +65,9 @@ package struct BusMessageView {
 
     package var publish: BusPublish? { type.isPublish && hasPayload ? BusPublish(payload) : nil }
 
-    /// Name of the channel of something published; a user's data.
+    /// The channel of a published message; user data.
     ///
-    /// Nil where it is not all there.
+    /// Nil if incomplete.
     package var channel: UnsafeRawBufferPointer? {
         guard let publish else { return nil }
         let name = payload.piece(BusPublish.headLength, publish.channelLength)

@@ -1,6 +1,6 @@
 package import ClusterModel
 
-/// Flags of a node as they stand in headers and gossip of the bus.
+/// Flags of a node as they appear in headers and gossip of the bus.
 ///
 /// Source: `CLUSTER_NODE_*` in `cluster.h` and `cluster_legacy.h`; the numbers are not those of ``NodeFlags``.
 package struct BusNodeFlags: OptionSet, Sendable, Hashable {
@@ -19,7 +19,7 @@ package struct BusNodeFlags: OptionSet, Sendable, Hashable {
     package static let noaddr = BusNodeFlags(rawValue: 64)
     /// A MEET is still to be sent to the node.
     package static let meet = BusNodeFlags(rawValue: 128)
-    /// A master that may be given a replica of another.
+    /// A master eligible for replica migration.
     package static let migrateTo = BusNodeFlags(rawValue: 256)
     /// 4.0 on.
     package static let nofailover = BusNodeFlags(rawValue: 512)
@@ -32,7 +32,7 @@ package struct BusNodeFlags: OptionSet, Sendable, Hashable {
     /// A replica's statement that its master failed (Valkey, after 9.0).
     package static let primaryFailed = BusNodeFlags(rawValue: 8192)
 
-    /// The same as `CLUSTER NODES` would write it; what has no word there is left out.
+    /// The same as `CLUSTER NODES` would write it; flags with no name there are left out.
     package var asListed: NodeFlags {
         let known = Self.words.filter { contains($0.bus) }
         return known.isEmpty ? .noflags : NodeFlags(known.map(\.listed))

@@ -17,7 +17,7 @@ package struct BusUpdate: Sendable, Hashable {
     }
 }
 
-/// The sizes of something published, in bytes; what it says is the users' and stays in the packet.
+/// The sizes of a published message, in bytes; its content is user data and is not copied.
 package struct BusPublish: Sendable, Hashable {
     package let channelLength: Int
     package let messageLength: Int
@@ -36,7 +36,7 @@ package struct BusModuleMessage: Sendable, Hashable {
     package let module: UInt64
     /// Of the module's data, in bytes.
     package let length: Int
-    /// What kind of message it is, for the module to know.
+    /// The module-defined message type.
     package let kind: UInt8
 
     static let headLength = 13

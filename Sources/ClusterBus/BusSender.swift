@@ -4,7 +4,7 @@ package import ClusterModel
 package struct BusSender: Sendable, Hashable {
     /// Nil while the field holds no id.
     ///
-    /// A node in handshake has one that is made up.
+    /// A node in handshake has a random one.
     package let id: NodeID?
     package let currentEpoch: UInt64
     /// A replica sends that of its master.

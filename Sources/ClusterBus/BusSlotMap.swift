@@ -21,7 +21,7 @@ package struct BusSlotMap {
         return true
     }
 
-    /// A number that differs for maps that differ, nearly always; the same in each run.
+    /// A hash of the map, stable across runs.
     package var hash: UInt64 {
         // Four independent chains, so that the multiplications overlap.
         var chains: (UInt64, UInt64, UInt64, UInt64) = (1, 2, 3, 4)
@@ -40,7 +40,7 @@ package struct BusSlotMap {
     }
 }
 
-/// Each distinct slot map once, with a number; a cluster of 1000 nodes has some hundred of them, not one per message.
+/// Each distinct slot map once, with a number; a cluster of 1000 nodes has a few hundred of them, not one per message.
 package struct BusSlotMaps: Sendable {
     /// By number.
     package private(set) var maps: [SlotSet] = []

@@ -1,6 +1,6 @@
-/// What a stream of the bus held, good and bad.
+/// Statistics of a bus stream, including errors.
 package struct BusStreamCounters: Sendable, Hashable {
-    /// Messages handed out, cut ones included.
+    /// Messages delivered, including truncated ones.
     package var messages = 0
     /// Messages of which bytes are missing or were not kept.
     package var cut = 0
@@ -12,7 +12,7 @@ package struct BusStreamCounters: Sendable, Hashable {
     package var unknownVersions = 0
     /// Bytes that belong to no message, in a place where all bytes are there.
     package var skippedBytes = 0
-    /// How often the step was lost: bytes that start no message came where one was due.
+    /// How often sync was lost: no message started where one was expected.
     package var desyncs = 0
     /// How often a message was found again by searching.
     package var resyncs = 0

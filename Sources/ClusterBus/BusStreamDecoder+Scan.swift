@@ -1,14 +1,14 @@
 extension BusStreamDecoder {
-    /// What to do at a place of the stream.
+    /// What to do at a position in the stream.
     private enum Step {
-        /// A message of which this many bytes are handed out.
+        /// A message of which this many bytes are delivered.
         case message(Int)
         case skip(Int)
-        /// Nothing can be said with less bytes than this.
+        /// At least this many bytes are needed to decide.
         case wait(Int)
     }
 
-    /// Hands out all messages of the memory, which ends at this offset of the stream; how many bytes are done with.
+    /// Delivers all messages in the buffer, which ends at this stream offset; returns the bytes consumed.
     mutating func scan(_ window: UnsafeRawBufferPointer, endingAt end: Int, _ body: (BusMessageView) -> Void) -> Int {
         var index = 0
         while index < window.count {
@@ -32,7 +32,7 @@ extension BusStreamDecoder {
         return index
     }
 
-    /// Hands out a message of which so much is kept; how many bytes are done with.
+    /// Delivers the retained part of a message; returns the bytes consumed.
     private mutating func take(
         _ bytes: UnsafeRawBufferPointer,
         endingAt end: Int,
@@ -48,7 +48,7 @@ extension BusStreamDecoder {
         return bytes.count
     }
 
-    /// Hands out and counts a message.
+    /// Delivers and counts a message.
     @discardableResult
     mutating func hand(
         _ bytes: UnsafeRawBufferPointer,
@@ -65,7 +65,7 @@ extension BusStreamDecoder {
         return message
     }
 
-    /// The place where a message is due.
+    /// Decodes where a message is expected.
     private mutating func next(_ bytes: UnsafeRawBufferPointer) -> Step {
         guard bytes.firstSignature(from: 0) == 0 else {
             counters.desyncs += 1
@@ -86,7 +86,7 @@ extension BusStreamDecoder {
         }
     }
 
-    /// A place in the middle of anything.
+    /// Searches for a message from an arbitrary position.
     private mutating func search(_ bytes: UnsafeRawBufferPointer) -> Step {
         let start = bytes.firstSignature(from: 0)
         if start > 0 {
@@ -99,8 +99,8 @@ extension BusStreamDecoder {
         case .needs(let count): return .wait(count)
         case .fits: break
         }
-        // Published bytes may hold a whole message; that another follows is what they cannot fake. What is too long to
-        // wait for is believed, and the step is lost again if nothing follows it.
+        // A published payload may contain a whole message, but can't fake that another follows. A message too long to
+        // wait for is accepted, and sync is lost again if nothing follows it.
         let length = envelope.length
         if length + 4 <= Self.keep, bytes.count != length {
             guard bytes.count >= length + 4 else { return .wait(length + 4) }
@@ -111,7 +111,7 @@ extension BusStreamDecoder {
         return .skip(0)
     }
 
-    /// Goes on behind a signature that starts no message.
+    /// Skips a signature that starts no message.
     private mutating func refuse() -> Step {
         counters.skippedBytes += 4
         return .skip(4)

@@ -1,10 +1,10 @@
-/// Cuts one direction of a bus connection into messages, however the bytes come.
+/// Splits one direction of a bus connection into messages, however the bytes are chunked.
 ///
 ///     var decoder = BusStreamDecoder()
 ///     decoder.feed(segment) { message in … }   // the message lies in the segment itself where it can
 ///     decoder.hole(count) { message in … }     // bytes that the capture lacks
 ///
-/// It takes any bytes. Where no message starts it searches for the next one, and believes it only if its fields make
+/// It takes any bytes. Where no message starts it searches for the next one, and accepts it only if its fields make
 /// sense and another follows (or the bytes end there). It holds at most one message, and of a long one only the first
 /// ``keep`` bytes: the rest is counted, not stored.
 package struct BusStreamDecoder: Sendable {
@@ -20,17 +20,17 @@ package struct BusStreamDecoder: Sendable {
     package internal(set) var isInStep = true
     /// Bytes of the current message that are still to come and need not be looked at.
     var passing = 0
-    /// The start of a message that has not come whole.
+    /// The start of an incomplete message.
     private var pending: [UInt8] = []
     /// How many bytes it must have before anything can be done with it.
     var needed = 0
 
     package init() {}
 
-    /// Bytes that wait for more; never more than ``keep`` and a few.
+    /// Buffered bytes; at most slightly more than ``keep``.
     package var pendingBytes: Int { pending.count }
 
-    /// Takes the next bytes of the stream and hands out each message that they complete.
+    /// Takes the next bytes of the stream and delivers each message that they complete.
     package mutating func feed(_ chunk: UnsafeRawBufferPointer, _ body: (BusMessageView) -> Void) {
         var rest = chunk
         position += chunk.count
@@ -43,7 +43,7 @@ package struct BusStreamDecoder: Sendable {
             let used = held.withUnsafeBytes { scan($0, endingAt: position - rest.count, body) }
             let left = held.count - used
             if left <= added {
-                // All that is left came with this chunk: go on there, without copies.
+                // All that is left came with this chunk: continue there, without copies.
                 pending.removeAll(keepingCapacity: pending.capacity <= Self.step)
                 rest = chunk.piece(chunk.count - rest.count - left, chunk.count)
                 break
@@ -55,9 +55,10 @@ package struct BusStreamDecoder: Sendable {
         if used < rest.count { pending.append(contentsOf: rest.piece(used, rest.count)) }
     }
 
-    /// Passes over bytes that were sent but are not in the capture; nil when nobody knows how many.
+    /// Skips bytes that were sent but are not in the capture; nil when nobody knows how many.
     ///
-    /// A message whose start was seen is handed out cut. If its length says where the next one starts, the step is kept.
+    /// A message whose start was seen is delivered truncated. If its length says where the next one starts, sync is
+    /// kept.
     package mutating func hole(_ count: Int?, _ body: (BusMessageView) -> Void) {
         counters.holes += 1
         let held = pending
@@ -77,7 +78,7 @@ package struct BusStreamDecoder: Sendable {
         }
     }
 
-    /// Hands out the message of which only the start is there; its length, or nil if it is not a message.
+    /// Delivers a truncated message; returns its length, or nil if it is not a message.
     private mutating func cutMessage(_ bytes: UnsafeRawBufferPointer, _ body: (BusMessageView) -> Void) -> Int? {
         guard let envelope = BusEnvelope(bytes), isInStep || BusLength.isBelievable(bytes, envelope) != .wrong,
             BusLength.judge(bytes, envelope) != .wrong

@@ -1,6 +1,6 @@
-/// Arithmetic with numbers of others: a server, a file or a packet may hold any number, and none of them may end us.
+/// Arithmetic on untrusted numbers: no value from a server, file or packet may crash us.
 ///
-/// What does not fit stays at the end of the type's range.
+/// Results saturate at the limits of the type.
 extension FixedWidthInteger {
     package func plus(_ other: Self) -> Self {
         let (sum, overflow) = addingReportingOverflow(other)

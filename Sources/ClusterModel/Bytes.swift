@@ -1,6 +1,6 @@
 import Glibc
 
-/// A piece of a text as UTF-8; parsers cut by bytes, because a `Character` would take CR LF for one letter.
+/// A piece of a text as UTF-8; parsers split by bytes, because a `Character` would treat CR LF as one unit.
 typealias Bytes = Substring.UTF8View
 
 extension String {
@@ -9,8 +9,7 @@ extension String {
         forEachRawLine { number, place, _ in body(number, bytes(at: place)) }
     }
 
-    /// The same with where the line stands in the UTF-8 of the text, and with its memory, which lives no longer than the
-    /// call.
+    /// The same with the line's UTF-8 range and raw memory, which is valid only during the call.
     func forEachRawLine(_ body: (Int, Range<Int>, UnsafeBufferPointer<UInt8>) -> Void) {
         var text = self
         text.withUTF8 { bytes in
@@ -46,7 +45,7 @@ extension UnsafeBufferPointer<UInt8> {
 }
 
 extension Slice<UnsafeBufferPointer<UInt8>> {
-    /// A copy as text, of a piece of a text.
+    /// Copies the slice into a string.
     var text: String { String(decoding: UnsafeBufferPointer(rebasing: self), as: UTF8.self) }
 }
 
@@ -62,13 +61,13 @@ extension Bytes {
         return String(decoding: shown, as: UTF8.self) + (dropFirst(48).isEmpty ? "" : "...")
     }
 
-    /// What stands before and after the first such byte, nil when there is none.
+    /// The parts before and after the first such byte, nil when there is none.
     func cut(atFirst byte: UInt8) -> (head: Bytes, tail: Bytes)? {
         guard let index = firstIndex(of: byte) else { return nil }
         return (self[..<index], self[self.index(after: index)...])
     }
 
-    /// What stands before and after the last such byte, nil when there is none.
+    /// The parts before and after the last such byte, nil when there is none.
     func cut(atLast byte: UInt8) -> (head: Bytes, tail: Bytes)? {
         guard let index = lastIndex(of: byte) else { return nil }
         return (self[..<index], self[self.index(after: index)...])

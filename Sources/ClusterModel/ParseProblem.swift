@@ -1,4 +1,4 @@
-/// Something in a server's text that could not be understood; the rest of the text was read all the same.
+/// Something in a server's text that could not be understood; the rest of the text was still read.
 package struct ParseProblem: Sendable, Hashable {
     /// The line it is about, counted from 1; 0 when it is about the text as a whole.
     package let line: Int

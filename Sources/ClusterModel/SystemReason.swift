@@ -1,8 +1,8 @@
 import Foundation
 
-/// Why the system refused something with a file, in the system's own words.
+/// The system's error message for a failed file operation.
 package enum SystemReason {
-    /// Foundation wraps the number of the system's error, or has one of its own for it, and says less by itself.
+    /// Foundation wraps errno or maps it to its own code, and its message is less informative.
     package static func of(_ error: any Error) -> String {
         var cause: any Error = error
         while true {

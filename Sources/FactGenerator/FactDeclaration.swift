@@ -6,7 +6,7 @@
 ///         package var lagLast: Int?  // lag_last_bytes
 ///     }
 ///
-/// Table and columns are named after struct and property, `resync` and `lag_last`, unless a comment behind them says
+/// Table and columns are named after struct and property, `resync` and `lag_last`, unless a trailing comment gives
 /// another name. What the documentation interpolates, `\(…)`, is filled in at run time.
 struct FactDeclaration {
     struct Column {
@@ -120,7 +120,7 @@ extension FactDeclaration.Column {
 extension StringProtocol where SubSequence == Substring {
     fileprivate func after(_ start: String) -> Substring? { hasPrefix(start) ? dropFirst(start.count) : nil }
 
-    /// What stands before a comment, and the comment.
+    /// The code before a comment, and the comment.
     fileprivate var dividedAtComment: (Substring, String?) {
         let parts = split(separator: "  // ", maxSplits: 1)
         return (parts.first ?? "", parts.count > 1 ? String(parts[1]) : nil)

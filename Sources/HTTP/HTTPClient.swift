@@ -7,7 +7,7 @@ import ServerConnection
 
 /// Sends JSON to one address, and follows no redirect: all that an alert needs.
 package struct HTTPClient: Sendable {
-    /// Why it was not taken, without the password that an address may hold.
+    /// Why delivery failed, without the password that an address may hold.
     package struct Failure: Error, CustomStringConvertible {
         package let description: String
     }

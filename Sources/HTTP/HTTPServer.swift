@@ -4,7 +4,7 @@ import NIOHTTP1
 import NIOPosix
 import ServerConnection
 
-/// A request without its body: whoever asks this server something only reads.
+/// A request without its body: this server is read-only.
 package struct HTTPRequest: Sendable {
     package let method: String
     package let path: String
@@ -49,14 +49,14 @@ package struct HTTPResponse: Sendable {
     }
 }
 
-/// A small HTTP/1.1 server for a few readers: bounded in connections, header size and patience.
+/// A small HTTP/1.1 server for a few readers: bounded in connections, header size and idle time.
 package struct HTTPServer: Sendable {
     private typealias Answer = HTTPPart<HTTPResponseHead, ByteBuffer>
     private typealias Connection = NIOAsyncChannel<HTTPServerRequestPart, Answer>
 
-    /// Readers at once; those who come later are turned away.
+    /// Maximum concurrent clients; further ones are rejected.
     private static let mostConnections = 128
-    /// Whoever neither asks nor reads for so long is cut off.
+    /// Clients idle for this long are disconnected.
     private static let patience = TimeAmount.seconds(60)
 
     private let listener: NIOAsyncChannel<Connection, Never>
@@ -77,7 +77,7 @@ package struct HTTPServer: Sendable {
             }
     }
 
-    /// Where it listens, which says more than what was asked for where that was port 0.
+    /// The bound port, useful if port 0 was requested.
     package var port: Int { listener.channel.localAddress?.port ?? 0 }
 
     /// Answers until the task is cancelled.

@@ -32,11 +32,11 @@ package struct Event: Sendable, Codable, Hashable {
     package var name: String?
     package var before: String?
     package var after: String?
-    /// The whole as a sentence.
+    /// The event as a sentence.
     package var text: String
     /// How many findings this one explains, or how often it came and went.
     package var count: Int?
-    /// How long a problem lasted that is over.
+    /// The duration of a problem that has ended.
     package var seconds: Int?
     /// How many others are like it, where one event stands for all of them.
     package var more: Int?

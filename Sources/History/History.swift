@@ -1,20 +1,21 @@
 package import Foundation
 import GRDB
 
-/// What happened to one cluster, in one SQLite file: problems with their beginning and end, changes, numbers, snapshots.
+/// What happened to one cluster, in one SQLite file: problems with their beginning and end, changes, metrics,
+/// snapshots.
 ///
-/// Each look is one transaction, so a process that is killed loses that look at most. Old numbers are averaged, old
-/// snapshots thinned, and the file has a largest size.
+/// Each scan is one transaction, so a killed process loses at most one. Old metrics are averaged, old snapshots
+/// thinned, and the file size is capped.
 package struct History: Sendable {
-    /// What one look at the cluster adds.
+    /// What one scan of the cluster adds.
     package struct Moment: Sendable {
         package var time: Date
-        /// When the watch began: one row for as long as it runs tells later where nobody looked.
+        /// When the watch began: one row per watch reveals gaps in coverage later.
         package var watchingSince: Date
         /// Addresses of the members by their ids.
         package var members: [String: String] = [:]
         package var events: [Event] = []
-        /// Those that began, changed or ended.
+        /// Episodes that began, changed or ended.
         package var episodes: [Episode] = []
         package var numbers: [NodeNumbers] = []
         package var snapshots: [Snapshot] = []
@@ -25,10 +26,10 @@ package struct History: Sendable {
         }
     }
 
-    /// All facts of one look.
+    /// All facts of one scan.
     package struct Snapshot: Sendable {
         package let time: Date
-        /// Whether it stays when others of its day go.
+        /// Whether it is kept when its day's snapshots are thinned.
         package let isCritical: Bool
         /// A compact snapshot, as a file holds it.
         package let data: Data
@@ -49,14 +50,14 @@ package struct History: Sendable {
     private static let format = 1
     /// Pages of 4 kB: half a gigabyte, whatever happens.
     private static let mostPages = 131_072
-    /// What snapshots may take of it.
+    /// The share available to snapshots.
     private static let snapshotBytes = 128 << 20
-    /// What files of packets may take beside it.
+    /// The separate budget for capture files.
     private static let packetBytes = 256 << 20
 
-    /// Opens a history to be read, or to be written, and begins it where there is none.
+    /// Opens a history for reading or writing, creating it if needed.
     ///
-    /// Throws where another watch writes it.
+    /// Throws if another watch is writing to it.
     package init(_ file: URL, readonly: Bool = false) throws {
         self.file = file
         lock = try readonly ? nil : HistoryLock(file)
@@ -74,7 +75,7 @@ package struct History: Sendable {
             )
         }
         if !readonly, !FileManager.default.fileExists(atPath: file.path) {
-            // SQLite gives the files beside it the same rights.
+            // SQLite gives its auxiliary files the same permissions.
             _ = FileManager.default.createFile(atPath: file.path, contents: nil, attributes: [.posixPermissions: 0o600])
         }
         database = try DatabaseQueue(path: file.path, configuration: configuration)
@@ -177,7 +178,7 @@ extension History {
         }
     }
 
-    /// Notes by how much counters have grown since the last look; one that is smaller was reset.
+    /// Records counter increases since the last scan; a decrease means a reset.
     private func count(_ sample: NodeNumbers, _ now: Int64, _ db: Database) throws {
         let known = try Row.fetchAll(
             db,
@@ -201,7 +202,7 @@ extension History {
         }
     }
 
-    /// Makes old times coarser; once an hour is enough.
+    /// Downsamples old data; once an hour is enough.
     package func thin(_ now: Date = .now) throws {
         let (now, minute, day) = (now.milliseconds, Int64(60_000), Int64(86_400_000))
         try database.write { db in
@@ -226,7 +227,7 @@ extension History {
                 try db.execute(sql: "DELETE FROM \(table) < ?", arguments: [old])
             }
             try db.execute(sql: "DELETE FROM growth WHERE last < ?", arguments: [old])
-            // What flaps for a year must not fill the disk.
+            // A problem that flaps for a year must not fill the disk.
             try db.execute(
                 sql: "DELETE FROM event WHERE number <= (SELECT max(number) FROM event) - 200000"
             )
@@ -238,7 +239,7 @@ extension History {
         }
     }
 
-    /// Of older days the last one stays, and those of critical moments; the oldest make room for new ones.
+    /// Keeps the last snapshot of each older day, and critical ones; the oldest are evicted to make room.
     private func thinSnapshots(_ db: Database, before: Int64, _ day: Int64) throws {
         try db.execute(
             sql: """
@@ -256,7 +257,7 @@ extension History {
         }
     }
 
-    /// A new file beside the history for the packets of a moment; the oldest of these make room.
+    /// A path next to the history for a new capture file; the oldest are evicted to make room.
     package func placeForPackets(_ time: Date) -> URL {
         let folder = file.deletingLastPathComponent()
         let stem = file.deletingPathExtension().lastPathComponent + "."
@@ -281,7 +282,7 @@ extension History {
 // MARK: Reading
 
 extension History {
-    /// What happened in a time, oldest first; of more than `most` the newest.
+    /// Events in a time range, oldest first; limited to the newest `most`.
     package func events(_ range: Range<Date> = .distantPast..<(.distantFuture), most: Int = 100_000) throws -> [Event] {
         let sql = "SELECT json FROM event WHERE time >= ? AND time < ? ORDER BY time DESC, number DESC LIMIT ?"
         return try values(sql, [range.lowerBound.milliseconds, range.upperBound.milliseconds, most]).reversed()
@@ -308,7 +309,7 @@ extension History {
         try values("SELECT json FROM episode WHERE closed IS NULL ORDER BY opened, finding", [])
     }
 
-    /// When somebody looked.
+    /// The periods that were watched.
     package func watches() throws -> [ClosedRange<Date>] {
         try database.read { db in
             try Row.fetchAll(db, sql: "SELECT since, until FROM watching WHERE until >= since ORDER BY since").map {
@@ -335,7 +336,7 @@ extension History {
         }
     }
 
-    /// Points of the curves, each node's by itself, at most `points` for each.
+    /// Time series per node, with at most `points` points each.
     package func numbers(_ range: Range<Date>, points: Int = 300) throws -> [(time: Date, numbers: NodeNumbers)] {
         let (start, end) = (range.lowerBound.milliseconds, range.upperBound.milliseconds)
         let step = max(1, (end - start) / Int64(points))

@@ -2,7 +2,7 @@ package import Foundation
 
 /// The histories of all clusters that were watched from this account.
 ///
-/// A cluster is known again by its members' ids: addresses change, and several names may lead to one cluster.
+/// A cluster is recognized by its members' ids: addresses change, and several names may lead to one cluster.
 package struct HistoryFolder: Sendable {
     private static let suffix = ".history"
 
@@ -17,7 +17,7 @@ package struct HistoryFolder: Sendable {
         return names.filter { $0.hasSuffix(Self.suffix) }.sorted().map { url.appending(path: $0) }
     }
 
-    /// The history that has seen most of these members; of equal ones the latest.
+    /// The history that has seen most of these members; the latest wins a tie.
     package func history(of members: some Collection<String>, readonly: Bool = true) throws -> History? {
         let candidates = files.compactMap { file -> (file: URL, shared: Int, last: Date)? in
             guard let known = try? History(file, readonly: true).members() else { return nil }
@@ -25,12 +25,12 @@ package struct HistoryFolder: Sendable {
             return shared.max().map { (file, shared.count, $0) }
         }
         let best = candidates.max { ($0.shared, $0.last) < ($1.shared, $1.last) }
-        // A node that moved here from another cluster does not bring that one's past along.
+        // A node that moved here from another cluster does not bring its history along.
         guard let best, best.shared * 2 >= members.count || best.shared >= 3 else { return nil }
         return try History(best.file, readonly: readonly)
     }
 
-    /// The history of a cluster, begun if there is none; its folder must be there.
+    /// The history of a cluster, created if needed; its folder must exist.
     package func open(_ members: some Collection<String>) throws -> History {
         removeLeftovers()
         if let history = try history(of: members, readonly: false) { return history }
@@ -38,7 +38,7 @@ package struct HistoryFolder: Sendable {
         var file = url.appending(path: name + Self.suffix)
         var number = 2
         while FileManager.default.fileExists(atPath: file.path) {
-            // One that a watch began and was killed before it wrote anything is nobody's yet.
+            // Reuse an empty history left by a killed watch.
             if let begun = try? History(file), try begun.members().isEmpty { return begun }
             file = url.appending(path: "\(name)-\(number)\(Self.suffix)")
             number += 1
@@ -46,7 +46,7 @@ package struct HistoryFolder: Sendable {
         return try History(file)
     }
 
-    /// All that can be read, the one that was written last at the end; throws where there are files and none can be.
+    /// All readable histories, most recently written last; throws if files exist but none is readable.
     package func histories() throws -> [History] {
         let files = files.sorted { Self.changed($0) < Self.changed($1) }
         let histories = files.compactMap { try? History($0, readonly: true) }

@@ -1,6 +1,6 @@
 import Foundation
 
-/// One watch at a time writes a history; its end, also a violent one, gives it back.
+/// Only one watch writes a history at a time; the lock is released when it exits or is killed.
 final class HistoryLock: Sendable {
     private let descriptor: CInt
 

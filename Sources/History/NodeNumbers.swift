@@ -2,7 +2,7 @@ package import Facts
 package import Foundation
 import GRDB
 
-/// What a node's numbers were at one time: the points of the curves.
+/// A node's metrics at one point in time.
 package struct NodeNumbers: Sendable, Codable, Hashable {
     package var node: String
     package var memory: Int?
@@ -11,13 +11,13 @@ package struct NodeNumbers: Sendable, Codable, Hashable {
     package var clients: Int?
     /// How many bytes a replica is behind its master.
     package var lag: Int?
-    /// Time until it had answered all questions, milliseconds.
+    /// Time until it had answered all queries, milliseconds.
     package var latency: Double?
 
-    /// Counters that only ever grow, and say nothing of when; by the name of the column of `activity`.
+    /// Cumulative counters with no timestamps, by column name in `activity`.
     package var counters: [String: Int] = [:]
 
-    /// Those worth a date: each of them is trouble for somebody.
+    /// Counters worth timestamping: each indicates a problem.
     package static let counterNames = [
         "rejected_connections", "evicted_keys", "full_syncs", "partial_syncs_refused", "denied_logins",
         "output_limit_disconnections",

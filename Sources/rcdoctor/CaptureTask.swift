@@ -1,6 +1,6 @@
 import Capture
 
-/// Reading of traffic as the commands run it: with a line of progress, and ended by Ctrl-C with what was read so far.
+/// Reads traffic for commands, with a progress line; Ctrl-C stops it and keeps what was read.
 enum CaptureTask {
     static func run<Result: Sendable>(
         _ read: @escaping @Sendable ((CaptureRun.Progress) -> Bool) throws -> Result

@@ -14,10 +14,10 @@ struct ExaminationRun {
     var book = RuleBook()
     var examinesHost = true
 
-    /// Looks at a running cluster.
+    /// Examines a running cluster.
     func examine(_ seeds: [Endpoint]) async throws -> Examination { try await Self.examine(sources(seeds), book) }
 
-    /// As `examine`, in the middle of a repair: whose interruption is the repair's own affair.
+    /// Like `examine`, but during a repair, which handles interruptions itself.
     func lookAgain(_ seeds: [Endpoint]) async throws -> Examination {
         let examination = try await book.examiner.examine(sources(seeds)) { Output.progress($0) }
         try Self.requireAnswer(examination)
@@ -32,14 +32,14 @@ struct ExaminationRun {
         return sources
     }
 
-    /// Looks at whatever the sources are.
+    /// Examines the given sources.
     static func examine(_ sources: Sources, _ book: RuleBook) async throws -> Examination {
         let examiner = book.examiner
-        // Files keep nobody waiting, so Ctrl-C may end the command there.
+        // Reading files is quick, so Ctrl-C may simply end the command.
         guard !sources.seeds.isEmpty else { return try await examiner.examine(sources) }
         let work = Task {
             let first = try await examiner.examine(sources) { Output.progress($0) }
-            // A node that came back as another one is known to nobody, but the logs may say where it was.
+            // A node that came back with a new id is known to nobody, but the logs may say where it was.
             let places = LostNodes.placesInLogs(first.sample)
             if !places.isEmpty, !Task.isCancelled {
                 var sources = sources
@@ -64,7 +64,7 @@ struct ExaminationRun {
         return examination
     }
 
-    /// Two whole clusters that have no member in common are no one sick cluster.
+    /// Two complete clusters with no common member are not one broken cluster.
     private static func requireOneCluster(_ nodes: [NodeSample]) throws {
         let whole = nodes.filter { node in
             node.seed && node.nodes?.nodes.reduce(0) { $0 + $1.slots.count } == HashSlot.count
@@ -89,14 +89,14 @@ struct ExaminationRun {
         nodes.map(\.trouble).joined(separator: "\n          ")
     }
 
-    /// Ends with 69 or 77 if no node could be examined at all, with 130 if it was not given the time.
+    /// Exits with 69 or 77 if no node could be examined at all, with 130 if interrupted first.
     private static func requireAnswer(_ examination: Examination) throws {
         let nodes = examination.sample.nodes
         try requireOneCluster(nodes)
-        // A server that says why it serves nobody is examined: that is what is wrong with it.
+        // A server that reports why it can't serve counts as examined: that is the finding.
         let telling: Set<NodeState> = [.answered, .unresponsive, .busy, .loading, .maxClients]
         guard !nodes.contains(where: { telling.contains($0.state) }) else { return }
-        // One that has ended may have said why in its log, if that can be found.
+        // A server that exited may have said why in its log, if that can be found.
         if examination.sample.machines.knowsStopped, !examination.diagnosis.problems.isEmpty { return }
         let words = reasons(nodes)
         if Interrupt.happened { throw Failure(.interrupted, "interrupted before any node was examined: \(words)") }

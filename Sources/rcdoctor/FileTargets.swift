@@ -7,10 +7,10 @@ import Foundation
 struct FileTargets {
     let files: [String]
     let folders: [String]
-    /// The other targets: nodes that run.
+    /// The other targets: running nodes.
     let nodes: [String]
 
-    /// Nil if none is.
+    /// Nil if no target is a file or folder.
     init?(_ targets: [String], conf: [String]) {
         let folders = targets.filter(Self.isFolder)
         let named = targets.filter { $0.hasSuffix(".conf") && !Self.isFolder($0) }
@@ -20,20 +20,20 @@ struct FileTargets {
         nodes = targets.filter { !folders.contains($0) && !named.contains($0) }
     }
 
-    /// Those of an earlier scan.
+    /// The targets of an earlier scan.
     init(_ scan: EarlierScan) {
         folders = scan.title.targets.filter(Self.isFolder)
         files = scan.title.targets.filter { !Self.isFolder($0) }
         nodes = []
     }
 
-    /// The files alone, with the programs that lie beside them.
+    /// The files alone, with the programs next to them.
     func sources() throws -> Sources {
         var sources = Sources()
         do throws(FileExaminationError) {
             sources.files = try FileCollector(files: files, folders: folders)
         } catch {
-            // Running nodes tell where their files should be, and are examined in any case.
+            // Running nodes report where their files should be, and are examined in any case.
             guard !nodes.isEmpty else { throw Failure(.unreadableInput, "\(error)") }
             Output.error("rcdoctor: \(error) Only the nodes are examined.")
         }

@@ -2,25 +2,25 @@ import Dispatch
 import Foundation
 import Synchronization
 
-/// Ctrl-C ends the work early but not the report: what was seen so far is still told.
+/// Ctrl-C ends the work early but not the report: what was seen so far is still reported.
 ///
-/// So do SIGTERM, from a supervisor or `timeout`, and SIGHUP, from a terminal that is gone: a repair ends its step, closes
-/// its journal and gives back its locks.
+/// So do SIGTERM, from a supervisor or `timeout`, and SIGHUP, from a terminal that is gone: a repair finishes its step,
+/// closes its journal and releases its locks.
 struct Interrupt {
     private static let seen = Atomic<Bool>(false)
     private static let cancel = Mutex<(@Sendable () -> Void)?>(nil)
-    /// One for the whole process: a source that is made again for each piece of work misses a signal in between.
+    /// One for the whole process: a source that is recreated for each piece of work misses a signal in between.
     ///
     /// Never touched again once they are made, so they are safe although their type is not marked so.
     nonisolated(unsafe) private static let sources: [any DispatchSourceSignal] = [SIGINT, SIGTERM, SIGHUP].compactMap {
         number in
         let before = signal(number, SIG_IGN)
-        // nohup asks for a life beyond the terminal's.
+        // Respect nohup.
         if number == SIGHUP, before.map({ isIgnored($0) }) == true { return nil }
         let source = DispatchSource.makeSignalSource(signal: number, queue: .global())
         source.setEventHandler {
             let cancel = Interrupt.cancel.withLock { $0 }
-            // The second Ctrl-C is meant, and so is one while there is nothing to end early.
+            // A second Ctrl-C exits at once, as does one with no work to cancel.
             guard let cancel, !Interrupt.seen.exchange(true, ordering: .relaxed) else {
                 _exit(ExitStatus.interrupted.rawValue)
             }

@@ -4,7 +4,7 @@ import Facts
 import Foundation
 import Repair
 
-/// A scan that is remembered.
+/// A saved scan.
 struct EarlierScan {
     let file: URL
     let title: SnapshotTitle
@@ -15,7 +15,7 @@ struct EarlierScan {
 
     func isComparable(_ other: EarlierScan) -> Bool { title.kind == other.title.kind }
 
-    /// Named for a person.
+    /// Its display name.
     var words: String { title.words }
 
     init(_ file: URL) throws {
@@ -33,7 +33,7 @@ enum LastScan {
 
     /// Saves the facts of a scan.
     ///
-    /// A place that can't be written to is a warning: the scan itself is what counts.
+    /// An unwritable folder is only a warning: the scan itself is what counts.
     static func remember(_ store: FactStore) -> String? {
         guard let folder else {
             Output.error("rcdoctor: neither XDG_STATE_HOME nor HOME is set, so this scan is not saved for fix.")
@@ -97,7 +97,7 @@ enum LastScan {
         return nil
     }
 
-    /// Other nodes of the cluster that one of these belonged to when it was scanned last.
+    /// Other nodes of the cluster that one of these belonged to when it was last scanned.
     static func neighbours(of seeds: [Endpoint]) -> [Endpoint] {
         let names = Set(seeds.map(\.description))
         let scan = try? newest { scan in

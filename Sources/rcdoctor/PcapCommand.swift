@@ -78,7 +78,7 @@ struct PcapCommand: AsyncParsableCommand {
         try reports.exit(examination.diagnosis)
     }
 
-    /// Reads everything, or as much as was read when the operator had enough.
+    /// Reads everything, or until the operator interrupts.
     private func traffic() async throws -> TrafficSummary {
         if let interface {
             let live = LiveCapture(

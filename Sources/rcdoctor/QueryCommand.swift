@@ -47,7 +47,7 @@ struct QueryCommand: ParsableCommand {
         }
     }
 
-    /// The last scan that can answer: tables of captured traffic are empty in all others, and others in a capture.
+    /// The last scan that can answer the query: only captures fill traffic tables, and they fill no others.
     private func lastScan(for sql: String) throws -> URL {
         let words = Self.names(in: sql)
         let asksTraffic = FactCatalogue.tables.contains { $0.isOfTraffic && words.contains($0.name) }

@@ -32,7 +32,7 @@ struct RCDoctor: AsyncParsableCommand {
         signal(SIGPIPE, SIG_DFL)
         Output.holdStandardStreams()
         var arguments = Array(CommandLine.arguments.dropFirst())
-        // Scripts ask it often, and the tree of commands need not be built for it.
+        // Scripts call this often, and it doesn't need the command tree.
         if arguments == ["--version"] {
             Output.result(Version.words)
             Foundation.exit(Output.hasLostResult ? ExitStatus.internalError.rawValue : 0)
@@ -51,7 +51,7 @@ struct RCDoctor: AsyncParsableCommand {
                 Output.error("rcdoctor: \(error)")
                 Foundation.exit(ExitStatus.internalError.rawValue)
             }
-            // What the exit status would say was in the part that nobody got.
+            // The exit status would refer to output that was lost.
             if Output.hasLostResult, [.findings, .incomplete].contains(ExitStatus(rawValue: code.rawValue)) {
                 Foundation.exit(ExitStatus.internalError.rawValue)
             }

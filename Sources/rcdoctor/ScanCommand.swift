@@ -100,7 +100,7 @@ struct ScanCommand: AsyncParsableCommand {
         return sources
     }
 
-    /// What is meant where nothing is named: the practice cluster if it runs, else the server of this machine.
+    /// The default target: the practice cluster if it runs, else the server of this machine.
     private static func usual() -> Endpoint {
         let lab = try? Lab.open(.standard())
         let running = lab?.endpoints.first { lab?.process($0.port) != nil }

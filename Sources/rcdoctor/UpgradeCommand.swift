@@ -87,7 +87,7 @@ struct UpgradeCommand: AsyncParsableCommand {
         var sources = Sources(seeds: seeds, access: try connection.access(targets))
         try await machineFlags.open(&sources.access)
         sources.known = LastScan.known
-        // Units of systemd say how servers are started.
+        // The systemd units show how servers are started.
         sources.tools = ToolCollector()
         return sources
     }

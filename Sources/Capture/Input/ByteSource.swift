@@ -2,9 +2,9 @@ import Glibc
 
 /// A file descriptor and a buffer in front of it.
 ///
-/// `fill` moves what is left to the front, so that pointers into the buffer last until then.
+/// `fill` moves what is left to the front, so that pointers into the buffer stay valid until then.
 struct ByteSource: ~Copyable {
-    /// What is read at once: little enough that the kernel's copy is still in the cache when it is looked at.
+    /// Read size: small enough that the data is still in the CPU cache when it is parsed.
     private static let piece = 128 << 10
 
     private let descriptor: Int32
@@ -32,7 +32,7 @@ struct ByteSource: ~Copyable {
         if closes, !isShut { close(descriptor) }
     }
 
-    /// Closes the descriptor before its time; nothing is read any more.
+    /// Closes the descriptor early; nothing is read any more.
     mutating func shut() {
         if closes, !isShut { close(descriptor) }
         isShut = true
@@ -53,7 +53,7 @@ struct ByteSource: ~Copyable {
     @inline(__always)
     mutating func consume(_ count: Int) { start &+= count }
 
-    /// Whether so many bytes are there; reads more if they are not.
+    /// Whether this many bytes are available; reads more if not.
     @inline(__always)
     mutating func require(_ count: Int) -> Bool {
         available >= count || fill(count)
@@ -68,7 +68,7 @@ struct ByteSource: ~Copyable {
             start = 0
         }
         while available < count, !isAtEnd {
-            // A pipe may be silent for ever, and whoever had enough of it must not wait for its next byte.
+            // A pipe may stay idle forever, and cancelling must not wait for its next byte.
             var ready = pollfd(fd: descriptor, events: Int16(POLLIN), revents: 0)
             while poll(&ready, 1, 200) == 0 {
                 if Task.isCancelled { isAtEnd = true }

@@ -1,9 +1,9 @@
-/// How far the clocks of machines are apart that captured at the same time.
+/// Clock offsets between machines that captured at the same time.
 ///
-/// An answer stands in the capture of another machine than what it answers. From the shortest times between the two, in both
-/// directions, follows the difference of the clocks, as in NTP.
+/// A packet and its response are captured on different machines. The shortest delays in both directions give the clock
+/// offset, as in NTP.
 enum CaptureClocks {
-    /// One end of a connection, and the number up to which it has sent or the other has received.
+    /// One end of a connection, and the sequence number up to which it has sent or the other has received.
     private struct Mark: Hashable {
         let source: IPAddress
         let destination: IPAddress
@@ -25,7 +25,7 @@ enum CaptureClocks {
         var sent: [Mark: Sight] = [:]
         var received: [Mark: Sight] = [:]
         for (file, path) in paths.enumerated() { read(path, file, &sent, &received) }
-        // The shortest time from what one has sent to the answer of the other, by two clocks.
+        // The shortest delay from one machine's packet to the other's response, across both clocks.
         var delays: [[Int64?]] = Array(repeating: Array(repeating: nil, count: paths.count), count: paths.count)
         for (mark, answer) in received {
             guard let question = sent[mark], question.file != answer.file else { continue }

@@ -1,4 +1,4 @@
-/// Why a capture can't be read, or not to its end.
+/// Why a capture can't be read, in whole or in part.
 package struct CaptureError: Error, Sendable, Hashable, CustomStringConvertible {
     package enum Kind: Sendable, Hashable {
         case unopenable, empty, noCapture, cut, damaged, unsupported, filter, decompression

@@ -1,6 +1,6 @@
 import Glibc
 
-/// A file of packets, or standard input, found to be one.
+/// A validated capture file, or standard input.
 struct CaptureInput: ~Copyable {
     var reader: CaptureReader
     let decompressor: Decompressor?
@@ -42,7 +42,7 @@ struct CaptureInput: ~Copyable {
         }
     }
 
-    /// What ended the capture before its end, if anything did.
+    /// What ended the capture early, if anything did.
     mutating func finish(readToEnd: Bool) -> CaptureFile {
         var file = CaptureFile(
             name: reader.name,
@@ -56,7 +56,7 @@ struct CaptureInput: ~Copyable {
         )
         let name = reader.name
         let decompressor = decompressor
-        // Closed before the wait: a process that still writes ends only then.
+        // Close before waiting, or a process that is still writing never exits.
         reader.source.shut()
         let failed = decompressor?.finish(name, readToEnd: readToEnd)
         if let failed { file.trouble = failed }
@@ -71,7 +71,7 @@ struct CaptureInput: ~Copyable {
 package struct CaptureFile: Sendable {
     package let name: String
     package let frames: Int
-    /// Bytes read, unpacked.
+    /// Bytes read, after decompression.
     package let bytes: Int
     package let interfaces: Int
     /// What the file header says; 0 in pcapng.

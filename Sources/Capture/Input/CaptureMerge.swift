@@ -1,4 +1,4 @@
-/// Several captures as one, by the time of their packets.
+/// Merges several captures by packet time.
 ///
 /// A file is opened when its first packet is due, so that a hundred files of a ring buffer need the memory of one.
 struct CaptureMerge: ~Copyable {
@@ -15,7 +15,7 @@ struct CaptureMerge: ~Copyable {
     /// Paths that are not open yet, the last one is the next; with the time of their first packet.
     private var waiting: [(path: String, time: UInt64, file: Int)] = []
     private var finished: [(file: Int, report: CaptureFile)] = []
-    /// Which source the last packet came from; it is moved on only when the next packet is asked for.
+    /// Which source the last packet came from; it advances only when the next packet is asked for.
     private var current = -1
     private let placeholder: UnsafeMutableRawPointer
     private let names: [String: String]

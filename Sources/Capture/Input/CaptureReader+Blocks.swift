@@ -9,7 +9,7 @@ struct CaptureInterface {
 }
 
 extension CaptureReader {
-    /// The next packet of a pcapng file; other blocks are read or passed over on the way.
+    /// The next packet of a pcapng file; other blocks are read or skipped.
     @inline(never)
     mutating func nextBlock(_ packet: inout Packet) -> Bool {
         while true {

@@ -5,7 +5,7 @@
 struct CaptureReader: ~Copyable {
     let name: String
     var source: ByteSource
-    /// Set when the capture ended before its end, or in something that is not a capture.
+    /// Set if the capture is truncated or ends in invalid data.
     var trouble: CaptureError?
     var frame = 0
     var file = 0
@@ -24,7 +24,7 @@ struct CaptureReader: ~Copyable {
     var reportedDrops: Int?
     var unsupportedPackets = 0
 
-    /// Reads the file header; throws for what is empty or no capture.
+    /// Reads the file header; throws if the file is empty or not a capture.
     init(name: String, source: consuming ByteSource) throws(CaptureError) {
         self.name = name
         self.source = source
@@ -52,12 +52,12 @@ struct CaptureReader: ~Copyable {
         fraction = format.nanosecondsPerFraction
         headerLength = format.packetHeaderLength
         snapLength = Int(word(16))
-        // The upper bits tell the length of a frame check sequence.
+        // The upper bits give the length of a frame check sequence.
         link = word(20) & 0xFFFF
         self.source.consume(24)
     }
 
-    /// Words for a file that is something else.
+    /// The error for a file that is not a capture.
     private static func stranger(_ name: String, _ magic: UInt32) -> String {
         switch magic & 0xFFFF {
         case 0x8B1F: return "\(name) is compressed: gzip -dc FILE | rcdoctor pcap -"
@@ -125,7 +125,7 @@ extension CaptureError {
     }
 }
 
-/// What the magic number of a classic file tells.
+/// The format indicated by a classic file's magic number.
 private struct ClassicFormat {
     let swapped: Bool
     let nanosecondsPerFraction: UInt64

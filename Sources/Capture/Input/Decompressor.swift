@@ -1,6 +1,6 @@
 import Glibc
 
-/// A gzip or zstd process that unpacks a file on the way to us.
+/// A gzip or zstd process that decompresses a file as we read it.
 struct Decompressor {
     let process: pid_t
     let program: String
@@ -48,7 +48,7 @@ struct Decompressor {
         return (Decompressor(process: process, program: program), ends[0])
     }
 
-    /// Waits for its end; its trouble with the file, if it had any.
+    /// Waits for it to exit; returns its error, if any.
     func finish(_ name: String, readToEnd: Bool) -> CaptureError? {
         var status: Int32 = 0
         while waitpid(process, &status, 0) < 0, errno == EINTR {}

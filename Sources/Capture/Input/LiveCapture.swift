@@ -1,12 +1,12 @@
 import CPcap
 import Glibc
 
-/// Captures on an interface of this machine until the time is over, and says what the packets come to.
+/// Captures on a local interface until time is up, and summarizes the packets.
 package struct LiveCapture: Sendable {
     package let interface: String
-    /// In the language of tcpdump.
+    /// In tcpdump syntax.
     package let filter: String?
-    /// Seconds; nil for as long as `analyze` is let.
+    /// Seconds; nil to run until `analyze` is stopped.
     package let seconds: Double?
     /// File that the packets are written to as well; it must not exist yet.
     package let file: String?
@@ -29,9 +29,9 @@ package struct LiveCapture: Sendable {
     /// Name of the source in reports.
     package var name: String { "interface \(interface)" }
 
-    /// - Parameter goesOn: asked about ten times a second; false ends the capture, and what was seen is returned.
+    /// - Parameter goesOn: called about ten times a second; false ends the capture, and what was seen is returned.
     ///
-    /// Throws without the right to capture, for an interface that does not exist, a filter that is wrong, a file that
+    /// Throws without permission to capture, for an interface that does not exist, an invalid filter, a file that
     /// exists, and if no packet came.
     package func analyze(_ goesOn: (CaptureRun.Progress) -> Bool = { _ in true }) throws(CaptureError) -> TrafficSummary
     {

@@ -9,7 +9,7 @@ struct LiveHandle: ~Copyable {
 
     enum Step {
         case packet(UnsafeMutablePointer<pcap_pkthdr>, UnsafePointer<UInt8>)
-        /// Nothing came within the wait.
+        /// The read timed out.
         case nothing
         case failed(String)
     }
@@ -18,7 +18,7 @@ struct LiveHandle: ~Copyable {
     /// LINKTYPE_ value.
     let link: UInt32
 
-    /// - Parameter buffer: room in the kernel for packets that are not read yet.
+    /// - Parameter buffer: kernel buffer size for unread packets.
     init(_ interface: String, _ filter: String?, buffer: Int32 = 32 << 20) throws(CaptureError) {
         try PcapLibrary.require(for: "capturing on \(interface)")
         var words = [CChar](repeating: 0, count: Int(PCAP_ERRBUF_SIZE))
@@ -47,13 +47,13 @@ struct LiveHandle: ~Copyable {
             }
             pcap_freecode(&program)
         }
-        // A read of libpcap may wait for ever where nothing passes, so that it never waits here; `next` does.
+        // A libpcap read can block forever on an idle interface, so make it non-blocking; `next` does the waiting.
         guard pcap_setnonblock(handle, 1, &words) == 0, pcap_get_selectable_fd(handle) >= 0 else {
             pcap_close(handle)
             throw CaptureError(.unopenable, "cannot capture on \(interface): \(Self.text(words))")
         }
         let type = pcap_datalink(handle)
-        // Files number raw IP in their own way.
+        // Capture files use a different link type number for raw IP.
         link = type == 12 ? 101 : UInt32(bitPattern: type)
         self.handle = handle
     }

@@ -9,11 +9,11 @@ struct Packet {
     var time: UInt64 = 0
     /// LINKTYPE_ value of the interface.
     var link: UInt32 = 0
-    /// Number of the frame in its file, from 1, as Wireshark counts.
+    /// Number of the frame in its file, from 1, as in Wireshark.
     var frame = 0
     /// Which of the files, in the order of their first packets.
     var file = 0
 
-    /// An empty packet; its bytes lie in the memory given until a reader fills it.
+    /// An empty packet; it points to the given memory until a reader fills it.
     init(in memory: UnsafeRawPointer) { bytes = memory }
 }

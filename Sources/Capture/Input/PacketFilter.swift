@@ -1,14 +1,14 @@
 import CPcap
 import Glibc
 
-/// A filter in the language of tcpdump, compiled by libpcap for each link type that comes.
+/// A tcpdump-style filter, compiled by libpcap for each link type seen.
 struct PacketFilter: ~Copyable {
     private let expression: String
     private var programs: [(link: UInt32, program: UnsafeMutablePointer<bpf_program>)] = []
     /// Packets that did not pass.
     private(set) var rejected = 0
 
-    /// Throws for an expression that libpcap does not understand, with its words.
+    /// Throws libpcap's error for an invalid expression.
     init(_ expression: String) throws(CaptureError) {
         self.expression = expression
         try PcapLibrary.require(for: "--filter")
@@ -39,7 +39,7 @@ struct PacketFilter: ~Copyable {
     }
 
     private mutating func compile(_ link: UInt32) throws(CaptureError) -> UnsafeMutablePointer<bpf_program> {
-        // Files number raw IP in their own way.
+        // Capture files use a different link type number for raw IP.
         guard let handle = pcap_open_dead(link == 101 ? 12 : Int32(link), 262_144) else {
             throw CaptureError(.filter, "no memory for the filter")
         }

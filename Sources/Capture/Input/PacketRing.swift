@@ -2,9 +2,9 @@ import CPcap
 package import Foundation
 import Synchronization
 
-/// The packets of the last seconds on an interface, kept in memory until somebody wants them in a file.
+/// Buffers an interface's last few seconds of packets in memory, to be saved on demand.
 package final class PacketRing: Sendable {
-    /// Packets as they stand in a capture file; the oldest piece goes when its time is over.
+    /// Packets in capture file format; the oldest chunk is dropped when it expires.
     private struct Piece {
         let second: Int
         var bytes: [UInt8] = []
@@ -25,7 +25,7 @@ package final class PacketRing: Sendable {
     }
 
     private static let pieceBytes = 1 << 20
-    /// More than that is not kept, however short the time is that it covers.
+    /// The size limit, however little time it covers.
     package static let mostBytes = 64 << 20
     private static let kernelBytes: Int32 = 8 << 20
     /// A filter that names more ports is slower than none.
@@ -37,7 +37,8 @@ package final class PacketRing: Sendable {
 
     /// Begins to listen, for as long as the process runs.
     ///
-    /// Throws where capturing is not allowed or the interface does not exist. If it goes away later, it is waited for.
+    /// Throws where capturing is not allowed or the interface does not exist. If it goes away later, waits for it to
+    /// return.
     ///
     /// - Parameter ports: only TCP from and to these is kept.
     package init(interface: String, seconds: Double, ports: Set<Int>) throws(CaptureError) {
@@ -55,7 +56,7 @@ package final class PacketRing: Sendable {
     /// Adds ports to those that are listened on.
     package func follow(_ ports: Set<Int>) { state.withLock { $0.ports.formUnion(ports) } }
 
-    /// Writes what there is into a new file that only its owner may read: packets hold passwords and data.
+    /// Writes the buffer to a new file that only its owner may read: packets hold passwords and data.
     ///
     /// - Returns: how many seconds it goes back; nil where no packet came, and no file was written.
     package func write(to path: String, at now: Date = .now) throws -> Int? {
@@ -78,7 +79,7 @@ package final class PacketRing: Sendable {
         return max(1, Int(now.timeIntervalSince1970) - first.second)
     }
 
-    /// Reads until other ports are wanted.
+    /// Reads until the port set changes.
     ///
     /// - Returns: false if the interface can't be listened on.
     private func listen() -> Bool {

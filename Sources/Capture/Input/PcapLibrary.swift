@@ -2,7 +2,7 @@ import CPcap
 
 /// libpcap, which is loaded only when an interface is listened on or packets are filtered.
 package enum PcapLibrary {
-    /// In its own words, as `libpcap version 1.10.3 (…)`; nil where it is not installed.
+    /// Its version string, such as `libpcap version 1.10.3 (…)`; nil where it is not installed.
     package static var version: String? { pcap_lib_version().map { String(cString: $0) } }
 
     static func require(for purpose: String) throws(CaptureError) {

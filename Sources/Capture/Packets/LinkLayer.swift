@@ -28,7 +28,7 @@ enum LinkLayer {
         isTag(bytes.big16(0)) && count >= 24 ? afterInnerTag(bytes, count, 20) : -1
     }
 
-    /// Passes over VLAN tags, however many; `offset` is that of the first ether type.
+    /// Skips VLAN tags, however many; `offset` is that of the first ether type.
     private static func afterTags(_ bytes: UnsafeRawPointer, _ count: Int, _ offset: Int) -> Int {
         let type = bytes.big16(offset)
         if isIP(type) { return offset + 2 }

@@ -46,7 +46,7 @@ struct Segment {
         guard ip.byte(9) == 6 else { return .notTCP }
         guard ip.big16(6) & 0x3FFF == 0 else { return .fragment }
         guard captured >= header &+ 20 else { return .cut }
-        // Zero where the network card cuts segments: then the frame tells.
+        // Zero with segmentation offload: use the frame length.
         let total = Int(ip.big16(2))
         let whole = total == 0 ? length : min(total, length)
         identification = ip.big16(4)
@@ -98,7 +98,7 @@ struct Segment {
         flags = tcp.byte(13)
         window = tcp.big16(14)
         self.length = length &- header
-        // Behind the packet stands padding, so that the frame may be longer than the packet.
+        // Trailing padding can make the frame longer than the packet.
         self.captured = max(0, min(captured, length) &- header)
         payload = tcp + header
         return .segment

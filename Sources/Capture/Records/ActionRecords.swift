@@ -1,7 +1,7 @@
 import ClusterModel
 import Facts
 
-/// What administrators and their tools told servers to do, in the order of time.
+/// Administrative commands sent to servers, in chronological order.
 struct ActionRecords {
     private static let limit = 20_000
     /// A test may empty its database all the time, so reads are compared for the first ones only.
@@ -60,7 +60,7 @@ struct ActionWords {
     var subjectID: String?
     var user: String?
 
-    /// Words that say how a command does what it does.
+    /// Option words that modify a command.
     private static let manners: Set<String> = [
         "abort", "all", "force", "hard", "importing", "migrating", "node", "nosave", "save", "soft", "stable",
         "takeover",
@@ -69,7 +69,7 @@ struct ActionWords {
 
     /// CONFIG SET may change several settings, so there may be several.
     ///
-    /// - Parameter word: the text of a word, nil if there is none such or if it can't be shown.
+    /// - Parameter word: the text of a word, nil if it is missing or can't be shown.
     static func read(_ command: String, _ word: (Int) -> String?) -> [ActionWords] {
         func manner(_ place: Int) -> String? {
             word(place).map { $0.lowercased() }.flatMap { manners.contains($0) ? $0 : nil }

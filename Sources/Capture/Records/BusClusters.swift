@@ -1,23 +1,23 @@
 import ClusterModel
 
-/// Which members belong together: those that answer each other, and those that speak of each other.
+/// Which members belong together: those that answer each other, and those that gossip about each other.
 ///
 /// A capture may hold several clusters, whose slots and epochs have nothing to do with each other.
 struct BusClusters {
     private static let limit = 20_000
 
     private var parents: [NodeID: NodeID] = [:]
-    /// Members of a cluster that have spoken, by the one that stands for it.
+    /// Number of members seen sending, by cluster representative.
     private var speakers: [NodeID: Int] = [:]
 
-    /// Who stands for the cluster of this member.
+    /// The representative of this member's cluster.
     func root(of id: NodeID) -> NodeID {
         var root = id
         while let parent = parents[root], parent != root { root = parent }
         return root
     }
 
-    /// The same, and the way to it is short from now on.
+    /// The same, with path compression.
     private mutating func shortened(_ id: NodeID) -> NodeID {
         guard let parent = parents[id] else { return id }
         let root = root(of: parent)
@@ -27,10 +27,10 @@ struct BusClusters {
 
     mutating func spoke(_ id: NodeID) { speakers[root(of: id), default: 0] += 1 }
 
-    /// How many members of its cluster have spoken.
+    /// How many members of its cluster have sent messages.
     func speakers(with id: NodeID) -> Int { speakers[root(of: id)] ?? 0 }
 
-    /// Puts two clusters together; whether they were two.
+    /// Merges two clusters; returns whether they were separate.
     @discardableResult mutating func join(_ first: NodeID, _ second: NodeID) -> Bool {
         let (kept, gone) = (shortened(first), shortened(second))
         guard kept != gone, parents.count < Self.limit else { return false }

@@ -2,9 +2,9 @@ import ClusterBus
 import ClusterModel
 import Facts
 
-/// What the members' messages come to when they are laid side by side.
+/// Facts derived by comparing the members' messages.
 extension BusRecords {
-    /// - Parameter others: events that others tell.
+    /// - Parameter others: events from other sources.
     func addFacts(to summary: inout TrafficSummary, _ origin: CaptureOrigin, with others: [(TrafficEventFact, Moment)])
     {
         let numbers = clusterNumbers
@@ -67,10 +67,10 @@ extension BusRecords {
             .map(\.0)
     }
 
-    /// Rows that found no place.
+    /// Rows dropped at the limit.
     var leftOut: Int { eventsLeftOut + timeline.elections.leftOut + timeline.ownership.leftOut }
 
-    /// Client addresses of members by the address of their bus port: by their own word, or by others'.
+    /// Members' client addresses by bus address, self-reported or from gossip.
     var members: [String: String] {
         var members: [String: String] = [:]
         for (port, id) in ports { members[port.description] = name(id) }
@@ -84,7 +84,7 @@ extension BusRecords {
         return members
     }
 
-    /// Address of a member by its own word or by others', else the start of its id.
+    /// A member's address, self-reported or from gossip; otherwise its id prefix.
     private func name(_ id: NodeID) -> String {
         guard let node = nodes[id], node.port != 0 else { return hearsay[id] ?? id.short }
         return address(of: node)
@@ -244,8 +244,7 @@ extension BusRecords {
     /// Pairs of masters that claim the same slots at the same time, at the end.
     private var conflicts: [BusSlotClaimFact] {
         let masters = masters
-        // Slots are held by the hundred masters of a large cluster, so pairs are looked for only where something is
-        // claimed twice.
+        // A large cluster has a hundred masters, so search for pairs only if some slot is claimed twice.
         guard masters.reduce(0, { $0 + $1.slots.count }) > union(masters).count else { return [] }
         var list: [BusSlotClaimFact] = []
         for (index, first) in masters.enumerated() {

@@ -19,30 +19,30 @@ struct BusNode {
     var bytes = 0
     /// Whole headers were seen, so flags, state and slots are known.
     var hasHeader = false
-    /// Held for failed by the majority at this moment.
+    /// Currently marked as failed by the majority.
     var isFailed = false
     var hostname = ""
     var shard: NodeID?
     /// When its current epoch was last seen to change, and its first message if it never did.
     var epochTime: UInt64 = 0
-    /// The same of its slots.
+    /// The same for its slots.
     var mapTime: UInt64 = 0
-    /// Where it answered last: the host on which it takes connections, and the end of what it said there.
+    /// Where it last replied: the host that it listens on, and its stream position there.
     var listener: (host: IPAddress, end: UInt32)?
 }
 
-/// Another server that speaks under the id of a node.
+/// Another server that uses a node's id.
 struct BusTwin {
-    /// Where the two take clients.
+    /// The client addresses of the two.
     let places: [NodeKey]
     let since: Moment
-    /// How often the word went from one to the other.
+    /// How often the sender switched between the two.
     ///
     /// A node that was given a new address changes once.
     var changes = 1
 }
 
-/// The life of clusters, as it was overheard on all connections of their buses.
+/// Cluster state and events, as observed on all bus connections.
 struct BusRecords {
     private static let limit = 20_000
     private static let eventLimit = 5_000
@@ -66,7 +66,7 @@ struct BusRecords {
         let state: UInt16
     }
 
-    /// How long a member let the others wait for its answers.
+    /// How long a member took to reply.
     struct Lag {
         var count = 0
         var sum: UInt64 = 0
@@ -74,7 +74,7 @@ struct BusRecords {
         var slowest: Moment?
     }
 
-    /// A thing that is said to every node, and counts once.
+    /// A broadcast, which is counted once.
     private struct Told: Hashable {
         let kind: BusEvent.Kind
         let node: NodeID
@@ -86,7 +86,7 @@ struct BusRecords {
     private(set) var timeline = BusTimeline()
     private(set) var messages: [MessageKey: (seen: Occurrences, bytes: Int)] = [:]
     private(set) var messageCount = 0
-    /// Messages that were cut or of a wrong length.
+    /// Truncated or wrong-length messages.
     var damaged = 0
     private(set) var gossip: [GossipKey: Occurrences] = [:]
     /// What a reporter said last about a node in trouble.
@@ -95,11 +95,11 @@ struct BusRecords {
     private(set) var eventsLeftOut = 0
     private var told: Set<Told> = []
     private(set) var lags: [NodeID: Lag] = [:]
-    /// Masters that others name and do not hold for failed.
+    /// Masters that others name and do not consider failed.
     private(set) var namedMasters: Set<NodeID> = []
-    /// Members that others hold for unwell by their bus address: maybe they say nothing themselves.
+    /// Members reported as unhealthy, by bus address: they may send nothing themselves.
     private(set) var ports: [Endpoint: NodeID] = [:]
-    /// Client addresses of members that have not spoken, by others' word.
+    /// Client addresses of silent members, from gossip.
     private(set) var hearsay: [NodeID: String] = [:]
     private(set) var clusters = BusClusters()
     private(set) var twins: [NodeID: BusTwin] = [:]
@@ -191,7 +191,7 @@ struct BusRecords {
         lags[id] = all
     }
 
-    /// Whether the one who speaks now is where the node was before.
+    /// Checks whether the sender is at the node's previous address.
     private mutating func noteTwin(_ header: BusHeader, of node: inout BusNode, _ place: BusPlace) {
         let (old, end) = (node.listener, place.moment.end)
         let isListening = place.end.port == header.busPort ?? Self.busPort(header.port)
@@ -220,19 +220,19 @@ struct BusRecords {
         events.append(event)
     }
 
-    /// Whether this has not been told yet.
+    /// Whether this has not been recorded yet.
     private mutating func tell(_ kind: BusEvent.Kind, _ node: NodeID, _ number: UInt64) -> Bool {
         told.count < Self.limit && told.insert(Told(kind: kind, node: node, number: number)).inserted
     }
 
-    /// Who speaks with whom is of one cluster; where a MEET made one of two, that is told.
+    /// Nodes that talk to each other share a cluster; records when a MEET merges two.
     private mutating func join(_ partner: NodeID, _ place: BusPlace, isMeeting: Bool) {
         let isMerger = isMeeting && clusters.speakers(with: place.id) >= 2 && clusters.speakers(with: partner) >= 2
         guard clusters.join(partner, place.id), isMerger else { return }
         add(place.event(.clustersJoined, by: partner, about: place.id))
     }
 
-    /// How a member says it is, against what it said before.
+    /// Compares a member's reported state with its previous one.
     private mutating func noteState(from old: BusNode, to new: inout BusNode, _ place: BusPlace) {
         guard old.hasHeader, new.hasHeader else { return }
         if old.isFailed {
@@ -242,7 +242,7 @@ struct BusRecords {
         if old.isClusterDown != new.isClusterDown { add(place.event(new.isClusterDown ? .down : .up)) }
     }
 
-    /// What a member claims, against what it claimed before.
+    /// Compares a member's claim with its previous one.
     private mutating func noteChange(_ change: BusClaimChange, master: NodeID?, _ place: BusPlace) {
         guard let old = change.old else { return }
         let new = change.new
@@ -279,7 +279,7 @@ struct BusRecords {
         }
     }
 
-    /// What a message itself tells.
+    /// Records the event that the message itself represents.
     private mutating func noteMessage(_ message: BusMessageView, _ place: BusPlace) {
         switch message.type {
         case .fail: if let failed = message.failed { noteFailed(failed, place) }
@@ -345,7 +345,7 @@ struct BusRecords {
     static func busPort(_ port: UInt16) -> UInt16? { port < 55_536 ? port + 10_000 : nil }
 }
 
-/// Something that happened in the cluster's life.
+/// A cluster event.
 struct BusEvent {
     enum Kind: String {
         case pfail, fail, doubt = "pfail_withdrawn", back, election, vote, promoted, demoted, update

@@ -203,7 +203,7 @@ extension ClientRecords {
         }
     }
 
-    /// Latencies of a command in microseconds; all unknown if none counts.
+    /// Latencies of a command in microseconds; all unknown if none was measured.
     private struct Latencies {
         let mean: Double?
         let maximum: Double?

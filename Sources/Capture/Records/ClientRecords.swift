@@ -1,6 +1,6 @@
 import ClusterModel
 
-/// All that one host did at one server.
+/// One host's activity on one server.
 struct Conversation {
     let client: IPAddress
     let node: Int32
@@ -13,12 +13,12 @@ struct Conversation {
     var mapReads = 0
 }
 
-/// A request that took long.
+/// A slow request.
 struct SlowRequest {
     let conversation: Int32
     let command: UInt16
     let slot: UInt16
-    /// Only if names of keys are kept.
+    /// Only if key names are kept.
     let key: String?
     let latency: UInt64
     let requestFrame: Int
@@ -29,9 +29,9 @@ struct SlowRequest {
     let isAnswered: Bool
 }
 
-/// What clients did, on all connections: commands, errors, redirections, passwords in clear.
+/// What clients did, on all connections: commands, errors, redirections, plain-text passwords.
 ///
-/// Counts of the inner loop are plain memory. Tables have limits and say when they are full.
+/// Inner-loop counters use plain memory. Tables have limits and say when they are full.
 struct ClientRecords: ~Copyable {
     private static let limit = 20_000
     private static let nodeLimit = 1024
@@ -52,7 +52,7 @@ struct ClientRecords: ~Copyable {
         let conversation: Int32
         let command: UInt16
         let code: String
-        /// Words that every server of some version says, never those that hold a key or a value.
+        /// A known server message; never text that contains a key or value.
         let reason: String?
     }
 
@@ -63,7 +63,7 @@ struct ClientRecords: ~Copyable {
         let target: String
     }
 
-    /// Connections of one host to one server that wanted to be let in and fared alike.
+    /// Groups one host's connections to one server by login outcome.
     struct LoginKey: Hashable {
         let conversation: Int32
         /// Client port that the replica announced.
@@ -82,7 +82,7 @@ struct ClientRecords: ~Copyable {
         /// Protected mode.
         case protected
         case tooManyClients = "too_many_clients"
-        /// A replica was told to come again later.
+        /// A replica was told to retry later.
         case refused
     }
 
@@ -93,7 +93,7 @@ struct ClientRecords: ~Copyable {
     private(set) var conversations = Slab<Conversation>()
     private var nodeNumbers: [NodeKey: Int32] = [:]
     private var conversationNumbers: [ConversationKey: Int32] = [:]
-    /// Nil if names of keys are not kept.
+    /// Nil if key names are not kept.
     private(set) var keys: KeyTable?
     private(set) var errors: [ErrorKey: Occurrences] = [:]
     private(set) var redirects: [RedirectKey: Occurrences] = [:]
@@ -106,7 +106,7 @@ struct ClientRecords: ~Copyable {
     private(set) var slowLimit: UInt64 = 1_000_000
     /// A limit was reached, so some numbers are too small.
     private(set) var isIncomplete = false
-    /// Every pair is kept, for tests that compare them; without end, so for nothing else.
+    /// Keeps every pair; unbounded, so for tests only.
     var pairs: [RequestReplyPair]?
 
     init(keepsUserData: Bool) { keys = keepsUserData ? KeyTable() : nil }
@@ -117,7 +117,7 @@ struct ClientRecords: ~Copyable {
 
     // MARK: Who
 
-    /// A connection of a client; the numbers of its server, and of all that its host does there.
+    /// Registers a client connection; returns the indexes of its server and conversation.
     mutating func begin(_ client: IPAddress, _ server: NodeKey) -> (node: Int32, conversation: Int32) {
         let node = number(of: server)
         let conversation = number(of: client, at: node)
@@ -125,7 +125,7 @@ struct ClientRecords: ~Copyable {
         return (node, conversation)
     }
 
-    /// Beyond the limit all servers are the last one.
+    /// Servers beyond the limit share the last index.
     private mutating func number(of server: NodeKey) -> Int32 {
         if let number = nodeNumbers[server] { return number }
         if nodes.count < Self.nodeLimit {
@@ -161,7 +161,7 @@ struct ClientRecords: ~Copyable {
         return commands.number(command, start, word.count)
     }
 
-    /// Finds the slot of its first key, and counts it if somebody asks for the key.
+    /// Finds the slot of its first key, and counts it if a client is accessing the key.
     @inline(__always)
     mutating func noteKey(
         _ pending: inout PendingRequest,
@@ -184,7 +184,7 @@ struct ClientRecords: ~Copyable {
         }
     }
 
-    /// Keys whose place hangs on other words.
+    /// Keys whose position depends on other arguments.
     @inline(never)
     private func rareKeyWord(_ mark: Int8, _ bytes: UnsafeRawPointer, _ size: Int) -> Int {
         func hasKeys(_ index: Int) -> Bool {
@@ -195,17 +195,17 @@ struct ClientRecords: ~Copyable {
         case CommandTable.keyAfterCount1: hasKeys(1) ? 2 : 0
         case CommandTable.keyAfterCount2: hasKeys(2) ? 3 : 0
         case CommandTable.keyThatArrives: 1
-        // Many keys come after KEYS, and the place of the one is empty.
+        // Multiple keys follow KEYS, and the single-key argument is empty.
         case CommandTable.keyThatLeaves where reader.word(3, bytes, size)?.isEmpty == false: 3
         case CommandTable.keyThatLeaves: reader.place(of: "KEYS", bytes, size).map { $0 + 1 } ?? 0
         default: reader.place(of: "STREAMS", bytes, size).map { $0 + 1 } ?? 0
         }
     }
 
-    /// CLUSTER SLOTS and its like.
+    /// CLUSTER SLOTS and similar commands.
     func noteMapRead(_ conversation: Int32) { conversations[Int(conversation)].pointee.mapReads += 1 }
 
-    /// What an administrator's command says.
+    /// Records an administrative command.
     @inline(never)
     mutating func noteAction(
         _ command: UInt16,
@@ -248,7 +248,7 @@ struct ClientRecords: ~Copyable {
         sentinels.noteQuestion(String(decoding: host, as: UTF8.self), port, isVote: isVote)
     }
 
-    /// Whether this PUBLISH is what one Sentinel tells the others.
+    /// Whether this PUBLISH is a Sentinel hello.
     mutating func noteHello(_ bytes: UnsafeRawPointer, _ size: Int, _ moment: Moment, at node: Int32) -> Bool {
         guard reader.isWord(1, bytes, size, "__SENTINEL__:HELLO"), let hello = reader.word(2, bytes, size) else {
             return false
@@ -256,7 +256,7 @@ struct ClientRecords: ~Copyable {
         return sentinels.note(hello, moment, at: node)
     }
 
-    /// Requests for keys of a node that only read, up to now.
+    /// Key reads on a node so far.
     func reads(at node: Int32) -> ReadCount {
         var count = ReadCount()
         for index in 0..<Int32(statistics.count) {
@@ -270,7 +270,7 @@ struct ClientRecords: ~Copyable {
         return count
     }
 
-    /// Passwords in clear: that there was one is noted, never which.
+    /// Records that a password was sent in plain text, never its value.
     mutating func noteSecret(
         _ request: PendingRequest,
         _ conversation: Int32,
@@ -286,7 +286,7 @@ struct ClientRecords: ~Copyable {
             case .auth: true
             case .hello, .migrate: has("AUTH", "AUTH2")
             case .config: reader.isWord(1, bytes, size, "SET") && has("REQUIREPASS", "MASTERAUTH", "PRIMARYAUTH")
-            // `>secret` adds a password; rights are no secret.
+            // `>secret` adds a password; permissions are not secret.
             default:
                 reader.isWord(1, bytes, size, "SETUSER")
                     && (3..<100).contains { reader.word($0, bytes, size)?.first == 0x3E }
@@ -342,7 +342,7 @@ struct ClientRecords: ~Copyable {
 
     /// Counts an error, and says what it means for its client.
     ///
-    /// The words behind the code may hold keys, values, even passwords: only those that are known to hold none are kept.
+    /// The text after the code may contain keys, values or passwords: only known safe messages are kept.
     @inline(never)
     mutating func noteError(
         _ command: UInt16,
@@ -366,7 +366,7 @@ struct ClientRecords: ~Copyable {
         if commands.fast(command).isAction { actions.refuse(command, conversation, code) }
         noteError(ErrorKey(conversation: conversation, command: command, code: code, reason: reason), moment)
         return switch code {
-        // Health checks ask without a password and take the refusal for a sign of life.
+        // Health checks send no password and treat the error as a sign of life.
         case "NOAUTH": commands.traits[Int(command)].name == "PING" ? [] : .noPassword
         case "WRONGPASS": .wrongPassword
         case "NOPERM": .noPermission
@@ -378,7 +378,7 @@ struct ClientRecords: ~Copyable {
         }
     }
 
-    /// EXEC that gives null: a watched key had changed, and nothing ran.
+    /// EXEC that returns null: a watched key had changed, and nothing ran.
     mutating func noteNothingRan(_ command: UInt16, _ conversation: Int32, _ moment: Moment) {
         guard commands.traits[Int(command)].name == "EXEC" else { return }
         noteError(ErrorKey(conversation: conversation, command: command, code: "(null)", reason: nil), moment)
@@ -413,7 +413,7 @@ struct ClientRecords: ~Copyable {
 
     // MARK: The end
 
-    /// A client's connection is over, or the capture is.
+    /// Called when a client connection or the capture ends.
     mutating func close(_ client: ClientSession, wasReset: Bool, endedOpen: Bool, _ start: Moment) {
         guard client.hasBegun else { return }
         let conversation = conversations[Int(client.conversation)]
@@ -432,7 +432,7 @@ struct ClientRecords: ~Copyable {
         logins[key, default: Occurrences()].add(start)
     }
 
-    /// How somebody who wanted to be let in fared; nil for one who simply was.
+    /// The outcome of a login; nil if it simply succeeded.
     private static func outcome(_ client: ClientSession) -> LoginOutcome? {
         let marks = client.marks
         if marks.contains(.wrongPassword) { return .wrongPassword }
@@ -444,9 +444,9 @@ struct ClientRecords: ~Copyable {
     }
 }
 
-/// A request and the reply that was held to be its own.
+/// A request and the reply matched to it.
 struct RequestReplyPair: Hashable {
-    /// Sequence number behind the request.
+    /// Sequence number after the request.
     let requestEnd: UInt32
     /// Of the reply, as far as it was kept.
     let replyBytes: [UInt8]

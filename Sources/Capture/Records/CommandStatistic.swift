@@ -4,17 +4,17 @@ struct CommandStatistic {
     let command: UInt16
     /// Requests seen.
     var calls = 0
-    /// Replies that surely belong to them.
+    /// Replies reliably matched to them.
     var replies = 0
     var errors = 0
-    /// Replies that say that there is nothing.
+    /// Replies that report a miss.
     var misses = 0
     var requestBytes = 0
     var replyBytes = 0
     var largestReply = 0
     var largestReplyFrame = 0
     var largestRequest = 0
-    /// Latencies that count: neither blocked nor unknown.
+    /// Usable latencies: neither blocked nor unknown.
     var timed = 0
     var latencySum: UInt64 = 0
     var latencyMaximum: UInt64 = 0
@@ -27,7 +27,7 @@ struct CommandStatistic {
     /// Nil once the memory for histograms is used up.
     var histogram: Histogram?
 
-    /// Counts a request of so many bytes.
+    /// Counts a request of this many bytes.
     @inline(__always)
     mutating func note(call size: Int, _ moment: Moment) {
         if calls == 0 {
@@ -42,7 +42,7 @@ struct CommandStatistic {
         if size > largestRequest { largestRequest = size }
     }
 
-    /// Counts a reply of so many bytes.
+    /// Counts a reply of this many bytes.
     @inline(__always)
     mutating func note(reply size: Int, _ moment: Moment) {
         replies &+= 1
@@ -58,7 +58,7 @@ struct CommandStatistic {
         CommandStatistic(conversation: -1, command: command, histogram: Histogram())
     }
 
-    /// Adds what others did with it; percentiles are unknown if one of them has no histogram.
+    /// Merges another statistic; percentiles are unknown if one of them has no histogram.
     mutating func add(_ other: CommandStatistic) {
         calls += other.calls
         replies += other.replies
@@ -120,7 +120,7 @@ struct StatisticTable: ~Copyable {
     @inline(__always)
     subscript(_ place: Int32) -> UnsafeMutablePointer<CommandStatistic> { storage + Int(place) }
 
-    /// Place of a statistic, made if there is none; the last one is for all that has no place any more.
+    /// The index of a statistic, created on demand; the last entry collects the overflow.
     mutating func place(_ conversation: Int32, _ command: UInt16) -> Int32 {
         var slot = Self.hash(conversation, command) & (capacity - 1)
         while index[slot] >= 0 {

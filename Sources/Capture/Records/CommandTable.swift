@@ -2,9 +2,9 @@
 package struct CommandTraits: Sendable {
     package let name: String
     package var writes = false
-    /// One whose use deserves a look: it may stop the server or lose data.
+    /// Worth reporting: it may stop the server or lose data.
     package var isDangerous = false
-    /// It changes the server, not its keys: what it says is kept.
+    /// It changes the server, not its keys: its details are recorded.
     var isAction = false
     /// Which word is its first key; 0 for none.
     var keyWord: Int8 = 0
@@ -14,17 +14,17 @@ package struct CommandTraits: Sendable {
     init(name: String) { self.name = name }
 }
 
-/// Names of commands, found without making strings: names of up to 24 letters are three words of memory.
+/// Looks up commands without allocating strings: a name of up to 24 letters fits in three machine words.
 struct CommandTable: ~Copyable {
-    /// All that is neither a known command nor looks like one of a module; such a word may hold anything, even a
-    /// password, so it is not kept.
+    /// Anything that is not a known command or a likely module command; such a word may hold anything, even a password,
+    /// so it is not kept.
     static let unknown: UInt16 = 0
     private static let limit = 2048
-    /// Where the first key stands after a word that counts keys, or after STREAMS.
+    /// The first key follows a key count, or STREAMS.
     static let keyAfterCount1: Int8 = -1
     static let keyAfterCount2: Int8 = -2
     static let keyAfterStreams: Int8 = -3
-    /// Keys that move from node to node, by MIGRATE and RESTORE-ASKING; nobody asks for them.
+    /// Keys that move from node to node, by MIGRATE and RESTORE-ASKING; not client accesses.
     static let keyThatLeaves: Int8 = -4
     static let keyThatArrives: Int8 = -5
 
@@ -41,7 +41,7 @@ struct CommandTable: ~Copyable {
     private(set) var traits: [CommandTraits] = []
     private let flags: UnsafeMutablePointer<Fast>
 
-    /// What the inner loop asks of a command.
+    /// The command properties that the inner loop needs.
     struct Fast {
         var keyWord: Int8 = 0
         var special = SpecialCommand.none
@@ -67,7 +67,7 @@ struct CommandTable: ~Copyable {
     @inline(__always)
     func fast(_ command: UInt16) -> Fast { flags[Int(command)] }
 
-    /// Number of the command with this name, in letters of any case.
+    /// Number of the command with this name, ignoring case.
     @inline(__always)
     mutating func number(_ name: UnsafeRawPointer, _ count: Int) -> UInt16 {
         guard count <= 24, count > 0 else { return Self.unknown }
@@ -83,7 +83,7 @@ struct CommandTable: ~Copyable {
         return learn(name, count)
     }
 
-    /// The number of a container's subcommand: `CLUSTER SLOTS`; the container's own if there is none such.
+    /// The number of a container's subcommand: `CLUSTER SLOTS`; the container's own if it is unknown.
     mutating func number(_ container: UInt16, _ word: UnsafeRawPointer, _ count: Int) -> UInt16 {
         let head = traits[Int(container)].name
         guard count > 0, count <= 24 - head.utf8.count - 1 else { return container }

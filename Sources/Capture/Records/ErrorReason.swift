@@ -1,4 +1,4 @@
-/// Error texts that servers have in their source and that hold nothing of a user's.
+/// Built-in server error messages that contain no user data.
 enum ErrorReason {
     private static let texts: [String: [String]] = [
         "ERR": [
@@ -36,7 +36,7 @@ enum ErrorReason {
         return String(decoding: line[..<end], as: UTF8.self)
     }
 
-    /// The known text that the line starts with behind its code.
+    /// The known text that the line starts with after its code.
     static func known(_ line: UnsafeRawBufferPointer, after code: String) -> String? {
         guard let candidates = texts[code], line.count > code.utf8.count + 1 else { return nil }
         let rest = line[(code.utf8.count + 1)...]

@@ -1,10 +1,10 @@
 import Facts
 
-/// What all connections come to: how many of which kind there were, and who got none.
+/// Connection totals: counts by kind, and failed attempts.
 struct FlowRecords {
     private static let limit = 20_000
 
-    /// Attempts to connect, or connections that spoke something else, of one host to one server.
+    /// Groups one host's connection attempts, or non-Redis connections, to one server.
     struct Key<Kind: Hashable>: Hashable {
         let client: IPAddress
         let server: NodeKey
@@ -16,10 +16,10 @@ struct FlowRecords {
     }
 
     enum Stranger: String {
-        /// Asked in RESP, and nothing was answered.
+        /// A RESP request with no reply.
         case resp
         case tls
-        /// A request of HTTP.
+        /// An HTTP request.
         case http
         /// Lines of text without an answer.
         case text
@@ -35,13 +35,13 @@ struct FlowRecords {
     /// A limit was reached, so some numbers are too small.
     private(set) var isIncomplete = false
 
-    /// A connection is over, or the capture is.
+    /// Called when a connection or the capture ends.
     mutating func add(_ flow: UnsafeMutablePointer<Flow>, endedOpen: Bool) {
         totals.count(flow)
         noteStranger(flow)
         noteFailure(flow)
         if flow.pointee.kind == .unknown {
-            // Made and not used, or older than the capture and stuck: what it carries does not matter then.
+            // Opened but unused, or older than the capture and stuck: what it carries does not matter then.
             let isStuck = flow.directions[0].zeroWindows + flow.directions[1].zeroWindows > 0
             guard flow.pointee.handshake == .answered || isStuck else { return }
         } else {
@@ -61,7 +61,7 @@ struct FlowRecords {
         failures[key]?.packets += flow.pointee.packets
     }
 
-    /// Somebody who spoke, but neither RESP nor the language of the bus.
+    /// A client that sent neither RESP nor cluster bus messages.
     private mutating func noteStranger(_ flow: UnsafeMutablePointer<Flow>) {
         let kind: Stranger
         switch flow.pointee.kind {
@@ -80,7 +80,7 @@ struct FlowRecords {
         strangers[key, default: Occurrences()].add(flow.pointee.start)
     }
 
-    /// Nil where nobody knows who is the client.
+    /// Nil if the client side is unknown.
     private func key<Kind>(_ flow: UnsafeMutablePointer<Flow>, _ kind: Kind) -> Key<Kind>? {
         let client = Int(flow.pointee.clientDirection)
         guard client < 2 else { return nil }
@@ -130,7 +130,7 @@ extension UnsafeMutablePointer<Flow> {
     /// What is known about it; its file is known when all are read.
     fileprivate var fact: FlowFact {
         let flow = pointee
-        // Where nothing tells it, clients have the higher port.
+        // Without other evidence, the higher port is the client.
         let isSecond =
             flow.clientDirection == 1 || flow.clientDirection == 2 && flow.address(1).port > flow.address(0).port
         let client = isSecond ? 1 : 0

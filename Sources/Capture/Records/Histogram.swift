@@ -1,4 +1,4 @@
-/// Latencies in sixteen steps for each doubling, from 1 µs to 18 minutes: at most 6 % off, in 1.8 kB.
+/// Latencies in sixteen buckets per doubling, from 1 µs to 18 minutes: at most 6 % off, in 1.8 kB.
 struct Histogram {
     private static let steps = 16
     private static let doublings = 27
@@ -25,7 +25,7 @@ struct Histogram {
 
     var total: Int { (0..<Self.size).reduce(0) { $0 + Int(counts[$1]) } }
 
-    /// The value below which a share of all lies, in nanoseconds (the middle of its step); nil if there is none.
+    /// A percentile in nanoseconds (the middle of its bucket); nil if empty.
     func percentile(_ share: Double) -> UInt64? {
         let all = total
         guard all > 0 else { return nil }
@@ -47,7 +47,7 @@ struct Histogram {
         return doubling &* steps &+ Int(truncatingIfNeeded: value >> UInt64(exponent &- 4)) & (steps - 1)
     }
 
-    /// Lower bound of a step, in units of 1024 ns.
+    /// Lower bound of a bucket, in units of 1024 ns.
     private static func low(_ index: Int) -> UInt64 {
         let (doubling, step) = index.quotientAndRemainder(dividingBy: steps)
         if doubling == 0 { return UInt64(step) }

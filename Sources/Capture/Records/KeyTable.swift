@@ -1,8 +1,8 @@
 import Facts
 
-/// Keys and how often they were asked for; kept only if the user wants names of keys.
+/// Request counts per key; kept only if the user asks for key names.
 ///
-/// When there are too many, those that were asked for least are dropped, so that the hottest ones stay.
+/// When there are too many, the least requested are dropped, so that the hottest ones stay.
 struct KeyTable {
     private struct Entry {
         /// The name, at most the first ``longest`` bytes of it.
@@ -64,7 +64,7 @@ struct KeyTable {
         )
     }
 
-    /// What is printable as it is, everything else as `\x07`; a name that was cut ends with its length.
+    /// Escapes unprintable bytes as `\x07`; a truncated name ends with its length.
     private static func text(_ entry: Entry) -> String {
         let isText = String(validating: entry.name, as: UTF8.self) != nil
         var text = ""

@@ -2,7 +2,7 @@ import ClusterModel
 
 /// Commands of Redis and Valkey with what pairing and statistics need beyond ``ServerCommand``: special treatment, danger.
 enum KnownCommands {
-    /// Prefixes of modules' commands; what else has a dot in it may be anything.
+    /// Module command prefixes; any other word with a dot could be anything.
     static let modules: Set<String> = [
         "JSON", "FT", "BF", "CF", "CMS", "TOPK", "TDIGEST", "TS", "GRAPH", "AI", "RG", "TFUNCTION", "CL",
     ]
@@ -13,7 +13,7 @@ enum KnownCommands {
         "CLUSTER FLUSHSLOTS", "SWAPDB", "FAILOVER", "REPLICAOF", "SLAVEOF",
     ]
 
-    /// Those that change roles, settings, members, slots or users, empty a node, stop it or end it.
+    /// Commands that change roles, settings, members, slots or users, or flush, pause or shut down a node.
     private static let actions: Set<String> = [
         "ACL DELUSER", "ACL LOAD", "ACL SETUSER", "BGREWRITEAOF", "BGSAVE", "CLIENT KILL", "CLIENT PAUSE",
         "CLUSTER ADDSLOTS", "CLUSTER ADDSLOTSRANGE", "CLUSTER BUMPEPOCH", "CLUSTER DELSLOTS", "CLUSTER DELSLOTSRANGE",
@@ -36,7 +36,7 @@ enum KnownCommands {
         "SENTINEL": .sentinel,
     ]
 
-    /// Servers keep these from COMMAND.
+    /// Servers hide these from COMMAND.
     private static let hidden = [
         "DEBUG SLEEP", "DEBUG SEGFAULT", "DEBUG RELOAD", "DEBUG OBJECT", "DEBUG JMAP", "SENTINEL FAILOVER",
     ].map(traits)
@@ -59,7 +59,7 @@ enum KnownCommands {
 
     private static func traits(_ name: String) -> CommandTraits {
         var traits = CommandTraits(name: name)
-        // What is special about a container is so for all that it contains.
+        // Subcommands inherit their container's traits.
         traits.isAction = actions.contains(name)
         traits.special = special[String(name.prefix { $0 != " " })] ?? (traits.isAction ? .admin : .none)
         traits.isDangerous = dangerous.contains(name)

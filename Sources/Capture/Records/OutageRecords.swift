@@ -1,14 +1,14 @@
 import Facts
 
-/// When processes were gone: a server hangs up on all at once, refuses connections, and takes them again.
+/// Process outages: a server drops all connections at once, refuses new ones, then accepts them again.
 struct OutageRecords {
     /// What is known of one port.
     private struct Port {
-        /// Connections that it ended at about the same time, last.
+        /// The latest burst of connections that it closed.
         var lastHangUp: UInt64 = 0
         var hangUps = 0
         var requests = 0
-        /// When it accepted a connection last.
+        /// When it last accepted a connection.
         var accepted: UInt64 = 0
         /// Number of its last outage.
         var outage: Int?
@@ -29,7 +29,7 @@ struct OutageRecords {
     }
 
     private static let limit = 4096
-    /// Connections that end within this time end together, in nanoseconds.
+    /// Connections that end within this time count as one burst, in nanoseconds.
     private static let together: UInt64 = 200_000_000
 
     private var ports: [NodeKey: Port] = [:]
@@ -88,7 +88,7 @@ struct OutageRecords {
         outages[number].lastFrame = frame
     }
 
-    /// Those of a node's two ports are one.
+    /// Merges the outages of a node's two ports.
     private func merged(_ members: [String: String]) -> [(node: String, outage: Outage)] {
         var all: [(node: String, outage: Outage)] = []
         for outage in outages.sorted(by: { $0.began < $1.began }) where !outage.isPartial {
@@ -132,7 +132,7 @@ struct OutageRecords {
         }
     }
 
-    /// Beginning and end of each as events of the time line.
+    /// The start and end of each outage, as timeline events.
     func events(_ origin: CaptureOrigin, members: [String: String]) -> [(TrafficEventFact, Moment)] {
         merged(members).flatMap { node, outage in
             [("server_down", outage.began), ("server_up", outage.ended)].filter { $0.1 > 0 }.map { kind, time in

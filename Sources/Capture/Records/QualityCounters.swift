@@ -1,12 +1,12 @@
 import Facts
 
-/// What can be said about a capture before a word of it is believed.
+/// Counters that show how reliable a capture is.
 struct QualityCounters {
     private var frames = 0
     private var bytes = 0
     private(set) var firstTime: UInt64 = .max
     private(set) var lastTime: UInt64 = 0
-    /// Frames that the snap length cut.
+    /// Frames truncated by the snap length.
     private var cutFrames = 0
     private var timeReversals = 0
     private var notIP = 0
@@ -40,7 +40,7 @@ struct QualityCounters {
         }
     }
 
-    /// What can be said about the capture, before a word of the rest is believed.
+    /// The capture quality, on which all other facts depend.
     func fact(_ records: borrowing TrafficRecords, _ files: [CaptureFile], isWhole: Bool) -> CaptureQualityFact {
         let totals = records.flows.totals
         let leftOut = records.flows.leftOut + records.bus.leftOut + records.replication.leftOut

@@ -1,7 +1,7 @@
 import ClusterModel
 import Facts
 
-/// What Sentinels tell each other of the masters that they watch: every two seconds, by a message on each server.
+/// Sentinel hello messages about monitored masters, published on each server every two seconds.
 struct SentinelRecords {
     private static let limit = 4096
 
@@ -26,7 +26,7 @@ struct SentinelRecords {
     }
 
     private var words: [Key: Word] = [:]
-    /// From which address an id spoke last to a server; a Sentinel with two addresses uses one of them for each server.
+    /// The last source address of each id, per server; a Sentinel with two addresses uses one of them for each server.
     private var speakers: [Speaker: String] = [:]
     /// How often Sentinels asked each other whether this master is down, and for their votes.
     private var questions: [String: (down: Int, votes: Int)] = [:]
@@ -39,7 +39,7 @@ struct SentinelRecords {
         if isVote { questions[master]?.votes += 1 }
     }
 
-    /// `ip,port,runid,epoch,name,master ip,master port,config epoch`; whether it is one.
+    /// `ip,port,runid,epoch,name,master ip,master port,config epoch`; returns whether it is a hello.
     mutating func note(_ hello: UnsafeRawBufferPointer, _ moment: Moment, at node: Int32) -> Bool {
         guard hello.count < 1024 else { return false }
         let parts = hello.split(separator: 0x2C, omittingEmptySubsequences: false).map {

@@ -1,6 +1,6 @@
-/// A growing row of plain values whose elements are changed in place.
+/// A growable array of plain values whose elements are changed in place.
 ///
-/// A pointer into it lasts until the next `append`.
+/// A pointer into it is valid until the next `append`.
 struct Slab<Element>: ~Copyable {
     private var memory: UnsafeMutablePointer<Element>
     private var capacity: Int

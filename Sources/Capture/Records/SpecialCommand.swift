@@ -1,4 +1,4 @@
-/// Commands after which request and reply do not simply alternate, or whose words matter.
+/// Commands after which request and reply do not simply alternate, or whose arguments matter.
 enum SpecialCommand: UInt8 {
     case none
     /// Answered once for each channel.
@@ -7,12 +7,12 @@ enum SpecialCommand: UInt8 {
     case client, config, acl, cluster
     /// The connection may become a replication stream.
     case psync, sync, replconf
-    /// The delay is not slowness.
+    /// Its delay doesn't count as latency.
     case blocking
-    /// Blocks only if one of its words says so.
+    /// Blocks only with certain arguments.
     case mayBlock
     case migrate, quit
-    /// Sentinels talk to each other by it.
+    /// Used between Sentinels.
     case publish, sentinel
     /// For administrators.
     case admin

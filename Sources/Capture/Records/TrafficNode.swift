@@ -1,6 +1,6 @@
 import ClusterModel
 
-/// A server that was spoken to, by its client address.
+/// A server seen in the traffic, by its client address.
 struct TrafficNode {
     let key: NodeKey
     /// Requests to each slot: reads first, then writes, then those whose key has a hash tag; nil until there is one.

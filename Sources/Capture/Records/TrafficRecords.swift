@@ -1,4 +1,4 @@
-/// What the sessions of all connections have told so far.
+/// What the sessions of all connections have recorded so far.
 struct TrafficRecords: ~Copyable {
     /// When the first packet came that belongs to a connection.
     var start: UInt64 = 0

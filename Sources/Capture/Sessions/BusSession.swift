@@ -3,7 +3,7 @@ import ClusterModel
 
 /// One connection of the cluster bus: each direction is a stream of messages of its own.
 ///
-/// A class, so that a message can be looked at while its decoder stands still.
+/// A class, so that a message can be inspected while its decoder is paused.
 final class BusSession {
     private final class Side {
         let end: NodeKey
@@ -11,7 +11,7 @@ final class BusSession {
         var stream = BusStreamDecoder()
         /// Who sent the last message that names its sender.
         var sender: NodeID?
-        /// When it asked last without having been answered yet; nil for never.
+        /// The time of its pending ping; nil if none.
         var asked: UInt64?
 
         init(_ end: NodeKey) { self.end = end }
@@ -19,7 +19,7 @@ final class BusSession {
 
     private let sides: [Side]
     private(set) var messages = 0
-    /// A node was met on it.
+    /// A MEET was seen on it.
     private var hasMet = false
 
     init(_ first: NodeKey, _ second: NodeKey) { sides = [Side(first), Side(second)] }
@@ -38,7 +38,7 @@ final class BusSession {
     }
 
     func miss(_ direction: Int, _ count: Int, _ moment: Moment, _ records: inout BusRecords) {
-        // Nobody knows what was answered.
+        // Replies may have been missed.
         for side in sides { side.asked = nil }
         sides[direction].stream.hole(count) { message in take(message, direction, moment, &records) }
     }
@@ -50,7 +50,7 @@ final class BusSession {
     private func take(_ message: BusMessageView, _ direction: Int, _ moment: Moment, _ records: inout BusRecords) {
         let (side, other) = (sides[direction], sides[direction ^ 1])
         messages += 1
-        // A light header names nobody; the connection knows who speaks on it.
+        // A light header has no sender id; use the connection's.
         records.count(message, by: message.sender?.id ?? side.sender, from: side.address, to: other.address, moment)
         guard let id = message.sender?.id, records.admits(id) else { return }
         if message.type == .meet { hasMet = true }
@@ -67,13 +67,13 @@ final class BusSession {
     }
 }
 
-/// Who said something to whom, and when.
+/// The sender, receiver and time of a message.
 struct BusPlace {
     let id: NodeID
     /// Where the sender's end of the connection is.
     let end: NodeKey
     let to: IPAddress
-    /// Who speaks in the other direction, if that was heard.
+    /// The sender in the other direction, if seen.
     let partner: NodeID?
     let moment: Moment
 

@@ -1,15 +1,15 @@
-/// What is noted of a reply while its body passes.
+/// What is kept of a reply while its body is skipped.
 struct ReplyHead {
     var type: UInt8 = 0
     var count = 0
     var errors = 0
-    /// A message of a channel that is too long to keep: told by its first bytes.
+    /// A pub/sub message too long to keep, recognized by its first bytes.
     var isMessage = false
 }
 
-/// What kind of reply it is, told by its bytes; nil for one that was too long to keep.
+/// What kind of reply it is, based on its bytes; nil for one that was too long to keep.
 enum ClientReply {
-    /// What a server sends without having been asked: a push, or a message of a channel.
+    /// Unsolicited server data: a push, or a pub/sub message.
     static func isPushed(_ bytes: UnsafeRawPointer?, _ size: Int, _ head: ReplyHead) -> Bool {
         head.type == 0x3E || isMessage(bytes, size, head)
     }
@@ -20,7 +20,7 @@ enum ClientReply {
         return isKind(bytes, size, "message") || isKind(bytes, size, "pmessage") || isKind(bytes, size, "smessage")
     }
 
-    /// The same of bytes that nobody has read yet.
+    /// The same for unparsed bytes.
     static func isMessage(_ bytes: UnsafeRawPointer, _ count: Int) -> Bool {
         count > 4 && bytes.byte(0) == 0x2A && bytes.byte(2) == 0x0D
             && (isKind(bytes, count, "message") || isKind(bytes, count, "pmessage") || isKind(bytes, count, "smessage"))
@@ -43,7 +43,7 @@ enum ClientReply {
         size >= 3 && (bytes.byte(0) == 0x5F || bytes.byte(0) == 0x2A && bytes.byte(1) == 0x2D)
     }
 
-    /// The same, or `$-1`, or an array without elements; of a reply of at least three bytes.
+    /// The same, or `$-1`, or an empty array; the reply must have at least three bytes.
     @inline(__always)
     static func isNothing(_ bytes: UnsafeRawPointer) -> Bool {
         let (type, next) = (bytes.byte(0), bytes.byte(1))

@@ -1,12 +1,12 @@
 import RESP
 import Replication
 
-/// The connection of a client: which reply answers which request.
+/// A client connection: matches replies to requests.
 ///
-/// What can't be told while they are out of step is counted as unpaired.
+/// Anything that can't be matched while out of sync is counted as unpaired.
 struct ClientSession {
     private(set) var step = ClientStep()
-    /// The client sent what is not a request: the server says so and closes, nothing after it is read.
+    /// The client sent an invalid request: the server returns an error and closes, nothing after it is read.
     private var isBroken = false
     private(set) var modes: ClientModes = []
     private(set) var marks: ClientMarks = []
@@ -17,18 +17,18 @@ struct ClientSession {
     private(set) var deepestPipeline = 0
     private var blockedInQueue: Int32 = 0
     private var request = PartialValue()
-    /// The request that is passed over; it waits for its reply once it is whole.
+    /// The long request being skipped; it is queued once complete.
     private var open: PendingRequest?
     private var reply = PartialValue()
     private var replyHead = ReplyHead()
-    /// Where the reply under way, or what a client has typed, began; frame 0 for none.
+    /// Where the current reply or inline command began; frame 0 for none.
     private var partialTime: UInt64 = 0
     private var partialFrame = 0
 
     private(set) var address = IPAddress(high: 0, low: 0)
     private(set) var server = NodeKey(address: IPAddress(high: 0, low: 0), port: 0)
     private var node: Int32 = -1
-    /// Number of what this host does at this server; -1 until it is known to be a client.
+    /// Index of this host's conversation with this server; -1 until it is known to be a client.
     private(set) var conversation: Int32 = -1
     private var lastCommand: UInt16 = .max
     private var lastStatistic: Int32 = -1
@@ -41,13 +41,13 @@ struct ClientSession {
     private(set) var lostSteps = 0
     private var subscriptions = Subscriptions()
 
-    /// A replica that shakes hands: its requests are paired with their answers like a client's, and handed on besides.
+    /// A replica in handshake: its requests are paired with their answers like a client's, and also forwarded.
     private(set) var replica: ReplicationSession?
 
-    /// Requests that wait for their reply, but for those that may block for long.
+    /// Pending requests, except those that may block.
     var unanswered: Int { oldestRequest == nil ? 0 : queue.count }
 
-    /// The one that has waited the longest; nil if none waits that would have been answered soon.
+    /// The oldest pending request; nil if none expects a prompt reply.
     var oldestRequest: PendingRequest? {
         guard step.isKnown, blockedInQueue == 0, !modes.contains(.monitor), let first = queue.first?.pointee,
             !first.isBlocked, first.special != .quit
@@ -60,7 +60,7 @@ struct ClientSession {
     /// The start of the connection was seen: the first reply answers the first request.
     mutating func startsInStep() { step.begin() }
 
-    /// Who asks whom is settled.
+    /// Called once client and server are identified.
     mutating func begin(_ client: IPAddress, _ server: NodeKey, _ records: inout ClientRecords) {
         address = client
         self.server = server
@@ -70,7 +70,7 @@ struct ClientSession {
 
     var hasBegun: Bool { conversation >= 0 }
 
-    /// The connection is a replication stream from now on; who follows that.
+    /// Switches the connection to replication; returns the session that tracks it.
     mutating func turn(
         _ kind: ReplicationTurn.Kind,
         _ moment: Moment,
@@ -108,7 +108,7 @@ struct ClientSession {
 
     // MARK: Text, as long as nobody knows whether this is a client
 
-    /// What was typed so far.
+    /// The inline text received so far.
     var text: UnsafeRawBufferPointer { request.bytes }
 
     mutating func keep(text: UnsafeRawPointer, _ count: Int, _ moment: Moment) {
@@ -117,7 +117,7 @@ struct ClientSession {
         if partialFrame == 0 { partialFrame = moment.frame }
     }
 
-    /// The text and more of it, as one piece.
+    /// Joins the buffered text with new bytes.
     mutating func takeText(
         with bytes: UnsafeRawPointer,
         _ count: Int,
@@ -136,7 +136,7 @@ struct ClientSession {
 
     // MARK: Requests
 
-    /// Bytes from the client, in order; what of them belongs to a replication stream, if the connection turned round.
+    /// Takes client bytes in order; returns the replication part if the connection became a replication stream.
     mutating func requests(
         _ bytes: UnsafeRawPointer,
         _ count: Int,
@@ -198,7 +198,7 @@ struct ClientSession {
         case stream(ReplicationTurn.Kind)
     }
 
-    /// One whole request, or the start of one that is too long to keep: counted.
+    /// Counts a complete request, or the start of one too long to keep.
     private mutating func read(
         _ bytes: UnsafeRawPointer,
         _ size: Int,
@@ -230,7 +230,7 @@ struct ClientSession {
         return records.statistics[lastStatistic]
     }
 
-    /// A request that goes on in the next segment.
+    /// A request that continues in the next segment.
     @inline(never)
     private mutating func incompleteRequest(
         _ start: UnsafeRawPointer,
@@ -258,7 +258,7 @@ struct ClientSession {
         return nil
     }
 
-    /// A long request is whole.
+    /// A long request is complete.
     private mutating func endRequest(_ moment: Moment, left: Int, _ records: inout ClientRecords) {
         guard var pending = open else { return }
         open = nil
@@ -269,7 +269,7 @@ struct ClientSession {
         queue.push(pending)
     }
 
-    /// What is not a request gets one answer, an error, and the end of the connection.
+    /// An invalid request gets one error reply, and the connection is closed.
     private mutating func sendNonsense(_ rest: Int, _ moment: Moment, _ records: inout ClientRecords) {
         isBroken = true
         statistic(CommandTable.unknown, &records).pointee.note(call: rest, moment)
@@ -325,7 +325,7 @@ struct ClientSession {
             {
                 modes.insert(.authenticated)
             }
-        // From here on slots move, in a stream of their own.
+        // The rest of the connection is a slot migration stream.
         case .cluster where isWord(1, "SYNCSLOTS"): return .stream(.slots)
         case .cluster:
             if isWord(1, "SLOTS") || isWord(1, "SHARDS") || isWord(1, "NODES") {
@@ -355,7 +355,7 @@ struct ClientSession {
         return modes.contains(.muted) ? .nothing : .reply(pending)
     }
 
-    /// What is said to the server itself, not to its keys.
+    /// Records commands that act on the server rather than on keys.
     private mutating func noteWords(
         _ command: UInt16,
         _ bytes: UnsafeRawPointer,
@@ -374,7 +374,7 @@ struct ClientSession {
         }
     }
 
-    /// The delay of a command that blocks is not slowness, nor is that of what waits behind it.
+    /// Time spent in a blocking command, or queued behind one, doesn't count as latency.
     private mutating func block(_ pending: inout PendingRequest) {
         pending.isBlocked = true
         if modes.contains(.transaction) { pending.special = .none } else { blockedInQueue += 1 }
@@ -382,7 +382,7 @@ struct ClientSession {
 
     // MARK: Replies
 
-    /// Bytes from the server, in order; what of them belongs to a replication stream, if the connection turned round.
+    /// Takes server bytes in order; returns the replication part if the connection became a replication stream.
     mutating func replies(
         _ bytes: UnsafeRawPointer,
         _ count: Int,
@@ -441,7 +441,7 @@ struct ClientSession {
         return nil
     }
 
-    /// A reply that goes on in the next segment.
+    /// A reply that continues in the next segment.
     @inline(never)
     private mutating func incompleteReply(
         _ start: UnsafeRawPointer,
@@ -459,13 +459,13 @@ struct ClientSession {
         reply.pass(start, count, after: skim)
     }
 
-    /// A long reply is whole.
+    /// A long reply is complete.
     private mutating func endReply(_ moment: Moment, _ records: inout TrafficRecords) {
         replyHead.errors = reply.errors
         take(nil, reply.passed, replyHead, takeReplyMoment(moment), &records)
     }
 
-    /// A reply counts from its first byte.
+    /// A reply is timed from its first byte.
     private mutating func takeReplyMoment(_ moment: Moment) -> Moment {
         var first = moment
         first.time = partialTime
@@ -527,7 +527,7 @@ struct ClientSession {
         marks.formUnion(records.noteError(command, conversation, bytes, size, moment))
     }
 
-    /// Whether this reply completes the first waiting request, where not each answers exactly one.
+    /// Whether this reply completes the first waiting request, when replies and requests are not one to one.
     @inline(never)
     private mutating func completes(
         _ waiting: UnsafeMutablePointer<PendingRequest>,
@@ -573,7 +573,7 @@ struct ClientSession {
             if let bytes {
                 replica?.receive(fromReplica: false, bytes, size, moment, &records.replication)
             } else {
-                // No master says that.
+                // A master never sends this.
                 replica = nil
                 modes.remove(.handshake)
             }
@@ -581,7 +581,7 @@ struct ClientSession {
         return true
     }
 
-    /// A reply that nobody waits for.
+    /// An unsolicited reply.
     @inline(never)
     private mutating func takeUnasked(
         _ bytes: UnsafeRawPointer?,
@@ -593,7 +593,7 @@ struct ClientSession {
         unasked += 1
         if modes.contains(.monitor) || ClientReply.isPushed(bytes, size, head) { return }
         if subscriptions.confirm(bytes, size, head) { return }
-        // Said at accept, or before the server closes: too many clients, protected mode, protocol errors.
+        // Sent on accept, or before the server closes: too many clients, protected mode, protocol errors.
         guard head.type == 0x2D else { return doubt() }
         takeError(CommandTable.unknown, bytes, size, moment, &records)
     }
@@ -614,7 +614,7 @@ struct ClientSession {
         }
     }
 
-    /// Requests that wait get no reply any more that could be told to be theirs.
+    /// Pending requests can no longer be matched to replies.
     @inline(never)
     mutating func loseStep() {
         if hasBegun, step.isKnown { lostSteps += 1 }
@@ -633,7 +633,7 @@ struct ClientSession {
         loseStep()
     }
 
-    /// Finds the step again if the client's next bytes start a request that surely gets the next reply.
+    /// Resynchronizes if the client's next bytes start a request that is certain to get the next reply.
     ///
     /// - Parameter isAtRest: each side has received all that the other one sent before.
     mutating func findStep(_ bytes: UnsafeRawPointer, _ count: Int, _ moment: Moment, isAtRest: Bool) {
@@ -645,7 +645,7 @@ struct ClientSession {
         partialFrame = 0
     }
 
-    /// Requests that can be seen while their replies can't be told: counted, never paired.
+    /// Visible requests whose replies can't be matched: counted, never paired.
     @inline(never)
     private mutating func unsyncedRequests(
         _ bytes: UnsafeRawPointer,
@@ -673,8 +673,8 @@ struct ClientSession {
         return nil
     }
 
-    /// A replica's acknowledgement, or a master's answer, tells a replication stream that was taken for a client's; of all
-    /// else only errors can be told, though not whose they are.
+    /// A replica's ACK or a master's sync reply reveals a replication stream mistaken for a client; otherwise only
+    /// errors can be recognized, but not attributed.
     @inline(never)
     private mutating func unsyncedReplies(
         _ bytes: UnsafeRawPointer,

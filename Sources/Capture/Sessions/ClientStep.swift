@@ -1,24 +1,24 @@
-/// Whether the replies of a connection can be told to be those of its requests.
+/// Tracks whether a connection's replies can be matched to its requests.
 ///
-/// In step means that the next reply belongs to the first request that waits. Where bytes are missing the step is lost; it is
-/// found again where nothing can be under way.
+/// In step (in sync) means that the next reply belongs to the oldest pending request. Missing bytes break sync; it is
+/// regained when nothing can be in flight.
 struct ClientStep {
     enum Side: UInt8 {
         case client, server
     }
 
     private(set) var isKnown = false
-    /// It was lost by a reply that contradicts it, and is found again only after a rest.
+    /// A contradictory reply broke sync; only an idle period restores it.
     private var isDoubtful = false
-    /// Exchanges of plain question and answer since it was lost.
+    /// Strict request/reply exchanges since sync was lost.
     private var alternations = 0
     private var lastSpeaker: Side?
-    /// When one of them spoke last; 0 for never.
+    /// When either side last sent data; 0 for never.
     private(set) var lastTime: UInt64 = 0
 
-    /// A rest after which nothing is believed to be under way, in nanoseconds.
+    /// Idle time after which nothing is assumed to be in flight, in nanoseconds.
     static let rest: UInt64 = 20_000_000
-    /// Pairs of plain alternation after which a connection counts as one that never pipelines.
+    /// Strict request/reply exchanges after which a connection counts as one that never pipelines.
     private static let habit = 16
     private static let cycles = 3
 
@@ -36,13 +36,13 @@ struct ClientStep {
         alternations = 0
     }
 
-    /// A reply came that contradicts causality: what was believed in step was not.
+    /// A reply violated causality, so the connection was not in sync.
     mutating func doubt() { isDoubtful = true }
 
-    /// Finds it again if a request that starts now surely gets the next reply.
+    /// Regains sync if a request that starts now is certain to get the next reply.
     ///
-    /// A client that pipelines can look as if all were answered while replies are still due, so it takes a rest, too, unless
-    /// the connection has alternated strictly all the time.
+    /// A client that pipelines can look as if all were answered while replies are still due, so an idle period is
+    /// required too, unless the connection has alternated strictly all the time.
     ///
     /// - Parameters:
     ///   - isAtRest: each side has received all that the other one sent.

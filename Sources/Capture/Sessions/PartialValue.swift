@@ -1,10 +1,10 @@
 import RESP
 
-/// A request or reply of which not all bytes have come: kept if it is short, else counted as it passes.
+/// An incomplete request or reply: buffered if short, otherwise counted and skipped.
 ///
-/// What matters stands at the start of a long value, and its length is known.
+/// What matters is at the start of a long value, and its length is known.
 struct PartialValue {
-    /// Bytes of an incomplete value that are kept to continue with; what is longer is passed over.
+    /// The most bytes buffered for an incomplete value; longer values are skipped.
     static let longestKept = 4096
     /// A truncated header is short, or it is not a header.
     private static let longestHeader = 512
@@ -15,16 +15,16 @@ struct PartialValue {
     private(set) var kept = 0
     /// It is too long to keep.
     private(set) var isPassing = false
-    /// Parts of it that are to come, and bytes of the part under way.
+    /// Its remaining elements, and bytes of the current element.
     private var remaining = 0
     private var skip = 0
-    /// Bytes of it that have passed, and errors inside them.
+    /// Bytes skipped so far, and errors among them.
     private(set) var passed = 0
     private(set) var errors = 0
 
     enum Progress {
         case goesOn
-        /// It is whole, and so many of the bytes belonged to it.
+        /// It is complete, and used this many of the bytes.
         case ended(Int)
         /// It is not a value after all.
         case broken
@@ -42,14 +42,14 @@ struct PartialValue {
         kept = count
     }
 
-    /// Moves what is kept; its length.
+    /// Moves the buffered bytes; returns their length.
     mutating func moveKept(to target: UnsafeMutableRawPointer) -> Int {
         if let memory { target.copyMemory(from: memory, byteCount: kept) }
         defer { kept = 0 }
         return kept
     }
 
-    /// Begins to pass over a value that starts with these bytes and was just read as far as they go.
+    /// Starts skipping a value whose first bytes were just parsed.
     mutating func pass(_ start: UnsafeRawPointer, _ count: Int, after skim: RESPSkim) {
         isPassing = true
         remaining = skim.remaining
@@ -85,7 +85,7 @@ struct PartialValue {
         return .goesOn
     }
 
-    /// Bytes of it are missing: its end is known all the same if they lie inside a string.
+    /// Handles missing bytes: the value's end is still known if the gap is inside a string.
     mutating func miss(_ count: Int) -> Progress {
         guard isPassing, skip >= count else { return .broken }
         skip -= count

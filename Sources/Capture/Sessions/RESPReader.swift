@@ -5,7 +5,7 @@ import RESP
 struct RESPReader: ~Copyable {
     private(set) var skim = RESPSkim()
     private let words: UnsafeMutablePointer<RESPWord>
-    /// Where a value that was cut is put together with what follows it.
+    /// The buffer in which a split value is reassembled.
     private var joined: UnsafeMutableRawPointer
     private var capacity = 128 << 10
 
@@ -24,7 +24,7 @@ struct RESPReader: ~Copyable {
     @inline(__always)
     mutating func request(_ bytes: UnsafeRawPointer, _ count: Int) -> Int { skim.request(bytes, count, words) }
 
-    /// The same of a line as one types it, ended by LF, of words that may be quoted.
+    /// The same for an inline command: optionally quoted words, ended by LF.
     @inline(never)
     mutating func line(_ bytes: UnsafeRawPointer, _ count: Int) -> Int {
         guard let end = memchr(bytes, 0x0A, count) else { return count > PartialValue.longestKept ? -1 : 0 }
@@ -36,15 +36,15 @@ struct RESPReader: ~Copyable {
     @inline(__always)
     mutating func reply(_ bytes: UnsafeRawPointer, _ count: Int) -> Int { skim.reply(bytes, count) }
 
-    /// Continues a reply or a long request of which so many parts are to come.
+    /// Continues a reply or a long request with this many elements left.
     mutating func resume(_ bytes: UnsafeRawPointer, _ count: Int, remaining: Int) -> Int {
         skim.resume(bytes, count, remaining: remaining)
     }
 
-    /// What is kept of a value, and the bytes that follow it, as one piece that lasts until the next one is made.
+    /// Joins a value's buffered bytes with those that follow; valid until the next join.
     mutating func join(_ value: inout PartialValue, _ bytes: UnsafeRawPointer, _ count: Int) -> (UnsafeRawPointer, Int)
     {
-        // Where the network card cuts segments, a packet may be longer than any on the wire.
+        // With segmentation offload, a packet may be longer than any on the wire.
         if value.kept + count > capacity {
             joined.deallocate()
             capacity = value.kept + count
@@ -55,31 +55,31 @@ struct RESPReader: ~Copyable {
         return (UnsafeRawPointer(joined), kept + count)
     }
 
-    /// A word of the request at `bytes`, nil if there is none such or not all of it is there.
+    /// A word of the request at `bytes`, nil if missing or incomplete.
     @inline(__always)
     func word(_ index: Int, _ bytes: UnsafeRawPointer, _ size: Int) -> UnsafeRawBufferPointer? {
         guard index < skim.found, words[index].offset &+ words[index].length <= size else { return nil }
         return UnsafeRawBufferPointer(start: bytes + words[index].offset, count: words[index].length)
     }
 
-    /// Whether a word of the request is this one, in any case.
+    /// Whether a word of the request is this one, ignoring case.
     func isWord(_ index: Int, _ bytes: UnsafeRawPointer, _ size: Int, _ wanted: StaticString) -> Bool {
         guard let word = word(index, bytes, size), word.count == wanted.utf8CodeUnitCount else { return false }
         return word.indices.allSatisfy { CommandTable.upper(word[$0]) == wanted.utf8Start[$0] }
     }
 
-    /// REPLCONF ACK, which only a replica says.
+    /// REPLCONF ACK, which only a replica sends.
     func isAcknowledgement(_ bytes: UnsafeRawPointer, _ size: Int) -> Bool {
         isWord(0, bytes, size, "REPLCONF") && isWord(1, bytes, size, "ACK")
     }
 
-    /// Whether a replica says this, or a master to its replica; nil where anybody may.
+    /// Whether only a replica or only a master sends this; nil if anyone may.
     func replicationSide(_ bytes: UnsafeRawPointer, _ size: Int) -> Bool? {
         guard isWord(0, bytes, size, "REPLCONF") else { return nil }
         return isWord(1, bytes, size, "ACK") ? true : isWord(1, bytes, size, "GETACK") ? false : nil
     }
 
-    /// The place of a word behind the first one, nil if there is none such.
+    /// The index of an argument after the first word; nil if absent.
     func place(of wanted: StaticString, _ bytes: UnsafeRawPointer, _ size: Int) -> Int? {
         (1..<max(1, skim.found)).first { isWord($0, bytes, size, wanted) }
     }

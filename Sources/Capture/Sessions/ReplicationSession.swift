@@ -5,13 +5,13 @@ import Replication
 /// A client's connection that turns into a replication stream, and the bytes with which that begins.
 struct ReplicationTurn {
     enum Kind {
-        /// Its replica was followed since it began to shake hands.
+        /// The replica was tracked from the start of its handshake.
         case handshake
-        /// A master's answer whose question is not in the capture.
+        /// A master's answer whose request is not in the capture.
         case answered
         /// CLUSTER SYNCSLOTS: slots move from here on.
         case slots
-        /// It was one all the time: it begins with what only a replica says, or only a master.
+        /// It was a replication stream all along: it starts with data that only a replica or only a master sends.
         case midStream(isReplica: Bool)
     }
 
@@ -20,9 +20,9 @@ struct ReplicationTurn {
     let count: Int
 }
 
-/// One connection between a replica and its master, or one over which slots move, followed by the `Replication` module.
+/// One connection between a replica and its master, or one over which slots move, decoded by the `Replication` module.
 ///
-/// A class, so that its decoder can be fed while what it tells is noted beside it.
+/// A class, so that its decoder can be fed while its events are recorded.
 final class ReplicationSession {
     private var decoder: ReplicationDecoder
     private let replica: IPAddress
@@ -41,7 +41,7 @@ final class ReplicationSession {
     private var waitsSince: UInt64 = 0
     private var firstAcknowledged: UInt64?
     private var lastAcknowledged: UInt64?
-    /// The first of the two connections of a replica, as Redis numbers it: of this one, or of the one that this serves.
+    /// Redis's id for the first of a replica's two connections: this one, or the one that it serves.
     private var channel: ReplicationChannel?
     private var servesChannel: Int?
 
@@ -90,7 +90,7 @@ final class ReplicationSession {
         }
     }
 
-    /// The connection turned round; its record begins.
+    /// The connection became a replication stream; starts its record.
     func begin(_ answer: ReplicationAnswerKind, _ moment: Moment, _ records: inout ReplicationRecords) {
         isStream = true
         beganTime = moment.time
@@ -106,7 +106,7 @@ final class ReplicationSession {
         case .answer(let answer, let request): note(answer, to: request, moment, &records)
         case .snapshotBegan(let length):
             isStream = true
-            // After SYNC it comes without an answer before it.
+            // After SYNC, the RDB arrives with no preceding reply.
             if record == nil { begin(.sync, moment, &records) }
             change(&records) { fact in
                 fact.transferBytes = length
@@ -189,13 +189,13 @@ final class ReplicationSession {
             case .syncSlots: change(&records) { $0.refusal = code }
             default: break
             }
-        // The offset makes no sense, but the connection turns round all the same.
+        // The offset is invalid, but replication starts anyway.
         case .other(let text) where text.hasPrefix("+FULLRESYNC"): begin(.full, moment, &records)
         case .ok, .pong, .other: break
         }
     }
 
-    /// Redis tells the offset of the stream on the connection of the RDB file only.
+    /// Redis sends the stream offset only on the RDB connection.
     private func tellFirstChannel(_ id: String, _ offset: Int, _ records: inout ReplicationRecords) {
         guard let client = servesChannel,
             let first = records.channels[ReplicationChannel(master: master, client: client)], first !== self
@@ -233,7 +233,7 @@ final class ReplicationSession {
     }
 }
 
-/// What a replica was told.
+/// The master's reply to a sync request.
 enum ReplicationAnswerKind: String {
     case full, partial, refused, sync, unknown
     /// The RDB file comes on another connection, the stream on this one.
@@ -242,19 +242,19 @@ enum ReplicationAnswerKind: String {
     case slots
 }
 
-/// A connection as its master numbers it.
+/// A connection, by its id on the master.
 struct ReplicationChannel: Hashable {
     let master: NodeKey
     let client: Int
 }
 
-/// How replicas asked for the data of their masters, and how far they came.
+/// Replicas' sync requests and their progress.
 struct ReplicationRecords {
     static let limit = 20_000
 
     var resyncs: [(fact: ResyncFact, moment: Moment)] = []
     private(set) var leftOut = 0
-    /// First connections whose RDB file comes on another one, which is where their offset is told.
+    /// Main connections whose RDB file and offset arrive on a second one.
     var channels: [ReplicationChannel: ReplicationSession] = [:]
 
     /// Its index; nil if there are too many.
@@ -267,7 +267,7 @@ struct ReplicationRecords {
         return resyncs.count - 1
     }
 
-    /// Each of them as an event of the time line.
+    /// Each sync as a timeline event.
     func events(_ origin: CaptureOrigin) -> [(TrafficEventFact, Moment)] {
         resyncs.map { fact, moment in
             let port = fact.replicaPort

@@ -2,7 +2,7 @@
 struct PendingRequest {
     /// When its last byte passed, in nanoseconds.
     var time: UInt64
-    /// TCP sequence number behind its last byte.
+    /// TCP sequence number after its last byte.
     var end: UInt32
     var frame: UInt32
     var command: UInt16
@@ -11,7 +11,7 @@ struct PendingRequest {
     /// Replies that are still to come: more than one for SUBSCRIBE.
     var replies: UInt16
     var special: SpecialCommand
-    /// Its latency says nothing: it blocks, or waits behind one that does.
+    /// Its latency is meaningless: it blocks, or waits behind one that does.
     var isBlocked: Bool
     /// Number of its first key if names of keys are kept, else 0.
     var key: UInt32 = 0
@@ -31,14 +31,14 @@ struct PendingRequest {
     }
 }
 
-/// First in, first out; a ring in memory of its own.
+/// A FIFO ring buffer that owns its memory.
 struct RequestQueue {
     private var ring: UnsafeMutablePointer<PendingRequest>?
     private var capacity = 0
     private var head = 0
     private(set) var count = 0
 
-    /// More requests than this without an answer are not believed.
+    /// More pending requests than this are implausible.
     static let limit = 1 << 16
 
     @inline(__always)

@@ -1,4 +1,4 @@
-/// What a client listens to, as the server confirms it.
+/// A client's subscriptions, as confirmed by the server.
 struct Subscriptions {
     private var channels: Int32 = 0
     private var patterns: Int32 = 0
@@ -6,7 +6,7 @@ struct Subscriptions {
 
     var isEmpty: Bool { channels | patterns | shardChannels == 0 }
 
-    /// How many there are of those that a command ends.
+    /// How many subscriptions a command ends.
     func count(endedBy command: String) -> Int {
         switch command {
         case "UNSUBSCRIBE": Int(channels)

@@ -1,14 +1,14 @@
 import Replication
 
-/// One TCP connection: where it stands, and the session that understands what it carries.
+/// One TCP connection: its state, and the session that decodes its payload.
 ///
-/// It lies in plain memory beside its two directions, so that millions of packets pass without any counting of references.
+/// Stored in raw memory with its two directions, to avoid reference counting for millions of packets.
 struct Flow {
     enum Kind: UInt8 {
-        /// Nothing seen yet that tells.
+        /// Not identified yet.
         case unknown
         case resp, bus, replication, tls
-        /// Something else: nothing more is read of it.
+        /// Another protocol: not decoded further.
         case other
     }
 
@@ -93,12 +93,12 @@ struct Flow {
         closeTime = time
     }
 
-    /// After so many bytes, and so many nanoseconds, that tell nothing a connection is something else.
+    /// A connection still unidentified after this many bytes and nanoseconds counts as another protocol.
     fileprivate static let unknownLimit = 1 << 20
     fileprivate static let unknownTime: UInt64 = 3_000_000_000
 }
 
-/// What it carries, told by its bytes alone: ports say nothing.
+/// Protocol detection, by payload alone: ports prove nothing.
 extension UnsafeMutablePointer<Flow> {
     @inline(__always)
     func moment(_ time: UInt64, _ frame: Int, direction: Int, _ acknowledged: UInt32) -> Moment {
@@ -155,7 +155,7 @@ extension UnsafeMutablePointer<Flow> {
         }
     }
 
-    /// The connection is over, or the capture is; its sessions give back what they hold.
+    /// Called when the connection or the capture ends; its sessions free their memory.
     ///
     /// - Parameter end: when that was.
     func close(endedOpen: Bool, at end: UInt64, _ records: inout TrafficRecords) {
@@ -182,9 +182,9 @@ extension UnsafeMutablePointer<Flow> {
         pointee.client.free()
     }
 
-    /// What the end tells of the server: whether it let nobody in, or hung up.
+    /// Records whether the server refused or closed the connection.
     private func noteEnd(_ outages: inout OutageRecords) {
-        // Of a connection that is older than the capture the ports tell it.
+        // For a connection older than the capture, go by the ports.
         let client = pointee.clientDirection < 2 ? pointee.clientDirection : isHigherPort(0) ? 0 : 1
         guard pointee.closer == client ^ 1 else { return }
         let server = pointee.address(Int(pointee.closer))
@@ -239,7 +239,7 @@ extension UnsafeMutablePointer<Flow> {
         } else if pointee.clientDirection == 2, isServersWord(direction, bytes, count) {
             becomeClient(direction ^ 1, &records.clients)
         } else if isClient {
-            // It is believed only once the server answers in RESP.
+            // It is accepted only once the server answers in RESP.
             guard count <= PartialValue.longestKept, StreamStart.isText(bytes, count) else { return become(.other) }
             return pointee.client.keep(text: bytes, count, moment)
         } else if pointee.clientDirection < 2 {
@@ -254,8 +254,8 @@ extension UnsafeMutablePointer<Flow> {
 
     /// Bytes of a connection that is older than the capture.
     ///
-    /// A master sends its replicas the same commands that clients send to it. Whose they are shows the answer: only a replica
-    /// acknowledges. So they wait, and are counted once a reply proves that they are a client's.
+    /// A master sends its replicas the same commands that clients send to it. The response shows who sent them: only a
+    /// replica acknowledges. So they are buffered, and counted once a reply proves that they are a client's.
     private func weigh(
         _ direction: Int,
         _ bytes: UnsafeRawPointer,
@@ -281,13 +281,13 @@ extension UnsafeMutablePointer<Flow> {
             let (all, length) = pointee.client.takeText(with: bytes, count, &records.clients.reader)
             return pointee.client.keep(text: all, length, moment)
         }
-        // Too much to keep: the ports have to tell.
+        // Too much to buffer: go by the ports.
         guard isHigherPort(direction) else { return pointee.client.dropValues() }
         believeAsker(unread: count, moment, &records)
         receive(direction, bytes, count, moment, &records)
     }
 
-    /// Who sent requests is a client: what it sent so far is read, but for the bytes that have come just now.
+    /// Treats the sender of the requests as a client and parses its earlier data, except the newest bytes.
     private func believeAsker(unread: Int, _ moment: Moment, _ records: inout TrafficRecords) {
         let asker = Int(pointee.asker)
         var earlier = pointee.client.textMoment(moment)
@@ -295,17 +295,17 @@ extension UnsafeMutablePointer<Flow> {
         earlier.acknowledged = directions[asker].acknowledged
         let (text, length) = pointee.client.takeText(with: UnsafeRawPointer(self), 0, &records.clients.reader)
         becomeClient(asker, &records.clients)
-        // After a rest nothing older is under way.
+        // After an idle period, nothing older is in flight.
         let hasRested = earlier.time &- records.start >= ClientStep.rest
         if hasRested, directions[asker ^ 1].isSeen { pointee.client.startsInStep() }
         if length > 0 { receive(asker, text, length, earlier, &records) }
     }
 
-    /// The end has come, and nobody has answered: clients have the higher port.
+    /// The connection ended with no reply: the higher port is the client.
     private func settleAsker(_ records: inout TrafficRecords) {
         let asker = Int(pointee.asker)
         guard pointee.kind == .unknown, asker < 2, isHigherPort(asker) else { return }
-        // Who is there and says nothing leaves all of them without an answer.
+        // If the server was captured but sent no data, all requests are unanswered.
         if directions[asker ^ 1].isSeen, directions[asker ^ 1].bytes == 0 { pointee.client.startsInStep() }
         believeAsker(unread: 0, moment(pointee.lastTime, pointee.lastFrame, direction: asker, 0), &records)
     }
@@ -320,7 +320,7 @@ extension UnsafeMutablePointer<Flow> {
         return !directions[direction ^ 1].isSeen && bytes.byte(count - 1) == 0x0A || ClientReply.isMessage(bytes, count)
     }
 
-    /// The server's first bytes while nothing is decided; they may answer what the client has typed.
+    /// The server's first bytes while nothing is decided; they may answer an inline command.
     private func serverSpeaks(
         _ direction: Int,
         _ bytes: UnsafeRawPointer,
@@ -339,7 +339,7 @@ extension UnsafeMutablePointer<Flow> {
             earlier.end = directions[direction ^ 1].next
             earlier.acknowledged = directions[direction].first &+ 1
             becomeClient(direction ^ 1, &records.clients)
-            // The text is kept already.
+            // The text is already buffered.
             receive(direction ^ 1, bytes, 0, earlier, &records)
         } else if pointee.client.step.isKnown, StreamStart.isRefusal(start, rest) {
             becomeClient(direction ^ 1, &records.clients)
@@ -355,7 +355,7 @@ extension UnsafeMutablePointer<Flow> {
         return clients.command(bytes, count) != CommandTable.unknown
     }
 
-    /// It is nothing that is read.
+    /// Marks it as a protocol that is not decoded.
     private func become(_ kind: Flow.Kind) {
         pointee.kind = kind
         pointee.client.dropValues()
@@ -372,7 +372,7 @@ extension UnsafeMutablePointer<Flow> {
         pointee.client.begin(pointee.address(direction).address, pointee.address(direction ^ 1), &clients)
     }
 
-    /// Requests and replies end here: what follows is a replication stream, or slots that move.
+    /// Requests and replies end here: what follows is a replication stream, or a slot migration.
     private func becomeReplication(
         _ turn: ReplicationTurn,
         _ direction: Int,

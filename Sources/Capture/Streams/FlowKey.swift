@@ -1,4 +1,4 @@
-/// The two ends of a connection, the same whoever sends.
+/// The two ends of a connection, regardless of direction.
 struct FlowKey: Hashable {
     var low: IPAddress
     var high: IPAddress

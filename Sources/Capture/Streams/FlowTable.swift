@@ -1,6 +1,6 @@
 /// All connections, found by their two ends: open addressing with linear probing.
 ///
-/// Each entry is one piece of memory: the flow, and its two directions behind it.
+/// Each entry is one allocation: the flow, followed by its two directions.
 struct FlowTable: ~Copyable {
     private var slots: UnsafeMutablePointer<UnsafeMutablePointer<Flow>?>
     private var capacity: Int
@@ -8,7 +8,7 @@ struct FlowTable: ~Copyable {
     /// Closed connections that still have an entry, oldest first.
     private var closed: [FlowKey] = []
     private var closedStart = 0
-    /// So many stay known, so that a late packet does not count as a new connection.
+    /// This many are remembered, so that a late packet does not count as a new connection.
     private static let closedLimit = 16_384
 
     init(capacity: Int = 1024) {
@@ -43,7 +43,7 @@ struct FlowTable: ~Copyable {
         return pointer
     }
 
-    /// Takes it out and frees it.
+    /// Removes and frees it.
     mutating func remove(_ flow: UnsafeMutablePointer<Flow>) {
         var index = Int(truncatingIfNeeded: flow.pointee.key.hashed) & (capacity - 1)
         while slots[index] != flow {
@@ -52,7 +52,7 @@ struct FlowTable: ~Copyable {
         }
         slots[index] = nil
         count -= 1
-        // What was pushed aside by it moves up.
+        // Shift back the entries that it displaced.
         var next = (index + 1) & (capacity - 1)
         while let moved = slots[next] {
             slots[next] = nil
@@ -62,7 +62,7 @@ struct FlowTable: ~Copyable {
         flow.free()
     }
 
-    /// Takes note that it was closed, and takes out the one that has been so the longest if there are many.
+    /// Marks it closed, and evicts the oldest closed flow if there are too many.
     mutating func retire(_ flow: UnsafeMutablePointer<Flow>) {
         closed.append(flow.pointee.key)
         guard closed.count - closedStart > Self.closedLimit else { return }
@@ -76,7 +76,7 @@ struct FlowTable: ~Copyable {
         if let old = find(key), old.pointee.isClosed, old != flow { remove(old) }
     }
 
-    /// Those that are open, in the order in which they began.
+    /// Open flows, in start order.
     var open: [UnsafeMutablePointer<Flow>] {
         (0..<capacity).compactMap { slots[$0] }.filter { !$0.pointee.isClosed }
             .sorted { $0.pointee.stream < $1.pointee.stream }

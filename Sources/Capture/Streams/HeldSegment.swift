@@ -1,4 +1,4 @@
-/// A segment that waits for bytes before it, or for the bytes that it acknowledges; its payload is behind it.
+/// A segment that waits for bytes before it, or for the bytes that it acknowledges; its payload follows it in memory.
 struct HeldSegment {
     var next: UnsafeMutablePointer<HeldSegment>?
     let direction: Int
@@ -21,7 +21,7 @@ extension UnsafeMutablePointer<HeldSegment> {
     func free() { UnsafeMutableRawPointer(self).deallocate() }
 }
 
-/// The segments of a connection that wait, oldest first.
+/// A connection's held segments, oldest first.
 struct HeldSegments {
     private(set) var first: UnsafeMutablePointer<HeldSegment>?
     private var last: UnsafeMutablePointer<HeldSegment>?
@@ -41,7 +41,7 @@ struct HeldSegments {
         bytes += segment.captured
     }
 
-    /// Takes out the oldest one for which it is so; the caller frees it.
+    /// Removes the oldest matching segment; the caller frees it.
     mutating func removeFirst(where isWanted: (HeldSegment) -> Bool) -> UnsafeMutablePointer<HeldSegment>? {
         var previous: UnsafeMutablePointer<HeldSegment>?
         var current = first

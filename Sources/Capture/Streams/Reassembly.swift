@@ -1,14 +1,14 @@
 /// Puts the segments of each connection in order, so that its session gets every byte once.
 ///
-/// Segments wait for bytes before them, and for what they acknowledge: a reply must not come before its request even where
-/// the capture has them the wrong way round. What will not come any more is declared a hole.
+/// Segments wait for bytes before them, and for what they acknowledge: a reply must not come before its request even
+/// where the capture has them the wrong way round. Data that will never arrive is declared a hole.
 struct Reassembly {
     /// Bytes in held segments of all connections.
     private(set) var heldBytes = 0
-    /// Of the segment that came last.
+    /// The IP identification of the latest segment.
     private var identification: UInt16 = 0
 
-    /// What a connection may hold back, and all of them together.
+    /// Limits on held data, per connection and overall.
     private static let flowSegments = 256
     private static let flowBytes = 512 << 10
     private static let allBytes = 8 << 20
@@ -18,7 +18,7 @@ struct Reassembly {
     private static let patienceTime: UInt64 = 1_000_000_000
     /// A mirror port shows a packet twice within this time, in nanoseconds.
     private static let mirrorTime: UInt64 = 50_000
-    /// A jump of the sequence number that no stream makes.
+    /// A sequence number jump too large for a real stream.
     private static let jump = 1 << 28
 
     /// Takes SYN, or SYN and ACK: where a direction begins.
@@ -38,7 +38,7 @@ struct Reassembly {
         flow.pointee.shakeHands(direction, time, isAnswer: isAnswer)
     }
 
-    /// Takes a segment; whether the connection is over with it.
+    /// Takes a segment; returns whether it ends the connection.
     @inline(__always)
     mutating func take(
         _ segment: borrowing Segment,
@@ -52,7 +52,7 @@ struct Reassembly {
         let other = flow.directions + (direction ^ 1)
         half.pointee.packets &+= 1
         let length = segment.length
-        // Nearly all are simply the next one.
+        // Fast path: nearly all segments arrive in order.
         guard half.pointee.isSeen, segment.sequence == half.pointee.next, flow.pointee.held.count == 0,
             segment.captured == length, segment.window != 0, segment.flags & Segment.fin == 0,
             Int32(bitPattern: segment.acknowledged &- other.pointee.next) <= 0, other.pointee.isSeen
@@ -72,7 +72,7 @@ struct Reassembly {
         return false
     }
 
-    /// Takes a segment that is not simply the next one: a first, repeated, early or cut one, or the last.
+    /// Takes a segment that is not simply the next one: a first, repeated, early or truncated one, or the last.
     @inline(never)
     private mutating func order(
         _ segment: Segment,
@@ -100,7 +100,7 @@ struct Reassembly {
         let ahead = Int(Int32(bitPattern: segment.sequence &- half.pointee.next))
         if abs(ahead) > Self.jump { return jumped(segment, flow, half) }
         if !half.pointee.isSeen {
-            // The first packet of a direction says where it stands, unless the other side knows that bytes came before.
+            // The first packet of a direction sets its position, unless the other side knows that bytes came before.
             half.pointee.isSeen = true
             if ahead < 0 { half.pointee.next = segment.sequence }
         }
@@ -139,7 +139,7 @@ struct Reassembly {
         settle(flow, givesUp: false, &records)
     }
 
-    /// Reads what waits and can be read; and all the rest, with holes before it, if the connection gives up.
+    /// Delivers held segments that are ready; when giving up, delivers the rest too, with holes.
     mutating func settle(_ flow: UnsafeMutablePointer<Flow>, givesUp: Bool, _ records: inout TrafficRecords) {
         while flow.pointee.held.count > 0 {
             if let held = flow.pointee.held.removeFirst(where: { isReady(flow, $0) }) {
@@ -154,12 +154,12 @@ struct Reassembly {
         }
     }
 
-    /// Whether both sides have said all.
+    /// Whether both sides have finished sending.
     static func isFinished(_ flow: UnsafeMutablePointer<Flow>) -> Bool {
         flow.directions[0].isFinished && flow.directions[1].isFinished
     }
 
-    /// Forgets what waits.
+    /// Discards held segments.
     mutating func drop(_ flow: UnsafeMutablePointer<Flow>) {
         heldBytes -= flow.pointee.held.bytes
         flow.pointee.held.removeAll()
@@ -173,14 +173,14 @@ struct Reassembly {
         return !other.pointee.isSeen || Int32(bitPattern: held.acknowledged &- other.pointee.next) <= 0
     }
 
-    /// A segment of which every byte is known already; counts it.
+    /// Detects and counts a segment with no new bytes.
     private func isRepeated(_ flow: UnsafeMutablePointer<Flow>, _ new: HeldSegment) -> Bool {
         let half = flow.directions + new.direction
         let fin: UInt32 = new.flags & Segment.fin == 0 ? 0 : 1
         let end = new.sequence &+ UInt32(truncatingIfNeeded: new.length) &+ fin
         let isEmpty = new.length == 0 && fin == 0
         if isEmpty {
-            // A bare acknowledgement, maybe a keep-alive, which stands one byte before the next.
+            // A bare acknowledgement, maybe a keep-alive, which starts one byte before the next.
             if new.sequence == half.pointee.next &- 1 { noteProbe(flow, new.direction) }
             return Int32(bitPattern: new.sequence &- half.pointee.next) < 0
         }
@@ -200,7 +200,7 @@ struct Reassembly {
         return true
     }
 
-    /// A keep-alive probe; as many in a row as the other side leaves without any packet.
+    /// Counts consecutive keep-alive probes with no packet from the other side.
     private func noteProbe(_ flow: UnsafeMutablePointer<Flow>, _ direction: Int) {
         let half = flow.directions + direction
         let answers = flow.directions[direction ^ 1].packets
@@ -208,7 +208,7 @@ struct Reassembly {
         half.pointee.probesAt = answers
     }
 
-    /// The sequence number leaps: another connection whose start was not captured.
+    /// The sequence number jumps: another connection whose start was not captured.
     private mutating func jumped(
         _ segment: Segment,
         _ flow: UnsafeMutablePointer<Flow>,
@@ -220,7 +220,7 @@ struct Reassembly {
         drop(flow)
     }
 
-    /// Whether what the oldest waiting segment waits for will not come any more.
+    /// Whether the data that the oldest held segment needs will never arrive.
     private func isHopeless(_ flow: UnsafeMutablePointer<Flow>) -> Bool {
         guard let oldest = flow.pointee.held.first?.pointee else { return false }
         if flow.pointee.held.count > Self.flowSegments || flow.pointee.held.bytes > Self.flowBytes { return true }
@@ -231,7 +231,7 @@ struct Reassembly {
         let half = flow.directions + oldest.direction
         let other = flow.directions + (oldest.direction ^ 1)
         guard Int32(bitPattern: oldest.sequence &- half.pointee.next) > 0 else { return true }
-        // Bytes before it are missing: lost to the capture once their receiver has them.
+        // Earlier bytes are missing: if the receiver has them, the capture lost them.
         return !other.pointee.isSeen
             || Int32(bitPattern: other.pointee.acknowledgedArrived &- oldest.sequence) >= 0
     }
@@ -242,7 +242,7 @@ struct Reassembly {
         let isEarly = Int32(bitPattern: oldest.sequence &- flow.directions[oldest.direction].next) > 0
         let direction = isEarly ? oldest.direction : oldest.direction ^ 1
         let next = flow.directions[direction].next
-        // The lowest of all that wait in that direction comes next; one that starts before waits for the other one only.
+        // The lowest held segment in that direction is next; an earlier one is only waiting for the other direction.
         var edge = isEarly ? oldest.sequence : oldest.acknowledged
         flow.pointee.held.forEach { held in
             guard held.direction == direction, Int32(bitPattern: held.sequence &- next) > 0 else { return }
@@ -267,7 +267,7 @@ struct Reassembly {
         flow.miss(direction, count, &records)
     }
 
-    /// Reads a segment whose turn it is; parts that were read before are cut off.
+    /// Delivers the next segment, trimming bytes already read.
     private func consume(
         _ flow: UnsafeMutablePointer<Flow>,
         _ held: HeldSegment,

@@ -1,4 +1,4 @@
-/// One direction of a TCP connection: how far it is read, and what it went through.
+/// One direction of a TCP connection: its read position and statistics.
 struct StreamDirection {
     /// Sequence number of the next byte.
     var next: UInt32 = 0
@@ -21,14 +21,14 @@ struct StreamDirection {
     var duplicates = 0
     var holes = 0
     var holeBytes = 0
-    /// Packets that were cut by the snap length.
+    /// Packets that were truncated by the snap length.
     var cutPackets = 0
     var zeroWindows = 0
-    /// Keep-alive probes since the other side sent a packet last.
+    /// Keep-alive probes since the other side last sent a packet.
     var probes = 0
     var probesAt = -1
     var lastTime: UInt64 = 0
-    /// The segment that was sent again last, since when, and the longest time that one was, in nanoseconds.
+    /// The last retransmitted segment, when that began, and the longest retransmission period, in nanoseconds.
     private var repeated: UInt32 = 0
     private var repeatedSince: UInt64 = 0
     private(set) var unheard: UInt64 = 0

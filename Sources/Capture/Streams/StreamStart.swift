@@ -1,4 +1,4 @@
-/// What the first bytes of a stream tell of its language.
+/// Identifies a stream's protocol from its first bytes.
 enum StreamStart {
     /// A message of the cluster bus.
     static func isBus(_ bytes: UnsafeRawPointer, _ count: Int) -> Bool { count >= 4 && bytes.big32(0) == 0x5243_6D62 }
@@ -21,7 +21,7 @@ enum StreamStart {
         return true
     }
 
-    /// A type byte with what may follow it: other protocols of text start lines with some of them, too.
+    /// A type byte with what may follow it: other text protocols start lines with some of them, too.
     static func isReply(_ bytes: UnsafeRawPointer, _ count: Int) -> Bool {
         guard count > 2 else { return false }
         let second = bytes.byte(1)
@@ -37,12 +37,12 @@ enum StreamStart {
         }
     }
 
-    /// What a server says unasked to one whom it does not let in.
+    /// The unsolicited error that a server sends when it rejects a connection.
     static func isRefusal(_ bytes: UnsafeRawPointer, _ count: Int) -> Bool {
         starts(bytes, count, "-ERR max number") || starts(bytes, count, "-DENIED")
     }
 
-    /// `+FULLRESYNC`, an id and an offset: what only a master says.
+    /// `+FULLRESYNC`, an id and an offset: sent only by masters.
     static func isResync(_ bytes: UnsafeRawPointer, _ count: Int) -> Bool {
         guard count > 54, starts(bytes, count, "+FULLRESYNC "), bytes.byte(52) == 0x20 else { return false }
         return (12..<52).allSatisfy { place in
@@ -51,7 +51,7 @@ enum StreamStart {
         }
     }
 
-    /// Lines of text: telnet and shell scripts write so.
+    /// Lines of text, as sent by telnet and shell scripts.
     static func isText(_ bytes: UnsafeRawPointer, _ count: Int) -> Bool {
         (0..<min(count, 16)).allSatisfy { index in
             let byte = bytes.byte(index)

@@ -1,6 +1,6 @@
 package import ClusterModel
 
-/// A replica's try to take over, as far as its messages were seen.
+/// A replica's failover attempt, as far as its messages were seen.
 package struct BusElection: Sendable, Hashable {
     package enum Outcome: Sendable, Hashable {
         /// Neither won nor given up when the capture ended.
@@ -18,9 +18,9 @@ package struct BusElection: Sendable, Hashable {
     package let master: NodeID?
     /// Whether an operator started it: the votes are asked for although the master is up.
     package let isManual: Bool
-    /// When the replica told its master to stop clients, for a manual failover.
+    /// When the replica told its master to pause clients, for a manual failover.
     package let began: BusMoment?
-    /// When its master was heard last before that, nil if it never was.
+    /// When its master was last heard before that, nil if it never was.
     package let masterHeard: BusMoment?
     package let asked: BusMoment
     /// How many requests were seen, one per member that was asked.
@@ -31,13 +31,13 @@ package struct BusElection: Sendable, Hashable {
     package let masters: Int?
     package internal(set) var outcome = Outcome.open
 
-    /// How many votes win.
+    /// Votes needed to win.
     package var majority: Int? { masters.map { $0 / 2 + 1 } }
 }
 
 /// The elections of a capture.
 package struct BusElections: Sendable {
-    /// More than any cluster that is not on fire holds; what comes after is only counted.
+    /// More than any working cluster holds; further elections are only counted.
     static let limit = 1000
 
     /// In the order in which they began.

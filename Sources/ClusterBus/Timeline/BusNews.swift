@@ -1,8 +1,8 @@
 package import ClusterModel
 
-/// What a message said that was not known before.
+/// The new information in a message.
 package struct BusNews: Sendable, Hashable {
-    /// A newer message of the sender came before it on another connection: its role and slots are the past.
+    /// A newer message of the sender came before it on another connection: its role and slots are stale.
     ///
     /// A replica's last requests for votes often come after the news that it has won.
     package internal(set) var isOvertaken = false
@@ -18,12 +18,12 @@ package struct BusNews: Sendable, Hashable {
     package internal(set) var settled: [Int] = []
 }
 
-/// A member claims something else than before.
+/// A change in a member's claim.
 package struct BusClaimChange: Sendable, Hashable {
-    /// Nil when it is heard first.
+    /// Nil the first time it is seen.
     package let old: BusClaim?
     package let new: BusClaim
-    /// Who claimed the slots before that it has taken over now.
+    /// The previous owners of the slots that it took over.
     package let previousOwners: [NodeID]
 
     package var gained: SlotSet { new.slots.subtracting(old?.slots ?? SlotSet()) }

@@ -1,7 +1,7 @@
 import ClusterModel
 
 extension BusOwnership {
-    /// Two members say the same from now on.
+    /// Opens a collision between two members.
     mutating func begin(_ one: NodeID, _ other: NodeID, _ kind: BusCollision.Kind, _ moment: BusMoment) {
         let (first, second) = one < other ? (one, other) : (other, one)
         let known = open.first { index in

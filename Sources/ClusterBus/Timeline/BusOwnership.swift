@@ -36,7 +36,7 @@ package struct BusTransfer: Sendable, Hashable {
 /// Two masters that claim the same slots, or the same config epoch, for a while.
 package struct BusCollision: Sendable, Hashable {
     package enum Kind: Sendable, Hashable {
-        /// All slots that both claimed at any time of it.
+        /// All slots that both claimed at any point.
         case slots(SlotSet)
         case configEpoch(UInt64)
     }
@@ -46,11 +46,11 @@ package struct BusCollision: Sendable, Hashable {
     package let second: NodeID
     package internal(set) var kind: Kind
     package let since: BusMoment
-    /// When it was over, nil if it was not.
+    /// When it ended; nil if ongoing.
     package internal(set) var until: BusMoment?
 }
 
-/// Who owns which slots, with which epoch, as the members' own messages have it; and where two say the same.
+/// Slot owners and epochs according to the members' own messages, and collisions between them.
 package struct BusOwnership: Sendable {
     static let limit = 5000
 
@@ -58,7 +58,7 @@ package struct BusOwnership: Sendable {
     /// Who claims a slot, by slot.
     private var owners = [NodeID?](repeating: nil, count: HashSlot.count)
     private var epochs: [UInt64: Set<NodeID>] = [:]
-    /// Changes of owners, in order; the claims that were there when the capture began are no changes.
+    /// Changes of owners, in order; the claims that were there when the capture began are not changes.
     package private(set) var transfers: [BusTransfer] = []
     /// In the order in which they began.
     package internal(set) var collisions: [BusCollision] = []
@@ -78,14 +78,14 @@ package struct BusOwnership: Sendable {
 
     /// Slots that nobody claims.
     ///
-    /// Says something only if all masters were heard.
+    /// Meaningful only if all masters were heard.
     package var unclaimed: SlotSet {
         var slots = SlotSet()
         for slot in owners.indices where owners[slot] == nil { slots.insert(slot) }
         return slots
     }
 
-    /// Takes what a member says of itself.
+    /// Records a member's own claim.
     mutating func note(
         _ message: BusMessageView,
         _ header: BusHeader,
@@ -137,7 +137,7 @@ package struct BusOwnership: Sendable {
                 close(id, moment) { $0.kind == .configEpoch(old.configEpoch) }
             }
         }
-        // Masters start with epoch 0, all of them.
+        // All masters start with epoch 0.
         guard new.isMaster, new.configEpoch != 0 else { return }
         for other in epochs[new.configEpoch] ?? [] where other != id {
             begin(id, other, .configEpoch(new.configEpoch), moment)
@@ -166,7 +166,7 @@ package struct BusOwnership: Sendable {
                 let both = rival.slots.intersection(slots)
                 if !both.isEmpty { begin(id, owner, .slots(both), moment) }
             }
-            // What a member claims when it is heard first it may have had for long.
+            // A member may have owned its slots long before it is first seen.
             if isNew { continue }
             keep(BusTransfer(at: moment, owner: id, previous: owner, slots: slots, configEpoch: epoch))
         }
@@ -176,7 +176,7 @@ package struct BusOwnership: Sendable {
     private mutating func lose(_ id: NodeID, _ slots: SlotSet, _ moment: BusMoment) {
         guard !slots.isEmpty else { return }
         for slot in slots where owners[slot] == id { owners[slot] = nil }
-        // Where another claims them, too, they are that one's now.
+        // If another member also claims them, it becomes the owner.
         for index in open {
             let pair = collisions[index]
             guard case .slots = pair.kind, pair.first == id || pair.second == id else { continue }

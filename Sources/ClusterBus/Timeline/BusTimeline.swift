@@ -1,6 +1,6 @@
 package import ClusterModel
 
-/// The life of the cluster as its members' messages tell it: elections, and slots and epochs over time.
+/// Cluster history from the members' messages: elections, and slots and epochs over time.
 ///
 /// Feed it every message in the order of the capture. A message that says nothing new costs a hash of its slot map.
 package struct BusTimeline: Sendable {
@@ -9,7 +9,7 @@ package struct BusTimeline: Sendable {
 
     package init() {}
 
-    /// Takes a message; `receiver` is the node at the other end of the connection, if its messages told it.
+    /// Takes a message; `receiver` is the node at the other end of the connection, if known.
     @discardableResult
     package mutating func note(_ message: BusMessageView, to receiver: NodeID? = nil, at moment: BusMoment) -> BusNews {
         var news = BusNews()

@@ -13,11 +13,11 @@ package struct ServerCommand: Sendable, Hashable {
 
     /// In capitals, with the container's name before that of a subcommand: `CLUSTER SLOTS`.
     package let name: String
-    /// Words with the name itself; negative: at least that many.
+    /// Argument count including the name; negative means at least that many.
     package let arity: Int
     package let writes: Bool
     package let firstKey: FirstKey
-    /// The version that brought it, of Redis or of Valkey.
+    /// The Redis or Valkey version that introduced it.
     package let since: String
 
     package func takes(_ words: Int) -> Bool { arity < 0 ? words >= -arity : words == arity }
@@ -26,7 +26,7 @@ package struct ServerCommand: Sendable, Hashable {
 
     private static let byName = Dictionary(uniqueKeysWithValues: all.map { ($0.name, $0) })
 
-    /// Commands that are nothing without a second word, and what may follow each.
+    /// Container commands and their subcommands.
     package static let containers = all.reduce(into: [String: [String]]()) { containers, command in
         let words = command.name.split(separator: " ")
         if words.count == 2 { containers[String(words[0]), default: []].append(String(words[1])) }

@@ -1,4 +1,4 @@
-/// All lines of one kind in a log, as one.
+/// All lines of one kind in a log, aggregated.
 package struct LogEvent: Sendable {
     package let kind: LogEventKind
     package private(set) var count = 0
@@ -7,11 +7,11 @@ package struct LogEvent: Sendable {
     package private(set) var level: LogLine.Level?
     /// Number of the last line.
     package private(set) var line = 0
-    /// The last one's message, cut and cleaned, see `LogText`.
+    /// The last one's message, truncated and sanitized, see `LogText`.
     package private(set) var text = ""
-    /// A node id that the last one speaks about.
+    /// A node id that the last one mentions.
     package private(set) var subject: NodeID?
-    /// How many in the last ten minutes of the log; of failed nodes, only those about the same one as the last.
+    /// How many in the last ten minutes of the log; for failed nodes, only those about the same one as the last.
     package private(set) var recent = 0
     private var lately = RecentCount()
     private var message = ""

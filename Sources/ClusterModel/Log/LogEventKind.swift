@@ -1,4 +1,4 @@
-/// What a line of a server's log tells, as far as rcdoctor has a use for it.
+/// The kinds of server log lines that rcdoctor uses.
 ///
 /// One list for all versions: Redis 3.0 to 8.2 and Valkey 7.2 to 9.1 word the same thing in different ways.
 package enum LogEventKind: String, Sendable, Hashable, CaseIterable {

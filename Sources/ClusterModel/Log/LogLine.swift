@@ -1,7 +1,7 @@
 /// One line of a server's log.
 ///
-/// `pid:role time level message` (`serverLogRaw` in `server.c`), or logfmt (Valkey 8.1 on). Lines of a start banner, of a
-/// crash report, or written by libraries have no such head.
+/// `pid:role time level message` (`serverLogRaw` in `server.c`), or logfmt (Valkey 8.1 on). Lines of a start banner, of
+/// a crash report, or written by libraries have no such prefix.
 package struct LogLine: Sendable, Hashable {
     /// Who wrote it, by its letter: master, replica, a child that saves, or a Sentinel.
     package enum Role: Character, Sendable, Hashable {
@@ -31,7 +31,7 @@ package struct LogLine: Sendable, Hashable {
     package let message: String
     package let format: Format
 
-    /// Nil for a line without a head.
+    /// Nil for a line without a prefix.
     package init?(_ line: String) { self.init(line[...].utf8) }
 
     init?(_ line: Bytes) {

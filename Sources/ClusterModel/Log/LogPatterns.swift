@@ -1,6 +1,6 @@
 import Glibc
 
-/// Which words of a message make which kind of event.
+/// Maps message text to event kinds.
 ///
 /// Compared in lower case with `primary` written `master` and `slave` written `replica`, so that one line covers all
 /// versions. Sources: the `serverLog` calls of Redis 3.0 to 8.2 and Valkey 7.2 to 9.1.
@@ -22,7 +22,7 @@ enum LogPatterns {
         return nil
     }
 
-    /// Whom a server follows, or who follows it, by what it says of their connection.
+    /// The master or replica named in a replication message.
     static func partner(in message: String) -> Endpoint? {
         guard let start = partnerStarts.first(where: message.hasPrefix) else { return nil }
         return Endpoint(message.dropFirst(start.count).prefix { $0 != " " })
@@ -58,7 +58,7 @@ enum LogPatterns {
         "dual channel replication: unable to auth",
     ]
 
-    /// Words that decide wherever they stand; the first that is found counts.
+    /// Substrings that match anywhere; the first match wins.
     private static let parts: [(String, LogEventKind)] = [
         ("no space left on device", .diskFull),
         ("disk quota exceeded", .diskFull),
@@ -227,7 +227,7 @@ enum LogPatterns {
 }
 
 extension String {
-    /// Whether the other text stands in it; byte for byte and fast.
+    /// A fast bytewise substring test.
     func holds(_ part: String) -> Bool {
         var text = self
         var part = part

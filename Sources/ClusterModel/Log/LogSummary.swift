@@ -1,14 +1,14 @@
-/// A server's log, read and folded: what it tells, however long it is.
+/// An aggregated summary of a server log of any length.
 package struct LogSummary: Sendable {
     /// Lines, empty ones left out.
     package private(set) var lines = 0
-    /// Lines without a head that belong to no banner, crash report or message of several lines.
+    /// Lines without a prefix that belong to no banner, crash report or multi-line message.
     package private(set) var unparsed = 0
     /// Of the last line that has one.
     package private(set) var format: LogLine.Format?
     /// Time of the last line that has one.
     package private(set) var end: LogTime?
-    /// Of the server that wrote last; its children have others.
+    /// The pid of the server that wrote last, not of its children.
     package private(set) var processID: Int?
     private var kinds: [LogEventKind: LogEvent] = [:]
     private var known: [String: LogEventKind] = [:]
@@ -16,7 +16,7 @@ package struct LogSummary: Sendable {
     private var warning: (message: String, line: Int, time: LogTime)?
     /// Servers that it followed, or that followed it.
     package private(set) var partners: Set<Endpoint> = []
-    /// Whether lines without a head continue with what was said before.
+    /// Whether unprefixed lines continue the previous message.
     private var continues = false
 
     /// - Parameter isTail: the text begins somewhere within the log, so its first line may be half a line.
@@ -30,7 +30,7 @@ package struct LogSummary: Sendable {
         for kind in Array(kinds.keys) { kinds[kind]?.finish(end: end) }
     }
 
-    /// A server that ends at its start says why in its last warning, and there are many reasons.
+    /// A server that exits during startup says why in its last warning, and there are many reasons.
     private mutating func addLastWord() {
         guard let start = kinds[.started]?.line, let warning, warning.line > start,
             !kinds.values.contains(where: { $0.line > warning.line || $0.kind == .ready && $0.line > start }),
@@ -55,7 +55,7 @@ package struct LogSummary: Sendable {
             if line.level == .warning { warning = (line.message, number, line.time) }
         }
         let kind = kind(of: line.message)
-        // A banner follows the start, and some messages begin with an end of line.
+        // A banner follows the start, and some messages begin with a newline.
         continues = kind == .crash || line.message.isEmpty
         kinds[kind, default: LogEvent(kind)].add(line.message, number, line.level, line.time)
     }

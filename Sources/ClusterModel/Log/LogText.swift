@@ -4,7 +4,7 @@
 enum LogText {
     static let limit = 200
 
-    /// Beginnings of what is left out, each with a byte that it holds.
+    /// Markers that start the omitted text, each with one of its bytes for a quick check.
     private static let endings = [
         (UInt8(ascii: ","), ", with args beginning"), (UInt8(ascii: "("), " (user request from"),
         (UInt8(ascii: ">"), " >>> "),
@@ -19,7 +19,7 @@ enum LogText {
             guard text.utf8.contains(sign), let cut = text.range(of: end) else { continue }
             text = text[..<cut.lowerBound]
         }
-        // The condition that did not hold is code of the server.
+        // The failed assertion is server source code.
         if kind == .assertion, text.hasPrefix("==> ") { return clean(String(text)) }
         return clean(unquoted(text.utf8.contains(UInt8(ascii: "=")) ? withoutFields(text) : String(text)))
     }
@@ -41,7 +41,7 @@ enum LogText {
         return shownFields.contains(key) ? word : nil
     }
 
-    /// What stands in single quotes, left out unless it is a directive or a server's refusal.
+    /// Removes single-quoted text, unless it is a directive or a server error.
     private static func unquoted(_ text: String) -> String {
         guard text.utf8.contains(UInt8(ascii: "'")) else { return text }
         let parts = text.utf8.split(separator: UInt8(ascii: "'"), omittingEmptySubsequences: false).map(Substring.init)
@@ -61,7 +61,7 @@ enum LogText {
 }
 
 extension Substring {
-    /// Where the other text stands first.
+    /// The first occurrence of the other text.
     fileprivate func range(of part: String) -> Range<Index>? {
         ranges(of: part).first
     }

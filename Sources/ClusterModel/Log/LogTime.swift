@@ -1,4 +1,4 @@
-/// The time of a log line, as far as the line tells it.
+/// The time of a log line, as far as the line gives it.
 package struct LogTime: Sendable, Hashable {
     /// Nil in logs of Redis 3.0 to 4.0, which leave the year out.
     package var year: Int?
@@ -8,12 +8,12 @@ package struct LogTime: Sendable, Hashable {
     package var minute: Int
     package var second: Int
     package var millisecond: Int
-    /// Distance to UTC as written, `+01:00` or `Z`; nil where the log gives the server's local time.
+    /// UTC offset as written, `+01:00` or `Z`; nil where the log gives the server's local time.
     package var zone: String?
 
     /// Seconds on the log's own clock: two of them can be subtracted, whatever the zone.
     ///
-    /// Without a year they count within one leap year, so that 29 February has a place.
+    /// Without a year they count within one leap year, so that 29 February is valid.
     package var clock: Int {
         LogTime.days(year ?? 2000, month, day) * 86_400 + hour * 3600 + minute * 60 + second
     }
@@ -97,9 +97,9 @@ extension LogTime {
         }
     }
 
-    /// From `HH:MM:SS.mmm` and a zone, which is given back; nil also where no zone follows.
+    /// From `HH:MM:SS.mmm` and a zone, which is returned; nil also where no zone follows.
     ///
-    /// What is not a time leaves hour, minute and second at values that no clock shows.
+    /// Invalid input leaves hour, minute and second out of range.
     private mutating func read(_ time: Bytes) -> String? {
         let digits = Array(time.prefix(12))
         let rest = time.dropFirst(12)

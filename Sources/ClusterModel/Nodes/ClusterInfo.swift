@@ -1,4 +1,4 @@
-/// One node's own opinion of the cluster: the answer to `CLUSTER INFO`; nil means that it did not say.
+/// One node's own view of the cluster: the answer to `CLUSTER INFO`; nil means that it did not say.
 package struct ClusterInfo: Sendable, Hashable {
     /// `ok` or `fail`.
     package var state: String?

@@ -18,7 +18,7 @@ package struct ClusterNode: Sendable, Hashable {
         self.pongReceived = pongReceived
     }
 
-    /// A part of what was told: `node.slots`, `node.flags`.
+    /// A field of the description: `node.slots`, `node.flags`.
     package subscript<Value>(dynamicMember part: WritableKeyPath<NodeDescription.Words, Value>) -> Value {
         @inlinable get { told.words[keyPath: part] }
         set {

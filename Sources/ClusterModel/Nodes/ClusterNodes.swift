@@ -3,7 +3,7 @@ package struct ClusterNodes: Sendable, Hashable {
     /// In the order of the text, which is random and differs between observers: compare by id.
     package var nodes: [ClusterNode]
     package var problems: [ParseProblem]
-    /// Where `myself` stood when the text was read: looked for in every step, it would cost the square of the nodes.
+    /// The cached index of `myself`: searching for it at every step would take quadratic time.
     private var ownPlace: Int?
     /// No cluster has more masters than slots, and none that was ever seen has a tenth of this.
     package static let most = 16_384
@@ -14,9 +14,9 @@ package struct ClusterNodes: Sendable, Hashable {
         ownPlace = nodes.firstIndex(where: \.isMyself)
     }
 
-    /// Reads the text of any version; a bad line becomes a problem and never costs the good ones.
+    /// Reads the text of any version; a bad line becomes a problem without affecting the good ones.
     ///
-    /// - Parameter lines: keeps what several observers say alike only once.
+    /// - Parameter lines: deduplicates lines across observers.
     package static func parse(_ text: String, sharing lines: SharedLines? = nil) -> ClusterNodes {
         var view = ClusterNodes(nodes: [])
         // A line of a healthy cluster has some 120 bytes.
@@ -52,7 +52,7 @@ package struct ClusterNodes: Sendable, Hashable {
         }
     }
 
-    /// The line as others gave it, or as it is kept from now on; nil for one that has to be read with care.
+    /// The shared copy of the line, added if new; nil if it needs the full parser.
     private static func shared(
         _ bytes: UnsafeBufferPointer<UInt8>,
         _ text: String,
@@ -71,7 +71,7 @@ package struct ClusterNodes: Sendable, Hashable {
         }
     }
 
-    /// Looks for what no single line can show.
+    /// Checks for problems that span lines.
     mutating func finish() {
         ownPlace = nodes.firstIndex(where: \.isMyself)
         var seen = Set<NodeID>(minimumCapacity: nodes.count)

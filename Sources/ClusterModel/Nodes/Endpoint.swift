@@ -23,12 +23,12 @@ package struct Endpoint: Sendable, Hashable {
         self.init(host: host.text, port: port)
     }
 
-    /// Whether the host leads to whoever uses it, or nowhere: another machine that is told this address finds itself.
+    /// Whether the host is loopback or unspecified: another machine given this address would reach itself.
     package var isOnlyLocal: Bool {
         host.hasPrefix("127.") || ["", "localhost", "0.0.0.0", "::", "::1"].contains(host) || host.hasPrefix("/")
     }
 
-    /// Where an address leads that another machine gave: its own loopback is that machine.
+    /// Resolves an address reported by another machine: loopback means that machine.
     package func told(by speaker: Endpoint) -> Endpoint {
         isOnlyLocal && !speaker.isOnlyLocal ? Endpoint(host: speaker.host, port: port) : self
     }

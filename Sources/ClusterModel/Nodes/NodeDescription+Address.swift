@@ -1,7 +1,7 @@
 extension NodeDescription.Words {
     /// Reads `host:port@busport,hostname,key=value,...`, of which all after the port is optional; false if it can't.
     ///
-    /// An IPv6 host has no brackets here, so that the port is what follows the last colon. The extra fields may stand
+    /// An IPv6 host has no brackets here, so that the port is what follows the last colon. The extra fields may appear
     /// in any order; the one without `=` is the host name.
     mutating func readAddress(_ text: Bytes) -> Bool {
         let parts = text.split(separator: UInt8(ascii: ","), omittingEmptySubsequences: false)

@@ -19,7 +19,7 @@ package final class NodeDescription: Sendable {
         package var masterID: NodeID?
         /// A replica shows its own up to 5.0, its master's from 6.0 on.
         package var configEpoch: Int64 = 0
-        /// Whether the bus connection stands; a frozen process still shows as connected.
+        /// Whether the bus connection is up; a frozen process still shows as connected.
         package var linkConnected = true
         package var slots = SlotSet()
         package var openSlots: [OpenSlot] = []
@@ -27,7 +27,7 @@ package final class NodeDescription: Sendable {
         package init(id: NodeID) { self.id = id }
     }
 
-    /// Its parts as facts show them, made once for all who say the same.
+    /// Its fields formatted for facts, once for all observers that agree.
     package struct Texts: Sendable {
         package let id: String
         package let master: String?

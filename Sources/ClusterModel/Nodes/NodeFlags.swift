@@ -1,4 +1,4 @@
-/// What a node is, in the eyes of the node that was asked: third field of `CLUSTER NODES`.
+/// A node's flags, as the queried node sees them: third field of `CLUSTER NODES`.
 ///
 /// Source: `redisNodeFlagsTable` in `cluster.c`.
 package struct NodeFlags: OptionSet, Sendable, Hashable {
@@ -15,7 +15,7 @@ package struct NodeFlags: OptionSet, Sendable, Hashable {
     package static let pfail = NodeFlags(rawValue: 8)
     /// The majority of masters agreed that it does not answer.
     package static let fail = NodeFlags(rawValue: 16)
-    /// Met but not yet known: its id is made up and will change.
+    /// Met but not yet known: its id is random and will change.
     package static let handshake = NodeFlags(rawValue: 32)
     /// Its address is not known.
     package static let noaddr = NodeFlags(rawValue: 64)

@@ -1,4 +1,4 @@
-/// A node's memory between two starts: its `nodes.conf`.
+/// A node's persistent cluster state: its `nodes.conf`.
 ///
 /// The lines of `CLUSTER NODES`, then `vars currentEpoch N lastVoteEpoch N` (`clusterSaveConfig` in `cluster.c`).
 package struct NodesConf: Sendable, Hashable {
@@ -10,9 +10,9 @@ package struct NodesConf: Sendable, Hashable {
     /// Empty for a file with which a server would start.
     package var problems: [ParseProblem]
 
-    /// Reads the file of any version; a bad line becomes a problem and never costs the good ones.
+    /// Reads the file of any version; a bad line becomes a problem without affecting the good ones.
     ///
-    /// - Parameter lines: keeps what the files of several nodes say alike only once.
+    /// - Parameter lines: deduplicates lines across files.
     package static func parse(_ text: String, sharing lines: SharedLines? = nil) -> NodesConf {
         var view = ClusterNodes(nodes: [])
         var vars: (line: Int, text: Bytes)?

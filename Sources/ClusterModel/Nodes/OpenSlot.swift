@@ -1,4 +1,4 @@
-/// A slot that is being moved; only the `myself` line of a view tells.
+/// A slot that is being moved; only the `myself` line of a view shows it.
 package struct OpenSlot: Sendable, Hashable {
     package enum Direction: String, Sendable, Hashable {
         /// This node gives the slot to its peer: `[10->-peer]`.

@@ -25,7 +25,7 @@ package final class SharedLines: Sendable {
         }
     }
 
-    /// What is kept from now on: another thread may have been quicker with the same line.
+    /// Returns the stored copy: another thread may have added the same line first.
     func keep(_ told: NodeDescription, _ pieces: LinePieces) -> NodeDescription {
         let hash = pieces.hash
         return lines.withLock { lines in
@@ -37,7 +37,7 @@ package final class SharedLines: Sendable {
     }
 }
 
-/// A line of CLUSTER NODES cut around its two times; points into the text and lives no longer.
+/// A line of CLUSTER NODES split around its two times; points into the text and must not outlive it.
 struct LinePieces {
     let head: UnsafeBufferPointer<UInt8>
     let tail: UnsafeBufferPointer<UInt8>
@@ -67,7 +67,7 @@ struct LinePieces {
         return hasher.finalize()
     }
 
-    /// Digits and the space behind them.
+    /// Digits and the space after them.
     private static func number(_ line: UnsafeBufferPointer<UInt8>, _ place: inout Int) -> Int64? {
         var value: Int64 = 0
         let start = place

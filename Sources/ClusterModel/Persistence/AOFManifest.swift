@@ -16,7 +16,7 @@ package struct AOFManifest: Sendable, Hashable {
     }
 
     package private(set) var entries: [Entry] = []
-    /// The first thing for which a server would refuse to start.
+    /// The first error that would stop a server from starting.
     package private(set) var problem: String?
 
     package init(_ text: String) {
@@ -44,7 +44,7 @@ package struct AOFManifest: Sendable, Hashable {
         }
     }
 
-    /// Pairs of a key and a value, in any order; unknown keys are for versions to come.
+    /// Pairs of a key and a value, in any order; unknown keys are for future versions.
     private static func entry(_ line: Bytes) -> Entry? {
         guard let words = ArgumentSplitter.split(line), words.count >= 6, words.count.isMultiple(of: 2) else {
             return nil

@@ -1,13 +1,13 @@
 /// How an append-only file ends, judged from its last bytes.
 ///
-/// Commands stand there as RESP arrays of bulk strings, `*2\r\n$6\r\nSELECT\r\n$1\r\n0\r\n`, with `#TS:…` lines between them
-/// where timestamps are on (7.0).
+/// Commands are stored as RESP arrays of bulk strings, `*2\r\n$6\r\nSELECT\r\n$1\r\n0\r\n`, with `#TS:…` lines between
+/// them where timestamps are on (7.0).
 package enum AOFTail: Sendable, Hashable {
-    /// The last command is whole.
+    /// The last command is complete.
     case whole
-    /// The last command is cut off, as after a crash or while it is written; a server drops it if it may.
+    /// The last command is cut off, as after a crash or while it is written; a server drops it if allowed.
     case truncated
-    /// Something that is not a command stands there; a server refuses to start with it.
+    /// It contains invalid data; a server refuses to start with it.
     case junk
     /// No command begins within the bytes, so nothing can be said.
     case unknown
@@ -35,7 +35,7 @@ package enum AOFTail: Sendable, Hashable {
         self = worst
     }
 
-    /// Where `*N\r\n$` stands at the start of a line.
+    /// Where `*N\r\n$` appears at the start of a line.
     private static func beginning(_ bytes: [UInt8], after position: Int) -> Int? {
         var index = position
         while index + 2 < bytes.count {
@@ -100,7 +100,7 @@ package enum AOFTail: Sendable, Hashable {
         return (value, index + 2)
     }
 
-    /// Whether the file ends within a number that was right so far.
+    /// Whether the file ends within a number that was valid so far.
     private static func couldGoOn(_ bytes: [UInt8], _ start: Int) -> Bool {
         let rest = bytes[min(start, bytes.count)...]
         return rest.count < 14 && rest.allSatisfy { (0x30...0x39).contains($0) || $0 == 0x0D }

@@ -3,7 +3,7 @@
 /// From `src/rdb.h` of Redis 3.0 to 7.4 and Valkey 7.2 to 9.2, from files that Redis 6.2 to 8.2 and Valkey 8.1 to 9.1 wrote, and for
 /// Redis 8.6 from redis/redis#14819; December 2026. Redis 8.8 and 8.10 were not seen.
 extension ServerVersion {
-    /// The version that it writes, which is the newest that it reads; nil for a build of the tip.
+    /// The version that it writes, which is the newest that it reads; nil for a development build.
     package var rdbVersion: Int? {
         guard !isDevelopment else { return nil }
         let versions = flavour == .valkey ? Self.valkeyVersions : Self.redisVersions

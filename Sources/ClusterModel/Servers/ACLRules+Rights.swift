@@ -6,12 +6,12 @@ extension ACLRules {
         ["psync", "replconf", "ping"].allSatisfy(allows)
     }
 
-    /// What Sentinels send to a server: without any of these they take it for dead, or can't promote it.
+    /// What Sentinels send to a server: without any of these they consider it down, or can't promote it.
     private static let neededBySentinels = [
         "ping", "info", "publish", "subscribe", "multi", "exec", "slaveof", "config|rewrite", "client|kill",
     ]
 
-    /// Rules that a user of Sentinels lacks, as ACL SETUSER takes them: `+slaveof +exec`.
+    /// Rules that the user lacks for Sentinel, in ACL SETUSER syntax: `+slaveof +exec`.
     package var missingForSentinels: [String] {
         Self.neededBySentinels.filter { !allows($0) }.map { "+\($0)" }
     }
@@ -21,7 +21,7 @@ extension ACLRules {
         channels.contains { fnmatch(String($0.dropFirst()), "__sentinel__:hello", 0) == 0 }
     }
 
-    /// What ACL SETUSER takes to make the command rules what they are, and the user on or off; no password is in it.
+    /// ACL SETUSER arguments that reproduce the command rules and on/off state, without passwords.
     package var rights: [String] {
         let startsAnew = ["+@all", "-@all"].contains(commands.first)
         return [isOn ? "on" : "off"] + (startsAnew ? [] : ["-@all"]) + commands
@@ -34,7 +34,7 @@ extension ACLRules {
         )
     }
 
-    /// The last rule that speaks about a command decides; without one it is forbidden.
+    /// The last rule that matches a command decides; without one it is forbidden.
     package func allows(_ command: String) -> Bool {
         let container = command.prefix { $0 != "|" }
         let categories = Self.categories[String(container)] ?? []

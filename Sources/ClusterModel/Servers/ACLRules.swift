@@ -1,4 +1,4 @@
-/// A user of the access control list: a line of `ACL LIST` or of an aclfile.
+/// An ACL user: a line of `ACL LIST` or of an aclfile.
 ///
 /// Password hashes stay inside; what comes out is how many there are, and a `Secret` that only tells equal sets apart.
 /// Source: `ACLDescribeUser` in `src/acl.c`.
@@ -13,7 +13,7 @@ package struct ACLRules: Sendable, Hashable {
     package private(set) var selectors: [String] = []
     private var hashes: Set<Secret> = []
 
-    /// Reads `user NAME RULE…`; nil for a line that is none.
+    /// Reads `user NAME RULE…`; nil for any other line.
     package init?(_ line: String) {
         var words = Self.words(line)[...]
         guard words.count >= 2, words.removeFirst().lowercased() == "user" else { return nil }
@@ -28,7 +28,7 @@ package struct ACLRules: Sendable, Hashable {
 
     private var hashText: String { hashes.map { $0.reveal() }.sorted().joined(separator: " ") }
 
-    /// Whether this password opens the account, be it on or off.
+    /// Whether this password matches, even if the user is disabled.
     package func accepts(_ password: Secret) -> Bool {
         nopass || hashes.contains(Secret("#" + SHA256.hex(password.reveal().utf8)))
     }
@@ -91,7 +91,7 @@ package struct ACLRules: Sendable, Hashable {
         }
     }
 
-    /// Words at spaces; a selector in parentheses is one word.
+    /// Splits at spaces; a selector in parentheses is one word.
     private static func words(_ line: String) -> [String] {
         var result: [String] = []
         var open = ""

@@ -5,7 +5,7 @@ package struct AttachedReplica: Sendable, Hashable {
     package var port = 0
     /// `online`, `wait_bgsave` or `send_bulk`.
     package var state = ""
-    /// The last acknowledged offset in bytes, up to a second old: right after writes it trails without any fault.
+    /// The last acknowledged offset in bytes, up to a second old: right after writes it normally lags.
     package var offset: Int64?
     /// Seconds since the last acknowledgement.
     package var lag: Int?

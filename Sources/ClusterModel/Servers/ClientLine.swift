@@ -6,7 +6,7 @@ package struct ClientLine: Sendable, Hashable {
         case normal, replica, master, pubsub, monitor, migration
     }
 
-    /// Every field as written, known or not; the first of a name counts.
+    /// Every field as written, known or not; the first duplicate wins.
     private let fields: [String: String]
 
     /// Nil for a line without a single field.
@@ -34,7 +34,7 @@ package struct ClientLine: Sendable, Hashable {
     /// By the flags: `M` master, `S` replica, `O` monitor, `P` pub/sub; a client may have several.
     package var kind: Kind {
         if flags.contains("M") { return .master }
-        // Up to 6.x a monitor is a replica too (`OS`), so it is asked for first.
+        // Up to 6.x a monitor is a replica too (`OS`), so it is checked first.
         if flags.contains("O") { return .monitor }
         if flags.contains("S") { return .replica }
         if fields["cmd"]?.lowercased().hasPrefix("restore-asking") == true { return .migration }

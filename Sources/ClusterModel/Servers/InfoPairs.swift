@@ -6,12 +6,12 @@ package struct InfoPairs: Sendable, Hashable {
         self.text = text
     }
 
-    /// The value; of names written twice the first counts.
+    /// The value; the first duplicate wins.
     package subscript(_ name: String) -> String? { value(name).map { String($0) } }
 
     package func integer(_ name: String) -> Int? { value(name).flatMap { Int($0) } }
 
-    // There are a few figures in a line, and lines by the ten thousand: looking is cheaper than sorting them.
+    // There are tens of thousands of lines with few values each: searching is cheaper than indexing.
     private func value(_ name: String) -> Substring? {
         var rest = text[...].utf8
         while !rest.isEmpty {

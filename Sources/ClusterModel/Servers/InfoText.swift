@@ -24,7 +24,7 @@ package struct InfoText: Sendable, Hashable {
     /// Reads the text of any version; no text can make it fail.
     package init(_ text: String) {
         var section = ""
-        // Some 30 bytes a line, so that neither grows again and again.
+        // Reserve for about 30 bytes per line, to avoid reallocations.
         let expected = min(text.utf8.count / 30, Self.mostEntries)
         entries.reserveCapacity(expected)
         index.reserveCapacity(expected)
@@ -39,15 +39,15 @@ package struct InfoText: Sendable, Hashable {
         }
     }
 
-    /// Puts together what was taken apart.
+    /// Builds it from parsed entries.
     package init(_ entries: [Entry]) {
         for entry in entries { add(entry) }
     }
 
-    /// The value of a field, nil when it is missing; of fields written twice the first counts.
+    /// The value of a field, nil when it is missing; the first duplicate wins.
     package subscript(_ field: String) -> String? { index[field].map { entries[$0].value } }
 
-    /// The value of a field as a whole number, nil when it is missing or no whole number.
+    /// The value of a field as an integer; nil if missing or not an integer.
     package func integer(_ field: String) -> Int? { self[field].flatMap { Int($0) } }
 
     /// The entries of one section, by its title without regard to case.

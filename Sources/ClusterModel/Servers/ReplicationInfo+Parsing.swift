@@ -26,7 +26,7 @@ extension ReplicationInfo {
         syncMoves = syncInProgress && (left != -1 || read > 0)
     }
 
-    // Never connected: -1 from 6.2 on, and before that the seconds since 1970, for no process is down that long.
+    // Never connected: -1 from 6.2 on, and before that the seconds since 1970, as no process is down that long.
     private mutating func readDownTime(_ seconds: Int?) {
         guard let seconds, linkStatus != .up else { return }
         neverConnected = seconds < 0 || seconds >= 1_000_000_000

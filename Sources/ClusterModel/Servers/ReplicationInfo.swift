@@ -1,4 +1,4 @@
-/// Section `replication` of `INFO`, with the ambiguities of the versions taken out; nil means unknown.
+/// Section `replication` of `INFO`, with version differences normalized; nil means unknown.
 package struct ReplicationInfo: Sendable, Hashable {
     package enum Role: String, Sendable, Hashable {
         case master
@@ -21,14 +21,14 @@ package struct ReplicationInfo: Sendable, Hashable {
     package var neverConnected = false
     /// Seconds since the master last sent anything; nil while not connected.
     package var lastIOSeconds: Int?
-    /// As the replica says; no good news by itself, see `syncMoves`.
+    /// As the replica reports it; this alone doesn't mean progress, see `syncMoves`.
     package var syncInProgress = false
     /// Data of a full sync is arriving.
     ///
     /// False while the master still prepares it, and for Valkey 9.1 refused again and again by its master, which says
     /// `master_sync_in_progress:1` with `master_sync_left_bytes:-1` all the time.
     package var syncMoves = false
-    /// How far a replica has come, in bytes of its master's stream.
+    /// The replica's offset in its master's stream, in bytes.
     package var replicaOffset: Int64?
     /// The end of this node's own stream in bytes.
     package var masterReplOffset: Int64?

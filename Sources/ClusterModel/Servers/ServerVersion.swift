@@ -28,7 +28,7 @@ package struct ServerVersion: Sendable, Hashable {
 
     /// Reads section `server` of `INFO`; nil when it was left out.
     ///
-    /// `valkey_version` is asked first, since every Valkey says `redis_version:7.2.4` for the sake of old clients.
+    /// `valkey_version` is checked first, since every Valkey says `redis_version:7.2.4` for the sake of old clients.
     package init?(info: InfoText) {
         if let text = info["valkey_version"] {
             self.init(.valkey, text: text)
@@ -42,7 +42,7 @@ package struct ServerVersion: Sendable, Hashable {
     /// The version as one number to compare: 70015 for 7.0.15.
     package var number: Int { major * 10_000 + minor * 100 + patch }
 
-    /// Built from the tip of development, which calls itself 255.255.255: it may have any feature.
+    /// A development build, which reports 255.255.255: it may have any feature.
     package var isDevelopment: Bool { major == 255 && minor == 255 }
 }
 

@@ -6,7 +6,7 @@ package struct UpgradeTarget: Sendable, Hashable {
     package let version: ServerVersion
     private let isOneRelease: Bool
 
-    /// Nil for what is not a flavour and a version.
+    /// Nil unless the text is a flavour and a version.
     package init?(_ text: String) {
         let parts = text.lowercased().split(separator: "-", maxSplits: 1).map(String.init)
         guard parts.count == 2, let flavour = Flavour(rawValue: parts[0]) else { return nil }

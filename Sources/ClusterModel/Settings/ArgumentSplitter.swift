@@ -1,10 +1,10 @@
-/// Cuts a line into arguments as the server does when it reads `redis.conf`, an aclfile or an inline command.
+/// Splits a line into arguments as the server does when it reads `redis.conf`, an aclfile or an inline command.
 ///
 /// Source: `sdssplitargs` in `sds.c`. Both kinds of quotes may begin in the middle of an argument, but must end it.
 package struct ArgumentSplitter {
     struct Argument: Equatable {
         var value: [UInt8] = []
-        /// Where it stands in the line, quotes included.
+        /// Its position in the line, quotes included.
         var range: Range<Int>
     }
 
@@ -44,7 +44,7 @@ package struct ArgumentSplitter {
                 guard readQuoted(line[position], into: &argument.value) else { return nil }
                 argument.range = argument.range.lowerBound..<position
                 return argument
-            // A vertical tab or form feed separates arguments but does not end one: so it is in sds.c.
+            // A vertical tab or form feed separates arguments but does not end one, as in sds.c.
             case UInt8(ascii: " "), UInt8(ascii: "\n"), UInt8(ascii: "\r"), UInt8(ascii: "\t"):
                 argument.range = argument.range.lowerBound..<position
                 return argument
@@ -57,7 +57,7 @@ package struct ArgumentSplitter {
         return argument
     }
 
-    /// Reads from the opening quote to behind the closing one, which only a blank or the end may follow.
+    /// Reads from the opening quote through the closing one, which only a blank or the end may follow.
     private mutating func readQuoted(_ quote: UInt8, into value: inout [UInt8]) -> Bool {
         position += 1
         while position < line.count {

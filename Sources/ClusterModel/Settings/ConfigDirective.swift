@@ -9,7 +9,7 @@ package struct ConfigDirective: Sendable, Hashable {
     /// The arguments without their quotes; empty for a secret, which only `value` holds.
     package let arguments: [String]
     package let argumentCount: Int
-    /// Where name and arguments stand in the bytes of the file.
+    /// Byte ranges of the name and arguments in the file.
     let nameRange: Range<Int>
     let argumentRange: Range<Int>
 }

@@ -33,7 +33,7 @@ extension ConfigFile {
 }
 
 extension ConfigFile: CustomStringConvertible, CustomDebugStringConvertible, CustomReflectable {
-    /// The directives, secrets hidden; comments are left out, for an old password may stand in one.
+    /// The directives, secrets hidden; comments are left out, as they may contain old passwords.
     package var description: String {
         directives.map { "\($0.name) \($0.value)" }.joined(separator: "\n")
     }

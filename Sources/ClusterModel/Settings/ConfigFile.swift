@@ -1,7 +1,7 @@
 /// A `redis.conf` or `valkey.conf` as bytes, so that an edit changes one setting and nothing else.
 ///
 /// Source: `loadServerConfigFromString` in `config.c`. A line is blank, a comment (its first character is `#`), or a
-/// directive; there are no comments behind a directive.
+/// directive; there are no comments after a directive.
 package struct ConfigFile: Sendable, Hashable {
     /// The whole file, exactly as read or as edited.
     package private(set) var bytes: [UInt8]
@@ -19,7 +19,7 @@ package struct ConfigFile: Sendable, Hashable {
     /// The value of the last directive of this name, or of another name of the same setting; nil if there is none.
     package func value(of name: String) -> ConfigValue? { last(name)?.value }
 
-    /// All directives of a setting, under any of its names: for `save`, `include`, `user` and others that add up.
+    /// All directives of a setting, under any of its names: for `save`, `include`, `user` and others that accumulate.
     package func directives(named name: String) -> [ConfigDirective] {
         let name = ConfigName.canonical(name)
         return directives.filter { ConfigName.canonical($0.name) == name }

@@ -17,7 +17,7 @@ package struct ConfigReply: Sendable, Hashable {
         self.init(pairs: stride(from: 0, to: flat.count - 1, by: 2).map { (flat[$0], flat[$0 + 1]) })
     }
 
-    /// Takes the answer as RESP3 sends it; of two names for one setting the first counts.
+    /// Takes the answer as RESP3 sends it; the first alias of a setting wins.
     package init(pairs: [(name: String, value: String)]) {
         index.reserveCapacity(min(pairs.count, Self.most))
         settings.reserveCapacity(min(pairs.count, Self.most))

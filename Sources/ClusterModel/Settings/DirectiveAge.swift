@@ -1,14 +1,14 @@
-/// Since when servers know a directive, for those that came after Redis 3.0.
+/// The version that introduced a directive, for those that came after Redis 3.0.
 ///
-/// From `CONFIG GET *` of Redis 3.0 to 8.2 and Valkey 7.2 to 9.1, December 2026; directives that older servers take but do not list are
-/// left out.
+/// From `CONFIG GET *` of Redis 3.0 to 8.2 and Valkey 7.2 to 9.1, December 2026; directives that older servers accept
+/// but do not list are left out.
 package enum DirectiveAge {
     /// The first versions as numbers, 70000 for 7.0; nil for a directive that all know, or that nobody knows.
     package static func of(_ name: String) -> (redis: Int?, valkey: Int?)? {
         ages[name.lowercased()].map { ($0.redis, $0.valkey) }
     }
 
-    /// Whether a server takes it in its config file; true for a directive that is in no list.
+    /// Whether a server accepts it in its config file; true for a directive that is in no list.
     package static func knows(_ name: String, _ version: ServerVersion) -> Bool {
         let name = name.lowercased()
         guard !version.isDevelopment, let age = ages[name] else { return true }
@@ -16,9 +16,9 @@ package enum DirectiveAge {
         return (version.flavour == .valkey ? age.valkey : age.redis).map { version.number >= $0 } ?? false
     }
 
-    /// First Redis that refuses a directive which older ones took.
+    /// First Redis that refuses a directive which older ones accepted.
     ///
-    /// What else is gone is ignored without a word.
+    /// Other removed directives are silently ignored.
     private static let ends = ["gopher-enabled": 70_000]
 
     private struct Age {
@@ -134,7 +134,7 @@ package enum DirectiveAge {
             """
         ),
         (nil, 90_100, "cluster-config-save-behavior hash-seed tls-auto-reload-interval"),
-        // By their release notes.
+        // From the release notes.
         (81_000, nil, "cluster-bus-port-protected-mode"),
         (nil, 90_200, "forkless-infrastructure-enabled"),
     ]

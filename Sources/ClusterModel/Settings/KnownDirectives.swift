@@ -1,7 +1,7 @@
-/// The directives that any server from Redis 3.0 to 8.2 or Valkey 7.2 to 9.1 takes in its config file; December 2026.
+/// The directives that any server from Redis 3.0 to 8.2 or Valkey 7.2 to 9.1 accepts in its config file; December 2026.
 ///
-/// From `CONFIG GET *` of these versions, what stands in files alone (`include`, `loadmodule`, `rename-command`, …), and
-/// what newer versions are known to have added. A newer server may know more.
+/// From `CONFIG GET *` of these versions, file-only directives (`include`, `loadmodule`, `rename-command`, …), and what
+/// newer versions are known to have added. A newer server may know more.
 package enum KnownDirectives {
     package static func contains(_ name: String) -> Bool { names.contains(ConfigName.canonical(name)) }
 

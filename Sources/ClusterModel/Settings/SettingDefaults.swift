@@ -1,10 +1,10 @@
-/// The values that settings have where a config file is silent, as far as they are alike in all versions.
+/// Default values of settings, where they are the same in all versions.
 package enum SettingDefaults {
     /// Nil where rcdoctor does not know it.
     package static func value(of name: String, in version: ServerVersion) -> String? {
         switch name {
         case "repl-backlog-size": version.flavour == .valkey && version.major >= 8 ? "10485760" : "1048576"
-        // Before 6.2 a config file takes the defaults away, even one without a line save.
+        // Before 6.2, any config file clears the defaults, even without a save line.
         case "save": version.number >= 60_200 ? "3600 1 300 100 60 10000" : nil
         case "tcp-keepalive": version.number >= 30_200 ? "300" : "0"
         default: values[name]

@@ -1,9 +1,9 @@
-/// Which values servers take in their config files.
+/// Which values servers accept in their config files.
 ///
-/// A server reads its file line by line and stops at the first value that it does not take. The table is made of the answers
-/// that servers give to wrong values; where versions differ, what one of them takes is right.
+/// A server reads its file line by line and stops at the first value that it rejects. The table is built from the
+/// servers' error replies; where versions differ, a value is valid if any accepts it.
 package enum SettingTable {
-    /// What the value should be, if no server takes it as it stands; nil for a value that is right, or that nobody knows.
+    /// The expected value, if no server accepts this one; nil if it is valid or unknown.
     package static func expectation(of directive: ConfigDirective) -> String? {
         let words = directive.arguments
         switch directive.name {
@@ -81,7 +81,7 @@ package enum SettingTable {
             byte == 0x2D || byte == 0x2E || (0x30...0x39).contains(byte) || (0x61...0x7A).contains(byte | 0x20)
         }
 
-        /// Nothing at all is zero.
+        /// An empty value is zero.
         private static func isSize(_ text: String) -> Bool {
             text.isEmpty || !text.hasPrefix("-") && SettingText.bytes(text.lowercased()) != nil
         }

@@ -1,6 +1,6 @@
-/// The value of a setting in one spelling, so that a running server and its config file can be compared.
+/// Normalizes setting values, so that a running server and its config file can be compared.
 package enum SettingText {
-    /// `1gb` is 1073741824, `YES` is yes, `AKE` is `EKA`; of several lines of a file all are needed, in their order.
+    /// `1gb` is 1073741824, `YES` is yes, `AKE` is `EKA`; pass all of a setting's lines, in order.
     package static func normal(_ values: [String], of name: String) -> String {
         switch name {
         case "save": return save(values)
@@ -12,7 +12,7 @@ package enum SettingText {
 
     package static func normal(_ value: String, of name: String) -> String { normal([value], of: name) }
 
-    /// What a running server would say of these lines of a file: as above, but in names and paths case counts.
+    /// What a running server would report for these lines of a file: as above, but names and paths keep their case.
     package static func running(_ values: [String], of name: String) -> String {
         let written = values.last ?? ""
         return names.contains(name) || written.contains("/") ? written : normal(values, of: name)
@@ -23,7 +23,7 @@ package enum SettingText {
         "cluster-announce-human-nodename", "syslog-ident",
     ]
 
-    /// Settings that say something else in a running server than in a file, without anybody having changed them.
+    /// Some settings differ between a running server and its file even if nobody changed them.
     package static func isComparable(_ name: String) -> Bool { !incomparable.contains(name) }
 
     /// A limit of open files lowers maxclients, cluster mode sets databases, and paths are made absolute.
@@ -52,7 +52,7 @@ package enum SettingText {
         "": 1, "b": 1, "k": 1000, "kb": 1 << 10, "m": 1_000_000, "mb": 1 << 20, "g": 1_000_000_000, "gb": 1 << 30,
     ]
 
-    /// Pairs of seconds and changes; an empty argument forgets those before it.
+    /// Pairs of seconds and changes; an empty argument clears those before it.
     private static func save(_ values: [String]) -> String {
         var pairs: [String] = []
         for value in values {
@@ -77,7 +77,7 @@ package enum SettingText {
         return limits.keys.sorted().map { "\($0) \(limits[$0] ?? "")" }.joined(separator: " ")
     }
 
-    /// Letters in one order; A stands for the classes that every version has in it.
+    /// Sorts the letters; A stands for the classes that every version has in it.
     private static func events(_ value: String) -> String {
         var letters = Set(value.filter { $0 != "\"" && $0 != "'" })
         if letters.contains("A") { letters.formUnion("g$lshzxet") }

@@ -1,6 +1,6 @@
-/// How far two words are apart for somebody who types.
+/// Edit distance, for detecting typos.
 enum Typing {
-    /// Letters to add, drop, change or swap with their neighbour to make one word of the other.
+    /// Letters to add, drop, change or swap with their neighbour to turn one word into the other.
     static func distance(_ left: [UInt8], _ right: [UInt8]) -> Int {
         var beforeLast: [Int] = []
         var last = Array(0...right.count)

@@ -1,11 +1,11 @@
 extension HashSlot {
-    /// Set in a place where a hash tag decided.
+    /// Flag set if a hash tag determined the slot.
     package static let tagged = 0x4000
 
     /// The slot of a key in raw memory, eight bytes at a time: captures ask for millions.
     package static func of(key: UnsafeRawPointer, count: Int) -> Int { place(of: key, count: count) & 0x3FFF }
 
-    /// The same, with `tagged` added where a hash tag decided.
+    /// The same, with `tagged` added if a hash tag determined the slot.
     package static func place(of key: UnsafeRawPointer, count: Int) -> Int {
         var index = 0
         while index < count {
@@ -47,7 +47,7 @@ extension HashSlot {
         return crc
     }
 
-    /// Table k holds the CRC of a byte that k zero bytes follow.
+    /// Table k holds the CRC of a byte followed by k zero bytes.
     ///
     /// Never freed and never changed: it is part of the program.
     private nonisolated(unsafe) static let slices: UnsafePointer<UInt16> = {

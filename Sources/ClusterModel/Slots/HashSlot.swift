@@ -7,7 +7,7 @@ package enum HashSlot {
 
     /// The slot of a key.
     ///
-    /// Where a key holds `{`, and a `}` after it with something in between, only what is in between decides.
+    /// Where a key holds `{`, and a `}` after it with something in between, only what is in between is hashed.
     package static func of(key: some Collection<UInt8>) -> Int {
         if let open = key.firstIndex(of: UInt8(ascii: "{")) {
             let rest = key[key.index(after: open)...]

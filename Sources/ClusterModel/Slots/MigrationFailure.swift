@@ -1,11 +1,12 @@
-/// Why servers gave up a move of slots (CLUSTER MIGRATESLOTS of Valkey 9, CLUSTER MIGRATION of Redis 8.4), by their own words.
+/// Why servers aborted a slot migration (CLUSTER MIGRATESLOTS of Valkey 9, CLUSTER MIGRATION of Redis 8.4), from their
+/// error text.
 package enum MigrationFailure: String, Sendable, CaseIterable {
     case unreachable, silent, login, right, memory, stream, ownership, cancelled
     /// The other end knows why.
     case disconnected
     case other
 
-    /// Words of Valkey 9.1 as it answered them, and of Redis 8.4 as its source has them; the first that fit count.
+    /// Messages observed from Valkey 9.1 and taken from the Redis 8.4 source; the first match wins.
     private static let words: [(MigrationFailure, [String])] = [
         (.login, ["noauth", "wrongpass", "failed to auth", "failed to send auth"]),
         (.right, ["noperm"]),

@@ -5,10 +5,10 @@ package struct SlotSet: Sendable, Hashable {
 
     package init() {}
 
-    /// The slots of a range; what lies outside 0...16383 is left out.
+    /// The slots of a range; anything outside 0...16383 is left out.
     package init(range: ClosedRange<Int>) { insert(range) }
 
-    /// The slots of all these ranges; what lies outside 0...16383 is left out.
+    /// The slots of all these ranges; anything outside 0...16383 is left out.
     package init(_ ranges: some Sequence<ClosedRange<Int>>) {
         for range in ranges { insert(range) }
     }
@@ -29,7 +29,7 @@ package struct SlotSet: Sendable, Hashable {
     /// Adds a slot; a number that is not a slot is ignored.
     package mutating func insert(_ slot: Int) { insert(slot...slot) }
 
-    /// Adds a range of slots; what lies outside 0...16383 is ignored.
+    /// Adds a range of slots; anything outside 0...16383 is ignored.
     package mutating func insert(_ range: ClosedRange<Int>) {
         guard range.overlaps(Self.slots) else { return }
         if words.isEmpty { words = [UInt64](repeating: 0, count: HashSlot.count / 64) }
@@ -135,7 +135,7 @@ extension NodeID: Codable {
 }
 
 extension SlotSet: Sequence {
-    /// Walks the slots upwards.
+    /// Iterates in ascending order.
     package struct Iterator: IteratorProtocol {
         private let set: SlotSet
         private var position = 0
@@ -153,7 +153,7 @@ extension SlotSet: Sequence {
 
     package var underestimatedCount: Int { count }
 
-    /// The slots as the fewest ranges, upwards.
+    /// The slots as the fewest ranges, ascending.
     package var ranges: [ClosedRange<Int>] {
         var result: [ClosedRange<Int>] = []
         var position = 0

@@ -7,12 +7,12 @@ import Repair
 import Reports
 import RuleFormat
 
-/// Carries a plan out, or resumes one: asks, locks, runs step by step, looks again.
+/// Runs or resumes a plan: confirms, locks, runs each step, rescans.
 struct ApplyRun {
-    /// One trouble may hide another, and what comes up on the way gets a plan of its own.
+    /// One problem may hide another; new findings get their own plan.
     private static let mostRounds = 4
 
-    /// How the cluster is looked at, before, between and after the steps.
+    /// How the cluster is scanned before, between and after the steps.
     private(set) var examining: ExaminationRun
     let flags: ReportFlags
     let confirmation: PlanConfirmation
@@ -33,11 +33,11 @@ struct ApplyRun {
         try confirmation.ask(plan.steps, target: examination.targets.first)
         let folder = try RepairSession.stateFolder().appending(path: "journals")
         learnPasswords(examination)
-        // Nobody may name a stranger any more once the others have forgotten what it was.
+        // Once the others forget an outsider's old id, no node may list it any more.
         let strangers = examination.sample.nodes.filter { $0.state == .answered && $0.nodes?.nodes.count == 1 }
         let seeds = seeds + strangers.map(\.endpoint).filter { !seeds.contains($0) }
         try await operate(examination, seeds) {
-            // Made under the locks, so that a doctor who is refused leaves none behind.
+            // Created under the locks, so that a refused run leaves no journal.
             let members = examination.sample.nodes.compactMap(\.id?.text)
             return try Journal(in: folder, targets: examination.targets, members: members, tool: Version.text)
         } run: { [self] first, journal, report in
@@ -45,7 +45,8 @@ struct ApplyRun {
         }
     }
 
-    /// Carries the plan out, and then what is left or has come up, as long as `--yes` answers for it and it is new.
+    /// Runs the plan, then further rounds for remaining or new findings, while `--yes` covers them and the steps are
+    /// new.
     private func rounds(
         _ plan: RepairPlan,
         _ examination: Examination,
@@ -62,7 +63,7 @@ struct ApplyRun {
             guard let next, confirmation.yes, round < Self.mostRounds, !Task.isCancelled else { break }
             view = try await lookAfterElections(seeds)
             plan = next(view)
-            // Spreading slots is work of its own, which nobody has asked for.
+            // Rebalancing is a separate job that nobody asked for.
             plan.steps.removeAll { step in
                 RepairPlanner.spreadsSlots(step, view) && !tried.contains { $0.rule == step.rule }
             }
@@ -75,7 +76,7 @@ struct ApplyRun {
         return true
     }
 
-    /// A repair may be what an election has waited for, and what is left depends on who wins it.
+    /// A repair may unblock an election, and what is left depends on who wins it.
     private func lookAfterElections(_ seeds: [Endpoint]) async throws -> Examination {
         let deadline = ContinuousClock.now + .seconds(30)
         var view = try await examining.lookAgain(seeds)
@@ -110,7 +111,7 @@ struct ApplyRun {
         }
     }
 
-    /// The nodes may have changed passwords among each other when they are looked at again.
+    /// By the next scan, a node may have been given another node's password.
     private mutating func learnPasswords(_ examination: Examination) {
         guard examining.access.username == nil else { return }
         examining.access.laterPasswords = examination.vault.all("requirepass")
@@ -140,7 +141,7 @@ struct ApplyRun {
                 }
             }
         } catch {
-            // Whatever broke off, what was done can be undone.
+            // However it was interrupted, what was done can be undone.
             if let journal = journals.journal { show(journal) }
             throw error
         }

@@ -5,7 +5,7 @@ import Repair
 import Reports
 import Rules
 
-/// `fix` for config files of nodes that do not run: plan, edits with backups, and a look afterwards.
+/// `fix` for config files of stopped nodes: plan, edits with backups, and a rescan.
 struct FileFixRun {
     let flags: ReportFlags
     let book: RuleBook

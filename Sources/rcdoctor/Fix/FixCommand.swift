@@ -117,7 +117,7 @@ struct FixCommand: AsyncParsableCommand {
         if undo {
             return try await UndoRun(access: try await access([]), confirmation: confirmation).run(targets.first)
         }
-        // A plan that is kept is compared word for word with the one of another day.
+        // A saved plan is later compared verbatim with a fresh one.
         let language = plan == nil && planOut == nil ? flags.words.language : .english
         let book = try RuleBook(ruleFlags, language: language)
         let only = try only.map { try book.rule($0).id }
@@ -152,7 +152,7 @@ struct FixCommand: AsyncParsableCommand {
         if resume { return try await run.resume(try ResumeRun.journalToResume(targets.first)) }
         let saved = try plan.map(Self.saved)
         let examination = try await examining.examine(saved.map { $0.targets.compactMap { Endpoint($0) } } ?? seeds())
-        // Others than were named, where these are down.
+        // These may differ from the given targets, if those are down.
         let seeds = try examination.targets.map { try Target($0).endpoint }
         let makePlan = { @Sendable [only = saved?.only ?? only] (examination: Examination) in
             RepairPlanner.plan(examination).chosen(only)
@@ -238,7 +238,7 @@ struct FixCommand: AsyncParsableCommand {
         )
     }
 
-    /// Config files, if the targets mean them, or the last scan was of such.
+    /// Config files, if the targets or the last scan refer to them.
     private func fileTargets() throws -> FileTargets? {
         if let files = FileTargets(targets, conf: []) { return files }
         guard targets.isEmpty, try connection.endpoints([]).isEmpty, let last = try LastScan.newest(), last.isOfFiles

@@ -4,12 +4,12 @@ import Reports
 import RuleFormat
 import Rules
 
-/// Asks before anything is changed: `yes` for what is safe or disruptive, and for destructive steps, which must be
-/// allowed besides, the nodes that they run on.
+/// Asks before anything is changed: `yes` for what is safe or disruptive, and for destructive steps, which must also be
+/// allowed explicitly, the nodes that they run on.
 ///
-/// `--yes` answers for the first, never for the second. A script gives the word of the plan that it knows with
-/// `--confirm`: `yes` for safe steps, the cluster's first address for disruptive ones; a plan that has come to need
-/// another word is refused.
+/// `--yes` covers the first, never the second. A script passes the expected plan's confirmation word with `--confirm`:
+/// `yes` for safe steps, the cluster's first address for disruptive ones; a plan that now needs a different word is
+/// refused.
 struct PlanConfirmation {
     let yes: Bool
     var allowDestructive = false
@@ -44,7 +44,7 @@ struct PlanConfirmation {
     /// Asks for `yes`, before files are edited or a repair is undone.
     func ask(_ question: String) throws { try ask(question, word: "yes") }
 
-    /// Three times, as a slip of the finger is not an answer.
+    /// Allows three tries, in case of typos.
     private func ask(_ question: String, word: String) throws {
         if word == "yes", yes || confirm == word { return }
         guard isatty(STDIN_FILENO) == 1 else {

@@ -3,9 +3,9 @@ import Reports
 import RuleFormat
 import Rules
 
-/// A repair plan for a person: what, where, why, the risk and the way back.
+/// A repair plan for a person: what, where, why, the risk and the undo.
 ///
-/// Passwords stand as `<masterauth>`, and whose they are is said beside them.
+/// Passwords appear as `<masterauth>`, with a note on whose they are.
 struct PlanText {
     enum Purpose {
         /// Only shown, and the reader is told how to run it.

@@ -4,7 +4,7 @@ import Examination
 import Foundation
 import Repair
 
-/// What every repair needs around it: a place for journals, the locks, Ctrl-C, and the exit status.
+/// Shared setup for every repair: a place for journals, the locks, Ctrl-C, and the exit status.
 struct RepairSession {
     let access: ClusterAccess
 
@@ -18,9 +18,9 @@ struct RepairSession {
         return state
     }
 
-    /// Runs the work with this machine's lock and the cluster's; gives both back at its end.
+    /// Runs the work with this machine's lock and the cluster's; releases both afterwards.
     ///
-    /// Ctrl-C cancels the work, which lets the step under way end, so that nothing stays half done.
+    /// Ctrl-C cancels the work, which lets the current step finish, so that nothing stays half done.
     func operate(_ examination: Examination, _ work: @escaping @Sendable () async throws -> Bool) async throws -> Bool {
         Output.outliveReader()
         let members = examination.sample.nodes.compactMap(\.id?.text)

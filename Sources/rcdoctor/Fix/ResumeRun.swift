@@ -4,7 +4,7 @@ import Synchronization
 
 /// Journals of earlier repairs, for `--resume` and `--undo`.
 enum ResumeRun {
-    /// How many journals are looked at, from the newest back.
+    /// How many journals are searched, newest first.
     private static let searched = 20
 
     /// How far the repair of a journal got; refused if there is nothing to resume.
@@ -24,8 +24,8 @@ enum ResumeRun {
         return state
     }
 
-    /// The journal to resume: the one at the path, else the newest that was interrupted at the cluster that was repaired
-    /// last, however much was carried out there since.
+    /// The journal to resume: the one at the path, else the newest interrupted one of the last repaired cluster,
+    /// whatever has run there since.
     static func journalToResume(_ path: String?) throws -> Journal {
         let newest = try journal(path)
         guard path == nil, let state = try? JournalState(newest) else { return newest }
@@ -35,7 +35,8 @@ enum ResumeRun {
     /// The journal at the path, else the newest one in which anything was done.
     static func journal(_ path: String?) throws -> Journal {
         if let path { return Journal(path: path) }
-        // A repair that was refused before its first step left a journal too, and hides none that did something.
+        // A repair that was refused before its first step left a journal too, which must not hide one that did
+        // something.
         guard let newest = newestFirst().first(where: \.hasSteps) ?? newestFirst().first else {
             throw Failure(
                 .unreadableInput,
@@ -46,9 +47,9 @@ enum ResumeRun {
         return newest
     }
 
-    /// A repair of one of these targets that was neither carried out to its end nor undone, if the newest is one.
+    /// The newest repair of one of these targets, if it was neither finished nor undone.
     ///
-    /// - Parameter ids: of the nodes that are there now.
+    /// - Parameter ids: the current node ids.
     static func unfinished(_ targets: [String], _ ids: [String]) -> Journal? {
         repairs(of: targets).first { $0.state.concerns(ids) }.flatMap { $0.state.isOpen ? $0.journal : nil }
     }
@@ -77,12 +78,12 @@ enum ResumeRun {
     }
 }
 
-/// The journal of the repair under way, for the words at its end.
+/// The current repair's journal, for the closing message.
 final class JournalBox: Sendable {
     private let held = Mutex<Journal?>(nil)
     private let failures = Mutex<Set<String>>([])
 
-    /// Findings of which a step has failed.
+    /// Findings with a failed step.
     var failed: Set<String> {
         get { failures.withLock { $0 } }
         set { failures.withLock { $0 = newValue } }

@@ -2,12 +2,11 @@ import ClusterModel
 import Repair
 import RuleFormat
 
-/// Steps in a row that are the same command on several nodes, or one move cut in parts: one entry of the plan as people
-/// read it.
+/// Consecutive steps shown as one plan entry: the same command on several nodes, or the parts of one move.
 struct StepGroup {
     /// Number of the first step, from 1.
     let number: Int
-    /// What stands for all of them.
+    /// The step that represents the group.
     var first: RepairStep
     var nodes: [String]
     var count = 1

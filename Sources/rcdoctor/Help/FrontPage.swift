@@ -1,6 +1,6 @@
 import Facts
 
-/// What `rcdoctor` says without any argument: where to begin, or where the reader was.
+/// What `rcdoctor` prints without any argument: where to begin, or where the user left off.
 enum FrontPage {
     static var text: String {
         var text = "rcdoctor finds out what is wrong with a Redis or Valkey cluster, and repairs it.\n\n"

@@ -28,7 +28,7 @@ struct HelpPage {
         for word in given.drop(while: { $0 == "help" }) {
             let next = type.configuration.subcommands.first { $0.configuration.commandName == word }
             guard let next else {
-                // A misspelt command gets its right spelling instead of a page.
+                // A misspelt command gets a suggestion instead of a page.
                 if !word.hasPrefix("-"), !type.configuration.subcommands.isEmpty { return nil }
                 break
             }
@@ -84,11 +84,11 @@ struct HelpPage {
             }.joined()
     }
 
-    /// What belongs to this command alone comes first, and how to connect last.
+    /// Command-specific options come first, connection options last.
     private var groups: [(title: String, arguments: [HelpSheet.Argument])] {
         let shown = (sheet.arguments ?? []).filter { argument in
             argument.shouldDisplay && argument.names?.contains { ["help", "version"].contains($0.name) } != true
-                // `--no-host` says the same as `--host`, which stands before it.
+                // `--no-host` says the same as `--host`, which precedes it.
                 && argument.names?.contains { $0.name.hasPrefix("no-") && $0.name != "no-auth-warning" } != true
         }
         var titles: [String] = []
@@ -101,7 +101,7 @@ struct HelpPage {
         return ranks.sorted { $0.1 < $1.1 }.map { name, _ in (name, shown.filter { title($0) == name }) }
     }
 
-    /// `file.rcd` is what a shell completes; a reader is told FILE.
+    /// `file.rcd` is what a shell completes; the help shows FILE.
     private static func placeholder(_ argument: HelpSheet.Argument) -> String {
         (argument.valueName ?? "value").replacing(".rcd", with: "").uppercased()
     }

@@ -1,6 +1,6 @@
 /// The manual page, made from the same source as the help texts.
 struct ManualPage {
-    /// Options that several commands share stand once, in sections of their own.
+    /// Options that several commands share appear once, in sections of their own.
     private static let shared = ["Connection", "Report", "Rules"]
 
     private let root: HelpSheet.Command

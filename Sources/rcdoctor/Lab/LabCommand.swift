@@ -1,6 +1,6 @@
 import ArgumentParser
 
-/// The practice cluster: a noun with verbs.
+/// The practice cluster and its subcommands.
 struct LabCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "lab",

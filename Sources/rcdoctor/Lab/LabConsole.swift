@@ -3,11 +3,11 @@ import Foundation
 import Lab
 import RuleFormat
 
-/// How the lab's verbs speak: results on standard output, progress and errors on standard error.
+/// Output of the lab's subcommands: results on standard output, progress and errors on standard error.
 enum LabConsole {
     static func progress(_ text: String) { Output.error(text) }
 
-    /// Runs a verb and gives its error an exit status.
+    /// Runs a subcommand and gives its error an exit status.
     static func run(_ verb: () async throws -> Void) async throws {
         do {
             try await verb()
@@ -25,7 +25,7 @@ enum LabConsole {
 
     /// What to type next; the lab's password is not a secret.
     static func hint(_ lab: Lab) async -> String {
-        // A fault may have ended the first server.
+        // A fault may have stopped the first server.
         let living = await lab.status().first { $0.condition == .answers }?.port ?? lab.ports.all[0]
         let login = lab.wantsPassword ? "REDISCLI_AUTH=\(LabPassword.usual.reveal()) " : ""
         return "look at it with: \(login)rcdoctor scan 127.0.0.1:\(living)"
@@ -58,7 +58,7 @@ enum LabConsole {
 }
 
 extension String {
-    /// Without the blanks at its end.
+    /// Without trailing spaces.
     fileprivate func trimmingSuffix() -> String {
         guard let end = lastIndex(where: { $0 != " " }) else { return "" }
         return String(self[...end])

@@ -5,7 +5,7 @@ import Examination
 import Foundation
 import Repair
 
-/// Makes one cluster of the lab's six empty servers, by the same procedure that `rcdoctor fix` uses on anybody's.
+/// Forms a cluster from the lab's six empty servers, by the same procedure that `rcdoctor fix` uses on any cluster.
 struct LabForming {
     let nodes: [Endpoint]
     var password: Secret?
@@ -22,7 +22,7 @@ struct LabForming {
             let reason = plan.advice.first?.text
             throw FormingFailure(reason ?? "the nodes are not empty cluster nodes; see rcdoctor lab status")
         }
-        // Nobody takes the forming of a practice cluster back, so its journal is kept only if it fails.
+        // Forming a practice cluster is never undone, so its journal is kept only if it fails.
         let folder = FileManager.default.temporaryDirectory.appending(path: "rcdoctor-lab-\(UUID().uuidString)")
         let journal = try Journal(in: folder, targets: examination.targets, tool: Version.text)
         let course = RepairCourse(

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Lab
 
-/// What every verb of the lab takes.
+/// Options shared by all lab subcommands.
 struct LabOptions: ParsableArguments {
     @Option(
         name: .customLong("dir"),

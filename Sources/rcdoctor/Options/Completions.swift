@@ -4,8 +4,8 @@ import Lab
 import RuleFormat
 import StockRules
 
-/// What a shell may offer for values that only rcdoctor knows: lists in the script itself, so that no program is
-/// started while a person types.
+/// Shell completions for values that only rcdoctor knows: lists in the script itself, so that no program is started
+/// while a person types.
 enum Completions {
     static let rules = CompletionKind.list(StockRules.all.map(\.id))
 
@@ -22,12 +22,12 @@ enum Completions {
         guard arguments.count == 2, arguments[0] == "--generate-completion-script",
             CompletionShell(rawValue: arguments[1]) == .bash
         else { return nil }
-        // bash takes every offer for a file name, and `rules` would become `rules/` beside a folder of that name.
+        // bash treats every completion as a file name, and `rules` would become `rules/` beside a folder of that name.
         let offer = "# Offer subcommand completions\n"
         return RCDoctor.completionScript(for: .bash)
             .replacing(offer, with: offer + "        compopt +o filenames 2> /dev/null\n")
     }
 
-    /// A format and the beginning of its file.
+    /// A format, followed by the start of its file name.
     static let reports = CompletionKind.list(ReportFlags.Format.allCases.map { "\($0.rawValue)=" })
 }

@@ -2,7 +2,7 @@ import Glibc
 
 /// The limit of open files (`ulimit -n`) as a bound for sockets.
 enum FileLimit {
-    /// What the process needs besides: event loops, the store, a resolver, files that are written.
+    /// Reserved for other uses: event loops, the store, a resolver, files that are written.
     private static let reserve = 32
 
     /// As many sockets as wanted, or as many as the limit allows; the soft limit is raised where that helps.

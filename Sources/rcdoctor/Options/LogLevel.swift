@@ -4,7 +4,7 @@ import Synchronization
 
 /// What is logged to standard error: nothing, unless asked for.
 enum LogLevel {
-    /// The logging system takes one word for the whole process.
+    /// Logging can be configured only once per process.
     static func start(_ level: Logger.Level?) {
         wanted.withLock { $0 = level }
         _ = started

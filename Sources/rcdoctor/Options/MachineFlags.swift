@@ -2,7 +2,7 @@ import ArgumentParser
 import ClusterModel
 import Collectors
 
-/// The way to the machines of the nodes.
+/// Options for access to the nodes' machines.
 struct MachineFlags: ParsableArguments {
     @Flag(
         help: """
@@ -41,10 +41,10 @@ struct MachineFlags: ParsableArguments {
     @Option(name: [.customShort("l"), .long], help: ArgumentHelp("Labels of the pods.", valueName: "selector"))
     var selector: String?
 
-    /// Adds the way to the machines, if somebody asked for it.
+    /// Adds machine access, if requested.
     func open(_ access: inout ClusterAccess) async throws {
         access.machines = try await way()
-        // Who gives nodes more time gives it to their machines, too.
+        // A longer node timeout also applies to machines.
         if access.timeout > .seconds(5) { access.machines?.timeout = access.timeout }
     }
 

@@ -1,6 +1,6 @@
 import ArgumentParser
 
-/// What a snapshot may hold of those who use the cluster.
+/// Which user data a snapshot may contain.
 struct PrivacyFlags: ParsableArguments {
     @Flag(help: "Store names of keys and clients, too.")
     var includeUserData = false

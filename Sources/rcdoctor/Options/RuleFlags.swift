@@ -1,6 +1,6 @@
 import ArgumentParser
 
-/// Which rules speak, and what is known already.
+/// Which rules run, and which findings are already known.
 struct RuleFlags: ParsableArguments {
     @Option(
         name: .customLong("rules"),

@@ -12,7 +12,7 @@ struct Target {
     /// No port was named.
     private let isBareHost: Bool
 
-    /// Throws for what can be no address; `db1 7000` are two words for one server.
+    /// Throws for an invalid address; `db1 7000` is two words for one server.
     static func all(_ texts: [String]) throws -> [Target] {
         var targets: [Target] = []
         for text in texts {

@@ -59,7 +59,7 @@ struct TrafficFlags: ParsableArguments {
         return try await CaptureTask.run { try run.analyze($0) }
     }
 
-    /// A scan is one even where no packet passed.
+    /// A scan is valid even if no packets were captured.
     private func analyze(
         _ read: @escaping @Sendable ((CaptureRun.Progress) -> Bool) throws -> TrafficSummary
     ) async throws -> TrafficSummary? {
@@ -73,7 +73,7 @@ struct TrafficFlags: ParsableArguments {
         }
     }
 
-    /// Where the packets of these nodes pass.
+    /// The interface that carries these nodes' traffic.
     static func interface(to seeds: [Endpoint]) -> String {
         let isHere = seeds.allSatisfy { $0.host == "localhost" || $0.host == "::1" || $0.host.hasPrefix("127.") }
         return isHere && !seeds.isEmpty ? "lo" : "any"

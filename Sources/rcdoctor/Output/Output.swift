@@ -5,14 +5,14 @@ import Synchronization
 
 /// Results go to standard output; progress, prompts and warnings to standard error.
 enum Output {
-    /// The system's number for why standard output did not take a result; 0 while it takes them.
+    /// The errno of a failed write to standard output; 0 if none failed.
     private static let trouble = Atomic<Int32>(0)
     private static let staysAlive = Atomic<Bool>(false)
 
     /// Whether part of the result was lost.
     static var hasLostResult: Bool { trouble.load(ordering: .relaxed) != 0 }
 
-    /// From now on a reader who has gone away (`| head`) does not end the process: a repair is carried to its end.
+    /// From now on a closed pipe (`| head`) does not end the process: a repair runs to completion.
     static func outliveReader() {
         staysAlive.store(true, ordering: .relaxed)
         signal(SIGPIPE, SIG_IGN)
@@ -27,24 +27,24 @@ enum Output {
         trouble.store(number, ordering: .relaxed)
         if number == EPIPE {
             if staysAlive.load(ordering: .relaxed) { return }
-            // Sockets have switched the signal off; whoever reads no further ends us as it ends every other program.
+            // The socket code disabled SIGPIPE; restore it, so that a closed pipe ends us like any other program.
             signal(SIGPIPE, SIG_DFL)
             raise(SIGPIPE)
         }
         error("rcdoctor: the result can't be written to standard output: \(String(cString: strerror(number)))")
     }
 
-    /// What servers and files say may be part of it, so it is made harmless.
+    /// Sanitized, since it may quote servers and files.
     static func error(_ line: String) {
         _ = write(Data((TerminalText.clean(line) + "\n").utf8), STDERR_FILENO)
     }
 
-    /// A word on what takes time; only for a person who watches.
+    /// A progress message, shown only on a terminal.
     static func progress(_ line: String) {
         if isatty(STDERR_FILENO) == 1 { error(line) }
     }
 
-    /// Overwrites the line of progress on standard error.
+    /// Overwrites the progress line on standard error.
     static func progressLine(_ text: String) {
         _ = write(Data("\r\u{1B}[K\(TerminalText.clean(text))".utf8), STDERR_FILENO)
     }
@@ -57,9 +57,9 @@ enum Output {
         }
     }
 
-    /// The system's number for why it failed; 0 when everything was written.
+    /// Returns errno, or 0 if everything was written.
     ///
-    /// Foundation's own way ends the process when a disk is full.
+    /// Foundation's own write crashes when the disk is full.
     private static func write(_ data: Data, _ descriptor: Int32) -> Int32 {
         data.withUnsafeBytes { bytes in
             var written = 0

@@ -1,7 +1,7 @@
 import Foundation
 import Synchronization
 
-/// One line on standard error that tells how far a long reading is; silent unless a person watches.
+/// A progress line on standard error for long reads, shown only on a terminal.
 final class ProgressLine: Sendable {
     private let isWatched = isatty(STDERR_FILENO) == 1
     private let last = Mutex(ContinuousClock.now)

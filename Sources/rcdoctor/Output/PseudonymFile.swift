@@ -5,9 +5,9 @@ import Repair
 
 /// Pseudonyms, kept beside the last scans, so that the next snapshot uses the same ones.
 enum PseudonymFile {
-    /// The same examination about nobody in particular.
+    /// An anonymized copy of the examination.
     ///
-    /// - Parameter examiner: judges what was anonymized, as it has judged the rest.
+    /// - Parameter examiner: evaluates the anonymized facts like the original ones.
     static func hide(_ examination: Examination, _ examiner: Examiner) async throws -> Examination {
         let file = StateFolder.url()?.appending(path: "pseudonyms.json")
         let known = file.flatMap { try? Data(contentsOf: $0) }

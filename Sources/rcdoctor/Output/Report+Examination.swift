@@ -11,7 +11,7 @@ extension Report {
     init(_ examination: Examination) throws {
         let snapshot = examination.snapshot
         var fixes = snapshot?.fixes ?? Self.fixes(examination)
-        // What the scan had not looked for has no plan, but its advice.
+        // Findings that the original scan didn't check for get advice but no plan.
         for finding in examination.diagnosis.findings where fixes[finding.id] == nil {
             fixes[finding.id] = FixSummary(adviceFor: finding)
         }
@@ -28,7 +28,7 @@ extension Report {
             facts: examination.store,
             capture: try CaptureOverview(examination.store)
         )
-        // What is live is what fix looks at by itself; a page or a folder is read at another time or place.
+        // fix finds a live target by itself; a page or a folder may be read later or elsewhere.
         repairTargets = examination.targets.map(Shell.path)
         isOfFiles = examination.kind == .files
         hasMachines = !examination.sample.machines.isEmpty

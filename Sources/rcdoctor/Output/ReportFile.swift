@@ -1,6 +1,6 @@
 import Foundation
 
-/// Writes a report so that a reader sees the old one or the new one, never a half: a temporary file is renamed.
+/// Writes a report atomically, by renaming a temporary file.
 enum ReportFile {
     static func write(_ content: Data, to path: String) throws {
         // A pipe or a device is written to; renaming over it would put a plain file in its place.

@@ -20,7 +20,7 @@ struct ReportWriter {
         try write(report, inFiles: hidden.map { try Report($0) })
     }
 
-    /// Ends a command with the status that stands for this diagnosis.
+    /// Exits with the status for this diagnosis.
     func exit(_ diagnosis: Diagnosis) throws {
         if Interrupt.happened { throw ExitCode(ExitStatus.interrupted.rawValue) }
         if diagnosis.open.contains(where: { $0.severity >= flags.failOn }) {

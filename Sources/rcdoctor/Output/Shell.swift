@@ -1,9 +1,9 @@
 import ClusterModel
 import Foundation
 
-/// Words as a reader pastes them into a shell.
+/// Quotes words for pasting into a shell.
 enum Shell {
-    /// A path below the working folder is named from there; anything else stays as it is.
+    /// A path below the working folder is made relative; anything else stays as it is.
     static func path(_ target: String) -> String {
         let here = FileManager.default.currentDirectoryPath
         if target == here { return "." }

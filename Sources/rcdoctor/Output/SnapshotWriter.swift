@@ -8,7 +8,7 @@ import Repair
 struct SnapshotWriter {
     let save: String?
 
-    /// Gives back where it was saved.
+    /// Returns where it was saved.
     ///
     /// - Parameters:
     ///   - hidden: the same under pseudonyms, if the file is for others.

@@ -17,10 +17,10 @@ enum Suggestion {
     }
 
     static func orParse(_ arguments: [String]) throws -> any ParsableCommand {
-        // Reading the flags of all commands takes longer than some of them run; a mistake is worded by the whole tree.
+        // Reading the flags of all commands takes longer than some of them run; error messages use the whole tree.
         let meant = RCDoctor.configuration.subcommands.first { $0.configuration.commandName == arguments.first }
         if let meant, let command = try? meant.parseAsRoot(Array(arguments.dropFirst())) { return command }
-        // After `help` come names of commands, too.
+        // Command names may also follow `help`.
         try check(arguments.first == "help" ? Array(arguments.dropFirst()) : arguments)
         return try RCDoctor.parseAsRoot(arguments)
     }

@@ -7,13 +7,13 @@ import RuleFormat
 import Rules
 import StockRules
 
-/// The rules of one run: those of the binary, those of the operator, and what the settings make of them.
+/// The rules of one run: built-in and custom, with the settings applied.
 struct RuleBook {
     private(set) var rules: [Rule]
-    /// Rule files that can't be read, as outcomes: they are counted and named, and the scan goes on.
+    /// Rule files that can't be read, as outcomes: they are counted and named, and the scan continues.
     private(set) var unreadable: [RuleOutcome] = []
     private(set) var policy = ReportPolicy()
-    /// Of the operator's own rules.
+    /// Examples for custom rules.
     private var examples: [String: RuleExample] = [:]
 
     /// Without any settings.
@@ -40,7 +40,7 @@ struct RuleBook {
         if let baseline = flags.baseline { policy.baseline = (baseline, try Self.findings(in: baseline)) }
     }
 
-    /// Judges by these rules.
+    /// An examiner that uses these rules.
     var examiner: Examiner {
         var examiner = Examiner(rules: rules, toolVersion: Version.text)
         examiner.unreadable = unreadable
@@ -54,7 +54,7 @@ struct RuleBook {
         return try? example?.finding(of: rule)
     }
 
-    /// Rules of a folder take the place of those with the same id.
+    /// Rules from a folder replace those with the same id.
     private mutating func add(_ folder: String, _ language: Language) throws {
         for file in try RuleFolder(folder).files() {
             do {
@@ -79,7 +79,7 @@ struct RuleBook {
                 let texts = try TextsReader.read(file.text(), file: file.path).texts
                 translate(Dictionary(texts.map { ("\(area)/\($0)", $1) }) { $1 }, language)
             } catch let error as RuleProblems {
-                // English is better than silence.
+                // Fall back to English.
                 Output.error(error.description)
             }
         }
@@ -94,7 +94,7 @@ struct RuleBook {
         }
     }
 
-    /// A rule that explains itself over others would hide every cause.
+    /// A rule that explains itself through others would hide every cause.
     private mutating func refuseCircles() {
         while let (id, circle) = circle() {
             let words = circle.joined(separator: " → ")
@@ -127,7 +127,7 @@ struct RuleBook {
         }
     }
 
-    /// A rule that a newer or older version does not have is worth a word, never the scan.
+    /// An unknown rule may belong to another version: warn, but never fail the scan.
     private func warn(_ named: Set<String>) {
         let known = rules.map(\.id) + unreadable.map(\.rule.id)
         for id in named.subtracting(known).sorted() {

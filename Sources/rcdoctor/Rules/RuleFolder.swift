@@ -34,7 +34,7 @@ struct RuleFolder {
     /// The rules.
     func files() throws -> [File] { try all().filter { $0.kind == .rule } }
 
-    /// Further tests of these rules, which stand in files of their own.
+    /// Additional tests for these rules, in separate files.
     func tests() throws -> [File] { try all().filter { $0.kind == .tests } }
 
     /// Their texts in other languages; the id begins with the area.

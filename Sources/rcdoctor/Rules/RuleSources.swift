@@ -2,14 +2,14 @@ import Foundation
 import RuleCompiler
 import RuleFormat
 
-/// The rule files below a path, read; and what is wrong with those that can't be.
+/// The parsed rule files below a path, and the errors of those that failed.
 struct RuleSources {
     private(set) var files: [RuleFile] = []
-    /// Further tests of some of them, from files of their own.
+    /// Additional tests, from separate files.
     private(set) var furtherTests: [RuleFile] = []
     private(set) var problems: [RuleProblem] = []
     private(set) var brokenIDs: [String] = []
-    /// Files of texts in other languages, with the area that they speak of.
+    /// Translation files, with their area.
     private(set) var texts: [(area: String, file: RuleTextsFile)] = []
     private(set) var brokenTexts = 0
     /// The generated reference, if the folder has one.

@@ -51,7 +51,7 @@ struct RulesShow: ParsableCommand {
 }
 
 extension RuleBook {
-    /// The rule with this id; the name without its area is enough where it is the only one.
+    /// The rule with this id; the name without its area is enough if it is unique.
     func rule(_ id: String) throws -> Rule {
         let id = RuleNames(rules).current(id)
         if let rule = rules.first(where: { $0.id == id }) { return rule }

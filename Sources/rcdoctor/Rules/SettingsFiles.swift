@@ -19,7 +19,7 @@ struct SettingsFiles {
         paths = candidates.filter { FileManager.default.fileExists(atPath: $0) }
     }
 
-    /// All of them as one; the later file wins.
+    /// Merges all files; the later one wins.
     func read() throws -> DoctorSettings {
         var settings = DoctorSettings()
         for path in paths {

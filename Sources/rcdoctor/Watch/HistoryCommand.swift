@@ -55,7 +55,7 @@ struct HistoryCommand: AsyncParsableCommand {
         }
     }
 
-    /// Where histories are.
+    /// The folder of histories.
     static func folder(create: Bool = false) throws -> HistoryFolder {
         guard let state = StateFolder.url() else {
             throw Failure(.usage, "neither XDG_STATE_HOME nor HOME is set, so there is no place for a history")
@@ -153,7 +153,7 @@ struct HistoryCommand: AsyncParsableCommand {
         )
     }
 
-    /// Judges a snapshot of the history again, as any other one.
+    /// Re-evaluates a snapshot from the history like any other.
     private func examine(_ history: History, _ time: Date, _ book: RuleBook) async throws -> Examination {
         guard let kept = try history.snapshot(at: time) else {
             throw Failure(.unreadableInput, "the history does not go back to \(Event.day(time)) \(Event.clock(time))")

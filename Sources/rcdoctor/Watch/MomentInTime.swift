@@ -37,7 +37,7 @@ struct MomentInTime: ExpressibleByArgument {
             return nil
         }
         guard let date = calendar.date(from: components) else { return nil }
-        // A time of day that is still to come was yesterday's.
+        // A time of day in the future means yesterday.
         self.date = date > now && parts.count == 1 && !text.contains("-") ? date - 86_400 : date
     }
 }

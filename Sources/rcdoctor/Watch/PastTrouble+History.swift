@@ -13,7 +13,7 @@ extension PastTrouble {
 
     /// What the watch of a running cluster has seen within a day; nothing where nobody watched it.
     ///
-    /// No scan fails for the sake of its history.
+    /// A history error never fails a scan.
     static func lately(_ examination: Examination, _ language: Language) -> [PastTrouble] {
         guard examination.snapshot == nil, examination.kind == .live, let folder = try? HistoryCommand.folder(),
             !folder.files.isEmpty, let members = try? ComparedCluster(examination.store).members,

@@ -2,7 +2,7 @@ import ArgumentParser
 import ClusterModel
 import Foundation
 
-/// Who else is told what a watch sees.
+/// Options for publishing a watch's results.
 struct ServingFlags: ParsableArguments {
     @Option(
         help: ArgumentHelp(
@@ -34,7 +34,7 @@ struct ServingFlags: ParsableArguments {
     )
     var onChange: String?
 
-    /// Where to listen, and what readers must know.
+    /// Where to listen, and the token that clients need.
     func address() throws -> (endpoint: Endpoint, token: String?)? {
         guard let listen else { return nil }
         guard let endpoint = Endpoint(listen.hasPrefix(":") ? "127.0.0.1\(listen)" : listen) else {

@@ -99,7 +99,7 @@ struct WatchCommand: AsyncParsableCommand {
             let alerts = try serving.alertmanager.map {
                 try Alertmanager($0, cluster: cluster.name, complain: Self.complain)
             }
-            // Many clusters share the time between two looks evenly.
+            // Spread the clusters evenly over the scan interval.
             return Job(name: cluster.name, plan: plan, alerts: alerts, delay: plan.every * index / clusters.count)
         }
 
@@ -158,7 +158,7 @@ struct WatchCommand: AsyncParsableCommand {
         var access = cluster.access
         access.machines = machines
         let every = Duration.milliseconds(Int(every.seconds * 1000))
-        // A node that hangs must not hide what else happens until the next look.
+        // A node that hangs must not hide what else happens until the next scan.
         if connection.timeout == nil { access.timeout = min(access.timeout, max(.seconds(1), every)) }
         var plan = Watch.Plan(
             sources: { [noHost, access] in

@@ -4,11 +4,11 @@ import History
 import Reports
 import Watch
 
-/// What a watch shows: a line for each event, and on a terminal one that says how things are now.
+/// What a watch shows: a line for each event, and on a terminal a status line.
 struct WatchScreen {
     let style: TerminalStyle
     let isJSON: Bool
-    /// Whether there is no other cluster that a line could mean.
+    /// Whether only one cluster is watched.
     let isAlone: Bool
 
     func show(_ round: Watch.Round, _ cluster: String) {

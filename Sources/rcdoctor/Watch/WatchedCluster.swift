@@ -13,7 +13,7 @@ struct WatchedCluster {
 
     /// Reads a list of clusters.
     ///
-    /// - Parameter access: how nodes are reached where an entry says nothing else.
+    /// - Parameter access: the defaults for reaching nodes.
     static func read(_ file: String, _ access: ClusterAccess) throws -> [WatchedCluster] {
         func refused(_ words: String) -> Failure { Failure(.unreadableInput, "--clusters \(file): \(words)") }
         guard let text = try? String(contentsOfFile: file, encoding: .utf8) else { throw refused("it can't be read") }
