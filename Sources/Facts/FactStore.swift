@@ -349,10 +349,11 @@ extension FactStore {
     /// Copies selected rows from another store, rewriting some texts.
     ///
     /// - Parameters:
-    ///   - words: what takes the place of a text.
-    ///   - passwords: numbers here for numbers there; one without is unknown here. Nil if all stay as they are.
+    ///   - words: text replacements.
+    ///   - passwords: maps the other store's password numbers to ours; unmapped ones become unknown. Nil if all stay as
+    ///     they are.
     ///   - place: where the other store was filled: the paths of two machines never lead to one file.
-    ///   - isWanted: asked with the name of the table, and with what the row says of a node or a machine.
+    ///   - isWanted: called with the table name and the row's node or machine.
     package func add(
         from other: FactStore,
         replacing words: [String: String],

@@ -52,7 +52,7 @@ extension Lab {
         package let lab: Lab
         /// The ports whose servers were started now; empty when all ran already.
         package let started: [Int]
-        /// The ports whose servers were frozen and go on now.
+        /// The ports whose servers were frozen and have been resumed.
         package let woken: [Int]
     }
 
@@ -131,7 +131,7 @@ extension Lab {
 }
 
 extension Lab {
-    /// Ends all servers and, unless the folder is kept, removes what the lab made; returns how many it ended.
+    /// Stops all servers and, unless the folder is kept, removes what the lab made; returns how many it stopped.
     @discardableResult
     package func down(keepFolder: Bool = false) async throws -> Int {
         await endHelpers()
@@ -143,9 +143,9 @@ extension Lab {
         return running.count
     }
 
-    /// Ends the servers of these ports: SIGTERM, once more each second, SIGKILL after four.
+    /// Stops the servers of these ports: SIGTERM, once more each second, SIGKILL after four.
     ///
-    /// A server that writes its first AOF drops SIGTERM, and one that is frozen gets it only when it goes on.
+    /// A server that writes its first AOF drops SIGTERM, and one that is frozen gets it only when it resumes.
     func stop(_ ports: [Int]) async throws {
         let started = ContinuousClock.now
         var left = ports.filter { process($0) != nil }
@@ -176,12 +176,12 @@ extension Lab {
 }
 
 extension Lab {
-    /// Waits until the cluster serves and every replica has its copy; false when that takes more than 20 s.
+    /// Waits until the cluster serves and every replica has synced; false when that takes more than 20 s.
     package func waitUntilHealthy() async throws -> Bool {
         let deadline = ContinuousClock.now + .seconds(20)
         while ContinuousClock.now < deadline {
             let status = await status()
-            // Replicas that are not yet told so still call themselves masters.
+            // Replicas not yet configured still report as masters.
             let masters = kind == .cluster ? status.count / 2 : 1
             if status.isHealthy, status.count(where: { $0.isMaster == true }) == masters { return true }
             try await Task.sleep(for: .milliseconds(100))
@@ -218,7 +218,7 @@ extension Lab {
 }
 
 extension Lab {
-    /// Further servers beside the six, as recorded now.
+    /// Extra servers beyond the six, as recorded now.
     package var extraPorts: [Int] { (try? LabRecord.read(folder))?.extras ?? [] }
 
     /// Starts one more empty server of the same kind, with lines of its own in its config file.
@@ -245,13 +245,13 @@ extension Lab {
         return LabMember(endpoint: endpoint(port), id: node, isMaster: true, masterID: nil, slots: SlotSet())
     }
 
-    /// Starts a node with another program than the lab's own, as an upgrade does.
+    /// Starts a node with a different program than the lab's own, as an upgrade does.
     package func launch(_ port: Int, with program: String) async throws {
         _ = try await ServerLauncher.start(program, folder: folder.node(port))
         try await waitForAnswers([port])
     }
 
-    /// Ends them and removes their folders.
+    /// Stops them and removes their folders.
     func removeExtras() throws {
         guard var record = try? LabRecord.read(folder), let extras = record.extras else { return }
         for port in extras { try LabFile.remove(folder.node(port)) }
@@ -263,7 +263,7 @@ extension Lab {
 // MARK: - How it is
 
 extension Lab {
-    /// How each node is, all asked at once.
+    /// The status of all nodes, queried concurrently.
     package func status() async -> [LabNodeStatus] {
         let answers = await askAll { port in await nodeStatus(port) }
         return zip(ports.all, answers).map { port, answer in
@@ -279,7 +279,7 @@ extension Lab {
         guard let process, !process.isFrozen else { return status }
         let questions = [RESPCommand("INFO", "replication"), RESPCommand("CLUSTER", "INFO")]
         guard let replies = try? await send(questions, to: port), replies.count == 2 else {
-            // A process stops a moment after the signal, on a busy host while it is asked.
+            // A process stops shortly after the signal; on a busy host that may be mid-query.
             if self.process(port)?.isFrozen == true { status.condition = .frozen }
             return status
         }

@@ -5,7 +5,7 @@ import ClusterModel
 /// It finds masters and replicas at run time and acts through the cluster alone, so that all that was done is reported.
 package struct LabFault: Sendable {
     package let name: String
-    /// Id of the rule that should name it.
+    /// Id of the rule that should detect it.
     package let rule: String
     /// One line for `lab list`.
     package let summary: String
@@ -17,7 +17,7 @@ package struct LabFault: Sendable {
     let namesSlot: Bool
     /// Whom to ask about it.
     package let question: FaultQuestion
-    /// How the name of a server begins that shows it, where others do not: `redis-8`, `valkey`.
+    /// The name prefix of the servers that show it, if not all do: `redis-8`, `valkey`.
     ///
     /// nil: any.
     package let server: String?

@@ -19,7 +19,7 @@ extension Lab {
         return (try? JSONDecoder().decode([LabUndo].self, from: data)) ?? []
     }
 
-    /// Keeps what `lab heal` will do; the first state of a thing counts, whatever is done to it afterwards.
+    /// Records an undo for `lab heal`; only the first state of each item is kept.
     func remember(_ undo: LabUndo) throws(LabError) {
         var all = remembered()
         let isKnown = all.contains {

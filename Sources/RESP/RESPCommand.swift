@@ -9,7 +9,7 @@ package struct RESPCommand: Hashable, Sendable {
         ///
         /// Never show them where `secretName` is set.
         package let bytes: [UInt8]
-        /// What stands for it when it is shown.
+        /// The placeholder shown in its place.
         package let secretName: String?
 
         private init(bytes: [UInt8], secretName: String?) {

@@ -1,4 +1,4 @@
-/// Bytes that are no RESP, or more of it than the limits allow.
+/// Invalid RESP, or data over the limits.
 ///
 /// The stream is lost afterwards: there is no way to find the start of the next value.
 package struct RESPError: Error, Hashable, Sendable, CustomStringConvertible {

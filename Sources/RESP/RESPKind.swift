@@ -28,7 +28,7 @@ package enum RESPKind: UInt8, Hashable, Sendable, CaseIterable {
         }
     }
 
-    /// Whether the line is a length that many raw bytes and a line end follow.
+    /// Whether the line is a length, followed by that many raw bytes and a line end.
     var isLengthPrefixed: Bool {
         switch self {
         case .bulkString, .bulkError, .verbatim: true

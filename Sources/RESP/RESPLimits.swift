@@ -30,6 +30,6 @@ package struct RESPLimits: Hashable, Sendable {
     /// The servers' own limits: what may be seen in a capture of healthy traffic.
     package static let server = RESPLimits()
 
-    /// What a doctor asks for fits easily (the largest answers are CLUSTER NODES and CLIENT LIST of big clusters).
+    /// What rcdoctor asks for fits easily (the largest answers are CLUSTER NODES and CLIENT LIST of big clusters).
     package static let diagnosis = RESPLimits(depth: 16, bulkLength: 16 << 20, elements: 1 << 20, totalBytes: 32 << 20)
 }

@@ -1,4 +1,4 @@
-/// One header or scalar line: the type byte, what stands after it, and where its line end begins.
+/// One header or scalar line: the type byte, what follows it, and where its line end begins.
 struct RESPLine {
     let kind: RESPKind
     let content: Slice<UnsafeBufferPointer<UInt8>>

@@ -1,4 +1,4 @@
-/// Turns bytes, however they are cut, into values: the same for sockets and for captures.
+/// Turns bytes, however they are chunked, into values: the same for sockets and for captures.
 ///
 /// Every byte is looked at once; a large value that arrives in many pieces is never scanned again.
 ///
@@ -30,7 +30,7 @@ package struct RESPParser: Sendable {
         buffer.append(contentsOf: bytes)
     }
 
-    /// Adds what has arrived, from memory that need not live on.
+    /// Adds what has arrived, from memory that need not outlive the call.
     package mutating func append(_ bytes: UnsafeRawBufferPointer) {
         makeRoom()
         buffer.append(contentsOf: bytes)
@@ -39,7 +39,7 @@ package struct RESPParser: Sendable {
     /// The next whole value, or nil until more bytes come.
     package mutating func next() throws(RESPError) -> RESPToken? {
         guard start < buffer.count else {
-            // A connection that waits does not keep the room of its largest answer.
+            // An idle connection doesn't keep the buffer of its largest reply.
             if start > Self.keptRoom {
                 buffer = []
                 start = 0
@@ -76,7 +76,7 @@ package struct RESPParser: Sendable {
         return try result.get()
     }
 
-    /// Drops what was handed out, seldom enough that moving the rest costs nothing on average.
+    /// Drops consumed bytes, seldom enough that moving the rest costs nothing on average.
     private mutating func makeRoom() {
         guard start > 0 else { return }
         if start == buffer.count {

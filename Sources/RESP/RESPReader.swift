@@ -9,7 +9,7 @@ struct RESPReader {
         self.bytes = bytes
     }
 
-    /// The next value; attributes before it are passed over.
+    /// The next value; attributes before it are skipped.
     ///
     /// The scanner's depth limit bounds the recursion.
     mutating func value() -> RESPValue {

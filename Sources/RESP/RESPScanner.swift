@@ -1,4 +1,4 @@
-/// Finds where a value ends, in steps: it goes on where it stopped, so every byte is looked at once.
+/// Finds where a value ends, in steps: it resumes where it stopped, so every byte is looked at once.
 ///
 /// It allocates nothing but the stack of open aggregates, and keeps that between values.
 struct RESPScanner: Sendable {
@@ -10,7 +10,7 @@ struct RESPScanner: Sendable {
     let limits: RESPLimits
     /// How far the value is known to be well formed, counted from its first byte.
     private var position = 0
-    /// Where the search for the end of the current line goes on.
+    /// Where the search for the end of the current line resumes.
     private var searched = 0
     /// End of the payload being waited for, line end included; 0 when none.
     private var payloadEnd = 0
@@ -21,7 +21,7 @@ struct RESPScanner: Sendable {
         self.limits = limits
     }
 
-    /// Length in bytes of the value at the start of `bytes`, or nil when it goes on past their end.
+    /// Length in bytes of the value at the start of `bytes`, or nil when it continues past their end.
     ///
     /// `base` is the offset of the first byte in the stream, for errors.
     mutating func length(in bytes: UnsafeBufferPointer<UInt8>, base: Int) throws(RESPError) -> Int? {

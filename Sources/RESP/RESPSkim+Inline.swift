@@ -1,8 +1,7 @@
 extension RESPSkim {
-    /// Finds the words of an inline command, quotes left around none of them; false if a byte is not a text or quotes do
-    /// not close.
+    /// Splits an inline command into unquoted words; false for a non-text byte or an unclosed quote.
     ///
-    /// Escapes inside quotes are not undone: lengths count the bytes as they stand.
+    /// Escapes inside quotes are not decoded: lengths count raw bytes.
     package mutating func split(
         line: UnsafeRawPointer,
         _ count: Int,
@@ -21,7 +20,7 @@ extension RESPSkim {
                 if byte == 0 { return false }
                 if quote != 0 {
                     if byte == quote {
-                        // Behind a closing quote a word ends.
+                        // A closing quote must end the word.
                         guard index + 1 >= count || isSpace(line, index + 1) else { return false }
                         quote = 0
                         end = index

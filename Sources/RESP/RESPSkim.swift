@@ -2,7 +2,7 @@
     import Glibc
 #endif
 
-/// Where a word of a request lies, counted from the first byte of the request.
+/// A word's position, relative to the start of its request.
 package struct RESPWord {
     package var offset: Int
     package var length: Int
@@ -20,7 +20,7 @@ package struct RESPWord {
 /// only the bytes that it is given. Nothing is checked that is not needed to find the end; ``RESPParser`` is for values
 /// that are used.
 package struct RESPSkim {
-    /// Words of a request whose places are noted.
+    /// How many word positions are recorded per request.
     package static let wordLimit = 16
     private static let lengthLimit = 1 << 31
 
@@ -46,8 +46,8 @@ package struct RESPSkim {
         static let null = -1
     }
 
-    /// Length of the request (an array of bulk strings) at the start; 0 if it goes on beyond `count` bytes, negative if
-    /// this is not a value.
+    /// Length of the request (an array of bulk strings) at the start; 0 if it continues beyond `count` bytes, negative
+    /// if this is not a value.
     package mutating func request(
         _ bytes: UnsafeRawPointer,
         _ count: Int,
@@ -98,7 +98,7 @@ package struct RESPSkim {
         return index
     }
 
-    /// Length of the value at the start; 0 if it goes on beyond `count` bytes, negative if this is not a value.
+    /// Length of the value at the start; 0 if it continues beyond `count` bytes, negative if this is not a value.
     package mutating func reply(_ bytes: UnsafeRawPointer, _ count: Int) -> Int {
         remaining = 1
         skip = 0
@@ -227,7 +227,7 @@ package struct RESPSkim {
         return Header.null
     }
 
-    /// Index behind CR LF; 0 if the line is invalid, nil if it does not end here.
+    /// Index after CR LF; 0 if the line is invalid, nil if it does not end here.
     @inline(__always)
     private static func lineEnd(_ bytes: UnsafeRawPointer, _ count: Int, _ from: Int) -> Int? {
         // Most lines are short: +OK, :1.

@@ -13,7 +13,7 @@ package struct RESPToken: Hashable, Sendable {
         self.offset = offset
     }
 
-    /// The type; of the value itself where attributes stand before it.
+    /// The type of the value itself, ignoring preceding attributes.
     package var kind: RESPKind {
         withReader { reader in reader.kindAfterAttributes() }
     }

@@ -1,5 +1,5 @@
 extension RESPValue {
-    /// Text of any kind of string; bytes that are no UTF-8 are replaced.
+    /// Text of any kind of string; invalid UTF-8 is replaced.
     package var string: String? {
         switch self {
         case .simpleString(let text), .bigNumber(let text): text
@@ -46,7 +46,7 @@ extension RESPValue {
         }
     }
 
-    /// What the server refused with.
+    /// The server's error reply.
     package var error: RESPErrorReply? {
         if case .error(let reply) = self { reply } else { nil }
     }
@@ -61,11 +61,11 @@ extension RESPValue {
         }
     }
 
-    /// The value behind the first key with this text, in a map or a flat list.
+    /// The value of the first key with this text, in a map or a flat list.
     package subscript(key: String) -> RESPValue? {
         switch self {
         case .map(let pairs): pairs.first { $0.key.says(key) }?.value
-        // Without making pairs of it: scans ask this of answers by the ten thousand.
+        // Avoid building pairs: a scan does this tens of thousands of times.
         case .array(let values) where values.count.isMultiple(of: 2):
             stride(from: 0, to: values.count, by: 2).first { values[$0].says(key) }.map { values[$0 + 1] }
         default: nil
@@ -75,7 +75,7 @@ extension RESPValue {
     /// Whether this is the text, as any kind of string.
     private func says(_ text: String) -> Bool {
         switch self {
-        // Keys of one answer differ in length, mostly.
+        // The keys of a reply usually differ in length.
         case .bulk(let bytes), .verbatim(_, let bytes):
             bytes.count == text.utf8.count
                 && bytes.withUnsafeBufferPointer { bytes in

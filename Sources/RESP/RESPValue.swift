@@ -35,7 +35,7 @@ package struct RESPPair: Hashable, Sendable {
 package struct RESPErrorReply: Error, Hashable, Sendable, CustomStringConvertible {
     /// The first word when it is in capitals, which is the one stable part; empty for errors of modules without one.
     package let code: String
-    /// What stands after the code.
+    /// The text after the code.
     package let text: String
 
     package init(code: String, text: String) {

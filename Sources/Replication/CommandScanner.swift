@@ -1,15 +1,15 @@
 /// Walks over commands (RESP arrays of bulk strings, or inline ones) without storing them.
 ///
-/// It keeps the first words as far as they are short, and passes over everything else by counting.
+/// It keeps the first words if they are short, and skips everything else by counting.
 struct CommandScanner: Sendable {
     enum Step: Hashable {
         /// The bytes ended inside a command.
         case more
         /// A command is complete; its first words can be asked for until the next call.
         case command
-        /// A bare line end, which replicas and masters send to say that they live.
+        /// A bare newline, which replicas and masters send as a keepalive.
         case keepAlive
-        /// These are no commands.
+        /// The bytes are not commands.
         case broken
     }
 
@@ -55,7 +55,7 @@ struct CommandScanner: Sendable {
 
     func text(_ index: Int) -> String { String(decoding: word(index), as: UTF8.self) }
 
-    /// Whether the word is this one in any case; `name` is in capitals.
+    /// Whether the word is this one (ignoring case); `name` is in capitals.
     func isWord(_ index: Int, _ name: StaticString) -> Bool {
         let word = word(index)
         guard word.count == name.utf8CodeUnitCount else { return false }
@@ -63,13 +63,13 @@ struct CommandScanner: Sendable {
         return true
     }
 
-    /// Forgets a command of which only a part came.
+    /// Discards a partial command.
     mutating func reset() {
         place = .start
         clear()
     }
 
-    /// Goes on from `index` to the end of a command or of the bytes.
+    /// Continues from `index` to the end of a command or of the bytes.
     mutating func take(_ bytes: UnsafeRawBufferPointer, from index: inout Int) -> Step {
         while index < bytes.count {
             switch place {
@@ -92,7 +92,7 @@ struct CommandScanner: Sendable {
         return .more
     }
 
-    /// Passes over a command that is there as a whole, much faster than byte by byte; false if it must be done so.
+    /// Fast path that skips a complete command; false if it must be read byte by byte.
     private mutating func whole(_ bytes: UnsafeRawBufferPointer, _ index: inout Int) -> Bool {
         clear()
         var place = index + 1
@@ -147,7 +147,7 @@ struct CommandScanner: Sendable {
             guard byte == 0x0A else { return .broken }
             left = count
             place = count == 0 ? .start : .bulk
-            // An empty array is a command that servers pass over.
+            // An empty array is a command that servers ignore.
             if count == 0 { return .keepAlive }
         case .bulk:
             guard byte == UInt8(ascii: "$") else { return .broken }
@@ -192,7 +192,7 @@ struct CommandScanner: Sendable {
             return .more
         }
         if ends.count < keeps { ends.append(kept.count) }
-        // The words of AUTH are secrets: they are passed over like values.
+        // The words of AUTH are secrets: they are skipped like values.
         if ends.count == 1, isWord(0, "AUTH") { isSecret = true }
         left -= 1
         place = left == 0 ? .start : .bulk

@@ -1,6 +1,6 @@
 /// Finds the start of a command in the middle of others.
 enum CommandSearch {
-    /// Where `*`, a number, a line end and `$` stand after a line end or at the start; nil if nowhere.
+    /// Where `*`, a number, a line end and `$` appear after a line end or at the start; nil if nowhere.
     static func start(in bytes: UnsafeRawBufferPointer, from start: Int) -> Int? {
         var index = start
         while index < bytes.count {

@@ -1,10 +1,10 @@
-/// What a master says to a request.
+/// A master's reply to a request.
 package enum ReplicationAnswer: Sendable, Hashable {
     case ok
     case pong
     /// Everything will be sent: a snapshot, then the stream from this offset on.
     case fullResync(id: String, offset: Int)
-    /// The stream goes on where the replica asked; the id may be a new one.
+    /// The stream resumes where the replica asked; the id may be a new one.
     case partialResync(id: String?)
     /// The snapshot comes on a second connection (Valkey 8.0, Redis 8.0 on), for which Redis gives a client id.
     case secondChannel(client: Int?)

@@ -27,7 +27,7 @@ extension ReplicationDecoder {
             return
         }
         if lineLength == 0, bytes[index] == UInt8(ascii: "*") {
-            // Commands without a word before: the first channel of Redis, or slots that move.
+            // Commands with no preamble: the first channel of Redis, or a slot migration.
             beginStream(at: isSlotMigration ? nil : streamBase, body)
             return
         }
@@ -145,7 +145,7 @@ extension ReplicationDecoder {
         }
     }
 
-    /// Tells about the few commands of the stream that are no writes.
+    /// Reports the few non-write commands in the stream.
     private mutating func tell(_ body: (ReplicationEvent) -> Void) {
         guard let first = masterScanner.word(0).first else { return }
         switch first | 0x20 {

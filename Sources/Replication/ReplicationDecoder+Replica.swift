@@ -44,7 +44,7 @@ extension ReplicationDecoder {
         note(request)
     }
 
-    /// A replica that has more than was sent has got it where the capture saw nothing of it: the end of a snapshot, too.
+    /// A replica that is ahead of the stream received data that the capture missed, including the end of a snapshot.
     private mutating func isAhead() {
         streamBase = nil
         if snapshotBytes != nil { masterState = .searching }
@@ -63,7 +63,7 @@ extension ReplicationDecoder {
         unanswered.append(request)
     }
 
-    /// A bare line end: the first of a row is told.
+    /// A bare newline: only the first of a run is reported.
     mutating func wait(_ side: Side, _ body: (ReplicationEvent) -> Void) {
         if isWaiting[side] != true { body(.waiting(side)) }
         isWaiting[side] = true

@@ -5,7 +5,7 @@
 ///     decoder.master(bytes) { event in … }
 ///
 /// Hand it a connection from the first command for which ``ReplicationRequest/isSign(_:_:)`` holds, that command
-/// included. Values are passed over, not stored: its memory is some hundred bytes, whatever is replicated.
+/// included. Values are skipped, not stored: its memory is a few hundred bytes, whatever is replicated.
 package struct ReplicationDecoder: Sendable {
     enum MasterState: Sendable {
         /// Lines that answer requests, and bare line ends.
@@ -22,13 +22,13 @@ package struct ReplicationDecoder: Sendable {
     var replicaScanner = CommandScanner(keeps: 16, allowsInline: true)
     var masterScanner = CommandScanner(keeps: 5, allowsInline: false)
     var isReplicaLost = false
-    /// The line that is being read from the master; what is too long of it is not kept.
+    /// The line that is being read from the master; truncated if too long.
     var line: [UInt8] = []
     var lineLength = 0
     /// Requests without an answer yet.
     var unanswered: [ReplicationRequest?]
     var isWaiting: [Side: Bool] = [:]
-    /// Where the stream continues that was asked for last.
+    /// The last requested resume offset.
     var asked: Int?
     /// The highest of (acknowledged - streamed), where the true start is not known.
     var leastBase: Int?
@@ -87,7 +87,7 @@ package struct ReplicationDecoder: Sendable {
         return leastBase.map { ReplicationLag(bytes: max(0, $0 + streamedBytes - acknowledged), isExact: false) }
     }
 
-    /// Passes over bytes that were sent but are not in the capture; nil when nobody knows how many.
+    /// Skips bytes that were sent but are not in the capture; nil when nobody knows how many.
     package mutating func hole(from side: Side, _ count: Int?) {
         guard side == .master else {
             replicaScanner.reset()

@@ -3,7 +3,7 @@ package enum ReplicationEvent: Sendable, Hashable {
     case request(ReplicationRequest)
     /// Nil where the request was not seen.
     case answer(ReplicationAnswer, to: ReplicationRequest?)
-    /// The first bare line end of a wait: the sender lives, and is saving or loading.
+    /// The first bare line end of a wait: the sender is alive, and is saving or loading.
     case waiting(Side)
     /// A snapshot begins; its length in bytes, nil where a mark will end it (diskless).
     case snapshotBegan(length: Int?)
@@ -15,7 +15,7 @@ package enum ReplicationEvent: Sendable, Hashable {
     case streamBegan(offset: Int?)
     /// A command of the stream other than a write: PING, SELECT, REPLCONF GETACK, with the offset after it if known.
     case stream(StreamCommand, offset: Int?)
-    /// The replica said how far it is.
+    /// The replica acknowledged an offset.
     case acknowledged(offset: Int, fsynced: Int?, lag: ReplicationLag?)
     /// Nodes that move slots talk to each other inside their stream.
     case slotMigration(Side, [String])
@@ -25,7 +25,7 @@ package enum ReplicationEvent: Sendable, Hashable {
     package enum StreamCommand: Sendable, Hashable {
         case ping
         case select(Int)
-        /// The master asks how far the replica is.
+        /// The master requests the replica's offset.
         case getAck
     }
 }

@@ -1,6 +1,6 @@
-/// The decoder under hostile bytes from both sides.
+/// Fuzzes the decoder in both directions.
 package enum ReplicationFuzzEntry {
-    /// Decodes the bytes, dealt out to both directions as they say themselves; how many events there were.
+    /// Decodes the bytes, which also choose their own direction; returns the event count.
     ///
     /// It must return, whatever it is given.
     @discardableResult

@@ -3,13 +3,13 @@ package enum ReplicationRequest: Sendable, Hashable {
     case ping
     /// The password is not kept.
     case auth
-    /// The pairs of one REPLCONF, names in small letters: `listening-port`, `ip-address`, `capa`, `version`, ….
+    /// The pairs of one REPLCONF, names in lower case: `listening-port`, `ip-address`, `capa`, `version`, ….
     case replconf([Option])
     /// Asks to continue after an offset, or with `? -1` for everything.
     case psync(id: String?, offset: Int?, isFailover: Bool)
-    /// The way of old days, and the last resort of new ones; it gets a snapshot without an offset.
+    /// The legacy command, and the fallback of newer replicas; it gets a snapshot without an offset.
     case sync
-    /// How far the replica is, in bytes of the stream; and how much of it is on its disk (7.2 on), nil if not told.
+    /// The replica's offset in bytes, and how much is on disk (7.2+), nil if not reported.
     case ack(Int, fsynced: Int?)
     /// `CLUSTER SYNCSLOTS` with its words: slots move as a whole (Redis 8.4, Valkey 9.0).
     case syncSlots([String])
@@ -36,7 +36,7 @@ package enum ReplicationRequest: Sendable, Hashable {
     }
 
     /// Whether a command with these first words starts or belongs to a replication connection or a slot migration, so
-    /// that what follows is no longer client traffic: REPLCONF, PSYNC, SYNC and CLUSTER SYNCSLOTS, in any case.
+    /// that what follows is no longer client traffic: REPLCONF, PSYNC, SYNC and CLUSTER SYNCSLOTS, ignoring case.
     package static func isSign(_ first: some Sequence<UInt8>, _ second: some Sequence<UInt8>) -> Bool {
         let word = String(decoding: Array(first.prefix(16)), as: UTF8.self).uppercased()
         if word == "CLUSTER" {

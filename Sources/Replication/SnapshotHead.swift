@@ -10,7 +10,7 @@ package struct SnapshotHead: Sendable, Hashable {
     /// How many bytes are looked at.
     static let size = 512
 
-    /// Reads it from the first bytes of a snapshot; nil where they are no RDB file.
+    /// Reads it from the first bytes of a snapshot; nil where they are not an RDB file.
     init?(_ bytes: [UInt8]) {
         guard bytes.starts(with: "REDIS".utf8) || bytes.starts(with: "VALKEY".utf8), bytes.count >= 9 else {
             return nil
@@ -24,7 +24,7 @@ package struct SnapshotHead: Sendable, Hashable {
         self.fields = fields
     }
 
-    /// A string of the RDB format, nil where it is cut or packed.
+    /// A string of the RDB format, nil where it is truncated or compressed.
     private static func text(_ rest: inout ArraySlice<UInt8>) -> String? {
         guard let first = rest.popFirst() else { return nil }
         switch first >> 6 {

@@ -1,11 +1,11 @@
-/// Passes over a snapshot: of known length, or up to the mark of 40 random characters that ends a diskless one.
+/// Skips a snapshot: of known length, or up to the mark of 40 random characters that ends a diskless one.
 struct SnapshotReader: Sendable {
     /// What was sent of it so far, holes of known length included, the mark not.
     private(set) var length = 0
     /// Bytes still to come where the length is known.
     private var left: Int?
     private var mark: [UInt8] = []
-    /// How far the search may jump for each byte that ends a place where the mark is not (Horspool).
+    /// The Horspool skip table for finding the mark.
     private var jumps: [Int] = []
     /// The last bytes that may be the start of the mark.
     private var tail: [UInt8] = []
@@ -26,7 +26,7 @@ struct SnapshotReader: Sendable {
         return bytes
     }
 
-    /// Passes over bytes that the capture lacks; how many of them come after the end, nil while it goes on.
+    /// Skips missing bytes; returns how many are past the end, or nil if the snapshot continues.
     mutating func pass(_ count: Int) -> Int? {
         tail = []
         head = nil
@@ -39,7 +39,7 @@ struct SnapshotReader: Sendable {
         return count >= left ? count - left : nil
     }
 
-    /// Goes on from `index`; whether the snapshot ends there.
+    /// Continues from `index`; whether the snapshot ends there.
     mutating func take(_ bytes: UnsafeRawBufferPointer, from index: inout Int) -> Bool {
         let start = index
         defer { keepHead(bytes, start, index) }
@@ -57,7 +57,7 @@ struct SnapshotReader: Sendable {
     }
 
     private mutating func search(_ bytes: UnsafeRawBufferPointer, _ index: inout Int) -> Bool {
-        // First across the border of two pieces, then inside this one.
+        // Search across the chunk boundary first, then within this chunk.
         if !tail.isEmpty {
             let old = tail.count
             let joined = tail + bytes[index..<min(bytes.count, index + mark.count - 1)]

@@ -14,20 +14,20 @@ package struct Report: Sendable {
     package var snapshot: String?
     /// The facts, for the formats that draw.
     package var facts: FactStore?
-    /// What the traffic came to, if captures were examined.
+    /// The traffic summary, if captures were examined.
     package var capture: CaptureOverview?
-    /// What `rcdoctor fix` is given to look at the same again, as a shell takes it.
+    /// Shell-quoted arguments that make `rcdoctor fix` examine the same targets.
     package var repairTargets: [String] = []
     /// Config files were examined, and no node.
     package var isOfFiles = false
-    /// Machines of other nodes were looked at, and a repair may need the way there.
+    /// Remote machines were examined, and a repair may need access to them.
     package var hasMachines = false
     /// What a watch has seen lately that the nodes no longer show, or show without a date.
     package var lately: [PastTrouble] = []
     /// For the formats that people read.
     package var language = Language.english
 
-    /// The plan for what was examined, from wherever it is asked for.
+    /// The command that plans a repair of these targets, wherever it is run.
     var repairCommand: String { (["rcdoctor fix"] + repairTargets).joined(separator: " ") }
 
     /// Nothing but captures was examined.
@@ -68,7 +68,7 @@ package struct PastTrouble: Sendable {
     package let count: Int
     /// RFC 3339, UTC.
     package let last: String
-    /// The whole as a sentence.
+    /// The event as a sentence.
     package let text: String
 
     package init(subject: String, node: String?, count: Int, last: String, text: String) {

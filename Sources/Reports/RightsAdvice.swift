@@ -5,7 +5,7 @@ import Facts
 package enum RightsAdvice {
     private static let exact =
         "+ping +time +info +dbsize +config|get +cluster|nodes +cluster|info +cluster|myid +cluster|countkeysinslot"
-    /// Before 7.0 rights for single subcommands of CLUSTER are not dependable.
+    /// Before 7.0 permissions for individual subcommands of CLUSTER are not dependable.
     private static let coarse = "+ping +time +info +dbsize +config|get +cluster"
     /// Subcommands that every server has since 6.0.
     private static let since6 = """
@@ -13,13 +13,13 @@ package enum RightsAdvice {
         +module|list +slowlog|get
         """
     private static let since7 = "+cluster|links +cluster|shards +cluster|slots +function|list"
-    /// What only newer ones have: a server that refuses these for want of rights knows them.
+    /// Newer subcommands: a server that denies permission for them supports them.
     private static let newer: [CollectorName: String] = [
         .commandLog: "+commandlog|get", .slotStats: "+cluster|slot-stats",
         .slotMigrations: "+cluster|getslotmigrations",
     ]
 
-    /// Nil if no node refused anything for want of rights.
+    /// Nil if no node refused anything for lack of permission.
     static func line(_ diagnosis: Diagnosis) -> String? {
         let refused = diagnosis.collection.filter { $0.detail?.contains("NOPERM") == true }
         guard !refused.isEmpty else { return nil }
@@ -27,7 +27,8 @@ package enum RightsAdvice {
         return ([line(version: diagnosis.cluster.version)] + extra).joined(separator: " ")
     }
 
-    /// What Valkey calls GETSLOTMIGRATIONS is a part of MIGRATION in Redis, and a server refuses rights that it does not know.
+    /// What Valkey calls GETSLOTMIGRATIONS is a part of MIGRATION in Redis, and a server refuses permissions that it
+    /// does not know.
     private static func right(_ refusal: CollectionFact) -> String? {
         refusal.detail?.contains("'cluster|migration'") == true ? "+cluster|migration" : newer[refusal.collector]
     }

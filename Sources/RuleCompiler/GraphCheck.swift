@@ -1,6 +1,6 @@
 import RuleFormat
 
-/// `explains`: rules that exist, each once, and no rule that explains itself over others.
+/// `explains`: rules that exist, each once, and no rule that explains itself through others.
 enum GraphCheck {
     static func problems(_ file: RuleFile, _ graph: RuleGraph) -> [RuleProblem] {
         let rule = file.rule

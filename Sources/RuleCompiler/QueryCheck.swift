@@ -10,7 +10,7 @@ enum QueryCheck {
         return at(error.offset ?? place(of: message, in: sql), file, message)
     }
 
-    /// Where SQLite does not tell the place, the first word of the query that the message names.
+    /// If SQLite reports no position, the first word of the query that the message names.
     private static func place(of message: String, in sql: String) -> Int {
         let parts = message.split(separator: "'", omittingEmptySubsequences: false)
         guard parts.count > 2 else { return 0 }
@@ -56,7 +56,7 @@ enum QueryCheck {
         return problems
     }
 
-    /// `is_set = 'yes'` is false for every row of a whole-number column, and nobody is told.
+    /// `is_set = 'yes'` is false for every row of an integer column, with no warning.
     private static func textComparisons(
         _ file: RuleFile,
         _ tokens: SQLTokens,

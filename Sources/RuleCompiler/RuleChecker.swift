@@ -14,7 +14,7 @@ package final class RuleChecker {
     /// - Parameters:
     ///   - graph: all rules there are, for `explains`.
     ///   - procedures: names that `fix` may call.
-    ///   - clusterNodes: size of the generated cluster on which the time is taken; nil for no such check.
+    ///   - clusterNodes: size of the generated cluster on which queries are timed; nil for no such check.
     package init(graph: RuleGraph, procedures: [String], clusterNodes: Int? = 1000) throws {
         self.graph = graph
         self.procedures = procedures

@@ -2,7 +2,7 @@ import ClusterModel
 package import RuleFormat
 
 extension RuleFix {
-    /// With no less risk than its command has by itself, whatever the rule says: for rules that nobody has checked.
+    /// Raises the declared risk to at least that of its command, for unchecked rules.
     ///
     /// A command that no server knows may do anything.
     package var withOwnRisk: RuleFix {

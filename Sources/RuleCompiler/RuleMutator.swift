@@ -3,7 +3,7 @@ import Rules
 
 /// Tests the tests: each condition of a query is taken out in turn, and some test of the rule must then fail.
 package final class RuleMutator {
-    /// A condition that no test misses.
+    /// A condition whose removal fails no test.
     package struct Survivor: Sendable {
         package let rule: String
         package let condition: String
@@ -16,16 +16,16 @@ package final class RuleMutator {
         bench = try TestBench()
     }
 
-    /// How many conditions the query has, and those that no test misses.
+    /// How many conditions the query has, and those that no test covers.
     package func survivors(in file: RuleFile) throws -> (conditions: Int, survivors: [Survivor]) {
         let sql = Array(file.rule.sql.utf8)
-        // `ON 1 = 1` is not a condition: it is how a join of all with all is written.
+        // `ON 1 = 1` is not a condition: it is how a cross join is written.
         let conditions = SQLTokens(file.rule.sql).conjuncts.filter { range in
             !["1", "1 = 1", "TRUE"].contains(String(decoding: sql[range], as: UTF8.self))
         }
         var alive: [(range: Range<Int>, statement: RuleStatement)] = conditions.compactMap { range in
             let mutant = sql[..<range.lowerBound] + Array("1".utf8) + sql[range.upperBound...]
-            // What no longer prepares can't go unnoticed.
+            // A mutant that fails to prepare counts as caught.
             return (try? bench.connection.prepare(String(decoding: mutant, as: UTF8.self))).map { (range, $0) }
         }
         for test in file.tests where !alive.isEmpty {

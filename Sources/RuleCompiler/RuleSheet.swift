@@ -6,7 +6,7 @@ import Rules
 package struct RuleSheet: Sendable {
     /// Columns by table.
     package let reads: [(table: String, columns: [String])]
-    /// Questions of which one must have been answered, for each table that is needed.
+    /// For each required table, the queries of which one must have succeeded.
     package let needs: [(table: String, questions: [String])]
     package let columns: [(name: String, type: String?)]
 

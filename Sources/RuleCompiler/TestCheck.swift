@@ -113,7 +113,7 @@ enum TestCheck {
 }
 
 extension [ResultRow] {
-    /// Each expected row is found in a row of its own, and none is left over.
+    /// Each expected row matches a distinct result row, and none is left over.
     func agree(with expected: ArraySlice<[String: RuleScalar]>) -> Bool {
         guard let want = expected.first else { return isEmpty }
         guard count == expected.count else { return false }

@@ -8,7 +8,7 @@ package struct TextsCheck {
 
     /// - Parameters:
     ///   - rules: the readable rules of the file's area, by their name.
-    ///   - unreadable: names of rules that can't be read; their texts are not judged.
+    ///   - unreadable: names of rules that can't be read; their texts are not checked.
     package static func problems(
         _ file: RuleTextsFile,
         _ rules: [String: Rule],
@@ -67,7 +67,7 @@ package struct TextsCheck {
         } catch {
             return report(path, error.description)
         }
-        // A rule that can't be parsed is told as such elsewhere.
+        // A rule that can't be parsed is reported elsewhere.
         guard let model = try? Template(original) else { return }
         let (here, there) = (Set(parsed.columns), Set(model.columns))
         for column in there.subtracting(here).sorted() { report(path, "the rule says {\(column)} here, this does not") }

@@ -3,7 +3,7 @@ import Glibc
 import RuleFormat
 import Rules
 
-/// The time that a query takes on a big cluster, so that a join that grows with the square is noticed before it ships.
+/// The time that a query takes on a big cluster, so that a quadratic join is noticed before it ships.
 final class TimeBudget {
     /// Seconds of processor time for one rule.
     static let limit = 0.5
@@ -40,7 +40,7 @@ final class TimeBudget {
         ]
     }
 
-    /// Of this thread: what other processes do meanwhile does not count.
+    /// This thread's CPU time, unaffected by other processes.
     package static var processorSeconds: Double {
         var time = timespec()
         clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time)

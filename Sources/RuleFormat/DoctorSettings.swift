@@ -11,7 +11,7 @@ package struct DoctorSettings: Sendable, Hashable {
 
     package init() {}
 
-    /// The settings of both, the other's where they differ.
+    /// Merges both; the other's settings win.
     package func merged(with other: DoctorSettings) -> DoctorSettings {
         var result = self
         result.mutes += other.mutes

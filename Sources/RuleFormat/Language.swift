@@ -1,4 +1,4 @@
-/// A language that reports speak.
+/// A report language.
 package enum Language: String, Sendable, Hashable, CaseIterable {
     case english = "en"
     /// Simplified Chinese.

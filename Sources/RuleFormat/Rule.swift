@@ -8,17 +8,17 @@ package enum Topology: String, Sendable, Hashable, CaseIterable {
 
 /// One rule: one file below `rules/`, one SQL query, whose rows are findings.
 ///
-/// Rows carry data; all words stand in templates with named placeholders such as `{replica:node}`.
+/// Rows carry data; all text is in templates with named placeholders such as `{replica:node}`.
 package struct Rule: Sendable, Hashable {
     /// `<area>/<name>`, the same as the file's path.
     package var id: String
     package var title: String
     package var severity: Severity
-    /// Server versions it speaks about, e.g.
+    /// Server versions it applies to, e.g.
     ///
     /// `>=3.0`.
     package var applies: String
-    /// What it speaks about; nil for whatever its tables are filled for.
+    /// The topology that it applies to; nil for whatever its tables are filled for.
     package var topology: Topology?
     /// Result columns that identify a finding between two runs.
     package var key: [String]
@@ -34,7 +34,7 @@ package struct Rule: Sendable, Hashable {
     package var explain: String
     /// Ids of rules whose findings on the same subject are consequences of this one.
     package var explains: [String]
-    /// Ids of former rules that this one took the place of: settings, mutes and baselines may still name them.
+    /// Ids of former rules that this one replaced: settings, mutes and baselines may still name them.
     package var replaces: [String] = []
     package var evidence: [RuleEvidence]
     package var falsePositives: [String]
@@ -42,11 +42,11 @@ package struct Rule: Sendable, Hashable {
     package var fixes: [RuleFix]
     /// What is known of its query beforehand, because `rules check` has seen it: nil for a rule just read from a file.
     package var reading: RuleReading?
-    /// It comes from an operator's folder, not from the binary: it gets less time and less room.
+    /// It comes from an operator's folder, not from the binary: it gets less time and memory.
     package var isUserMade = false
-    /// What its words are written in.
+    /// The language of its texts.
     package var language = Language.english
-    /// What cells of its rows are called in that language, where they hold words.
+    /// Translations of the text values in its rows.
     package var words: [String: String] = [:]
 
     package init(

@@ -5,7 +5,7 @@ package struct RuleTest: Sendable, Hashable {
     package var given: [GivenTable]
     /// Each finding must contain these columns; the number of findings must agree.
     package var expect: [[String: RuleScalar]]
-    /// Parameters set otherwise than by default.
+    /// Parameter overrides.
     package var parameters: [String: RuleScalar] = [:]
     /// Line of the test in its file.
     package var line: Int
@@ -25,7 +25,7 @@ package enum RuleScalar: Sendable, Hashable {
     case text(String)
 }
 
-/// A rule file as read: the rule, its tests, and where in the file everything stands.
+/// A rule file as read: the rule, its tests, and where in the file everything is.
 package struct RuleFile: Sendable, Hashable {
     package var rule: Rule
     package var tests: [RuleTest]

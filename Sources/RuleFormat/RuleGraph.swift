@@ -5,13 +5,13 @@ package struct RuleGraph: Sendable {
     package init(_ rules: [Rule]) {
         let names = RuleNames(rules)
         explains = Dictionary(rules.map { ($0.id, $0.explains.map(names.current)) }) { $1 }
-        // Whoever explains a former rule explains its successor.
+        // A rule that explains a former rule explains its successor.
         for rule in rules { for old in rule.replaces where explains[old] == nil { explains[old] = [] } }
     }
 
     package var ids: [String] { explains.keys.sorted() }
 
-    /// A way from the rule back to itself, if there is one: `a → b → a`.
+    /// A path from the rule back to itself, if there is one: `a → b → a`.
     package func circle(through id: String) -> [String]? {
         var open: [[String]] = [[id]]
         var reached: Set<String> = []

@@ -1,4 +1,4 @@
-/// The present ids of rules that had others: whatever an operator wrote with an old id holds for its successor.
+/// Maps former rule ids to current ones, so that settings written with an old id still apply.
 package struct RuleNames: Sendable {
     private let successors: [String: String]
 
@@ -17,7 +17,7 @@ package struct RuleNames: Sendable {
         return settings
     }
 
-    /// What stands under the present id counts more.
+    /// An entry under the current id wins.
     private func renamed<Value>(_ values: [String: Value]) -> [String: Value] {
         let old = values.filter { successors[$0.key] != nil }.map { (current($0.key), $0.value) }
         return values.filter { successors[$0.key] == nil }.merging(old) { present, _ in present }

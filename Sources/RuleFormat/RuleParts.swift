@@ -1,10 +1,10 @@
-/// Where the proof of a finding is quoted from.
+/// Where the evidence of a finding is quoted from.
 package enum RuleEvidence: Sendable, Hashable {
     /// The line of INFO of the node in this column.
     case info(node: String, field: String)
     /// The answer of CONFIG GET of the node in this column; a password shows as set or not set.
     case config(node: String, name: String)
-    /// Words filled from the row.
+    /// A template filled from the row.
     case text(source: String, text: String)
 }
 
@@ -51,7 +51,7 @@ package struct RuleCommand: Sendable, Hashable {
 
 /// Which tables the query of a rule reads.
 package struct RuleReading: Sendable, Hashable {
-    /// What must have been collected so that silence means something: all but what is only joined from the left.
+    /// Tables that must be collected for an empty result to be meaningful: all except those used only in a LEFT JOIN.
     package let needed: [String]
     /// Each of these must have a row, or else the query has none.
     package let decisive: [String]

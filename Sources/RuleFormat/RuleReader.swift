@@ -11,7 +11,7 @@ package enum RuleReader {
 
     /// - Parameters:
     ///   - id: `<area>/<name>`, from the file's path.
-    ///   - file: how the file is called in messages.
+    ///   - file: the file name used in messages.
     /// - Throws: `RuleProblems`.
     package static func read(_ text: String, id: String, file: String) throws(RuleProblems) -> RuleFile {
         let context = YAMLContext(file: file, text: text)
@@ -94,7 +94,7 @@ package enum RuleReader {
 // MARK: - Its head
 
 extension RuleReader {
-    /// `>=7.0`, the only form: a rule speaks about a version and all that follow.
+    /// `>=7.0`, the only form: a rule applies to a version and all that follow.
     static func applies(_ top: YAMLMapping) -> String {
         let text = top.string("applies")
         if let node = top.node("applies"), node.scalar != nil,
@@ -105,7 +105,7 @@ extension RuleReader {
         return text
     }
 
-    /// A second look must not make a person wait for long.
+    /// A recheck must not make a person wait for long.
     static func confirm(_ top: YAMLMapping) -> Int? {
         guard let milliseconds = top.milliseconds("confirm"), let node = top.node("confirm") else { return nil }
         if !(0...60_000).contains(milliseconds) {

@@ -1,5 +1,5 @@
-/// The text of a rule file and where in it each part of the rule stands, so that what is found out later, by preparing
-/// the query or running a test, is told with its line and a caret, too.
+/// The text of a rule file and the position of each part, so that an error found later, by preparing the query or
+/// running a test, is reported with its line and a caret, too.
 ///
 /// Parts are named by their path: `sql`, `key.0`, `fix.1.run.2`, `tests.0.given.node.1.state`.
 package struct RuleSource: Sendable, Hashable {
@@ -27,7 +27,7 @@ package struct RuleSource: Sendable, Hashable {
         self.lines = lines
     }
 
-    /// A problem at a part; if that has no place of its own, at what holds it.
+    /// A problem at a part, or at its parent if the part has no position.
     ///
     /// - Parameters:
     ///   - offset: characters into the part's text, where the problem is inside of it.
@@ -68,7 +68,7 @@ package struct RuleSource: Sendable, Hashable {
         }
     }
 
-    /// A text that goes on below its first line is pointed at by its beginning.
+    /// For a multi-line text, point to its start.
     private func onOneLine(_ line: Int, _ column: Int) -> (line: Int, column: Int) {
         let width = lines.indices.contains(line - 1) ? lines[line - 1].count : 0
         return (line, column <= width + 1 ? column : 1)

@@ -1,16 +1,16 @@
 /// A result column with something that a finding is about.
 ///
-/// The kinds decide which findings meet: a cause explains a consequence only where their proper subjects are the same
+/// The kinds decide which findings can be linked: a cause explains a consequence only where their subjects are the same
 /// thing, or one belongs to the other.
 package struct RuleSubject: Sendable, Hashable {
     package enum Kind: String, Sendable, CaseIterable {
-        /// The node that is unwell.
+        /// The affected node.
         case node
         /// The shard of the master at this address.
         case shard
         /// Slot ranges.
         case slots
-        /// The end of a link, or of any other ordered pair, that begins it: the replica, the observer, the client.
+        /// The initiating end of a link or other ordered pair: the replica, the observer, the client.
         case from
         /// The other end.
         case to

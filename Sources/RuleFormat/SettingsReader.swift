@@ -1,6 +1,6 @@
 import Yams
 
-/// Reads `.rcdoctor.yaml`; every mistake is told with line, column and caret, all of them at once.
+/// Reads `.rcdoctor.yaml`; every mistake is reported with line, column and caret, all of them at once.
 package enum SettingsReader {
     /// - Throws: `RuleProblems`.
     package static func read(_ text: String, file: String) throws(RuleProblems) -> DoctorSettings {

@@ -18,7 +18,7 @@ final class YAMLContext {
         problems.append(source.problem(line: line, column: column, message))
     }
 
-    /// Reports a key that stands twice in the mapping that begins here, at its second line if it can be told.
+    /// Reports a key that appears twice in the mapping that begins here, at its second line if known.
     func report(twice key: String, line: Int, column: Int) {
         let places = source.lines.indices.filter {
             $0 >= line - 1 && source.lines[$0].dropFirst(column - 1).hasPrefix("\(key):")
@@ -26,7 +26,7 @@ final class YAMLContext {
         report("the key '\(key)' appears twice", line: (places.dropFirst().first ?? line - 1) + 1, column: column)
     }
 
-    /// Remembers where a part of the rule stands.
+    /// Records the position of a part of the rule.
     func remember(_ path: String, _ node: Node) {
         guard let mark = node.mark else { return }
         let style: RuleSource.Style =

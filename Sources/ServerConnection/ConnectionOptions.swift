@@ -7,7 +7,7 @@ package struct ConnectionOptions: Sendable {
         case any, ipv4, ipv6
     }
 
-    /// Made once for all connections, because loading the authorities takes milliseconds; nil for plain TCP.
+    /// Made once for all connections, because loading the CAs takes milliseconds; nil for plain TCP.
     package var tls: TLSContext?
     package var addressFamily: AddressFamily
     /// What is accepted from a server.

@@ -4,13 +4,12 @@ import RESP
 /// The commands that change nothing at the server, of all versions: an allow-list, so that new commands are refused.
 ///
 /// What changes only this very connection (AUTH, READONLY, CLIENT SETNAME) counts as harmless; what changes how many
-/// replies come (CLIENT REPLY, SUBSCRIBE, MONITOR) does not.
-/// Servers do not say of their commands whether they change anything but keys, so this is a judgement, not a part of
-/// ``ServerCommand``.
+/// replies arrive (CLIENT REPLY, SUBSCRIBE, MONITOR) does not. Servers do not report whether a command changes anything
+/// but keys, so this is a judgement, not a part of ``ServerCommand``.
 enum ReadOnlyCommands {
     static func contains(_ command: RESPCommand) -> Bool {
         if plain.contains(command.name) { return true }
-        // It writes a number into a HyperLogLog that exists, so only names that are nobody's are counted.
+        // It writes a cached count to an existing HyperLogLog, so only unused key names are allowed.
         if command.name == "PFCOUNT" {
             return command.words.count == 2 && command.word(1)?.hasPrefix("RCDOCTOR:") == true
         }
@@ -24,7 +23,7 @@ enum ReadOnlyCommands {
         }
     }
 
-    /// How a command is named in an error: never more than its own words.
+    /// How a command is named in an error: without arguments.
     static func title(_ command: RESPCommand) -> String {
         let isContainer = command.name == "DEBUG" || ServerCommand.containers[command.name] != nil
         guard isContainer, let subcommand = command.word(1) else { return command.name }

@@ -24,7 +24,7 @@ final class ReplyHandler: ChannelInboundHandler {
     private var failure: ConnectionError.Kind?
     private var ready: EventLoopPromise<Void>?
     private var isReady = false
-    /// From the attempt to this address to its being connected, without name resolution and TLS.
+    /// Time to connect to this address, excluding name resolution and TLS.
     private(set) var connectMilliseconds = 0.0
 
     init(address: ServerAddress, limits: RESPLimits, awaitsHandshake: Bool) {
@@ -51,7 +51,8 @@ final class ReplyHandler: ChannelInboundHandler {
         }
         let loop = context.eventLoop.assumeIsolated()
         let timeout = loop.scheduleTask(deadline: batch.deadline) {
-            // Due tasks run before sockets are read: without another turn a busy doctor calls healthy servers frozen.
+            // Due tasks run before sockets are read: without another turn a busy rcdoctor would report healthy servers
+            // as frozen.
             _ = loop.scheduleTask(in: .milliseconds(2)) { self.failUnlessAnswered(batch) }
         }
         waiting.append(Waiting(batch: batch, timeout: timeout))
@@ -61,7 +62,7 @@ final class ReplyHandler: ChannelInboundHandler {
 
     func takePushes() -> [RESPValue] { queue.takePushes() }
 
-    /// Ends the connection: nothing that arrives later can be taken for a reply to something else.
+    /// Ends the connection: nothing that arrives later can be mistaken for a reply to something else.
     func fail(_ kind: ConnectionError.Kind) {
         guard failure == nil else { return }
         failure = kind
@@ -156,7 +157,7 @@ final class ReplyHandler: ChannelInboundHandler {
         if outcome.isTooMuch { fail(.tooMuchSaid) }
     }
 
-    /// What else is known by its first word.
+    /// Recognizes other protocols by their greeting.
     private static func greeting(_ buffer: ByteBuffer) -> String? {
         let others = ["HTTP/": "this is a web server", "<": "this is a web server", "SSH-": "this is an SSH server"]
         return others.first { buffer.readableBytesView.starts(with: $0.key.utf8) }?.value

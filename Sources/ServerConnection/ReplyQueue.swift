@@ -8,18 +8,18 @@ struct ReplyQueue {
         var bytes = 0
     }
 
-    /// What some bytes brought.
+    /// The result of feeding bytes.
     struct Outcome {
         /// The replies of every batch that is now complete, oldest first.
         var finished: [[RESPValue]] = []
         var error: RESPError?
-        /// More was sent than any batch of questions is worth.
+        /// More data arrived than any batch justifies.
         var isTooMuch = false
     }
 
-    /// Of all replies to one batch together.
+    /// Limit for all replies to one batch.
     static let batchBytes = 64 << 20
-    /// Of all that nobody had asked for, since the connection began.
+    /// Limit for unsolicited data over the life of the connection.
     static let strayBytes = 4 << 20
     private static let keptPushes = 128
     private static let keptPushBytes = 16 << 10
@@ -29,7 +29,7 @@ struct ReplyQueue {
     private var batches: [Batch] = []
     /// Push messages not yet taken; only the newest are kept.
     private(set) var pushes: [RESPValue] = []
-    /// Values that nobody had asked for: servers turn clients away like this.
+    /// Unsolicited values: servers turn clients away like this.
     private(set) var unasked: [RESPValue] = []
     private var stray = 0
 

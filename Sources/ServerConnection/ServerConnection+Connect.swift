@@ -25,7 +25,7 @@ extension ServerConnection {
             dialer.connect { install(on: $0, address: address, options: chosen) }
                 .flatMap { prepare($0, address: address, deadline: .now() + deadline.remaining) }
                 .flatMapErrorThrowing { error in
-                    // Measured here, where a busy thread pool can't falsify it.
+                    // Measured here, where a busy thread pool can't skew it.
                     throw ConnectionError(
                         ConnectionError.Kind(error, host: address.host),
                         address: address,
@@ -44,7 +44,7 @@ extension ServerConnection {
         }
     }
 
-    /// An attempt can't be undone, so whoever gives up does not wait for it, and what comes of it is closed.
+    /// An attempt can't be aborted: on cancellation, return at once and close any resulting connection.
     private static func unlessCancelled(
         _ connected: EventLoopFuture<ServerConnection>,
         on loop: any EventLoop,

@@ -8,7 +8,7 @@ package final class ServerConnection: Sendable {
     package let address: ServerAddress
     /// How long TCP took to connect, without name resolution and TLS.
     package let connectMilliseconds: Double
-    /// End of the validity of the server's certificate, Unix time in seconds; nil without TLS.
+    /// Expiry of the server's certificate, Unix time in seconds; nil without TLS.
     package let certificateEnd: Int?
     private static let logger = Logger(label: "rcdoctor")
     private let channel: any Channel
@@ -38,9 +38,9 @@ package final class ServerConnection: Sendable {
 
     /// Sends all commands at once and returns their replies in order; error replies are values like all others.
     ///
-    /// Throws `wouldWrite` before a byte is sent when the permission does not cover a command. When the deadline
-    /// passes or the connection breaks, the error carries the replies that came, and the connection is closed, so that
-    /// late replies are never taken for others. Commands must give one reply each (not SUBSCRIBE, not CLIENT REPLY).
+    /// Throws `wouldWrite` before a byte is sent when the permission does not cover a command. When the deadline passes
+    /// or the connection breaks, the error carries the replies that came, and the connection is closed, so that late
+    /// replies are never mistaken for others. Commands must give one reply each (not SUBSCRIBE, not CLIENT REPLY).
     package func send(
         _ commands: [RESPCommand],
         deadline: ContinuousClock.Instant,
@@ -70,7 +70,7 @@ package final class ServerConnection: Sendable {
         }
     }
 
-    /// Commands by their names alone: what follows may be a password or somebody's key.
+    /// Logs command names only: arguments may be passwords or keys.
     private func log(_ commands: [RESPCommand], _ replies: [RESPValue], since start: ContinuousClock.Instant) {
         guard Self.logger.logLevel <= .debug else { return }
         for (command, reply) in zip(commands, replies) {
@@ -84,7 +84,7 @@ package final class ServerConnection: Sendable {
         Self.logger.debug("\(address) answered \(commands.count) commands in \(start.millisecondsSince) ms")
     }
 
-    /// The first message on a channel that fits; nil if none comes in time.
+    /// The first matching message on a channel; nil if none comes in time.
     ///
     /// For Redis 6 and later. The connection is of no use for anything else afterwards.
     package func firstMessage(

@@ -2,7 +2,7 @@ package import ClusterModel
 import NIOCore
 import NIOPosix
 
-/// Looks whether a port is open, saying nothing on it.
+/// Checks whether a port is open, without sending data.
 package enum Sockets {
     /// What a connection attempt found, and how long it took.
     package struct Probe: Hashable, Sendable {
@@ -10,7 +10,7 @@ package enum Sockets {
             case open, refused, timedOut, unreachable
             /// The name has no address.
             case unresolvable
-            /// A trouble of this machine, such as no more file descriptors.
+            /// A local problem, such as running out of file descriptors.
             case failed(String)
         }
 

@@ -4,7 +4,8 @@ import NIOPosix
 
 /// The system's own name resolution on a thread of its own, for one address family or both.
 ///
-/// Both are one question: a name in /etc/hosts with an address of one family is not looked for in the DNS for the other.
+/// One lookup covers both: a name in /etc/hosts with an address of one family is not looked for in the DNS for the
+/// other.
 struct SystemResolver: Resolver, Sendable {
     let loop: any EventLoop
     let family: ConnectionOptions.AddressFamily

@@ -3,13 +3,14 @@ package import Facts
 
 /// The order in which servers are restarted with another version.
 ///
-/// Replicas come first, since a server reads the data of older ones and not the other way round. Then one shard after the
-/// other gets an upgraded master by a failover, and its former master is restarted at once, so that no more than one shard is
-/// without its replica. Servers that have the version already are left out: the plan of a half-done upgrade is its rest.
+/// Replicas come first, since a server reads the data of older ones and not the other way round. Then one shard after
+/// the other gets an upgraded master by a failover, and its former master is restarted at once, so that no more than
+/// one shard is without its replica. Servers that have the version already are left out: for a half-done upgrade, the
+/// plan covers the rest.
 package struct UpgradePlan: Sendable {
-    /// How the old version gets its place back.
+    /// How to roll back to the old version.
     package enum WayBack: String, Sendable {
-        /// It reads the new data: the same order, the other way round.
+        /// It reads the new data: use the same procedure to go back.
         case sameOrder = "same-order"
         /// It does not read the new files, but new masters send it data that it reads.
         case byReplication = "by-replication"
@@ -18,7 +19,7 @@ package struct UpgradePlan: Sendable {
     }
 
     package let target: UpgradeTarget
-    /// Versions that are left behind, the oldest first.
+    /// Versions being upgraded from, oldest first.
     package let from: [ServerVersion]
     /// False if the new version can't read the data: then there is no order of restarts.
     package let isPossible: Bool
@@ -44,7 +45,7 @@ package struct UpgradePlan: Sendable {
     private static func wayBack(to old: [ServerVersion], from new: ServerVersion) -> WayBack {
         guard let rdb = new.rdbVersion else { return .backupOnly }
         if old.allSatisfy({ $0.reads(rdb: rdb) ?? false }) { return .sameOrder }
-        // From Valkey 9.1 on a master sends RDB 11 to replicas that read no newer one, unless it syncs by way of a file.
+        // From Valkey 9.1 on a master sends RDB 11 to replicas that read no newer one, unless it syncs via disk.
         let adapts = new.flavour == .valkey && new.number >= 90_100
         return adapts && old.allSatisfy { $0.reads(rdb: 11) ?? false } ? .byReplication : .backupOnly
     }

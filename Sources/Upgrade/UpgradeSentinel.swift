@@ -3,7 +3,7 @@ import GRDB
 /// A Sentinel that can be told to replace a master.
 struct UpgradeSentinel {
     let node: String
-    /// Under which it watches the master.
+    /// The name under which it monitors the master.
     let name: String
     let master: String
 

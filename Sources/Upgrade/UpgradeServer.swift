@@ -14,7 +14,7 @@ struct UpgradeServer {
     let needsPassword: Bool
     let configFile: String
     let executable: String?
-    /// Name of the unit of systemd that starts it.
+    /// Name of the systemd unit that starts it.
     let unit: String?
     let runsInBackground: Bool
 
@@ -51,16 +51,16 @@ struct UpgradeServer {
         let file = (row["unit"] as String?)?.split(separator: "/").last.map(String.init)
         // The name of an instance does not follow from the file of its template.
         unit = file.flatMap { $0.contains("@") ? nil : $0 }
-        // A Sentinel tells none of its settings, and mostly has them in its file.
+        // A Sentinel reports none of its settings, and mostly has them in its file.
         runsInBackground = row["background"] || role == "sentinel"
     }
 }
 
 extension UpgradeServer {
-    /// A question to a server, for a shell.
+    /// A shell command that queries a server.
     static func ask(_ node: String, _ command: String) -> String { "redis-cli -u redis://\(node) \(command)" }
 
-    /// - Parameter keepsData: it has to load its data again, as nobody sends them.
+    /// - Parameter keepsData: it must reload its data, as no master will send it.
     func restart(with program: String?, as flavour: Flavour, keepsData: Bool) -> [String] {
         if let unit { return ["systemctl restart \(ShellWord.quoted(unit))"] }
         // What REPLICAOF and FAILOVER change is in no file; a cluster has its nodes.conf.
@@ -70,7 +70,7 @@ extension UpgradeServer {
         let server = ShellWord.quoted(program ?? same ?? "\(flavour.rawValue)-server")
         guard !configFile.isEmpty else { return [stop, "# start \(server) with the arguments that it had before"] }
         let start = "\(server) \(ShellWord.quoted(configFile))"
-        // Whoever keeps it in the foreground starts it again.
+        // A foreground server is restarted by its supervisor.
         guard runsInBackground else { return rewrite + [stop, "# have its supervisor run \(start)"] }
         return rewrite + [stop, start + (role == "sentinel" ? " --sentinel" : " --daemonize yes")]
     }

@@ -7,13 +7,13 @@ package struct UpgradeStep: Sendable, Hashable {
     /// Why it is its turn, and what it means for clients.
     package enum Reason: Sendable, Hashable {
         case replica(of: String)
-        /// It has no data that anybody asks for.
+        /// It serves no data.
         case withoutSlots
         /// This one takes over from its master.
         case takesOver(from: String)
         /// One of its replicas takes over from it, and clients must follow.
         case replaced
-        /// Another one is master in its place by now.
+        /// It has been replaced as master.
         case formerMaster
         /// Nobody can take over, so clients must wait until it is back.
         case alone

@@ -4,10 +4,10 @@ import History
 import Reports
 import RuleFormat
 
-/// Tells an Alertmanager (API v2) what is wrong and when it is over; routing, grouping and silences are its work.
+/// Sends firing and resolved alerts to an Alertmanager (API v2); routing, grouping and silences are its job.
 ///
-/// A cause is one alert, and its consequences are none. The labels stay the same for as long as a problem lasts, so each
-/// further word about it is the same alert.
+/// A cause is one alert, and its consequences raise none. The labels stay the same for as long as a problem lasts, so
+/// each update is the same alert.
 package actor Alertmanager {
     private struct Alert: Encodable {
         let labels: [String: String]
@@ -16,21 +16,21 @@ package actor Alertmanager {
         let endsAt: Date
     }
 
-    /// An alert that is not repeated in time is over for the Alertmanager.
+    /// Alertmanager resolves an alert that is not resent in time.
     private static let repeatEvery: TimeInterval = 60
     private static let lifetime: TimeInterval = 300
 
     private let client: HTTPClient
     private let cluster: String
-    /// Takes a word on what went wrong.
+    /// Called with error messages.
     private let complain: @Sendable (String) -> Void
     private let began = Date.now
     private var open: [String: Episode] = [:]
     private var over: [String: Episode] = [:]
-    /// Findings that the Alertmanager takes for open.
+    /// Findings that the Alertmanager considers open.
     private var told: Set<String> = []
     private var lastSent = Date.distantPast
-    /// Whether the Alertmanager knows less than we do.
+    /// Whether there are unsent updates.
     private var isStale = false
     private var isSending = false
     private var trouble: String?
@@ -55,7 +55,7 @@ package actor Alertmanager {
         if isNews || !round.ended.isEmpty { isStale = true }
         guard !isSending else { return }
         isSending = true
-        // An Alertmanager forgets what it is not told again; with rare looks that takes longer.
+        // Alertmanager expires alerts that are not resent; infrequent scans need a longer lifetime.
         let lifetime = max(Self.lifetime, round.pause / .seconds(1) * 4)
         let isDue = !open.isEmpty && round.time.timeIntervalSince(lastSent) >= Self.repeatEvery
         if isStale || isDue { await send(round.time, lifetime) }
@@ -63,7 +63,7 @@ package actor Alertmanager {
     }
 
     private func send(_ now: Date, _ lifetime: TimeInterval) async {
-        // What came and went between two looks is told as well: now that it began, the next time that it is over.
+        // A problem that came and went between two scans is also sent: as firing now, as resolved next time.
         let news = over.filter { !told.contains($0.key) && $0.value.opened >= began }
         let done = over.filter { news[$0.key] == nil }
         let running = Array(open.values) + news.values
@@ -80,7 +80,7 @@ package actor Alertmanager {
             trouble = nil
         } catch {
             isStale = true
-            // It is tried again after the next look; the same trouble is told once.
+            // Retry after the next scan; report the same error only once.
             if trouble != "\(error)" { complain("Alertmanager is not accepting alerts: \(error)") }
             trouble = "\(error)"
         }
@@ -100,7 +100,7 @@ package actor Alertmanager {
         return Alert(labels: labels, annotations: annotations, startsAt: episode.opened, endsAt: end)
     }
 
-    /// `replication/link-down` is `ReplicationLinkDown`, as alerts are mostly called.
+    /// `replication/link-down` is `ReplicationLinkDown`, as alerts are usually named.
     private static func name(_ rule: String) -> String {
         rule.split { $0 == "/" || $0 == "-" }.map { $0.prefix(1).uppercased() + $0.dropFirst() }.joined()
     }

@@ -5,7 +5,7 @@ import Subprocess
 
 /// Runs an operator's command when something happens, with the events as JSON lines on its standard input.
 ///
-/// What nodes say is in that text alone, never in the command. One runs at a time; what happens meanwhile is for the next.
+/// Node data goes only to stdin, never into the command. One hook runs at a time; new events wait for the next run.
 package actor ChangeHook {
     private static let patience: Duration = .seconds(60)
     private static let mostWaiting = 1000

@@ -4,9 +4,9 @@ import History
 import Reports
 import RuleFormat
 
-/// What changed between two looks, as an operator would tell it: a failover is one event, not five facts.
+/// What changed between two scans, as an operator would describe it: a failover is one event, not five facts.
 struct ClusterChanges {
-    /// A change that is told so often within the window is only counted until it rests.
+    /// A change reported this often within the window is only counted until it settles.
     private static let most = 3
     private static let window: TimeInterval = 600
 
@@ -77,7 +77,7 @@ struct ClusterChanges {
         }
     }
 
-    /// A master that became a replica, and whose, is one event.
+    /// Becoming a replica and getting a master are one event.
     private func newReplicas(_ changes: inout [Difference.Change], _ time: Date) -> [Event] {
         let demoted = changes.filter { $0.kind == .role && $0.after == "replica" }
         return demoted.flatMap(\.nodes).compactMap { node in

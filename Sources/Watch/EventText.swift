@@ -5,7 +5,8 @@ import RuleFormat
 import Rules
 
 extension Event {
-    /// What people are told: findings of one rule are one problem, as in reports, and of equal changes three are named.
+    /// The events to show: findings of one rule are one problem, as in reports, and only three identical changes are
+    /// listed.
     package static func told(_ events: [Event]) -> [Event] {
         var told: [Event] = []
         var places: [String: [Int]] = [:]
@@ -43,7 +44,7 @@ extension Event {
             if severity == nil { label = subject ?? "" }
         case .closed:
             label = say("closed", "已结束")
-            // What it was stands above, where it began.
+            // The details were shown when it began.
             let lasted = Rules.Formatter.duration(Int64(seconds ?? 0), in: style.language)
             text = [cluster, rule, nodes.first].compactMap { $0 }.joined(separator: "  ")
             text += say(", after \(lasted)", "，持续 \(lasted)")
@@ -61,10 +62,10 @@ extension Event {
         return style.dim(time) + "  " + painted + entry.dropFirst(time.count + 2 + label.count)
     }
 
-    /// Hours, minutes and seconds here.
+    /// Local hours, minutes and seconds.
     package static func clock(_ time: Date) -> String { local(time, "%H:%M:%S") }
 
-    /// The day here, as in 2026-12-17.
+    /// The local date, as in 2026-12-17.
     package static func day(_ time: Date) -> String { local(time, "%Y-%m-%d") }
 
     private static func local(_ time: Date, _ format: String) -> String {

@@ -3,7 +3,7 @@ import Foundation
 package import History
 
 extension Examiner {
-    /// Judges a snapshot of a history again, as any other one.
+    /// Re-evaluates a snapshot from a history like any other.
     package func examine(_ kept: History.Snapshot) async throws -> Examination {
         let name = "rcdoctor-\(UInt64.random(in: .min ... .max)).rcd"
         let file = FileManager.default.temporaryDirectory.appending(path: name)

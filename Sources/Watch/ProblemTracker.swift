@@ -3,19 +3,19 @@ package import Foundation
 package import History
 import RuleFormat
 
-/// Follows each problem from look to look: when it began, what explains it, when it was over.
+/// Tracks each problem across scans: when it began, what explains it, when it was over.
 ///
-/// A look catches a cluster in the middle of things, so a problem is told when a second look finds it as well, with the time
-/// of the first; and it is over when two looks miss it. What comes back again and again is counted, not told each time.
+/// A scan may catch a transient state, so a problem is reported once a second scan confirms it, with the time of the
+/// first, and closed when two scans miss it. A flapping problem is counted, not reported each time.
 package struct ProblemTracker: Sendable {
-    /// What one look says of a problem.
+    /// A problem as one scan sees it.
     package struct Sighting: Sendable {
         package var episode: Episode
         /// Whether the node that it is about answered.
         package var hasAnswer: Bool
         /// How many others it explains.
         package var consequences: Int
-        /// Whether earlier looks have found it, too.
+        /// Whether earlier scans have found it, too.
         package var isCertain: Bool
 
         package init(_ episode: Episode, hasAnswer: Bool = true, consequences: Int = 0, isCertain: Bool = false) {
@@ -31,7 +31,7 @@ package struct ProblemTracker: Sendable {
         var isTold = false
         var hadAnswer = true
         var wasExplained = false
-        /// Looks in a row that found it without a cause, with one, or not at all.
+        /// Consecutive scans that found it without a cause, with one, or not at all.
         var alone = 0
         var explained = 0
         var missing = 0
@@ -39,20 +39,20 @@ package struct ProblemTracker: Sendable {
         var isFlapping = false
     }
 
-    /// Openings within this time count as one coming and going.
+    /// Reopening within this time counts as flapping.
     private static let flapWindow: TimeInterval = 600
     private static let mostOpenings = 3
-    /// What flaps must stay away for so long.
+    /// How long a flapping problem must stay away.
     private static let rest: TimeInterval = 300
-    /// For so long a node that is silent now is taken at its last word.
+    /// How long an unresponsive node keeps its last known state.
     private static let patience: TimeInterval = 600
 
     private var tracked: [String: Tracked] = [:]
     private var openings: [String: [Date]] = [:]
     private var isFirstLook = true
-    /// Episodes that are new or have changed; whoever has written them down empties it.
+    /// New or changed episodes; the caller clears this after saving them.
     package var changed: [Episode] = []
-    /// Problems that were told and that the last look found to be over.
+    /// Reported problems that the last scan found resolved.
     package private(set) var ended: [Episode] = []
 
     package init() {}
@@ -67,23 +67,23 @@ package struct ProblemTracker: Sendable {
         }
     }
 
-    /// Problems that were told and are not over, worst first; no consequences.
+    /// Reported problems that are still open, worst first, without consequences.
     package var open: [Episode] {
         tracked.values.filter(\.isTold).map(\.episode)
             .sorted { ($1.severity, $0.opened, $0.finding) < ($0.severity, $1.opened, $1.finding) }
     }
 
-    /// Whether another look soon decides something.
+    /// Whether a prompt recheck would settle a finding.
     package var isUndecided: Bool {
         tracked.values.contains { known in
             known.missing > 0 ? !known.isFlapping : !known.isTold && known.alone > 0
         }
     }
 
-    /// Takes what a look found.
+    /// Records a scan's findings.
     ///
-    /// - Parameter isSilent: whether the absence of a problem says nothing: its rule could not be judged, or its node, which
-    ///   answered before, does not now.
+    /// - Parameter isSilent: whether the absence of a problem says nothing: its rule could not be evaluated, or its
+    ///   node, which answered before, does not now.
     package mutating func take(
         _ sightings: [Sighting],
         at now: Date,
@@ -122,7 +122,7 @@ package struct ProblemTracker: Sendable {
         } else {
             known.explained = 0
             known.alone += 1
-            // What is left of a cause that has just gone mostly goes, too.
+            // The consequences of a cause that has just cleared usually clear too.
             let needed = isFirstLook ? 1 : known.wasExplained ? 5 : sighting.isCertain ? 1 : 2
             if !known.isTold, known.alone >= needed {
                 known.isTold = true
@@ -171,7 +171,7 @@ package struct ProblemTracker: Sendable {
         openings = openings.filter { now.timeIntervalSince($0.value.last ?? now) < Self.flapWindow }
         let count = known.isFlapping ? known.episode.count : nil
         let end = Event(known.episode.closed ?? now, .closed, known.episode, count: count)
-        // Something bad that was over before a second look is told afterwards.
+        // A serious problem that ended before the recheck is reported afterwards.
         guard known.isTold || known.episode.severity >= .error && !known.wasExplained else { return [] }
         ended.append(known.episode)
         return known.isTold ? [end] : [tell(&known, 0, since), end]

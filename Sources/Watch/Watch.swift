@@ -10,14 +10,14 @@ package import Reports
 import RuleFormat
 import Rules
 
-/// The examination again and again, with a memory.
+/// Repeated examinations, with history.
 ///
-/// Each call of `look` is one round; whoever calls it shows, serves and sends what came of it. A look that fails is an event
-/// like any other.
+/// Each call of `look` is one round; the caller shows, serves and sends the result. A failed scan is an event like any
+/// other.
 package struct Watch {
     /// What a watch does, and how often.
     package struct Plan: Sendable {
-        /// What is looked at, made again for each round.
+        /// The sources, rebuilt for each round.
         package var sources: @Sendable () async throws -> Sources
         package var examiner: Examiner
         /// Adds what can be done about each finding.
@@ -46,7 +46,7 @@ package struct Watch {
         }
     }
 
-    /// What one look came to.
+    /// The result of one scan.
     package struct Round: Sendable {
         package let number: Int
         package let time: Date
@@ -55,26 +55,27 @@ package struct Watch {
         package let events: [Event]
         /// Problems that are open, consequences left out.
         package let open: [Episode]
-        /// Those that were found to be over.
+        /// Problems that were resolved.
         package let ended: [Episode]
         package let numbers: [NodeNumbers]
         /// What is wrong with the watch itself: a history that can't be written.
         package let notes: [String]
-        /// When the next look is due.
+        /// When the next scan is due.
         package let pause: Duration
         package let seconds: Double
     }
 
-    /// The problem that nothing can be seen.
+    /// The problem raised when no node answers.
     static let noAnswer = "watch/no-answer"
-    /// How soon a second look follows where one is needed.
+    /// The delay before a recheck.
     private static let secondLook: Duration = .seconds(1)
-    /// For so long after a change rounds are quicker while something is wrong.
+    /// For this long after a change, scan more often while something is wrong.
     private static let unrest: TimeInterval = 300
-    /// Without any change, so often a snapshot is kept.
+    /// The snapshot interval when nothing changes.
     private static let snapshotEvery: TimeInterval = 6 * 3600
     private static let mostUnwritten = 1000
-    /// Machine, logs and config files cost more than the nodes: they are read so often, and once when something new is seen.
+    /// Machine, logs and config files cost more than the nodes: they are read at this interval, and once when something
+    /// new is seen.
     private static let machineEvery: TimeInterval = 60
 
     private let plan: Plan
@@ -84,13 +85,13 @@ package struct Watch {
     private var changes: ClusterChanges
     private let earlierLooks = EarlierLooks()
     private var lastUnrest = Date.distantPast
-    /// Members that answered last, to ask when those that were named are gone.
+    /// Members that answered last, as a fallback if the seeds are gone.
     private var known: [String] = []
 
     private var members: [String: String] = [:]
-    /// The look that last read the machine and the files.
+    /// The scan that last read the machine and the files.
     private var surroundings: (time: Date, sample: LiveSample)?
-    /// The look since which something is undecided.
+    /// The scan since which a finding has been unconfirmed.
     private var doubtful: Date?
 
     package private(set) var history: History?
@@ -100,7 +101,7 @@ package struct Watch {
     private var lastSnapshot = Date.distantPast
     private var lastThinning = Date.distantPast
     private var lastPackets = Date.distantPast
-    /// The last look before anything new was seen.
+    /// The last scan before anything new was seen.
     private var calm: (time: Date, store: FactStore)?
 
     package init(_ plan: Plan) {
@@ -108,7 +109,7 @@ package struct Watch {
         changes = ClusterChanges(plan.style)
     }
 
-    /// One round; nil if it was cancelled: what an interrupted look does not see proves nothing.
+    /// One round; nil if it was cancelled: what an interrupted scan does not see proves nothing.
     package mutating func look() async -> Round? {
         number += 1
         let clock = ContinuousClock.now
@@ -155,10 +156,10 @@ package struct Watch {
         )
     }
 
-    /// Whether another look soon decides something.
+    /// Whether a prompt recheck would settle a finding.
     private var isUndecided: Bool { tracker.isUndecided || earlierLooks.isUndecided }
 
-    /// Looks from the nodes that were named; where none of them answers, from those that were known.
+    /// Scans from the seeds; if none answers, from the last known members.
     private mutating func examine(_ time: Date) async throws -> Examination {
         var sources = try await plan.sources()
         sources.earlierLooks = earlierLooks
@@ -209,9 +210,9 @@ extension Watch {
         }
     }
 
-    /// Soon where a second look decides something, quicker while something is wrong and things move.
+    /// Short if a recheck is pending; reduced while something is wrong and changing.
     private func pause(_ time: Date, _ elapsed: Duration) -> Duration {
-        // From start to start, but never without a rest for this machine.
+        // Measured from start to start, with a minimum pause to spare this machine.
         max(interval(time) - elapsed, min(plan.every, elapsed / 4))
     }
 
@@ -256,7 +257,7 @@ extension Watch {
         fix.steps.isEmpty ? fix.advice : "rcdoctor fix --apply"
     }
 
-    /// That nothing could be seen is a problem like the others, and the worst.
+    /// No answer from any node is also a problem, and the worst.
     private static func blind(_ reason: String, _ time: Date) -> ProblemTracker.Sighting {
         .init(
             Episode(
@@ -277,7 +278,7 @@ extension Watch {
 // MARK: History
 
 extension Watch {
-    /// Opens the history as soon as it is known whose it is, and goes on where the last watch ended.
+    /// Opens the history as soon as the cluster is identified, and resumes where the last watch ended.
     private mutating func openHistory(_ picture: ComparedCluster) -> [String] {
         members = picture.members.mapValues(\.node)
         // A server outside a cluster has no id that outlives it.
@@ -293,7 +294,7 @@ extension Watch {
         }
     }
 
-    /// Writes one look down.
+    /// Saves one scan.
     ///
     /// - Returns: why that was not possible, once.
     private mutating func record(
@@ -327,7 +328,7 @@ extension Watch {
         }
     }
 
-    /// The flight recorder: the cluster as it is whenever something happens, and before something critical as it was.
+    /// The flight recorder: a snapshot at each event, plus the preceding state for critical ones.
     private func snapshots(
         _ report: Report,
         _ events: [Event],
@@ -348,7 +349,7 @@ extension Watch {
 
     private static func isCritical(_ event: Event) -> Bool { event.kind == .opened && event.severity == .critical }
 
-    /// Writes down the packets that led to something critical, if the last file does not hold them yet.
+    /// Saves the packets that led to something critical, if the last file does not hold them yet.
     private mutating func keepPackets(_ events: [Event], _ time: Date) throws -> Event? {
         guard let packets = plan.packets, let history, events.contains(where: Self.isCritical),
             time.timeIntervalSince(lastPackets) >= Double(packets.seconds)
@@ -360,7 +361,7 @@ extension Watch {
         return Event(time, .packets, "\(words): rcdoctor pcap \(file)")
     }
 
-    /// The same trouble is told once.
+    /// Reports the same error only once.
     private mutating func tell(_ trouble: String) -> String? {
         defer { historyTrouble = trouble }
         return historyTrouble == trouble ? nil : trouble

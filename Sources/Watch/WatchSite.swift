@@ -7,9 +7,9 @@ package import Reports
 import RuleFormat
 import Synchronization
 
-/// What a watch serves: the live page, its data, metrics, and whether it is well.
+/// What a watch serves: the live page, its data, metrics, and its health.
 ///
-/// Everything is read-only. Without a token it answers only those who ask for it by a loopback name, so that no page from
+/// Everything is read-only. Without a token it answers only requests for a loopback name, so that no page from
 /// elsewhere can read it through the visitor's browser.
 package final class WatchSite: Sendable {
     private struct Board {
@@ -63,10 +63,10 @@ package final class WatchSite: Sendable {
     private let token: String?
     private let names: [String]
     private let every: Duration
-    /// Judges a snapshot of the history again.
+    /// Re-evaluates a snapshot from the history.
     private let recall: @Sendable (History.Snapshot) async throws -> Report
 
-    /// - Parameter clusters: names of all clusters, also of those that have not been looked at yet.
+    /// - Parameter clusters: names of all clusters, including those not scanned yet.
     package init(
         clusters: [String],
         token: String?,
@@ -169,7 +169,7 @@ extension WatchSite {
         return name == "localhost" || name.hasPrefix("127.") && name.allSatisfy { $0.isNumber || $0 == "." }
     }
 
-    /// Turns the token of a header into a cookie, so that it stands in no address.
+    /// Turns the token of a header into a cookie, so that it never appears in a URL.
     private func login(_ request: HTTPRequest) -> HTTPResponse {
         var response = Self.secure(HTTPResponse(200, "welcome"))
         if let token {
@@ -180,7 +180,7 @@ extension WatchSite {
         return response
     }
 
-    /// Takes equally long wherever they differ.
+    /// Constant-time comparison.
     private static func isEqual(_ left: String, _ right: String) -> Bool {
         let (left, right) = (Array(left.utf8), Array(right.utf8))
         return left.count == right.count && zip(left, right).reduce(0) { $0 | ($1.0 ^ $1.1) } == 0
@@ -212,7 +212,7 @@ extension WatchSite {
 // MARK: The live page
 
 extension WatchSite {
-    /// Sends what there is at once, and each further round as it comes (server-sent events).
+    /// Sends the current state at once, and each further round as it comes (server-sent events).
     private func live(_ cluster: String) -> HTTPResponse {
         let (stream, continuation) = AsyncStream<Data>.makeStream(bufferingPolicy: .bufferingNewest(4))
         let number = state.withLock { state -> Int? in
@@ -223,7 +223,7 @@ extension WatchSite {
         }
         guard let number else { return HTTPResponse(503, "too many readers") }
         continuation.yield((try? greeting(cluster)) ?? Data(": waiting for the first scan\n\n".utf8))
-        // A reader who is gone shows when something is written.
+        // A disconnected client is detected only on write.
         let heart = Task {
             while !Task.isCancelled {
                 try await Task.sleep(for: Self.heartbeat)
@@ -241,7 +241,7 @@ extension WatchSite {
 
     private func forget(_ reader: Int) { state.withLock { $0.readers[reader] = nil } }
 
-    /// What there is now; nil before the first look.
+    /// The current state; nil before the first scan.
     private func greeting(_ cluster: String) throws -> Data? {
         if cluster.isEmpty { return try Self.message(overview()) }
         return try board(cluster).map { try Self.message(scene($0.round, cluster)) }
@@ -314,7 +314,7 @@ extension WatchSite {
         report.diagnosis.problems.compactMap(\.findings.first?.message)
     }
 
-    /// What the time line and the curves are drawn from.
+    /// Data for the timeline and charts.
     private struct Past: Encodable {
         let since: Date
         let until: Date
@@ -355,7 +355,7 @@ extension WatchSite {
 // MARK: Metrics
 
 extension WatchSite {
-    /// 200 while rounds come as they should.
+    /// 200 while rounds run on schedule.
     private func health() -> HTTPResponse {
         let boards = state.withLock { $0.boards }
         let late = names.filter { name in

@@ -28,7 +28,7 @@ struct NodesConfSample: Sendable {
 
     /// - Parameters:
     ///   - origin: the config file that names it, or `live` where the node itself does.
-    ///   - lines: keeps what the files of several nodes say alike only once.
+    ///   - lines: deduplicates lines across files.
     init(node: String, origin: String, path: String, files: FileTree, sharing lines: SharedLines? = nil) {
         var fact = NodesConfFact(
             node: node,

@@ -70,7 +70,7 @@ struct RestingServers {
         return conf.myself == nil ? [] : conf.nodes.filter { !$0.flags.contains(.handshake) }
     }
 
-    /// Ignores the views of nodes from another cluster. If the others know such a node's address, it has the wrong
+    /// Ignores the views of nodes from another cluster; if the others know such a node's address, it has the wrong
     /// nodes.conf, which stays visible.
     private static func related(_ servers: [Server]) -> [Server] {
         var groups: [Set<NodeID>] = []

@@ -36,7 +36,7 @@ struct DiskReader {
 
     /// - Parameters:
     ///   - files: as the server sees them: a container has others.
-    ///   - rights: those of the server, as far as they are known.
+    ///   - rights: the server's permissions, if known.
     func fact(_ node: String, _ folder: String, _ files: FileTree, _ rights: ProcessRights?) -> DiskFact? {
         guard let space = files.space(folder) else { return nil }
         // Of two mounts on one path, the later hides the earlier.

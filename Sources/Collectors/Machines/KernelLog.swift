@@ -67,7 +67,7 @@ struct KernelLog {
         return text.split(separator: "\n")
     }
 
-    /// Matches by pid. In a container the pid differs from the kernel's, so a server also matches if it is the only one
+    /// Matches by pid; in a container the pid differs from the kernel's, so a server also matches if it is the only one
     /// missing and was logging until the kill.
     private static func victim(_ kill: KernelKillFact, _ servers: [StoppedServerFact]) -> StoppedServerFact? {
         if let server = servers.first(where: { $0.pid == kill.pid }) { return server }

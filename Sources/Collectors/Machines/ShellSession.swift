@@ -18,7 +18,7 @@ struct ShellSession: Sendable {
     ///
     /// - Parameters:
     ///   - limit: how long it may take altogether.
-    ///   - silence: how long it may say nothing.
+    ///   - silence: the inactivity timeout.
     init(_ command: [String], within limit: Duration, silence: Duration) throws(ShellTrouble) {
         end = .now + limit
         self.silence = silence
@@ -88,8 +88,8 @@ struct ShellSession: Sendable {
     /// The answers, in request order; fewer, with the reason, if it ended early.
     ///
     /// - Parameters:
-    ///   - isFirst: the script goes ahead of the first questions.
-    ///   - functions: what else is called, in the language of the shell.
+    ///   - isFirst: whether to send the script first.
+    ///   - functions: additional shell function definitions.
     func ask(
         _ questions: [any ShellCall],
         isFirst: Bool,

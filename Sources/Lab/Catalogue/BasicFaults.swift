@@ -118,7 +118,7 @@ enum BasicFaults {
             at: .other,
             needs: (2, 0),
             [
-                // What a reshard leaves behind that was broken off.
+                // What an interrupted reshard leaves behind.
                 .together(
                     .other,
                     [
@@ -140,7 +140,7 @@ enum BasicFaults {
             "ghost-node",
             "topology/ghost-node",
             "a replica is reset and has a new id: the others keep the old one forever",
-            // The old id has no address any more; what tells where it was is the master that misses it.
+            // The old id has no address any more; only the master that lost it shows where it was.
             at: .master,
             needs: (1, 1),
             [.order(.replica, "CLUSTER", "RESET", "HARD"), .waitForLostAddress(.replica)]
@@ -169,13 +169,13 @@ enum BasicFaults {
         ),
     ]
 
-    /// The tutorial's mistake: the masters require a password, and whatever the replicas present is not it.
+    /// The tutorial's mistake: the masters require a password, and the replicas don't send it.
     private static func lockedMasters(replicasPresent password: Secret) -> [FaultStep] {
-        // A node that was healed has a masterauth already, and so may a master, which is a replica tomorrow.
+        // A node that was repaired has a masterauth already, and so may a master, which can become a replica.
         [.password(.all, "masterauth", password), .password(.masters, "requirepass", LabPassword.usual)]
     }
 
-    /// Makes the replicas connect again, which is when a password counts: open links stay up for ever.
+    /// Makes the replicas reconnect, which is when a password is checked: open links stay up for ever.
     private static let brokenLinks: [FaultStep] = [
         // Every version knows the old word; `replica` came with 5.0.
         .order(.masters, "CLIENT", "KILL", "TYPE", "slave"), .waitForBrokenLinks,

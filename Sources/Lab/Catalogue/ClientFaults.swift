@@ -108,7 +108,7 @@ enum ClientFaults {
             "clients/idle-connection-leak",
             "hundreds of connections to a master are open and idle for an hour",
             at: .other,
-            // An hour by the clock of the wall, which may run slower than the one that is waited by.
+            // An hour of wall-clock time, which may run slower than the clock used for waiting.
             settles: 3_720,
             [.load(.other, every: nil, connections: 400, ["PING"])]
         ),

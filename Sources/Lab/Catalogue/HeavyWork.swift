@@ -2,7 +2,7 @@
 enum HeavyWork {
     /// A script that keeps a server busy for this long.
     static func script(milliseconds: Int) -> String {
-        // TIME stands still in scripts of Redis 7.2 and later, where there is a clock instead.
+        // TIME is frozen in scripts of Redis 7.2 and later, where there is a clock instead.
         """
         local os = rawget(_G, 'os') \
         local function now() if os then return os.clock() * 1000 end \

@@ -1,5 +1,5 @@
 enum LoadFaults {
-    /// Faults of clients, as far as servers count them.
+    /// Client faults that show in server counters.
     static let all: [LabFault] = [
         LabFault(
             "connection-churn",

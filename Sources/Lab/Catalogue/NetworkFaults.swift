@@ -1,5 +1,6 @@
 enum NetworkFaults {
-    /// Firewalls are played by proxies on announced bus ports: no root is needed, and nothing but the lab is touched (4.0 on).
+    /// Firewalls are simulated by proxies on announced bus ports: no root is needed, and nothing but the lab is touched
+    /// (4.0 on).
     static let all: [LabFault] = [
         LabFault(
             "bus-blocked-one-way",
@@ -67,7 +68,7 @@ enum NetworkFaults {
             "network/link-flapping",
             "the links to a replica's bus port break every two seconds",
             at: .lastReplica,
-            // An hour by the clock of the wall, which may run slower than the one that is waited by.
+            // An hour of wall-clock time, which may run slower than the clock used for waiting.
             settles: 3_720,
             [.proxy(.lastReplica, .flap, seconds: 2)]
         ),

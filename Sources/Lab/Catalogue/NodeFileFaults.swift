@@ -2,7 +2,7 @@ import ClusterModel
 import Foundation
 
 enum NodeFileFaults {
-    /// What is wrong in files of nodes that stand still, or that do not start for it.
+    /// Faults in the files of nodes that are stopped, or fail to start because of them.
     static let all: [LabFault] = [
         LabFault(
             "nodes-conf-corrupt",

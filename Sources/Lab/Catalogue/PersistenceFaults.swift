@@ -223,7 +223,7 @@ enum PersistenceFaults {
         ),
     ]
 
-    /// A script for one of several batches of a thousand keys: more at once would pile up before the replica.
+    /// A script for one of several batches of a thousand keys: more at once would pile up for the replica.
     private static func inEach(_ action: String) -> String {
         "for i = 1, 1000 do local key = '{tag}:' .. ({n} * 1000 + i) \(action) end"
     }

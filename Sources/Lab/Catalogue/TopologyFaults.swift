@@ -165,7 +165,7 @@ enum TopologyFaults {
         ),
     ]
 
-    /// The further servers as a cluster of their own, with higher config epochs than ours.
+    /// The extra servers as a separate cluster, with higher config epochs than ours.
     private static let secondCluster = FaultStep { run in
         let members = run.members(.extra)
         for (number, member) in members.enumerated() {

@@ -5,9 +5,9 @@ package import RESP
 /// The lab's cluster as it is now, and the one way in which faults act on it.
 package struct LabCluster: Sendable {
     package let lab: Lab
-    /// Who answered, in the order of the ports.
+    /// The nodes that answered, in port order.
     package let members: [LabMember]
-    /// Told each thing that was done, with secrets shown by name.
+    /// Called for each action, with secrets shown by name.
     private let report: @Sendable (String) -> Void
 
     /// Asks every node who it is.
@@ -61,7 +61,7 @@ extension LabCluster {
     package var masters: [LabMember] { members.filter { $0.isMaster && !$0.slots.isEmpty } }
     package var replicas: [LabMember] { members.filter { !$0.isMaster } }
 
-    /// Addresses of those who play a part; none when the cluster lacks it.
+    /// Addresses of the nodes in a role; empty if there are none.
     package func names(_ place: FaultPlace) -> [String] {
         (try? FaultRun(self, fault: "", masters: 1, replicas: 1))?.members(place).map(\.endpoint.description) ?? []
     }
@@ -72,9 +72,9 @@ extension LabCluster {
 }
 
 extension LabCluster {
-    /// Sets a password at run time and in the file; an empty one takes it away.
+    /// Sets a password at run time and in the file; an empty one removes it.
     ///
-    /// Where both say so already nothing is done, so that the report shows what makes the fault.
+    /// Does nothing if both already match, so that the report shows only what causes the fault.
     func set(_ name: String, to password: Secret, on member: LabMember) async throws {
         if try await has(name, password, member) { return }
         let value: RESPCommand.Argument = password.isEmpty ? "" : .secret(password.reveal(), named: name)
@@ -93,7 +93,7 @@ extension LabCluster {
 }
 
 extension LabCluster {
-    /// Ends a server as a crash would, lets `change` do its work on the files, and starts it again.
+    /// Kills a server as a crash would, lets `change` do its work on the files, and starts it again.
     func restart(_ member: LabMember, _ change: (Lab) throws -> Void) async throws {
         crash([member])
         try await waitForEnd(of: member)
@@ -113,7 +113,7 @@ extension LabCluster {
 }
 
 extension LabCluster {
-    /// Ends servers as a crash would, all at the same moment.
+    /// Kills servers as a crash would, all at the same moment.
     func crash(_ members: [LabMember]) {
         for member in members where lab.signal(SIGKILL, member.port) { did("kill -KILL", on: member) }
     }

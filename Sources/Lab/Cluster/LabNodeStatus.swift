@@ -14,7 +14,7 @@ package struct LabNodeStatus: Sendable, Equatable {
     package var pid: Int32?
     package var condition: Condition
     package var isMaster: Bool?
-    /// Of a replica, the link to its master.
+    /// For a replica, the link to its master.
     package var linkIsUp: Bool?
     package var clusterState: String?
     package var knownNodes: Int?
@@ -24,7 +24,7 @@ extension [LabNodeStatus] {
     /// The nodes know each other already.
     package var isFormed: Bool { contains { ($0.knownNodes ?? 0) > 1 } }
 
-    /// Everybody answers, the cluster, if it is one, serves, and every replica follows its master.
+    /// All nodes answer, the cluster (if any) is serving, and every replica follows its master.
     package var isHealthy: Bool {
         allSatisfy { $0.condition == .answers && $0.clusterState ?? "ok" == "ok" && $0.linkIsUp != false }
     }

@@ -6,7 +6,7 @@ package enum LabPassword {
     /// What one node has in place of the usual one, and what replicas present when theirs is wrong.
     package static let other = Secret("not-the-tutorial")
 
-    /// What to try on a node, the likeliest first; nil is not a password at all.
+    /// What to try on a node, the likeliest first; nil means no password.
     static func candidates(configured: Secret?) -> [Secret?] {
         let known: [Secret?] = [usual, other]
         return [configured] + known.filter { $0 != configured }

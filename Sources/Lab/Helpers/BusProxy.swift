@@ -1,26 +1,27 @@
 import Foundation
 
-/// Stands before the bus port of a node, which announces the proxy's port to the others, and treats their connections badly.
+/// Sits in front of the bus port of a node, which announces the proxy's port to the others, and disrupts their
+/// connections.
 ///
-/// Needs no root, unlike a firewall. Who connects is known by the node id in the first message.
+/// Needs no root, unlike a firewall. Peers are identified by the node id in the first message.
 package struct BusProxy: Codable, Sendable {
     package enum Treatment: String, Codable, Sendable {
-        /// Accepts and passes nothing on, as a firewall that drops packets of an open connection.
+        /// Accepts and forwards nothing, like a firewall that drops packets of an open connection.
         case swallow
         /// Closes at once.
         case refuse
-        /// Passes requests on and no answers.
+        /// Forwards requests but not replies.
         case mute
-        /// Passes everything on, late.
+        /// Forwards everything with a delay.
         case delay
-        /// Passes on for some seconds, then closes.
+        /// Forwards for some seconds, then closes.
         case flap
     }
 
     var listen: Int
     var target: Int
     var treatment: Treatment
-    /// Whom it treats so, as node ids; nil: everybody.
+    /// Ids of the affected nodes; nil for all.
     var senders: [String]?
     /// For `delay` and `flap`.
     var seconds = 0.0

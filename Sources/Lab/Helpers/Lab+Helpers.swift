@@ -2,7 +2,7 @@ import Foundation
 import Subprocess
 
 extension Lab {
-    /// Starts a program of our own that carries out a task until `lab heal` or `lab down` ends it.
+    /// Starts a helper process that carries out a task until `lab heal` or `lab down` ends it.
     func startHelper(_ task: LabTask) async throws {
         try LabFile.makeFolder(folder.helpers)
         let file = folder.helpers + "/\(UUID().uuidString.prefix(8)).json"

@@ -1,4 +1,4 @@
-/// What a helper program of the lab does until it is ended: it lives beside the servers as long as a fault lasts.
+/// The job of a lab helper process, which runs alongside the servers for as long as a fault lasts.
 package enum LabTask: Codable, Sendable {
     case work(LabWork)
     case proxy(BusProxy)

@@ -39,7 +39,7 @@ extension LabWork {
         } while !reconnects
     }
 
-    /// Reads until nothing more comes for a moment: how many replies there will be, a load need not know.
+    /// Reads until nothing more comes for a moment: a load generator need not count replies.
     private func drain(_ socket: PlainSocket) -> Bool {
         var patience: Int32 = 500
         while true {

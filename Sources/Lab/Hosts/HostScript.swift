@@ -1,8 +1,8 @@
 extension LabHosts {
-    /// All that needs root, in the language in which one would try it.
+    /// Everything that needs root, as a shell script.
     ///
-    /// Called with the lab's folder, the number of its network, a verb and its arguments. A host is a network, a mount, a
-    /// process, a name and a time namespace. Its own parts of `/etc` lie over the machine's; `/var/log`, root's home and
+    /// Called with the lab's folder, the number of its network, a verb and its arguments. A host is a set of network,
+    /// mount, PID, UTS and time namespaces. Its own parts of `/etc` overlay the machine's; `/var/log`, root's home and
     /// a small disk for the data are its own. Its first process is sshd.
     static let script = #"""
         set -eu

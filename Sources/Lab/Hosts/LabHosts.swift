@@ -5,7 +5,7 @@ import Subprocess
 
 /// A practice cluster on machines of its own: namespaces of this one, each with an address, a server and an sshd.
 ///
-/// `ps`, `/etc` and `/var/log` show there that host alone.
+/// `ps`, `/etc` and `/var/log` show only that host.
 package struct LabHosts: Sendable {
     private struct Record: Codable {
         /// Its addresses are 10.79.NETWORK.1 and so on; this machine is 254.
@@ -123,7 +123,7 @@ package struct LabHosts: Sendable {
 /// A fault of a machine, injected into one of the lab's hosts.
 package struct HostFault: Sendable {
     package let name: String
-    /// Id of the rule that should name it.
+    /// Id of the rule that should detect it.
     package let rule: String
     package let summary: String
     let script: String

@@ -24,7 +24,7 @@ package struct LabFolder: Sendable, Hashable {
     package func config(_ port: Int) -> String { node(port) + "/redis.conf" }
     package func log(_ port: Int) -> String { node(port) + "/redis.log" }
 
-    /// Where programs run that a fault needs beside the servers: load, proxies.
+    /// The folder for a fault's helper processes: load, proxies.
     var helpers: String { path + "/helpers" }
 
     var exists: Bool { FileManager.default.fileExists(atPath: path) }

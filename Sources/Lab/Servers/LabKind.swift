@@ -1,4 +1,4 @@
-/// What the servers of a lab are to each other.
+/// The topology of a lab.
 package enum LabKind: String, Sendable, Codable {
     /// Three masters with one replica each.
     case cluster

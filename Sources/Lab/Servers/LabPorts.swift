@@ -1,6 +1,6 @@
 import ClusterModel
 
-/// The ports of a lab, of which there are six for most.
+/// The ports of a lab, usually six.
 package struct LabPorts: Sendable, Hashable {
     /// The bus listens this far above the client port.
     static let busOffset = 10_000

@@ -4,7 +4,7 @@ package import Foundation
 package struct LabRecord: Sendable, Codable, Equatable {
     package struct Node: Sendable, Codable, Equatable {
         package var port: Int
-        /// As of the last start; whether it still is that server is asked of `/proc` each time.
+        /// As of the last start; whether it still is that server is checked in `/proc` each time.
         package var pid: Int32?
     }
 
@@ -13,7 +13,7 @@ package struct LabRecord: Sendable, Codable, Equatable {
     package var kind: LabKind?
     package var started: Date
     package var nodes: [Node]
-    /// Ports of further servers that faults have started, strangers and spares.
+    /// Ports of extra servers started by faults: outsiders and spares.
     package var extras: [Int]?
 
     package var ports: LabPorts {

@@ -1,6 +1,6 @@
 /// The tutorial's `redis.conf`, with what a practice cluster needs besides.
 enum NodeConfig {
-    /// A server outside a cluster; without a master it is one.
+    /// A non-cluster server; a master unless it is given one.
     static func server(port: Int, master: Int?) -> String {
         """
         # A server of rcdoctor's practice lab (rcdoctor lab).

@@ -1,7 +1,7 @@
 import Foundation
 import Subprocess
 
-/// Starts one server from within its folder, limited so that a fault can't fill the disk or take the machine.
+/// Starts one server from within its folder, limited so that a fault can't fill the disk or overload the machine.
 ///
 /// A replica without its master's password retries without pause on some versions and wrote 156 MB of log in 40 s.
 /// Limits are set by a shell that then becomes the server, because Subprocess gives a child every signal's default
@@ -9,11 +9,11 @@ import Subprocess
 enum ServerLauncher {
     /// The largest file that a lab server may write.
     static let fileLimit = 64 << 20
-    /// Below everything that a person waits for.
+    /// Lower priority than interactive work.
     static let niceness = 10
 
-    // POSIX counts `ulimit -f` in blocks of 512 bytes. Where taskset exists, all servers share the last processor: in
-    // the storm they took 1.5 of 2, and on one they answer the doctor sooner, because it has the others for itself.
+    // POSIX counts `ulimit -f` in blocks of 512 bytes. Where taskset exists, all servers share the last processor: in a
+    // retry storm they took 1.5 of 2, and on one they answer rcdoctor sooner, because it has the others for itself.
     private static let script = """
         cd "$1" && ulimit -f \(fileLimit / 512) && trap '' XFSZ || exit 1
         last=$(sed -n '/^Cpus_allowed_list:/s/.*[^0-9]//p' /proc/self/status)
@@ -22,7 +22,7 @@ enum ServerLauncher {
         exec nice -n \(niceness) "$2" ./redis.conf $(grep -q '^sentinel ' redis.conf && echo --sentinel)
         """
 
-    /// Returns when the server has become a daemon, or gave up before; what it said then is the result.
+    /// Returns the server's output once it has daemonized or exited.
     ///
     /// - Parameter prelude: shell that runs just before the server, such as a limit of a fault.
     static func start(_ program: String, folder: String, prelude: String = "") async throws(LabError) -> String {

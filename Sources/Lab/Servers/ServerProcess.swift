@@ -1,13 +1,13 @@
 import Foundation
 
-/// A running server of the lab, recognised by what the kernel says about it and never by a remembered number alone.
+/// A running server of the lab, recognised by what the kernel says about it and never by a remembered pid alone.
 package struct ServerProcess: Sendable, Hashable {
     package let pid: Int32
     package let parent: Int32
     /// Stopped by SIGSTOP.
     package let isFrozen: Bool
 
-    /// Every process that runs this program from within this folder, children of its own making last.
+    /// Every process that runs this program from within this folder, forked children last.
     static func find(in folder: String, program: String) -> [ServerProcess] {
         let entries = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []
         let found = entries.compactMap { Int32($0) }.filter { isServer($0, folder: folder, program: program) }
@@ -17,7 +17,7 @@ package struct ServerProcess: Sendable, Hashable {
         return found.filter { !pids.contains($0.parent) } + found.filter { pids.contains($0.parent) }
     }
 
-    /// Sends a signal, after a last look that this still is the server.
+    /// Sends a signal, after checking that this is still the server.
     @discardableResult
     func signal(_ number: Int32, folder: String, program: String) -> Bool {
         guard Self.isServer(pid, folder: folder, program: program) else { return false }
@@ -26,7 +26,7 @@ package struct ServerProcess: Sendable, Hashable {
 
     private static func isServer(_ pid: Int32, folder: String, program: String) -> Bool {
         guard link("/proc/\(pid)/cwd") == folder, let exe = link("/proc/\(pid)/exe") else { return false }
-        // A rolling upgrade runs two programs for a while; both are called so.
+        // A rolling upgrade runs two programs for a while; both have such a name.
         return exe == program || exe == program + " (deleted)" || exe.hasSuffix("server")
     }
 

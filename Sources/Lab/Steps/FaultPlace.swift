@@ -9,7 +9,7 @@ package enum FaultPlace: String, Sendable, CaseIterable {
     /// Another master with a replica, and that replica.
     case other
     case otherReplica
-    /// The last master, and the replica of the last shard: several faults at once do not meet there.
+    /// The last master, and the replica of the last shard: simultaneous faults don't collide there.
     case last
     case lastReplica
     case masters
@@ -27,7 +27,7 @@ package enum FaultQuestion: Sendable {
     case anybody
     /// Any node, and these by their own address too, because the cluster no longer leads there.
     case also(FaultPlace)
-    /// A node that the cluster leads astray is asked directly.
+    /// A node that the cluster lists incorrectly is queried directly.
     case only(FaultPlace)
     /// Any node, without a look at this machine, which would show that all of them run here.
     case fromAfar

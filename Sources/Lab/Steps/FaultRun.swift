@@ -1,7 +1,7 @@
 import ClusterModel
 import RESP
 
-/// A fault being injected: who plays which part, decided once before the first step.
+/// A fault being injected: the nodes' roles are decided once before the first step.
 struct FaultRun: Sendable {
     let cluster: LabCluster
     let fault: String
@@ -63,7 +63,8 @@ struct FaultRun: Sendable {
     /// A name whose slot is `slot`; the number tells several apart.
     func key(_ number: Int = 0) -> String { "\(tag):\(number)" }
 
-    /// Replaces `{slot}`, `{tag}` (a hash tag of that slot), `{key}`, `{master.id}`, `{replica.port}`, `{other.bus}`, `{last.folder}` and their like.
+    /// Replaces `{slot}`, `{tag}` (a hash tag of that slot), `{key}`, `{master.id}`, `{replica.port}`, `{other.bus}`,
+    /// `{last.folder}` and so on.
     func fill(_ text: String) -> String {
         guard text.contains("{") else { return text }
         var text = text.replacing("{slot}", with: "\(slot)").replacing("{key}", with: key())

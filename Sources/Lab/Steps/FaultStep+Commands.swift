@@ -2,12 +2,12 @@ import ClusterModel
 import RESP
 
 extension FaultStep {
-    /// CONFIG SET; `lab heal` sets back what was there before.
+    /// CONFIG SET; `lab heal` restores the old value.
     static func set(_ place: FaultPlace, _ name: String, _ value: String) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
                 let old = try await run.lab.send([RESPCommand("CONFIG", "GET", .text(name))], to: member.port).first
-                // Nobody writes a password down; fix knows what to do about those.
+                // Passwords are never recorded; fix handles those.
                 if let old = old?[name]?.string, old.isEmpty || !["requirepass", "masterauth"].contains(name) {
                     try run.lab.remember(LabUndo(port: member.port, words: ["CONFIG", "SET", name, old]))
                 }
@@ -29,7 +29,7 @@ extension FaultStep {
         }
     }
 
-    /// The same, and what takes it back.
+    /// The same, with its undo command.
     static func order(_ place: FaultPlace, _ words: String..., undo: [String]) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
@@ -106,7 +106,7 @@ extension FaultStep {
         FaultStep { run in
             let (giver, taker) = (try run.first(source), try run.first(target))
             let slots = choose(Array(giver.slots))
-            // Else the giver's next heartbeat takes them back from whoever knows a higher epoch for them.
+            // Otherwise the source's next heartbeat reclaims them wherever its epoch is higher.
             try await run.order(["CLUSTER", "BUMPEPOCH"], on: taker)
             for start in stride(from: 0, to: slots.count, by: 500) {
                 let batch = slots[start..<min(start + 500, slots.count)].map {
@@ -135,7 +135,7 @@ extension FaultStep {
         let (lab, slot) = (run.lab, run.slot)
         let command = RESPCommand("CLUSTER", "DELSLOTS", .number(slot))
         var holders = await run.cluster.holders(of: slot)
-        // A heartbeat on its way while the slot was deleted gives it back to its owner in one or another view.
+        // A heartbeat in flight while the slot was deleted gives it back to its owner in some views.
         for _ in 0..<10 {
             _ = await lab.askAll { [holders] port in
                 holders.contains(port) ? try await lab.send([command], to: port) : nil

@@ -27,7 +27,7 @@ extension FaultStep {
         }
     }
 
-    /// Ends servers as a crash would and waits until they are gone.
+    /// Kills servers as a crash would and waits until they are gone.
     static func stop(_ place: FaultPlace) -> FaultStep {
         FaultStep { run in
             run.cluster.crash(run.members(place))
@@ -35,7 +35,7 @@ extension FaultStep {
         }
     }
 
-    /// Starts servers, of which one that `mayFail` is hardly waited for; `prelude` is shell that runs before.
+    /// Starts servers, waiting only briefly for one that `mayFail`; `prelude` is shell code that runs first.
     static func start(_ place: FaultPlace, prelude: String = "", mayFail: Bool = false) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
@@ -51,7 +51,7 @@ extension FaultStep {
         }
     }
 
-    /// Adds lines to the config file of servers that stand still; of equal directives the last counts.
+    /// Adds lines to the config file of stopped servers; the last duplicate directive wins.
     static func lines(_ place: FaultPlace, _ lines: String...) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
@@ -65,7 +65,7 @@ extension FaultStep {
         }
     }
 
-    /// Changes a text file in the folders of servers that stand still.
+    /// Changes a text file in the folders of stopped servers.
     static func edit(
         _ place: FaultPlace,
         _ file: String,

@@ -36,7 +36,7 @@ extension FaultStep {
         }
     }
 
-    /// Puts a proxy before the bus port of nodes, which hits the connections of some others or of all.
+    /// Puts a proxy in front of the bus port of nodes, which disrupts the connections of some others or of all.
     static func proxy(
         _ place: FaultPlace,
         _ treatment: BusProxy.Treatment,
@@ -94,7 +94,7 @@ extension FaultStep {
         }
     }
 
-    /// Looks every 100 ms, ten seconds long: a lab breaks at once or not at all.
+    /// Polls every 100 ms for ten seconds: a lab breaks at once or not at all.
     private static func isReached(_ condition: () async -> Bool) async -> Bool {
         let deadline = ContinuousClock.now + .seconds(10)
         while !(await condition()) {
@@ -118,7 +118,7 @@ extension LabCluster {
 }
 
 extension FaultStep {
-    /// Lets servers live at another address of this machine, as if on a machine of its own: 10.77.0.1 and so on.
+    /// Moves servers to another address of this machine, as if on a separate machine: 10.77.0.1 and so on.
     ///
     /// The address must be there already; the lab adds none. In a namespace: `ip address add 10.77.0.1/32 dev lo`.
     static func live(_ places: [FaultPlace], at address: String, _ lines: String...) -> FaultStep {

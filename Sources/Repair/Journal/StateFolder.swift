@@ -23,8 +23,8 @@ package enum StateFolder {
     /// A stem for a new file that comes after all others, even when the clock has gone back since they were written.
     ///
     /// - Parameters:
-    ///   - stamp: the time, in a spelling that sorts.
-    ///   - stems: those that are there, the newest last.
+    ///   - stamp: the time, in a sortable format.
+    ///   - stems: existing stems, the newest last.
     package static func stem(_ stamp: String, after stems: [String]) -> String {
         guard let last = stems.last, last.compare(stamp, options: .numeric) != .orderedAscending else { return stamp }
         let parts = last.split(separator: "-", maxSplits: 1)

@@ -36,7 +36,7 @@ struct VitalSigns: Sendable {
     ///
     /// - Parameters:
     ///   - expected: signs that the step in between had to worsen.
-    ///   - merged: keys that were there twice, and that the step made one.
+    ///   - merged: duplicate keys that the step merged.
     func worsening(since before: VitalSigns, except expected: Set<Sign>, merged: Int = 0) -> [String] {
         var words: [String] = []
         func note(_ sign: Sign, _ text: String?) {

@@ -24,7 +24,7 @@ extension CaptureOverview {
         ]
     }
 
-    /// Each row with what shows its packets in Wireshark.
+    /// Each row with its Wireshark filter.
     private func list(_ lines: [Line]) -> JSONValue {
         .array(
             lines.map { line in

@@ -2,7 +2,7 @@ package import Facts
 import Foundation
 import GRDB
 
-/// What captured traffic came to, besides the findings: read from the facts, so that a snapshot shows it, too.
+/// The traffic summary, besides the findings: read from the facts, so that a snapshot shows it, too.
 package struct CaptureOverview: Sendable {
     /// A row of a query: columns in their order.
     package typealias Line = [(column: String, value: FactValue)]
@@ -28,7 +28,7 @@ package struct CaptureOverview: Sendable {
 
     private static let eventLimit = 1000
 
-    /// Nil if the facts are of something else.
+    /// Nil if the facts contain no capture.
     package init?(_ store: FactStore) throws {
         let overview = try store.read { db in try CaptureOverview(db) }
         guard let overview else { return nil }
@@ -100,7 +100,7 @@ package struct CaptureOverview: Sendable {
 }
 
 extension [(column: String, value: FactValue)] {
-    /// What shows its packets in Wireshark or tshark; nil where it names none.
+    /// The Wireshark or tshark filter for its packets; nil if it refers to none.
     var displayFilter: String? {
         func has(_ column: String) -> Bool { number(column) > 0 }
         if has("frame") { return "frame.number == \(number("frame"))" }
@@ -115,7 +115,7 @@ extension [(column: String, value: FactValue)] {
         return has("max_frame") ? "frame.number == \(number("max_frame"))" : peerFilter
     }
 
-    /// All that one host says to a server.
+    /// A filter for one host's traffic with a server.
     private var peerFilter: String? {
         let (client, node) = (text("client"), text("node"))
         guard !client.isEmpty, let colon = node.lastIndex(of: ":") else { return nil }
@@ -124,7 +124,7 @@ extension [(column: String, value: FactValue)] {
         return "\(family).addr == \(client) && \(family).addr == \(host) && tcp.port == \(node[colon...].dropFirst())"
     }
 
-    /// 0 for what is not a number, and never so much that a sum of some would not fit: a snapshot may come from anywhere.
+    /// 0 for non-numbers; capped so that sums can't overflow, as snapshots are untrusted.
     func number(_ column: String) -> Int64 {
         Swift.min(Swift.max(first { $0.column == column }?.value.integer ?? 0, 0), 1 << 52)
     }

@@ -1,14 +1,13 @@
 import Foundation
 import Rules
 
-/// The capture's part of the terminal report: how far it can be believed, who talked to whom, what took long, and the
-/// life of the cluster.
+/// The capture's part of the terminal report: its quality, who talked to whom, what took long, and cluster events.
 struct CaptureText {
     let overview: CaptureOverview
     let style: TerminalStyle
     let verbose: Bool
 
-    /// What stands in the first line after the name of the file.
+    /// The rest of the first line, after the file name.
     var header: [String] {
         let quality = overview.quality
         let (first, last) = (quality.text("first_at"), quality.text("last_at"))
@@ -38,7 +37,7 @@ struct CaptureText {
         TerminalText.entry(label, text, indent: 2, column: 11, width: style.width)
     }
 
-    /// How much there is, and how far it can be believed.
+    /// The size and quality of the capture.
     var counts: String {
         let quality = overview.quality
         var text = "\n"
@@ -65,7 +64,7 @@ struct CaptureText {
         return text + line("quality", doubts)
     }
 
-    /// Quality comes before everything that is told.
+    /// Quality warnings come first.
     private var doubts: String {
         let quality = overview.quality
         var list: [String] = []
@@ -145,7 +144,7 @@ struct CaptureText {
 
     private var slots: String {
         let total = overview.commands.reduce(0) { $0 + $1.number("calls") }
-        // Few requests make no hot slot.
+        // Too few requests to call a slot hot.
         guard total >= 1000 else { return "" }
         return table(
             overview.slots.filter { $0.number("requests") * 100 >= total }.map { slot in

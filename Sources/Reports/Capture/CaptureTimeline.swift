@@ -2,7 +2,7 @@ import Facts
 import Foundation
 import Rules
 
-/// The life of the cluster as the wire shows it, line by line, and what shows the same packets in Wireshark.
+/// Cluster events seen on the wire, with Wireshark filters for their packets.
 struct CaptureTimeline {
     let overview: CaptureOverview
     let style: TerminalStyle
@@ -39,7 +39,7 @@ struct CaptureTimeline {
             + "  frame \(Formatter.grouped(row.frame))\n"
     }
 
-    /// Slots that go one by one from the same node to the same other are one line.
+    /// Slots moved one by one between the same two nodes share a line.
     private var lines: [Row] {
         var rows: [Row] = []
         var index = 0
@@ -59,7 +59,7 @@ struct CaptureTimeline {
             && ["kind", "node", "subject"].allSatisfy { first.text($0) == next.text($0) }
     }
 
-    /// Votes stand in the line of their election, and links that were up before the capture are no events.
+    /// Votes appear on the line of their election, and links that were up before the capture are not events.
     private func isShown(_ event: CaptureOverview.Line) -> Bool {
         if verbose { return true }
         switch event.text("kind") {

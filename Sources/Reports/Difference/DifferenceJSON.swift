@@ -2,7 +2,7 @@ package import Diagnosis
 package import Foundation
 import RuleFormat
 
-/// The difference of two snapshots for programs.
+/// The diff of two snapshots as JSON.
 package enum DifferenceJSON {
     package static func data(
         _ difference: Difference,

@@ -3,7 +3,7 @@ package import Facts
 import RuleFormat
 import Rules
 
-/// The difference of two snapshots for a person at a terminal.
+/// The diff of two snapshots for the terminal.
 package struct DifferenceReport {
     private let difference: Difference
     private let style: TerminalStyle
@@ -55,7 +55,7 @@ package struct DifferenceReport {
         TerminalText.entry(change.kind.rawValue, change.words(style), indent: 2, column: 15, width: style.width)
     }
 
-    /// One line for each rule; all findings where everything is wanted.
+    /// One line for each rule; all findings in verbose mode.
     private func findings(_ word: String, _ findings: [Finding]) -> String {
         var order: [String] = []
         var groups: [String: [Finding]] = [:]

@@ -2,7 +2,7 @@ import Foundation
 import RuleFormat
 import Rules
 
-/// A capture: how far it can be believed, how long commands took, and what happened when.
+/// A capture: its quality, how long commands took, and what happened when.
 struct CaptureSection {
     let overview: CaptureOverview
     let language: Language
@@ -64,7 +64,7 @@ struct CaptureSection {
         return value < 1_000_000 ? String(format: "%.1f ms", value / 1000) : String(format: "%.2f s", value / 1_000_000)
     }
 
-    /// From the median to the longest, with the 99th percentile between; 1 µs stands left, 100 s right.
+    /// From the median to the longest, with the 99th percentile between; 1 µs on the left, 100 s on the right.
     private static func plot(_ times: [Double?]) -> String {
         func place(_ time: Double?) -> Int { Int(min(8, max(0, log10(max(1, time ?? 1)))) * 25) + 5 }
         let (median, high, longest) = (place(times[0]), place(times[1]), place(times[2]))

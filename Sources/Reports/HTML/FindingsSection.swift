@@ -2,7 +2,7 @@ import Diagnosis
 import RuleFormat
 import Rules
 
-/// The problems, worst first: each with its proof, what it means, what to do, and what follows from it.
+/// The problems, worst first: each with its evidence, what it means, what to do, and what follows from it.
 struct FindingsSection {
     let report: Report
 

@@ -1,6 +1,6 @@
 import Foundation
 
-/// Text from servers on its way into a page: it is text there, whatever it holds.
+/// Escapes server text for HTML, so that it is never treated as markup.
 enum HTML {
     /// Escaped for element content and for attributes in double quotes; control characters are shown, not sent.
     static func text(_ text: String) -> String {
@@ -18,7 +18,7 @@ enum HTML {
         return result
     }
 
-    /// A name of its own direction, cut where it would break the page; the whole stands in the tool tip.
+    /// A bidi-isolated name, truncated to fit the page; the tooltip has the full name.
     static func name(_ name: String, limit: Int = 80) -> String {
         guard name.count > limit else { return "<bdi>\(text(name))</bdi>" }
         return "<bdi title=\"\(text(String(name.prefix(2000))))\">\(text(String(name.prefix(limit))))…</bdi>"

@@ -3,7 +3,7 @@ import Facts
 import RuleFormat
 import Rules
 
-/// What was judged, what could not be, and how the questions fared.
+/// Which rules were evaluated, which were not, and the outcome of each query.
 struct RulesSection {
     let report: Report
 

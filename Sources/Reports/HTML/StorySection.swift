@@ -1,6 +1,6 @@
 import RuleFormat
 
-/// What the logs tell of the last hours; nothing where no log was read.
+/// Log events of the last few hours; nothing where no log was read.
 struct StorySection {
     let report: Report
 

@@ -1,7 +1,7 @@
 import Foundation
 import RuleFormat
 
-/// The events of a capture on a line of time, one lane for each kind.
+/// The events of a capture on a timeline, one lane for each kind.
 struct TimeLanes {
     let overview: CaptureOverview
     let language: Language

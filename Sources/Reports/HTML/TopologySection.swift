@@ -7,7 +7,7 @@ struct TopologySection {
 
     private static let width = 250
     private static let step = 44
-    /// Of more shards than this, those that are well stand folded below the others.
+    /// With more shards than this, healthy ones are collapsed below the others.
     private static let most = 48
 
     var html: String {

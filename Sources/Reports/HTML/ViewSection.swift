@@ -1,6 +1,6 @@
 import RuleFormat
 
-/// Who sees whom, as a table with a word in every cell that is not well.
+/// Who sees whom, as a table with a label in every unhealthy cell.
 struct ViewSection {
     let matrix: ViewMatrix
     let language: Language

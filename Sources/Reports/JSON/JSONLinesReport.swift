@@ -4,7 +4,7 @@ package import Foundation
 /// The report as JSON lines, for pipelines that read one object at a time.
 ///
 /// The first line is the scan, then comes a line for each finding, for each rule that was not evaluated or broke, and
-/// for each question to a node; `type` says which. The objects are those of the JSON report.
+/// for each query to a node; `type` says which. The objects are those of the JSON report.
 package enum JSONLinesReport {
     private static let lists = [
         ("findings", "finding"), ("problems", "problem"), ("collection", "collection"),

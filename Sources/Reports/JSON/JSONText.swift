@@ -1,6 +1,6 @@
 package import Foundation
 
-/// JSON as text: sorted keys, and nothing raw that could move a reader's cursor or turn the reading order.
+/// JSON as text: sorted keys, and nothing raw that could move a reader's cursor or reverse the reading order.
 package enum JSONText {
     /// Several lines, for people; ends with a line break.
     static func pretty(_ value: JSONValue) throws -> Data {
@@ -19,9 +19,9 @@ package enum JSONText {
         return harmless(try encoder.encode(value)) + Data("\n".utf8)
     }
 
-    /// The encoder escapes what JSON demands; C1 controls, bidirectional overrides and their like are escaped here.
+    /// The encoder escapes what JSON demands; C1 controls, bidirectional overrides and the like are escaped here.
     ///
-    /// They can stand in strings only, where the escape means the same.
+    /// They can occur in strings only, where the escape means the same.
     private static func harmless(_ data: Data) -> Data {
         guard data.contains(where: { $0 >= 0x7F }) else { return data }
         let text = String(decoding: data, as: UTF8.self)

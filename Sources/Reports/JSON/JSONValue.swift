@@ -32,7 +32,7 @@ package enum JSONValue: Encodable, Sendable, ExpressibleByDictionaryLiteral, Exp
             switch value {
             case .null: .null
             case .integer(let number): .integer(Int(number))
-            // JSON has no infinity, and one odd cell must not cost the report.
+            // JSON has no infinity, and one odd cell must not break the report.
             case .real(let number): number.isFinite ? .number(number) : .null
             case .text(let text): .string(text)
             }

@@ -4,8 +4,8 @@ import Rules
 
 /// The report as JUnit XML, for build servers: each area is a test suite, each rule a test case.
 ///
-/// An error or critical finding is a failure; warnings and notices stand in the case's output; a rule that could not be
-/// evaluated is skipped; a broken one is an error. Muted findings fail nothing.
+/// An error or critical finding is a failure; warnings and notices appear in the case's output; a rule that could not
+/// be evaluated is skipped; a broken one is an error. Muted findings fail nothing.
 package struct JUnitReport {
     private let report: Report
     private let findings: [String: [Finding]]
@@ -29,7 +29,7 @@ package struct JUnitReport {
 
     private var seconds: String { "\((report.source.seconds * 1000).rounded() / 1000)" }
 
-    /// The scan has one duration, told of the whole; rules take none worth telling.
+    /// Only the whole scan has a duration; rule times are negligible.
     private func suite(_ area: String, _ outcomes: [RuleOutcome]) -> String {
         let skipped = outcomes.count { if case .notEvaluated = $0.status { true } else { false } }
         // The schema wants a date and time without a zone.

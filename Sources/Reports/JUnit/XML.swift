@@ -1,4 +1,4 @@
-/// Text on its way into XML 1.0.
+/// Escapes text for XML 1.0.
 enum XML {
     static func text(_ text: String) -> String {
         var result = ""

@@ -1,4 +1,4 @@
-/// Text from servers on its way into Markdown: it can neither format nor link nor embed.
+/// Escapes server text for Markdown: it can neither format nor link nor embed.
 enum Markdown {
     /// Escapes every character that Markdown (CommonMark, with GitHub's tables) gives a meaning.
     static func plain(_ text: String) -> String {

@@ -4,7 +4,7 @@ import GRDB
 /// What is drawn of a cluster: its shards with their links, who owns which slot, and who sees whom.
 package struct ClusterPicture: Sendable {
     package let shards: [PictureShard]
-    /// Members of no shard, and nodes that are no members.
+    /// Members of no shard, and nodes that are not members.
     package let loose: [PictureNode]
     package let slots: [SlotSegment]
     package let openSlots: [PictureOpenSlot]

@@ -3,7 +3,7 @@ import GRDB
 
 /// One node as it is drawn.
 package struct PictureNode: Sendable {
-    /// How it fares, worst last.
+    /// Its health, worst last.
     package enum Health: String, Sendable {
         case well, suspected, silent, failed
     }

@@ -1,7 +1,7 @@
 import Facts
 import GRDB
 
-/// The fate of all slots, without the rest of the picture.
+/// The state of all slots, without the rest of the picture.
 struct SlotMap {
     let segments: [SlotSegment]
     /// Shards, as the segments count them, whose master is gone.

@@ -1,7 +1,7 @@
 import ClusterModel
 import GRDB
 
-/// Neighbouring slots with one fate.
+/// Adjacent slots in the same state.
 package struct SlotSegment: Sendable, Hashable {
     package enum Kind: Sendable, Hashable {
         /// Owned by the master of this shard, counted from 0 in the order of the picture.
@@ -27,7 +27,7 @@ package struct SlotSegment: Sendable, Hashable {
         for row in try Row.fetchAll(db, sql: "SELECT slots FROM slot_gap") {
             for range in SlotRanges.parse(row["slots"]) { for slot in range { fates[slot] = .gap } }
         }
-        // While slots move between two nodes, their answers are of different moments.
+        // While slots move between two nodes, their answers are from different moments.
         let conflicts = """
             SELECT c.slots, c.node, c.other FROM slot_conflict AS c
             WHERE NOT EXISTS (SELECT 1 FROM open_slot AS o WHERE o.node IN (c.node, c.other) AND o.peer IN (c.node, c.other))

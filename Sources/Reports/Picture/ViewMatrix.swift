@@ -11,12 +11,12 @@ package struct ViewMatrix: Sendable {
         package let cells: [Cell]
     }
 
-    /// Above this many, nodes of which all think well are left out.
+    /// Above this many, nodes that all consider healthy are left out.
     static let widest = 24
 
     package let subjects: [String]
     package let lines: [Line]
-    /// Members without a column, because nobody has anything against them.
+    /// Members without a column, because all consider them healthy.
     package let leftOut: Int
 
     private struct Pair: Hashable {
@@ -24,7 +24,7 @@ package struct ViewMatrix: Sendable {
         let id: String
     }
 
-    /// Nil if no node told its view.
+    /// Nil if no node reported its view.
     init?(_ members: [PictureNode], _ db: Database) throws {
         let observers = try String.fetchAll(db, sql: "SELECT node FROM cluster_info ORDER BY node")
         guard !observers.isEmpty, members.count > 1 else { return nil }

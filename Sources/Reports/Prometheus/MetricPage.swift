@@ -1,4 +1,4 @@
-/// Metrics in Prometheus' text format; the samples of several clusters stand together below one heading, as it demands.
+/// Metrics in Prometheus' text format; the samples of several clusters are grouped under one heading, as it demands.
 package struct MetricPage {
     package typealias Label = (String, String)
     package typealias Sample = (labels: [Label], value: Double)
@@ -10,7 +10,7 @@ package struct MetricPage {
 
     private var order: [String] = []
     private var families: [String: Family] = [:]
-    /// Labels that every further sample bears.
+    /// Labels added to every subsequent sample.
     package var common: [Label]
 
     package init(common: [Label]) {

@@ -60,10 +60,10 @@ package struct PrometheusReport {
         )
     }
 
-    /// A name that is longer must not fill the store of the metrics.
+    /// Caps label length, to protect the metrics store.
     private static let longestLabel = 256
 
-    /// Only those without a better cause: an alert for each consequence would be the storm that rcdoctor is to end.
+    /// Root causes only: alerting on each consequence would cause the alert storm that rcdoctor should prevent.
     private var findings: [MetricPage.Sample] {
         var counts: [(labels: [MetricPage.Label], value: Double)] = []
         for finding in report.diagnosis.open where finding.causedBy == nil {

@@ -17,7 +17,7 @@ struct AreaOverview {
             fired[area, default: []].insert(finding.rule.id)
         }
         var clean: [String: Int] = [:]
-        // How often a rule about machines could not look at all of them, by how much it saw.
+        // Counts of machine rules with partial coverage, by coverage.
         var partly: [String: [MachineCount: Int]] = [:]
         for outcome in diagnosis.outcomes {
             let isClean = if case .clean = outcome.status { 1 } else { 0 }
@@ -33,7 +33,7 @@ struct AreaOverview {
                 switch (worst[area], count) {
                 case (let severity?, _):
                     style.painted("\(Self.glyph(severity, style)) \(fired[area]?.count ?? 0)", severity)
-                // Nothing of it could be judged.
+                // No rule in the area could be evaluated.
                 case (nil, 0): "-"
                 // Most of it is about machines, of which only some were looked at, or none.
                 case (nil, _) where (partly[area]?.values.reduce(0, +) ?? 0) * 2 > sizes[area] ?? 0:

@@ -2,10 +2,10 @@ import ClusterModel
 import Facts
 import GRDB
 
-/// What the logs of all nodes tell of the last hours, in one time line.
+/// The last few hours of all nodes' logs, in one timeline.
 ///
-/// A log is folded by kinds of event, so each kind stands where it happened last, with how often it did. What several nodes
-/// say within the same second is told once.
+/// Logs are aggregated by event kind, so each kind appears at its last occurrence, with a count. Events logged by
+/// several nodes in the same second are merged.
 struct LogStory {
     struct Event {
         /// The first node that says so.

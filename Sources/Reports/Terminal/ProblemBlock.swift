@@ -22,7 +22,7 @@ struct ProblemBlock {
         var text = "\(style.label(problem.severity)) \(style.bold(TerminalText.clean(problem.rule.id)))\n"
         for (index, finding) in problem.findings.prefix(Self.shown).enumerated() {
             text += line(finding.message, indent: 2)
-            // The first finding is proved in full; its likes need one line each.
+            // The first finding shows full evidence; the others get one line each.
             text += evidence(finding.evidence.prefix(index == 0 || verbose ? .max : 1))
         }
         if problem.findings.count > Self.shown {

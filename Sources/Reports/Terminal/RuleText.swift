@@ -10,7 +10,7 @@ package struct RuleText {
     private let style: TerminalStyle
     private let verbose: Bool
 
-    /// - Parameter example: what the rule says when it fires; without one, placeholders stand as names in capitals.
+    /// - Parameter example: what the rule says when it fires; without one, placeholders appear as names in capitals.
     package init(_ rule: Rule, example: Finding? = nil, style: TerminalStyle, verbose: Bool = false) {
         self.rule = rule
         self.example = example

@@ -1,6 +1,6 @@
 import RuleFormat
 
-/// The 16384 slots in one line: which are served, which are nobody's, and which two nodes claim.
+/// The 16384 slots in one line: which are served, which are unowned, and which two nodes claim.
 struct SlotBar {
     private enum Cell: CaseIterable {
         case served, partly, unserved, disputed

@@ -11,7 +11,7 @@ struct TerminalHead {
 
     var text: String { line + summary + overview }
 
-    /// The one line that says what and how complete.
+    /// One line on what was examined, and how completely.
     var line: String {
         if let capture, report.isCapture { return line([report.toolVersion, targets] + capture.header) }
         return line(
@@ -47,7 +47,7 @@ struct TerminalHead {
         report.diagnosis.collection.count { $0.collector == .configFile && $0.status != .notAsked }
     }
 
-    /// Nothing running was asked, so there is no state of a cluster to tell.
+    /// No running node was queried, so there is no cluster state to report.
     private var isAboutFiles: Bool { files > 0 && cluster.nodes == 0 }
 
     private var summary: String {

@@ -20,7 +20,7 @@ package struct TerminalReport {
         for problem in report.diagnosis.problems {
             text += "\n" + ProblemBlock(problem, report.fixes, style, verbose: verbose).text
         }
-        // Beside what the nodes say, the tables of a capture are for those who ask for more.
+        // If nodes were scanned too, capture tables appear only in verbose mode.
         if let capture, report.isCapture || verbose { text += capture.tables }
         text += silentNodes
         text += "\n" + TerminalTotals(report: report, style: style).text + known + lately
@@ -35,7 +35,7 @@ package struct TerminalReport {
         report.capture.map { CaptureText(overview: $0, style: style, verbose: verbose) }
     }
 
-    /// Nodes that gave no answers, or no numbers of keys, and about which no rule has a word.
+    /// Nodes that returned no replies or no key counts, and that no rule reports.
     private var silentNodes: String {
         let told = Set(report.diagnosis.findings.flatMap(\.nodes))
         let silent = report.diagnosis.collection.filter { fact in
@@ -53,7 +53,7 @@ package struct TerminalReport {
         return text.isEmpty ? "" : "\n" + text
     }
 
-    /// One after the other; of hundreds the first ones, unless everything is wanted.
+    /// Lists entries; long lists are truncated unless verbose.
     private func entries(_ title: Phrase, _ words: [String]) -> String {
         var shown = verbose ? words : Array(words.prefix(Self.mostSilent))
         let left = words.count - shown.count
@@ -105,15 +105,16 @@ package struct TerminalReport {
         TerminalText.entry(label, text, indent: 2, column: 15, width: style.width)
     }
 
-    /// Rules about machines that could not look at all of them, where other machines may be looked at.
+    /// Machine rules with partial coverage, if more machines could be examined.
     private var unseenMachines: String {
-        // Nobody gets at the machines of a cloud service.
+        // The machines of a cloud service are inaccessible.
         guard report.diagnosis.cluster.service == nil else { return "" }
         let blind = report.diagnosis.outcomes.compactMap(\.machines).filter { $0.seen < $0.all }
         guard let least = blind.min(by: { $0.seen < $1.seen }), !report.isCapture else { return "" }
         let collection = report.diagnosis.collection
         if report.hasMachines || collection.contains(where: { $0.collector == .host && $0.status == .unreachable }) {
-            // There was a way to them. Machines that refused are named above; of the others, what they did not have.
+            // Machine access was configured. Machines that refused are listed above; for the others, list what was
+            // missing.
             let missing = collection.filter { CollectorName.files.contains($0.collector) && $0.status == .notAsked }
             return entries(.notExamined, missing.compactMap { fact in fact.detail.map { "\(fact.node): \($0)" } })
         }

@@ -3,7 +3,7 @@ package import RuleFormat
 
 /// How text may look: colour, glyphs, width.
 ///
-/// Meaning never hangs on colour alone.
+/// Meaning never depends on colour alone.
 package struct TerminalStyle: Sendable {
     package var color: Bool
     package var unicode: Bool

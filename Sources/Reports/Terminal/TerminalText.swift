@@ -1,4 +1,4 @@
-/// Text from servers on its way to a terminal: made harmless, then wrapped.
+/// Sanitizes and wraps server text for a terminal.
 package enum TerminalText {
     /// Control characters shown, never sent: a node must not move the reader's cursor or recolour the screen.
     package static func clean(_ text: String) -> String {
@@ -16,7 +16,7 @@ package enum TerminalText {
 
     static func isUnsafe(_ scalar: Unicode.Scalar) -> Bool {
         switch scalar.properties.generalCategory {
-        // Bidirectional overrides are format characters too, and turn the reading order.
+        // Bidirectional overrides are format characters too, and reverse the reading order.
         case .control, .format, .surrogate, .lineSeparator, .paragraphSeparator: scalar != "\n"
         default: false
         }

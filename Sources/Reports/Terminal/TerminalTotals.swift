@@ -7,7 +7,7 @@ extension Report {
     package func counts(_ style: TerminalStyle) -> String { TerminalTotals(report: self, style: style).verdict }
 }
 
-/// The counts: problems by severity, and how the rules fared.
+/// The counts: problems by severity, and rule results.
 struct TerminalTotals {
     let report: Report
     let style: TerminalStyle

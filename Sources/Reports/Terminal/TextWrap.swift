@@ -1,4 +1,4 @@
-/// Breaks text into lines: at spaces, and between characters of scripts that know none.
+/// Breaks text into lines: at spaces, and between characters of scripts that use none.
 enum TextWrap {
     /// A piece that is never broken, and whether a space stands before it.
     private struct Piece {

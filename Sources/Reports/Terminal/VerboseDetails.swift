@@ -4,7 +4,8 @@ import Foundation
 import RuleFormat
 import Rules
 
-/// What -v adds: what the logs tell, rules that were not evaluated and why, rules that found nothing, and which nodes took long.
+/// What -v adds: log events, rules that were not evaluated and why, rules that found nothing, and which nodes took
+/// long.
 struct VerboseDetails {
     let report: Report
     let style: TerminalStyle
@@ -51,7 +52,7 @@ struct VerboseDetails {
         }.joined()
     }
 
-    /// Time that was waited for each node; questions to different nodes run side by side.
+    /// Time spent waiting for each node; nodes are queried in parallel.
     private var slowest: String {
         let times = report.diagnosis.collection.reduce(into: [String: Double]()) { times, fact in
             if let milliseconds = fact.milliseconds { times[fact.node, default: 0] += milliseconds }

@@ -4,7 +4,7 @@ import RuleFormat
 import Rules
 package import Upgrade
 
-/// What an upgrade breaks, the way back, and the order of restarts, for a person at a terminal.
+/// What an upgrade breaks, how to roll back, and the order of restarts, for a person at a terminal.
 package struct UpgradeReport {
     private let report: Report
     private let plan: UpgradePlan
@@ -92,7 +92,7 @@ package struct UpgradeReport {
             let number = "\(index + 1)"
             let title = "\(style.bold(TerminalText.clean(step.node)))  \(TerminalText.clean(words(step.reason)))"
             text += "\n  " + number + String(repeating: " ", count: max(1, 4 - number.count)) + title + "\n"
-            // Never broken: they are there to be copied.
+            // Never wrapped, so that they can be copied.
             text += (step.run + [step.wait]).map { "      \(TerminalText.clean($0))\n" }.joined()
         }
         return text

@@ -1,12 +1,12 @@
 import Diagnosis
 package import RuleFormat
 
-/// What reports say by themselves.
+/// The fixed texts of reports.
 ///
 /// Each phrase has its words in every language, and its numbers and names as values: what one language lacks does not
 /// compile.
 enum Phrase {
-    /// What became of slots.
+    /// The state of slots.
     enum SlotFate { case served, partly, unserved, disputed }
 
     // The head.

@@ -2,7 +2,7 @@ import ClusterModel
 import RuleFormat
 
 extension ServerCommand {
-    /// What it may cost to run it by hand; `words` are all of the call.
+    /// The risk of running it by hand; `words` is the whole command.
     func risk(_ words: [String]) -> Risk {
         if Self.destructive.contains(name) { return .destructive }
         if name == "CONFIG SET", words.count > 2, Self.disruptiveDirectives.contains(words[2].lowercased()) {
@@ -11,7 +11,7 @@ extension ServerCommand {
         return writes || Self.disruptive.contains(name) ? .disruptive : .safe
     }
 
-    /// The closest name to that of a call which no server knows, for "did you mean".
+    /// The closest name to an unknown command, for "did you mean".
     static func nearest(_ words: [String]) -> String? {
         guard let first = words.first?.uppercased() else { return nil }
         if let contained = containers[first], words.count > 1 {
@@ -26,7 +26,7 @@ extension ServerCommand {
         "FUNCTION FLUSH", "GETDEL", "MIGRATE", "RENAME", "RESTORE", "RESTORE-ASKING", "SWAPDB", "UNLINK",
     ]
 
-    /// Clients or other nodes feel them, though they write no key.
+    /// These affect clients or other nodes, though they write no key.
     private static let disruptive: Set<String> = [
         "ACL LOAD", "ACL SETUSER", "CLIENT KILL", "CLIENT PAUSE", "CLIENT UNBLOCK", "CLUSTER ADDSLOTS",
         "CLUSTER ADDSLOTSRANGE", "CLUSTER CANCELSLOTMIGRATIONS", "CLUSTER DELSLOTS", "CLUSTER DELSLOTSRANGE",

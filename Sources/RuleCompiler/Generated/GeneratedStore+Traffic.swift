@@ -1,5 +1,5 @@
 extension GeneratedStore {
-    /// What nodes tell of their work: INFO, clients, slow commands, counters.
+    /// Node activity: INFO, clients, slow commands, counters.
     static let traffic = [
         """
         INSERT INTO info (node, section, field, value)

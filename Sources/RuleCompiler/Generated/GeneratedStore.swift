@@ -1,8 +1,8 @@
 package import Facts
 import GRDB
 
-/// A store as a big cluster fills it: masters and replicas half and half on machines of four nodes, all tables with rows
-/// of a likely number and likely words, and here and there something that is wrong.
+/// A synthetic store for a large cluster: half masters, half replicas, four nodes per machine, realistic row counts and
+/// values in all tables, and a few faults.
 ///
 /// Written by SQLite itself from a list of nodes, since a thousand nodes have half a million rows.
 package enum GeneratedStore {

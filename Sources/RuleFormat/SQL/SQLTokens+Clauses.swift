@@ -2,7 +2,7 @@ extension SQLTokens {
     /// Tables that are only joined with LEFT JOIN: the query has rows without them.
     package var optionalTables: Set<String> { sources.optional.subtracting(sources.required) }
 
-    /// Tables that the query reads other than behind LEFT JOIN; the names that it gives itself (WITH) left out.
+    /// Tables that the query reads outside a LEFT JOIN, excluding names defined by WITH.
     package var requiredTables: Set<String> { sources.required.subtracting(ownQueries.keys) }
 
     private var sources: (optional: Set<String>, required: Set<String>) {
@@ -54,7 +54,7 @@ extension SQLTokens {
         return names
     }
 
-    /// Conditions of WHERE, HAVING and ON, cut at the ANDs between them: what must hold all together.
+    /// Conditions of WHERE, HAVING and ON, split at their ANDs.
     package var conjuncts: [Range<Int>] {
         var result: [Range<Int>] = []
         for (index, token) in all.enumerated() {

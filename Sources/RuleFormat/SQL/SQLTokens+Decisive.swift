@@ -30,13 +30,13 @@ extension SQLTokens {
         let words = query.filter { $0.depth == depth }
         // Each of these can give rows where a table gives none.
         if words.contains(where: { token in Self.unclear.contains(where: token.isWord) }) { return [] }
-        // Without GROUP BY an aggregate has a row even of nothing.
+        // Without GROUP BY an aggregate returns a row even for empty input.
         if !words.contains(where: { $0.isWord("GROUP") }), hasAggregate(query) { return [] }
 
         var tables: Set<String> = []
         for (place, token) in words.enumerated() where token.isWord("FROM") || token.isWord("JOIN") {
             let before = words[..<place].suffix(2)
-            // IS DISTINCT FROM compares.
+            // IS DISTINCT FROM is a comparison.
             let isSource = !before.contains { $0.isWord("LEFT") } && before.last?.isWord("DISTINCT") != true
             guard isSource, place + 1 < words.count, words[place + 1].kind == .word else { continue }
             let name = words[place + 1].text.lowercased()

@@ -1,4 +1,4 @@
-/// A query as words and signs, comments left out: enough to see its clauses, never to judge its grammar.
+/// A query as tokens, comments left out: enough to see its clauses, never to validate its grammar.
 package struct SQLTokens: Sendable {
     package struct Token: Sendable, Hashable {
         package enum Kind: Sendable {

@@ -1,13 +1,13 @@
-/// The words of one rule in another language; what its query finds, and commands, have none.
+/// One rule's translated texts; query results and commands are not translated.
 package struct RuleTexts: Sendable, Hashable {
     package var title: String
     package var message: String
     package var impact: String
-    /// Nil where it is still told in English.
+    /// Nil if not translated yet.
     package var explain: String?
     /// A text for each item of the rule's `fix`, in their order: its title, or its advice.
     package var fixes: [String]
-    /// Words that the query puts into cells, by what they are in English.
+    /// Translations of the query's text values, keyed by the English text.
     package var words: [String: String]
 
     package init(
@@ -53,7 +53,7 @@ extension Rule {
 }
 
 extension RuleFix {
-    /// What a translation has to say: advice, or the title of a step.
+    /// The text to translate: advice, or the title of a step.
     package var words: String {
         switch self {
         case .advice(let text): text

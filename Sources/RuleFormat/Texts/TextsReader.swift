@@ -4,7 +4,7 @@ import Yams
 package enum TextsReader {
     private static let keys = ["title", "message", "impact", "explain", "fix", "words"]
 
-    /// - Parameter file: how the file is called in messages; its name tells the language.
+    /// - Parameter file: the file name used in messages; it determines the language.
     /// - Throws: `RuleProblems`, all of them at once.
     package static func read(_ text: String, file: String) throws(RuleProblems) -> RuleTextsFile {
         let context = YAMLContext(file: file, text: text)

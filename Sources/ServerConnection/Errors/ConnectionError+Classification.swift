@@ -39,7 +39,7 @@ extension ConnectionError.Kind {
         }
     }
 
-    /// Of several addresses the one that came nearest to an answer speaks for all.
+    /// With several addresses, reports the attempt that got furthest.
     private init(_ error: NIOConnectionError) {
         let kinds = error.connectionErrors.map { Self($0.error, host: error.host) }
         let order: [Self] = [.tooManyFileDescriptors, .refused, .connectTimedOut, .hostUnreachable]

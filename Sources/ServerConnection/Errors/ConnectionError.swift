@@ -18,7 +18,7 @@ package struct ConnectionError: Error, Sendable {
         case replyTimedOut
         /// The answer is not RESP; the offset counts bytes since the connection began.
         case protocolViolation(offset: Int, what: String)
-        /// More bytes than any batch of questions is worth, or than anybody asked for.
+        /// Too many bytes for one batch, or too much unsolicited data.
         case tooMuchSaid
         /// Refused here, before a byte was sent.
         case wouldWrite(command: String)

@@ -1,7 +1,7 @@
 import NIOCore
 import NIOSSL
 
-/// Loaded certificates and authorities, shared by all connections.
+/// Loaded certificates and CAs, shared by all connections.
 package struct TLSContext: Sendable {
     package let options: TLSOptions
     private let context: NIOSSLContext

@@ -1,18 +1,18 @@
-/// Why TLS did not come about, in the words of an operator.
+/// Why TLS failed, in an operator's terms.
 package enum TLSFault: Error, Hashable, Sendable {
     /// A file that was named on the command line.
     case unusableFile(option: String, path: String, why: String)
-    /// The server's certificate ended on this day (UTC).
+    /// The server's certificate expired on this day (UTC).
     case expired(on: String)
-    /// The server's certificate begins on this day (UTC).
+    /// The server's certificate becomes valid on this day (UTC).
     case notYetValid(from: String)
-    /// Signed by nobody who is trusted here; the issuer as the certificate names it.
+    /// Signed by an untrusted CA; the issuer as the certificate names it.
     case unknownAuthority(issuer: String)
-    /// The certificate is made out to other names.
+    /// The certificate is issued for other names.
     case wrongHost(expected: String, names: [String])
-    /// The answer to the handshake was no TLS.
+    /// The answer to the handshake was not TLS.
     case notTLS
-    /// The server wants to see a certificate (`tls-auth-clients yes`, which is the default) and got none.
+    /// The server requires a client certificate (`tls-auth-clients yes`, which is the default) and got none.
     case clientCertificateRequired
     /// The server does not accept our certificate; the alert that it sent.
     case clientCertificateRefused(String)

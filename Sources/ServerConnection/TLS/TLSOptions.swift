@@ -1,11 +1,11 @@
 /// The TLS options of redis-cli; paths are of PEM files.
 package struct TLSOptions: Hashable, Sendable {
-    /// When the certificate must be made out to the host that is connected to.
+    /// When the certificate must match the target host.
     package enum HostCheck: Hashable, Sendable {
-        /// Only with the system's authorities or with an SNI name.
+        /// Only with the system's CAs or with an SNI name.
         ///
-        /// With an authority of one's own every certificate of it is accepted, as redis-cli and the nodes themselves
-        /// do: certificates of clusters seldom name hosts.
+        /// With a private CA, any certificate that it issued is accepted, as redis-cli and the nodes themselves do:
+        /// certificates of clusters seldom name hosts.
         case automatic
         case always
         case never
@@ -21,7 +21,7 @@ package struct TLSOptions: Hashable, Sendable {
     package var keyFile: String?
     /// `--sni`, as redis-cli names it.
     package var serverName: String?
-    /// `--insecure`: accepts whoever answers.
+    /// `--insecure`: accepts any certificate.
     package var skipsVerification: Bool
     package var hostCheck: HostCheck
 

@@ -26,7 +26,7 @@ struct PlanText {
     /// - Parameters:
     ///   - isComplete: everything could be looked at.
     ///   - rules: in the reader's language.
-    ///   - options: without which the plan would be another.
+    ///   - options: those needed to reproduce the plan.
     init(
         _ plan: RepairPlan,
         targets: [String],
