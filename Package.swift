@@ -64,6 +64,7 @@ let package = Package(
             name: "CBuild",
             cSettings: [.define("RCDOCTOR_COMMIT", to: "\"\(Context.environment["RCDOCTOR_COMMIT"] ?? "")\"")]
         ),
+        .systemLibrary(name: "CSQLite", providers: [.apt(["libsqlite3-dev"])]),
         .systemLibrary(name: "CPcap", providers: [.apt(["libpcap-dev"])]),
         module("ServerConnection", ["ClusterModel", "RESP", logging, nioSSL, nioTLS] + nio),
         module("Facts", ["ClusterModel", grdb, sqlite], plugins: ["GenerateFacts"]),
@@ -106,7 +107,8 @@ let package = Package(
         .executableTarget(
             name: "rcdoctor",
             dependencies: [
-                "CBuild", "ClusterModel", "ServerConnection", "Facts", "Capture", "Collectors", "Derivations",
+                "CBuild", "CSQLite", "ClusterModel", "ServerConnection", "Facts", "Capture", "Collectors",
+                "Derivations",
                 "Examination", "RuleFormat",
                 "StockRules",
                 "Rules",

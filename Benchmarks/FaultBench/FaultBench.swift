@@ -39,7 +39,7 @@ struct FaultBench: AsyncParsableCommand {
     @Flag(help: "Repair the faults that can be repaired online, beside redis-cli --cluster fix; nothing else.")
     var repair = false
 
-    @Option(help: "Repair so many random pairs of faults, injected together; nothing else.")
+    @Option(help: "Repair this many random pairs of faults, injected together; nothing else.")
     var pairs: Int?
 
     @Option(help: "Repair this pair, named as --pairs names it; may be repeated.")

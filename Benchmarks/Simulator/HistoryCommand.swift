@@ -8,7 +8,7 @@ import RuleFormat
 struct HistoryCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "history",
-        abstract: "A history of so many days, with problems, changes, curves and snapshots.",
+        abstract: "A history of this many days, with problems, changes, curves and snapshots.",
         discussion: """
             rcdoctor scan 127.0.0.1:9001 --save now.rcd
             redis-cli -p 9001 cluster nodes | Simulator history FOLDER --days 7 --snapshot now.rcd

@@ -44,8 +44,10 @@ package struct ClusterSummary: Sendable, Hashable {
                         (SELECT count(*) FROM node WHERE role = 'sentinel') AS sentinels,
                         (SELECT min(service) FROM node) AS service,
                         (SELECT max(cluster_enabled) FROM node) AS clustered,
-                        (SELECT count(*) FROM member WHERE answered OR elsewhere) AS living,
-                        (SELECT count(*) FROM replica_link WHERE status = 'down' AND coalesce(syncing, 0) = 0) AS broken
+                        NOT EXISTS (SELECT 1 FROM member WHERE (answered OR elsewhere) IS NOT 1)
+                            AND NOT EXISTS (SELECT 1 FROM replica_link
+                                WHERE status = 'down' AND (syncing OR attached) IS NOT 1)
+                            AND EXISTS (SELECT 1 FROM member WHERE role = 'master') AS works
                     """
             )
             guard let row else { throw DatabaseError(message: "no summary") }
@@ -69,7 +71,7 @@ package struct ClusterSummary: Sendable, Hashable {
         sentinels = row["sentinels"]
         state =
             if topology == .replication {
-                row["living"] as Int == row["members"] as Int && row["broken"] as Int == 0 ? "ok" : "fail"
+                row["works"] ? "ok" : "fail"
             } else if opinions == 0 {
                 "unknown"
             } else if known == 1, served == 0 {

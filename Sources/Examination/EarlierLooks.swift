@@ -39,6 +39,18 @@ package final class EarlierLooks: Sendable {
         }
     }
 
+    /// Records a look, and returns its outcomes without the findings that have not lasted yet; nil if all of them stand.
+    func confirm(_ outcomes: [RuleOutcome], _ diagnosis: Diagnosis, _ sample: LiveSample, at time: Date)
+        -> [RuleOutcome]?
+    {
+        // A look that no node answered proves nothing.
+        guard sample.nodes.contains(where: { $0.state == .answered }) else { return nil }
+        let lasting = take(outcomes, at: time)
+        let isDecided = Confirmation.doubtful(in: diagnosis).allSatisfy { lasting.contains($0.id) }
+        end(isDecided ? nil : sample, diagnosis, at: time)
+        return isDecided ? nil : Confirmation.keep(outcomes) { lasting.contains(Fingerprint.of($0, $1)) }
+    }
+
     /// Records a scan's findings.
     ///
     /// - Returns: ids of findings that have lasted for as long as their rules require.
@@ -61,7 +73,7 @@ package final class EarlierLooks: Sendable {
     }
 
     /// - Parameter sample: the collected data, if a recheck is needed.
-    func end(_ sample: LiveSample?, _ diagnosis: Diagnosis, at time: Date) {
+    private func end(_ sample: LiveSample?, _ diagnosis: Diagnosis, at time: Date) {
         state.withLock { state in
             state.causes = [:]
             guard let sample else { return state.doubtful = nil }

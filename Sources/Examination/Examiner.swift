@@ -27,28 +27,19 @@ package struct Examiner: Sendable {
         note: @Sendable (String) -> Void = { _ in }
     ) async throws -> Examination {
         var look = try await sources.look(toolVersion)
-        try derive(look.store, sources)
-        var outcomes = try await evaluate(look.store, sources)
-        if let scan = sources.snapshot { outcomes = Confirmation.keep(outcomes, where: scan.confirms) }
+        var outcomes = try await judge(look.store, sources)
         var diagnosis = try diagnose(outcomes, look.store)
 
-        // Some problems, such as a failover, are transient: report them only if a recheck finds them again. A scan that
-        // no node answered proves nothing.
-        if let earlier = sources.earlierLooks, look.sample.nodes.contains(where: { $0.state == .answered }) {
-            let lasting = earlier.take(outcomes, at: sources.started)
-            let isDecided = Confirmation.doubtful(in: diagnosis).allSatisfy { lasting.contains($0.id) }
-            earlier.end(isDecided ? nil : look.sample, diagnosis, at: sources.started)
-            if !isDecided {
-                outcomes = Confirmation.keep(outcomes) { lasting.contains(Fingerprint.of($0, $1)) }
-                diagnosis = try diagnose(outcomes, look.store)
+        // A transient condition, such as a failover, is reported only if a second look finds it again.
+        let doubtful = Confirmation.doubtful(in: diagnosis).map(\.rule)
+        if let watch = sources.earlierLooks {
+            if let lasting = watch.confirm(outcomes, diagnosis, look.sample, at: sources.started) {
+                diagnosis = try diagnose(lasting, look.store)
             }
-        }
-        let doubtful = sources.canLookAgain ? Confirmation.doubtful(in: diagnosis).map(\.rule) : []
-        if !doubtful.isEmpty {
-            if let again = try await sources.lookAgain(after: look, for: doubtful, toolVersion, note) {
-                look = again
-                try derive(look.store, sources)
-                outcomes = Confirmation.keep(try await evaluate(look.store, sources), seenIn: outcomes)
+        } else if sources.isLive, !doubtful.isEmpty {
+            if let second = try await sources.lookAgain(after: look, for: doubtful, toolVersion, note) {
+                look = second
+                outcomes = Confirmation.keep(try await judge(look.store, sources), seenIn: outcomes)
             } else {
                 outcomes = Confirmation.keep(outcomes, seenIn: [])
                 try look.store.add([Confirmation.cutShort(doubtful)])
@@ -60,9 +51,12 @@ package struct Examiner: Sendable {
         return try Examination(sources, look, diagnosis)
     }
 
-    private func derive(_ store: FactStore, _ sources: Sources) throws {
+    /// Derives further facts from the collected ones, and evaluates the rules on all of them.
+    private func judge(_ store: FactStore, _ sources: Sources) async throws -> [RuleOutcome] {
         if let target = sources.upgrade { try store.add([UpgradeFact(target)]) }
         try Derivations.run(on: store)
+        let outcomes = try await evaluate(store, sources)
+        return sources.snapshot.map { Confirmation.keep(outcomes, where: $0.confirms) } ?? outcomes
     }
 
     /// Runs the rules that have data to evaluate.

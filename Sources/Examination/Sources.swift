@@ -46,7 +46,7 @@ package struct Sources: Sendable {
         self.access = access
     }
 
-    var canLookAgain: Bool { !seeds.isEmpty && earlierLooks == nil }
+    var isLive: Bool { !seeds.isEmpty }
 
     /// Collects from all sources and stores the results.
     func look(_ toolVersion: String) async throws -> Look {

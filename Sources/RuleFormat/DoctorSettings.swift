@@ -34,7 +34,7 @@ package struct RuleMute: Sendable, Hashable {
     /// Columns of the row with their values; empty for all findings of the rule.
     package var key: [String: String]
     package var reason: String
-    /// Last day, `2026-12-31`; nil for ever.
+    /// Last day, `2026-12-31`; nil forever.
     package var until: String?
     /// How many findings were accepted: one more, and the mute is lifted.
     package var count: Int?

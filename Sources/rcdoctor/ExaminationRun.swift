@@ -1,9 +1,11 @@
+import CSQLite
 import ClusterModel
 import Collectors
 import Diagnosis
 import Examination
 import Foundation
 import Reports
+import RuleFormat
 
 /// Examinations as the commands run them: interruptible, with the exit codes for targets that can't be reached.
 struct ExaminationRun {
@@ -34,6 +36,9 @@ struct ExaminationRun {
 
     /// Examines the given sources.
     static func examine(_ sources: Sources, _ book: RuleBook) async throws -> Examination {
+        // SQLite counts memory under one lock, on which parallel rules spend a seventh of a scan. Only untrusted rules and
+        // snapshots need the count, for their budget. Once SQLite has read a snapshot, this call does nothing.
+        if !book.rules.contains(where: \.isUserMade) { sqlite_disable_memory_statistics() }
         let examiner = book.examiner
         // Reading files is quick, so Ctrl-C may simply end the command.
         guard !sources.seeds.isEmpty else { return try await examiner.examine(sources) }

@@ -83,7 +83,7 @@ import Testing
         #expect(resync.transferFinished == false && resync.transferSeen == 9 && resync.closedByMaster == true)
     }
 
-    @Test("refused for want of a password, twice")
+    @Test("refused for lack of a password, twice")
     func refused() throws {
         let summary = try play { script, capture in
             script.request(&capture, "PING\r\n")

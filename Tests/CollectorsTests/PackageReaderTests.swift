@@ -18,9 +18,9 @@ import Testing
     )
     func installed() async throws {
         let server = try await RealServer.start("/usr/bin/redis-server")
-        let program = FileTree().link("/proc/\(server.process.pid)/exe")
+        let program = FileTree().link("/proc/\(server.process.processID)/exe")
         let fixes = PackageReader(files: FileTree()).fixes(of: [
-            HostProcessFact(node: "h:1", machine: "h", pid: Int(server.process.pid), executable: program),
+            HostProcessFact(node: "h:1", machine: "h", pid: Int(server.process.processID), executable: program),
             HostProcessFact(node: "h:2", machine: "h", pid: Int(getpid()), executable: program),
         ])
         await server.stop()

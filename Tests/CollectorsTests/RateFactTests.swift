@@ -20,6 +20,12 @@ import Testing
         )
     }
 
+    @Test("the scan's own commands are not counted as load")
+    func own() {
+        let (earlier, later) = (InfoText("total_commands_processed:0\n"), InfoText("total_commands_processed:5500\n"))
+        #expect(RateFact.between(earlier, later, node: "h:1", window: .seconds(1), own: 5461).map(\.difference) == [39])
+    }
+
     @Test("an extract without the run id is of the same run")
     func extract() {
         #expect(rates("run_id:a\nevicted_keys:1\n", "evicted_keys:2\n") == ["evicted_keys +1 2/s"])

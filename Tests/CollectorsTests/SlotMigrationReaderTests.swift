@@ -1,10 +1,11 @@
 import Facts
 import RESP
+import TestSupport
 import Testing
 
 @testable import Collectors
 
-/// Moves of slots as Valkey 9.1.2 answered them, and as the source of Redis 8.4 writes them: that one was never run.
+/// Slot migrations as Valkey 9.1.2 and Redis 8.8.0 reported them.
 @Suite struct SlotMigrationReaderTests {
     private func read(_ pairs: KeyValuePairs<String, String>) throws -> SlotMigrationFact {
         let words = pairs.flatMap { name, value -> [RESPValue] in
@@ -52,6 +53,16 @@ import Testing
         let running = try valkey("IMPORT", "snapshotting", "")
         #expect(running.result == "running" && running.cause == nil && running.text == nil && running.peerID == "s")
         #expect(try valkey("EXPORT", "cancelled", "").cause == "cancelled")
+    }
+
+    @Test(arguments: ["done", "unreachable", "secret", "command"])
+    func `recorded replies of Redis 8.8`(outcome: String) throws {
+        var parser = RESPParser()
+        parser.append(Array(try ProjectFolder.text("fixtures/resp/redis-8.8.0-migration-\(outcome).resp").utf8))
+        let reply = try #require(try parser.nextValue()?.array?.first)
+        let fact = try #require(SlotMigrationReader(node: "h:1", clockSeconds: nil).fact(reply))
+        #expect(fact.cause ?? fact.result == outcome && fact.slots == "7000-7500")
+        #expect(fact.text?.contains("NODE-ID") != true)
     }
 
     @Test func `Redis 8.4 tells the same in other words`() throws {

@@ -38,6 +38,24 @@ import Testing
         LogEventFact(node: "h:4", file: "/l", kind: kind, count: 3, ageSeconds: age, text: text)
     }
 
+    @Test("a link that is up and carries no ACK is broken", arguments: [1, 16])
+    func silent(seconds: Int) throws {
+        let replica = AttachedReplicaFact(
+            node: "h:1",
+            replica: "h:4",
+            host: "h",
+            port: 4,
+            state: "online",
+            lagSeconds: seconds,
+            member: true
+        )
+        let cause = try cause {
+            try $0.add([link("up")])
+            try $0.add([replica])
+        }
+        #expect(cause?.result == (seconds == 1 ? nil : .silent))
+    }
+
     @Test("the lowest rung that fails is the cause, and the link's own word only says since when")
     func lowest() throws {
         let cause = try #require(

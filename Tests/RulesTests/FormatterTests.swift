@@ -65,6 +65,11 @@ import Testing
         #expect(try format("slots", .text(ranges.prefix(9).joined(separator: ","))).hasSuffix(" and 1 more range"))
     }
 
+    @Test("a verb agrees with the number", arguments: [(Int64(1), "1 node runs"), (1000, "1,000 nodes run")])
+    func verb(number: Int64, text: String) throws {
+        #expect(try format("plural(node runs|nodes run)", .integer(number)) == text)
+    }
+
     @Test("what is unknown stays unknown", arguments: ["node", "slots", "duration", "bytes", "number", "plural(slot)"])
     func unknown(name: String) throws {
         #expect(try format(name, .null) == "unknown")

@@ -11,7 +11,7 @@ package enum Browser {
 
     /// Loads a page, lets its scripts run for four seconds of its own time, and hands over what became of it.
     ///
-    /// That time stands still while the page waits for an answer, so no answer may be endless.
+    /// That time stops while the page waits for an answer, so no answer may be endless.
     ///
     /// - Returns: also errors and warnings of the console.
     package static func load(_ address: String, _ look: Look) async throws -> (page: String, console: [String]) {

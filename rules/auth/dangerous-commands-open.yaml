@@ -11,6 +11,8 @@ sql: |
   SELECT u.node, u.user, COUNT(*), 'a user', u.user
   FROM acl_user AS u
   JOIN client AS k ON k.node = u.node AND k.user = u.user AND k.kind IN ('normal', 'pubsub') AND k.own IS NOT 1
+    -- Sentinels need these commands.
+    AND k.sentinel IS NULL
   WHERE u.origin = 'live' AND u.is_on = 1 AND u.dangerous = 1 AND u.user <> 'default'
   GROUP BY u.node, u.user
   -- One connection is an operator at work; a pool is an application.

@@ -40,7 +40,7 @@ tests:
         - { node: "h:9001", collector: CONFIG GET, status: renamed, detail: "ERR unknown command 'CONFIG'" }
         - { node: "h:9001", collector: INFO, status: ok }
     expect: [{ node: "h:9001", what: CONFIG GET }]
-  - name: an old server, a refusal for want of rights
+  - name: an old server, a refusal for lack of rights
     given:
       collection:
         - { node: "h:9001", collector: FUNCTION LIST, status: unsupported, detail: this version has no such command }

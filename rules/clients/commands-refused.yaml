@@ -26,6 +26,7 @@ sql: |
       WHEN f.command IN ('select', 'move', 'swapdb') THEN 'clients select a database that does not exist; a cluster has only database 0, unless set otherwise'
       WHEN f.command LIKE 'fcall%' THEN 'the function is not loaded there'
       WHEN f.command IN ('auth', 'hello') THEN 'clients send a password, and none is set'
+      WHEN f.command IN ('psync', 'sync', 'bgsave', 'bgrewriteaof') THEN 'it can''t start a background save'
       WHEN f.command LIKE 'eval%' THEN 'a script fails'
       WHEN f.command IS NOT NULL THEN 'its arguments are invalid for the command or the value'
       ELSE k.meaning END AS meaning,

@@ -4,7 +4,7 @@ applies: ">=7.2"
 key: [library]
 subjects: [node]
 sql: |
-  -- Versions from `low` to `high`, where at least so many connections come from one host to one node; December 2026.
+  -- Versions from `low` to `high`, where at least this many connections come from one host to one node; December 2026.
   WITH known(library, low, high, connections, what, bug, fixed) AS (
     VALUES
       ('go-redis*', 90500, 90504, 1, 'may return the reply to a different request', 'CVE-2025-29923', '9.5.5'),

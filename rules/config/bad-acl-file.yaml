@@ -7,9 +7,11 @@ sql: |
   SELECT p.node AS node, p.file AS file, p.line AS line, p.text AS text
   FROM config_problem AS p
   LEFT JOIN node AS n ON n.flavour = 'redis' OR n.version_num < 90100
+  LEFT JOIN upgrade AS u ON u.flavour = 'redis' OR u.version_num < 90100
+  LEFT JOIN log_event AS e ON e.node = p.node AND e.kind = 'acl-error' AND e.since_start = 1
   WHERE p.kind = 'bad-acl-line'
     -- Valkey 9.1.0 writes such a rule for every user, and no older server reads the file.
-    OR p.kind = 'young-acl-rule' AND n.node IS NOT NULL
+    OR p.kind = 'young-acl-rule' AND COALESCE(n.node, u.name, e.node) IS NOT NULL
   GROUP BY p.file, p.line
 message: "{file}:{line} is {text}"
 impact: "the server refuses to start with this file, and ACL LOAD refuses all of it"
@@ -52,3 +54,8 @@ tests:
       config_problem: [{ node: "h:1", file: /c/users.acl, line: 1, kind: young-acl-rule, text: x }]
       node: [{ node: "h:1", flavour: valkey, version_num: 90102 }]
     expect: []
+  - name: a downgrade is planned
+    given:
+      config_problem: [{ node: "h:1", file: /c/users.acl, line: 1, kind: young-acl-rule, text: x }]
+      upgrade: [{ flavour: valkey, version_num: 90003, name: Valkey 9.0.3 }]
+    expect: [{ file: /c/users.acl }]

@@ -15,7 +15,7 @@ sql: |
     -- A rewrite needs the new file beside the old one, at worst each as large as the data.
     AND d.free_bytes < 2 * m.used_bytes
 message: "{node:node} has {free_bytes:bytes} left in {path} and {used_bytes:bytes} of data{hog}"
-impact: "the next save or AOF rewrite fails; with stop-writes-on-bgsave-error the node then refuses all writes"
+impact: "the next save or AOF rewrite may fail; with stop-writes-on-bgsave-error the node then refuses all writes"
 explain: |
   A save writes a new file next to the old one and swaps them when it is complete; an AOF rewrite does the same. So the disk
   needs room for about twice the data. When it fills up, saves fail, and from then on the server refuses writes (MISCONF)

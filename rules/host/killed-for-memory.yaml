@@ -32,6 +32,9 @@ explains:
   - topology/node-down
   - topology/replica-node-down
   - host/server-not-started
+  - topology/master-majority-lost
+  - replication/master-down
+  - replication/replica-down
 evidence:
   - { source: "{machine} {source}", text: "{text}" }
 falsepositives:

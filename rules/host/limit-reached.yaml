@@ -43,16 +43,19 @@ sql: |
     WHERE p.processor_limit < 100 AND p.throttled_percent >= 10
     UNION ALL
     SELECT MIN(p.node), h.tracked_connections_most, 'connections tracked by its firewall (nf_conntrack_max)', 'packets of new ones are dropped',
-      'nf_conntrack_count', h.tracked_connections || ' now', 'Raise it, and persist it in /etc/sysctl.d:', 'sysctl -w net.netfilter.nf_conntrack_max=1048576'
+      'nf_conntrack_count', h.tracked_connections || ' now', 'Raise it, and persist it in /etc/sysctl.d.', 'sysctl -w net.netfilter.nf_conntrack_max=1048576'
     FROM host AS h JOIN host_process AS p ON p.machine = h.machine
     WHERE h.tracked_connections * 20 > h.tracked_connections_most * 19
     GROUP BY h.machine
     UNION ALL
-    SELECT c.origin, h.local_ports, 'ports for outgoing connections (ip_local_port_range)', 'it can''t connect to others', c.source, c.text,
-      'Widen the range, and persist it in /etc/sysctl.d:', 'sysctl -w net.ipv4.ip_local_port_range="32768 60999"'
+    SELECT c.origin, h.local_ports, 'ports for outgoing connections (ip_local_port_range)',
+      CASE WHEN k.idle * 2 > h.local_ports THEN 'a client there leaks connections and has used them up (ss -tnp names it)'
+        ELSE 'it can''t connect to others' END, c.source, c.text,
+      'Widen the range, and persist it in /etc/sysctl.d.', 'sysctl -w net.ipv4.ip_local_port_range="32768 60999"'
     FROM broken_contact AS c
     JOIN host_process AS p ON p.node = c.origin
     JOIN host AS h ON h.machine = p.machine
+    LEFT JOIN (SELECT l.host AS host, SUM(l.idle_seconds > 0) AS idle FROM client AS l GROUP BY l.host) AS k ON c.origin LIKE k.host || ':%'
     WHERE c.text LIKE '%assign requested address%'
     GROUP BY c.origin
   )
@@ -62,7 +65,7 @@ sql: |
   JOIN host_process AS p ON p.node = x.node
   GROUP BY x.node, x.what
 message: "{machine} allows {node:node} only {amount:number} {what}: {effect}"
-impact: "the affected operations keep failing; after a failed save a master refuses writes"
+impact: "the affected operations keep failing or waiting"
 explain: |
   A server that exceeds a system limit gets an error, which it logs without explanation:
   "fork: Resource temporarily unavailable" is a process limit, "File too large" a file size limit. Limits come from the service file,
@@ -94,7 +97,9 @@ references:
   - "https://man7.org/linux/man-pages/man2/getrlimit.2.html"
 fix:
   - advice: |
-      {remedy} Until the next restart, as root on {machine}:
+      {remedy}
+  - advice: |
+      Until the next restart, as root on {machine}:
         {command}
 tests:
   - name: a limit of processes

@@ -7,28 +7,31 @@ sql: |
   -- What is known of a check that failed; December 2026.
   WITH known(pattern, bug, remedy) AS (
     VALUES
-      ('*slot_stats*network_bytes_out*', 'valkey-io/valkey#1912', 'Set cluster-slot-stats-enabled no, or upgrade Valkey 8.0.'),
+      ('*slot_stats*network_bytes_out*', 'valkey-io/valkey#1912', 'A known bug in the slot statistics of a promoted replica. Set cluster-slot-stats-enabled no, or upgrade Valkey 8.0.'),
+      ('*ACLLoadFromFile*', 'valkey-io/valkey#1832', 'ACL LOAD crashes replicas of Valkey 8.0 before 8.0.3: upgrade.'),
       ('*isPausedActions(PAUSE_ACTION_REPLICA)*', 'valkey-io/valkey#1921', 'A module writes while a failover pauses clients: ask its authors.')
   )
-  SELECT n.node AS node, COALESCE(c.file, s.file) AS file, COALESCE(c.count, s.recent_count) AS times, COALESCE(c.age_seconds, s.age_seconds) AS age_seconds,
+  SELECT n.node AS node, COALESCE(c.file, s.file) AS file, COALESCE(c.count, s.recent_count) AS times, COALESCE(a.age_seconds, c.age_seconds, s.age_seconds) AS age_seconds,
     COALESCE(a.text, g.text, c.text, CASE WHEN q.kind IS NOT NULL THEN 'something tells it to shut down each time (SIGTERM or SHUTDOWN)'
       ELSE 'its log ends abruptly each time, so something kills it' END) AS text, COALESCE(k.bug, 'unknown') AS bug,
-    CASE WHEN c.kind IS NULL THEN 'was restarted repeatedly' ELSE 'crashed' END AS what,
+    CASE WHEN c.kind IS NULL THEN 'was restarted repeatedly' WHEN n.state = 'refused' THEN 'crashed and is down' ELSE 'crashed' END AS what,
     CASE WHEN c.kind IS NULL THEN 'Find out what stops it: a watchdog, a health check or a cron job, monit, keepalived or systemd with a timeout. Their logs show the same times:'
       ELSE COALESCE(k.remedy, 'Search the project''s issues for the message, upgrade to the newest release of this version, and report it if it is new.') END AS remedy,
     CASE WHEN c.kind IS NULL THEN 'grep -E "User requested|Received SIG|is starting" ' || s.file ELSE 'grep -n -A 60 "BUG REPORT START" ' || c.file END AS command,
     COALESCE(a.text, g.text, c.text, q.text, s.text) AS last_line
   FROM node AS n
-  LEFT JOIN log_event AS c ON c.node = n.node AND c.kind = 'crash' AND c.age_seconds < 86400
+  LEFT JOIN log_event AS c ON c.node = n.node AND c.kind = 'crash' AND (c.age_seconds < 86400 OR c.since_start = 1)
   -- Whoever is told to stop has not crashed; told each time, something is wrong with who tells it.
   LEFT JOIN log_event AS o ON o.node = n.node AND o.kind = 'shutdown-requested' AND o.age_seconds < 3600
   LEFT JOIN log_event AS s ON s.node = n.node AND s.kind = 'started' AND s.age_seconds < 3600
     AND (s.recent_count - COALESCE(o.recent_count, 0) >= 4 OR s.recent_count >= 8)
   LEFT JOIN log_event AS q ON q.node = s.node AND q.kind = 'shutdown-requested' AND q.recent_count * 2 >= s.recent_count
-  LEFT JOIN log_event AS a ON a.node = n.node AND a.kind = 'assertion'
+  LEFT JOIN log_event AS a ON a.node = n.node AND a.kind IN ('assertion', 'crash-site')
+    -- That of the last crash.
+    AND a.age_seconds <= c.age_seconds IS NOT 0
   LEFT JOIN log_event AS g ON g.node = n.node AND g.kind = 'signal'
   LEFT JOIN known AS k ON a.text GLOB k.pattern
-  WHERE n.state = 'answered' AND (c.kind IS NOT NULL OR s.kind IS NOT NULL)
+  WHERE n.state = 'answered' AND (c.kind IS NOT NULL OR s.kind IS NOT NULL) OR n.state = 'refused' AND c.since_start = 1
   GROUP BY n.node
 message: "{node:node} {what}, {times:plural(time)}, last {age_seconds:duration} ago: {text}"
 impact: "each time its clients lose their connections, and what was not saved or replicated is gone; it will happen again"
@@ -42,6 +45,11 @@ explains:
   - topology/node-comes-and-goes
   - network/link-flapping
   - replication/link-flapping
+  - topology/node-down
+  - topology/replica-node-down
+  - topology/shard-down
+  - replication/master-down
+  - replication/replica-down
 evidence:
   - { source: "{file}", text: "{last_line}" }
   - { node: node, info: uptime_in_seconds }
@@ -114,3 +122,10 @@ tests:
         - { node: "h:1", file: /l, kind: started, count: 50, recent_count: 6, age_seconds: 9000, text: "is starting" }
         - { node: "h:1", file: /l, kind: full-sync, count: 50, recent_count: 6, age_seconds: 60, text: x }
     expect: []
+  - name: it is down after a crash in a known place
+    given:
+      node: [{ node: "h:1", state: refused }]
+      log_event:
+        - { node: "h:1", file: /log, kind: crash, count: 1, age_seconds: 9, since_start: 1 }
+        - { node: "h:1", file: /log, kind: crash-site, text: fatal signal in ACLLoadFromFile, age_seconds: 9 }
+    expect: [{ what: crashed and is down, bug: "valkey-io/valkey#1832" }]

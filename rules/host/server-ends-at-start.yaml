@@ -8,8 +8,10 @@ sql: |
   WITH said AS (
     SELECT e.node AS node, e.file AS file, e.kind AS kind, e.text AS text, MAX((e.kind <> 'last-word') * 1000000000 + COALESCE(e.line, 0)) AS place
     FROM log_event AS e
-    WHERE e.since_start = 1 AND e.kind IN ('port-in-use', 'listen-failed', 'port-too-high', 'config-file-error', 'module-error', 'out-of-memory',
+    WHERE e.since_start = 1 AND e.kind IN ('port-in-use', 'listen-failed', 'port-too-high', 'config-file-error', 'refused-directive', 'module-error', 'out-of-memory',
       'nodes-conf-in-use', 'nodes-conf-unwritable', 'disk-full', 'crash', 'acl-error', 'rdb-version-too-new', 'last-word')
+      -- A crash after a successful start has a rule of its own.
+      AND NOT (e.kind = 'crash' AND EXISTS (SELECT 1 FROM log_event AS y WHERE y.node = e.node AND y.kind = 'ready' AND y.since_start = 1))
       -- Older servers say these as warnings; one that was killed then gives no reason.
       AND e.text NOT LIKE 'Server initialized%' AND e.text NOT LIKE 'Configuration loaded%' AND e.text NOT LIKE '%just started'
     GROUP BY e.node
@@ -66,6 +68,10 @@ explains:
   - topology/replica-node-down
   - topology/orphaned-master
   - topology/no-replica-can-take-over
+  - host/server-crashed
+  - replication/master-down
+  - replication/replica-down
+  - sentinel/sentinel-down
 evidence:
   - { source: "{machine} {file}", text: "{text}" }
 falsepositives:

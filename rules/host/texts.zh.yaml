@@ -170,12 +170,14 @@ server-crashed:
       {remedy}
       >
   words:
+    "ACL LOAD crashes replicas of Valkey 8.0 before 8.0.3: upgrade.": "在 8.0.3 之前的 Valkey 8.0 中，ACL LOAD 会使从节点崩溃：请升级。"
+    "crashed and is down": "崩溃后未再运行"
     "crashed": 崩溃了
     "was restarted repeatedly": 反复被启动，已有
     "something tells it to shut down each time (SIGTERM or SHUTDOWN)": 每次都有什么让它关闭（SIGTERM 或 SHUTDOWN）
     "its log ends abruptly each time, so something kills it": 每次日志都突然中断，说明有东西杀死它
     "Find out what stops it: a watchdog, a health check or a cron job, monit, keepalived or systemd with a timeout. Their logs show the same times:": 查出是谁在结束它：看门狗、健康检查、cron 任务、monit、keepalived，或带时间限制的 systemd。它们的日志里有相同的时间：
-    "Set cluster-slot-stats-enabled no, or upgrade Valkey 8.0.": 把 cluster-slot-stats-enabled 设为 no，或升级 Valkey 8.0。
+    "A known bug in the slot statistics of a promoted replica. Set cluster-slot-stats-enabled no, or upgrade Valkey 8.0.": 把 cluster-slot-stats-enabled 设为 no，或升级 Valkey 8.0。
     "A module writes while a failover pauses clients: ask its authors.": 有模块在故障转移暂停客户端时写入：请联系模块的作者。
     "Search the project's issues for the message, upgrade to the newest release of this version, and report it if it is new.": 在项目的 issue 中查找这条信息，升级到这个版本的最新发行版；如果是新问题，请报告。
 process-stopped:
@@ -193,8 +195,9 @@ process-stopped:
 limit-reached:
   title: 系统的某项限制使服务器无法工作
   message: "{machine} 只允许 {node:node} 使用 {amount:number} {what}：{effect}"
-  impact: 服务器做不了的事会一再失败；保存失败后，主节点拒绝写入
+  impact: "受影响的操作会一再失败或等待"
   words:
+    "a client there leaks connections and has used them up (ss -tnp names it)": "那里有客户端泄漏连接，耗尽了这些端口（ss -tnp 可以找出它）"
     "tasks in its cgroup (TasksMax, pids.max)": 个控制组任务（TasksMax、pids.max）
     "processes of its user (ulimit -u)": 个该用户的进程（ulimit -u）
     "it can't fork, so it can't save": 它无法 fork，所以无法保存
@@ -211,14 +214,16 @@ limit-reached:
     "Raise it: CPUQuota= in the service file, --cpus of the container, limits.cpu of the pod.": 提高它：服务文件中的 CPUQuota=、容器的 --cpus，或 pod 的 limits.cpu。
     "connections tracked by its firewall (nf_conntrack_max)": 条由防火墙跟踪的连接（nf_conntrack_max）
     packets of new ones are dropped: 更多连接的数据包会被丢弃
-    "Raise it, and persist it in /etc/sysctl.d:": 提高它，并写进 /etc/sysctl.d：
+    "Raise it, and persist it in /etc/sysctl.d.": 提高它，并写进 /etc/sysctl.d。
     "ports for outgoing connections (ip_local_port_range)": 个供它自己发起连接的端口（ip_local_port_range）
     it can't connect to others: 它无法连接其他节点
-    "Widen the range, and persist it in /etc/sysctl.d:": 扩大范围，并写进 /etc/sysctl.d：
+    "Widen the range, and persist it in /etc/sysctl.d.": 扩大范围，并写进 /etc/sysctl.d。
   explain: "服务器想要的超过允许的数量时，系统会返回错误；服务器只是把它写进日志，并不明白其中的含义：“fork: Resource temporarily unavailable” 是进程数的限制，“File too large” 是文件大小的限制。这些限制来自服务文件、/etc/security/limits.conf、容器和内核；进程实际的限制见 /proc/PID/limits。"
   fix:
     - |
-      {remedy} 在下次重启之前，在 {machine} 上以 root 执行：
+      {remedy}
+    - |
+      在下次重启之前，在 {machine} 上以 root 执行：
       >
 disk-fails:
   title: 存放服务器数据的磁盘不在，或不能写入

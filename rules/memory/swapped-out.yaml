@@ -6,7 +6,7 @@ subjects: [node]
 sql: |
   SELECT p.node AS node, p.machine AS machine, p.swap_bytes AS swap_bytes, p.rss_bytes AS rss_bytes
   FROM host_process AS p
-  -- Pages that were used at the start and never again may stay in swap for ever, and harm nobody.
+  -- Pages that were used at the start and never again may stay in swap forever, and harm nobody.
   WHERE p.swap_bytes > 64 * 1024 * 1024 AND p.swap_bytes * 20 > p.rss_bytes
 message: "{swap_bytes:bytes} of {node:node} are swapped out on {machine}"
 impact: "each access to that memory stalls the server for milliseconds; a save reads all of it, and the others may mark the node fail"

@@ -146,7 +146,7 @@ tests:
       probe: [{ kind: bus-port, node: "h:9001", result: timed_out }]
       bus_silence: [{ observer: "h:9002", node: "h:9001", ping_age_ms: 1000 }]
     expect: [{ node: "h:9001" }]
-  - name: the machines of most others try it in vain
+  - name: the machines of most others fail to reach it
     given:
       node: [{ node: "h:9001", host: h, port: 9001, state: answered, bus_port: 19001 }]
       member: [{ node: "h:9001", observers: 3, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }]

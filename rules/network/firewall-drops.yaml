@@ -6,7 +6,8 @@ subjects: [node]
 sql: |
   SELECT c.filter_node AS node, COALESCE(h.machine, s.machine, 'its machine') AS machine, c.filter AS filter,
     COUNT(DISTINCT CASE WHEN c.origin = c.filter_node THEN c.target ELSE NULLIF(c.origin, 'rcdoctor') END) AS others,
-    CASE WHEN MIN(c.origin) <> 'rcdoctor' AND MAX(c.origin) <> 'rcdoctor' THEN 'traffic between it and other nodes'
+    CASE WHEN MIN(c.purpose = 'bus') THEN 'traffic of the cluster bus (client port + 10000)'
+      WHEN MIN(c.origin) <> 'rcdoctor' AND MAX(c.origin) <> 'rcdoctor' THEN 'traffic between it and other nodes'
       WHEN c.filter LIKE '%limit%' OR c.filter LIKE '%ct count%' THEN 'connections beyond a limit, including this one'
       ELSE 'connections from here' END AS what,
     MIN(c.source) AS source, MIN(c.text) AS text
@@ -67,9 +68,9 @@ tests:
       broken_contact:
         - { origin: "h:2", target: "h:1", purpose: bus, rung: packets, result: timed_out, source: x, filter_node: "h:2", filter: "out: dport 17000 drop" }
         - { origin: "h:2", target: "h:3", purpose: bus, rung: packets, result: timed_out, source: x, filter_node: "h:2", filter: "out: dport 17000 drop" }
-        - { origin: rcdoctor, target: "h:2", purpose: bus, rung: packets, result: timed_out, source: x, filter_node: "h:2", filter: other }
+        - { origin: rcdoctor, target: "h:2", purpose: client, rung: packets, result: timed_out, source: x, filter_node: "h:2", filter: other }
       host_process: [{ node: "h:2", machine: db2 }]
-    expect: [{ node: "h:2", machine: db2, others: 2, what: traffic between it and other nodes }, { node: "h:2", others: 0, what: connections from here }]
+    expect: [{ node: "h:2", machine: db2, others: 2, what: traffic of the cluster bus (client port + 10000) }, { node: "h:2", others: 0, what: connections from here }]
   - name: a limit for each client, which has caught some
     given:
       firewall_rule:

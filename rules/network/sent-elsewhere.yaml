@@ -67,7 +67,6 @@ references:
 fix:
   - advice: |
       On {machine}, remove what sends them there: the route, or the VPN or bridge that added it, whose network needs another range:
-        ip route get {host}
         ip route del {wrong_route}
       For a wrong MAC address:
         ip neigh del {neighbour} dev {device}

@@ -280,6 +280,7 @@ firewall-drops:
   title: 某台机器的防火墙丢弃集群或客户端的数据包
   message: "{machine} 的防火墙为 {node:node} 丢弃{what}"
   words:
+    "traffic of the cluster bus (client port + 10000)": "集群总线（客户端端口 + 10000）的流量"
     traffic between it and other nodes: 它与其他节点之间的数据包
     "connections beyond a limit, including this one": 超过上限的连接，包括本机的
     connections from here: 来自这里的连接
@@ -341,4 +342,13 @@ card-loses-link:
   fix:
     - |
       更换 {machine} 的网线或交换机端口；虚拟机则查看虚拟交换机。期间让它的从节点接管。观察链路：
+      >
+rate-limited:
+  title: 流量整形拖住了节点的数据包
+  message: "{node:node} 所在机器的 {device} 上有流量整形（tc），延迟或丢弃了它的数据包"
+  impact: "应答、复制和 ping 共用受限的带宽：客户端等待，从节点落后"
+  explain: "tbf、htb、netem 等排队规则会限制网卡的发送。它可能是测试后遗留的，也可能来自容器的带宽限制。只有当有数据包在其中排队，或丢包超过百分之一时才会报告。"
+  fix:
+    - |
+      在该机器上以 root 身份提高或删除该限制：
       >

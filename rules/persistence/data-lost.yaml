@@ -38,13 +38,14 @@ sql: |
   )
   SELECT e.node AS node, e.keys AS keys, MAX(e.expected) AS expected, e.uptime_seconds AS uptime_seconds, COALESCE(c.calls, 0) AS flushes,
     CASE WHEN c.calls > 0 THEN 'somebody emptied it with FLUSHALL or FLUSHDB'
-      WHEN e.uptime_seconds + 5 < (SELECT MAX(o.uptime_seconds) FROM node AS o) AND p.aof_enabled = 0 AND v.node IS NULL
+      WHEN (g.count > 1 OR e.uptime_seconds + 5 < (SELECT MAX(o.uptime_seconds) FROM node AS o)) AND p.aof_enabled = 0 AND v.node IS NULL
         THEN 'it was restarted and keeps nothing on disk, and its replicas have copied the empty master'
-      WHEN e.uptime_seconds + 5 < (SELECT MAX(o.uptime_seconds) FROM node AS o) THEN 'it was restarted without its data files' END AS how,
+      WHEN (g.count > 1 OR e.uptime_seconds + 5 < (SELECT MAX(o.uptime_seconds) FROM node AS o)) THEN 'it was restarted without its data files' END AS how,
     CASE WHEN c.calls > 0 AND p.aof_enabled = 1 THEN e.node END AS logged_on
   FROM emptied AS e
   LEFT JOIN command_stat AS c ON c.node = e.node AND c.command IN ('flushall', 'flushdb') AND c.calls > 0
   LEFT JOIN persistence AS p ON p.node = e.node
+  LEFT JOIN log_event AS g ON g.node = e.node AND g.kind = 'started'
   LEFT JOIN save_point AS v ON v.node = e.node
   GROUP BY e.node
   -- Else its keys may have expired, or never been written.

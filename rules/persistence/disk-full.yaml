@@ -22,6 +22,7 @@ sql: |
   LEFT JOIN log_event AS e ON e.node = n.node AND e.kind = 'disk-full' AND e.since_start IS NOT 0
     AND 'err' IN (COALESCE(p.save_status, ''), COALESCE(p.aof_write_status, ''), COALESCE(p.aof_rewrite_status, ''))
   WHERE e.kind IS NOT NULL OR d.free_inodes < 20
+    OR d.free_bytes < 65536 AND n.state = 'refused'
     -- A short write names no reason in the log.
     OR d.free_bytes < 1048576 AND 'err' IN (COALESCE(p.save_status, ''), COALESCE(p.aof_write_status, ''), COALESCE(p.aof_rewrite_status, ''))
   GROUP BY n.node
@@ -40,6 +41,9 @@ explains:
   - topology/nodes-conf-unwritable
   - replication/no-room-for-copy
   - clients/commands-refused
+  - persistence/aof-corrupt
+  - host/server-ends-at-start
+  - host/server-not-started
 evidence:
   - { source: "{log}", text: "{text}" }
   - { source: "{folder}", text: "{free_bytes:bytes} free now" }

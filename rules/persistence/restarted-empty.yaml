@@ -12,9 +12,12 @@ sql: |
   JOIN persistence AS p ON p.node = m.node AND p.aof_enabled = 0
   JOIN config AS c ON c.node = m.node AND c.origin = 'live' AND c.name = 'save' AND c.value = ''
   JOIN replica_link AS r ON r.master = m.node AND r.status = 'up'
-  -- Who starts a group starts its servers within seconds.
-  JOIN node AS q ON q.node = r.node AND q.uptime_seconds > n.uptime_seconds + 10
-  WHERE m.role = 'master'
+  LEFT JOIN log_event AS e ON e.node = m.node AND e.kind = 'started' AND e.count > 1
+  -- A new group is started within seconds; only the log tells a restart from that.
+  JOIN node AS q ON q.node = r.node AND q.uptime_seconds > n.uptime_seconds + CASE WHEN e.node IS NULL THEN 10 ELSE 0 END
+  LEFT JOIN log_event AS s ON s.node = m.node AND s.kind = 'full-sync' AND s.since_start = 1
+  -- One that was a replica in between has its data back.
+  WHERE m.role = 'master' AND s.node IS NULL
   GROUP BY m.node
 message: "{master:node} was restarted {uptime_seconds:duration} ago without any persistence, and {replicas:plural(replica)} copied its empty data"
 impact: "everything written before is gone, from the replicas too ({keys:plural(key)} now)"

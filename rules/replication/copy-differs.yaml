@@ -74,7 +74,7 @@ tests:
         - { node: "h:2", state: answered, keys: 10000, command_count: 240 }
       replication: [{ node: "h:2", role: slave, read_only: 1 }]
     expect: []
-  - name: a full copy is on its way
+  - name: a full sync is on its way
     given:
       replica_link: [{ node: "h:2", master: "h:1", status: down, syncing: 1 }]
       node:

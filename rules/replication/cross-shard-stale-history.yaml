@@ -14,7 +14,7 @@ sql: |
   LEFT JOIN replica_link AS l ON l.node = t.replica
   -- Neither the master's history nor the one before that: the data came from somebody else.
   WHERE t.eligible = 1 AND r.replid <> w.replid AND r.replid <> w.replid2 AND COALESCE(r.syncing, 0) = 0
-    -- A master that was restarted begins a new history; then the data are its own.
+    -- A master that was restarted begins a new history; then the data is its own.
     AND COALESCE(m.uptime_seconds > l.down_seconds + 5, 1)
 message: "{replica:node} follows {master:node}, but the {keys:plural(key)} that it holds come from another history"
 impact: "if {master:node} fails before the first sync, this replica may be elected and serve another shard's keys"

@@ -14,7 +14,9 @@ sql: |
     -- What is written during one sync is seldom more than the data set itself.
     MAX(COALESCE(m.dataset_bytes, 0) * 2, 1073741824) AS wanted,
     MAX(COALESCE(m.dataset_bytes, 0), 536870912) AS wanted_soft,
-    MAX(COALESCE(r.backlog_bytes, 0), 67108864) AS wanted_backlog
+    MAX(COALESCE(r.backlog_bytes, 0), 67108864) AS wanted_backlog,
+    -- A larger buffer does not help where a log gives another reason.
+    CASE WHEN e.node IS NULL THEN l.master END AS tunable
   FROM replica_link AS l
   JOIN activity AS a ON a.node = l.master
   JOIN process AS p ON p.node = l.master
@@ -22,6 +24,8 @@ sql: |
   LEFT JOIN memory AS m ON m.node = l.master
   LEFT JOIN replication AS r ON r.node = l.master
   LEFT JOIN broken_contact AS c ON c.origin = l.node AND c.target = l.master AND c.purpose = 'replication' AND c.result = 'cut_off'
+  LEFT JOIN log_event AS e ON e.node IN (l.node, l.master) AND e.age_seconds < 300
+    AND e.kind IN ('disk-full', 'fork-failed', 'rdb-version-too-old', 'rdb-version-too-new')
   LEFT JOIN node AS n ON n.node = l.node
   LEFT JOIN node AS w ON w.node = l.master
   -- The master has just cut it off; or five syncs and more, at least one each ten minutes on the average.
@@ -57,16 +61,16 @@ references:
 fix:
   - title: "give replicas of {master} enough buffer for one sync"
     risk: safe
-    on: master
+    on: tunable
     run: [CONFIG, SET, client-output-buffer-limit, "slave {wanted} {wanted_soft} 120"]
     undo: [CONFIG, SET, client-output-buffer-limit, "slave {limit_bytes} {soft_bytes} {soft_seconds}"]
   - title: "and a backlog that covers a short outage"
     risk: safe
-    on: master
+    on: tunable
     run: [CONFIG, SET, repl-backlog-size, "{wanted_backlog}"]
     undo: [CONFIG, SET, repl-backlog-size, "{backlog_bytes}"]
     check: { gone_within: 90s }
-  - { title: "persist the change on {master}", risk: safe, on: master, run: [CONFIG, REWRITE] }
+  - { title: "persist the change on {master}", risk: safe, on: tunable, run: [CONFIG, REWRITE] }
   - advice: |
       Give the replica a larger buffer, at least what is written during one sync (data set {dataset_bytes:bytes}), and a larger backlog:
         redis-cli -u redis://{master} CONFIG SET client-output-buffer-limit "replica 1gb 512mb 120"     ("slave" before 5.0)
@@ -97,3 +101,10 @@ tests:
       activity: [{ node: "h:9001", full_syncs: 20 }]
       process: [{ node: "h:9001", uptime_seconds: 1800 }]
     expect: []
+  - name: the replica's disk is full, so no buffer is changed
+    given:
+      replica_link: [{ node: "h:2", master: "h:1", status: down }]
+      activity: [{ node: "h:1", full_syncs: 9 }]
+      process: [{ node: "h:1", uptime_seconds: 60 }]
+      log_event: [{ node: "h:2", kind: disk-full, age_seconds: 1 }]
+    expect: [{ replica: "h:2", tunable: null }]

@@ -46,6 +46,7 @@ fix:
         redis-cli -u redis://{misled} CONFIG REWRITE
       Check on its machine whether it is running and listens on this address; if it listens on 127.0.0.1 only, correct bind:
         ss -ltnp 'sport = :{gone_port}'
+      Without an AOF it comes back with older data or none, which its replicas then copy: promote one of them instead.
       Otherwise start it; the end of its log says why it stopped:
         redis-server /path/to/redis.conf          or          systemctl start redis-server
       If another server has taken its place meanwhile, point its replicas at that one:

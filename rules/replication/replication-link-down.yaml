@@ -10,6 +10,7 @@ sql: |
     CASE WHEN c.result <> 'down' THEN c.text END AS text,
     CASE
       WHEN c.result = 'timed_out' THEN 'its packets get no answer'
+      WHEN c.result = 'silent' THEN 'nothing passes between them, as when a firewall or the network drops the packets'
       WHEN c.result = 'refused' THEN 'the connection is refused'
       WHEN c.result = 'unresponsive' THEN 'the master accepts the connection but does not reply'
       WHEN c.rung = 'tls' THEN 'their TLS settings differ'
@@ -18,7 +19,9 @@ sql: |
     END AS how
   FROM broken_contact AS c
   WHERE c.purpose = 'replication' AND c.rung NOT IN ('login', 'rights')
-    AND (c.since_seconds >= 10 OR c.since_seconds IS NULL)
+    AND (c.since_seconds >= 10 OR c.since_seconds IS NULL
+      -- With a known reason there is no need to wait as long.
+      OR c.result NOT IN ('down', 'unresponsive') AND c.since_seconds >= 4)
 message: "{replica:node} is not connected to its master {master:node}: {how}"
 impact: "its data goes stale; once it is older than cluster-node-timeout x cluster-replica-validity-factor allows, it may not take over"
 explain: |
@@ -35,6 +38,7 @@ explains:
   - topology/replica-too-stale-to-fail-over
   - replication/min-replicas-blocks-writes
   - replication/replica-refuses-stale-reads
+  - replication/replica-lagging
 evidence:
   - { source: "{source}", text: "{text}" }
   - { node: replica, info: master_link_status }

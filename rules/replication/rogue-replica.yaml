@@ -11,7 +11,7 @@ sql: |
   WHERE a.member = 0 AND a.state = 'online' AND a.port IS NOT 0
     AND EXISTS (SELECT 1 FROM member AS m WHERE m.observers > 0)
 message: "{replica} replicates all data of {node:node}, and is not a member of the cluster"
-impact: "somebody has a full copy of this shard's data, intended or not; it also counts toward min-replicas-to-write"
+impact: "somebody has a full sync of this shard's data, intended or not; it also counts toward min-replicas-to-write"
 explain: |
   Any server that knows the password may attach itself with REPLICAOF and gets all data. The cluster does not know it: it can't
   take over, and nobody watches it. Migration and capture tools do this on purpose.

@@ -289,6 +289,7 @@ replication-link-down:
   title: 从节点失去了主节点
   message: "{replica:node} 没有连上它的主节点 {master:node}：{how}"
   words:
+    "nothing passes between them, as when a firewall or the network drops the packets": "两者之间没有任何数据通过，像是防火墙或网络丢弃了数据包"
     "its packets get no answer": 它发出的数据包没有应答
     "the connection is refused": 连接被拒绝
     "the master accepts the connection but does not reply": 主节点接受连接却不应答

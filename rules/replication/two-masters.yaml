@@ -10,7 +10,8 @@ sql: |
   FROM replication AS b
   JOIN replication AS a ON a.role = 'master' AND a.replid = b.replid2 AND a.node <> b.node
   -- Sentinels turn an old master that comes back into a replica.
-  JOIN node AS n ON n.node = a.node AND (n.uptime_seconds > 30 OR NOT EXISTS (SELECT 1 FROM sentinel AS s))
+  JOIN node AS n ON n.node = a.node AND (n.uptime_seconds > 30 OR NOT EXISTS (SELECT 1 FROM sentinel AS s)
+    OR EXISTS (SELECT 1 FROM sentinel_replica AS r WHERE r.replica = a.node AND r.down = 1))
   JOIN node AS o ON o.node = b.node
   WHERE b.role = 'master'
 message: "{other:node} was a replica of {master:node} and is now a master, while {master:node} still accepts writes"

@@ -74,7 +74,7 @@ fix:
       Let one of the replicas take over:
         redis-cli -u redis://{never} CONFIG SET replica-priority 100
         redis-cli -u redis://{never} CONFIG REWRITE
-      Start the master again if you can: it alone has the newest data. Then correct this on each replica, and it syncs:
+      Start the master again if it has an AOF: its data is newer than that of {stale}. Then correct this on each replica, and it syncs:
         redis-cli -u redis://{shut_out} CONFIG SET {cure}
         redis-cli -u redis://{shut_out} CONFIG REWRITE
       Find out why the replicas have lost their master:

@@ -20,8 +20,8 @@ sql: |
     MIN(m.sentinels - COALESCE(l.down, 0)) AS usable, MAX(MAX(m.quorum, m.sentinels / 2 + 1)) AS needed,
     CASE WHEN MIN(m.sentinels - COALESCE(l.down, 0)) * 2 > MAX(m.sentinels) AND MAX(l.down) > 0 THEN 'a majority would do, but the quorum is higher'
       WHEN MAX(m.sentinels) = 2 THEN 'with two Sentinels, both are needed'
-      WHEN MAX(l.down) > 0 THEN 'those that are gone still count'
-      ELSE 'too few are set up' END AS why,
+      WHEN MAX(l.down) > 0 THEN 'those that are down or unreachable still count'
+      ELSE 'too few know each other' END AS why,
     COALESCE(MAX(l.peers), 'none of those that it knows') AS missing, MIN(m.sentinels - COALESCE(l.down, 0)) / 2 + 1 AS quorum,
     CASE WHEN MIN(m.sentinels - COALESCE(l.down, 0)) * 2 > MAX(m.sentinels) AND MAX(l.down) > 0 THEN REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') END AS willing,
     MAX(m.sentinels) / 2 + 1 AS majority,
@@ -81,7 +81,7 @@ tests:
       member: [{ id: bb, node: "h:2", role: replica, master: "h:1", answered: 1 }]
       node: [{ node: "h:2", host: h, port: 2 }]
     expect:
-      - { name: main, master: "h:1", usable: 3, needed: 4, sentinels: 6, why: those that are gone still count, replica: "h:2", host: h, port: 2, renew_on: "h:26379", reset_on: null }
+      - { name: main, master: "h:1", usable: 3, needed: 4, sentinels: 6, why: those that are down or unreachable still count, replica: "h:2", host: h, port: 2, renew_on: "h:26379", reset_on: null }
   - name: one of two has no majority
     given:
       sentinel_master:

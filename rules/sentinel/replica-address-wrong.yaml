@@ -31,6 +31,7 @@ explains:
   - sentinel/failover-failing
   - replication/replica-down
   - replication/master-down
+  - topology/machine-unreachable
 evidence:
   - { source: "{fed_by:node} INFO replication", text: "{address}, state=online" }
   - { source: "{unheard_by:node} SENTINEL REPLICAS {name}", text: "{address}, s_down, it has never answered" }

@@ -14,14 +14,16 @@ sql: |
       WHEN c.result = 'protected' THEN 'it is in protected mode' ELSE 'it answers them with errors' END AS how,
     CASE WHEN n.state = 'tls' THEN n.node END AS encrypted, CASE WHEN n.state <> 'tls' THEN n.node END AS plain,
     CASE WHEN c.result = 'silent' AND n.state <> 'tls' THEN MIN(c.origin) END AS way,
-    CASE WHEN c.result = 'silent' AND n.state <> 'tls' THEN n.host END AS host, n.port AS port
+    CASE WHEN c.result = 'silent' AND n.state <> 'tls' THEN n.host END AS host, n.port AS port,
+    CASE WHEN n.role = 'master' AND MAX(m.master = c.target) = 0 THEN c.target END AS deposed,
+    CASE WHEN n.role = 'master' AND MAX(m.master = c.target) = 0 THEN '; they have replaced it, and now two masters accept writes' ELSE '' END AS split
   FROM broken_contact AS c
   JOIN node AS n ON n.node = c.target AND n.state IN ('answered', 'tls')
   LEFT JOIN sentinel_master AS m ON m.node = c.origin
   -- Logins have a finding of their own.
   WHERE c.purpose = 'watch' AND c.rung <> 'login'
   GROUP BY c.target
-message: "{server:node} is up, but {sentinels:plural(Sentinel)} can't reach it: {how}"
+message: "{server:node} is up, but {sentinels:plural(Sentinel)} can't reach it: {how}{split}"
 impact: "they consider it down: an unnecessary failover, or none when one is needed"
 explain: |
   Sentinels judge by their own connections. A firewall between their machines and the server, a bind address that leaves them out,
@@ -44,6 +46,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
+      First move clients away from {deposed} and save its data, since it discards its own writes once the Sentinels reach it:
+        redis-cli -u redis://{deposed} --rdb old-master.rdb
       Make the Sentinels use TLS to {encrypted}, too: tls-replication yes, tls-port, tls-cert-file, tls-key-file and tls-ca-cert-file in the configuration file of each, then restart it. Until then give {encrypted} a plain port again.
       Try the port from the machine of {way}, and open it in the firewall:
         redis-cli -h {host} -p {port} PING

@@ -127,7 +127,7 @@ no-replica-to-promote:
     - |
       允许其中一个从节点接管：
       >
-      如果可以，先重新启动主节点：只有它有最新的数据。然后在每个从节点上改正这一项，它就会同步：
+      如果主节点有 AOF，先重新启动它：它的数据比 {stale} 的新。然后在每个从节点上改正这一项，它就会同步：
       >
       查明从节点为什么失去了主节点：
       >
@@ -205,8 +205,8 @@ quorum-unreachable:
   words:
     "the master is down, and is not being replaced": 主节点已宕机，没有从节点接替
     "with two Sentinels, both are needed": 两个 Sentinel 缺一不可
-    "those that are gone still count": 已不在的 Sentinel 仍然计算在内
-    "too few are set up": 设置的 Sentinel 太少
+    "those that are down or unreachable still count": 已不在的 Sentinel 仍然计算在内
+    "too few know each other": 设置的 Sentinel 太少
     "a majority would do, but the quorum is higher": 多数已经足够，但 quorum 更高
     "if the master dies, it stays down until somebody promotes a replica by hand": 如果主节点宕机，在有人手动提升从节点之前会一直不可用
 reaches-nobody:
@@ -300,17 +300,20 @@ sentinels-unaware:
     "no hello message gets through": hello 消息没有送达
 server-out-of-reach:
   title: Sentinel 连不上正在运行的服务器
-  message: "{server:node} 正在运行，但 {sentinels:number} 个 Sentinel 连不上它：{how}"
+  message: "{server:node} 正在运行，但 {sentinels:number} 个 Sentinel 连不上它：{how}{split}"
   impact: 它们把它当作已宕机：发起不必要的故障转移，而真正需要时却无法进行
   explain: "Sentinel 只根据自己的连接判断。它们的机器与服务器之间的防火墙、没有包括它们的 bind 地址、保护模式，或者只有一方使用 TLS，都会让正常的服务器看起来已宕机，而其他客户端不受影响。手动查看：SENTINEL MASTER NAME 显示 s_down，并且在 Sentinel 的机器上 redis-cli PING 失败。"
   fix:
     - |
+      先让客户端离开 {deposed} 并保存它的数据，因为 Sentinel 一旦连上它，它就会丢弃自己的写入：
+      >
       让 Sentinel 对 {encrypted} 也使用 TLS：在每个 Sentinel 的配置文件中设置 tls-replication yes、tls-port、tls-cert-file、tls-key-file 和 tls-ca-cert-file，然后重启它。在此之前，让 {encrypted} 重新开放普通端口。
       在 {way} 的机器上测试端口，并在防火墙中放行：
       >
       查看服务器监听哪些地址，以及是否要求 TLS：
       >
   words:
+    "; they have replaced it, and now two masters accept writes": "；它已被替换，现在有两个主节点在接受写入"
     "their packets get no answer": 它们的数据包没有应答
     "it speaks TLS only, and they do not": 它只使用 TLS，而它们不用
     "it is in protected mode": 它处于保护模式

@@ -29,7 +29,7 @@ fix:
   - advice: |
       Compare the copies on {peer} and {node} (DUMP KEY). If they are equal, move with REPLACE; otherwise keep the one that clients wrote last.
 tests:
-  - name: the move stands still
+  - name: the move is stalled
     given:
       error_stat: [{ node: "h:9002", error: BUSYKEY, count: 3 }]
       open_slot: [{ node: "h:9002", slot: 42, direction: importing, peer: "h:9001" }]

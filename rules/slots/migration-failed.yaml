@@ -12,26 +12,32 @@ sql: |
     FROM slot_migration AS m
     LEFT JOIN member AS p ON p.id = m.peer_id
     WHERE m.cause <> 'cancelled' AND m.age_seconds < 86400
+      -- Replicas repeat their master's entry, without the other end.
+      AND m.peer_id <> ''
       AND NOT EXISTS (
         SELECT 1 FROM slot_migration AS d WHERE d.result = 'done' AND d.slots = m.slots AND d.age_seconds <= m.age_seconds
       )
   )
   SELECT m.source AS source, m.target AS target, m.slots AS slots, m.text AS text, m.teller AS teller, m.cause AS cause,
-    m.age_seconds AS age_seconds, COUNT(DISTINCT m.name) AS times,
+    m.age_seconds AS age_seconds, m.age_seconds + 1 AS since_seconds, COUNT(DISTINCT m.name) AS times,
     -- The newest word counts, and of both ends that of the one who knows why.
     MIN(m.age_seconds + CASE WHEN m.cause IN ('disconnected', 'other') THEN 60 ELSE 0 END) AS first,
     CASE m.cause
-      WHEN 'unreachable' THEN 'nothing accepts connections there'
+      WHEN 'unreachable' THEN 'one cannot connect to the other'
       WHEN 'silent' THEN 'it did not answer in time'
-      WHEN 'login' THEN 'it refuses the login of the other node'
+      WHEN 'login' THEN 'the target refuses the login of the source'
       WHEN 'right' THEN 'the other node''s user lacks a permission there'
+      WHEN 'secret' THEN 'the two have different internal secrets'
+      WHEN 'command' THEN 'one of them does not know CLUSTER SYNCSLOTS'
       WHEN 'memory' THEN 'it ran out of memory'
-      WHEN 'stream' THEN 'it could not read what was sent'
+      WHEN 'stream' THEN 'the target received a malformed stream'
       WHEN 'ownership' THEN 'slots or roles changed meanwhile'
       ELSE 'the connection was lost' END AS why,
     CASE m.cause
       WHEN 'login' THEN 'Set the same masterauth (and masteruser) on all nodes: servers log in with it.'
       WHEN 'right' THEN 'Let the user of masteruser run CLUSTER SYNCSLOTS on every node.'
+      WHEN 'secret' THEN 'Repair the cluster bus between them, over which they share the secret.'
+      WHEN 'command' THEN 'Upgrade the older one, or remove rename-command for CLUSTER.'
       WHEN 'memory' THEN 'Raise maxmemory there, or move fewer slots.'
       WHEN 'stream' THEN 'Write less to these slots meanwhile, or set io-threads to 1 on the source: Valkey up to 9.1.1 garbles the stream otherwise.'
       WHEN 'ownership' THEN 'Look at CLUSTER NODES, and move the slots from their current owner.'
@@ -55,7 +61,7 @@ references:
   - "redis/redis#14414"
 fix:
   - advice: |
-      {remedy} Then move the slots again.
+      {remedy} Then move the slots again; Redis retries by itself.
 tests:
   - name: the target requires a password
     given:

@@ -74,12 +74,16 @@ migration-failed:
   fix:
     - "{remedy}然后再次迁移这些槽。"
   words:
-    "nothing accepts connections there": 那里没有程序接受连接
+    "the two have different internal secrets": "两者的内部密钥不同"
+    "one of them does not know CLUSTER SYNCSLOTS": "其中一个不认识 CLUSTER SYNCSLOTS"
+    "Repair the cluster bus between them, over which they share the secret.": "修复两者之间的集群总线，密钥是通过总线共享的。"
+    "Upgrade the older one, or remove rename-command for CLUSTER.": "升级较旧的节点，或删除针对 CLUSTER 的 rename-command。"
+    "one cannot connect to the other": 那里没有程序接受连接
     "it did not answer in time": 它没有及时应答
-    "it refuses the login of the other node": 它拒绝另一个节点登录
+    "the target refuses the login of the source": 它拒绝另一个节点登录
     "the other node's user lacks a permission there": 另一个节点的用户在那里缺少权限
     "it ran out of memory": 它的内存不足
-    "it could not read what was sent": 它无法读取收到的数据
+    "the target received a malformed stream": 它无法读取收到的数据
     "slots or roles changed meanwhile": 槽或角色在此期间发生了变化
     "the connection was lost": 连接断开了
     "Set the same masterauth (and masteruser) on all nodes: servers log in with it.": 在所有节点上设置相同的 masterauth（和 masteruser）：服务器用它登录。

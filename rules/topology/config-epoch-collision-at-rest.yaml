@@ -40,7 +40,7 @@ fix:
       If both claim the same slots, start the one with the right data alone, and let it take a new epoch before the other starts:
         redis-cli -u redis://{node} CLUSTER BUMPEPOCH
 tests:
-  - name: two owners that stand still
+  - name: two owners that are stalled
     given:
       nodes_conf_member:
         - { node: "h:9001", file: "a/nodes.conf", id: aa, is_self: 1, role: master, flags: "myself,master", slots: "0-9", slot_count: 10, config_epoch: 5 }

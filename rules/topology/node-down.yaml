@@ -7,7 +7,8 @@ subjects: { node: node, heir: shard }
 confirm: 2s
 sql: |
   SELECT m.node AS node, m.id AS id, m.slot_count AS slot_count, n.state AS state, n.detail AS detail,
-    CASE n.state WHEN 'not_redis' THEN '; another program answers at its port' ELSE '' END AS thief, m.fail_votes AS fail_votes, m.observers AS observers,
+    CASE WHEN n.state = 'not_redis' THEN '; another program answers at its port'
+      WHEN s.node IS NOT NULL THEN '; ssh is refused there too: the machine is booting, or another one has taken its IP address' ELSE '' END AS thief, m.fail_votes AS fail_votes, m.observers AS observers,
     CASE WHEN m.slot_count = 0 THEN 'that has been replaced' ELSE 'whose slots are not served' END AS fate,
     CASE WHEN m.slot_count = 0 THEN 'its shard has one fewer copy until it is back; clients are served'
       ELSE 'its slots are not served until a replica takes over' END AS effect,
@@ -17,6 +18,7 @@ sql: |
       (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) END AS heir
   FROM member AS m
   JOIN node AS n ON n.node = m.node
+  LEFT JOIN collection AS s ON s.node = m.node AND s.collector = 'host' AND s.detail LIKE '%Connection refused%'
   WHERE m.role = 'master'
     -- A node that lives elsewhere announces a wrong address, and a machine that says nothing may be cut off: other findings.
     AND n.state IN ('refused', 'not_redis') AND m.elsewhere IS NOT 1

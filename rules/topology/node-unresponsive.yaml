@@ -8,7 +8,7 @@ sql: |
     COALESCE(m.fail_votes, 0) AS fail_votes, COALESCE(m.observers, 0) AS observers,
     -- A former master was replaced, and now its successor lacks a replica.
     CASE WHEN m.role = 'master' AND m.slot_count = 0 THEN MIN(s.master) END AS heir,
-    -- A process that stands still leaves the pings of the cluster bus unanswered, too.
+    -- A process that is stalled leaves the pings of the cluster bus unanswered, too.
     CASE WHEN COALESCE(m.fail_votes, 0) > 0 OR b.node IS NOT NULL
       THEN 'it is frozen' ELSE 'it is frozen, or its clients are paused' END AS why
   FROM node AS n

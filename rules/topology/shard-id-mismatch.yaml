@@ -9,7 +9,10 @@ sql: |
     COALESCE(m.address, m.id) AS master, r.shard_id AS replica_shard, m.shard_id AS master_shard
   FROM nodes_conf_member AS r
   JOIN nodes_conf_member AS m ON m.node = r.node AND m.file = r.file AND m.id = r.master_id
-  WHERE r.role = 'replica' AND r.shard_id IS NOT NULL AND m.shard_id IS NOT NULL AND r.shard_id <> m.shard_id
+  LEFT JOIN node AS n ON n.node = r.node
+  -- Newer servers correct the file when they load it.
+  WHERE COALESCE(n.version_num, 0) < CASE n.flavour WHEN 'valkey' THEN 80103 ELSE 70403 END
+    AND r.role = 'replica' AND r.shard_id IS NOT NULL AND m.shard_id IS NOT NULL AND r.shard_id <> m.shard_id
 message: "{file} gives {replica:node} a different shard id than its master {master:node}"
 impact: "{node:node} can't restart with this file: \"Unrecoverable error: corrupted cluster config file\""
 explain: |

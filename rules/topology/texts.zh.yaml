@@ -346,6 +346,7 @@ node-down:
   message: "主节点 {node:node} 已下线：{fate}{thief}"
   impact: "{effect}"
   words:
+    "; ssh is refused there too: the machine is booting, or another one has taken its IP address": "；ssh 也被拒绝：机器正在启动，或者它的 IP 地址被另一台机器占用"
     "; another program answers at its port": ；另一个程序在它的端口上应答
     its shard has one fewer copy until it is back; clients are served: 在它恢复之前，它的分片少一个副本；客户端照常得到服务
     its slots are not served until a replica takes over: 在从节点接管之前，它的槽无人服务
@@ -577,13 +578,15 @@ uneven-replicas:
       >
 votes-denied:
   title: 主节点拒绝给从节点投票
-  message: "{replica:node} 无法接替已停止的 {master:node}：{voters:number} 个主节点拒绝投票"
+  message: "{replica:node} 无法接替已停止的 {master:node}：{voters:number} 个主节点拒绝投票{why}"
   impact: "{slot_count:number} 个槽（{slots:slots}）不可用，尽管有从节点"
   explain: "从节点需要多数主节点的票。主节点在一个纪元内只投一票，只投给它认为主节点已失效的从节点，而且该从节点必须知道其槽的最新配置纪元。错过了分片最近一次变化的从节点会带着旧纪元请求投票，永远被拒绝。手动查看：主节点日志中的 \"Failover auth denied\" 说明了原因。"
   fix:
     - |
       重新启动 {master}：这样就不需要选举。否则让从节点不经投票接管这些槽；它没有收到的数据会丢失：
       >
+  words:
+    ", because it missed the latest config epoch of its master": "，因为它错过了主节点最新的配置纪元"
 one-zone-decides:
   title: 失去一个可用区就会使集群或某个分片停止服务
   message: "可用区 {zone} 中有 {masters} 个主节点里的 {here} 个，以及 {shards:number} 个分片的全部节点"

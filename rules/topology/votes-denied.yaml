@@ -7,7 +7,8 @@ subjects: { master: shard, replica: about }
 confirm: 2s
 sql: |
   SELECT s.master AS master, s.slots AS slots, s.slot_count AS slot_count, r.node AS replica, MIN(e.node) AS voter,
-    COUNT(DISTINCT e.node) AS voters, MAX(e.recent_count) AS times, e.text AS text, e.file AS file
+    COUNT(DISTINCT e.node) AS voters, MAX(e.recent_count) AS times, e.text AS text, e.file AS file,
+    CASE WHEN e.text LIKE '%> reqEpoch%' OR e.text LIKE '%> reqConfigEpoch%' THEN ', because it missed the latest config epoch of its master' ELSE '' END AS why
   FROM shard AS s
   JOIN member AS r ON r.master = s.master
   JOIN log_event AS e ON e.kind = 'vote-denied' AND e.subject_id = r.id AND e.age_seconds < 300
@@ -15,7 +16,7 @@ sql: |
   GROUP BY s.master
   -- Once by several masters, or again and again.
   HAVING SUM(e.recent_count) >= 2
-message: "{replica:node} can't take over from {master:node}, which is down: {voters:plural(master)} denied it their votes"
+message: "{replica:node} can't take over from {master:node}, which is down: {voters:plural(master)} denied it their votes{why}"
 impact: "{slot_count:plural(slot)} ({slots:slots}) are down, although a replica is available"
 explain: |
   A replica needs the votes of most masters. A master votes once in an epoch, only for a replica whose master it thinks is dead, and only if the replica
@@ -34,7 +35,7 @@ references:
   - "valkey-io/valkey#2169"
 fix:
   - advice: |
-      Restart {master}, and no election is needed. Otherwise let the replica take the slots without votes; what it had not received is
+      If {master} has an AOF, restart it, and no election is needed. Otherwise let the replica take the slots without votes; what it had not received is
       lost:
         redis-cli -u redis://{replica} CLUSTER FAILOVER TAKEOVER
 tests:

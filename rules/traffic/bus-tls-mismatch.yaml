@@ -18,7 +18,7 @@ explains:
   - traffic/bus-port-refused
   - traffic/half-open-link
 evidence:
-  - { source: "{client} to {port}", text: "TLS on a port of the bus in clear: frame {first_frame}, tcp.stream eq {stream}" }
+  - { source: "{client} to {port}", text: "TLS on a port of the bus in plain text: frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
   - "All nodes use TLS: then the bus can't be read, and this can't be detected."
 references:

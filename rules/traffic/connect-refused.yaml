@@ -10,6 +10,9 @@ sql: |
     SELECT MIN(f.server) FROM flow AS f WHERE RTRIM(f.server, '0123456789') = RTRIM(r.server, '0123456789') AND f.kind = 'resp' AND f.server_bytes > 0
   ) AS other,
     CASE
+      WHEN r.server NOT IN (SELECT o.node FROM traffic_outage AS o) AND EXISTS (
+        SELECT 1 FROM flow AS f WHERE f.server = r.server AND f.replies > 0 AND f.first_frame < r.last_frame AND f.last_frame > r.last_frame
+      ) THEN 'it serves other connections meanwhile, so a firewall rejects these, or it has stopped listening on this address'
       WHEN k.nodes IS NULL OR member.node IS NOT NULL OR sought.host IS NOT NULL THEN 'nothing listens there'
       WHEN home.host IS NOT NULL THEN 'its machine has a cluster node on another port, so the clients have the wrong port'
       ELSE 'it is not a node of the cluster, so the clients'' node list is out of date' END AS what

@@ -33,7 +33,6 @@ explains:
   - traffic/masterdown
   - traffic/noreplicas
   - traffic/replica-silent
-  - traffic/no-candidate
   - traffic/election-failed
   - traffic/replica-refused
 evidence:

@@ -10,7 +10,7 @@ sql: |
   WHERE f.kind = 'resp'
     AND (
       f.answered_tls = 1
-      -- Newer servers close without a word; that the port speaks TLS is told by who did.
+      -- Newer servers close silently; that the port speaks TLS is told by who did.
       OR f.commands > 0 AND f.server_bytes = 0 AND f.closed_by = 'server' AND f.one_sided = 0 AND f.holes = 0
         AND EXISTS (SELECT 1 FROM flow AS t WHERE t.server = f.server AND t.kind = 'tls' AND t.server_bytes > 0)
     )
@@ -23,7 +23,7 @@ explain: |
 explains:
   - traffic/connection-churn
 evidence:
-  - { source: "{client} to {node:node}", text: "a command in clear answered with a TLS alert, or not at all: frame {first_frame}, tcp.stream eq {stream}" }
+  - { source: "{client} to {node:node}", text: "a command in plain text answered with a TLS alert, or not at all: frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
   - "Two ports of one node: the plain one is port, the other tls-port."
 references:
@@ -38,7 +38,7 @@ tests:
         - { kind: resp, client_host: 10.0.0.9, server: "10.0.0.1:7001", answered_tls: 1, first_frame: 4, stream: 1 }
         - { kind: resp, client_host: 10.0.0.9, server: "10.0.0.1:7001", answered_tls: 1, first_frame: 2, stream: 0 }
     expect: [{ client: 10.0.0.9, node: "10.0.0.1:7001", connections: 2, first_frame: 2 }]
-  - name: closed without a word, where others speak TLS
+  - name: closed silently, where others speak TLS
     given:
       flow:
         - { kind: resp, client_host: 10.0.0.9, server: "10.0.0.1:7001", commands: 1, server_bytes: 0, closed_by: server, one_sided: 0, holes: 0, answered_tls: 0, first_frame: 2, stream: 0 }

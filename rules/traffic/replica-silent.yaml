@@ -4,14 +4,14 @@ applies: ">=3.0"
 key: [replica, master]
 subjects: { replica: from, master: to }
 parameters:
-  seconds: { default: 5, unit: "s", meaning: "time without a word from which a replica counts as silent" }
+  seconds: { default: 5, unit: "s", meaning: "time of silence from which a replica counts as silent" }
 sql: |
   SELECT r.replica || COALESCE(':' || r.replica_port, '') AS replica, r.master AS master, f.stream AS stream, f.last_frame AS frame, r.acks AS acks,
     CAST(CASE WHEN r.answer = 'unknown' THEN f.seconds ELSE r.ack_seconds END AS INTEGER) AS seconds
   FROM resync AS r
   JOIN flow AS f ON f.stream = r.stream AND f.one_sided = 0 AND f.holes = 0
   WHERE r.answer IN ('full', 'partial', 'sync', 'unknown') AND COALESCE(r.transfer_finished, 1) = 1
-    -- One ACK a second; less than a third of them is a replica that stood still for most of the time.
+    -- One ACK a second; less than a third of them is a replica that was stalled for most of the time.
     -- Where the start was seen, what came before the first one does not count: the copy, and the time to load it.
     AND (
       CASE WHEN r.answer = 'unknown' THEN f.seconds ELSE r.ack_seconds END >= MAX(:seconds * 2, r.acks * 3 + 0.001)

@@ -26,7 +26,7 @@ fix:
   - advice: |
       See what the node is doing: redis-cli -u redis://{server} SLOWLOG GET 10, and top on its machine.
 tests:
-  - name: a node that stands still
+  - name: a node that is stalled
     given:
       flow: [{ kind: resp, server: "10.0.0.1:7001", server_zero_windows: 3, was_reset: 0, first_frame: 5, stream: 2 }]
     expect: [{ server: "10.0.0.1:7001", count: 3, connections: 1 }]

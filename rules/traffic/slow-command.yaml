@@ -21,7 +21,7 @@ sql: |
       SELECT 1 FROM slow_request AS o
       WHERE o.node = s.node AND o.stream <> s.stream AND o.ms > s.ms AND o.began_s <= s.began_s AND o.ended_s + 0.01 >= s.ended_s
     )
-    -- A command that is quick by nature was not slow where others were answered at the same moment: the node stood still.
+    -- A command that is quick by nature was not slow where others were answered at the same moment: the node was stalled.
     AND NOT (
       s.command IN ('GET', 'SET', 'PING', 'EXISTS', 'INCR', 'DECR', 'EXPIRE', 'TTL', 'HGET', 'HSET', 'SETNX', 'SETEX', 'TYPE', 'ECHO',
         'INCRBY', 'DECRBY', 'HINCRBY', 'HSETNX', 'HEXISTS', 'STRLEN', 'GETSET', 'GETDEL', 'APPEND', 'PUBLISH', 'LPUSH', 'RPUSH', 'LPOP',

@@ -282,6 +282,7 @@ connect-refused:
   title: 客户端连接的端口上没有程序监听
   message: "{server:node} 拒绝连接：{clients:number} 台主机共尝试 {count:number} 次，首次在第 {first_frame} 帧；{what}"
   words:
+    "it serves other connections meanwhile, so a firewall rejects these, or it has stopped listening on this address": "它同时在为其他连接提供服务，可见是防火墙拒绝了这些连接，或者它不再监听该地址"
     "it is not a node of the cluster, so the clients' node list is out of date": 它不是集群的节点，所以客户端的节点列表已过时
     "its machine has a cluster node on another port, so the clients have the wrong port": 它的机器在另一个端口上有集群的节点，所以客户端的端口不对
     nothing listens there: 那里没有程序监听

@@ -33,7 +33,7 @@ tests:
     given:
       flow: [{ kind: tls, client_host: 10.0.0.9, server: "10.0.0.1:7001", handshake: answered, client_bytes: 517, server_bytes: 0, one_sided: 0, holes: 0, first_frame: 1, stream: 0 }]
     expect: [{ client: 10.0.0.9, node: "10.0.0.1:7001", connections: 1 }]
-  - name: a TLS port, one direction only, a hole, in clear, without its start
+  - name: a TLS port, one direction only, a hole, in plain text, without its start
     given:
       flow:
         - { kind: tls, client_host: 10.0.0.9, server: "10.0.0.1:7001", handshake: answered, client_bytes: 517, server_bytes: 2000, one_sided: 0, holes: 0, first_frame: 1, stream: 0 }

@@ -18,6 +18,7 @@ sql: |
         'it refuses to start with a host name in cluster-announce-ip', 'the release after it'),
       ('redis', 80603, 80603, 999999, 'cluster-announce-ip', '*[g-z]*', 'redis/redis#15183',
         'it refuses to start with a host name in cluster-announce-ip', 'the release after it'),
+      ('valkey', 80000, 80002, 999999, 'aclfile', '?*', 'valkey-io/valkey#1832', 'replicas crash on ACL LOAD', 'Valkey 8.0.3 or later'),
       ('valkey', 90100, 90100, 999999, 'aclfile', '?*', 'valkey-io/valkey#3915',
         'ACL SAVE writes alldbs into the aclfile, which older servers refuse, so you can''t downgrade with that file', 'Valkey 9.1.1 or later'),
       ('valkey', 90100, 90100, 999999, 'dual-channel-replication-enabled', 'yes', 'valkey-io/valkey#4103',

@@ -22,6 +22,8 @@ known-bug:
   fix:
     - 使用 {instead}。
   words:
+    "replicas crash on ACL LOAD": "从节点执行 ACL LOAD 时崩溃"
+    "Valkey 8.0.3 or later": "Valkey 8.0.3 或更高版本"
     "a node may refuse its nodes.conf at its next restart, as long as older ones are in the cluster": 只要集群中还有旧版本的节点，节点下次重启时可能拒绝自己的 nodes.conf
     "it refuses to start with a host name in cluster-announce-ip": cluster-announce-ip 是主机名时拒绝启动
     "ACL SAVE writes alldbs into the aclfile, which older servers refuse, so you can't downgrade with that file": ACL SAVE 会在 aclfile 中写入 alldbs，旧服务器拒绝这样的文件，因此无法带着该文件回退

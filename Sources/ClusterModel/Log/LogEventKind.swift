@@ -6,6 +6,8 @@ package enum LogEventKind: String, Sendable, Hashable, CaseIterable {
     case started, ready
     case shutdownRequested = "shutdown-requested"
     case stopped, crash, assertion, signal
+    case crashSite = "crash-site"
+    case refusedDirective = "refused-directive"
     case lastWord = "last-word"
     case outOfMemory = "out-of-memory"
     case noConfigFile = "no-config-file"
@@ -112,6 +114,8 @@ extension LogEventKind {
         case .crash: "it crashed"
         case .assertion: "the assertion that failed when it crashed"
         case .signal: "the signal that killed it"
+        case .crashSite: "the function in which it crashed"
+        case .refusedDirective: "the directive of its config file that it refused"
         case .lastWord: "a fatal startup error that no other kind covers"
         case .outOfMemory: "it ran out of memory and exited"
         case .noConfigFile: "it was started without a config file"

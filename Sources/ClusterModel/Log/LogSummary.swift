@@ -18,6 +18,8 @@ package struct LogSummary: Sendable {
     package private(set) var partners: Set<Endpoint> = []
     /// Whether unprefixed lines continue the previous message.
     private var continues = false
+    /// Whether the previous line announced the place of a crash.
+    private var expectsCrashSite = false
 
     /// - Parameter isTail: the text begins somewhere within the log, so its first line may be half a line.
     package init(_ text: String, isTail: Bool = false) {
@@ -63,12 +65,27 @@ package struct LogSummary: Sendable {
     /// The banner, crash reports, and what a server says before it has a log.
     private mutating func takeHeadless(_ bytes: Bytes, _ number: Int) {
         let text = bytes.text
-        if let kind = LogPatterns.kind(of: text) {
+        defer { expectsCrashSite = text == "EIP:" }
+        if let (kind, detail) = detail(in: text) {
+            kinds[kind, default: LogEvent(kind)].add(detail, number, nil, end)
+        } else if let kind = LogPatterns.kind(of: text) {
             kinds[kind, default: LogEvent(kind)].add(text, number, nil, end)
             continues = true
         } else if !continues, !isArt(bytes) {
             unparsed += 1
         }
+    }
+
+    /// The one word of a fatal error that names its cause. The rest of such a line may hold a password.
+    private func detail(in text: String) -> (LogEventKind, String)? {
+        if text.hasPrefix(">>> '") {
+            let name = String(text.dropFirst(5).prefix { $0 != " " && $0 != "'" })
+            return KnownDirectives.contains(name) ? (.refusedDirective, "it refused the config line with \(name)") : nil
+        }
+        // `redis-server *:6379(ACLLoadFromFile+0x8dd)[0x55fbebdd99fd]`
+        guard expectsCrashSite, let bracket = text.lastIndex(of: "(") else { return nil }
+        let function = text[bracket...].dropFirst().prefix { $0.isLetter || $0.isNumber || $0 == "_" }
+        return function.isEmpty ? nil : (.crashSite, "fatal signal in \(function)")
     }
 
     /// A line of the banner: it begins with a blank, or holds no letter and no digit.

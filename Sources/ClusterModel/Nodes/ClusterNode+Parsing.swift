@@ -44,27 +44,3 @@ extension ClusterNode {
         return 0
     }
 }
-
-extension NodeDescription.Words {
-    fileprivate mutating func readFlags(_ text: Bytes, _ number: Int, _ problems: inout [ParseProblem]) {
-        for word in text.split(separator: UInt8(ascii: ",")) {
-            if let flag = NodeFlags(word: word) {
-                flags.insert(flag)
-            } else {
-                problems.note(number, .unknownFlag(word.excerpt))
-            }
-        }
-    }
-
-    fileprivate mutating func readSlots(_ fields: ArraySlice<Bytes>, _ number: Int, _ problems: inout [ParseProblem]) {
-        for field in fields {
-            if let range = SlotSet.range(field) {
-                slots.insert(range)
-            } else if let open = OpenSlot(field) {
-                openSlots.append(open)
-            } else {
-                problems.note(number, .badSlots(field.excerpt))
-            }
-        }
-    }
-}

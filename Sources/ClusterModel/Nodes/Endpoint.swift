@@ -28,6 +28,12 @@ package struct Endpoint: Sendable, Hashable {
         host.hasPrefix("127.") || ["", "localhost", "0.0.0.0", "::", "::1"].contains(host) || host.hasPrefix("/")
     }
 
+    /// Whether the host is an IP address and not a name.
+    package var hostIsAddress: Bool {
+        let digits = UInt8(ascii: "0")...UInt8(ascii: "9")
+        return host.utf8.contains(UInt8(ascii: ":")) || host.utf8.allSatisfy { digits ~= $0 || $0 == UInt8(ascii: ".") }
+    }
+
     /// Resolves an address reported by another machine: loopback means that machine.
     package func told(by speaker: Endpoint) -> Endpoint {
         isOnlyLocal && !speaker.isOnlyLocal ? Endpoint(host: speaker.host, port: port) : self

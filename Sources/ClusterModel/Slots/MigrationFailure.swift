@@ -1,13 +1,15 @@
 /// Why servers aborted a slot migration (CLUSTER MIGRATESLOTS of Valkey 9, CLUSTER MIGRATION of Redis 8.4), from their
 /// error text.
 package enum MigrationFailure: String, Sendable, CaseIterable {
-    case unreachable, silent, login, right, memory, stream, ownership, cancelled
+    case unreachable, silent, login, secret, right, command, memory, stream, ownership, cancelled
     /// The other end knows why.
     case disconnected
     case other
 
-    /// Messages observed from Valkey 9.1 and taken from the Redis 8.4 source; the first match wins.
+    /// From replies of Valkey 9.1 and Redis 8.8, and the source of Redis 8.4; the first match counts.
     private static let words: [(MigrationFailure, [String])] = [
+        (.secret, ["internal password"]),
+        (.command, ["unknown command", "unknown subcommand"]),
         (.login, ["noauth", "wrongpass", "failed to auth", "failed to send auth"]),
         (.right, ["noperm"]),
         (.memory, ["out of memory", "(oom)", "oom command"]),
@@ -35,6 +37,8 @@ package enum MigrationFailure: String, Sendable, CaseIterable {
         case .unreachable: "the other node was unreachable"
         case .silent: "it did not answer in time"
         case .login: "it refused the login"
+        case .secret: "it refused the secret that Redis nodes share over the bus"
+        case .command: "it does not know the command"
         case .right: "the user lacks a permission there"
         case .memory: "it ran out of memory"
         case .stream: "it could not process the data"

@@ -60,7 +60,9 @@ struct SlotMigrationReader {
             case "failed", "cancelled", "canceled": "failed"
             default: "running"
             }
-        let words = message?.split(whereSeparator: \.isNewline).joined(separator: " ").prefix(200).description
+        // An unknown command is quoted with its arguments, which may be a password.
+        let safe = message?.split(separator: ", with args beginning").first
+        let words = safe?.split(whereSeparator: \.isNewline).joined(separator: " ").prefix(200).description
         let text = words.flatMap { $0.isEmpty ? nil : $0 }
         let isCancelled = state.hasPrefix("cancel")
         return SlotMigrationFact(

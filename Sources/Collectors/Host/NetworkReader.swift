@@ -11,6 +11,7 @@ struct NetworkReader {
         let interfaces = interfaces()
         let routes = Self.routes(files.output(of: ShellQuestion.routes, hosts) ?? "")
         let neighbours = neighbours()
+        let queues = files.output(of: "tc", ["-s", "qdisc"]) ?? ""
         let flights = flights(hosts, view)
         var cards: [NetworkCardFact] = []
         var paths: [NetworkPathFact] = []
@@ -27,7 +28,8 @@ struct NetworkReader {
                         queue: home.queue,
                         errors: errors(home.name),
                         resent: PeerTrial(files: files).resent(view),
-                        linkLosses: files.integer("/sys/class/net/\(home.name)/carrier_down_count")
+                        linkLosses: files.integer("/sys/class/net/\(home.name)/carrier_down_count"),
+                        shaper: Self.shaper(of: home.name, in: queues)
                     )
                 )
             }
@@ -81,6 +83,19 @@ struct NetworkReader {
             all[index].addresses.append((String(words[3].prefix { $0 != "/" }), AddressRange(words[3])))
         }
         return all
+    }
+
+    /// `qdisc tbf 8001: dev eth0 root rate 1Mbit …`, `Sent 9 bytes 8 pkt (dropped 7, …)`, `backlog 6b 5p …`.
+    static func shaper(of device: String, in queues: String) -> String? {
+        queues.split(separator: "qdisc ").first { queue in
+            let words = queue.split { $0.isWhitespace || "(),".contains($0) }
+            guard ["tbf", "htb", "hfsc", "cake", "netem"].contains(words.first),
+                value(after: "dev", in: words) == device
+            else { return false }
+            let (sent, dropped) = (value(after: "bytes", in: words), value(after: "dropped", in: words))
+            let waiting = words.first { $0.hasSuffix("p") && Int($0.dropLast()) != nil }.flatMap { Int($0.dropLast()) }
+            return waiting ?? 0 >= 5 || Int(dropped ?? "") ?? 0 > (Int(sent ?? "") ?? 0) / 100
+        }.map { String($0.prefix { !$0.isNewline }.prefix(200)) }
     }
 
     private func errors(_ device: String) -> Int? {

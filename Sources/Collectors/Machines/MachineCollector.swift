@@ -123,6 +123,13 @@ package struct MachineSample: Sendable {
     /// Replication peers mentioned in the logs.
     var partners: Set<Endpoint> { Set((files.logs + settled.logs).flatMap(\.partners)) }
 
+    /// Whether a log says that a replica was disconnected within the last hour.
+    var hasLostReplica: Bool {
+        (files.logs + settled.logs).flatMap(\.events).contains {
+            $0.kind == LogEventKind.replicaLinkLost.rawValue && $0.ageSeconds ?? .max < 3600
+        }
+    }
+
     mutating func add(_ other: MachineSample) {
         host.add(other.host)
         settled.add(other.files)

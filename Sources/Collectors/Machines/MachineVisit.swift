@@ -23,11 +23,13 @@ struct MachineVisit: Sendable {
     /// Reruns the collectors until the machine has answered all their requests.
     func run(_ known: KnownServers) async -> (String, MachineSample) {
         let files = RemoteFiles(name)
+        var seen = HostSample()
         do throws(ShellTrouble) {
             let session = try ShellSession(command, within: timeout * 4, silence: timeout)
             defer { session.close() }
             for round in 0..<Self.mostRounds {
                 let sample = await look(FileTree(files), known)
+                seen = sample.host
                 let questions = files.takeOpen()
                 if questions.isEmpty { return (name, sample) }
                 let (answers, trouble) = await session.ask(questions, isFirst: round == 0)
@@ -37,6 +39,8 @@ struct MachineVisit: Sendable {
             throw ShellTrouble("its files reference each other endlessly")
         } catch {
             var sample = MachineSample()
+            // A file that was not read would count as missing. The network holds as far as it was seen, and may be why.
+            (sample.host.cards, sample.host.paths, sample.host.trials) = (seen.cards, seen.paths, seen.trials)
             sample.host.refusals = nodes.map { .refused($0.name, error) }
             return (name, sample)
         }

@@ -198,6 +198,7 @@ struct Discovery {
             places += lostNodes.places(beside: first)
         }
         places += first.flatMap(lostNodes.places(ofSentinelsRefusedBy:))
+        if members.isEmpty { places += lostNodes.told.sorted() }
         let untried = places.filter {
             !$0.host.isEmpty && (1...65535).contains($0.port) && asked.count < most && asked.insert($0).inserted
         }
@@ -224,6 +225,10 @@ struct Discovery {
         if unlisted.contains(sample.endpoint), let view = sample.sentinel {
             let watched = Set(view.endpoints.map { $0.told(by: sample.endpoint) })
             guard first.contains(where: { watched.contains($0.endpoint) }) else { return [] }
+        } else if unlisted.contains(sample.endpoint), sample.isOutsideCluster {
+            guard first.contains(where: { $0.isOutsideCluster && sample.neighbours.contains($0.endpoint) }) else {
+                return []
+            }
         } else if unlisted.contains(sample.endpoint) {
             guard let view = sample.nodes?.nodes else { return [] }
             let isMember = view.contains { !$0.isMyself && ids.contains($0.id) }

@@ -62,14 +62,17 @@ package struct LostNodes: Sendable {
         ids.isEmpty ? [] : told.union(ids.compactMap(remembered))
     }
 
-    /// Addresses in the logs of masters and replicas not found yet, if the cluster has lost a member's address.
+    /// Replication partners that only logs name, while a cluster misses a member whose address it has dropped, or a
+    /// master outside a cluster has just lost a replica.
     package static func placesInLogs(_ sample: LiveSample) -> Set<Endpoint> {
+        let unknown = sample.machines.partners.subtracting(sample.nodes.map(\.endpoint))
+        if sample.nodes.allSatisfy({ $0.nodes == nil }) { return sample.machines.hasLostReplica ? unknown : [] }
         let found = Set(sample.nodes.compactMap(\.id))
         let isMissing = sample.nodes.contains { node in
             node.nodes?.nodes.contains { $0.flags.contains(.noaddr) && !found.contains($0.id) } ?? false
         }
         guard isMissing else { return [] }
-        return sample.machines.partners.subtracting(sample.nodes.map(\.endpoint)).filter { !$0.isOnlyLocal }
+        return unknown.filter { !$0.isOnlyLocal }
     }
 
     /// Candidate addresses of Sentinels that a server rejects: the default port, and on loopback also ports near the

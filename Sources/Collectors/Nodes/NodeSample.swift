@@ -169,14 +169,6 @@ extension NodeSample {
     }
 }
 
-extension Endpoint {
-    /// Whether the host is an IP address and not a name.
-    var hostIsAddress: Bool {
-        let digits = UInt8(ascii: "0")...UInt8(ascii: "9")
-        return host.utf8.contains(UInt8(ascii: ":")) || host.utf8.allSatisfy { digits ~= $0 || $0 == UInt8(ascii: ".") }
-    }
-}
-
 // MARK: - What it was
 
 extension NodeSample {

@@ -102,11 +102,17 @@ extension ContactSource {
         // known only from files have no link yet.
         ContactSource(
             sql: """
-                SELECT node AS origin, master AS target, 'replication' AS purpose, 0 AS age_seconds,
-                    CASE WHEN status = 'up' OR syncing OR attached THEN 'ok' ELSE 'down' END AS result,
-                    CASE status WHEN 'up' THEN 'data' ELSE 'protocol' END AS rung, down_seconds AS since_seconds,
-                    node || ' INFO replication' AS source, 'master_link_status:' || status AS text
-                FROM replica_link WHERE NOT EXISTS (SELECT 1 FROM run WHERE kind = 'files')
+                SELECT l.node AS origin, l.master AS target, 'replication' AS purpose, 0 AS age_seconds,
+                    CASE WHEN a.node IS NOT NULL THEN 'silent'
+                        WHEN l.status = 'up' OR l.syncing OR l.attached THEN 'ok' ELSE 'down' END AS result,
+                    CASE l.status WHEN 'up' THEN 'data' ELSE 'protocol' END AS rung,
+                    coalesce(a.lag_seconds, l.down_seconds) AS since_seconds, l.node || ' INFO replication' AS source,
+                    'master_link_status:' || l.status || coalesce(', no ACK for ' || a.lag_seconds || ' s', '') AS text
+                FROM replica_link AS l
+                -- A replica that runs sends an ACK every second. Without them the link stays "up" until repl-timeout.
+                LEFT JOIN attached_replica AS a ON a.replica = l.node AND a.node = l.master AND l.status = 'up'
+                    AND a.state = 'online' AND a.lag_seconds >= 5
+                WHERE NOT EXISTS (SELECT 1 FROM run WHERE kind = 'files')
                 """
         ),
         // The replica's credentials: tried from here, or else compared with what the master requires.

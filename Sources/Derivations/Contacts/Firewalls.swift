@@ -82,6 +82,8 @@ extension Firewalls.Rule {
         guard self.direction == nil || self.direction == direction else { return false }
         if let exceptions { return !exceptions.contains { $0.contains(port) } }
         if let peers, let other, !peers.contains(where: { $0.contains(other) }) { return false }
+        // The address of this machine is unknown, so a rule for certain addresses must have matched something.
+        if peers != nil, other == nil, text.contains("packets 0 ") { return false }
         // A rule with no port or address matches anything, so it counts only if it has matched packets.
         return ports?.contains(port) ?? (peers != nil || packets > 0)
     }

@@ -27,12 +27,12 @@ package enum PlacementDerivation: Derivation {
         )
         // A dead node at a loopback address was on the machine that was looked at, where its process is missing now.
         let examined = machines.values.min()
-        return try db.rows(sql).compactMap { row in
+        return try db.rows(sql).compactMap { row -> PlacementFact? in
             let node: String = row["node"]
             guard let reached = row["host"] as String? ?? Endpoint(node)?.host else { return nil }
             // Where clients are sent, if it is this node that answers there; we may have come by another way, say by loopback on its own machine.
             // A host name may resolve to loopback, too.
-            let told = announcements[row["id"]].flatMap { Endpoint($0) }
+            let told: Endpoint? = announcements[row["id"] as String].flatMap { Endpoint($0) }
             let announced = told.flatMap { $0.hostIsAddress ? $0.host : nil } ?? reached
             let host = isLoopback(reached) ? announced : reached
             let machine = machines[node]

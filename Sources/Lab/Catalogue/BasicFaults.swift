@@ -175,7 +175,7 @@ enum BasicFaults {
         [.password(.all, "masterauth", password), .password(.masters, "requirepass", LabPassword.usual)]
     }
 
-    /// Makes the replicas reconnect, which is when a password is checked: open links stay up for ever.
+    /// Makes the replicas reconnect, which is when a password is checked: open links stay up forever.
     private static let brokenLinks: [FaultStep] = [
         // Every version knows the old word; `replica` came with 5.0.
         .order(.masters, "CLIENT", "KILL", "TYPE", "slave"), .waitForBrokenLinks,

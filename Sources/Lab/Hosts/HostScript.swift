@@ -3,7 +3,7 @@ extension LabHosts {
     ///
     /// Called with the lab's folder, the number of its network, a verb and its arguments. A host is a set of network,
     /// mount, PID, UTS and time namespaces. Its own parts of `/etc` overlay the machine's; `/var/log`, root's home and
-    /// a small disk for the data are its own. Its first process is sshd.
+    /// a small disk for the data is its own. Its first process is sshd.
     static let script = #"""
         set -eu
         lab=$1 net=$2 verb=$3
@@ -49,7 +49,7 @@ extension LabHosts {
         '
 
         start() {
-          on "$1" sh -c "${2-}"' exec setpriv --reuid=redis --regid=redis --clear-groups redis-server /etc/redis/redis.conf' >/dev/null 2>&1
+          on "$1" sh -c "${2-}"' exec setpriv --reuid=redis --regid=redis --clear-groups $(sed -n s/^ExecStart=//p /etc/systemd/system/redis-server.service)' >/dev/null 2>&1
         }
 
         # A running host has one server; returns when it is gone.
@@ -64,7 +64,7 @@ extension LabHosts {
           boot "$1" again
         }
 
-        # Starts a server in a group that may use so many bytes.
+        # Starts a server in a group that may use this many bytes.
         start_limited() {
           for group in /sys/fs/cgroup/memory/$(space "$1") /sys/fs/cgroup/$(space "$1"); do
             if mkdir -p "$group" 2>/dev/null; then break; fi

@@ -16,13 +16,15 @@ struct StartServer: Procedure {
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         // If another finding caused the exit, the server would just exit again.
         guard finding.causedBy == nil else { return ProcedureResult() }
-        if let node = finding.row["node"]?.text, let replica = Self.endangered(by: node, examination) {
-            return ProcedureResult(advice: [
-                "Don't start \(node) as it is: without an append-only file it comes back with older data or none, and "
-                    + "\(replica) copies that. Let \(replica) take over first."
-            ])
-        }
+        if let warning = Self.warning(finding, examination) { return ProcedureResult(advice: [warning]) }
         return ProcedureResult(steps: [Self.step(finding, examination)].compactMap { $0 })
+    }
+
+    /// What must be said before any advice about a stopped master whose start would wipe its replicas.
+    static func warning(_ finding: Finding, _ examination: Examination) -> String? {
+        guard let node = finding.row["node"]?.text, let replica = endangered(by: node, examination) else { return nil }
+        return "Don't start \(node) as it is: without an append-only file it comes back with older data or none, and "
+            + "\(replica) copies that. Let \(replica) take over first."
     }
 
     /// A replica that would lose writes if the server was started.
@@ -31,7 +33,8 @@ struct StartServer: Procedure {
         let endpoint = examination.sample.nodes.first { $0.name == node }?.endpoint
         return examination.sample.nodes.first { other in
             guard let info = other.info, let host = info["master_host"], let port = info.integer("master_port"),
-                info.integer("slave_repl_offset") ?? 0 > 0
+                // Keys that came with the full sync leave the offset at 0.
+                info.integer("slave_repl_offset") ?? 0 > 0 || !info.databases.isEmpty
             else { return false }
             let master = Endpoint(host: host, port: port)
             return master.description == node || master == endpoint

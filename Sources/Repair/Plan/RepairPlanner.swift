@@ -25,6 +25,7 @@ package struct RepairPlanner: Sendable {
         for problem in examination.diagnosis.problems {
             for finding in problem.findings where handled.insert(finding.id).inserted {
                 if !take(finding) {
+                    if let warning = StartServer.warning(finding, examination) { plan.advise(finding, warning) }
                     for text in finding.advice(in: topology) { plan.advise(finding, text) }
                 }
             }
@@ -147,6 +148,8 @@ package struct RepairPlanner: Sendable {
             case .advice: break
             case .command(let command):
                 var step = step(command, finding)
+                // A rule names no node where its command would not help.
+                if step.node.isEmpty { return nil }
                 // Whoever set a limit had a reason, even if others have none.
                 if step.liftsLimit { return nil }
                 // Rerunning it persists the restored settings; on its own it has no undo.

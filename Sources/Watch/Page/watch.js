@@ -106,7 +106,7 @@
     }));
   };
 
-  // The time line and the curves, on one axis.
+  // The timeline and the curves, on one axis.
 
   const until = () => Date.now() / 1000;
   const place = (time, width) => (time - (until() - length)) / length * width;

@@ -218,9 +218,19 @@ import Testing
 
             ------ STACK TRACE ------
             EIP:
+            redis-server *:6379(ACLLoadFromFile+0x8dd)[0x55fbebdd99fd]
             7:M 22 Nov 2026 21:28:36.404 # === REDIS BUG REPORT END. Make sure to include from START to END. ===
             """
         )
         #expect(log[.crash]?.count == 1)
+        #expect(log[.crashSite]?.text == "fatal signal in ACLLoadFromFile")
+    }
+
+    @Test("of a refused config line only a known directive is kept")
+    func refusedLine() {
+        let start = "*** FATAL CONFIG FILE ERROR (Redis 8.6.3) ***\n"
+        let known = LogSummary(start + ">>> 'requirepass hunter2 x'\n")
+        #expect(known[.refusedDirective]?.text == "it refused the config line with requirepass")
+        #expect(LogSummary(start + ">>> 'hunter2'\n")[.refusedDirective] == nil)
     }
 }

@@ -11,14 +11,14 @@ import Testing
         ("an endless string", .flood("$16000000\r\n", then: "x"), "no line end after the announced length"),
         ("a million elements in each other", .flood("", then: "*1\r\n"), "nested aggregates"),
         ("2^31 elements", .flood("*2147483647\r\n", then: ":1\r\n"), "elements announced"),
-        ("OK to everything, for ever", .flood("", then: "+OK\r\n"), "not like a server"),
+        ("OK to everything, forever", .flood("", then: "+OK\r\n"), "not like a server"),
         ("OK before anybody asks", .floodAtOnce("+OK\r\n"), "not like a server"),
-        ("push messages for ever", .flood("", then: ">1\r\n$9\r\n123456789\r\n"), "was disconnected"),
+        ("push messages forever", .flood("", then: ">1\r\n$9\r\n123456789\r\n"), "was disconnected"),
         (
             "large push messages", .flood("", then: ">1\r\n$65000\r\n\(String(repeating: "x", count: 65_000))\r\n"),
             "was disconnected"
         ),
-        ("MOVED to itself, for ever", .send("-MOVED 1 127.0.0.1:1\r\n"), "MOVED 1"),
+        ("MOVED to itself, forever", .send("-MOVED 1 127.0.0.1:1\r\n"), "MOVED 1"),
         ("one of the large answers after the other", .send(large), "not like a server"),
         ("closed at once", .closeAtOnce, "closed the connection"),
         ("no answer", .neverAnswer, "topology/node-unresponsive"),

@@ -10,7 +10,7 @@ struct HostileScan {
 
     /// Scans from the node, and expects an orderly end in bounded time and memory with nothing raw on the terminal.
     ///
-    /// - Parameter seconds: well above what a debug build on a busy machine takes, far below "for ever".
+    /// - Parameter seconds: well above what a debug build on a busy machine takes, far below "forever".
     static func of(
         _ node: ScriptedNode,
         seconds: Double = 45,

@@ -52,6 +52,21 @@ extension RealClusters {
             }
         }
 
+        @Test("a replica that its master has locked out is found through the master's log")
+        func lockedOut() async throws {
+            try await RealServer.with(["--repl-diskless-sync-delay", "0"]) { master in
+                try await RealServer.with(["--replicaof", "127.0.0.1 \(master.endpoint.port)"]) { replica in
+                    try await wait("the first sync") { replica.log.contains("Finished with success") }
+                    var client = try NodeClient(port: master.endpoint.port)
+                    _ = try client.send([
+                        ["CONFIG", "SET", "requirepass", "secret"], ["CLIENT", "KILL", "TYPE", "replica"],
+                    ])
+                    let (run, report) = try await scan(master, ["\(master.endpoint)", "-a", "secret"])
+                    #expect(report.problems.first?.rule == "replication/masterauth-missing", "\(run.text)")
+                }
+            }
+        }
+
         @Test("Sentinels that the master refuses are told its password")
         func password() async throws {
             let master = try await RealServer.start(RealServer.executable, ["--requirepass", "secret"])
@@ -117,7 +132,7 @@ extension RealClusters {
         private func wait(_ what: String, _ condition: () async throws -> Bool) async throws {
             let deadline = ContinuousClock.now + .seconds(20)
             while try await !condition() {
-                guard ContinuousClock.now < deadline else { throw TestFailure("waited in vain for \(what)") }
+                guard ContinuousClock.now < deadline else { throw TestFailure("timed out waiting for \(what)") }
                 try await Task.sleep(for: .milliseconds(50))
             }
         }

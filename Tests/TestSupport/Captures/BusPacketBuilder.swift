@@ -42,7 +42,7 @@ package struct BusPacketBuilder {
 
     package init(type: UInt16) { self.type = type }
 
-    /// An extension with its head; data are padded to a multiple of 8, as servers do.
+    /// An extension with its head; data is padded to a multiple of 8, as servers do.
     package static func ext(_ type: UInt16, _ data: [UInt8], length: Int? = nil) -> [UInt8] {
         let padded = data + [UInt8](repeating: 0, count: (8 - data.count % 8) % 8)
         return big(UInt32(truncatingIfNeeded: length ?? padded.count + 8)) + big(type) + [0, 0] + padded

@@ -60,7 +60,7 @@ package struct RealServer: Sendable {
     package func freeze() { process.signal(SIGSTOP) }
     package func thaw() { process.signal(SIGCONT) }
 
-    /// Dies without a word, and stays in the list of processes until `stop`.
+    /// Dies silently, and stays in the list of processes until `stop`.
     package func killAtOnce() { process.signal(SIGKILL) }
 
     /// Ends it, with more and more force, and deletes its folder.

@@ -9,7 +9,9 @@ extension TestCluster {
     ) async throws {
         let deadline = ContinuousClock.now + limit
         while try !holds() {
-            guard ContinuousClock.now < deadline else { throw TestFailure("waited \(limit) in vain for \(what)") }
+            guard ContinuousClock.now < deadline else {
+                throw TestFailure("waited \(limit) without success for \(what)")
+            }
             try await Task.sleep(for: .milliseconds(25))
         }
     }

@@ -20,7 +20,7 @@ package struct ConfigFileFact: Fact {
     package var nodesFile: String?
     /// 1 if it configures renamed commands for a Sentinel.
     package var renamesForSentinel: Bool?
-    /// Where nodes.conf and the data are: dir, or the folder.
+    /// Where nodes.conf and the data files are: dir, or the folder.
     package var dataFolder: String?
     /// 1 if the file could be read.
     package var readable: Bool

@@ -18,4 +18,6 @@ package struct NetworkCardFact: Fact {
     package var resent: Int?
     /// How often it has lost its link since it was created.
     package var linkLosses: Int?
+    /// The queueing discipline that limits the rate, as tc shows it, if packets are waiting in it or were dropped by it.
+    package var shaper: String?
 }

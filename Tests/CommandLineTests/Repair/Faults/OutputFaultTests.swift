@@ -49,7 +49,7 @@ import Testing
         }
     }
 
-    @Test("a reader who leaves early ends it as any other program, without a word")
+    @Test("a reader who leaves early ends it as any other program, silently")
     func pipe() async throws {
         try await with { folder in
             for reader in ["true", "head -c 10"] {
