@@ -53,6 +53,7 @@ package enum FactCatalogue {
         MissingRightFact.table.description,
         KernelTroubleFact.table.description,
         PodFact.table.description,
+        MachineTraitFact.table.description,
         PackageFixFact.table.description,
         LogEventFact.table.description,
         ServerLogFact.table.description,

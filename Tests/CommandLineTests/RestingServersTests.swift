@@ -56,6 +56,26 @@ import Testing
         #expect(waiting.subjects(of: "replication/min-replicas-blocks-writes") == ["127.0.0.1:9001"])
     }
 
+    @Test("a key of another certificate, and a misspelt ACL category")
+    func refusedFiles() async throws {
+        let tls = try await TestCertificates(hosts: "IP:127.0.0.1", days: 90)
+        defer { tls.folder.remove() }
+        let certificate = "tls-cert-file \(tls.certificate)\ntls-key-file "
+        let report = try await scan([
+            9001: "tls-port 9011\n" + certificate + tls.key,
+            9002: "tls-port 9012\n" + certificate + tls.folder.file("ca.key"),
+            9003: "aclfile users.acl",
+        ]) {
+            try $0.write(
+                9003,
+                "user default on >One-1 ~* &* +@all\nuser app on >x ~* +@reads +@json\n",
+                to: "users.acl"
+            )
+        }
+        #expect(report.subjects(of: "config/refused-by-server") == ["127.0.0.1:9002"], "\(report.findings)")
+        #expect(report.subjects(of: "config/bad-acl-file") == ["127.0.0.1:9003"])
+    }
+
     @Test("one id twice, a lost nodes.conf, slots that nobody owns")
     func identity() async throws {
         let cloned = try await scan { try $0.write(9002, Self.nodesConf(of: 9003), to: "nodes.conf") }

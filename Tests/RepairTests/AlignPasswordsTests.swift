@@ -109,7 +109,7 @@ import Testing
         var one = try SampleCluster()
         one[9001].requirepass = "first"
         let lone = try Examining(one).plan(AlignPasswords())
-        #expect(lone.steps.isEmpty && lone.advice.first?.contains("127.0.0.1:9001 does. Decide") == true)
+        #expect(lone.steps.isEmpty && lone.advice.first?.contains("127.0.0.1:9001 does. Choose") == true)
     }
 
     @Test("a node that does not let us in is left to a person", arguments: [NodeState.noPassword, .wrongPassword])

@@ -56,7 +56,7 @@ struct CompilerMistake: Sendable, CustomTestStringConvertible {
         Self("it gets worse", "'it kills {node'", "12:19", "'{' without '}' in: it kills {node"),
         Self("{state}", "{state:duration}", "11:27", "':duration' wants a whole number, and 'state' is text"),
         Self("{state}", "{ms:bytes}", "11:27", "':bytes' wants a whole number, and 'ms' is real"),
-        Self("{seconds:duration}", "{seconds:node}", "11:41", "':node' wants a text, and 'seconds' is integer"),
+        Self("{seconds:duration}", "{seconds:node}", "11:41", "':node' wants a string, and 'seconds' is integer"),
         Self(
             "explain: because",
             "explain: because\nevidence: [{ node: nodd, info: role }]",

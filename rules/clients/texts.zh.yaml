@@ -399,3 +399,12 @@ stream-never-acknowledged:
     - |
       看看有多少在等待；处理完每条消息后确认它（如果消息可以丢失，就用 NOACK 读取）：
       >
+request-too-large:
+  title: 客户端因请求过大而被断开
+  message: "{node:node} 已 {times:number} 次断开客户端，因为请求超过了 client-query-buffer-limit"
+  impact: "这些写入会失败，客户端只看到连接被关闭"
+  explain: "服务器会缓存请求，直到收齐为止。如果大的值、事务或阻塞命令之后的流水线超过 client-query-buffer-limit（默认 1 GB），服务器会直接关闭连接，不返回错误。"
+  fix:
+    - |
+      日志中有该客户端的信息。请减小请求，或提高限制：
+      >

@@ -20,11 +20,7 @@ explain: |
   at startup says "Aborting startup because of ACL errors" and exits; ACL LOAD on a running one changes nothing at all.
   The line is not quoted here, since it may hold a password.
   ACL SAVE of Valkey 9.1.0 adds alldbs to every user; older servers refuse such a file, so you can't downgrade with it.
-explains:
-  - host/server-ends-at-start
-  - topology/shard-down
-  - topology/node-down
-  - topology/replica-node-down
+explains: [host/server-ends-at-start, topology/shard-down, topology/node-down, topology/replica-node-down, auth/acl-users-drift]
 evidence:
   - { source: "{file}:{line}", text: "{text}" }
 falsepositives:

@@ -22,6 +22,7 @@ explains:
   - config/masterauth-missing-in-file
   - config/critical-config-drift
   - config/node-timeout-drift
+  - host/server-ends-at-start
 evidence:
   - { source: "{file}:{line}", text: "{text}" }
 falsepositives:

@@ -65,7 +65,7 @@ fix:
   - advice: |
       First check that the disk is healthy, and back up its contents:
         {look}
-      Then, on {machine}, as root; restart the server if it started on an empty folder:
+      If the server started on an empty folder, stop it first, or it overwrites the real files. On {machine}, as root:
         {command}
       Let the service write there again: in its unit, under [Service], add ReadWritePaths= with that folder, and restart it:
         {service}

@@ -88,6 +88,7 @@ explains:
   - network/packet-loss
   - network/link-flapping
   - clients/commands-refused
+  - host/machine-differs
 evidence:
   - { source: "{source}", text: "{text}" }
   - { source: "{machine}", text: "{amount:number} {what}" }

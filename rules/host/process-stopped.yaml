@@ -4,12 +4,27 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
+  -- Where the kernel keeps a process waiting until somebody acts.
+  WITH known(pattern, how, command) AS (
+    VALUES
+      ('*percpu_rwsem_wait*', 'by a frozen file system (fsfreeze)', 'fsfreeze --unfreeze MOUNTPOINT'),
+      ('*sb_start_write*', 'by a frozen file system (fsfreeze)', 'fsfreeze --unfreeze MOUNTPOINT'),
+      ('*refrigerator*', 'with its container or service', 'docker unpause CONTAINER'),
+      ('*pipe_write*', 'by its log, a pipe that nobody reads', 'systemctl restart LOG-READER'),
+      ('wait_for_partner', 'by its log, a pipe that nobody reads', 'systemctl restart LOG-READER'),
+      ('unix_wait_for_peer', 'by a syslog daemon that does not read', 'systemctl restart rsyslog systemd-journald'),
+      ('rpc_wait*', 'by a network or FUSE file system that does not answer', 'findmnt -t nfs,nfs4,fuse'),
+      ('request_wait_answer', 'by a network or FUSE file system that does not answer', 'findmnt -t nfs,nfs4,fuse')
+  )
   SELECT p.node AS node, p.machine AS machine, p.pid AS pid,
-    CASE WHEN p.stopped = 1 THEN 'by a signal or a debugger' ELSE 'with its container or service' END AS how,
-    CASE WHEN p.stopped = 1 THEN 'kill -CONT ' || p.pid ELSE 'docker unpause CONTAINER          or          systemctl thaw UNIT' END AS command,
-    CASE WHEN p.stopped = 1 THEN 'State: T (stopped)' ELSE 'its cgroup is frozen' END AS state
+    CASE WHEN p.stopped = 1 THEN 'by a signal or a debugger' ELSE COALESCE(k.how, 'with its container or service') END AS how,
+    CASE WHEN p.stopped = 1 THEN 'kill -CONT ' || p.pid
+      ELSE COALESCE(k.command, 'docker unpause CONTAINER          or          systemctl thaw UNIT') END AS command,
+    CASE WHEN p.stopped = 1 THEN 'State: T (stopped)' WHEN p.frozen = 1 THEN 'its cgroup is frozen' ELSE 'wchan: ' || p.waits_in END AS state
   FROM host_process AS p
-  WHERE p.stopped = 1 OR p.frozen = 1
+  LEFT JOIN node AS n ON n.node = p.node
+  LEFT JOIN known AS k ON p.waits_in GLOB k.pattern AND n.state = 'unresponsive'
+  WHERE p.stopped = 1 OR p.frozen = 1 OR k.how IS NOT NULL
 message: "{node:node} is frozen: its process {pid} on {machine} was stopped {how}, and never resumed"
 impact: "clients hang on it; the others mark it as failed, and replace it if it is a master with an eligible replica"
 explain: |
@@ -39,6 +54,7 @@ explains:
   - slots/slot-open-to-gone-node
   - slots/slot-uncovered
   - clients/clusterdown-errors
+  - host/machine-differs
 evidence:
   - { source: "{machine} /proc/{pid}/status", text: "{state}" }
 falsepositives:
@@ -58,3 +74,8 @@ tests:
     given:
       host_process: [{ node: "h:1", machine: m, pid: 7, stopped: 0, frozen: 0 }, { node: "h:2", machine: m, pid: 8 }]
     expect: []
+  - name: a file system that stays frozen, and one that was frozen for a moment
+    given:
+      host_process: [{ node: "h:1", machine: m, pid: 7, waits_in: percpu_rwsem_wait }, { node: "h:2", machine: m, pid: 8, waits_in: percpu_rwsem_wait }]
+      node: [{ node: "h:1", state: unresponsive }, { node: "h:2", state: answered }]
+    expect: [{ node: "h:1", how: by a frozen file system (fsfreeze) }]

@@ -9,6 +9,7 @@ sql: |
     VALUES
       ('*slot_stats*network_bytes_out*', 'valkey-io/valkey#1912', 'A known bug in the slot statistics of a promoted replica. Set cluster-slot-stats-enabled no, or upgrade Valkey 8.0.'),
       ('*ACLLoadFromFile*', 'valkey-io/valkey#1832', 'ACL LOAD crashes replicas of Valkey 8.0 before 8.0.3: upgrade.'),
+      ('*OUT OF MEMORY*', 'unknown', 'The system refused it memory. Check LimitAS and LimitDATA in its unit (ulimit -v, -d) and vm.overcommit_memory, and set maxmemory below the limit.'),
       ('*isPausedActions(PAUSE_ACTION_REPLICA)*', 'valkey-io/valkey#1921', 'A module writes while a failover pauses clients: ask its authors.')
   )
   SELECT n.node AS node, COALESCE(c.file, s.file) AS file, COALESCE(c.count, s.recent_count) AS times, COALESCE(a.age_seconds, c.age_seconds, s.age_seconds) AS age_seconds,
@@ -25,8 +26,10 @@ sql: |
   LEFT JOIN log_event AS o ON o.node = n.node AND o.kind = 'shutdown-requested' AND o.age_seconds < 3600
   LEFT JOIN log_event AS s ON s.node = n.node AND s.kind = 'started' AND s.age_seconds < 3600
     AND (s.recent_count - COALESCE(o.recent_count, 0) >= 4 OR s.recent_count >= 8)
+    -- Servers that share a log count each other's starts.
+    AND s.file NOT IN (SELECT l.file FROM log_event AS l WHERE l.kind = 'started' GROUP BY l.file, l.first_at HAVING COUNT(DISTINCT l.node) > 1 AND l.first_at IS NOT NULL)
   LEFT JOIN log_event AS q ON q.node = s.node AND q.kind = 'shutdown-requested' AND q.recent_count * 2 >= s.recent_count
-  LEFT JOIN log_event AS a ON a.node = n.node AND a.kind IN ('assertion', 'crash-site')
+  LEFT JOIN log_event AS a ON a.node = n.node AND a.kind IN ('assertion', 'crash-site', 'out-of-memory')
     -- That of the last crash.
     AND a.age_seconds <= c.age_seconds IS NOT 0
   LEFT JOIN log_event AS g ON g.node = n.node AND g.kind = 'signal'

@@ -11,7 +11,7 @@ sql: |
     WHERE e.since_start = 1 AND e.kind IN ('port-in-use', 'listen-failed', 'port-too-high', 'config-file-error', 'refused-directive', 'module-error', 'out-of-memory',
       'nodes-conf-in-use', 'nodes-conf-unwritable', 'disk-full', 'crash', 'acl-error', 'rdb-version-too-new', 'last-word')
       -- A crash after a successful start has a rule of its own.
-      AND NOT (e.kind = 'crash' AND EXISTS (SELECT 1 FROM log_event AS y WHERE y.node = e.node AND y.kind = 'ready' AND y.since_start = 1))
+      AND NOT (e.kind IN ('crash', 'out-of-memory') AND EXISTS (SELECT 1 FROM log_event AS y WHERE y.node = e.node AND y.kind = 'ready' AND y.since_start = 1))
       -- Older servers say these as warnings; one that was killed then gives no reason.
       AND e.text NOT LIKE 'Server initialized%' AND e.text NOT LIKE 'Configuration loaded%' AND e.text NOT LIKE '%just started'
     GROUP BY e.node

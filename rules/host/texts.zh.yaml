@@ -170,6 +170,7 @@ server-crashed:
       {remedy}
       >
   words:
+    "The system refused it memory. Check LimitAS and LimitDATA in its unit (ulimit -v, -d) and vm.overcommit_memory, and set maxmemory below the limit.": "系统拒绝为它分配内存。检查其 unit 中的 LimitAS 和 LimitDATA（ulimit -v、-d）以及 vm.overcommit_memory，并把 maxmemory 设在该限制以下。"
     "ACL LOAD crashes replicas of Valkey 8.0 before 8.0.3: upgrade.": "在 8.0.3 之前的 Valkey 8.0 中，ACL LOAD 会使从节点崩溃：请升级。"
     "crashed and is down": "崩溃后未再运行"
     "crashed": 崩溃了
@@ -185,6 +186,10 @@ process-stopped:
   message: "{node:node} 停住了：它在 {machine} 上的进程 {pid} {how}，之后没有人让它继续"
   impact: 客户端会一直等待；其他节点把它标记为失败，如果它是主节点并有合适的从节点，就会被取代
   words:
+    "by a frozen file system (fsfreeze)": "被冻结的文件系统（fsfreeze）停住"
+    "by its log, a pipe that nobody reads": "被无人读取的日志管道停住"
+    "by a syslog daemon that does not read": "被不再读取的 syslog 服务停住"
+    "by a network or FUSE file system that does not answer": "被没有响应的网络或 FUSE 文件系统停住"
     by a signal or a debugger: 被信号或调试器停住
     with its container or service: 随容器或服务一起被停住
   explain: "收到 SIGSTOP 的进程保留连接和端口，但什么也不做。为磁盘或机器做快照的脚本会有意这样做，如果在发送 SIGCONT 之前失败，进程就会一直停着。没有退出的调试器或 gcore，以及 docker pause，效果相同。"
@@ -265,3 +270,26 @@ kernel-complains:
     - |
       {remedy} 在 {machine} 上查看完整经过：
       >
+machine-differs:
+  title: 出问题的节点所在的机器与其他机器不同
+  message: "{node:node} {how}，很可能是因为{what}，而其他机器并非如此：{text}"
+  impact: "客户端、从节点或其他节点在等待该节点，或者连不上它"
+  explain: "集群中的机器通常配置相同。使用 --ssh 时，rcdoctor 会比较它们的 NAT 规则、IPsec 策略、路由规则、子网掩码、内核参数、I/O 限制和繁忙的程序。只有当节点出现该差异可能引起的问题时才会报告。"
+  fix:
+    - |
+      确认这是否是有意为之。如果不是，把 {node} 的机器改成与其他机器一致。查看全部比较内容：
+      >
+  words:
+    "an IPsec policy holds back its packets": "IPsec 策略拦住了它的数据包"
+    "a NAT or packet rule rewrites its traffic": "NAT 或数据包规则改写了它的流量"
+    "its netmask is different": "它的子网掩码不同"
+    "a routing rule diverts its packets": "路由规则改变了数据包的去向"
+    "a tc filter drops incoming packets": "tc 过滤器丢弃了收到的数据包"
+    "it asks another DNS server": "它使用了不同的 DNS 服务器"
+    "its disk I/O is throttled": "它的磁盘 I/O 被限速"
+    "its cgroup throttles it above a memory limit": "内存超限后它被 cgroup 限速"
+    "another program takes the CPU": "另一个程序占用了 CPU"
+    "the server waits for its disk": "服务器在等待磁盘"
+    "a kernel setting is different": "某个内核参数不同"
+    "is slow": "很慢"
+    "has connections that fail": "有连接失败"

@@ -8,7 +8,7 @@ sql: |
   FROM cluster_info AS i
   LEFT JOIN config AS c ON c.node = i.node AND c.origin = 'live' AND c.name = 'cluster-link-sendbuf-limit'
   WHERE i.links_over_limit > 0
-message: "{node:node} has dropped bus links {dropped} times because the other side did not read fast enough"
+message: "{node:node} has dropped bus links {dropped} times: messages, usually large ones of PUBLISH, exceeded cluster-link-sendbuf-limit"
 impact: "each time the two nodes lose contact, which may cause a needless failover"
 explain: |
   cluster-link-sendbuf-limit (7.0+) limits the data queued for one other node. A link that exceeds it is closed and
@@ -25,7 +25,7 @@ references:
   - "redis/redis#14310"
 fix:
   - advice: |
-      Use sharded channels (SPUBLISH, SSUBSCRIBE) for heavy traffic, and look at the network of the slowest node:
+      Keep messages well below the limit, or raise it. Use sharded channels (SPUBLISH, SSUBSCRIBE) for heavy traffic, and look at the network of the slowest node:
         redis-cli -u redis://{node} CLUSTER LINKS
 tests:
   - name: three times

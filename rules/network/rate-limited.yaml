@@ -19,6 +19,7 @@ explains:
   - replication/replica-lagging
   - replication/sync-breaks-off
   - memory/client-buffers-heavy
+  - host/machine-differs
 evidence:
   - { source: "tc -s qdisc", text: "{shaper}" }
 falsepositives:

@@ -17,7 +17,7 @@ sql: |
   )
   SELECT w.node AS node, h.machine AS machine, w.how AS how, w.device AS device, w.home AS home, w.route AS route, COUNT(DISTINCT w.peer) AS peers,
     MIN(w.peer) AS example, n.host AS host,
-    CASE WHEN w.how LIKE 'it has%' THEN n.host END AS neighbour, CASE WHEN w.how LIKE 'it has%' THEN NULL ELSE w.route END AS wrong_route,
+    CASE WHEN w.how LIKE 'it has%' THEN n.host END AS neighbour, CASE WHEN w.how LIKE 'it has%' OR w.route LIKE 'RTNETLINK%' THEN NULL ELSE w.route END AS wrong_route,
     CASE WHEN w.how LIKE 'it has%' THEN w.card END AS card, CASE WHEN w.how LIKE 'it has%' THEN w.real_card END AS real_card
   FROM wrong AS w
   -- A machine may have its reasons for another way, as long as the other node is reached.

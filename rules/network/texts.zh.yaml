@@ -68,7 +68,7 @@ bind-loopback-only:
       7.0 起 CONFIG SET bind 无需重启即可生效。
 bus-link-buffer-overflow:
   title: 节点因缓冲区满而断开过总线连接
-  message: "{node:node} 因对方读取不够快而断开过 {dropped} 次总线连接"
+  message: "{node:node} 断开过 {dropped} 次总线连接：消息（通常是较大的 PUBLISH）超过了 cluster-link-sendbuf-limit"
   impact: 每次断开，两个节点都会失去彼此的消息，可能导致不必要的故障转移
   explain: "cluster-link-sendbuf-limit（7.0 起）限制等待发送给单个节点的数据量。超过上限的连接会被关闭并重新建立。占满缓冲区的几乎总是 PUBLISH：不使用分片频道时，每条消息都会发给所有节点。手动查看：CLUSTER INFO 中的 total_cluster_links_buffer_limit_exceeded，以及 CLUSTER LINKS 显示的缓冲区。"
   fix:

@@ -58,7 +58,7 @@ references:
   - "redis/redis#14058"
 fix:
   - advice: |
-      In a cluster a replica that has taken over has the data: then empty the node's data folder (keep nodes.conf), and let it
+      Restore a missing file from a backup. In a cluster a replica that has taken over has the data: then empty the node's data folder (keep nodes.conf), and let it
       sync as a replica. If this is the last copy, back up the files first, then:
         redis-check-aof {check_path}
         redis-check-aof --fix {check_path}

@@ -88,6 +88,7 @@ fix:
       Only a new process can use the new folder, so fetch the data first, then restart it; with appendonly yes start it once with --appendonly no, and enable the AOF afterwards:
         redis-cli -u redis://{rescue} CONFIG SET repl-diskless-sync yes
         redis-cli -u redis://{rescue} --rdb {home}/dump.rdb
+        redis-cli -u redis://{rescue} CLUSTER NODES > {home}/nodes.conf
         redis-cli -u redis://{rescue} SHUTDOWN NOSAVE
       Then restart {copy}: it gets its data from its master.
       Then save once; writes resume as soon as a save succeeds:

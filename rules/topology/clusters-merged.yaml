@@ -51,7 +51,7 @@ explain: |
   over: gossip introduces all nodes to all. Both sides claim the same slots, the higher config epoch wins, and a master that
   has lost its last slot becomes a replica of the winner and discards its keys. Within seconds everything looks healthy, and half of the
   data is gone. Nothing in CLUSTER NODES shows it afterwards; the counters of ADDSLOTS on a master and on its own replica do (since 7.0).
-  Different passwords, networks or ports for different clusters prevent it; TLS with different CAs rules it out.
+  The bus checks no password. Different networks or ports for different clusters prevent it; TLS with different CAs rules it out.
 explains:
   - slots/slot-multiple-owners
   - slots/slot-view-disagreement
@@ -82,7 +82,7 @@ fix:
       side run CLUSTER RESET HARD, which empties it; within a minute, make each node of the other side forget all of these (CLUSTER FORGET with their old
       ids).
       Recreate the losing cluster (redis-cli --cluster create), and load its data from the saved files or the backup.
-      Give the two different passwords (requirepass and masterauth) or ports, so that it can't happen again.
+      Give the two different networks or ports, so that it can't happen again.
 tests:
   - name: all shards have a master and a replica that were masters once
     given:

@@ -9,9 +9,10 @@ sql: |
   WITH owner AS (
     SELECT m.node AS node,
       -- A machine that answers without its server. Silence may be a split network: that is minority-side.
-      COALESCE(n.state = 'refused' OR (n.state = 'unresponsive' AND (m.fail_votes + m.pfail_votes) * 2 > m.observers), 0) AS gone
+      COALESCE(n.state = 'refused' OR s.node IS NOT NULL OR (n.state = 'unresponsive' AND (m.fail_votes + m.pfail_votes) * 2 > m.observers), 0) AS gone
     FROM member AS m
     LEFT JOIN node AS n ON n.node = m.node
+    LEFT JOIN stopped_server AS s ON s.node = m.node AND s.pid IS NOT NULL
     WHERE m.role = 'master' AND m.slot_count > 0
   )
   SELECT COUNT(*) AS owners, SUM(o.gone) AS lost, COUNT(*) / 2 + 1 AS needed,

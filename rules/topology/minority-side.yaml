@@ -7,11 +7,12 @@ subjects: []
 confirm: 2s
 sql: |
   WITH owner AS (
-    SELECT m.node AS node, COALESCE(n.state, 'timed_out') = 'refused' AS dead,
-      m.answered = 0 AND COALESCE(n.state, 'timed_out') NOT IN ('refused', 'unresponsive')
+    SELECT m.node AS node, COALESCE(n.state, 'timed_out') = 'refused' OR s.node IS NOT NULL AS dead,
+      m.answered = 0 AND s.node IS NULL AND COALESCE(n.state, 'timed_out') NOT IN ('refused', 'unresponsive')
         AND (m.fail_votes + m.pfail_votes) * 2 > m.observers AS silent
     FROM member AS m
     LEFT JOIN node AS n ON n.node = m.node
+    LEFT JOIN stopped_server AS s ON s.node = m.node AND s.pid IS NOT NULL
     WHERE m.role = 'master' AND m.slot_count > 0
     ORDER BY m.node
   )
@@ -49,7 +50,7 @@ fix:
       Check from a machine that reaches {nodes}:
         rcdoctor scan HOST:PORT
       If they are serving there, restore the network between the two sides; the nodes here rejoin automatically. Never use CLUSTER
-      FAILOVER TAKEOVER here meanwhile.
+      FAILOVER TAKEOVER here meanwhile: only once you know that those machines are down for good.
 tests:
   - name: two of three masters are silent
     given:

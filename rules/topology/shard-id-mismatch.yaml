@@ -14,7 +14,7 @@ sql: |
   WHERE COALESCE(n.version_num, 0) < CASE n.flavour WHEN 'valkey' THEN 80103 ELSE 70403 END
     AND r.role = 'replica' AND r.shard_id IS NOT NULL AND m.shard_id IS NOT NULL AND r.shard_id <> m.shard_id
 message: "{file} gives {replica:node} a different shard id than its master {master:node}"
-impact: "{node:node} can't restart with this file: \"Unrecoverable error: corrupted cluster config file\""
+impact: "{node:node} may fail to restart with this file (before Redis 7.4.3 and Valkey 8.1.3): \"Unrecoverable error: corrupted cluster config file\""
 explain: |
   Since 7.2 each shard has an id, which master and replicas share, and which is stored in nodes.conf as shard-id=. While nodes of
   7.0 and 7.2 are mixed, and through bugs in 7.2 and in Valkey up to 8.1, a replica could write an id of its own. The running

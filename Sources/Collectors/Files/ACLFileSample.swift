@@ -15,24 +15,16 @@ struct ACLFileSample: Sendable {
         do throws(FileTrouble) {
             let content = ACLFile(String(decoding: try files.read(file), as: UTF8.self))
             users = content.users
+            func note(_ line: Int, _ kind: String, _ text: String) -> ConfigProblemFact {
+                ConfigProblemFact(node: node, origin: file, file: file, line: line, kind: kind, text: text)
+            }
             if let line = content.badLine {
-                problem = ConfigProblemFact(
-                    node: node,
-                    origin: file,
-                    file: file,
-                    line: line,
-                    kind: "bad-acl-line",
-                    text: "neither 'user NAME RULES' nor blank, or a duplicate user"
-                )
+                problem = note(line, "bad-acl-line", "neither 'user NAME RULES' nor blank, or a duplicate user")
+            } else if let (line, what) = content.badRule {
+                problem = note(line, "bad-acl-line", "a user with \(what)")
             } else if let line = content.databaseLine {
-                problem = ConfigProblemFact(
-                    node: node,
-                    origin: file,
-                    file: file,
-                    line: line,
-                    kind: "young-acl-rule",
-                    text: "a rule for databases (alldbs, resetdbs or db=), which no server before Valkey 9.1 accepts"
-                )
+                let text = "a rule for databases (alldbs, resetdbs or db=), which no server before Valkey 9.1 accepts"
+                problem = note(line, "young-acl-rule", text)
             }
         } catch {
             trouble = error

@@ -86,6 +86,12 @@ struct ConfigSample: Sendable {
     /// Whether it can be reached from its own machine only.
     var isOnlyLocal: Bool { !boundAddresses.isEmpty && boundAddresses.allSatisfy(Self.isLoopback) }
 
+    /// A TLS file that is in use, if it is on this machine: private keys are never fetched from another.
+    func tlsFile(_ directive: String) -> [UInt8]? {
+        guard !files.isRemote, tlsPort != nil, let path = text(directive) else { return nil }
+        return try? files.read(FilePath.absolute(path, in: dataFolder))
+    }
+
     /// Whether it would be reachable at this address.
     func listens(at address: Endpoint) -> Bool {
         if text("cluster-announce-ip") == address.host { return true }

@@ -1,5 +1,6 @@
 import ClusterModel
 import Facts
+import ServerConnection
 
 /// Simulates, from config files, how servers would see each other right after startup.
 ///
@@ -232,6 +233,7 @@ extension RestingServers {
         node.config = Self.settings(server, lock: Self.lock(server, keys))
         node.writtenIn = server.config
         node.nodes = view
+        node.certificateEnd = server.config.tlsFile("tls-cert-file").flatMap(TLSFiles.expiry)
         // A cluster that is not formed yet: these are to be its nodes.
         if view == nil { node.clusterInfo = ClusterInfo.parse("cluster_known_nodes:\(planned)") }
         node.extra = ExtraFacts(missingCommands: server.config.missingCommands, users: server.users)
@@ -287,11 +289,18 @@ extension RestingServers {
     private mutating func noteAnnouncements(_ servers: [Server]) {
         let told = Dictionary(servers.map { ($0.name, $0.config.announced ?? $0.endpoint) }) { first, _ in first }
         for server in servers {
-            guard let address = told[server.name], address != server.endpoint,
-                let other = servers.first(where: { $0.endpoint == address })
-                    ?? servers.first(where: { $0.name != server.name && told[$0.name] == address })
-            else { continue }
-            note(server.name, isSoughtAt: address, "other_node", other.own?.id.text)
+            guard let address = told[server.name], address != server.endpoint else { continue }
+            let other =
+                servers.first { $0.endpoint == address }
+                ?? servers.first { $0.name != server.name && told[$0.name] == address }
+            if let other {
+                note(server.name, isSoughtAt: address, "other_node", other.own?.id.text)
+            } else if address.host != server.endpoint.host,
+                servers.contains(where: { $0.endpoint.host == address.host })
+            {
+                // The machine of another node: copied from its file, and not the outside of a NAT.
+                note(server.name, isSoughtAt: address, "refused")
+            }
         }
     }
 

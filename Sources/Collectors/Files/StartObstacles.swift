@@ -1,4 +1,5 @@
 import ClusterModel
+import ServerConnection
 
 /// What prevents a server from starting even though each config line is valid on its own.
 struct StartObstacles {
@@ -16,6 +17,22 @@ struct StartObstacles {
             note("tls-port", "conflict", "tls-port needs tls-cert-file and tls-key-file")
         }
         judgePaths()
+        judgeCertificate()
+    }
+
+    private mutating func judgeCertificate() {
+        guard let certificate = config.tlsFile("tls-cert-file") else { return }
+        if TLSFiles.expiry(of: certificate) == nil {
+            note("tls-cert-file", "bad-value", "tls-cert-file is not a certificate in PEM format")
+        } else if let key = config.tlsFile("tls-key-file"),
+            TLSFiles.matches(certificate: certificate, key: key) == false
+        {
+            note(
+                "tls-key-file",
+                "conflict",
+                "the key in tls-key-file does not belong to the certificate in tls-cert-file"
+            )
+        }
     }
 
     private mutating func judgeCluster() {

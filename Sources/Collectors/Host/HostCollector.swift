@@ -98,7 +98,7 @@ package struct HostCollector: Sendable {
     /// Finds the process of a node that reports no pid: by process title, or else by its last known pid.
     private func silentProcess(_ node: NodeSample, _ listeners: [ListeningSocket]) -> Int? {
         if files.isRemote {
-            let title = "server [^ ]*:\(node.endpoint.port)( |$)"
+            let title = "^[^ ]*(redis|valkey|server)[^ ]* [^ ]*:\(node.endpoint.port)( |$)"
             let found = files.output(of: "pgrep", ["-o", "-f", title])?.split(separator: "\n").first
             return found.flatMap { Int($0) } ?? known[node.name]?.pid
         }
@@ -125,6 +125,7 @@ package struct HostSample: Sendable {
     var missingRights: [MissingRightFact] = []
     var cards: [NetworkCardFact] = []
     var paths: [NetworkPathFact] = []
+    var traits: [MachineTraitFact] = []
     var pods: [PodFact] = []
     /// Results of probes between machines.
     var trials: [ProbeFact] = []
@@ -145,6 +146,7 @@ package struct HostSample: Sendable {
         missingRights += other.missingRights
         cards += other.cards
         paths += other.paths
+        traits += other.traits
         pods += other.pods
         trials += other.trials
         refusals += other.refusals
@@ -175,6 +177,7 @@ package struct HostSample: Sendable {
         try writer.add(missingRights)
         try writer.add(cards)
         try writer.add(paths)
+        try writer.add(traits)
         try writer.add(pods)
         try writer.add(trials)
         let seen = Set(processes.map(\.node) + stopped.map(\.node))

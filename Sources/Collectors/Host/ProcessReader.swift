@@ -53,7 +53,8 @@ struct ProcessReader {
             taskLimit: group.taskLimit,
             tasks: group.tasks,
             processorLimit: group.processorLimit,
-            throttledPercent: group.throttledPercent
+            throttledPercent: group.throttledPercent,
+            waitsIn: files.line(folder + "/wchan")
         )
     }
 

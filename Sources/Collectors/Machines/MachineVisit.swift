@@ -41,6 +41,7 @@ struct MachineVisit: Sendable {
             var sample = MachineSample()
             // A file that was not read would count as missing. The network holds as far as it was seen, and may be why.
             (sample.host.cards, sample.host.paths, sample.host.trials) = (seen.cards, seen.paths, seen.trials)
+            sample.host.traits = seen.traits
             sample.host.refusals = nodes.map { .refused($0.name, error) }
             return (name, sample)
         }
@@ -54,6 +55,7 @@ struct MachineVisit: Sendable {
             sample.host.firewall = FirewallReader(files: files).facts(machine)
             sample.host.troubles = KernelLog(files: files).troubles(machine)
         }
+        sample.host.traits = TraitReader(files: files).facts(of: nodes, sample.host.processes)
         let view = PeerView(from: sample.host.processes, in: peers, files)
         sample.host.trials = PeerTrial(files: files).facts(view)
         (sample.host.cards, sample.host.paths) = NetworkReader(files: files).facts(view)

@@ -124,6 +124,7 @@ package struct ShellQuestion: ShellCall, Hashable {
           case $said in *"listening on"*) return 0 ;; esac
           echo "$said"; return 1
         }
+        \(TraitReader.script)
         f_run() { command -v "$1" >/dev/null || return 127; "$@"; }
         ask :
 

@@ -104,7 +104,9 @@ extension ContactSource {
             sql: """
                 SELECT l.node AS origin, l.master AS target, 'replication' AS purpose, 0 AS age_seconds,
                     CASE WHEN a.node IS NOT NULL THEN 'silent'
-                        WHEN l.status = 'up' OR l.syncing OR l.attached THEN 'ok' ELSE 'down' END AS result,
+                        WHEN l.status = 'up' OR l.syncing THEN 'ok'
+                        -- A master that missed the end of the link lists the replica as online until repl-timeout.
+                        WHEN l.attached AND l.attached_state IS NOT 'online' THEN 'ok' ELSE 'down' END AS result,
                     CASE l.status WHEN 'up' THEN 'data' ELSE 'protocol' END AS rung,
                     coalesce(a.lag_seconds, l.down_seconds) AS since_seconds, l.node || ' INFO replication' AS source,
                     'master_link_status:' || l.status || coalesce(', no ACK for ' || a.lag_seconds || ' s', '') AS text

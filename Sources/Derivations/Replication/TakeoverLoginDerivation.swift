@@ -84,7 +84,9 @@ package enum TakeoverLoginDerivation: Derivation {
         guard hasKey else { return "no_password" }
         // A node that requires auth without requirepass has its password from ACL SETUSER, which can't be compared.
         guard let key = visitor.key, let lock = door.lock else { return "unknown" }
-        return key == lock ? "works" : "wrong_password"
+        if key == lock { return "works" }
+        // During a rotation the user has further passwords, which requirepass does not show.
+        return door.users["default"]?.number("passwords") ?? 0 > 1 ? "unknown" : "wrong_password"
     }
 
     private static func expected(_ user: String, _ hasKey: Bool, _ door: Door) -> String {

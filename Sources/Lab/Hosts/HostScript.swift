@@ -132,7 +132,7 @@ extension LabHosts {
         down)
           for dir in "$lab"/[0-9]*; do
             host=${dir##*/}
-            ip netns pids "$(space "$host")" 2>/dev/null | xargs -r kill -9
+            ip netns pids "$(space "$host")" 2>/dev/null | xargs -r kill -9 2>/dev/null || true
             ip netns delete "$(space "$host")" 2>/dev/null || true
             # The namespace may live on for a while in the mounts of other processes.
             ip link delete "$bridge-$host" 2>/dev/null || true

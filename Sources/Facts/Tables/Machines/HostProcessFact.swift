@@ -58,4 +58,6 @@ package struct HostProcessFact: Fact {
     package var processorLimit: Int?
     /// Percentage of periods in which its cgroup was throttled.
     package var throttledPercent: Int?
+    /// The kernel function in which its main thread sleeps (wchan).
+    package var waitsIn: String?
 }

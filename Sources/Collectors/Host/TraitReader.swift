@@ -1,0 +1,56 @@
+import Facts
+
+/// Lists what can keep a server from working and is normally the same on all machines.
+///
+/// Nothing is judged here: a rule compares the machine of a node in trouble with the others. To cover one more setting,
+/// add a line to the script.
+struct TraitReader {
+    let files: FileTree
+
+    func facts(of nodes: [NodeSample], _ processes: [HostProcessFact]) -> [MachineTraitFact] {
+        let ofMachine = files.output(of: "f_traits") ?? ""
+        return nodes.flatMap { node in
+            let process = processes.first { $0.node == node.name }
+            let ofProcess = process.flatMap { files.output(of: "f_process_traits", ["\($0.pid)"]) } ?? ""
+            return (ofMachine + "\n" + ofProcess).split(separator: "\n").prefix(500).compactMap {
+                line -> MachineTraitFact? in
+                let words = line.split { $0.isWhitespace || $0 == "\\" }
+                guard words.count > 1 else { return nil }
+                let text = words.dropFirst().joined(separator: " ")
+                return MachineTraitFact(node: node.name, kind: String(words[0]), text: String(text.prefix(200)))
+            }
+        }
+    }
+
+    /// Prints one trait per line, its kind first. It must print no counters, and no keys (`ip xfrm state`).
+    static let script = #"""
+        trait() { head -n 60 | sed "s/^/$1 /"; }
+        f_traits() (
+          exec 2>/dev/null
+          { iptables-save | grep -E -e '-j (DNAT|SNAT|MASQUERADE|REDIRECT|NOTRACK|CT|NFQUEUE|TCPMSS)' ||
+            nft -s list ruleset | grep -wE 'dnat|snat|masquerade|redirect|notrack|queue|maxseg'; } | trait nat
+          ip -o xfrm policy | grep -v socket | trait ipsec
+          { ip rule; ip route | grep -wE 'mtu|advmss|blackhole|unreachable|prohibit'; } | trait route
+          ip -o -4 address show scope global | sed -E 's|.* inet [0-9.]+(/[0-9]+).*|\1|' | sort -u | trait netmask
+          for device in $(ip -o -4 address show scope global | cut -d' ' -f2 | sort -u | head -n 8); do
+            tc filter show dev "$device" ingress | grep -wE 'police|drop|bpf|mirred'
+          done | trait ingress
+          grep '^nameserver' /etc/resolv.conf | trait resolver
+          cd /proc/sys && grep -H . net/core/somaxconn net/ipv4/tcp_[rw]mem net/ipv4/tcp_window_scaling \
+            net/ipv4/tcp_retries2 net/ipv4/tcp_abort_on_overflow net/ipv4/tcp_syncookies net/ipv4/ip_default_ttl \
+            net/ipv4/conf/all/rp_filter net/ipv4/conf/all/arp_ignore net/ipv6/conf/all/disable_ipv6 \
+            net/netfilter/nf_conntrack_tcp_timeout_established net/netfilter/nf_conntrack_tcp_loose | trait sysctl
+          ps -eo pcpu=,etimes=,ni=,comm= | awk '$2 > 1 && $4 !~ /redis|valkey/ && $3 < 10 { sum[$4 " (nice " $3 ")"] += $1 }
+            END { for (name in sum) if (sum[name] > 40) print name }' | trait cpu-hog
+        )
+        f_process_traits() (
+          exec 2>/dev/null
+          while IFS=: read -r _ controller group; do
+            cd "/sys/fs/cgroup/$controller$group" || continue
+            grep -H . io.max blkio.throttle.*_device | trait io-limit
+            grep -Hv max memory.high | trait memory-high
+          done <"/proc/$1/cgroup"
+          grep -qs '^State:.D' "/proc/$1"/task/*/status && echo 'disk-wait state D'
+        )
+        """#
+}

@@ -1,0 +1,107 @@
+title: The machine of a node in trouble differs from the others
+severity: error
+applies: ">=3.0"
+key: [node]
+subjects: [node]
+confirm: 2s
+sql: |
+  -- Which difference can cause which trouble, the likeliest first.
+  WITH effect(place, kind, trouble, what) AS (
+    VALUES
+      (1, 'ipsec', 'cut off', 'an IPsec policy holds back its packets'),
+      (2, 'nat', 'cut off', 'a NAT or packet rule rewrites its traffic'),
+      (3, 'netmask', 'cut off', 'its netmask is different'),
+      (4, 'route', 'cut off', 'a routing rule diverts its packets'),
+      (5, 'ingress', 'any', 'a tc filter drops incoming packets'),
+      (6, 'resolver', 'unnamed', 'it asks another DNS server'),
+      (7, 'io-limit', 'slow', 'its disk I/O is throttled'),
+      (8, 'memory-high', 'slow', 'its cgroup throttles it above a memory limit'),
+      (9, 'cpu-hog', 'slow', 'another program takes the CPU'),
+      (10, 'disk-wait', 'slow', 'the server waits for its disk'),
+      (11, 'sysctl', 'any', 'a kernel setting is different')
+  ),
+  seen AS (SELECT COUNT(DISTINCT t.node) AS nodes FROM machine_trait AS t),
+  shared AS (SELECT t.node AS node, t.kind AS kind, t.text AS text, COUNT(*) OVER (PARTITION BY t.kind, t.text) AS nodes FROM machine_trait AS t),
+  rare AS MATERIALIZED (SELECT t.node AS node, t.kind AS kind, t.text AS text FROM shared AS t JOIN seen AS s ON t.nodes * 3 <= s.nodes),
+  -- Where many machines have something of their own, that is by design.
+  telling AS (SELECT r.kind AS kind FROM rare AS r JOIN seen AS s GROUP BY r.kind HAVING COUNT(DISTINCT r.node) * 3 <= s.nodes),
+  lost AS (
+    SELECT c.origin AS origin, c.target AS target, CASE c.rung WHEN 'name' THEN 'unnamed' ELSE 'cut off' END AS trouble
+    FROM broken_contact AS c JOIN host_process AS p ON p.node = c.target
+    WHERE c.rung IN ('name', 'packets', 'data')
+  ),
+  troubled AS MATERIALIZED (
+    SELECT l.origin AS node, l.trouble AS trouble FROM lost AS l JOIN node AS n ON n.node = l.target AND n.state = 'answered'
+    UNION SELECT l.target, l.trouble FROM lost AS l JOIN node AS n ON n.node = l.target AND n.state <> 'unresponsive'
+    UNION SELECT n.node, 'slow' FROM node AS n
+    LEFT JOIN attached_replica AS a ON a.replica = n.node AND a.state = 'online'
+    LEFT JOIN rate AS r ON r.node = n.node AND r.name = 'aof_delayed_fsync'
+    WHERE n.state = 'unresponsive' OR a.lag_bytes > 1048576 OR r.difference > 0
+      OR n.reply_ms > 100 AND n.reply_ms > 2 * (SELECT AVG(o.reply_ms) FROM node AS o)
+  )
+  SELECT r.node AS node, e.what AS what, r.kind AS kind, r.text AS text, MIN(e.place) AS place,
+    CASE t.trouble WHEN 'slow' THEN 'is slow' ELSE 'has connections that fail' END AS how
+  FROM rare AS r
+  JOIN telling AS k ON k.kind = r.kind
+  JOIN effect AS e ON e.kind = r.kind
+  JOIN troubled AS t ON t.node = r.node AND e.trouble IN (t.trouble, 'any')
+  -- Its own firewall is the better explanation.
+  WHERE r.node NOT IN (SELECT c.filter_node FROM broken_contact AS c WHERE c.filter_node IS NOT NULL)
+  GROUP BY r.node
+message: "{node:node} {how}, probably because {what}, unlike on the other machines: {text}"
+impact: "clients, replicas or other nodes wait for this node, or cannot reach it"
+explain: |
+  The machines of a cluster are normally set up alike. With --ssh, rcdoctor compares their NAT rules, IPsec policies, routing rules, netmasks,
+  kernel settings, I/O limits and busy programs. A difference is reported only for a node that has the kind of trouble it can cause.
+explains:
+  - network/sent-elsewhere
+  - network/bus-way-out-blocked
+  - network/bus-port-blocked
+  - network/peer-link-broken
+  - network/unreachable-from-here
+  - network/partition
+  - network/packet-loss
+  - network/way-slow
+  - replication/replication-link-down
+  - replication/replica-lagging
+  - topology/node-slow
+  - topology/node-unresponsive
+  - topology/node-down
+  - topology/replica-node-down
+  - topology/machine-unreachable
+  - topology/node-comes-and-goes
+  - persistence/aof-fsync-stall
+  - persistence/appendfsync-always
+  - clients/slow-commands
+  - clients/event-loop-blocked
+evidence:
+  - { source: "machine of {node:node}, {kind}", text: "{text}" }
+falsepositives:
+  - "The difference is meant, and the trouble has another cause."
+references:
+  - "https://redis.io/docs/latest/operate/oss_and_stack/management/admin/"
+fix:
+  - advice: |
+      Find out whether this is meant. If not, make the machine of {node} like the others. To see everything that was compared:
+        rcdoctor query "SELECT * FROM machine_trait WHERE kind = '{kind}'"
+tests:
+  - name: a stale DNAT rule on the machine that nobody reaches
+    given:
+      machine_trait: &traits
+        - { node: "a:1", kind: netmask, text: /24 }
+        - { node: "b:1", kind: netmask, text: /24 }
+        - { node: "c:1", kind: netmask, text: /24 }
+        - { node: "c:1", kind: nat, text: "-A DOCKER --dport 1 -j DNAT" }
+      node: [{ node: "c:1", state: timed_out }]
+      host_process: [{ node: "c:1" }]
+      broken_contact: &contacts [{ origin: "a:1", target: "c:1", rung: packets }]
+    expect: [{ node: "c:1", kind: nat }]
+  - name: the same rule, and everything works
+    given: { machine_trait: *traits, node: [{ node: "c:1", state: answered, reply_ms: 1 }], host_process: [{ node: "c:1" }] }
+    expect: []
+  - name: the same rule, and the server is not running
+    given: { machine_trait: *traits, node: [{ node: "c:1", state: refused }], broken_contact: *contacts }
+    expect: []
+  - name: NAT does not make a server hang
+    given: { machine_trait: *traits, node: [{ node: "c:1", state: unresponsive }], host_process: [{ node: "c:1" }], broken_contact: *contacts }
+    expect: []
