@@ -4,12 +4,12 @@ import Rules
 
 /// Anomalies that no finding covers, listed last in a report so that nothing unusual goes unmentioned.
 enum Unexplained {
-    static let rule = "operations/unexplained"
+    private static let rules: Set = ["operations/unexplained", "traffic/unexplained"]
 
     /// Leaves out what another finding quotes, and anomalies on nodes with worse problems.
     static func leaveOutKnown(_ findings: inout [Finding], _ outcomes: inout [RuleOutcome]) {
-        guard findings.contains(where: { $0.rule.id == rule }) else { return }
-        let others = findings.filter { $0.rule.id != rule }
+        guard findings.contains(where: { rules.contains($0.rule.id) }) else { return }
+        let others = findings.filter { !rules.contains($0.rule.id) }
         let troubled = Set(others.filter { $0.severity >= .error }.flatMap(\.nodes))
         let quoted = others.filter { $0.severity > .notice }.flatMap(\.evidence).map(\.text)
         func isKnown(_ row: ResultRow) -> Bool {
@@ -17,8 +17,8 @@ enum Unexplained {
             // A finding about many nodes quotes one of them.
             return troubled.contains(node) || quoted.contains { $0.contains(name) }
         }
-        findings.removeAll { $0.rule.id == rule && isKnown($0.row) }
-        for index in outcomes.indices where outcomes[index].rule.id == rule {
+        findings.removeAll { rules.contains($0.rule.id) && isKnown($0.row) }
+        for index in outcomes.indices where rules.contains(outcomes[index].rule.id) {
             let left = outcomes[index].rows.filter { !isKnown($0) }
             outcomes[index].status = left.isEmpty ? .clean : .fired(left)
         }

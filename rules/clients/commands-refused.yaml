@@ -9,6 +9,7 @@ sql: |
     VALUES
       ('WRONGTYPE', 'the key holds the wrong type for the command'),
       ('EXECABORT', 'a transaction was aborted because a command in it was refused'),
+      ('CROSSSLOT', 'the keys of one command are in different slots'),
       ('NOGROUP', 'a stream or its consumer group does not exist (any more)'),
       ('BUSYGROUP', 'the consumer group to create already exists'),
       ('NOPROTO', 'the client requests a protocol version that the server does not support'),

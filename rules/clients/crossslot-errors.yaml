@@ -18,7 +18,7 @@ explain: |
   In a key with braces only the part between the first pair is hashed (a hash tag), so that keys which share it go together.
   Applications that were written for one server hit this after the move to a cluster.
   By hand: errorstat_CROSSSLOT in INFO errorstats, CLUSTER KEYSLOT for each key.
-explains: []
+explains: [clients/commands-refused]
 evidence:
   - { node: node, info: errorstat_CROSSSLOT }
 falsepositives:

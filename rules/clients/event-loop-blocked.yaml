@@ -36,6 +36,7 @@ explains:
   - config/node-timeout-too-low
   - clients/latency-monitor-off
   - clients/lazyfree-off
+  - host/main-thread-waits
 evidence:
   - { source: "{node:node} SLOWLOG GET, LATENCY LATEST", text: "{what} took {longest_ms} ms, {age_seconds:duration} ago; {times} like it in the last hour" }
   - { node: node, config: cluster-node-timeout }

@@ -25,9 +25,7 @@ explain: |
   the data; what was harmless at first becomes slow over time. The slow log keeps commands that ran longer than
   slowlog-log-slower-than, without the time they waited.
   By hand: SLOWLOG GET 128.
-explains:
-  - topology/node-slow
-  - clients/latency-monitor-off
+explains: [topology/node-slow, clients/latency-monitor-off, host/main-thread-waits]
 evidence:
   - { source: "{node:node} SLOWLOG GET", text: "{times} times {command}, the longest {longest_ms} ms, the last {age_seconds:duration} ago" }
   - { node: node, config: slowlog-log-slower-than }

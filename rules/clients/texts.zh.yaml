@@ -66,6 +66,7 @@ commands-refused:
   message: "{node:node} 用 {error} 应答 {asked}：{meaning}"
   impact: 这些客户端想做的事没有发生，而许多程序只是把它记入日志
   words:
+    "the keys of one command are in different slots": "同一条命令的键位于不同的槽"
     "it can't start a background save": "它无法启动后台保存"
     the key holds the wrong type for the command: 键的类型与命令不符
     "a transaction was aborted because a command in it was refused": 事务中有命令被拒绝，整个事务被放弃

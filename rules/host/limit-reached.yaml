@@ -89,6 +89,8 @@ explains:
   - network/link-flapping
   - clients/commands-refused
   - host/machine-differs
+  - host/main-thread-waits
+  - network/large-packets-lost
 evidence:
   - { source: "{source}", text: "{text}" }
   - { source: "{machine}", text: "{amount:number} {what}" }

@@ -16,7 +16,7 @@ sql: |
       (6, 'resolver', 'unnamed', 'it asks another DNS server'),
       (7, 'io-limit', 'slow', 'its disk I/O is throttled'),
       (8, 'memory-high', 'slow', 'its cgroup throttles it above a memory limit'),
-      (9, 'cpu-hog', 'slow', 'another program takes the CPU'),
+      (9, 'cpu-hog', 'any', 'another program takes the CPU'),
       (10, 'disk-wait', 'slow', 'the server waits for its disk'),
       (11, 'sysctl', 'any', 'a kernel setting is different')
   ),
@@ -26,7 +26,8 @@ sql: |
   -- Where many machines have something of their own, that is by design.
   telling AS (SELECT r.kind AS kind FROM rare AS r JOIN seen AS s GROUP BY r.kind HAVING COUNT(DISTINCT r.node) * 3 <= s.nodes),
   lost AS (
-    SELECT c.origin AS origin, c.target AS target, CASE c.rung WHEN 'name' THEN 'unnamed' ELSE 'cut off' END AS trouble
+    SELECT c.origin AS origin, c.target AS target,
+      CASE WHEN c.rung = 'name' THEN 'unnamed' WHEN c.filter IS NOT NULL THEN 'filtered' ELSE 'cut off' END AS trouble
     FROM broken_contact AS c JOIN host_process AS p ON p.node = c.target
     WHERE c.rung IN ('name', 'packets', 'data')
   ),
@@ -36,7 +37,8 @@ sql: |
     UNION SELECT n.node, 'slow' FROM node AS n
     LEFT JOIN attached_replica AS a ON a.replica = n.node AND a.state = 'online'
     LEFT JOIN rate AS r ON r.node = n.node AND r.name = 'aof_delayed_fsync'
-    WHERE n.state = 'unresponsive' OR a.lag_bytes > 1048576 OR r.difference > 0
+    LEFT JOIN rare AS d ON d.node = n.node AND d.kind = 'disk-wait' AND n.node IN (SELECT o.node FROM rare AS o WHERE o.kind = 'io-limit')
+    WHERE n.state = 'unresponsive' OR d.node IS NOT NULL OR a.lag_bytes > 1048576 OR r.difference > 0
       OR n.reply_ms > 100 AND n.reply_ms > 2 * (SELECT AVG(o.reply_ms) FROM node AS o)
   )
   SELECT r.node AS node, e.what AS what, r.kind AS kind, r.text AS text, MIN(e.place) AS place,
@@ -44,7 +46,9 @@ sql: |
   FROM rare AS r
   JOIN telling AS k ON k.kind = r.kind
   JOIN effect AS e ON e.kind = r.kind
-  JOIN troubled AS t ON t.node = r.node AND e.trouble IN (t.trouble, 'any')
+  JOIN troubled AS t ON t.node = r.node AND
+    -- Only another source address explains why the firewalls of the others drop its packets.
+    CASE t.trouble WHEN 'filtered' THEN r.text LIKE '%SNAT%' ELSE e.trouble IN (t.trouble, 'any') END
   -- Its own firewall is the better explanation.
   WHERE r.node NOT IN (SELECT c.filter_node FROM broken_contact AS c WHERE c.filter_node IS NOT NULL)
   GROUP BY r.node
@@ -74,6 +78,9 @@ explains:
   - persistence/appendfsync-always
   - clients/slow-commands
   - clients/event-loop-blocked
+  - network/firewall-drops
+  - host/main-thread-waits
+  - network/large-packets-lost
 evidence:
   - { source: "machine of {node:node}, {kind}", text: "{text}" }
 falsepositives:

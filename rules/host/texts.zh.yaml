@@ -293,3 +293,15 @@ machine-differs:
     "a kernel setting is different": "某个内核参数不同"
     "is slow": "很慢"
     "has connections that fail": "有连接失败"
+main-thread-waits:
+  title: 主线程大部分时间都在等待
+  message: "{node:node} 的主线程大部分时间都在等待{what}"
+  impact: "它的所有客户端也在等待，尽管没有慢命令"
+  explain: "服务器统计事件循环的工作时间，内核统计该线程的 CPU 时间。两者之差就是服务器有事可做却做不了的时间。慢日志看不到这部分时间。"
+  fix:
+    - |
+      查看它的机器缺什么（iostat -x 1、top、vmstat 1），或与其他机器比较：
+      >
+  words:
+    "for a slow disk, with appendfsync always": "缓慢的磁盘（appendfsync always）"
+    "for a CPU that others use, for its disk, or for swap": "被其他程序占用的 CPU、磁盘或交换区"

@@ -2,7 +2,7 @@ title: A machine's firewall drops cluster or client traffic
 severity: error
 applies: ">=3.0"
 key: [node, filter]
-subjects: [node]
+subjects: [node, sender]
 sql: |
   SELECT c.filter_node AS node, COALESCE(h.machine, s.machine, 'its machine') AS machine, c.filter AS filter,
     COUNT(DISTINCT CASE WHEN c.origin = c.filter_node THEN c.target ELSE NULLIF(c.origin, 'rcdoctor') END) AS others,
@@ -10,7 +10,8 @@ sql: |
       WHEN MIN(c.origin) <> 'rcdoctor' AND MAX(c.origin) <> 'rcdoctor' THEN 'traffic between it and other nodes'
       WHEN c.filter LIKE '%limit%' OR c.filter LIKE '%ct count%' THEN 'connections beyond a limit, including this one'
       ELSE 'connections from here' END AS what,
-    MIN(c.source) AS source, MIN(c.text) AS text
+    MIN(c.source) AS source, MIN(c.text) AS text,
+    CASE WHEN COUNT(DISTINCT c.origin) = 1 THEN NULLIF(c.origin, 'rcdoctor') END AS sender
   FROM broken_contact AS c
   LEFT JOIN host_process AS h ON h.node = c.filter_node
   LEFT JOIN stopped_server AS s ON s.node = c.filter_node
@@ -18,7 +19,7 @@ sql: |
   GROUP BY c.filter_node, c.filter
   UNION ALL
   -- Clients of one machine have reached the limit, others get through.
-  SELECT n.node, f.machine, f.text, 0, 'client connections beyond a limit', 'packets matched by the rule', f.packets
+  SELECT n.node, f.machine, f.text, 0, 'client connections beyond a limit', 'packets matched by the rule', f.packets, NULL
   FROM firewall_rule AS f
   JOIN host_process AS p ON p.machine = f.machine
   JOIN node AS n ON n.node = p.node AND n.port BETWEEN f.first_port AND f.last_port

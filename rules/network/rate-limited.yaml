@@ -20,6 +20,7 @@ explains:
   - replication/sync-breaks-off
   - memory/client-buffers-heavy
   - host/machine-differs
+  - network/large-packets-lost
 evidence:
   - { source: "tc -s qdisc", text: "{shaper}" }
 falsepositives:

@@ -19,9 +19,7 @@ explain: |
   rises each time. Usual reasons: a slow or shared disk, a rewrite or an RDB save that fills the disk's queue, cloud volumes that have
   used up their burst.
   By hand: aof_delayed_fsync in INFO persistence, "Asynchronous AOF fsync is taking too long" in the log, iostat -x 1 on the host.
-explains:
-  - topology/node-slow
-  - clients/slow-commands
+explains: [topology/node-slow, clients/slow-commands, host/main-thread-waits]
 evidence:
   - { node: node, info: aof_delayed_fsync }
   - { node: node, config: appendfsync }

@@ -84,7 +84,7 @@ sql: |
   GROUP BY a.node, typed
   HAVING SUM(t.count) >= 2
 message: "{client} sent {node:node} {typed} at {at:time}, and since then {outcome}: {count:plural(time)}, first in frame {first_frame}"
-impact: "it lasts until somebody undoes it, unless the command expires"
+impact: "it can happen again as long as {client} may send this command"
 explain: |
   The problem began after this command and matches its effect. Such commands come from a person, a script or a
   tool on that host: a wrong terminal, a wrong address, a value without its unit, a job that was meant for another server.
@@ -139,8 +139,8 @@ references:
   - "https://redis.io/docs/latest/commands/"
 fix:
   - advice: |
-      Find out why {client} sent it, and undo it: the former value with CONFIG SET, REPLICAOF NO ONE, CLIENT UNPAUSE, the
-      former permissions or slots. Keys that it deleted are only in a backup: back up the RDB and AOF files before the next save.
+      Find out why {client} sent it, and undo that one command if its effect lasts.
+      Keys that it deleted are only in a backup: back up the RDB and AOF files before the next save.
         redis-cli -u redis://{node} ROLE
         redis-cli -u redis://{node} INFO keyspace
 tests:

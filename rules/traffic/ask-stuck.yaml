@@ -14,6 +14,8 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM traffic_command AS c WHERE c.node = r.node AND c.command = 'MIGRATE')
   GROUP BY r.node, r.slot, r.target
   HAVING MAX(r.seconds) >= :seconds
+    -- Or for most of a shorter capture.
+    OR MAX(r.seconds) >= 3 AND MAX(r.seconds) * 3 >= (SELECT MAX(c.last_s) FROM traffic_command AS c) * 2
 message: "the move of slot {slot} from {node:node} to {target:node} has stopped halfway: ASK for {seconds:duration} and no keys moving, first in frame {first_frame}"
 impact: "clients take two more round trips for keys that have moved, and multi-key commands may fail with TRYAGAIN"
 explain: |

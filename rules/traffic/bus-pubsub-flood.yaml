@@ -11,16 +11,14 @@ sql: |
   JOIN (SELECT SUM(bytes) AS bytes FROM bus_message) AS t
   WHERE m.type IN ('PUBLISH', 'PUBLISHSHARD')
   GROUP BY m.sender
-  HAVING SUM(m.bytes) * 100 >= t.bytes * :percent AND SUM(m.count) >= 200
-message: "{percent} % of the bytes on the bus are messages that {sender} forwards: {count:plural(message)}, {bytes:bytes}"
+  HAVING SUM(m.bytes) * 100 >= t.bytes * :percent AND (SUM(m.count) >= 200 OR SUM(m.bytes) >= 4194304)
+message: "{percent} % of the bytes on the bus are PUBLISH messages that {sender} broadcasts: {count:plural(message)}, {bytes:bytes}"
 impact: "pings wait behind them; with large messages or slow links nodes suspect each other"
 explain: |
   PUBLISH on one node goes to every other node of the cluster, whether anybody listens there or not, with a header of 2.2 kB each
   time (16 bytes between nodes since Valkey 8). A cluster of 50 nodes turns 1000 messages a second into 49,000. Sharded
   Pub/Sub (SPUBLISH, since 7.0) stays in one shard.
-explains:
-  - traffic/bus-slow
-  - traffic/pfail
+explains: [traffic/bus-slow, traffic/pfail, traffic/retransmissions, traffic/server-stall, traffic/node-failed]
 evidence:
   - { source: "{sender}", text: "{count:plural(message)} with {bytes:bytes}: from frame {first_frame} on" }
 falsepositives:

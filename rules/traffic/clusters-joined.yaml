@@ -13,6 +13,15 @@ sql: |
     -- Members without slots bring nothing that the others could lose.
     AND EXISTS (SELECT 1 FROM bus_node AS o WHERE o.cluster = a.cluster AND o.role = 'master' AND o.slot_count > 0)
   GROUP BY e.node, e.subject
+  UNION ALL
+  -- The other cluster is not in the capture: after the MEET a master follows the stranger, though nobody changed slots or roles.
+  SELECT m.node, m.target, MIN(m.frame), MIN(m.at), MIN(m.stream), 0, b.slot_count
+  FROM bus_node AS b
+  JOIN traffic_event AS e ON e.kind = 'demoted' AND e.subject = b.node
+  LEFT JOIN traffic_action AS m ON m.command = 'CLUSTER MEET' AND m.target = b.node AND m.frame < e.frame AND m.at < b.first_at
+  LEFT JOIN traffic_action AS o ON o.command IN ('CLUSTER REPLICATE', 'CLUSTER SETSLOT', 'CLUSTER FAILOVER')
+  WHERE m.node IS NOT NULL AND o.node IS NULL AND b.slot_count > 0
+  GROUP BY m.node, m.target
 message: "{node:node} of one cluster met {other:node} of another in frame {frame}: they are one cluster now"
 impact: "slots that both had belong to one side from now on; the keys of the other side can't be reached, and its masters may become replicas"
 explain: |

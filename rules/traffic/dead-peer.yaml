@@ -8,7 +8,9 @@ parameters:
 sql: |
   SELECT f.server AS server, f.client_host AS client, MAX(f.unanswered_probes) AS probes, COUNT(*) AS connections,
     MIN(f.stream) AS stream, MIN(f.last_frame) AS frame, SUM(f.unanswered) AS requests,
-    CAST(MAX(MAX(COALESCE(f.client_unheard_s, 0), COALESCE(f.server_unheard_s, 0))) AS INTEGER) AS seconds
+    CAST(MAX(MAX(COALESCE(f.client_unheard_s, 0), COALESCE(f.server_unheard_s, 0))) AS INTEGER) AS seconds,
+    CASE WHEN EXISTS (SELECT 1 FROM flow AS n WHERE n.server = f.server AND n.client_host = f.client_host AND n.replies > 0 AND n.first_frame > f.first_frame AND n.client_unheard_s < 1)
+      THEN '; newer connections work, so a firewall or NAT has forgotten these' ELSE '' END AS why
   FROM flow AS f
   -- That there is no answer can be told only where answers pass: others at this server are seen in both directions.
   WHERE (f.one_sided = 0 OR EXISTS (SELECT 1 FROM flow AS o WHERE o.server = f.server AND o.one_sided = 0))
@@ -18,17 +20,14 @@ sql: |
     AND COALESCE(f.client_zero_windows, 0) + COALESCE(f.server_zero_windows, 0) = 0
     -- Between nodes the bus has its own words for it.
     AND f.kind <> 'bus'
+    -- Where new connections get no answer either, that is the finding.
+    AND NOT EXISTS (SELECT 1 FROM connect_failure AS c WHERE c.client = f.client_host AND c.server = f.server AND c.outcome = 'unanswered' AND c.syns >= 2)
   GROUP BY f.server, f.client_host
-message: "between {client} and {server:node} packets of {connections:plural(connection)} are lost: they are retransmitted for up to {seconds} s and never acknowledged, stream {stream}"
+message: "between {client} and {server:node} packets of {connections:plural(connection)} are lost: they are retransmitted for up to {seconds} s and never acknowledged, stream {stream}{why}"
 impact: "the other end holds a dead connection; a client waits on it until its timeout, a node counts it against maxclients"
 explain: |
   Every packet with data is acknowledged, and so are keep-alive probes. The kernel does that, so even a frozen program answers; silence means that the machine is gone, that the network is cut, or that a firewall or NAT has forgotten the connection.
-explains:
-  - traffic/replica-silent
-  - traffic/replica-lag
-  - traffic/retransmissions
-  - traffic/server-stall
-  - traffic/connect-unanswered
+explains: [traffic/replica-silent, traffic/replica-lag, traffic/server-stall, traffic/retransmissions]
 evidence:
   - { source: "{client} and {server:node}", text: "sent again and again without an answer: tcp.stream eq {stream}, frame {frame}" }
 falsepositives:

@@ -5,12 +5,15 @@ key: [replica, master]
 subjects: { replica: from, master: to }
 sql: |
   SELECT r.replica || COALESCE(':' || r.replica_port, '') AS replica, r.master AS master, COUNT(*) AS count, MIN(r.frame) AS first_frame, MAX(r.frame) AS last_frame,
-    SUM(r.closed_by_master = 1) AS by_master
+    SUM(r.closed_by_master = 1) AS by_master, MAX(r.rdb_format) AS format,
+    CASE WHEN MAX(r.closed_by_master) = 0 AND SUM(r.acks) = 0 AND MAX(r.transfer_finished) = 1
+      THEN ', and drops each one: it can''t load the file, because its version is older than the master or its disk is full' ELSE '' END AS why,
+    CASE WHEN MAX(r.closed_by_master) IS NOT 0 OR SUM(r.acks) > 0 THEN r.master END AS tunable
   FROM resync AS r
   WHERE r.answer IN ('full', 'sync')
   GROUP BY r.replica, r.replica_port, r.master
   HAVING COUNT(*) >= 2
-message: "{replica:node} started a full sync from {master:node} {count:plural(time)}: frames {first_frame} to {last_frame}"
+message: "{replica:node} started a full sync from {master:node} {count:plural(time)}{why}; frames {first_frame} to {last_frame}"
 impact: "each sync costs the master a fork, disk and network; the replica has no usable data meanwhile"
 explain: |
   After its first sync a replica should only ask for what it missed. A second full sync means that the link broke and the missing part
@@ -21,15 +24,16 @@ explains:
   - traffic/replica-lag
 evidence:
   - { source: "{master:node} to {replica:node}", text: "+FULLRESYNC: frames {first_frame} to {last_frame}, {by_master} of the links closed by the master" }
+  - { source: "{master:node}", text: "RDB format {format}" }
 falsepositives:
   - "The first sync of a new replica, once."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
-      Give the master more room for what replicas miss, and for the sync itself:
-        redis-cli -u redis://{master} CONFIG SET repl-backlog-size 256mb
-        redis-cli -u redis://{master} CONFIG SET client-output-buffer-limit "replica 512mb 128mb 120"
+      The replica's log says why each sync ends. A replica must not be older than its master. Give the master more room for what replicas miss, and for the sync itself:
+        redis-cli -u redis://{tunable} CONFIG SET repl-backlog-size 256mb
+        redis-cli -u redis://{tunable} CONFIG SET client-output-buffer-limit "replica 512mb 128mb 120"
 tests:
   - name: three times
     given:

@@ -11,6 +11,7 @@ sql: |
     AND f.errors < f.commands AND f.client_zero_windows = 0
     -- One that ends closes all of them.
     AND NOT EXISTS (SELECT 1 FROM traffic_outage AS o WHERE o.node = f.server)
+    AND f.server NOT IN (SELECT a.node FROM traffic_action AS a WHERE a.command = 'CLIENT KILL')
   GROUP BY f.server
   HAVING COUNT(*) >= 2 AND MAX(f.idle_seconds) - MIN(f.idle_seconds) <= 2.0
 message: "{server:node} closes connections after {seconds:duration} of inactivity: {count:plural(connection)}, first in frame {frame}"

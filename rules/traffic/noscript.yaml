@@ -1,5 +1,5 @@
 title: A client calls scripts that the node does not have, and never loads them
-severity: warning
+severity: error
 applies: ">=3.0"
 key: [client, node]
 subjects: { node: about, client: about }

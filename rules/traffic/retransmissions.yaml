@@ -6,13 +6,28 @@ subjects: { server: node }
 parameters:
   percent: { default: 1, unit: "%", meaning: "share of segments sent again from which the network counts as lossy" }
 sql: |
-  SELECT f.server AS server, SUM(f.retransmissions) AS count, SUM(f.packets) AS packets, SUM(f.retransmissions) * 100 / SUM(f.packets) AS percent,
-    COUNT(DISTINCT f.client_host) AS clients, MIN(f.first_frame) AS first_frame
-  FROM flow AS f
-  WHERE f.kind <> 'bus' OR f.bus_messages > 0
-  GROUP BY f.server
+  WITH link AS (
+    SELECT f.server AS server, RTRIM(RTRIM(f.server, '0123456789'), ':') AS server_host, f.client_host AS client_host,
+      f.retransmissions AS retransmissions, f.packets AS packets, f.first_frame AS first_frame
+    FROM flow AS f WHERE (f.kind <> 'bus' OR f.bus_messages > 0)
+  ),
+  -- One machine that has nearly all of them, with several others.
+  common AS (
+    SELECT e.host AS host FROM (
+      SELECT server_host AS host, client_host AS peer, retransmissions FROM link UNION ALL SELECT client_host, server_host, retransmissions FROM link
+    ) AS e
+    WHERE e.retransmissions > 0 AND e.host <> e.peer
+    GROUP BY e.host HAVING COUNT(DISTINCT e.peer) >= 2 AND SUM(e.retransmissions) * 10 >= (SELECT SUM(retransmissions) FROM link) * 9
+    ORDER BY SUM(e.retransmissions) DESC LIMIT 1
+  )
+  SELECT COALESCE(b.node, (SELECT MIN(o.server) FROM link AS o WHERE o.server_host = c.host), c.host, f.server) AS server, SUM(f.retransmissions) AS count, SUM(f.packets) AS packets,
+    SUM(f.retransmissions) * 100 / SUM(f.packets) AS percent, COUNT(DISTINCT f.client_host) AS clients, MIN(f.first_frame) AS first_frame
+  FROM link AS f
+  LEFT JOIN common AS c ON c.host IN (f.server_host, f.client_host)
+  LEFT JOIN (SELECT n.host AS host, MIN(n.node) AS node FROM bus_node AS n GROUP BY n.host) AS b ON b.host = c.host
+  GROUP BY 1
   HAVING SUM(f.retransmissions) >= 20 AND SUM(f.retransmissions) * 100 >= SUM(f.packets) * :percent
-message: "{percent} % of the packets of {server:node} are retransmitted: {count:plural(retransmission)} among {packets:plural(packet)}"
+message: "the network link of {server:node} loses packets or is saturated: {percent} % are retransmitted, {count:number} of {packets:plural(packet)}"
 impact: "each costs 200 ms or more; on the bus this looks like nodes that fail and come back"
 explain: |
   The same bytes were seen twice on the same connection, with time in between (packets that a mirror port shows twice are not counted).
@@ -23,6 +38,8 @@ explains:
   - traffic/network-slow
   - traffic/slow-command
   - traffic/pfail
+  - traffic/bus-slow
+  - traffic/replica-lag
 evidence:
   - { source: "{server:node}", text: "{count:plural(retransmission)} with {clients:plural(host)}, connections from frame {first_frame} on" }
 falsepositives:

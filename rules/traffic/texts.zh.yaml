@@ -10,11 +10,11 @@ acl-denied:
 admin-command:
   title: 管理命令引起了故障
   message: "{client} 在 {at:time} 向 {node:node} 发送了 {typed}，此后{outcome}：{count:number} 次，首次在第 {first_frame} 帧"
-  impact: 除非该命令自己会结束，否则会一直持续到有人撤销它
+  impact: "只要 {client} 还能发送该命令，就可能再次发生"
   explain: "在这条命令之前没有这个问题，而它正是这条命令的作用。这类命令来自那台主机上的人、脚本或工具：用错了终端，写错了地址，数值忘了单位，或者任务本来是给另一台服务器的。"
   fix:
     - |
-      在 {client} 上询问这条命令的目的，并撤销它：用 CONFIG SET 恢复原来的值，REPLICAOF NO ONE，CLIENT UNPAUSE，恢复原来的权限或槽。被删除的键只存在于备份中：在下一次保存之前把 RDB 和 AOF 文件复制出来。
+      在 {client} 上询问这条命令的目的，如果影响仍在，就撤销这一条命令。被删除的键只存在于备份中：在下一次保存之前把 RDB 和 AOF 文件复制出来。
       >
   words:
     it refuses writes: 它拒绝写入
@@ -339,13 +339,15 @@ dangerous-command:
       >
 dead-peer:
   title: 连接的一端悄然消失
-  message: "{client} 与 {server:node} 之间 {connections:number} 个连接的数据包有去无回：重发长达 {seconds} 秒，连确认都没有，流 {stream}"
+  message: "{client} 与 {server:node} 之间 {connections:number} 个连接的数据包有去无回：重发长达 {seconds} 秒，连确认都没有，流 {stream}{why}"
   impact: 另一端保留着一条通不到任何地方的连接；客户端会在上面一直等到超时，节点则把它计入 maxclients
   explain: "每个带数据的数据包都会得到确认，keep-alive 探测也一样。确认由内核发出，所以即使程序僵住也会有应答；完全没有回应说明机器已经不在、网络中断，或者防火墙或 NAT 已经忘记了这条连接。"
   fix:
     - |
       看看另一台机器是否还在运行；如果防火墙或 NAT 会忘记空闲连接，就更频繁地探测：
       >
+  words:
+    "; newer connections work, so a firewall or NAT has forgotten these": "；较新的连接正常，可见是防火墙或 NAT 遗忘了这些连接"
 election-failed:
   title: 从节点请求投票，却没有成为主节点
   message: "{node:node} 请求投票 {elections:number} 次都没有成功，最后一次为纪元 {epoch}：看到 {votes:number} 票，第一次请求在第 {first_frame} 帧"
@@ -422,13 +424,15 @@ forgotten-node-returns:
       停止该节点，或者重置它（在它上面执行 CLUSTER RESET），然后在一分钟之内让其他每个节点忘记它。
 full-resync-loop:
   title: 从节点一再全量同步主节点的数据
-  message: "{replica:node} 从 {master:node} 取得全部数据 {count:number} 次：第 {first_frame} 帧至第 {last_frame} 帧"
+  message: "{replica:node} 从 {master:node} 开始了 {count:number} 次全量同步{why}；第 {first_frame} 至 {last_frame} 帧"
   impact: 每一次都要主节点 fork，占用磁盘和网络；期间从节点没有可用的数据
   explain: "第一次全量同步之后，从节点应当只请求自己错过的部分。第二次全量同步说明：复制连接断开过，而错过的部分已经不在复制积压缓冲区中；或者全量同步本身被中断（client-output-buffer-limit replica、repl-timeout）；或者主节点重启后丢失了复制状态。"
   fix:
     - |
       让主节点为从节点错过的内容和全量同步本身留出更多余地：
       >
+  words:
+    ", and drops each one: it can't load the file, because its version is older than the master or its disk is full": "，每次都被它丢弃：它无法加载该文件，因为版本比主节点旧或磁盘已满"
 half-open-link:
   title: 两个节点之间的总线只有一个方向是通的
   message: "{host} 连不上 {node:node} 的总线端口，反方向却是通的：{count:number} 次尝试（{outcome}），首次在第 {first_frame} 帧"
@@ -1095,3 +1099,52 @@ wrongtype:
   fix:
     - |
       找出这个键（rcdoctor 不保留键名；Wireshark 在第 {first_frame} 帧显示它），给其中一种用途换一个名字。
+tls-refused:
+  title: TLS 握手失败
+  message: "{client} 到 {node:node} 的 TLS 失败，{who}（{alert}）：{connections:number} 个连接，首次在第 {first_frame} 帧"
+  impact: "任何命令都无法送达；如果发生在节点之间，复制和集群总线也会中断"
+  explain: "不接受证书、版本或加密套件的一方会用告警结束握手。在 TLS 1.2 及以前，告警会说明原因。TLS 1.3 通常会加密告警，此时只能知道发送方，原因在它的日志里。"
+  fix:
+    - |
+      对照另一方的 CA 文件，检查被拒绝证书的有效期和签发者。tls-auth-clients yes（默认值）时客户端也需要证书。在 {client} 上执行：
+      >
+  words:
+    "the client rejects the server": "客户端拒绝了服务器"
+    "the server rejects the client": "服务器拒绝了客户端"
+closed-without-reply:
+  title: 连接被关闭而没有得到应答
+  message: "{node:node} 没有应答就关闭了 {client} 的 {connections:number} 个连接：{why}"
+  impact: "这些请求会失败，客户端只看到连接被关闭"
+  explain: "客户端超过某项缓冲区限制时，服务器不会返回错误，只会记录原因并关闭连接。重试同一请求的客户端会再次被断开。"
+  fix:
+    - |
+      服务器日志会指出是哪项限制。请提高该限制，或减少一次发送和读取的数据量：
+      >
+  words:
+    "the requests are larger than client-query-buffer-limit": "请求大于 client-query-buffer-limit"
+    "they are reset, by a firewall or proxy on the path or by a client memory limit": "连接被路径上的防火墙、代理或客户端内存限制重置"
+    "the replies probably exceed client-output-buffer-limit or maxmemory-clients": "应答很可能超过了 client-output-buffer-limit 或 maxmemory-clients"
+unexplained:
+  title: 其他发现无法解释的错误
+  message: "直到抓包结束，{node:node} 都以 {name} 应答 {command}：{count:number} 次，首次在第 {first_frame} 帧"
+  impact: "这些请求会失败"
+  explain: "有些错误在故障转移或重新分片期间短暂出现是正常的，因此对应的规则会等待几秒才报告。抓包结束时仍在失败、且没有其他发现涵盖的请求会列在这里。"
+  fix:
+    - |
+      延长抓包时间，或直接检查该节点：
+      >
+migration-fails:
+  title: MIGRATE 失败，槽迁移卡住
+  message: "{node:node} 无法迁移键：{why}（{code}）；尝试了 {count:number} 次，首次在第 {first_frame} 帧"
+  impact: "该槽停留在迁移一半的状态：客户端收到 ASK，多键命令以 TRYAGAIN 失败"
+  explain: "重新分片用 MIGRATE 迁移键，它向目标节点发送 RESTORE-ASKING。工具遇到第一个错误就会停止，使该槽在两个节点上都保持打开。目标节点的应答说明了原因。"
+  fix:
+    - |
+      先排除障碍，再完成迁移。下面的命令会比较两个节点都有的键，并显示计划：
+      >
+  words:
+    "the target already has the key": "目标节点已有该键"
+    "the target has reached maxmemory": "目标节点已达到 maxmemory"
+    "the target requires a password": "目标节点要求密码"
+    "the target is unreachable, or a key is too large for the timeout": "目标节点不可达，或某个键太大而超时"
+    "the target refuses the keys": "目标节点拒绝接收这些键"

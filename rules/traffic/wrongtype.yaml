@@ -1,5 +1,5 @@
 title: A client uses keys as the wrong type
-severity: warning
+severity: error
 applies: ">=3.0"
 key: [client, node, command]
 subjects: { node: about, client: about }

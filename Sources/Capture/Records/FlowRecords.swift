@@ -181,7 +181,9 @@ extension UnsafeMutablePointer<Flow> {
             saidQuit: session.marks.contains(.quit),
             unanswered: session.unanswered,
             clientUnheard: Double(asking.unheard) / 1e9,
-            serverUnheard: Double(answering.unheard) / 1e9
+            serverUnheard: Double(answering.unheard) / 1e9,
+            tlsAlert: flow.tls.refusal?.alert,
+            tlsRefusedBy: flow.tls.refusal.map { $0.direction == client ? "client" : "server" }
         )
     }
 }

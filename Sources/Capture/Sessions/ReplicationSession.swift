@@ -132,7 +132,8 @@ final class ReplicationSession {
                 fact.lagLast = lag.bytes
                 fact.lagMaximum = max(lag.bytes, fact.lagMaximum ?? 0)
             }
-        case .waiting, .snapshotHead, .streamBegan, .stream, .slotMigration, .lost: break
+        case .snapshotHead(let head): change(&records) { $0.rdbFormat = head.magic }
+        case .waiting, .streamBegan, .stream, .slotMigration, .lost: break
         }
     }
 

@@ -48,6 +48,7 @@ struct Flow {
     var client = ClientSession()
     fileprivate(set) var replication: ReplicationSession?
     fileprivate(set) var bus: BusSession?
+    fileprivate(set) var tls = TLSSession()
 
     init(key: FlowKey, stream: UInt32, time: UInt64, frame: Int, file: Int) {
         self.key = key
@@ -138,7 +139,8 @@ extension UnsafeMutablePointer<Flow> {
             let isReplica = direction == Int(pointee.clientDirection)
             pointee.replication?.receive(fromReplica: isReplica, bytes, count, moment, &records.replication)
         case .unknown: recognize(direction, bytes, count, moment, &records)
-        case .tls, .other: break
+        case .tls: pointee.tls.receive(direction, bytes, count)
+        case .other: break
         }
     }
 
@@ -228,7 +230,7 @@ extension UnsafeMutablePointer<Flow> {
             pointee.kind = .bus
             pointee.bus = BusSession(pointee.address(0), pointee.address(1))
         } else if StreamStart.isTLS(bytes, count) {
-            return become(.tls)
+            become(.tls)
         } else if StreamStart.isRequest(bytes, count), isClient {
             becomeClient(direction, &records.clients)
         } else if pointee.clientDirection == 2,

@@ -49,7 +49,9 @@ struct ContactSource {
             FROM probe AS p
             LEFT JOIN replica_link AS r ON r.node = p.origin AND r.master = p.node
             -- Large packets are tried at the client port, and those of the bus go the same way.
-            WHERE p.kind = 'peer-bus-port' OR p.kind = 'peer-client-port' AND (r.node IS NOT NULL OR p.result = 'large_lost')
+            WHERE (p.kind = 'peer-bus-port' OR p.kind = 'peer-client-port' AND (r.node IS NOT NULL OR p.result = 'large_lost'))
+                -- A slow server misses the deadline of a large packet by chance.
+                AND NOT (p.result = 'large_lost' AND p.node IN (SELECT node FROM node WHERE reply_ms > 300))
             """
     )
 }

@@ -90,4 +90,8 @@ package struct FlowFact: Fact {
     package var clientUnheard: Double  // client_unheard_s
     /// The same for the server.
     package var serverUnheard: Double  // server_unheard_s
+    /// Why the TLS handshake was refused, if it was.
+    package var tlsAlert: String?
+    /// Who refused it: client or server.
+    package var tlsRefusedBy: String?
 }

@@ -55,4 +55,6 @@ package struct ResyncFact: Fact {
     package var lagLast: Int?  // lag_last_bytes
     /// 1 if the master closed it, 0 if the replica did, NULL if it was open at the end.
     package var closedByMaster: Bool?
+    /// Format of the RDB file that the master sent, for example REDIS0012.
+    package var rdbFormat: String?
 }

@@ -1,0 +1,58 @@
+title: The main thread spends most of its time waiting
+severity: error
+applies: ">=7.2"
+key: [node]
+subjects: [node]
+confirm: 2s
+sql: |
+  WITH loop AS (
+    -- Seconds in the event loop that were not spent on a CPU: now, and since startup.
+    SELECT n.node AS node, l.window_ms AS window_ms, l.difference / 1e6 - u.difference - s.difference AS now,
+      CAST(i.value AS INTEGER) / 1e6 - a.main_cpu_user_seconds - a.main_cpu_system_seconds AS ever, n.uptime_seconds AS uptime_seconds
+    FROM node AS n
+    JOIN info AS i ON i.node = n.node AND i.field = 'eventloop_duration_sum'
+    JOIN activity AS a ON a.node = n.node
+    LEFT JOIN rate AS l ON l.node = n.node AND l.name = 'eventloop_duration_sum'
+    LEFT JOIN rate AS u ON u.node = n.node AND u.name = 'used_cpu_user_main_thread'
+    LEFT JOIN rate AS s ON s.node = n.node AND s.name = 'used_cpu_sys_main_thread'
+  )
+  SELECT l.node AS node, CASE WHEN p.aof_enabled AND c.value = 'always' THEN 'for a slow disk, with appendfsync always'
+    ELSE 'for a CPU that others use, for its disk, or for swap' END AS what
+  FROM loop AS l
+  LEFT JOIN persistence AS p ON p.node = l.node
+  LEFT JOIN config AS c ON c.node = l.node AND c.name = 'appendfsync' AND c.origin = 'live'
+  -- A first look is too short to tell; the mean then asks for a second one.
+  WHERE l.now > 0.15 AND l.now * 1000 > l.window_ms * 0.8 OR COALESCE(l.window_ms, 0) < 1000 AND l.ever > 2 AND l.ever * 5 > l.uptime_seconds
+message: "the main thread of {node:node} waits most of the time, {what}"
+impact: "all its clients wait too, although no command is slow"
+explain: |
+  A server counts the time that its event loop is at work, and the kernel counts the CPU time of that thread. The difference is time in which
+  the server had work and could not do it. The slow log does not show it.
+explains: [topology/node-slow, persistence/appendfsync-always, replication/replica-lagging]
+evidence:
+  - { node: node, info: eventloop_duration_sum }
+  - { node: node, info: used_cpu_user_main_thread }
+falsepositives:
+  - "A load test with appendfsync always."
+references:
+  - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
+fix:
+  - advice: |
+      See what its machine lacks (iostat -x 1, top, vmstat 1), or have it compared with the others:
+        rcdoctor scan {node} --ssh
+tests:
+  - name: it waits for fsync
+    given:
+      node: &node [{ node: "h:1", uptime_seconds: 900 }]
+      info: &info [{ node: "h:1", field: eventloop_duration_sum, value: "9000000" }]
+      activity: &activity [{ node: "h:1", main_cpu_user_seconds: 1, main_cpu_system_seconds: 1 }]
+      persistence: [{ node: "h:1", aof_enabled: 1 }]
+      config: [{ node: "h:1", name: appendfsync, value: always, origin: live }]
+      rate:
+        - &loop { node: "h:1", name: eventloop_duration_sum, difference: 1900000, window_ms: 2000 }
+        - &system { node: "h:1", name: used_cpu_sys_main_thread, difference: 0.01 }
+        - { node: "h:1", name: used_cpu_user_main_thread, difference: 0.01 }
+    expect: [{ what: "for a slow disk, with appendfsync always" }]
+  - name: it is busy computing
+    given: { node: *node, info: *info, activity: *activity, rate: [*loop, *system, { node: "h:1", name: used_cpu_user_main_thread, difference: 1.8 }] }
+    expect: []
