@@ -136,6 +136,9 @@ extension TrafficSummary {
 
     private var missingBus: String? {
         if quality.busMessages == 0 {
+            if quality.tlsConnections > 0 {
+                return "the capture has no cluster bus traffic that can be read: TLS hides it"
+            }
             return "the capture has no cluster bus traffic: bus ports are the client ports + 10000, for example "
                 + "tcpdump 'tcp portrange 7000-7005 or tcp portrange 17000-17005'"
         }

@@ -33,9 +33,13 @@ package struct FactStore: Sendable {
         try database.write { db in
             try db.execute(sql: "PRAGMA application_id = \(Self.applicationID)")
             try db.execute(sql: "PRAGMA user_version = \(Self.formatVersion)")
-            try db.execute(sql: FactCatalogue.tables.map(\.createStatement).joined(separator: ";\n"))
+            guard sqlite3_exec(db.sqliteConnection, Self.schema, nil, nil, nil) == SQLITE_OK else {
+                throw DatabaseError(resultCode: db.lastErrorCode, message: db.lastErrorMessage)
+            }
         }
     }
+
+    private static let schema = FactCatalogue.tables.map(\.createStatement).joined(separator: ";\n")
 
     /// The SQLite version on this machine.
     package static var sqliteVersion: String { String(cString: sqlite3_libversion()) }

@@ -6,9 +6,14 @@ subjects: [node]
 sql: |
   SELECT s.node AS node, s.command AS command, COUNT(*) AS times, MAX(s.duration_us) / 1000 AS longest_ms,
     MIN(s.age_seconds) AS age_seconds, CASE s.command WHEN 'save' THEN s.node END AS saver,
-    CASE WHEN s.command <> 'save' THEN s.node END AS slow
+    CASE WHEN s.command <> 'save' THEN s.node END AS slow,
+    CASE WHEN MIN(d.name) IS NULL THEN '' ELSE '; unlike the others it keeps large values in a compact encoding that is slow to search' END AS why,
+    MIN(d.name) AS setting
   FROM slow_entry AS s
   JOIN node AS n ON n.node = s.node
+  LEFT JOIN (
+    SELECT o.node AS node, MIN(o.name) AS name FROM config_drift AS o WHERE o.name LIKE '%-entries' AND CAST(o.value AS INTEGER) > 5000 GROUP BY o.node
+  ) AS d ON d.node = s.node
   WHERE s.kind = 'slow' AND s.age_seconds <= 3600 AND s.duration_us >= 10000
     -- Longer ones are event-loop-blocked, moves of keys have their own rule.
     AND s.duration_us * 2 < COALESCE(n.node_timeout_ms, 15000) * 1000
@@ -18,7 +23,7 @@ sql: |
     -- Shorter ones count if together they take a twentieth of the time.
     OR COUNT(*) >= 10 AND SUM(s.duration_us) >= (MAX(s.age_seconds) + 1) * 50000
   ORDER BY s.node, SUM(s.duration_us) DESC
-message: "{node:node} took up to {longest_ms:number} ms for {command} ({times:plural(time)} in the slow log of the last hour)"
+message: "{node:node} took up to {longest_ms:number} ms for {command} ({times:plural(time)} in the slow log of the last hour){why}"
 impact: "other clients wait meanwhile: the node serves all clients in one thread"
 explain: |
   Commands differ by a factor of a million in what they cost. KEYS, SMEMBERS, HGETALL, LRANGE 0 -1, SORT, SUNIONSTORE and scripts grow with
@@ -28,6 +33,7 @@ explain: |
 explains: [topology/node-slow, clients/latency-monitor-off, host/main-thread-waits]
 evidence:
   - { source: "{node:node} SLOWLOG GET", text: "{times} times {command}, the longest {longest_ms} ms, the last {age_seconds:duration} ago" }
+  - { node: node, config: "{setting}" }
   - { node: node, config: slowlog-log-slower-than }
 falsepositives:
   - "A single slow call, or an administrator's work that is over."

@@ -344,7 +344,7 @@ slow-readers-cut-off:
       >
 slow-commands:
   title: 某条命令一再执行很久
-  message: "{node:node} 执行 {command} 最长耗时 {longest_ms:number} 毫秒（最近一小时的慢日志中有 {times:number} 次）"
+  message: "{node:node} 执行 {command} 最长耗时 {longest_ms:number} 毫秒（最近一小时的慢日志中有 {times:number} 次）{why}"
   impact: 期间其他人都在等：节点在一个线程中服务所有客户端
   explain: "命令的开销可以相差百万倍。KEYS、SMEMBERS、HGETALL、LRANGE 0 -1、SORT、SUNIONSTORE 和脚本的开销随数据增长；最初无害的命令会逐年变慢。慢日志记录执行时间超过 slowlog-log-slower-than 的命令，不包括等待的时间。手动查看：SLOWLOG GET 128。"
   fix:
@@ -354,6 +354,8 @@ slow-commands:
       查看这些调用的参数和发送者；用 SCAN、HSCAN、带上限的区间或更小的键来代替：
       >
       对 {slow} 的读取，如果可以容忍稍旧的数据，可以交给从节点。
+  words:
+    "; unlike the others it keeps large values in a compact encoding that is slow to search": "；与其他节点不同，它用查找缓慢的紧凑编码保存大的值"
 slowlog-off:
   title: 慢日志已关闭
   message: "{node:node} 没有慢日志（{name} 为 {value}）"

@@ -23,7 +23,14 @@ sql: |
     -- A shard whose replicas have it as well is larger on purpose.
     AND NOT (d.name = 'maxmemory' AND p.node IS NOT NULL)
     -- Without a clear majority nobody can say which value is meant.
-    AND d.nodes_usual * 3 >= d.nodes * 2
+    AND d.nodes_usual * 3 >= d.nodes * 2 AND d.name <> 'notify-keyspace-events'
+  UNION ALL
+  -- Applications set this on the masters of the day. A node without it is wrong, whatever the majority has.
+  SELECT c.node, c.name, c.value, MAX(d.value, d.usual), CASE d.usual WHEN '' THEN COUNT(*) ELSE d.nodes_usual END, d.nodes, d.kind
+  FROM config_drift AS d
+  JOIN config AS c ON c.name = d.name AND c.origin = 'live' AND c.value = ''
+  WHERE d.name = 'notify-keyspace-events'
+  GROUP BY c.node
 message: "{node:node} has {name} {value}, {nodes_usual} of {nodes} nodes have {usual}"
 impact: "this node behaves differently under load or in a failure, and after a failover its shard does too"
 explain: |

@@ -16,7 +16,11 @@ sql: |
     FROM config_file AS f
     LEFT JOIN tool AS t ON t.name IN ('redis-server', 'valkey-server')
     LEFT JOIN runs_from AS r ON r.origin = f.file
+    LEFT JOIN data_file AS d ON d.node = f.node AND d.server_version IS NOT NULL
+    LEFT JOIN log_event AS e ON e.node = f.node AND e.kind = 'started'
     WHERE t.version_num IS NOT NULL AND r.node IS NULL
+      -- Files that Valkey ran with are not meant for a Redis that happens to be installed here.
+      AND NOT (t.name = 'redis-server' AND COALESCE(e.text, d.server_version, '') LIKE '%valkey%')
   )
   SELECT y.node AS node, y.origin AS origin, y.file AS file, y.line AS line, y.name AS name,
     MIN(s.version) AS server,
@@ -43,7 +47,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"
 fix:
   - advice: |
-      Delete the line, or start the node with a server that knows it. See it with:
+      Start the node with a server that knows it, or use the older name of the setting. Delete the line only if you can do without it. See it with:
         sed -n {line}p {file}
 tests:
   - name: a file for 7 and a server of 4

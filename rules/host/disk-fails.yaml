@@ -16,6 +16,8 @@ sql: |
   LEFT JOIN host_process AS p ON p.node = d.node
   LEFT JOIN stopped_server AS s ON s.node = d.node
   LEFT JOIN kernel_trouble AS k ON k.machine = COALESCE(p.machine, s.machine) AND k.kind = 'disk' AND k.age_seconds < 86400
+    -- A server that was started later on a writable disk means that it has been repaired.
+    AND (d.read_only = 1 OR k.age_seconds <= COALESCE(p.started_seconds, s.silent_seconds + 60, 86400))
     AND (d.device GLOB '*/' || k.device || '*' OR k.device GLOB 'dm-*')
   -- ProtectSystem= and containers take the right to write from one service, whoever owns the folder.
   LEFT JOIN log_event AS e ON e.node = d.node AND e.since_start = 1 AND e.text LIKE '%read-only file system%' AND (s.node IS NOT NULL OR e.age_seconds < 86400)

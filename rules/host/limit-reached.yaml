@@ -26,7 +26,7 @@ sql: |
       'Raise it: LimitFSIZE=infinity in the service file, or fsize in /etc/security/limits.conf.',
       'prlimit --pid ' || p.pid || ' --fsize=unlimited:unlimited'
     FROM host_process AS p
-    JOIN failure AS f ON f.node = p.node AND (f.text LIKE '%too large%' OR f.text LIKE '%signal 25%')
+    JOIN failure AS f ON f.node = p.node AND (f.text LIKE '%too large%' OR f.text LIKE '%signal 25%' OR f.text LIKE 'Short write%')
     WHERE p.file_size_limit IS NOT NULL
     UNION ALL
     SELECT p.node, p.address_limit, 'bytes of address space (ulimit -v)', 'it can''t allocate memory for a save', f.file, f.text,

@@ -18,7 +18,8 @@ sql: |
       (8, 'memory-high', 'slow', 'its cgroup throttles it above a memory limit'),
       (9, 'cpu-hog', 'any', 'another program takes the CPU'),
       (10, 'disk-wait', 'slow', 'the server waits for its disk'),
-      (11, 'sysctl', 'any', 'a kernel setting is different')
+      (11, 'sysctl', 'any', 'a kernel setting is different'),
+      (12, 'unit-limit', 'dead', 'its systemd unit sets a limit')
   ),
   seen AS (SELECT COUNT(DISTINCT t.node) AS nodes FROM machine_trait AS t),
   shared AS (SELECT t.node AS node, t.kind AS kind, t.text AS text, COUNT(*) OVER (PARTITION BY t.kind, t.text) AS nodes FROM machine_trait AS t),
@@ -34,6 +35,9 @@ sql: |
   troubled AS MATERIALIZED (
     SELECT l.origin AS node, l.trouble AS trouble FROM lost AS l JOIN node AS n ON n.node = l.target AND n.state = 'answered'
     UNION SELECT l.target, l.trouble FROM lost AS l JOIN node AS n ON n.node = l.target AND n.state <> 'unresponsive'
+    UNION SELECT s.node, 'dead' FROM stopped_server AS s
+    -- The firewall forgets idle connections before the first keepalive.
+    UNION SELECT r.node, 'cut off' FROM rare AS r WHERE r.text GLOB '*timeout_established:[0-9][0-9]'
     UNION SELECT n.node, 'slow' FROM node AS n
     LEFT JOIN attached_replica AS a ON a.replica = n.node AND a.state = 'online'
     LEFT JOIN rate AS r ON r.node = n.node AND r.name = 'aof_delayed_fsync'
@@ -42,13 +46,13 @@ sql: |
       OR n.reply_ms > 100 AND n.reply_ms > 2 * (SELECT AVG(o.reply_ms) FROM node AS o)
   )
   SELECT r.node AS node, e.what AS what, r.kind AS kind, r.text AS text, MIN(e.place) AS place,
-    CASE t.trouble WHEN 'slow' THEN 'is slow' ELSE 'has connections that fail' END AS how
+    CASE t.trouble WHEN 'slow' THEN 'is slow' WHEN 'dead' THEN 'has died' ELSE 'has connections that fail' END AS how
   FROM rare AS r
   JOIN telling AS k ON k.kind = r.kind
   JOIN effect AS e ON e.kind = r.kind
   JOIN troubled AS t ON t.node = r.node AND
     -- Only another source address explains why the firewalls of the others drop its packets.
-    CASE t.trouble WHEN 'filtered' THEN r.text LIKE '%SNAT%' ELSE e.trouble IN (t.trouble, 'any') END
+    CASE t.trouble WHEN 'filtered' THEN r.text LIKE '%SNAT%' WHEN 'dead' THEN e.trouble = 'dead' ELSE e.trouble IN (t.trouble, 'any') END
   -- Its own firewall is the better explanation.
   WHERE r.node NOT IN (SELECT c.filter_node FROM broken_contact AS c WHERE c.filter_node IS NOT NULL)
   GROUP BY r.node
@@ -81,6 +85,8 @@ explains:
   - network/firewall-drops
   - host/main-thread-waits
   - network/large-packets-lost
+  - host/server-not-started
+  - host/server-crashed
 evidence:
   - { source: "machine of {node:node}, {kind}", text: "{text}" }
 falsepositives:

@@ -280,6 +280,8 @@ machine-differs:
       确认这是否是有意为之。如果不是，把 {node} 的机器改成与其他机器一致。查看全部比较内容：
       >
   words:
+    "has died": "已退出"
+    "its systemd unit sets a limit": "它的 systemd unit 设置了限制"
     "an IPsec policy holds back its packets": "IPsec 策略拦住了它的数据包"
     "a NAT or packet rule rewrites its traffic": "NAT 或数据包规则改写了它的流量"
     "its netmask is different": "它的子网掩码不同"

@@ -22,7 +22,8 @@ sql: |
   LEFT JOIN (
     SELECT DISTINCT n.node AS node FROM listener AS l
     JOIN node AS n ON n.port = l.port AND l.address <> n.host AND l.node IS NULL
-    WHERE l.address NOT IN ('0.0.0.0', '::', '*') AND (n.host = l.machine OR n.host LIKE '127.%')
+    WHERE l.address NOT IN ('0.0.0.0', '::', '*') AND (n.host = l.machine OR n.host LIKE '127.%'
+      OR l.machine IN (SELECT x.machine FROM host AS x WHERE ' ' || x.addresses || ' ' LIKE '% ' || n.host || ' %'))
   ) AS e ON e.node = m.node
   WHERE m.elsewhere = 1
     AND (SELECT COUNT(*) FROM broken_contact AS b WHERE b.purpose = 'bus' AND b.target = m.node AND b.origin <> 'rcdoctor') * 2 > m.observers

@@ -18,12 +18,13 @@ sql: |
   GROUP BY c.node
   UNION ALL
   -- Nothing listens at the address that the others have for it, and something does on the loopback address of its machine.
-  SELECT n.node, l.address, 'sockets of ' || l.machine, MIN(o.node)
+  SELECT n.node, l.address, 'sockets of ' || l.machine, (SELECT MIN(x.node) FROM node AS x WHERE x.node <> n.node)
   FROM node AS n
-  JOIN node AS o ON o.host = n.host AND o.node <> n.node
+  JOIN node AS o ON o.host = n.host
   JOIN host_process AS p ON p.node = o.node
-  JOIN listener AS l ON l.machine = p.machine AND l.port = n.port AND l.node IS NULL AND l.address IN ('127.0.0.1', '::1')
+  JOIN listener AS l ON l.machine = p.machine AND l.port = n.port AND COALESCE(l.node, n.node) = n.node AND l.address IN ('127.0.0.1', '::1')
   WHERE n.state = 'refused' AND n.host NOT IN ('127.0.0.1', '::1', 'localhost')
+    AND NOT EXISTS (SELECT 1 FROM listener AS x WHERE x.machine = l.machine AND x.port = n.port AND x.address = n.host)
   GROUP BY n.node
 message: "{node:node} listens on {value} only, where machines such as that of {other:node} can't reach it"
 impact: "other machines can't reach it; its outgoing cluster bus connections come from the loopback address and fail"
@@ -41,6 +42,11 @@ explains:
   - topology/isolated-node
   - topology/handshake-stuck
   - network/bus-port-blocked
+  - network/address-lost
+  - network/unreachable-from-here
+  - topology/node-down
+  - topology/replica-node-down
+  - topology/shard-down
 evidence:
   - { source: "{source}", text: "bind {value}" }
 falsepositives:
@@ -52,6 +58,7 @@ fix:
   - advice: |
       Put the address that the other machines use first in its config file, and restart it:
         bind REAL-IP 127.0.0.1
+      If the address is there already, with a - before it, the machine did not have it yet at startup: a restart is enough.
       From 7.0 on CONFIG SET bind works without a restart.
 tests:
   - name: the shipped value in a cluster over machines
@@ -87,3 +94,9 @@ tests:
       config: [{ node: "10.0.0.1:7000", name: bind, value: "10.0.0.1 127.0.0.1", origin: live }]
       placement: [{ node: "10.0.0.2:7000", loopback: 0 }]
     expect: []
+  - name: its own process listens on loopback only
+    given:
+      node: [{ node: "a:1", host: a, port: 1, state: refused }, { node: "b:1", host: b, port: 1, state: answered }]
+      host_process: [{ node: "a:1", machine: a }]
+      listener: [{ machine: a, address: 127.0.0.1, port: 1, node: "a:1" }]
+    expect: [{ node: "a:1", other: "b:1" }]

@@ -15,15 +15,13 @@ sql: |
   GROUP BY c.origin
   HAVING COUNT(*) * 2 > m.observers
 message: "{node:node} gets no answer from the bus ports of {peers} of {observers:plural(other node)}, though they hear it"
-impact: "nothing fails yet; once one of the others' own connections breaks as well, healthy nodes are considered down"
+impact: "it depends on connections that the others open; once one of the others' own connections breaks as well, healthy nodes are considered down"
 explain: |
   Each node opens a bus connection of its own to every other. Those from the others to this node work, so all nodes appear alive;
   its own get no answer. So outgoing traffic from this machine is blocked: an outgoing filter, or a security group without a rule
   for the bus ports.
   By hand: CLUSTER NODES on this node shows old ping-sent times for all others.
-explains:
-  - network/peer-link-broken
-  - topology/handshake-stuck
+explains: [network/peer-link-broken, topology/handshake-stuck, replication/replication-link-down]
 evidence:
   - { source: "{source}", text: "{example}: {text}" }
 falsepositives:

@@ -18,6 +18,7 @@ sql: |
   LEFT JOIN activity AS e ON e.node = l.node
   LEFT JOIN attached_replica AS a ON a.node = l.master AND a.replica = l.node
   WHERE l.status = 'up' AND COALESCE(l.syncing, 0) = 0 AND COALESCE(a.lag_bytes, 0) < 1048576
+    AND COALESCE(a.lag_seconds, 0) < 3
     -- What is on its way makes a small difference.
     AND ABS(COALESCE(r.keys, 0) - COALESCE(m.keys, 0)) > 100 + MAX(COALESCE(r.keys, 0), COALESCE(m.keys, 0)) / 10
 message: "{replica:node} has {keys:plural(key)}, its master {master:node} has {master_keys}, and the link is up: {how}"

@@ -10,7 +10,7 @@ sql: |
     FROM missing_command AS c
     -- Sentinels can be told the new names.
     WHERE NOT EXISTS (SELECT 1 FROM config_file AS f WHERE f.renames_for_sentinel = 1)
-      AND c.command NOT IN ('psync', 'replconf')
+      AND c.command NOT IN ('psync', 'replconf', 'migrate')
     GROUP BY c.node
   ),
   visitor AS (

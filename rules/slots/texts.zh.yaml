@@ -130,7 +130,7 @@ slot-move-unfinished:
     - 让 {node} 拥有槽 {slot}
 slot-migration-interrupted:
   title: 一个槽的迁移停住了
-  message: "槽 {slot} 正从 {node:node} 迁往 {peer:node}，但没有键在移动"
+  message: "槽 {slot} 正从 {node:node} 迁往 {peer:node}，但没有键在移动{why}"
   impact: 客户端访问它的键要多一次往返（ASK），涉及其中多个键的命令会以 TRYAGAIN 失败
   explain: "移动的两半都处于打开状态：源节点为 migrating，目标节点为 importing。在 reshard 期间这是正常的，键会从一边流向另一边。这里两边的键数在两秒后没有变化：执行移动的程序已经不在，或正忙于一个非常大的键。手动查看：在两边两次执行 CLUSTER COUNTKEYSINSLOT。"
   fix:
@@ -140,6 +140,8 @@ slot-migration-interrupted:
       >
       或者撤回；目标节点上有 {keys_there} 个键，要先迁回来：
       >
+  words:
+    ": MIGRATE is disabled there (rename-command)": "：那里禁用了 MIGRATE（rename-command）"
 slot-multiple-owners:
   title: 两个主节点声称拥有相同的槽
   message: "{node:node} 和 {other:node} 都声称拥有 {slot_count:number} 个槽：{slots:slots}"

@@ -13,6 +13,8 @@ sql: |
   LEFT JOIN member AS m ON m.id = a.id
   LEFT JOIN member AS o ON o.id = b.id
   WHERE a.source = 'CLUSTER SHARDS' AND a.role = 'master' AND a.health = 'online'
+    -- A replica that was reset is a master without slots, and accepts no writes.
+    AND NOT EXISTS (SELECT 1 FROM node AS n WHERE n.node IN (a.node, b.node) AND n.slots_owned = 0)
   GROUP BY a.id, b.id
 message: "{node:node} and {other:node} are both master of one shard"
 impact: "both may accept writes for the same slots, and one side's will be lost"

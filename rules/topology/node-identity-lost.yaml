@@ -72,7 +72,7 @@ fix:
     procedure: meet-node
   - advice: |
       If the old id {old_id} owns slots ({slot_count}): stop the new server, restore nodes.conf and data in its folder (a volume
-      that was not mounted, another dir), use an absolute dir in its config file, start it again.
+      that was not mounted, another dir or cluster-config-file), use an absolute dir in its config file, start it again.
       Only if the old id owns no slots, make all nodes forget the old id, then add the node again; it syncs by itself:
         redis-cli --cluster call {living} CLUSTER FORGET {old_id}
         redis-cli --cluster add-node {address} {living} --cluster-slave

@@ -29,6 +29,13 @@ sql: |
     JOIN redirect AS b ON b.client = r.client AND b.slot = r.slot AND b.node = r.target AND b.target = r.node AND b.kind = 'moved'
     WHERE r.kind = 'moved' AND r.count >= 2 AND b.count >= 2 GROUP BY r.node
     UNION ALL
+    -- A migration was called off after keys had arrived, and none went back.
+    SELECT a.node, 'stranded', a.at, a.frame, c.calls FROM traffic_action AS a
+    JOIN traffic_command AS c ON c.node = a.node AND c.command = 'RESTORE-ASKING' AND c.errors < c.calls AND c.last_frame < a.frame
+    WHERE a.command = 'CLUSTER SETSLOT' AND a.name = 'stable'
+      AND NOT EXISTS (SELECT 1 FROM traffic_action AS o WHERE o.command = a.command AND o.name = 'node')
+      AND NOT EXISTS (SELECT 1 FROM traffic_command AS m WHERE m.node = a.node AND m.command = 'MIGRATE')
+    UNION ALL
     -- Reads that found nothing were few before.
     SELECT a.node, 'misses', a.at, a.frame, a.misses_after FROM traffic_action AS a
     WHERE a.reads_before >= 10 AND a.reads_after >= 10
@@ -56,6 +63,8 @@ sql: |
       ('ACL SETUSER', NULL, 'WRONGPASS', 'clients can''t log in', 0), ('ACL LOAD', NULL, 'WRONGPASS', 'clients can''t log in', 0),
       ('ACL DELUSER', NULL, 'WRONGPASS', 'clients can''t log in', 0), ('ACL SETUSER', NULL, 'NOAUTH', 'clients can''t log in', 0),
       ('ACL DELUSER', NULL, 'NOAUTH', 'clients can''t log in', 0), ('ACL LOAD', NULL, 'NOAUTH', 'clients can''t log in', 0),
+      ('CLUSTER SETSLOT', 'stable', 'stranded', 'keys that had moved there are unreachable', 0),
+      ('FUNCTION FLUSH', NULL, 'ERR', 'scripts are missing', 0), ('FUNCTION DELETE', NULL, 'ERR', 'scripts are missing', 0),
       ('SCRIPT FLUSH', NULL, 'NOSCRIPT', 'scripts are missing', 0),
       ('CLIENT PAUSE', NULL, 'waits', 'its clients wait', 0), ('DEBUG SLEEP', NULL, 'waits', 'its clients wait', 0),
       ('CLIENT KILL', NULL, 'cut', 'its client connections drop', 0), ('SAVE', NULL, 'waits', 'its clients wait', 0), ('SHUTDOWN', NULL, 'gone', 'it is gone', 0), ('DEBUG', NULL, 'gone', 'it is gone', 0),
@@ -140,7 +149,7 @@ references:
 fix:
   - advice: |
       Find out why {client} sent it, and undo that one command if its effect lasts.
-      Keys that it deleted are only in a backup: back up the RDB and AOF files before the next save.
+      If it deleted keys, they are only in a backup: back up the RDB and AOF files before the next save.
         redis-cli -u redis://{node} ROLE
         redis-cli -u redis://{node} INFO keyspace
 tests:

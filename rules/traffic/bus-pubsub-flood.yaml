@@ -18,7 +18,13 @@ explain: |
   PUBLISH on one node goes to every other node of the cluster, whether anybody listens there or not, with a header of 2.2 kB each
   time (16 bytes between nodes since Valkey 8). A cluster of 50 nodes turns 1000 messages a second into 49,000. Sharded
   Pub/Sub (SPUBLISH, since 7.0) stays in one shard.
-explains: [traffic/bus-slow, traffic/pfail, traffic/retransmissions, traffic/server-stall, traffic/node-failed]
+explains:
+  - traffic/bus-slow
+  - traffic/pfail
+  - traffic/retransmissions
+  - traffic/server-stall
+  - traffic/node-failed
+  - traffic/big-request
 evidence:
   - { source: "{sender}", text: "{count:plural(message)} with {bytes:bytes}: from frame {first_frame} on" }
 falsepositives:

@@ -2,11 +2,13 @@ title: A node speaks TLS to a plain-text bus port
 severity: error
 applies: ">=3.0"
 key: [client, server]
-subjects: { server: node, client: about }
+subjects: { server: about, client: about }
 sql: |
   SELECT s.client AS client, COALESCE(s.node, s.server) AS server, s.server AS port, s.count AS count, s.first_frame AS first_frame, s.stream AS stream
   FROM traffic_stranger AS s
-  WHERE s.bus = 1 AND s.kind = 'tls' AND s.count >= 3 AND EXISTS (SELECT 1 FROM bus_node AS b WHERE b.host = s.client)
+  WHERE s.bus = 1 AND s.kind = 'tls' AND s.count >= 3
+    -- Its own messages can't be read, but the others gossip about it.
+    AND (EXISTS (SELECT 1 FROM bus_node AS b WHERE b.host = s.client) OR EXISTS (SELECT 1 FROM bus_gossip AS g WHERE g.subject LIKE s.client || ':%'))
 message: "a node on {client} speaks TLS to the bus port {port}, which uses plain text: {count:plural(connection)}, first in frame {first_frame}"
 impact: "the two can't communicate and consider each other failed"
 explain: |
@@ -17,6 +19,9 @@ explains:
   - traffic/lonely-suspicion
   - traffic/bus-port-refused
   - traffic/half-open-link
+  - traffic/node-failed
+  - traffic/tls-to-plain
+  - traffic/bus-stranger
 evidence:
   - { source: "{client} to {port}", text: "TLS on a port of the bus in plain text: frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:

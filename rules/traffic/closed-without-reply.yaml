@@ -6,6 +6,8 @@ subjects: { node: node, client: about }
 sql: |
   SELECT f.client_host AS client, f.server AS node, COUNT(*) AS connections, MIN(f.last_frame) AS frame,
     CASE WHEN MIN(f.client_bytes / MAX(f.commands, 1)) >= 1000000 THEN 'the requests are larger than client-query-buffer-limit'
+      -- The request came after the FIN.
+      WHEN COUNT(f.idle_seconds) = 0 AND MIN(f.seconds) >= 1 THEN 'it closes idle connections (timeout), and the client uses them afterwards'
       WHEN MIN(f.was_reset) = 1 THEN 'they are reset, by a firewall or proxy on the path or by a client memory limit'
       ELSE 'the replies probably exceed client-output-buffer-limit or maxmemory-clients' END AS why
   FROM flow AS f
@@ -36,6 +38,7 @@ fix:
       The server's log names the limit. Raise it, or send and fetch less at once:
         redis-cli -u redis://{node} CONFIG GET 'client-*-limit'
         redis-cli -u redis://{node} CONFIG GET maxmemory-clients
+        redis-cli -u redis://{node} CONFIG GET timeout
 tests:
   - name: each SET of 2 MB is dropped
     given:

@@ -17,7 +17,7 @@ sql: |
     AND NOT (e.code = 'ERR' AND COALESCE(e.reason, '') IN ('unknown command', 'unknown subcommand', 'max number of clients reached',
       'max number of clients + cluster connections reached', 'invalid password', 'Client sent AUTH, but no password is set',
       'AUTH <password> called without any password configured', 'Protocol error'))
-    AND e.command NOT IN ('HELLO', 'PSYNC', 'SYNC', 'REPLCONF')
+    AND e.command NOT IN ('HELLO', 'CLIENT', 'CLIENT SETINFO', 'COMMAND DOCS', 'PSYNC', 'SYNC', 'REPLCONF')
   GROUP BY e.client, e.node, e.command, e.code
   HAVING SUM(e.count) >= :minimum AND SUM(e.count) * 2 >= c.calls
 message: "{command} from {client} fails on {node:node} with \"{reason}\": {count} of {calls:plural(call)}, first in frame {first_frame}"

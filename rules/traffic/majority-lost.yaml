@@ -11,6 +11,8 @@ sql: |
     SELECT b.node AS node, e.s - b.last_s >= :seconds AS gone, b.last_frame AS frame, b.last_at AS at
     FROM bus_node AS b JOIN ending AS e
     WHERE b.role = 'master' AND b.slot_count > 0
+      -- One that was replaced no longer counts.
+      AND NOT EXISTS (SELECT 1 FROM bus_node AS o WHERE o.slots = b.slots AND o.config_epoch > b.config_epoch)
   )
   SELECT 'cluster' AS scope, SUM(m.gone) + c.unheard AS lost, COUNT(*) + c.unheard AS masters, COALESCE(GROUP_CONCAT(CASE WHEN m.gone THEN m.node END, ', '), 'not heard at all') AS nodes,
     MIN(CASE WHEN m.gone THEN m.frame END) AS frame, MIN(CASE WHEN m.gone THEN m.at END) AS at

@@ -7,7 +7,7 @@ parameters:
   seconds: { default: 3, unit: "s", meaning: "time after FAIL within which a replica must have asked for votes" }
 sql: |
   SELECT f.subject AS subject, MIN(f.frame) AS frame, MIN(f.at) AS at, b.slot_count AS slot_count, b.slots AS slots,
-    COUNT(DISTINCT r.id) AS replicas, MIN(r.node) AS replica,
+    COUNT(DISTINCT r.id) AS replicas, MIN(r.node) AS replica, MIN(CASE WHEN r.replication_offset > 1 THEN r.node END) AS heir,
     CASE WHEN COUNT(r.id) = 0 THEN 'it has no live replica'
       WHEN MIN(r.no_failover) = 1 THEN 'its replicas have cluster-replica-no-failover yes'
       WHEN MAX(r.replication_offset) <= 1 THEN 'its replicas have never synced'
@@ -44,7 +44,7 @@ references:
 fix:
   - advice: |
       Start {subject} again. If its data is gone, a remaining replica can be told to take over (writes may be lost):
-        CLUSTER FAILOVER TAKEOVER    on the replica
+        redis-cli -u redis://{heir} CLUSTER FAILOVER TAKEOVER
 tests:
   - name: a master without a replica
     given:

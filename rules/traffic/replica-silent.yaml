@@ -23,9 +23,7 @@ impact: "the master drops it after repl-timeout; it is behind, and may not take 
 explain: |
   A replica reports its offset once a second. One that is frozen, that has no CPU time, or that is slow to load a file reports
   rarely or never, while its kernel still accepts the stream.
-explains:
-  - traffic/replica-lag
-  - traffic/noreplicas
+explains: [traffic/replica-lag, traffic/noreplicas, traffic/wait-times-out]
 evidence:
   - { source: "{replica:node} to {master:node}", text: "REPLCONF ACK {acks:plural(time)} in {seconds:duration}: tcp.stream eq {stream}, last packet {frame}" }
 falsepositives:

@@ -32,6 +32,7 @@ explains:
   - traffic/moved-no-refresh
   - traffic/no-candidate
   - traffic/announced-address-wrong
+  - traffic/full-resync-loop
 evidence:
   - { source: "the cluster bus, {at}", text: "messages of {id} from {node} and {other} in turn: frame {frame}" }
 falsepositives:

@@ -31,7 +31,7 @@ sql: |
     HAVING COUNT(DISTINCT s.sentinel) <= l.count
   )
   SELECT s.master AS master, MIN(s.name) AS name, COUNT(DISTINCT s.sentinel) AS sentinels, MIN(s.sentinel) AS sentinel, MAX(s.epoch) AS epoch, MAX(s.config_epoch) AS config_epoch,
-    CASE WHEN s.master IN (SELECT master FROM few) THEN 'most Sentinels are gone, too, so there is no majority' WHEN MAX(s.epoch) > MAX(s.config_epoch) THEN 'it asked for votes and got no majority' ELSE 'too few agree that it is down, so the quorum is not reached' END AS reason,
+    CASE WHEN s.master IN (SELECT master FROM few) THEN 'most Sentinels are gone, too, so there is no majority' WHEN MAX(s.epoch) > MAX(s.config_epoch) THEN 'the election got no majority, or no replica may be promoted (replica-priority 0, stale data)' ELSE 'too few agree that it is down, so the quorum is not reached' END AS reason,
     g.attempts AS attempts, g.frame AS frame, g.at AS at, MAX(s.last_frame) AS last_frame
   FROM traffic_sentinel AS s
   JOIN gone AS g ON g.server = s.master AND s.last_frame > g.frame

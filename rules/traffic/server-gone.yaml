@@ -7,7 +7,10 @@ sql: |
   SELECT o.node AS node, COUNT(*) AS times, MIN(o.began_at) AS at, SUM(o.connections) AS connections, SUM(o.requests) AS requests,
     SUM(o.attempts) AS attempts, MIN(o.frame) AS frame, MIN(o.stream) AS stream,
     PRINTF('%.1f', MAX(o.seconds)) AS seconds,
-    CASE MAX(o.ended_at IS NULL) WHEN 1 THEN 'it did not come back in this capture' ELSE 'it came back' END AS afterwards
+    CASE WHEN MAX(o.ended_at IS NULL) THEN 'it did not come back in this capture'
+      WHEN b.last_s < MIN(o.ended_s) AND MAX(x.last_at) > MAX(o.ended_at) AND MAX(x.seconds) > MAX(o.seconds) + 2 THEN 'it came back without its cluster bus, so probably without cluster-enabled yes'
+      ELSE 'it came back' END AS afterwards,
+    MIN(k.command) AS command, MIN(k.client) AS client, COALESCE('; it died right after ' || MIN(k.command) || ' from ' || MIN(k.client), '') AS suspect
   FROM traffic_outage AS o
   LEFT JOIN bus_node AS b ON b.node = o.node
   LEFT JOIN (
@@ -18,6 +21,12 @@ sql: |
     GROUP BY s.master
   ) AS c ON c.node = o.node AND c.since < o.began_s
   LEFT JOIN (SELECT DISTINCT e.subject AS node FROM traffic_event AS e WHERE e.kind = 'fail') AS f ON f.node = o.node
+  LEFT JOIN (SELECT u.node AS node, MAX(u.last_at) AS last_at, MAX(u.seconds) AS seconds FROM connect_failure AS u WHERE u.bus = 1 GROUP BY u.node) AS x ON x.node = o.node
+  -- A write that it never answered, not even once.
+  LEFT JOIN (
+    SELECT t.node AS node, t.command AS command, t.client AS client, MIN(t.last_s) AS last_s FROM traffic_command AS t
+    WHERE t.replies = 0 AND t.writes = 1 AND t.command NOT LIKE 'B%' AND t.command <> 'XREADGROUP' GROUP BY t.node
+  ) AS k ON k.node = o.node AND o.began_s - k.last_s BETWEEN 0 AND 2
   WHERE o.was_up = 1
     -- It was gone when the capture began: nobody listens on either port, and it says nothing itself.
     OR o.ended_at IS NULL AND o.attempts >= 20
@@ -35,7 +44,7 @@ sql: |
     )
 parameters:
   seconds: { default: 1, unit: "s", meaning: "time that a restart may take" }
-message: "{node:node} was down {times:plural(time)}, starting at {at:time}, for up to {seconds} s: {afterwards}"
+message: "{node:node} was down {times:plural(time)}, starting at {at:time}, for up to {seconds} s: {afterwards}{suspect}"
 impact: "{connections:plural(connection)} dropped with {requests:plural(request)} unanswered, {attempts:plural(attempt)} to connect were refused"
 explain: |
   All connections of a node end at once, and its machine answers new ones with RST: the process is gone, the machine is up. That is a crash, a kill (by

@@ -29,7 +29,8 @@ sql: |
       -- Alone it was held up for a moment by whatever; that is the machine's load, not the command.
       AND (s.ms < :milliseconds * 10 OR EXISTS (
         SELECT 1 FROM slow_request AS o
-        WHERE o.node = s.node AND o.stream <> s.stream AND o.ms >= :milliseconds AND o.ended_s - s.ended_s < 0.05 AND s.ended_s - o.ended_s < 0.05
+        WHERE o.node = s.node AND o.stream <> s.stream AND o.ms >= :milliseconds
+          AND (ABS(o.ended_s - s.ended_s) < 0.05 OR s.began_s BETWEEN o.began_s AND o.ended_s)
       ))
     )
   GROUP BY s.client, s.node, s.command
@@ -38,8 +39,7 @@ impact: "a node does one thing at a time: all its other clients wait meanwhile"
 explain: |
   The time from the last byte of the request to the first byte of the reply, excluding blocking commands. Commands that look at many
   keys or elements (KEYS, SMEMBERS, LRANGE over everything, SORT, long scripts, DEL of a huge key) block the whole node.
-explains:
-  - traffic/server-stall
+explains: [traffic/server-stall, traffic/bus-slow]
 evidence:
   - { source: "{client} to {node:node}", text: "{command}: {ms} ms, frames {request_frame} and {reply_frame}, tcp.stream eq {stream}" }
 falsepositives:

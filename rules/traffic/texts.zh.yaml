@@ -17,6 +17,7 @@ admin-command:
       在 {client} 上询问这条命令的目的，如果影响仍在，就撤销这一条命令。被删除的键只存在于备份中：在下一次保存之前把 RDB 和 AOF 文件复制出来。
       >
   words:
+    "keys that had moved there are unreachable": "已迁到那里的键无法访问"
     it refuses writes: 它拒绝写入
     it refuses reads: 它拒绝读取
     reads find nothing: 读取找不到任何数据
@@ -659,7 +660,7 @@ no-candidate:
   fix:
     - |
       重新启动 {subject}。如果它的数据已经没有了，可以让剩下的某个从节点接管（写入可能丢失）：
-        CLUSTER FAILOVER TAKEOVER    在该从节点上执行
+      >
   words:
     "it has no live replica": "它没有存活的从节点"
     "its replicas have cluster-replica-no-failover yes": "它的从节点设置了 cluster-replica-no-failover yes"
@@ -906,18 +907,19 @@ sentinel-no-failover:
       >
       然后运行三个或更多的 Sentinel，各在自己的机器上。
   words:
+    "the election got no majority, or no replica may be promoted (replica-priority 0, stale data)": "选举没有获得多数票，或者没有可以提升的从节点（replica-priority 0、数据过旧）"
     "most Sentinels are gone, too, so there is no majority": 大多数 Sentinel 也已消失，所以没有多数
-    it asked for votes and got no majority: 它请求了投票，但没有得到多数
     "too few agree that it is down, so the quorum is not reached": 认为它已下线的 Sentinel 太少，达不到 quorum
 server-gone:
   title: 节点的进程曾经消失
-  message: "{node:node} 消失了 {times:number} 次，从 {at:time} 起，最长 {seconds} 秒：{afterwards}"
+  message: "{node:node} 消失了 {times:number} 次，从 {at:time} 起，最长 {seconds} 秒：{afterwards}{suspect}"
   impact: "{connections:number} 个连接中断，{requests:number} 个请求没有应答，{attempts:number} 次连接尝试被拒绝"
   explain: "节点的所有连接同时结束，机器对新的连接以 RST 应答：进程已经不在，机器还在线。原因可能是崩溃，被杀死（内存耗尽时由内核，或者由进程管理程序），或者有意停止。随之而来的怀疑、故障转移、被拒绝的客户端和加载会显示在下面。"
   fix:
     - |
       看看它为什么结束：它的日志的最后几行、其服务单元的 journalctl -u，以及 dmesg 中的 "Out of memory: Killed process"。
   words:
+    "it came back without its cluster bus, so probably without cluster-enabled yes": "它恢复后没有集群总线，很可能没有设置 cluster-enabled yes"
     "it came back": 之后它回来了
     "it did not come back in this capture": 在这次抓包中它没有回来
 server-not-reading:
@@ -1039,6 +1041,7 @@ transfer-cut:
         redis-cli -u redis://{master} CONFIG SET client-output-buffer-limit "replica 512mb 128mb 120"
         CONFIG SET repl-timeout 120    在两者上执行
   words:
+    ", before any data: the master can't write the RDB file or can't fork": "，且尚未发送任何数据：主节点无法写入 RDB 文件或无法 fork"
     ", closed by the master": "，由主节点断开"
     ", since the replica waits no longer than its repl-timeout for the first data": "，因为从节点等待第一批数据的时间不超过它的 repl-timeout"
 tryagain:
@@ -1121,6 +1124,7 @@ closed-without-reply:
       服务器日志会指出是哪项限制。请提高该限制，或减少一次发送和读取的数据量：
       >
   words:
+    "it closes idle connections (timeout), and the client uses them afterwards": "它会关闭空闲连接（timeout），而客户端之后还在使用这些连接"
     "the requests are larger than client-query-buffer-limit": "请求大于 client-query-buffer-limit"
     "they are reset, by a firewall or proxy on the path or by a client memory limit": "连接被路径上的防火墙、代理或客户端内存限制重置"
     "the replies probably exceed client-output-buffer-limit or maxmemory-clients": "应答很可能超过了 client-output-buffer-limit 或 maxmemory-clients"
@@ -1148,3 +1152,12 @@ migration-fails:
     "the target requires a password": "目标节点要求密码"
     "the target is unreachable, or a key is too large for the timeout": "目标节点不可达，或某个键太大而超时"
     "the target refuses the keys": "目标节点拒绝接收这些键"
+wait-times-out:
+  title: WAIT 一直等到超时
+  message: "{client} 的 WAIT 在 {node:node} 上耗时 {ms} 毫秒：它要求的从节点多于已同步的从节点，共 {count:number} 次"
+  impact: "每次这样的写入都要等这么久，而且没有应用以为的那么安全"
+  explain: "一旦足够多的从节点确认了写入，WAIT 就会返回，通常只需一次往返。如果从节点不够，它会在超时后返回实际的数量。这不算错误，所以应用常常察觉不到。"
+  fix:
+    - |
+      把 WAIT 中的数量与在线的从节点比较，然后调低该数量或增加从节点：
+      >

@@ -6,7 +6,9 @@ subjects: { replica: from, master: to }
 sql: |
   SELECT r.replica || COALESCE(':' || r.replica_port, '') AS replica, r.master AS master, COUNT(*) AS count, MIN(r.frame) AS frame, MAX(r.transfer_seen) AS seen,
     MAX(r.transfer_bytes) AS announced, MAX(r.closed_by_master) AS by_master, MIN(r.stream) AS stream,
-    CASE WHEN MAX(r.closed_by_master) = 1 THEN ', closed by the master'
+    CASE WHEN COUNT(*) >= 3 AND MIN(r.closed_by_master) = 1 AND MAX(r.transfer_seen) = 0 AND MAX(f.seconds) < 1
+        THEN ', before any data: the master can''t write the RDB file or can''t fork'
+      WHEN MAX(r.closed_by_master) = 1 THEN ', closed by the master'
       WHEN COUNT(*) >= 2 AND MAX(r.transfer_seen) = 0 AND MIN(f.seconds) >= 2 AND MAX(f.seconds) < MIN(f.seconds) + 1
         THEN ', since the replica waits no longer than its repl-timeout for the first data'
       ELSE '' END AS why
@@ -32,7 +34,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
-      Check both logs at that time; raise the buffer limit and timeout:
+      Check both logs at that time. If they name the buffer limit or a timeout, raise it:
         redis-cli -u redis://{master} CONFIG SET client-output-buffer-limit "replica 512mb 128mb 120"
         CONFIG SET repl-timeout 120    on both
 tests:

@@ -31,7 +31,7 @@ enum KnownCommands {
         "CONFIG": .config, "ACL": .acl, "CLUSTER": .cluster, "PSYNC": .psync,
         "SYNC": .sync, "REPLCONF": .replconf, "BLPOP": .blocking, "BRPOP": .blocking, "BLMOVE": .blocking,
         "BRPOPLPUSH": .blocking, "BLMPOP": .blocking, "BZPOPMIN": .blocking, "BZPOPMAX": .blocking,
-        "BZMPOP": .blocking, "WAIT": .blocking, "WAITAOF": .blocking, "XREAD": .mayBlock, "XREADGROUP": .mayBlock,
+        "BZMPOP": .blocking, "WAIT": .wait, "WAITAOF": .blocking, "XREAD": .mayBlock, "XREADGROUP": .mayBlock,
         "MIGRATE": .migrate, "QUIT": .quit, "PUBLISH": .publish,
         "SENTINEL": .sentinel,
     ]

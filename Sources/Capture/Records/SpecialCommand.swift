@@ -9,6 +9,8 @@ enum SpecialCommand: UInt8 {
     case psync, sync, replconf
     /// Its delay doesn't count as latency.
     case blocking
+    /// Blocks, but only while replicas are missing or behind, so its time is worth knowing.
+    case wait
     /// Blocks only with certain arguments.
     case mayBlock
     case migrate, quit

@@ -315,7 +315,7 @@ struct ClientSession {
                 return .nothing
             }
             return modes.contains(.muted) ? .nothing : .reply(pending)
-        case .blocking: block(&pending)
+        case .blocking, .wait: block(&pending)
         case .mayBlock: if records.clients.reader.place(of: "BLOCK", bytes, size) != nil { block(&pending) }
         case .multi: modes.insert(.transaction)
         case .exec: modes.remove(.transaction)
@@ -507,10 +507,10 @@ struct ClientSession {
                 takeError(pending.command, bytes, size, moment, &records.clients)
             }
         }
-        if !pending.isBlocked, moment.time >= pending.time {
+        if !pending.isBlocked || pending.special == .wait, moment.time >= pending.time {
             let latency = moment.time &- pending.time
             statistic.pointee.note(latency: latency, moment)
-            if latency > records.clients.slowLimit {
+            if latency > records.clients.slowLimit, !pending.isBlocked {
                 records.clients.noteSlow(pending, conversation, latency, size, moment)
             }
         }
@@ -566,7 +566,7 @@ struct ClientSession {
             if let bytes, hasBegun, ClientReply.isNull(bytes, size) {
                 records.clients.noteNothingRan(waiting.pointee.command, conversation, moment)
             }
-        case .blocking, .mayBlock: if waiting.pointee.isBlocked, blockedInQueue > 0 { blockedInQueue -= 1 }
+        case .blocking, .mayBlock, .wait: if waiting.pointee.isBlocked, blockedInQueue > 0 { blockedInQueue -= 1 }
         default: break
         }
         if modes.contains(.handshake) {

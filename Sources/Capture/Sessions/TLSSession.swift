@@ -1,4 +1,6 @@
-/// Follows a TLS handshake just far enough to see who refused it, and why. Nothing is decrypted.
+/// Follows a TLS handshake just far enough to see who refused it, and why.
+///
+/// Nothing is decrypted.
 struct TLSSession {
     /// The fatal alert in words, and the direction that sent it.
     var refusal: (alert: String, direction: Int)? {

@@ -32,11 +32,13 @@ package struct LogSummary: Sendable {
         for kind in Array(kinds.keys) { kinds[kind]?.finish(end: end) }
     }
 
-    /// A server that exits during startup says why in its last warning, and there are many reasons.
+    /// A server that exits by itself says why in its last warning, and there are many reasons.
     private mutating func addLastWord() {
-        guard let start = kinds[.started]?.line, let warning, warning.line > start,
-            !kinds.values.contains(where: { $0.line > warning.line || $0.kind == .ready && $0.line > start }),
-            kinds[.other]?.line == warning.line
+        guard let warning, kinds[.other]?.line == warning.line,
+            !kinds.values.contains(where: { $0.line > warning.line })
+        else { return }
+        let isStarting = kinds[.started]?.line ?? 0 > kinds[.ready]?.line ?? 0
+        guard isStarting || ["fatal", "exiting", "aborting"].contains(where: warning.message.lowercased().contains)
         else { return }
         kinds[.lastWord] = LogEvent(.lastWord)
         kinds[.lastWord]?.add(warning.message, warning.line, .warning, warning.time)
@@ -76,7 +78,9 @@ package struct LogSummary: Sendable {
         }
     }
 
-    /// The one word of a fatal error that names its cause. The rest of such a line may hold a password.
+    /// The one word of a fatal error that names its cause.
+    ///
+    /// The rest of such a line may hold a password.
     private func detail(in text: String) -> (LogEventKind, String)? {
         if text.hasPrefix(">>> '") {
             let name = String(text.dropFirst(5).prefix { $0 != " " && $0 != "'" })

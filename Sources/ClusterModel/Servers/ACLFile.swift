@@ -18,7 +18,9 @@ package struct ACLFile: Sendable {
     /// Number of the first line with a rule for databases, which only Valkey 9.1 and later know.
     package private(set) var databaseLine: Int?
 
-    /// The first rule that no server accepts. It is described, not quoted: it may be a mistyped password.
+    /// The first rule that no server accepts.
+    ///
+    /// It is described, not quoted: it may be a mistyped password.
     package private(set) var badRule: (line: Int, what: String)?
 
     package init(_ text: String) {

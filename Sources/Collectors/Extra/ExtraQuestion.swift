@@ -15,6 +15,7 @@ enum ExtraQuestion: CaseIterable {
     /// What Sentinels and replicas send, in all versions; `rename-command` may have removed it.
     static let needed = [
         "slaveof", "config", "multi", "exec", "publish", "subscribe", "client", "info", "ping", "psync", "replconf",
+        "migrate",
     ]
 
     func command(for version: ServerVersion) -> RESPCommand {

@@ -151,7 +151,7 @@ struct DataFileSample: Sendable {
             // Bytes of an RDB may look like the beginning of a command.
             guard !hasRDB || tail.count < fact.bytes ?? 0 else { return }
             fact.state = "corrupt"
-            fact.problem = "it does not end with a command"
+            fact.problem = "it contains bytes that are not a command"
         }
     }
 

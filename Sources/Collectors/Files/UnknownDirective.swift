@@ -14,7 +14,11 @@ struct UnknownDirective {
         let name = directive.name
         let letters = name.utf8.allSatisfy { (UInt8(ascii: "a")...UInt8(ascii: "z")).contains($0) || $0 == 0x2D }
         guard letters, !directive.value.isEmpty, name.utf8.count <= 64 else {
-            text = "a word of \(name.count) characters that is not shown"
+            let isInvisible = name.unicodeScalars.contains { ["\u{FEFF}", "\u{A0}", "\u{200B}"].contains($0) }
+            text =
+                isInvisible
+                ? "with an invisible character (a byte order mark or a non-breaking space)"
+                : "a word of \(name.count) characters that is not shown"
             nearest = nil
             mayBeNewer = false
             return

@@ -22,7 +22,9 @@ struct TraitReader {
         }
     }
 
-    /// Prints one trait per line, its kind first. It must print no counters, and no keys (`ip xfrm state`).
+    /// Prints one trait per line, its kind first.
+    ///
+    /// It must print no counters, and no keys (`ip xfrm state`).
     static let script = #"""
         trait() { head -n 60 | sed "s/^/$1 /"; }
         f_traits() (
@@ -31,10 +33,12 @@ struct TraitReader {
             nft -s list ruleset | grep -wE 'dnat|snat|masquerade|redirect|notrack|queue|maxseg'; } | trait nat
           ip -o xfrm policy | grep -v socket | trait ipsec
           { ip rule; ip route | grep -wE 'mtu|advmss|blackhole|unreachable|prohibit'; } | trait route
-          ip -o -4 address show scope global | sed -E 's|.* inet [0-9.]+(/[0-9]+).*|\1|' | sort -u | trait netmask
+          ip -o -4 address show scope global | sed -E 's|.* inet [0-9.]+(/[0-9]+).*|\1|' | head -n 1 | trait netmask
           for device in $(ip -o -4 address show scope global | cut -d' ' -f2 | sort -u | head -n 8); do
             tc filter show dev "$device" ingress | grep -wE 'police|drop|bpf|mirred'
           done | trait ingress
+          grep -rhE '^(Limit(AS|DATA|FSIZE|CPU)|MemoryMax|RuntimeMaxSec|WatchdogSec)=' /etc/systemd/system/redis* \
+            /etc/systemd/system/valkey* | trait unit-limit
           grep '^nameserver' /etc/resolv.conf | trait resolver
           cd /proc/sys && grep -H . net/core/somaxconn net/ipv4/tcp_[rw]mem net/ipv4/tcp_window_scaling \
             net/ipv4/tcp_retries2 net/ipv4/tcp_abort_on_overflow net/ipv4/tcp_syncookies net/ipv4/ip_default_ttl \

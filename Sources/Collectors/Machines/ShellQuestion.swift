@@ -70,7 +70,7 @@ package struct ShellQuestion: ShellCall, Hashable {
         f_space() { stat -f -c '%S %b %a %c %d' "$1"; }
         f_read() { if [ -e "$1" ] && [ ! -f "$1" ]; then echo "$1: no regular file"; return 1; fi; "$2" -c "$3" "$1"; }
         f_firewall() {
-          { nft list ruleset; iptables-save -c; } 2>/dev/null |
+          { nft list ruleset; iptables-save -c; iptables-legacy-save -c; } 2>/dev/null |
             grep -E 'chain |hook |drop|reject|accept|DROP|REJECT|ACCEPT' | head -n 1000
         }
         f_kernel() { dmesg 2>/dev/null | grep -E '\(KernelLog.pattern)' | tail -n 200; }

@@ -27,7 +27,8 @@ enum SettingKind {
     private static let danger: Set<String> = [
         "repl-timeout", "repl-ping-replica-period", "masteruser", "tls-cluster", "tls-replication", "protected-mode",
         "replica-serve-stale-data", "replica-read-only", "replica-lazy-flush", "lua-time-limit", "busy-reply-threshold",
-        "enable-debug-command", "enable-module-command",
+        "enable-debug-command", "enable-module-command", "tls-protocols", "tls-auth-clients", "tls-ciphers",
+        "tls-ciphersuites", "notify-keyspace-events", "acl-pubsub-default",
     ]
     private static let capacity: Set<String> = [
         "client-output-buffer-limit", "client-query-buffer-limit", "repl-backlog-size", "repl-backlog-ttl",
