@@ -41,7 +41,8 @@ final class EvidenceQuoter {
     }
 
     private func info(_ field: String, of node: String?) throws -> [Evidence] {
-        guard let node else { return [] }
+        // Files don't show whether a link is up.
+        guard let node, !(isOfFiles && field.hasPrefix("master_link")) else { return [] }
         return try lines(of: field)[node] ?? []
     }
 

@@ -14,9 +14,7 @@ package struct FactStore: Sendable {
     package init() throws {
         var configuration = Configuration()
         configuration.label = "facts"
-        // A snapshot written by VACUUM INTO inherits this: it can be taken again, so it need not wait for the disk.
         configuration.prepareDatabase { db in
-            try db.execute(sql: "PRAGMA synchronous = OFF")
             // GRDB checks every column of every statement for its observers, and we have none.
             sqlite3_set_authorizer(db.sqliteConnection, nil, nil)
             if SharedMemory.isThere { SharedMemory.unbound(db.sqliteConnection) }
@@ -262,8 +260,12 @@ extension FactStore {
         close(descriptor)
         do {
             // Accepts an empty file and leaves its permissions alone.
-            let target = SharedMemory.onDisk(partial.path)
-            try database.writeWithoutTransaction { try $0.execute(sql: "VACUUM INTO ?", arguments: [target]) }
+            let target = try DatabaseQueue(path: partial.path)
+            // A snapshot can be taken again, so it need not wait for the disk.
+            try target.writeWithoutTransaction {
+                try $0.execute(sql: "PRAGMA synchronous = OFF; PRAGMA journal_mode = OFF")
+            }
+            try database.backup(to: target)
         } catch {
             try? manager.removeItem(at: partial)
             throw SnapshotError("cannot write \(file.path): \(Self.reason(error))")

@@ -16,11 +16,4 @@ enum SharedMemory {
         var limit: Int64 = 1 << 40
         sqlite3_file_control(connection, "main", SQLITE_FCNTL_SIZE_LIMIT, &limit)
     }
-
-    /// The name of an on-disk file for a shared-memory connection, which would treat a plain path as in-memory.
-    static func onDisk(_ path: String) -> String {
-        guard isThere, let system = sqlite3_vfs_find(nil), let name = system.pointee.zName else { return path }
-        let escaped = path.addingPercentEncoding(withAllowedCharacters: .urlPathAllowed) ?? path
-        return "file:\(escaped)?vfs=\(String(cString: name))"
-    }
 }

@@ -36,7 +36,9 @@ package struct RuleEngine: Sendable {
         var doubt: String?
         if let reading = rule.reading {
             doubt = scope.reasonNotToEvaluate(reading.needed)
-            if let doubt, !scope.emptyTables.isDisjoint(with: reading.needed) { return .notEvaluated(doubt) }
+            if let reason = scope.reasonNotToEvaluate(reading.needed.filter(scope.emptyTables.contains)) {
+                return .notEvaluated(reason)
+            }
             // Preparing costs more than running: skip queries that can't return a row.
             if !scope.emptyTables.isDisjoint(with: reading.decisive) {
                 return doubt.map { .notEvaluated($0) } ?? .clean

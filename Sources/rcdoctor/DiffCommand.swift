@@ -45,6 +45,11 @@ struct DiffCommand: AsyncParsableCommand {
 
     func run() async throws {
         let (before, after) = try pair()
+        if !before.title.nodes.isEmpty, Set(before.title.nodes).isDisjoint(with: after.title.nodes) {
+            Output.progress(
+                "the two scans have no address in common: are they of different clusters, or is only one anonymized?"
+            )
+        }
         let difference = try Difference(before: await examine(before.file), after: await examine(after.file))
         switch format {
         case .json:

@@ -39,6 +39,8 @@ struct ExaminationRun {
         // SQLite counts memory under one lock, on which parallel rules spend a seventh of a scan. Only untrusted rules and
         // snapshots need the count, for their budget. Once SQLite has read a snapshot, this call does nothing.
         if !book.rules.contains(where: \.isUserMade) { sqlite_disable_memory_statistics() }
+        // Its many small allocations grow the heap page by page, which costs another tenth.
+        mallopt(M_TOP_PAD, 4 << 20)
         let examiner = book.examiner
         // Reading files is quick, so Ctrl-C may simply end the command.
         guard !sources.seeds.isEmpty else { return try await examiner.examine(sources) }
@@ -106,9 +108,8 @@ struct ExaminationRun {
         let words = reasons(nodes)
         if Interrupt.happened { throw Failure(.interrupted, "interrupted before any node was examined: \(words)") }
         let way = "\n          Set REDISCLI_AUTH, or use --askpass (and --user)."
-        let refusing = nodes.filter { $0.state == .wrongPassword }.map(\.name)
-        if !refusing.isEmpty {
-            throw Failure(.authentication, "\(refusing.joined(separator: ", ")) refused the password: \(words)\(way)")
+        if nodes.contains(where: { $0.state == .wrongPassword }) {
+            throw Failure(.authentication, "the password was refused: \(words)\(way)")
         }
         let closed = nodes.filter { $0.state == .noPassword }.map(\.name)
         if !closed.isEmpty {

@@ -61,9 +61,8 @@ struct ScanCommand: AsyncParsableCommand {
     var targets: [String] = []
 
     func run() async throws {
-        _ = try flags.files()
-        guard !privacy.anonymize || flags.save != nil else {
-            throw Failure(.usage, "--anonymize says how a snapshot is saved: name its file with --save FILE.rcd")
+        guard try !flags.files().isEmpty || flags.save != nil || !privacy.anonymize else {
+            throw Failure(.usage, "--anonymize applies to files: add --save FILE.rcd or --report FORMAT=FILE")
         }
         let book = try RuleBook(ruleFlags, language: flags.words.language)
         let examination = try await ExaminationRun.examine(sources(), book)

@@ -197,6 +197,15 @@ import Testing
         #expect(summary.counts("PING") == [1, 1, 0])
     }
 
+    @Test("a pipeline of inline commands that is too long to wait for the first reply")
+    func inlinePipeline() throws {
+        let summary = try play { script, capture in
+            script.request(&capture, String(repeating: "SET key value\n", count: 500))
+            script.reply(&capture, String(repeating: "+OK\r\n", count: 500))
+        }
+        #expect(summary.counts("SET") == [500, 500, 0])
+    }
+
     @Test("errors by code; redirections apart; bulk errors count")
     func errors() throws {
         let summary = try play { script, capture in

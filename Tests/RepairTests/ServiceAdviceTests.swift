@@ -7,11 +7,21 @@ import Testing
     func settings() {
         let text = """
             Set a limit:
-              redis-cli -u redis://db:6379 CONFIG SET maxmemory 1gb
+              redis-cli -u redis://db:6379 CONFIG SET timeout 300
               redis-cli -u redis://db:6379 CONFIG REWRITE
             """
         #expect(
-            ServiceAdvice.fitted(text, to: "Upstash") == "Set a limit:\n  in the settings of Upstash: maxmemory 1gb"
+            ServiceAdvice.fitted(text, to: "Upstash") == "Set a limit:\n  in the settings of Upstash: timeout 300"
+        )
+    }
+
+    @Test("an undo stays an undo, and more memory means a larger node")
+    func proseAndMemory() {
+        #expect(ServiceAdvice.fitted("Undo: CONFIG SET timeout 0", to: "Upstash") == "Undo: set timeout 0")
+        #expect(
+            ServiceAdvice.fitted("  redis-cli CONFIG SET maxmemory BYTES", to: "Upstash").hasSuffix(
+                "a larger node size"
+            )
         )
     }
 }

@@ -28,7 +28,10 @@ sql: |
   LEFT JOIN listed AS a ON a.node = l.node
   LEFT JOIN acl_user AS u ON u.node = l.node AND u.user = l.user AND u.origin = 'live'
   LEFT JOIN node AS n ON n.node = l.node
-  WHERE l.reason = 'auth'
+  -- A replica that connected right after the last failure was the one that failed, and has been repaired.
+  LEFT JOIN client AS r ON r.node = l.node AND r.kind = 'replica' AND r.host = l.client_host AND r.user = l.user
+    AND l.age_seconds - r.age_seconds BETWEEN -1 AND 3
+  WHERE r.node IS NULL AND l.reason = 'auth'
     -- ACL LOG folds equal failures of a minute; an hour is "now" for somebody who looks at it.
     AND l.age_seconds < 3600
     AND NOT EXISTS (
@@ -64,6 +67,11 @@ fix:
         redis-cli -u redis://{strict} ACL LOG 20
       If nobody knows {client_host}, block it in the firewall.
 tests:
+  - name: a replica that has the right password now
+    given:
+      acl_log: [{ node: "h:9001", reason: auth, user: default, client_host: h, count: 50, age_seconds: 8.5 }]
+      client: [{ node: "h:9001", kind: replica, user: default, host: h, age_seconds: 7 }]
+    expect: []
   - name: an application with an old password
     given:
       acl_log:

@@ -30,7 +30,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"
 fix:
   - advice: |
-      Correct or delete the line: sed -n {line}p {file}
+      Correct the line: sed -n {line}p {file}
       On a running server, this checks the file, and changes nothing if it is invalid:
         redis-cli -u redis://{node} ACL LOAD
 tests:

@@ -5,7 +5,7 @@ bad-acl-file:
   explain: "aclfile 中每行定义一个用户，格式为 “user NAME RULES”，不能有其他内容，注释也不行。服务器启动时遇到其他内容，会报 “Aborting startup because of ACL errors” 并退出；在运行中的服务器上执行 ACL LOAD，则什么也不会改变。这里不引用该行的内容，因为其中可能有密码。"
   fix:
     - |
-      改正或删除该行：sed -n {line}p {file}
+      改正该行：sed -n {line}p {file}
       在运行中的服务器上，下面的命令能显示是否一切正常；如果不正常，它什么也不会改变：
       >
 bus-port-collision:

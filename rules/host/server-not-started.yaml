@@ -3,6 +3,7 @@ severity: error
 applies: ">=3.0"
 key: [node]
 subjects: [node]
+confirm: 2s
 sql: |
   SELECT s.node AS node, s.machine AS machine, s.log_file AS log_file, s.silent_seconds AS silent_seconds,
     h.uptime_seconds AS uptime_seconds, e.text AS text,

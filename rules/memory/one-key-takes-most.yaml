@@ -46,7 +46,7 @@ references:
   - "https://redis.io/docs/latest/commands/memory-usage/"
 fix:
   - advice: |
-      Restart the consumer of this {unread}. A list then shrinks by itself; a stream also needs XTRIM.
+      Restart the consumer of this {unread}; a list then shrinks by itself, a stream also needs XTRIM.
       Find its name, on a replica of this node if there is one:
         redis-cli -u redis://{node} --memkeys -i 0.01
       If it only grows, trim it (LTRIM, XTRIM, ZREMRANGEBYRANK) and make its writer do so from now on. To remove it: UNLINK.

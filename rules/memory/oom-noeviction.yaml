@@ -54,7 +54,7 @@ fix:
       If the machine has memory to spare ({host_bytes:bytes} in all), raise the limit on the master and on its replicas:
         redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
         redis-cli -u redis://{node} CONFIG REWRITE
-      Undo: CONFIG SET maxmemory {limit_bytes}. Otherwise move slots to other masters (rcdoctor shows which shard is fullest), delete
+      In a cluster, you can also move slots to other masters. Otherwise delete
       what nobody needs, make clients write with a TTL if the policy is volatile, or, for a cache only, let it evict any key:
         redis-cli -u redis://{node} CONFIG SET maxmemory-policy allkeys-lru
 tests:

@@ -87,7 +87,7 @@ oom-noeviction:
       >
       如果机器还有内存（总共 {host_bytes:bytes}），就调高主节点及其从节点的上限：
       >
-      撤销：CONFIG SET maxmemory {limit_bytes}。否则把槽迁到其他主节点（rcdoctor 会显示哪个分片最满），删除没人需要的数据；策略是 volatile 时让客户端写入时设置过期时间；或者（仅用于缓存时）允许淘汰任何键：
+      否则把槽迁到其他主节点（如果有），删除没人需要的数据；策略是 volatile 时让客户端写入时设置过期时间；或者（仅用于缓存时）允许淘汰任何键：
       >
 one-key-takes-most:
   title: 一个键占了节点的大部分内存

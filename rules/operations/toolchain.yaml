@@ -101,62 +101,62 @@ tests:
   - name: the tutorial's path, Redis 4 without Ruby
     given:
       tool:
-        - { machine: m, name: redis-server, path: /usr/bin/redis-server, version: 4.0.14, version_num: 40014, works: 1 }
-        - { machine: m, name: redis-cli, path: /usr/bin/redis-cli, version: 4.0.14, version_num: 40014, works: 1 }
-        - { machine: m, name: apt-get, path: /usr/bin/apt-get }
+        - { machine: db1, name: redis-server, path: /usr/bin/redis-server, version: 4.0.14, version_num: 40014, works: 1 }
+        - { machine: db1, name: redis-cli, path: /usr/bin/redis-cli, version: 4.0.14, version_num: 40014, works: 1 }
+        - { machine: db1, name: apt-get, path: /usr/bin/apt-get }
     expect: [{ problem: no ruby, command: apt-get install -y ruby ruby-redis }]
   - name: Ruby of 2.0 without OpenSSL, zlib and the gem
     given:
       tool:
-        - { machine: m, name: redis-server, path: /s, version: 4.0.14, version_num: 40014, works: 1 }
-        - { machine: m, name: redis-cli, path: /c, version: 4.0.14, version_num: 40014, works: 1 }
-        - { machine: m, name: ruby, path: /usr/bin/ruby, version: 2.0.0, version_num: 20000, works: 1 }
-        - { machine: m, name: ruby openssl, path: /usr/bin/ruby, works: 0 }
-        - { machine: m, name: ruby zlib, path: /usr/bin/ruby, works: 0 }
-        - { machine: m, name: gem redis, path: /usr/bin/ruby, works: 0 }
-        - { machine: m, name: yum, path: /usr/bin/yum }
+        - { machine: db1, name: redis-server, path: /s, version: 4.0.14, version_num: 40014, works: 1 }
+        - { machine: db1, name: redis-cli, path: /c, version: 4.0.14, version_num: 40014, works: 1 }
+        - { machine: db1, name: ruby, path: /usr/bin/ruby, version: 2.0.0, version_num: 20000, works: 1 }
+        - { machine: db1, name: ruby openssl, path: /usr/bin/ruby, works: 0 }
+        - { machine: db1, name: ruby zlib, path: /usr/bin/ruby, works: 0 }
+        - { machine: db1, name: gem redis, path: /usr/bin/ruby, works: 0 }
+        - { machine: db1, name: yum, path: /usr/bin/yum }
     expect: [{ problem: old ruby, command: yum install -y ruby }, { problem: no openssl }, { problem: no zlib }, { problem: no gem }]
   - name: a gem that breaks reshard
     given:
       tool:
-        - { machine: m, name: redis-server, path: /s, version: 4.0.14, version_num: 40014, works: 1 }
-        - { machine: m, name: redis-cli, path: /c, version: 4.0.14, version_num: 40014, works: 1 }
-        - { machine: m, name: ruby, path: /r, version: 3.1.2, version_num: 30102, works: 1 }
-        - { machine: m, name: gem redis, path: /r, version: 4.8.0, version_num: 40800, works: 1 }
+        - { machine: db1, name: redis-server, path: /s, version: 4.0.14, version_num: 40014, works: 1 }
+        - { machine: db1, name: redis-cli, path: /c, version: 4.0.14, version_num: 40014, works: 1 }
+        - { machine: db1, name: ruby, path: /r, version: 3.1.2, version_num: 30102, works: 1 }
+        - { machine: db1, name: gem redis, path: /r, version: 4.8.0, version_num: 40800, works: 1 }
     expect: [{ problem: new gem }]
   - name: redis-trib beside Redis 7, and a redis-cli of 4
     given:
       tool:
-        - { machine: m, name: redis-server, path: /s, version: 7.0.15, version_num: 70015, works: 1 }
-        - { machine: m, name: redis-trib.rb, path: /x/redis-trib.rb }
-        - { machine: m, name: redis-cli, path: /c, version: 4.0.14, version_num: 40014, works: 1 }
+        - { machine: db1, name: redis-server, path: /s, version: 7.0.15, version_num: 70015, works: 1 }
+        - { machine: db1, name: redis-trib.rb, path: /x/redis-trib.rb }
+        - { machine: db1, name: redis-cli, path: /c, version: 4.0.14, version_num: 40014, works: 1 }
     expect: [{ problem: old manager, command: redis-cli --cluster help }, { problem: old client }]
   - name: nothing at all
-    given: { tool: [{ machine: m, name: redis-server }, { machine: m, name: redis-cli }, { machine: m, name: apt-get, path: /a }] }
+    given: { tool: [{ machine: db1, name: redis-server }, { machine: db1, name: redis-cli }, { machine: db1, name: apt-get, path: /a }] }
     expect: [{ problem: no client, command: apt-get install -y redis-tools }, { problem: no server }]
   - name: beside running nodes another rule speaks about old tools
     given:
       node: [{ node: "h:9001", version_num: 70015 }]
       tool:
-        - { machine: m, name: redis-trib.rb, path: /x/redis-trib.rb }
-        - { machine: m, name: redis-cli, path: /c, version: 4.0.14, version_num: 40014, works: 1 }
+        - { machine: db1, name: redis-trib.rb, path: /x/redis-trib.rb }
+        - { machine: db1, name: redis-cli, path: /c, version: 4.0.14, version_num: 40014, works: 1 }
     expect: []
   - name: Redis 7 with its own redis-cli and no Ruby
     given:
       tool:
-        - { machine: m, name: redis-server, path: /s, version: 7.0.15, version_num: 70015, works: 1 }
-        - { machine: m, name: redis-cli, path: /c, version: 7.0.15, version_num: 70015, works: 1 }
-        - { machine: m, name: ruby }
-        - { machine: m, name: redis-trib.rb }
+        - { machine: db1, name: redis-server, path: /s, version: 7.0.15, version_num: 70015, works: 1 }
+        - { machine: db1, name: redis-cli, path: /c, version: 7.0.15, version_num: 70015, works: 1 }
+        - { machine: db1, name: ruby }
+        - { machine: db1, name: redis-trib.rb }
     expect: []
   - name: Redis 4 with all that redis-trib needs
     given:
       tool:
-        - { machine: m, name: redis-server, path: /s, version: 4.0.14, version_num: 40014, works: 1 }
-        - { machine: m, name: redis-cli, path: /c, version: 4.0.14, version_num: 40014, works: 1 }
-        - { machine: m, name: redis-trib.rb, path: /t }
-        - { machine: m, name: ruby, path: /r, version: 2.4.2, version_num: 20402, works: 1 }
-        - { machine: m, name: ruby openssl, path: /r, works: 1 }
-        - { machine: m, name: ruby zlib, path: /r, works: 1 }
-        - { machine: m, name: gem redis, path: /r, version: 3.3.5, version_num: 30305, works: 1 }
+        - { machine: db1, name: redis-server, path: /s, version: 4.0.14, version_num: 40014, works: 1 }
+        - { machine: db1, name: redis-cli, path: /c, version: 4.0.14, version_num: 40014, works: 1 }
+        - { machine: db1, name: redis-trib.rb, path: /t }
+        - { machine: db1, name: ruby, path: /r, version: 2.4.2, version_num: 20402, works: 1 }
+        - { machine: db1, name: ruby openssl, path: /r, works: 1 }
+        - { machine: db1, name: ruby zlib, path: /r, works: 1 }
+        - { machine: db1, name: gem redis, path: /r, version: 3.3.5, version_num: 30305, works: 1 }
     expect: []

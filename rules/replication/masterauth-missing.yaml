@@ -5,9 +5,14 @@ key: [replica]
 subjects: { replica: from, master: to }
 sql: |
   SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.rung AS rung, c.result AS result,
-    c.since_seconds AS since_seconds, c.since_seconds AS down_seconds, c.source AS source, c.text AS text
+    c.since_seconds AS since_seconds, c.since_seconds AS down_seconds, c.source AS source, c.text AS text,
+    f.file AS file, p.file AS master_file, MAX(own.is_set) AS has_password
   FROM broken_contact AS c
+  LEFT JOIN config_file AS f ON f.node = c.origin
+  LEFT JOIN secret AS p ON p.node = c.target AND p.name = 'requirepass' AND p.is_set = 1 AND p.file IS NOT NULL
+  LEFT JOIN secret AS own ON own.origin = f.file AND own.name = 'requirepass'
   WHERE c.purpose = 'replication' AND c.result = 'no_password'
+  GROUP BY c.origin
 message: "{replica:node} cannot sync: {master:node} requires a password and the replica has no masterauth"
 impact: "it has stopped replicating from {master:node}; if that master fails, this replica may not take over"
 explain: |

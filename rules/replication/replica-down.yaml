@@ -19,7 +19,7 @@ sql: |
       OR (n.state IN ('timed_out', 'unreachable', 'unresolvable') AND m.fail_votes * 2 > m.observers)
     )
   GROUP BY m.node
-message: "{node:node}, a replica of {master:node}, is down"
+message: "the replica {node:node} is down; the current master is {master:node}"
 impact: "there is one copy fewer; if that was the last replica, nothing can take over from the master"
 explain: |
   A master forgets a replica as soon as its connection ends, so that only Sentinels still know of one that is gone. They never forget

@@ -6,7 +6,7 @@ subjects: { replica: from, master: to }
 sql: |
   SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.rung AS rung, c.result AS result,
     c.since_seconds AS since_seconds, c.source AS source, c.text AS text, u.value AS user,
-    COALESCE(u.value, 'default') AS account,
+    COALESCE(u.value, 'default') AS account, COALESCE(NULLIF(u.value, 'default'), 'replicator') AS wanted,
     CASE c.result WHEN 'unknown_user' THEN 'does not exist' WHEN 'user_off' THEN 'may not log in' ELSE 'may not replicate' END AS how
   FROM broken_contact AS c
   LEFT JOIN config AS u ON u.name = 'masteruser' AND u.node = c.origin AND u.origin = 'live' AND u.value <> ''
@@ -43,9 +43,9 @@ fix:
     risk: safe
     procedure: grant-replication
   - advice: |
-      If the default user is disabled on purpose, create a user for replication and set it on every node: CONFIG SET masteruser NAME.
-      On every node, since any may become the master, with the password that the replicas have as masterauth:
-        redis-cli -u redis://{master} ACL SETUSER {account} on +psync +replconf +ping
+      Give replication a user of its own, named in masteruser. Create it on every node, since any may become the master:
+        redis-cli -u redis://{master} ACL SETUSER {wanted} on '>MASTERAUTH' +psync +replconf +ping
+        redis-cli -u redis://{replica} CONFIG SET masteruser {wanted}
         redis-cli -u redis://{master} ACL SAVE         or CONFIG REWRITE where there is no aclfile
 tests:
   - name: the master has lost the user

@@ -332,10 +332,8 @@ replication-user-noperm:
   fix:
     - 让该用户在每个节点上都能复制
     - |
-      如果有意停用了 default 用户，就为复制创建一个用户，并在每个节点上指定它：CONFIG SET masteruser NAME。
-      在每个节点上（任何节点都可能成为主节点），用从节点 masterauth 中的密码：
-        redis-cli -u redis://{master} ACL SETUSER {account} on +psync +replconf +ping
-        redis-cli -u redis://{master} ACL SAVE         没有 aclfile 时用 CONFIG REWRITE
+      为复制单独建一个用户，并在 masteruser 中指定。任何节点都可能成为主节点，所以每个节点上都要创建：
+      >
 rogue-replica:
   title: 有集群之外的服务器在复制节点的数据
   message: "{replica} 在复制 {node:node} 的全部数据，而它不是集群成员"

@@ -14,7 +14,8 @@ sql: |
   LEFT JOIN member AS m ON m.id = g.id
   LEFT JOIN unknown_member AS u ON u.observer = n.node AND u.answered = 1
   WHERE n.state = 'answered' AND n.cluster_enabled = 1
-    AND (n.known_nodes = 1 AND n.slots_owned = 0 OR g.new_id = n.id AND n.known_nodes > 2)
+    -- A master that kept its data claims the slots of its keys.
+    AND (n.known_nodes = 1 AND n.slots_owned <= g.slot_count OR g.new_id = n.id AND n.known_nodes > 2)
     -- The id that had this very address, else any whose address was dropped.
     AND NOT EXISTS (SELECT 1 FROM ghost_member AS w WHERE w.new_id = n.id AND g.new_id IS NOT n.id)
     AND NOT EXISTS (SELECT 1 FROM ghost_member AS w WHERE w.new_id IS g.new_id AND w.address IS g.address
@@ -31,7 +32,7 @@ sql: |
   LEFT JOIN cluster_info AS i ON i.slots_fail >= g.slot_count
   WHERE g.address IS NULL AND g.slot_count > 0 AND i.node IS NOT NULL
     AND NOT EXISTS (SELECT 1 FROM node AS n
-      WHERE n.state = 'answered' AND n.cluster_enabled = 1 AND n.known_nodes = 1 AND n.slots_owned = 0)
+      WHERE n.state = 'answered' AND n.cluster_enabled = 1 AND n.known_nodes = 1 AND n.slots_owned <= g.slot_count)
   GROUP BY g.id
 message: "{node:node} {how}; the cluster still waits for {old_id}, a {role} with {slot_count:plural(slot)}"
 impact: "its shard has one fewer copy, or its slots are down if it was a master"
@@ -58,6 +59,7 @@ explains:
   - topology/isolated-node
   - topology/orphaned-master
   - topology/shard-down
+  - slots/slot-already-busy
 evidence:
   - { source: "{address} CLUSTER INFO", text: "cluster_known_nodes:1" }
   - { source: "CLUSTER NODES of the others", text: "{old_id}, {role}, without an address; {slot_count:plural(slot)}" }
@@ -78,6 +80,11 @@ fix:
         redis-cli --cluster add-node {address} {living} --cluster-slave
       Its config file, {config_file}, should name an absolute dir, so that it finds its nodes.conf wherever it is started from.
 tests:
+  - name: a master lost its nodes.conf and kept its keys
+    given:
+      node: [{ node: "h:9002", id: bb, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 992 }]
+      ghost_member: [{ id: dd, observers: 5, flags: noaddr, role: master, slot_count: 5462 }]
+    expect: [{ node: "h:9002", old_id: dd }]
   - name: a master came back empty, at an address that the others have dropped
     given:
       node: [{ node: "h:9001", id: aa, state: answered, cluster_enabled: 1, known_nodes: 3, slots_owned: 5461 }]

@@ -15,7 +15,7 @@ sql: |
   SELECT zone, COUNT(*) AS here, (SELECT COUNT(*) FROM master) AS masters, SUM(confined) AS shards
   FROM master WHERE zone IS NOT NULL
   GROUP BY zone HAVING here * 2 >= masters OR shards > 0
-message: "zone {zone} has {here} of {masters} masters, and all nodes of {shards:plural(shard)}"
+message: "zone {zone} has {here} of {masters} masters; shards with no node elsewhere: {shards:number}"
 impact: "nothing fails yet; if the zone goes down, replicas in the other zones cannot take over all its slots"
 explain: |
   A failover needs a replica outside the lost zone, and the votes of more than half of the masters. Masters gather in one zone

@@ -161,6 +161,10 @@ struct ClientRecords: ~Copyable {
         return commands.number(command, start, word.count)
     }
 
+    mutating func isCommand(_ name: UnsafeRawPointer, _ count: Int) -> Bool {
+        commands.number(name, count) != CommandTable.unknown
+    }
+
     /// Finds the slot of its first key, and counts it if a client is accessing the key.
     @inline(__always)
     mutating func noteKey(

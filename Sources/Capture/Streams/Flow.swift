@@ -245,6 +245,10 @@ extension UnsafeMutablePointer<Flow> {
         } else if pointee.clientDirection == 2, isServersWord(direction, bytes, count) {
             becomeClient(direction ^ 1, &records.clients)
         } else if isClient {
+            if isInlinePipeline(bytes, count, &records.clients) {
+                becomeClient(direction, &records.clients)
+                return receive(direction, bytes, count, moment, &records)
+            }
             // It is accepted only once the server answers in RESP.
             guard count <= PartialValue.longestKept, StreamStart.isText(bytes, count) else { return become(.other) }
             return pointee.client.keep(text: bytes, count, moment)
@@ -347,12 +351,23 @@ extension UnsafeMutablePointer<Flow> {
             becomeClient(direction ^ 1, &records.clients)
             // The text is already buffered.
             receive(direction ^ 1, bytes, 0, earlier, &records)
-        } else if pointee.client.step.isKnown, StreamStart.isRefusal(start, rest) {
+        } else if pointee.client.step.isKnown && StreamStart.isRefusal(start, rest)
+            || isServersWord(direction, start, rest)
+        {
             becomeClient(direction ^ 1, &records.clients)
         } else {
             return become(.other)
         }
         receive(direction, start, rest, moment, &records)
+    }
+
+    /// Whether the first three lines each begin with a command, as in a file given to `redis-cli --pipe`.
+    private func isInlinePipeline(_ bytes: UnsafeRawPointer, _ count: Int, _ clients: inout ClientRecords) -> Bool {
+        let lines = UnsafeRawBufferPointer(start: bytes, count: count).split(separator: 0x0A, maxSplits: 3)
+        return lines.count > 3
+            && lines.prefix(3).allSatisfy { line in
+                clients.isCommand(bytes + line.startIndex, line.prefix { $0 > 0x20 }.count)
+            }
     }
 
     /// Whether the first string of an array is the name of a command, so that this is not a reply.

@@ -38,7 +38,9 @@ package struct MachineCollector: Sendable {
     /// Reads the files of this machine once more, as what they are compared with has changed.
     package func collectAgain(_ nodes: [NodeSample], after first: MachineSample) async -> MachineSample {
         var sample = first
-        sample.files = await filesHere(nodes, first)
+        let running = Set(nodes.filter { $0.state == .answered }.map(\.name))
+        sample.host.stopped.removeAll { running.contains($0.node) }
+        sample.files = await filesHere(nodes, sample)
         return sample
     }
 

@@ -126,8 +126,8 @@ extension ContactSource {
                     CASE coalesce(nullif(l.result, 'unknown'), p.result)
                         WHEN 'works' THEN 'ok' WHEN 'accepted' THEN 'ok' WHEN 'password_needed' THEN 'no_password'
                         ELSE coalesce(nullif(l.result, 'unknown'), p.result) END AS result, 'login' AS rung,
-                    'login at ' || r.master || ' as ' || r.node || ' does it' AS source,
-                    coalesce(p.detail, l.result) AS text
+                    'login to ' || r.master || ' with the credentials of ' || r.node AS source,
+                    coalesce(p.detail, replace(l.result, '_', ' ')) AS text
                 FROM replica_link AS r
                 LEFT JOIN takeover_login AS l ON l.node = r.node AND l.target = r.master
                 LEFT JOIN probe AS p ON p.kind = 'replication-login' AND p.origin = r.node AND p.node = r.master

@@ -30,6 +30,7 @@ struct Scrubber {
         if let short = Self.shortID(in: text) { return "node \(id(prefix: short))" }
         return text.split(separator: " ", omittingEmptySubsequences: false).map { word in
             if word.hasPrefix("/") { return path(String(word)) }
+            if UInt16(word) != nil { return String(word) }
             if let endpoint = Endpoint(word) {
                 return Endpoint(host: host(endpoint.host), port: endpoint.port).description
             }

@@ -19,11 +19,22 @@ enum FileEditor {
             guard let secret = source.value(of: from)?.secret, !secret.isEmpty else {
                 throw JournalError("\(place) no longer has \(from). Nothing was changed in \(step.file).")
             }
-            return Data(ConfigFile(bytes: old).setting(name, to: secret).bytes)
+            let base = name == "requirepass" ? withoutOpenDefaultUser(old) : old
+            return Data(ConfigFile(bytes: base).setting(name, to: secret).bytes)
         case .rebuild(let peer, let port):
             let text = String(decoding: try FileRepair.read(peer), as: UTF8.self)
             return Data(try NodesConfRebuild(peer: text, peerFile: peer).text(forPort: port).utf8)
         }
+    }
+
+    /// Comments out the unrestricted default user that CONFIG REWRITE writes, because it overrides requirepass.
+    private static func withoutOpenDefaultUser(_ old: Data) -> Data {
+        let lines = old.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false).map { line in
+            let words = String(decoding: line, as: UTF8.self).split(separator: " ")
+                .filter { !["sanitize-payload", "alldbs", "&*"].contains($0) }
+            return words == ["user", "default", "on", "nopass", "~*", "+@all"] ? Data("# ".utf8) + line : line
+        }
+        return Data(lines.joined(separator: [UInt8(ascii: "\n")]))
     }
 
     private static func renamed(_ old: Data, _ line: Int, _ from: String, _ to: String) -> Data? {

@@ -8,18 +8,28 @@ package enum FilePlanner {
     package static func plan(_ diagnosis: Diagnosis) -> FilePlan {
         var plan = FilePlan()
         for problem in diagnosis.problems {
-            for finding in problem.findings {
-                if let step = step(finding) {
-                    if !plan.steps.contains(where: { $0.file == step.file && $0.edit == step.edit }) {
-                        plan.steps.append(step)
-                    }
-                } else {
-                    advise(finding, &plan)
-                }
+            for finding in problem.findings where steps(finding).isEmpty { advise(finding, &plan) }
+            for step in (problem.findings + problem.consequences).flatMap(steps)
+            where !plan.steps.contains(where: { $0.file == step.file && $0.words == step.words }) {
+                plan.steps.append(step)
             }
-            plan.steps += problem.consequences.compactMap(step)
         }
         return plan
+    }
+
+    private static func steps(_ finding: Finding) -> [FileStep] {
+        guard finding.rule.id == "replication/masterauth-missing" else { return step(finding).map { [$0] } ?? [] }
+        guard let file = finding.row["file"]?.text, let master = finding.row["master_file"]?.text else { return [] }
+        // A replica without a password would refuse the others' masterauth once it is promoted.
+        let names = finding.row["has_password"]?.integer == 1 ? ["masterauth"] : ["masterauth", "requirepass"]
+        return names.map {
+            make(
+                finding,
+                file,
+                .copySecret(name: $0, from: "requirepass", ofFile: master),
+                "the password of its master"
+            )
+        }
     }
 
     static func step(_ finding: Finding) -> FileStep? {

@@ -19,10 +19,14 @@ package struct FileUndo: Sendable {
 
     /// - Returns: whether everything was restored.
     package func run(report: (FileRestore, String?) -> Void) throws -> Bool {
-        for (number, restore) in restores {
+        // Restoring a later edit gives the file a new stamp, which an earlier edit of the same file must accept.
+        var stamps: [String: String] = [:]
+        for (number, var restore) in restores {
+            restore.stamp = stamps[restore.file] ?? restore.stamp
             let problem = bringBack(restore)
             report(restore, problem)
             if problem != nil { return false }
+            if restore.stamp != nil { stamps[restore.file] = FileSwap.stamp(of: restore.file) }
             var entry = journal.entry(.undone)
             entry.step = number
             try journal.append(entry)

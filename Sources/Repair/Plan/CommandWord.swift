@@ -39,6 +39,9 @@ package enum CommandWord: Sendable, Hashable, Codable {
 }
 
 extension [CommandWord] {
+    /// Whether the command contains a password, which no file may hold.
+    package var needsPassword: Bool { contains { if case .secret = $0 { true } else { false } } }
+
     package static func plain(_ words: String...) -> Self { words.map { .text($0) } }
 
     package var shown: String { map(\.shown).joined(separator: " ") }

@@ -80,11 +80,7 @@ package struct UndoStep: Sendable {
     }
 
     /// Passwords that were replaced are not in the journal, so such a step can't be undone automatically.
-    package var needsOldPassword: Bool {
-        words.contains { word in
-            if case .secret = word { true } else { false }
-        }
-    }
+    package var needsOldPassword: Bool { words.needsPassword }
 
     /// - Parameter remembersPasswords: those from before the step are still in memory.
     /// - Returns: why it could not be undone; nil if it was.

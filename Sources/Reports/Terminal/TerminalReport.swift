@@ -112,9 +112,10 @@ package struct TerminalReport {
         let blind = report.diagnosis.outcomes.compactMap(\.machines).filter { $0.seen < $0.all }
         guard let least = blind.min(by: { $0.seen < $1.seen }), !report.isCapture else { return "" }
         let collection = report.diagnosis.collection
-        if report.hasMachines || collection.contains(where: { $0.collector == .host && $0.status == .unreachable }) {
-            // Machine access was configured. Machines that refused are listed above; for the others, list what was
-            // missing.
+        let hosts = collection.filter { $0.collector == .host }
+        let areAllSeen = !hosts.isEmpty && hosts.allSatisfy { $0.status == .ok }
+        if report.hasMachines || areAllSeen || hosts.contains(where: { $0.status == .unreachable }) {
+            // --ssh would add nothing. Machines that refused are listed above; for the others, list what was missing.
             let missing = collection.filter { CollectorName.files.contains($0.collector) && $0.status == .notAsked }
             return entries(.notExamined, missing.compactMap { fact in fact.detail.map { "\(fact.node): \($0)" } })
         }

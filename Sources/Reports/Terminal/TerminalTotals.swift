@@ -20,8 +20,13 @@ struct TerminalTotals {
             let count = diagnosis.count(severity)
             return count == 0 ? nil : style.painted(style.say(.problems(severity, count)), severity)
         }
-        let consequences = diagnosis.open.count { $0.causedBy != nil }
-        let tail = consequences == 0 ? "" : "   " + style.say(.consequences(consequences))
+        let consequences = diagnosis.open.filter { $0.causedBy != nil }
+        var tail = consequences.isEmpty ? "" : "   " + style.say(.consequences(consequences.count))
+        // A mere warning can be the cause of an outage.
+        if let worst = consequences.map(\.severity).max(), diagnosis.problems.allSatisfy({ $0.severity < worst }) {
+            tail +=
+                " (\(style.painted(style.say(.problems(worst, consequences.count { $0.severity == worst })), worst)))"
+        }
         return counts.joined(separator: "  ") + tail
     }
 

@@ -24,9 +24,20 @@ package struct UpgradeReport {
             return head + line(say("All of them already run \(plan.target).", "它们都已经是 \(plan.target)。"), indent: 2)
         }
         var text = head + "  " + style.bold("\(old) \(style.arrow) \(plan.target)") + "\n"
-        text += entry(say("first", "首先"), trouble) + entry(say("rollback", "退路"), wayBack)
+        text += entry(say("first", "首先"), trouble)
+        if report.diagnosis.cluster.service == nil { text += entry(say("rollback", "退路"), wayBack) }
         for problem in report.diagnosis.problems where Self.isAboutUpgrades(problem) {
             text += "\n" + ProblemBlock(problem, report.fixes, style, verbose: verbose).text
+        }
+        if let service = report.diagnosis.cluster.service {
+            return text + "\n"
+                + line(
+                    say(
+                        "\(service) restarts the nodes itself: start the upgrade there.",
+                        "\(service) 会自行重启节点：请在该服务中发起升级。"
+                    ),
+                    indent: 2
+                )
         }
         return text + (plan.steps.isEmpty ? "" : "\n" + order)
     }

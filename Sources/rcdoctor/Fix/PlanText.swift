@@ -89,7 +89,11 @@ struct PlanText {
         let passwords = (step.run + step.undo).compactMap(password)
         if let first = passwords.first { lines.append((say("with", "密码"), first)) }
         if let loses = step.loses { lines.append((say("note", "注意"), loses)) }
-        if !step.undo.isEmpty { lines.append((say("undo", "撤回"), StepText.shortened(step.undo))) }
+        if !step.undo.isEmpty {
+            let byHand =
+                step.undo.needsPassword ? say(" (by hand: the journal holds no passwords)", "（需手动执行：日志中不保存密码）") : ""
+            lines.append((say("undo", "撤回"), StepText.shortened(step.undo) + byHand))
+        }
         let pad = String(repeating: " ", count: max(1, 6 - numbers.count))
         let head = "    \(numbers)\(pad)\(StepText.command(step))   \(risk(step.risk))\n"
         return TerminalText.clean(head)

@@ -42,6 +42,9 @@ struct UndoRun {
         }
         if Interrupt.happened { throw ExitCode(ExitStatus.interrupted.rawValue) }
         if !complete { throw ExitCode(ExitStatus.fixFailed.rawValue) }
+        Output.result(
+            "\nUndone. The problems that were repaired may be back:  rcdoctor scan \(undo.targets.joined(separator: " "))\n"
+        )
     }
 
     private static func nodes(_ step: UndoStep) -> String { step.nodes.joined(separator: ", ") }

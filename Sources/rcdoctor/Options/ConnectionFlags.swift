@@ -74,6 +74,10 @@ struct ConnectionFlags: ParsableArguments {
     @Flag(help: "Do not verify the server's certificate.")
     var insecure = false
 
+    /// Accepted because redis-cli users type it by habit; all nodes are found anyway.
+    @Flag(name: .customShort("c"), help: .hidden)
+    var clusterMode = false
+
     @Flag(name: .customShort("4"), help: "IPv4 only.")
     var ipv4 = false
 

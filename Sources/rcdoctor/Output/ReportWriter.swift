@@ -18,6 +18,9 @@ struct ReportWriter {
         let hidden = anonymize ? try await PseudonymFile.hide(examination, book.examiner) : nil
         report.snapshot = try SnapshotWriter(save: flags.save).write(examination, hidden: hidden, report.fixes)
         try write(report, inFiles: hidden.map { try Report($0) })
+        guard anonymize else { return }
+        let paths = try [flags.save].compactMap { $0 } + flags.files().map { $0.1 }
+        Output.progress("anonymized: \(paths.joined(separator: ", ")). The report above shows the real names.")
     }
 
     /// Exits with the status for this diagnosis.

@@ -16,6 +16,8 @@ enum Suggestion {
         }
     }
 
+    private static let synonyms = ["check": "scan", "status": "scan", "repair": "fix", "undo": "fix --undo"]
+
     static func orParse(_ arguments: [String]) throws -> any ParsableCommand {
         // Reading the flags of all commands takes longer than some of them run; error messages use the whole tree.
         let meant = RCDoctor.configuration.subcommands.first { $0.configuration.commandName == arguments.first }
@@ -42,8 +44,10 @@ enum Suggestion {
     private static func unknown(_ word: String, _ branch: Branch, _ path: [String]) -> Failure {
         let known = branch.children.filter(\.isShown).map(\.name) + (path.isEmpty ? ["help"] : [])
         let place = path.isEmpty ? "" : " of 'rcdoctor \(path.joined(separator: " "))'"
+        let isTarget = word == "localhost" || word.contains { ".:/".contains($0) }
+        let meant = path.isEmpty ? (isTarget ? "scan" : synonyms[word]) : nil
         let hint =
-            didYouMean(word, among: known).map { "Did you mean '\((path + [$0]).joined(separator: " "))'?" }
+            (meant ?? didYouMean(word, among: known)).map { "Did you mean '\((path + [$0]).joined(separator: " "))'?" }
             ?? "Expected one of \(known.joined(separator: ", "))."
         return Failure(.usage, "there is no subcommand '\(word)'\(place). \(hint)")
     }

@@ -47,6 +47,25 @@ import Testing
         }
     }
 
+    @Test("a replica gets the password of its master, also after CONFIG REWRITE; undo restores its file")
+    func replica() async throws {
+        try await FileClusterFolder.with { cluster in
+            let replica = "port 9002\nreplicaof 127.0.0.1 9001\nuser default on nopass ~* &* +@all\n"
+            try cluster.write(9001, "port 9001\nrequirepass s3cr3t-file\nmasterauth s3cr3t-file\n")
+            try cluster.write(9002, replica)
+            let fix = try await cluster.doctor("fix", cluster.file(9001), cluster.file(9002), "--apply", "--yes")
+            let lines = try String(contentsOfFile: cluster.file(9002), encoding: .utf8).split(separator: "\n")
+            #expect(
+                lines.suffix(3) == [
+                    "# user default on nopass ~* &* +@all", "masterauth s3cr3t-file", "requirepass s3cr3t-file",
+                ],
+                "\(fix.text)"
+            )
+            #expect(try await cluster.doctor("fix", "--undo", "--yes").exit == 0)
+            #expect(try String(contentsOfFile: cluster.file(9002), encoding: .utf8) == replica)
+        }
+    }
+
     @Test("a file that was changed after the repair is not overwritten by undo")
     func changedSince() async throws {
         try await FileClusterFolder.with { cluster in

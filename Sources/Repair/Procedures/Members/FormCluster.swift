@@ -99,7 +99,8 @@ struct FormCluster: Procedure {
     private func objection(_ nodes: [NodeSample], _ examination: Examination) -> String? {
         guard nodes.count >= 3 else {
             return "a cluster needs at least three nodes for its masters; \(nodes.count) answered. Name all of them: "
-                + "rcdoctor fix HOST:PORT HOST:PORT HOST:PORT … (six give each master a replica)"
+                + "rcdoctor fix HOST:PORT HOST:PORT HOST:PORT … (six give each master a replica). "
+                + "For a standalone server, set cluster-enabled no in its config file and restart it."
         }
         let silent = examination.sample.nodes.filter { $0.state != .answered }.map(\.name)
         guard silent.isEmpty else { return "these nodes did not answer: \(silent.joined(separator: ", "))" }
