@@ -12,7 +12,7 @@ sql: |
   WHERE m.type IN ('PUBLISH', 'PUBLISHSHARD')
   GROUP BY m.sender
   HAVING SUM(m.bytes) * 100 >= t.bytes * :percent AND (SUM(m.count) >= 200 OR SUM(m.bytes) >= 4194304)
-message: "{percent} % of the bytes on the bus are PUBLISH messages that {sender} broadcasts: {count:plural(message)}, {bytes:bytes}"
+message: "{percent} % of the bytes on the bus are Pub/Sub messages from {sender}: {count:plural(message)}, {bytes:bytes}"
 impact: "pings wait behind them; with large messages or slow links nodes suspect each other"
 explain: |
   PUBLISH on one node goes to every other node of the cluster, whether anybody listens there or not, with a header of 2.2 kB each
@@ -33,7 +33,7 @@ references:
   - "https://redis.io/docs/latest/develop/interact/pubsub/"
 fix:
   - advice: |
-      Use SSUBSCRIBE and SPUBLISH, fewer and smaller messages, or a separate cluster for Pub/Sub.
+      PUBLISH goes to all nodes, SPUBLISH only to one shard. Send fewer and smaller messages, or use a separate cluster for Pub/Sub.
 tests:
   - name: a loop of PUBLISH
     given:

@@ -10,7 +10,9 @@ sql: |
     MIN(s.reply_frame) AS reply_frame, GROUP_CONCAT(DISTINCT s.command) AS commands, MIN(s.began_at) AS at,
     CASE MAX(s.unanswered) WHEN 1 THEN 'not all were answered' ELSE 'all were answered together' END AS outcome
   FROM slow_request AS s
-  JOIN slow_request AS o ON o.node = s.node AND o.stream <> s.stream
+  -- A late pong is as good a witness as a second client.
+  LEFT JOIN bus_lag AS b ON b.node = s.node AND b.max_ms >= 1000 AND ABS(b.max_frame - s.reply_frame) < 50
+  JOIN slow_request AS o ON o.node = s.node AND (o.stream <> s.stream OR b.node IS NOT NULL)
     AND (
       o.ended_s - s.ended_s < 0.05 AND s.ended_s - o.ended_s < 0.05
       -- Clients give up at different times.
@@ -22,7 +24,7 @@ sql: |
     -- A request that was never acknowledged did not reach the server.
     AND s.stream NOT IN (SELECT f.stream FROM flow AS f WHERE f.client_unheard_s >= 1 AND f.server_zero_windows = 0)
   GROUP BY s.node, CAST(CASE s.unanswered WHEN 1 THEN s.began_s ELSE s.ended_s END AS INTEGER)
-  HAVING COUNT(DISTINCT s.stream) >= 3 OR COUNT(DISTINCT s.stream) = 2 AND MIN(s.ms) >= 1000
+  HAVING COUNT(DISTINCT s.stream) >= 3 OR COUNT(DISTINCT s.stream) = 2 AND MIN(s.ms) >= 1000 OR COUNT(b.node) > 0
 message: "{node:node} stalled for {ms} ms at {at:time}: {connections:plural(connection)} waited, {outcome}"
 impact: "requests hang; if it lasts longer than the node timeout, the others consider the node failed"
 explain: |
@@ -52,6 +54,11 @@ fix:
         redis-cli -u redis://{node} LATENCY LATEST
         redis-cli -u redis://{node} INFO stats      (latest_fork_usec)
 tests:
+  - name: one client, and the other nodes wait with it
+    given:
+      slow_request: [{ client: c, node: "h:9001", command: GET, ms: 1481.9, reply_frame: 1150, stream: 1, began_s: 2.0, ended_s: 3.5 }]
+      bus_lag: [{ node: "h:9001", max_ms: 1272.0, max_frame: 1151 }]
+    expect: [{ node: "h:9001", connections: 1 }]
   - name: it did not come back, and clients gave up at different times
     given:
       slow_request:

@@ -9,6 +9,7 @@ sql: |
   SELECT s.client AS client, s.node AS node, s.command AS command, COUNT(*) AS count, CAST(MAX(s.ms) AS INTEGER) AS ms,
     MIN(s.request_frame) AS request_frame, MIN(s.reply_frame) AS reply_frame, MIN(s.stream) AS stream
   FROM slow_request AS s
+  LEFT JOIN bus_lag AS b ON b.node = s.node AND b.max_ms >= 1000 AND ABS(b.max_frame - s.reply_frame) < 50
   WHERE s.ms >= :milliseconds AND s.unanswered IS NOT 1
     -- A replica waits for its master's child process; sync-waits speaks of it.
     AND s.command NOT IN ('PSYNC', 'SYNC')
@@ -27,7 +28,7 @@ sql: |
         'INCRBY', 'DECRBY', 'HINCRBY', 'HSETNX', 'HEXISTS', 'STRLEN', 'GETSET', 'GETDEL', 'APPEND', 'PUBLISH', 'LPUSH', 'RPUSH', 'LPOP',
         'RPOP', 'SADD', 'SISMEMBER', 'ZADD', 'ZSCORE', 'XADD', 'PEXPIRE', 'PTTL')
       -- Alone it was held up for a moment by whatever; that is the machine's load, not the command.
-      AND (s.ms < :milliseconds * 10 OR EXISTS (
+      AND (s.ms < :milliseconds * 10 OR b.node IS NOT NULL AND s.reply_bytes < 65536 OR EXISTS (
         SELECT 1 FROM slow_request AS o
         WHERE o.node = s.node AND o.stream <> s.stream AND o.ms >= :milliseconds
           AND (ABS(o.ended_s - s.ended_s) < 0.05 OR s.began_s BETWEEN o.began_s AND o.ended_s)
