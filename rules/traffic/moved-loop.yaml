@@ -32,10 +32,10 @@ references:
   - "https://redis.io/docs/latest/commands/cluster-setslot/"
 fix:
   - advice: |
-      Decide which of the two has the keys, and tell both; rcdoctor fix does it with evidence where it can reach the nodes:
+      Both may hold keys of the slot, and SETSLOT NODE alone would strand some. Count them, and let rcdoctor move them:
         redis-cli -u redis://{node} CLUSTER COUNTKEYSINSLOT {slot}
         redis-cli -u redis://{other} CLUSTER COUNTKEYSINSLOT {slot}
-        CLUSTER SETSLOT {slot} NODE OWNER    on both
+        rcdoctor fix {node}
 tests:
   - name: four rounds
     given:

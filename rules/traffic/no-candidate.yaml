@@ -43,8 +43,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Start {subject} again. If its data is gone, a remaining replica can be told to take over (writes may be lost):
-        redis-cli -u redis://{heir} CLUSTER FAILOVER TAKEOVER
+      Restart {subject} only if its files are current: its replicas copy whatever it loads. Otherwise promote a replica first (writes may be lost):
+        redis-cli -u redis://{heir} CLUSTER FAILOVER FORCE
 tests:
   - name: a master without a replica
     given:

@@ -619,10 +619,8 @@ moved-loop:
   explain: "两个节点都认为对方是槽的属主。只对其中一个执行了 CLUSTER SETSLOT NODE，或者手动修改过槽，就会出现这种情况。它不会自行恢复：节点在总线上只宣布自己拥有的槽，而这里谁也没有声称拥有这个槽。"
   fix:
     - |
-      判断键在两者中的哪一个上，并告诉双方；在能到达各节点的地方，rcdoctor fix 会依据证据这样做：
-        redis-cli -u redis://{node} CLUSTER COUNTKEYSINSLOT {slot}
-        redis-cli -u redis://{other} CLUSTER COUNTKEYSINSLOT {slot}
-        CLUSTER SETSLOT {slot} NODE OWNER    在两者上执行
+      两个节点上可能都有该槽的键，只执行 SETSLOT NODE 会使一部分键无法访问。先统计键数，再让 rcdoctor 迁移：
+      >
   words:
     "the first is migrating it, but the second is not importing it": "前者正在迁出该槽，后者却没有导入"
     "each considers the other its owner": "双方都认为对方是该槽的所有者"
@@ -659,7 +657,7 @@ no-candidate:
   explain: "主节点失效后，它的从节点会在一秒之内请求投票。这里没有任何从节点这样做：主节点没有从节点，从节点已宕机或数据太旧（cluster-replica-validity-factor），从未完成第一次全量同步，或者设置了 cluster-replica-no-failover。"
   fix:
     - |
-      重新启动 {subject}。如果它的数据已经没有了，可以让剩下的某个从节点接管（写入可能丢失）：
+      仅当 {subject} 的数据文件是最新的才重启它：从节点会复制它加载的任何内容。否则先让某个从节点接管（写入可能丢失）：
       >
   words:
     "it has no live replica": "它没有存活的从节点"

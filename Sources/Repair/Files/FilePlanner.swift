@@ -28,6 +28,7 @@ package enum FilePlanner {
                 file,
                 .copySecret(name: $0, from: "requirepass", ofFile: master),
                 "the password of its master"
+                    + ($0 == "requirepass" ? "; an unrestricted 'user default on nopass' line is commented out" : "")
             )
         }
     }

@@ -50,6 +50,7 @@ struct FileFixRun {
             Output.result("\n" + text(left, after.targets, isOffer: false))
             throw ExitCode(ExitStatus.findings.rawValue)
         }
+        Output.result("\n  No edits are left. The nodes read the files at their next start.\n")
     }
 
     private func examine() async throws -> Examination {

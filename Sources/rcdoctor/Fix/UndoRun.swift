@@ -41,7 +41,9 @@ struct UndoRun {
             }
         }
         if Interrupt.happened { throw ExitCode(ExitStatus.interrupted.rawValue) }
-        if !complete { throw ExitCode(ExitStatus.fixFailed.rawValue) }
+        guard complete else {
+            throw Failure(.fixFailed, "the undo is incomplete. Deal with the steps marked 'left', then run it again.")
+        }
         Output.result(
             "\nUndone. The problems that were repaired may be back:  rcdoctor scan \(undo.targets.joined(separator: " "))\n"
         )
