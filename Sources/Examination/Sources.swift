@@ -62,6 +62,12 @@ package struct Sources: Sendable {
         try visit.first.writeNodes(to: store, &numbers)
         var (sample, second) = await answers
         sample.machines = await around
+        // A node that nobody lists may still be named in the logs.
+        if lostNodes.told.isEmpty, earlierLooks == nil, isLive, !Task.isCancelled {
+            var wider = self
+            wider.lostNodes.told = LostNodes.placesInLogs(sample)
+            if !wider.lostNodes.told.isEmpty { return try await wider.look(toolVersion) }
+        }
         sample.tools = tools?.collect()
         if let earlier = earlierLooks?.sample(before: started) { sample.setRates(since: earlier) }
         if kind == .files {
@@ -71,7 +77,7 @@ package struct Sources: Sendable {
         }
         try sample.writeRest(to: store, &numbers)
         try traffic?.write(to: store, isAlone: seeds.isEmpty && files == nil)
-        return Look(store: store, sample: sample, second: second)
+        return Look(store: store, sample: sample, second: second, told: lostNodes.told)
     }
 
     /// Queries the nodes again after the delay that the unconfirmed rules require; nil if interrupted.
@@ -93,7 +99,11 @@ package struct Sources: Sendable {
             try? await Task.sleep(for: .milliseconds(wait))
             // An interrupted recheck has less data than the first pass.
             if Task.isCancelled { return nil }
-            sample = await liveCollector.collect(from: seeds).first
+            // Outside a cluster, a replica that keeps reconnecting is listed only now and then.
+            let replicas = first.sample.nodes.filter { $0.nodes == nil && $0.info?["master_link_status"] == "down" }
+            var collector = liveCollector
+            collector.lostNodes.told = first.told.union(replicas.map(\.endpoint))
+            sample = await collector.collect(from: seeds).first
         }
         sample.setRates(since: first.sample)
         sample.tools = first.sample.tools
@@ -155,4 +165,6 @@ struct Look: Sendable {
     var sample = LiveSample()
     /// A second sample, taken while the first pass waited for an unresponsive node.
     var second: LiveSample?
+    /// Addresses that were tried because logs name them.
+    var told: Set<Endpoint> = []
 }

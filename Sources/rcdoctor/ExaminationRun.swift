@@ -46,13 +46,6 @@ struct ExaminationRun {
         guard !sources.seeds.isEmpty else { return try await examiner.examine(sources) }
         let work = Task {
             let first = try await examiner.examine(sources) { Output.progress($0) }
-            // A node that came back with a new id is known to nobody, but the logs may say where it was.
-            let places = LostNodes.placesInLogs(first.sample)
-            if !places.isEmpty, !Task.isCancelled {
-                var sources = sources
-                sources.lostNodes.told = places
-                return try await examiner.examine(sources) { Output.progress($0) }
-            }
             // The node that is asked may be the one that is down.
             let others = isDown(first) ? LastScan.neighbours(of: sources.seeds).prefix(mostNeighbours) : []
             guard !others.isEmpty, !Task.isCancelled else { return first }

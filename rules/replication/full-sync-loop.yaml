@@ -16,7 +16,7 @@ sql: |
     MAX(COALESCE(m.dataset_bytes, 0), 536870912) AS wanted_soft,
     MAX(COALESCE(r.backlog_bytes, 0), 67108864) AS wanted_backlog,
     -- A larger buffer does not help where a log gives another reason.
-    CASE WHEN e.node IS NULL THEN l.master END AS tunable
+    CASE WHEN e.node IS NULL AND d.origin IS NULL THEN l.master END AS tunable
   FROM replica_link AS l
   JOIN activity AS a ON a.node = l.master
   JOIN process AS p ON p.node = l.master
@@ -24,6 +24,7 @@ sql: |
   LEFT JOIN memory AS m ON m.node = l.master
   LEFT JOIN replication AS r ON r.node = l.master
   LEFT JOIN broken_contact AS c ON c.origin = l.node AND c.target = l.master AND c.purpose = 'replication' AND c.result = 'cut_off'
+  LEFT JOIN broken_contact AS d ON d.origin = l.node AND d.purpose = 'replication' AND d.result = 'no_room'
   LEFT JOIN log_event AS e ON e.node IN (l.node, l.master) AND e.age_seconds < 300
     AND e.kind IN ('disk-full', 'fork-failed', 'rdb-version-too-old', 'rdb-version-too-new')
   LEFT JOIN node AS n ON n.node = l.node
@@ -101,6 +102,13 @@ tests:
       activity: [{ node: "h:9001", full_syncs: 20 }]
       process: [{ node: "h:9001", uptime_seconds: 1800 }]
     expect: []
+  - name: the replica can't write the RDB, so no buffer is changed
+    given:
+      replica_link: [{ node: "h:2", master: "h:1", status: down }]
+      activity: [{ node: "h:1", full_syncs: 9 }]
+      process: [{ node: "h:1", uptime_seconds: 60 }]
+      broken_contact: [{ origin: "h:2", target: "h:1", purpose: replication, result: no_room }]
+    expect: [{ replica: "h:2", tunable: null }]
   - name: the replica's disk is full, so no buffer is changed
     given:
       replica_link: [{ node: "h:2", master: "h:1", status: down }]
