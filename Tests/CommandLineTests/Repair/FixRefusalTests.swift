@@ -71,7 +71,10 @@ extension RealClusters {
                 let again = try await cluster.doctor(words, password: "of-last-year")
                 #expect([0, 1].contains(again.exit), "\(again.text)")
                 #expect(try odd.ask("PING", password: password).string == "PONG", "\(again.text)")
-                #expect(try cluster.linkStatus(of: replica, password) == "up", "\(again.text)")
+                // The replica retries once a second, and the repair may end sooner.
+                try await cluster.wait("the link to come up") {
+                    try cluster.linkStatus(of: replica, password) == "up"
+                }
             }
         }
 
