@@ -15,11 +15,6 @@ package protocol ReplicationDerivation: Sendable {
 
 /// All derivations, in dependency order.
 package enum Derivations {
-    /// Tables that show fields of INFO under names and types of their own.
-    private static let views: [any InfoView.Type] = [
-        ProcessView.self, MemoryView.self, PersistenceView.self, ActivityView.self, ClientLoadView.self,
-        ReplicationView.self,
-    ]
     /// INFO's list fields, and cluster membership as all nodes see it.
     private static let first: [any Derivation.Type] = [
         KeyspaceDerivation.self, CommandStatDerivation.self, ErrorStatDerivation.self, KeySizeDerivation.self,
@@ -42,8 +37,7 @@ package enum Derivations {
     /// Fills all derived tables of a store that holds what was collected.
     package static func run(on store: FactStore) throws {
         try store.derive { db, writer in
-            let info = try InfoReports(db, wanted: views.reduce(into: []) { $0.formUnion($1.shownFields) })
-            for view in views { try add(view, info, writer) }
+            try InfoReports(db).writeViews(to: writer)
             for derivation in first { try add(derivation, db, writer) }
             let replication = try ReplicationReports(db)
             for derivation in ofReplication { try add(derivation, replication, db, writer) }
@@ -66,13 +60,5 @@ package enum Derivations {
         _ writer: borrowing FactWriter
     ) throws {
         try writer.add(derivation.derive(from: db, reports))
-    }
-
-    private static func add<View: InfoView>(
-        _ view: View.Type,
-        _ reports: InfoReports,
-        _ writer: borrowing FactWriter
-    ) throws {
-        try writer.add(reports.rows(view))
     }
 }

@@ -27,7 +27,7 @@ package struct Examiner: Sendable {
         note: @Sendable (String) -> Void = { _ in }
     ) async throws -> Examination {
         var look = try await sources.look(toolVersion)
-        var outcomes = try await judge(look.store, sources)
+        var outcomes = try judge(look.store, sources)
         var diagnosis = try diagnose(outcomes, look.store)
 
         // A transient condition, such as a failover, is reported only if a second look finds it again.
@@ -39,7 +39,7 @@ package struct Examiner: Sendable {
         } else if sources.isLive, !doubtful.isEmpty {
             if let second = try await sources.lookAgain(after: look, for: doubtful, toolVersion, note) {
                 look = second
-                outcomes = Confirmation.keep(try await judge(look.store, sources), seenIn: outcomes)
+                outcomes = Confirmation.keep(try judge(look.store, sources), seenIn: outcomes)
             } else {
                 outcomes = Confirmation.keep(outcomes, seenIn: [])
                 try look.store.add([Confirmation.cutShort(doubtful)])
@@ -52,15 +52,15 @@ package struct Examiner: Sendable {
     }
 
     /// Derives further facts from the collected ones, and evaluates the rules on all of them.
-    private func judge(_ store: FactStore, _ sources: Sources) async throws -> [RuleOutcome] {
+    private func judge(_ store: FactStore, _ sources: Sources) throws -> [RuleOutcome] {
         if let target = sources.upgrade { try store.add([UpgradeFact(target)]) }
         try Derivations.run(on: store)
-        let outcomes = try await evaluate(store, sources)
+        let outcomes = try evaluate(store, sources)
         return sources.snapshot.map { Confirmation.keep(outcomes, where: $0.confirms) } ?? outcomes
     }
 
     /// Runs the rules that have data to evaluate.
-    private func evaluate(_ store: FactStore, _ sources: Sources) async throws -> [RuleOutcome] {
+    private func evaluate(_ store: FactStore, _ sources: Sources) throws -> [RuleOutcome] {
         let hasTraffic = try store.holdsTraffic()
         let hasCluster = try store.run()?.kind != Examination.Kind.capture.rawValue
         let wanted = rules.filter { rule in
@@ -69,13 +69,7 @@ package struct Examiner: Sendable {
             if rule.id.hasPrefix("traffic/") { return hasTraffic }
             return hasCluster && (!rule.id.hasPrefix("upgrade/") || sources.upgrade != nil)
         }
-        // Run two halves in parallel. SQLite counts memory for the whole process, so rules with a tight budget run
-        // alone.
-        let half = wanted.contains(where: \.isUserMade) ? 0 : wanted.count / 2
-        let engine = RuleEngine(store: store)
-        async let first = engine.evaluate(Array(wanted[..<half]))
-        let second = try engine.evaluate(Array(wanted[half...]))
-        return try await first + second
+        return try RuleEngine(store: store).evaluate(wanted)
     }
 
     private func diagnose(_ outcomes: [RuleOutcome], _ store: FactStore) throws -> Diagnosis {

@@ -52,11 +52,12 @@ package struct Sources: Sendable {
     func look(_ toolVersion: String) async throws -> Look {
         if let snapshot { return Look(store: snapshot.store, sample: snapshot.sample) }
         let collector = liveCollector
+        async let empty = FactStore()
         let visit = await collector.visit(seeds)
         // Run follow-up queries and examine the machine while the first replies are being stored.
         async let answers = collector.complete(visit)
         async let around = collectMachines(visit.first.nodes)
-        let store = try FactStore()
+        let store = try await empty
         try store.add([run(toolVersion)])
         var numbers = SampleNumbers()
         try visit.first.writeNodes(to: store, &numbers)

@@ -74,7 +74,7 @@ struct FactDeclaration {
         return facts
     }
 
-    /// Its initializer and its table.
+    /// Its initializer, its cells and its table.
     ///
     /// Swift makes an initializer, too, but only the module itself sees that one; the last parameter tells the two apart.
     var generated: String {
@@ -87,7 +87,11 @@ struct FactDeclaration {
                 \(columns.map { "self.\($0.property) = \($0.property)" }.joined(separator: "\n        "))
             }
 
-            package static let table = FactTable<Self>(
+            package var cells: [FactValue] {
+                [\(columns.map { "self.\($0.property).factValue" }.joined(separator: ", "))]
+            }
+
+            package static let table = FactTable(
                 \(table.literal),
                 \(meaning.literal),
                 filledBy: filledBy,
@@ -105,13 +109,18 @@ struct FactDeclaration {
 extension FactDeclaration.Column {
     fileprivate var parameter: String { "\(property): \(type)" + (value.map { " = \($0)" } ?? "") }
 
-    fileprivate var description: String { ".\(kind)(\(name.literal), \\.\(property), \(meaning.literal))" }
+    fileprivate var description: String {
+        // A number that is not finite is stored as NULL.
+        let canBeUnknown = type.hasSuffix("?") || type == "Double"
+        return "FactColumn(name: \(name.literal), type: .\(kind), meaning: \(meaning.literal)"
+            + (type.hasPrefix("UserText") ? ", sensitivity: .userData" : "")
+            + (canBeUnknown ? ", canBeUnknown: true)" : ")")
+    }
 
     private var kind: String {
         switch type.prefix(while: { $0 != "?" }) {
         case "Int", "Int64", "Bool": "integer"
         case "Double": "real"
-        case "UserText": "userText"
         default: "text"
         }
     }

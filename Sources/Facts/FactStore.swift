@@ -47,7 +47,7 @@ package struct FactStore: Sendable {
 
     /// Adds rows of one table.
     package func add<Row: Fact>(_ rows: [Row]) throws {
-        try database.write { db in try Self.insert(rows, db) }
+        try add { try $0.add(rows) }
     }
 
     /// Interleaves reads and inserts in one transaction.
@@ -62,25 +62,6 @@ package struct FactStore: Sendable {
 
     package func read<Value>(_ work: (Database) throws -> Value) throws -> Value {
         try database.read(work)
-    }
-
-    static func insert<Row: Fact>(_ rows: [Row], _ db: Database) throws {
-        guard !rows.isEmpty else { return }
-        let plan = Row.table.insertion.plan
-        let insertion = try FactInsertion(plan.statement, db)
-        try rows.withUnsafeBufferPointer { rows in
-            guard let start = rows.baseAddress.map(UnsafeRawPointer.init) else { return }
-            try insertion.run(start, rows.count, stride: MemoryLayout<Row>.stride, plan.cells)
-        }
-    }
-}
-
-/// Adds facts inside one transaction.
-package struct FactWriter: ~Copyable {
-    let db: Database
-
-    package func add<Row: Fact>(_ rows: [Row]) throws {
-        try FactStore.insert(rows, db)
     }
 }
 
@@ -151,7 +132,7 @@ extension FactStore {
         }
     }
 
-    private static func copy(_ table: FactTableDescription, from source: Database, to target: Database) throws {
+    private static func copy(_ table: FactTable, from source: Database, to target: Database) throws {
         let present = Set(try source.columns(in: table.name).map(\.name))
         let columns = table.columns.map(\.name).filter(present.contains)
         guard !columns.isEmpty else { return }
@@ -160,10 +141,10 @@ extension FactStore {
         let places = known.compactMap(columns.firstIndex)
         let list = columns.joined(separator: ", ")
         let marks = Array(repeating: "?", count: columns.count).joined(separator: ", ")
-        let insertion = try FactInsertion("INSERT INTO \(table.name) (\(list)) VALUES (\(marks))", target)
-        let rows = try StepCursor("SELECT \(list) FROM \(table.name)", source)
+        let insertion = try RawStatement("INSERT INTO \(table.name) (\(list)) VALUES (\(marks))", target)
+        let rows = try RawStatement("SELECT \(list) FROM \(table.name)", source)
         var count = 0
-        while try rows.next() {
+        while try rows.step() {
             count += 1
             guard count <= rowLimit else { throw SnapshotError("has more than \(rowLimit) rows in \(table.name)") }
             if let name = absent ?? places.first(where: rows.isNull).map({ columns[$0] }) {
@@ -171,7 +152,8 @@ extension FactStore {
                     "is damaged: a row of \(table.name) has no \(name). Make a new one: rcdoctor scan HOST:PORT --save FILE.rcd"
                 )
             }
-            try insertion.run(copying: rows)
+            insertion.bind(rowOf: rows)
+            try insertion.run()
         }
     }
 }

@@ -32,17 +32,8 @@ extension FactValue: CustomStringConvertible {
 }
 
 /// A Swift value that can be stored in a fact table.
-package protocol FactConvertible: SendableMetatype {
-    /// Whether it may be unknown: NULL in its table.
-    static var canBeUnknown: Bool { get }
+package protocol FactConvertible {
     var factValue: FactValue { get }
-
-    /// Binds the value to a 1-based parameter of a prepared statement.
-    func bind(to insertion: OpaquePointer, _ place: Int32)
-}
-
-extension FactConvertible {
-    package static var canBeUnknown: Bool { false }
 }
 
 extension String: FactConvertible {
@@ -62,13 +53,11 @@ extension Bool: FactConvertible {
 }
 
 extension Double: FactConvertible {
-    package static var canBeUnknown: Bool { true }
     /// NaN and infinity are stored as unknown.
     package var factValue: FactValue { isFinite ? .real(self) : .null }
 }
 
 extension Optional: FactConvertible where Wrapped: FactConvertible {
-    package static var canBeUnknown: Bool { true }
     package var factValue: FactValue { self?.factValue ?? .null }
 }
 

@@ -6,7 +6,7 @@ final class YAMLContext {
     private(set) var problems: [RuleProblem] = []
 
     init(file: String, text: String) {
-        let lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
+        let lines = text.split(omittingEmptySubsequences: false) { $0.isNewline }
         source = RuleSource(file: file, lines: lines.map(String.init))
     }
 

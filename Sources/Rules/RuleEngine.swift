@@ -1,6 +1,8 @@
+import Dispatch
 package import Facts
 import GRDB
 package import RuleFormat
+import Synchronization
 
 /// Runs rules over a store.
 ///
@@ -15,14 +17,29 @@ package struct RuleEngine: Sendable {
     /// One outcome for each rule, in their order.
     package func evaluate(_ rules: [Rule]) throws -> [RuleOutcome] {
         let scope = try store.read { try EvaluationScope($0) }
-        let connection = try RuleConnection(store)
-        return rules.map { rule in
-            do {
-                let status = try Self.status(of: rule, scope, connection)
-                return RuleOutcome(rule: rule, status: status, machines: scope.machines(rule.reading?.needed ?? []))
-            } catch {
-                return RuleOutcome(rule: rule, status: .broken("\(rule.id): \(error)"))
+        let waiting = Mutex(rules.indices)
+        let outcomes = Mutex([RuleOutcome?](repeating: nil, count: rules.count))
+        // SQLite counts memory for the whole process, so rules with a tight budget run alone.
+        DispatchQueue.concurrentPerform(iterations: rules.contains(where: \.isUserMade) ? 1 : 2) { _ in
+            let connection = Result { try RuleConnection(store) }
+            while let index = waiting.withLock({ $0.popFirst() }) {
+                let outcome = Self.outcome(of: rules[index], scope, connection)
+                outcomes.withLock { $0[index] = outcome }
             }
+        }
+        return outcomes.withLock { $0.compactMap { $0 } }
+    }
+
+    private static func outcome(
+        of rule: Rule,
+        _ scope: EvaluationScope,
+        _ connection: Result<RuleConnection, any Error>
+    ) -> RuleOutcome {
+        do {
+            let status = try status(of: rule, scope, connection.get())
+            return RuleOutcome(rule: rule, status: status, machines: scope.machines(rule.reading?.needed ?? []))
+        } catch {
+            return RuleOutcome(rule: rule, status: .broken("\(rule.id): \(error)"))
         }
     }
 

@@ -38,7 +38,7 @@ struct FactsCommand: ParsableCommand {
         )
     }
 
-    private static func index(_ title: String, _ tables: [FactTableDescription]) -> String {
+    private static func index(_ title: String, _ tables: [FactTable]) -> String {
         let width = TerminalStyle.detect(1).width
         let column = (FactCatalogue.tables.map(\.name.count).max() ?? 0) + 2
         return "\(title)\n"
@@ -48,7 +48,7 @@ struct FactsCommand: ParsableCommand {
             }.joined()
     }
 
-    private static func columns(_ table: FactTableDescription) -> String {
+    private static func columns(_ table: FactTable) -> String {
         let width = table.columns.map(\.name.count).max() ?? 0
         return "\(table.name)\n  \(table.meaning)\n\n"
             + table.columns.map { column in

@@ -31,10 +31,13 @@ import Testing
         #expect(fact.columns.map(\.name) == ["master_id", "lag_s", "name", "cuts"])
         #expect(fact.columns.map(\.value) == ["nil", nil, nil, "0"])
         for line in [
-            #""Who follows whom. One row each, \"quoted\".""#, #".text("master_id", \.masterID, "Its master.")"#,
-            #".real("lag_s", \.lag, "How far it is behind.")"#,
-            #".userText("name", \.name, "Name that a user gave it.")"#,
-            #".integer("cuts", \.cuts, "How often it was cut.")"#, "masterID: String? = nil,", "cuts: Int = 0,",
+            #""Who follows whom. One row each, \"quoted\".""#,
+            #"(name: "master_id", type: .text, meaning: "Its master.", canBeUnknown: true)"#,
+            #"(name: "lag_s", type: .real, meaning: "How far it is behind.", canBeUnknown: true)"#,
+            #"(name: "name", type: .text, meaning: "Name that a user gave it.", sensitivity: .userData)"#,
+            #"(name: "cuts", type: .integer, meaning: "How often it was cut.")"#,
+            "[self.masterID.factValue, self.lag.factValue, self.name.factValue, self.cuts.factValue]",
+            "masterID: String? = nil,", "cuts: Int = 0,",
         ] {
             #expect(fact.generated.contains(line), "\(line)")
         }

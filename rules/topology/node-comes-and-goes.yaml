@@ -19,7 +19,7 @@ sql: |
     SELECT t.peer, NULL, MAX(t.age_ms) / 1000 + 1, MIN(t.observer), NULL, NULL, NULL
     FROM bus_link AS t
     JOIN bus_link AS f ON f.observer = t.observer AND f.peer = t.peer AND f.direction = 'from' AND f.age_ms > 10000
-    WHERE t.direction = 'to'
+    WHERE t.direction = 'to' AND t.peer IN (SELECT peer FROM bus_link WHERE age_ms < 2900)
     GROUP BY t.peer
     HAVING SUM(t.age_ms < 2900) * 2 > COUNT(*) AND COUNT(*) >= 2
   )

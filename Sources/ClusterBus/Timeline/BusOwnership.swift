@@ -154,12 +154,20 @@ package struct BusOwnership: Sendable {
         _ moment: BusMoment
     ) -> [NodeID] {
         var previous: [NodeID?: SlotSet] = [:]
-        for slot in slots {
-            let owner = owners[slot]
-            previous[owner, default: SlotSet()].insert(slot)
-            let rival = owner.flatMap { claims[$0] }
-            if let rival, rival.slots.contains(slot), rival.configEpoch > epoch { continue }
-            owners[slot] = id
+        for range in slots.ranges {
+            var start = range.lowerBound
+            while start <= range.upperBound {
+                // Neighbouring slots mostly have the same owner.
+                let owner = owners[start]
+                let rival = owner.flatMap { claims[$0] }.flatMap { $0.configEpoch > epoch ? $0.slots : nil }
+                var end = start
+                while end <= range.upperBound, owners[end] == owner {
+                    if rival?.contains(end) != true { owners[end] = id }
+                    end += 1
+                }
+                previous[owner, default: SlotSet()].insert(start...(end - 1))
+                start = end
+            }
         }
         for (owner, slots) in previous.sorted(by: { Self.start(of: $0.value) < Self.start(of: $1.value) }) {
             if let owner, owner != id, let rival = claims[owner] {

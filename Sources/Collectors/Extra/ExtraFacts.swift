@@ -44,11 +44,10 @@ struct ExtraFacts: Sendable {
 
     /// Hosts from which Sentinels try to log in, and fail: nobody else sends these four commands.
     var refusedSentinels: Set<String> {
-        let questions = ["ping", "info", "publish", "subscribe"]
-        let refused = commandStats.filter {
-            $0.value.contains("rejected_calls=") && !$0.value.contains("rejected_calls=0,")
+        let isRefused = ["publish", "subscribe", "ping", "info"].map { "cmdstat_\($0)" }.allSatisfy { field in
+            commandStats.contains { $0.field == field && InfoPairs($0.value).integer("rejected_calls") ?? 0 > 0 }
         }
-        guard Set(refused.map(\.field)).isSuperset(of: questions.map { "cmdstat_\($0)" }) else { return [] }
+        guard isRefused else { return [] }
         // An authenticated Sentinel has a client name.
         let strangers = clients.filter {
             $0.sentinel == nil && $0.subscriptions == 0 && ["publish", "subscribe"].contains($0.command)

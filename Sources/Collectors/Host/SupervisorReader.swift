@@ -1,5 +1,6 @@
 import ClusterModel
 import Facts
+import Glibc
 
 /// Reads systemd services that start a server with a config file.
 struct SupervisorReader {
@@ -49,6 +50,7 @@ struct SupervisorReader {
 
     /// Nil for a unit that starts no server.
     static func fact(_ machine: String, _ source: String, _ text: String) -> SupervisorFact? {
+        guard text.withCString({ strstr($0, "-server") != nil }) else { return nil }
         var type: String?
         var user: String?
         var command: [String]?

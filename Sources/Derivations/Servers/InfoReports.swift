@@ -6,8 +6,8 @@ struct InfoReports {
     /// Fields of each node; if a field appears twice, the first counts, which is the server's own.
     private let nodes: [(node: String, fields: [String: String])]
 
-    /// - Parameter wanted: the fields that matter; a node has two hundred and more.
-    init(_ db: Database, wanted: Set<String>) throws {
+    init(_ db: Database) throws {
+        let wanted = Set(InfoView.tables.flatMap(\.columns).flatMap(\.fields))
         var nodes: [(node: String, fields: [String: String])] = []
         var places: [String: Int] = [:]
         var place = 0
@@ -23,7 +23,7 @@ struct InfoReports {
                 place = places[node] ?? nodes.count
                 if place == nodes.count {
                     places[node] = place
-                    nodes.append((node, [:]))
+                    nodes.append((node, Dictionary(minimumCapacity: wanted.count)))
                 }
             }
             let field: String = row[1]
@@ -32,7 +32,11 @@ struct InfoReports {
         self.nodes = nodes
     }
 
-    func rows<View: InfoView>(_ view: View.Type) -> [View] {
-        nodes.map { View(node: $0.node, fields: $0.fields) }
+    func writeViews(to writer: borrowing FactWriter) throws {
+        for table in InfoView.tables {
+            try writer.add(to: table, count: nodes.count) {
+                InfoView.cells(of: table, node: nodes[$0].node, fields: nodes[$0].fields)
+            }
+        }
     }
 }

@@ -34,7 +34,7 @@ extension FactStore {
     }
 
     private static func rows(
-        of table: FactTableDescription,
+        of table: FactTable,
         in db: Database,
         _ body: ([DatabaseValue]) throws -> Void
     ) throws {
@@ -43,7 +43,7 @@ extension FactStore {
         while let row = try cursor.next() { try body(Array(row.databaseValues)) }
     }
 
-    private static func texts(_ values: [DatabaseValue], _ table: FactTableDescription) -> [String: String] {
+    private static func texts(_ values: [DatabaseValue], _ table: FactTable) -> [String: String] {
         var texts: [String: String] = [:]
         for (column, value) in zip(table.columns, values) {
             if case .string(let text) = value.storage { texts[column.name] = text }

@@ -1,14 +1,6 @@
 /// Counters of a node since its start or CONFIG RESETSTAT.
-package struct ActivityView: InfoView {
-    package let node: String
-    package let fields: [String: String]
-
-    package init(node: String, fields: [String: String]) {
-        self.node = node
-        self.fields = fields
-    }
-
-    package static let table = FactTable<Self>(
+enum ActivityView {
+    static let table = FactTable(
         "activity",
         "Counters of a node since its start or CONFIG RESETSTAT.",
         filledBy: [.info],

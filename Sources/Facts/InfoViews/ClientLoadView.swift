@@ -1,14 +1,6 @@
 /// Client counts of a node.
-package struct ClientLoadView: InfoView {
-    package let node: String
-    package let fields: [String: String]
-
-    package init(node: String, fields: [String: String]) {
-        self.node = node
-        self.fields = fields
-    }
-
-    package static let table = FactTable<Self>(
+enum ClientLoadView {
+    static let table = FactTable(
         "client_load",
         "Client counts of a node.",
         filledBy: [.info],

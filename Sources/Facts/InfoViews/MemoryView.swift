@@ -1,14 +1,6 @@
 /// Memory of a node: what it uses, what for, and what it may use.
-package struct MemoryView: InfoView {
-    package let node: String
-    package let fields: [String: String]
-
-    package init(node: String, fields: [String: String]) {
-        self.node = node
-        self.fields = fields
-    }
-
-    package static let table = FactTable<Self>(
+enum MemoryView {
+    static let table = FactTable(
         "memory",
         "Memory of a node: what it uses, what for, and what it may use.",
         filledBy: [.info],

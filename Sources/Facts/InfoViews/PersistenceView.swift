@@ -1,14 +1,6 @@
 /// Persistence activity and status of a node.
-package struct PersistenceView: InfoView {
-    package let node: String
-    package let fields: [String: String]
-
-    package init(node: String, fields: [String: String]) {
-        self.node = node
-        self.fields = fields
-    }
-
-    package static let table = FactTable<Self>(
+enum PersistenceView {
+    static let table = FactTable(
         "persistence",
         "What a node writes to disk, and how that went.",
         filledBy: [.info],

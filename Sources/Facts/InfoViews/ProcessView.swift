@@ -1,14 +1,6 @@
 /// The server process of a node, as self-reported.
-package struct ProcessView: InfoView {
-    package let node: String
-    package let fields: [String: String]
-
-    package init(node: String, fields: [String: String]) {
-        self.node = node
-        self.fields = fields
-    }
-
-    package static let table = FactTable<Self>(
+enum ProcessView {
+    static let table = FactTable(
         "process",
         "The server process of a node, as it reports it.",
         filledBy: [.info],

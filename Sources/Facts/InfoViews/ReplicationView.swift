@@ -1,14 +1,6 @@
 /// Replication state as the node reports it.
-package struct ReplicationView: InfoView {
-    package let node: String
-    package let fields: [String: String]
-
-    package init(node: String, fields: [String: String]) {
-        self.node = node
-        self.fields = fields
-    }
-
-    package static let table = FactTable<Self>(
+enum ReplicationView {
+    static let table = FactTable(
         "replication",
         "Replication as a node sees its own side.",
         filledBy: [.info],

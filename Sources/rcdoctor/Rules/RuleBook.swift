@@ -105,6 +105,7 @@ struct RuleBook {
     }
 
     private func circle() -> (String, [String])? {
+        guard rules.contains(where: \.isUserMade) else { return nil }
         let graph = RuleGraph(rules)
         return rules.lazy.filter(\.isUserMade).compactMap { rule in
             graph.circle(through: rule.id).map { (rule.id, $0) }

@@ -1,0 +1,30 @@
+import GRDB
+
+/// Adds facts inside one transaction.
+package struct FactWriter: ~Copyable {
+    /// Starting a statement costs as much as storing a row, so large tables get several rows per statement.
+    private static let batch = 16
+
+    let db: Database
+
+    package func add<Row: Fact>(_ rows: [Row]) throws {
+        try add(to: Row.table, count: rows.count) { rows[$0].cells }
+    }
+
+    /// Adds rows that have no Swift type.
+    package func add(to table: FactTable, count: Int, _ cells: (Int) -> [FactValue]) throws {
+        var row = 0
+        for size in [Self.batch, 1] where count - row >= size {
+            let insertion = try RawStatement(table.insertStatement(rows: size), db)
+            while count - row >= size {
+                for offset in 0..<size {
+                    for (column, cell) in cells(row + offset).enumerated() {
+                        insertion.bind(cell, at: offset * table.columns.count + column)
+                    }
+                }
+                try insertion.run()
+                row += size
+            }
+        }
+    }
+}
