@@ -8,6 +8,12 @@ let settings: [SwiftSetting] = [
     .enableUpcomingFeature("InternalImportsByDefault"),
 ]
 
+/// For modules that work byte by byte: unoptimized, they take a third of the tests' time.
+///
+/// Assertions and bounds checks stay on.
+let optimized = SwiftSetting.unsafeFlags(["-O", "-assert-config", "Debug"], .when(configuration: .debug))
+let hot: Set = ["ClusterModel", "RESP", "ClusterBus", "Replication"]
+
 /// A module of rcdoctor; dependencies go only downward (see CONTRIBUTING.md).
 ///
 /// - Parameter files: embedded as they are, for the code to find in `PackageResources`.
@@ -21,7 +27,7 @@ func module(
         name: name,
         dependencies: dependencies,
         resources: files.map { .embedInCode($0) },
-        swiftSettings: settings,
+        swiftSettings: settings + (hot.contains(name) ? [optimized] : []),
         plugins: plugins
     )
 }

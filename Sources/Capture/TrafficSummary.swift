@@ -19,6 +19,7 @@ package struct TrafficSummary: Sendable {
     package internal(set) var secrets: [ClearPasswordFact] = []
     package internal(set) var attempts: [ConnectFailureFact] = []
     package internal(set) var logins: [TrafficLoginFact] = []
+    package internal(set) var habits: [TrafficHabitFact] = []
     package internal(set) var strangers: [TrafficStrangerFact] = []
     package internal(set) var slow: [SlowRequestFact] = []
     package internal(set) var outages: [TrafficOutageFact] = []
@@ -64,6 +65,7 @@ package struct TrafficSummary: Sendable {
             try writer.add(busGossip)
             try writer.add(events)
             try writer.add(logins)
+            try writer.add(habits)
             try writer.add(strangers)
             try writer.add(busLags)
             try writer.add(busConflicts)

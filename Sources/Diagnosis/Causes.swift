@@ -12,7 +12,7 @@ enum Causes {
         // Most rules explain few others, so check only the possible causes.
         var explainers: [String: [Int]] = [:]
         for index in order {
-            for id in Set(findings[index].rule.explains.map(names.current)) {
+            for id in Set((findings[index].suspectedOf ?? findings[index].rule.explains).map(names.current)) {
                 explainers[id, default: []].append(index)
             }
         }
@@ -42,8 +42,8 @@ enum Causes {
         }
     }
 
-    private static func rank(_ finding: Finding) -> (Severity, Int) {
-        (finding.severity, finding.rule.explains.count)
+    private static func rank(_ finding: Finding) -> (Int, Severity, Int) {
+        (finding.suspectedOf == nil ? 1 : 0, finding.severity, finding.rule.explains.count)
     }
 
     private static func meets(_ cause: Finding, _ consequence: Finding, _ members: ShardMembers) -> Bool {

@@ -43,9 +43,10 @@ package struct Diagnosis: Sendable {
         findings = findings.enumerated()
             .sorted { ($1.element.severity, $0.offset) < ($0.element.severity, $1.offset) }
             .map(\.element)
-        Unexplained.leaveOutKnown(&findings, &outcomes)
+        Self.drop(Unexplained.known(in: findings), &findings, &outcomes)
         let mutes = policy.apply(to: &findings)
         Causes.link(&findings, members)
+        Self.drop(findings.filter { $0.suspectedOf != nil && $0.causes.isEmpty }, &findings, &outcomes)
         self.outcomes = outcomes
         problems = Problem.group(findings.filter { !$0.isMuted })
         // All reports use one order: each cause with its consequences, then muted findings.
@@ -57,6 +58,16 @@ package struct Diagnosis: Sendable {
         let broken = outcomes.contains { if case .broken = $0.status { true } else { false } }
         isComplete = !blind && !broken
         verdict = Verdict(worst: problems.map(\.worst).max(), complete: isComplete)
+    }
+
+    /// Removes findings, and the rows that they were made of.
+    private static func drop(_ unwanted: [Finding], _ findings: inout [Finding], _ outcomes: inout [RuleOutcome]) {
+        let (ids, rules) = (Set(unwanted.map(\.id)), Set(unwanted.map(\.rule.id)))
+        findings.removeAll { ids.contains($0.id) }
+        for (index, outcome) in outcomes.enumerated() where rules.contains(outcome.rule.id) {
+            let left = outcome.rows.filter { !ids.contains(Fingerprint.of(outcome.rule, $0)) }
+            outcomes[index].status = left.isEmpty ? .clean : .fired(left)
+        }
     }
 
     /// Unmuted findings.

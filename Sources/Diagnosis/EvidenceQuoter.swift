@@ -36,6 +36,8 @@ final class EvidenceQuoter {
             for question in ["CLUSTER NODES", "CLUSTER INFO", "CLUSTER MYID"] {
                 words = words.replacing(question, with: "nodes.conf")
             }
+            if let question = words.firstRange(of: " INFO") { words = words[..<question.lowerBound] + ", by its files" }
+            if words.hasPrefix("login to ") { words = "predicted " + words }
         }
         return [Evidence(source: words, text: text.filled(with: row))]
     }

@@ -34,6 +34,11 @@ package struct Finding: Sendable {
     /// The frame of a capture in which it began.
     var frame: Int64? { row["first_frame"]?.integer ?? row["frame"]?.integer }
 
+    /// For a suspect, whose rule returns a `suspected_of` column: the rules whose findings it would explain.
+    ///
+    /// A suspect is reported only with a consequence that nothing else explains.
+    var suspectedOf: [String]? { row["suspected_of"]?.text?.split(whereSeparator: \.isWhitespace).map(String.init) }
+
     package var key: [(column: String, value: FactValue)] {
         rule.key.map { ($0, row[$0] ?? .null) }
     }

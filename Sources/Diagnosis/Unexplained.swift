@@ -6,10 +6,10 @@ import Rules
 enum Unexplained {
     private static let rules: Set = ["operations/unexplained", "traffic/unexplained"]
 
-    /// Leaves out what another finding quotes, and anomalies on nodes with worse problems.
-    static func leaveOutKnown(_ findings: inout [Finding], _ outcomes: inout [RuleOutcome]) {
-        guard findings.contains(where: { rules.contains($0.rule.id) }) else { return }
-        let others = findings.filter { !rules.contains($0.rule.id) }
+    /// The anomalies that another finding quotes, and those on nodes with worse problems.
+    static func known(in findings: [Finding]) -> [Finding] {
+        guard findings.contains(where: { rules.contains($0.rule.id) }) else { return [] }
+        let others = findings.filter { !rules.contains($0.rule.id) && $0.suspectedOf == nil }
         let troubled = Set(others.filter { $0.severity >= .error }.flatMap(\.nodes))
         let quoted = others.filter { $0.severity > .notice }.flatMap(\.evidence).map(\.text)
         func isKnown(_ row: ResultRow) -> Bool {
@@ -17,10 +17,6 @@ enum Unexplained {
             // A finding about many nodes quotes one of them.
             return troubled.contains(node) || quoted.contains { $0.contains(name) }
         }
-        findings.removeAll { rules.contains($0.rule.id) && isKnown($0.row) }
-        for index in outcomes.indices where rules.contains(outcomes[index].rule.id) {
-            let left = outcomes[index].rows.filter { !isKnown($0) }
-            outcomes[index].status = left.isEmpty ? .clean : .fired(left)
-        }
+        return findings.filter { rules.contains($0.rule.id) && isKnown($0.row) }
     }
 }

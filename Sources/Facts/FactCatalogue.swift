@@ -1,3 +1,5 @@
+package import GRDB
+
 /// Every fact table of this version, in the order of the catalogue.
 package enum FactCatalogue {
     /// What collectors write; a snapshot is read back from these.
@@ -90,6 +92,7 @@ package enum FactCatalogue {
         BusGossipFact.table,
         TrafficEventFact.table,
         TrafficLoginFact.table,
+        TrafficHabitFact.table,
         TrafficStrangerFact.table,
         BusLagFact.table,
         BusSlotClaimFact.table,
@@ -147,5 +150,12 @@ package enum FactCatalogue {
 
     package static func table(named name: String) -> FactTable? {
         tables.first { $0.name == name }
+    }
+
+    /// The names of the tables that have no row in a store.
+    package static func emptyTables(in db: Database) throws -> Set<String> {
+        let questions = tables.map { "EXISTS (SELECT 1 FROM \($0.name))" }.joined(separator: ", ")
+        let answers = try Row.fetchOne(db, sql: "SELECT \(questions)")
+        return Set(tables.indices.filter { answers?[$0] == false }.map { tables[$0].name })
     }
 }

@@ -58,10 +58,7 @@ struct EvaluationScope {
             }
         }
         (self.foreign, self.unfillable) = (foreign, unfillable)
-        let tables = FactCatalogue.tables.map(\.name)
-        let questions = tables.map { "EXISTS (SELECT 1 FROM \($0))" }.joined(separator: ", ")
-        let answers = try Row.fetchOne(db, sql: "SELECT \(questions)")
-        emptyTables = Set(tables.indices.filter { answers?[$0] == false }.map { tables[$0] })
+        emptyTables = try FactCatalogue.emptyTables(in: db)
         machines = booked.isEmpty ? [:] : try Self.countMachines(db)
     }
 

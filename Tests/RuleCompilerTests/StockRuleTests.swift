@@ -1,11 +1,11 @@
 import Facts
-import GRDB
-import RuleCompiler
 import RuleFormat
 import Rules
 import StockRules
 import TestSupport
 import Testing
+
+@testable import RuleCompiler
 
 /// What `rules check` does not say of the rules of this project; `RuleFolderTests` runs it.
 @Suite struct StockRuleTests {
@@ -55,6 +55,13 @@ import Testing
         }
     }
 
+    @Test("suspects name rules that exist")
+    func suspects() {
+        let named = StockRules.all.filter { $0.sql.contains("suspected_of") }
+            .flatMap { $0.sql.matches(of: #/[a-z]+/[a-z-]+/#) }.map { String($0.output) }
+        #expect(!named.isEmpty && Set(named).subtracting(Self.ids) == [])
+    }
+
     @Test("the rules in the binary are those of the files")
     func embedded() throws {
         let embedded = StockRules.all.map { rule in
@@ -65,20 +72,36 @@ import Testing
         #expect(try embedded == Self.ids.map { try file($0).rule })
     }
 
-    @Test("without the rows of one table that must have some, facts that make a rule fire do not", arguments: ids)
-    func decisive(id: String) throws {
-        let file = try file(id)
-        let store = try FactStore()
-        let connection = try RuleConnection(store)
-        for table in RuleReading(file.rule.sql).decisive {
-            for test in file.tests where !test.expect.isEmpty {
-                let given = test.given.filter { $0.table != table }
-                try store.add(given: given)
-                let rows = try connection.prepare(file.rule.sql).rows(file.rule.parameters)
-                #expect(rows.isEmpty, "without \(table): \(test.name)")
-                try store.database.write { db in
-                    for table in given { try db.execute(sql: "DELETE FROM \(table.table)") }
+    @Test("without the rows of one table that must have some, facts that make a rule fire do not")
+    func decisive() throws {
+        let bench = try TestBench()
+        for file in try Self.files.get().values {
+            for table in RuleReading(file.rule.sql).decisive {
+                for test in file.tests where !test.expect.isEmpty {
+                    let rows = try bench.with(test.given.filter { $0.table != table }) {
+                        try bench.rows(test, of: file.rule)
+                    }
+                    #expect(rows.isEmpty, "\(file.rule.id) without \(table): \(test.name)")
                 }
+            }
+        }
+    }
+
+    @Test("a rule finds under pseudonyms what it finds under names")
+    func anonymous() throws {
+        let bench = try TestBench()
+        let collected = Set(FactCatalogue.collected.map(\.name))
+        for file in try Self.files.get().values {
+            let firing = file.tests.first { test in
+                !test.expect.isEmpty && test.parameters.isEmpty
+                    && test.given.allSatisfy { collected.contains($0.table) }
+            }
+            guard let firing else { continue }
+            try bench.with(firing.given) {
+                let hidden = try bench.store.anonymized(Pseudonyms()).store
+                let before = try bench.rows(firing, of: file.rule)
+                let after = try RuleConnection(hidden).prepare(file.rule.sql).rows(file.rule.parameters)
+                #expect(!before.isEmpty && before.count == after.count, "\(file.rule.id): \(before) is now \(after)")
             }
         }
     }

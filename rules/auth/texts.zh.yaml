@@ -191,3 +191,11 @@ tool-user-lacks-rights:
   explain: "rcdoctor 登录所用的用户缺少某项权限。这不是集群的故障，但这时即使报告中没有问题，也不能说明一切正常。rcdoctor 需要的都是只读权限；报告末尾会给出一行 ACL 命令，一次授予全部权限。"
   fix:
     - 在每个节点上把报告末尾给出的那行 ACL 授予该用户，然后 ACL SAVE 或 CONFIG REWRITE。
+save-path-hijacked:
+  title: RDB 被保存到系统会执行的位置
+  message: "{node:node} 把 RDB 保存为 {path}：有人试图控制它所在的机器"
+  impact: "下一次成功保存就会装上对方的定时任务、SSH 密钥、模块或脚本"
+  explain: "能执行 CONFIG SET 的人可以把 dir 和 dbfilename 指向服务器可写的任何文件，并通过键决定其内容。蠕虫会这样攻击暴露在互联网上的服务器。"
+  fix:
+    - |
+      不要让该目录变为可写。对外关闭端口，恢复 dir 和 dbfilename，并更换所有密码。如果 {path} 存在，就把这台机器视为已被入侵。

@@ -7,9 +7,11 @@ subjects: [node]
 confirm: 2s
 sql: |
   SELECT e.node AS node, e.count AS count, CAST(COALESCE(r.per_second, e.per_second) AS INTEGER) AS per_second,
-    a.commands AS commands
+    a.commands AS commands,
+    CASE WHEN n.role = 'replica' THEN 'use this replica without READONLY, or take it for a master' ELSE 'ignore the slot map' END AS how
   FROM error_stat AS e
   JOIN activity AS a ON a.node = e.node
+  LEFT JOIN node AS n ON n.node = e.node
   LEFT JOIN rate AS r ON r.node = e.node AND r.name = 'errorstat_MOVED'
   LEFT JOIN rate AS c ON c.node = e.node AND c.name = 'total_commands_processed'
   WHERE e.error = 'MOVED'
@@ -20,7 +22,7 @@ sql: |
       WHEN r.node IS NOT NULL THEN r.per_second > 10 AND r.difference * 20 > COALESCE(c.difference, 0)
       ELSE e.per_second > 10 AND e.count * 20 > a.commands
     END
-message: "clients of {node:node} ignore the slot map: it redirects {per_second:plural(request)} per second with MOVED"
+message: "clients of {node:node} {how}: it redirects {per_second:plural(request)} per second with MOVED"
 impact: "each such request takes two round trips and a new connection, or fails if the client does not handle MOVED at all"
 explain: |
   A cluster client keeps a map of slots and asks the right node at once; MOVED tells it that the map is old, and it fetches a new one. So

@@ -25,11 +25,17 @@ sql: |
   SELECT r.node AS node, k.error AS error, CASE
       WHEN k.error <> 'ERR' THEN k.meaning
       WHEN f.command IN ('select', 'move', 'swapdb') THEN 'clients select a database that does not exist; a cluster has only database 0, unless set otherwise'
+      -- Inside a script, a command that is rejected rather than failed never reached its key.
+      WHEN EXISTS (SELECT 1 FROM command_stat AS s JOIN command_stat AS i ON i.node = s.node AND i.rejected * 2 >= e.count
+        WHERE s.node = r.node AND (s.command LIKE 'eval%' OR s.command LIKE 'fcall%') AND s.failed * 2 >= e.count)
+        THEN 'a script calls a command that is rejected, usually for an undeclared key of another slot'
       WHEN f.command LIKE 'fcall%' THEN 'the function is not loaded there'
       WHEN f.command IN ('auth', 'hello') THEN 'clients send a password, and none is set'
       WHEN f.command IN ('psync', 'sync', 'bgsave', 'bgrewriteaof') THEN 'it can''t start a background save'
       WHEN f.command LIKE 'eval%' THEN 'a script fails'
       WHEN f.command IS NOT NULL THEN 'its arguments are invalid for the command or the value'
+      WHEN (SELECT n.command_count FROM node AS n WHERE n.node = r.node) < (SELECT MAX(n.command_count) FROM node AS n)
+        THEN 'it lacks commands that other nodes have: its version is older, or a module is missing'
       ELSE k.meaning END AS meaning,
     COALESCE(UPPER(REPLACE(f.command, '|', ' ')), 'clients') AS asked, CAST(r.difference AS INTEGER) AS now, r.window_ms AS window_ms, e.count AS count,
     f.command AS command

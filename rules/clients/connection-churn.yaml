@@ -30,7 +30,7 @@ explain: |
   Clients should keep their connections. A new one for each request (scripts, PHP without pconnect, cloud functions, a pool that
   is too small or closes too soon, health checks that are too eager) makes the node accept, log in and close instead of serving.
   By hand: total_connections_received versus total_commands_processed in INFO stats, twice.
-explains: []
+explains: [clients/hot-node]
 evidence:
   - { node: node, info: total_connections_received }
   - { node: node, info: total_commands_processed }

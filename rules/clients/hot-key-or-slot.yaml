@@ -25,9 +25,7 @@ explain: |
   Keys with the same hash tag, or one key that everybody asks for, are served by one thread of one node. The others idle.
   CLUSTER SLOT-STATS (Valkey 8.0, Redis 8.2) counts the processor time for each slot. To find the key behind it, capture some
   traffic (rcdoctor pcap) or use redis-cli --hotkeys with an LFU policy; never MONITOR on a busy node.
-explains:
-  - clients/cpu-saturated
-  - slots/data-unbalanced
+explains: [clients/cpu-saturated, slots/data-unbalanced, clients/hot-node]
 evidence:
   - { source: "{node:node} CLUSTER SLOT-STATS ORDERBY CPU-USEC", text: "slot {slot}: {percent} % of all commands' time, {keys} keys" }
 falsepositives:

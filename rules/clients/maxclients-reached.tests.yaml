@@ -38,3 +38,9 @@ tests:
         - { node: "h:9002", name: "rejected_connections", value: "max_clients", origin: "rejected_connections" }
         - { node: "h:9001", value: "maxclients", origin: "live" }
     expect: [{ node: "h:9001", limit_clients: null }]
+  - name: one is nearly full and has refused clients, the other has recovered
+    given:
+      node: [{ node: "h:1", state: answered }, { node: "h:2", state: answered }]
+      client_load: [{ node: "h:1", connected: 280, bus_connections: 10, limit_clients: 300 }, { node: "h:2", connected: 9, limit_clients: 300 }]
+      activity: [{ node: "h:1", rejected_connections: 31 }, { node: "h:2", rejected_connections: 31 }]
+    expect: [{ node: "h:1", how: has refused clients }]

@@ -7,9 +7,10 @@ sql: |
   SELECT n.node AS node, n.port AS port, l.connected AS connected, COALESCE(l.limit_clients, CAST(c.value AS INTEGER)) AS limit_clients,
     n.detail AS detail,
     CASE WHEN n.state = 'max_clients' THEN 'refuses new connections, including this scan'
+      WHEN COALESCE(r.difference, 0) = 0 THEN 'has refused clients'
       ELSE 'refuses clients now (' || CAST(r.difference AS INTEGER) || ' during this scan)' END AS how,
-    COALESCE('; ' || h.connections || ' of ' || h.total || ' connections belong to ' || COALESCE(h.program || ' on ', '') || h.client_host, '')
-      AS holder,
+    COALESCE('; ' || h.connections || ' of ' || h.total || ' connections belong to ' || COALESCE(h.program || ' on ', '') || h.client_host,
+      '; ' || k.connections || ' of ' || l.connected || ' connections belong to ' || k.host, '') AS holder,
     -- Where nobody is let in, the limit can be told from the connections that there are.
     CASE WHEN e.node IS NOT NULL THEN ', which it lowered at startup because its open file limit (ulimit -n) is too low,'
       WHEN (SELECT MAX(CAST(o.value AS INTEGER)) FROM config AS o WHERE o.node <> n.node AND o.name = 'maxclients')
@@ -21,9 +22,14 @@ sql: |
   LEFT JOIN rate AS r ON r.node = n.node AND r.name = 'rejected_connections'
   LEFT JOIN log_event AS e ON e.node = n.node AND e.kind = 'file-limit' AND e.since_start IS NOT 0
   LEFT JOIN connection_holder AS h ON h.node = n.node
+  LEFT JOIN (SELECT o.node AS node, i.host AS host, COUNT(*) AS connections FROM node AS o LEFT JOIN client AS i ON i.node = o.node GROUP BY 1, 2) AS k
+    ON k.node = n.node AND k.connections * 2 > l.connected
+  LEFT JOIN activity AS a ON a.node = n.node
   -- Protected mode turns clients away, too, and counts them in the same place.
   WHERE n.state = 'max_clients'
     OR r.difference > 0 AND COALESCE(l.connected * 10 >= COALESCE(l.limit_clients, CAST(c.value AS INTEGER)) * 9, 1)
+    -- A few places came free, and this scan got one. Bus links count, too.
+    OR a.rejected_connections > 0 AND (l.connected + COALESCE(l.bus_connections, 0)) * 100 >= l.limit_clients * 95
 message: "{node:node} has reached maxclients{difference} and {how}{holder}"
 impact: "existing connections work, new ones are locked out: clients, replicas, operators and tools"
 explain: |

@@ -32,8 +32,7 @@ explain: |
   A client needs the map at startup, and after a reshard or failover. Thousands of clients that refresh it at each error, or open a new cluster
   client for each request, keep a node busy with nothing else. It grows with the number of nodes times that of clients.
   By hand: cmdstat_cluster|slots, |shards and |nodes in INFO commandstats, twice.
-explains:
-  - clients/cpu-saturated
+explains: [clients/cpu-saturated, clients/hot-node]
 evidence:
   - { source: "{node} INFO commandstats", text: "cluster slots, shards and nodes: {calls:number} calls" }
   - { source: "{node} CLIENT LIST", text: "{host}, library {library}" }

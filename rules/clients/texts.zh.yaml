@@ -22,7 +22,7 @@ big-key:
     "bytes": 字节
 client-not-cluster-aware:
   title: 客户端一再访问错误的节点
-  message: "{node:node} 每秒用 MOVED 重定向 {per_second:number} 个请求"
+  message: "{node:node} 的客户端{how}：它每秒用 MOVED 重定向 {per_second:number} 个请求"
   impact: 每个这样的请求都需要两次往返和一个新连接；如果客户端根本不懂 MOVED，请求就会失败
   explain: "集群客户端保存槽映射，直接询问正确的节点；MOVED 告诉它映射已过期，它会重新获取。所以 reshard 或故障转移之后会有少量 MOVED，然后就安静了。持续不断的 MOVED 说明客户端不支持集群、跟随重定向却不记住，或无法获取映射（代理，或没有 CLUSTER SLOTS 权限的用户）。手动查看：隔几秒两次执行 INFO errorstats；CLIENT LIST 显示是谁。"
   fix:
@@ -30,6 +30,9 @@ client-not-cluster-aware:
       看看是谁；客户端库的名字在 lib-name 中（7.2 起）：
       >
       使用客户端库的集群类（RedisCluster、JedisCluster、NewClusterClient 等）或 redis-cli -c，并允许其用户查询槽映射：ACL SETUSER NAME +cluster|slots +cluster|shards +cluster|nodes
+  words:
+    "ignore the slot map": "不理会槽映射"
+    "use this replica without READONLY, or take it for a master": "没有发送 READONLY 就使用这个从节点，或把它当成了主节点"
 clients-evicted:
   title: 节点因客户端占用内存过多而断开它们
   message: "{node:node} 已断开 {evicted:number} 个客户端：它们合计超过了 maxmemory-clients 的限制"
@@ -66,6 +69,8 @@ commands-refused:
   message: "{node:node} 用 {error} 应答 {asked}：{meaning}"
   impact: 这些客户端想做的事没有发生，而许多程序只是把它记入日志
   words:
+    "a script calls a command that is rejected, usually for an undeclared key of another slot": "脚本调用的命令被拒绝，通常是因为使用了未声明的、属于其他槽的键"
+    "it lacks commands that other nodes have: its version is older, or a module is missing": "它缺少其他节点有的命令：版本较旧，或缺少模块"
     "the keys of one command are in different slots": "同一条命令的键位于不同的槽"
     "it can't start a background save": "它无法启动后台保存"
     the key holds the wrong type for the command: 键的类型与命令不符
@@ -234,6 +239,7 @@ maxclients-reached:
       >
       只有当全部都需要时才调大上限：CONFIG SET maxclients 20000，然后 CONFIG REWRITE。如果服务器拒绝，说明它能打开的文件太少（ulimit -n）：在它的服务单元中设置 LimitNOFILE 并重启。
   words:
+    "has refused clients": "已经拒绝过客户端"
     ", which it lowered at startup because its open file limit (ulimit -n) is too low,": "（因打开文件数限制 ulimit -n 过低，启动时被调低）"
     ", which is much lower here than on other nodes,": "（这里的值远小于其他节点）"
     "refuses new connections, including this scan": 拒绝新连接，包括本次扫描
@@ -410,4 +416,13 @@ request-too-large:
   fix:
     - |
       日志中有该客户端的信息。请减小请求，或提高限制：
+      >
+hot-node:
+  title: 一个主节点承担了几乎所有请求
+  message: "{node:node} 只有 {slot_percent}% 的槽，却承担 {percent}% 的请求：它有热键或热哈希标签"
+  impact: "这个节点限制了整个集群，增加节点也没有用"
+  explain: "键均匀分布在各个槽中，请求也是如此，除非大多数请求访问同一个键或同一个哈希标签。所有客户端都向一个种子节点发送不带键的命令时，看起来也一样。"
+  fix:
+    - |
+      找出这个键，然后在客户端缓存它、从从节点读取它，或者拆分它：
       >

@@ -22,7 +22,7 @@ explain: |
   With daemonize yes a server goes into the background and the original process exits. A service of Type=simple, exec or notify treats that as the
   server exiting; one of Type=forking waits for exactly that, and gives up after its timeout if it does not come. Each restart then finds the port
   and nodes.conf in use.
-explains: []
+explains: [host/restart-loop]
 evidence:
   - { source: "{source}", text: "Type={type}" }
   - { source: "{file}", text: "daemonize {daemonize}" }

@@ -268,3 +268,25 @@ starts-another-server:
       >
       然后重新启动服务器：
       >
+suspect-setting:
+  title: 一项不寻常的设置与节点的故障相符
+  message: "{node:node} 出现问题，可能是因为 {name} {value}：{effect}"
+  impact: "只要这项设置不变，问题就会再次出现"
+  explain: "远离默认值的设置可能是有意的，也可能无害。只有节点同时出现这项设置会引起的问题、且没有其他解释时，才会指出它。"
+  fix:
+    - |
+      查明为什么修改了它。设置一个更接近默认值的值；如果问题消失，就保存下来：
+      >
+  words:
+    "large keys are searched from end to end": "大键要从头到尾查找"
+    "each eviction takes long": "每次淘汰都很耗时"
+    "background work takes much CPU time": "后台工作占用大量 CPU 时间"
+    "idle threads compete for the CPU": "空闲线程争抢 CPU"
+    "this log is kept in memory": "这份日志保存在内存中"
+    "small keys take several times the memory": "小键占用数倍的内存"
+    "the AOF keeps growing": "AOF 不断增长"
+    "a short break ends in a full sync": "短暂中断就会导致全量同步"
+    "it closes the idle connections of pools": "它会关闭连接池中的空闲连接"
+    "replicas acknowledge only once a second": "从节点每秒只确认一次"
+    "it logs every connection": "它记录每个连接"
+    "its replica waits that many seconds for a full sync": "它的从节点要等这么多秒才开始全量同步"

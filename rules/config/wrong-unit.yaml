@@ -16,7 +16,7 @@ sql: |
       ELSE 'healthy nodes are marked failed all the time, and masters are replaced for no reason' END AS effect
   FROM config AS c
   JOIN meaning AS m ON m.name = c.name AND CAST(c.value AS INTEGER) BETWEEN m.low AND m.high
-  WHERE c.shadowed IS NULL
+  WHERE c.shadowed IS NULL AND c.value NOT GLOB '*[^0-9]*'
   GROUP BY c.name, c.value
 message: "{nodes:plural(node)}, for example {node:node}, run with {name} {value}, which is in {unit}"
 impact: "{effect}"

@@ -16,7 +16,7 @@ explain: |
   maxmemory counts the data and most buffers. The process needs more: fragmentation, replication buffers, the copies made
   while a save runs. If the container's limit is not clearly above maxmemory, the limit is hit first, and then the kernel
   kills the server instead of the server evicting keys.
-explains: []
+explains: [host/restart-loop]
 evidence:
   - { source: "{node:node} INFO memory", text: "maxmemory {maxmemory_bytes:bytes}, used {used_bytes:bytes}" }
   - { source: "memory limit of its control group", text: "{limit_bytes:bytes}" }

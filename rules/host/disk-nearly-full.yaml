@@ -13,7 +13,7 @@ sql: |
   JOIN memory AS m ON m.node = d.node
   WHERE d.kind <> 'tmpfs'
     -- A rewrite needs the new file beside the old one, at worst each as large as the data.
-    AND d.free_bytes < 2 * m.used_bytes
+    AND d.free_bytes < 2 * m.used_bytes AND (d.free_bytes < m.used_bytes OR d.free_bytes * 2 < d.total_bytes)
 message: "{node:node} has {free_bytes:bytes} left in {path} and {used_bytes:bytes} of data{hog}"
 impact: "the next save or AOF rewrite may fail; with stop-writes-on-bgsave-error the node then refuses all writes"
 explain: |

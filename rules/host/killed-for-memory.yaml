@@ -4,7 +4,9 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
-  SELECT s.node AS node, s.machine AS machine, k.pid AS pid, k.source AS source, k.text AS text
+  SELECT s.node AS node, s.machine AS machine, k.pid AS pid, k.source AS source, k.text AS text,
+    CASE WHEN k.text LIKE '%memory cgroup%' THEN 'it reached the memory limit of its unit or container (cgroup)'
+      ELSE 'the machine ran out of memory' END AS why
   FROM stopped_server AS s
   JOIN kernel_kill AS k ON k.node = s.node
   -- Who is killed can't say why it ends.
@@ -14,7 +16,7 @@ sql: |
       AND e.kind IN ('stopped', 'aof-corrupt', 'rdb-corrupt', 'nodes-conf-corrupt', 'nodes-conf-in-use', 'port-in-use', 'crash')
   )
   GROUP BY s.node
-message: "the kernel of {machine} ran out of memory and killed {node:node}, which was not restarted"
+message: "the kernel of {machine} killed {node:node}: {why}"
 impact: "the node is down until it is started, and will be killed again if nothing else changes"
 explain: |
   When memory runs out on the machine or in the server's cgroup, the kernel kills a process, usually the largest.
@@ -35,8 +37,10 @@ explains:
   - topology/master-majority-lost
   - replication/master-down
   - replication/replica-down
+  - host/restart-loop
 evidence:
   - { source: "{machine} {source}", text: "{text}" }
+  - { node: node, config: maxmemory }
 falsepositives:
   - "The server was started again since, and exited for another reason."
 references:
@@ -77,3 +81,8 @@ tests:
         - { machine: m, pid: 8, program: java, node: null, source: dmesg, text: "Killed process 8" }
         - { machine: m, pid: 9, program: redis-server, node: "h:9002", source: dmesg, text: "Killed process 9" }
     expect: []
+  - name: the limit of a container
+    given:
+      stopped_server: [{ node: "h:1", machine: m }]
+      kernel_kill: [{ node: "h:1", pid: 7, text: "Memory cgroup out of memory: Killed process 7" }]
+    expect: [{ why: it reached the memory limit of its unit or container (cgroup) }]

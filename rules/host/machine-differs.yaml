@@ -8,8 +8,11 @@ sql: |
   -- Which difference can cause which trouble, the likeliest first.
   WITH effect(place, kind, trouble, what) AS (
     VALUES
+      (0, 'address', 'cut off', 'its address is missing from the machine'),
+      (0, 'mac', 'cut off', 'another machine has the same MAC address'),
+      (0, 'start-error', 'dead', 'its program can''t be started'),
       (1, 'ipsec', 'cut off', 'an IPsec policy holds back its packets'),
-      (2, 'nat', 'cut off', 'a NAT or packet rule rewrites its traffic'),
+      (2, 'nat', 'cut off', 'a NAT or packet rule rewrites or diverts its traffic'),
       (3, 'netmask', 'cut off', 'its netmask is different'),
       (4, 'route', 'cut off', 'a routing rule diverts its packets'),
       (5, 'ingress', 'any', 'a tc filter drops incoming packets'),
@@ -23,7 +26,17 @@ sql: |
   ),
   seen AS (SELECT COUNT(DISTINCT t.node) AS nodes FROM machine_trait AS t),
   shared AS (SELECT t.node AS node, t.kind AS kind, t.text AS text, COUNT(*) OVER (PARTITION BY t.kind, t.text) AS nodes FROM machine_trait AS t),
-  rare AS MATERIALIZED (SELECT t.node AS node, t.kind AS kind, t.text AS text FROM shared AS t JOIN seen AS s ON t.nodes * 3 <= s.nodes),
+  rare AS MATERIALIZED (
+    SELECT t.node AS node, t.kind AS kind, t.text AS text FROM shared AS t JOIN seen AS s ON t.nodes * 3 <= s.nodes
+    UNION
+    SELECT n.node, 'address', n.host FROM node AS n JOIN host_process AS p ON p.node = n.node JOIN host AS h ON h.machine = p.machine
+    WHERE n.state <> 'answered' AND n.host NOT GLOB '*[^0-9.]*' AND INSTR(' ' || h.addresses || ' ', ' ' || n.host || ' ') = 0
+      -- Behind NAT no machine has the address of its node.
+      AND EXISTS (SELECT 1 FROM node AS o JOIN host AS m ON INSTR(m.addresses, ' ' || o.host || ' '))
+    UNION
+    SELECT a.node, 'mac', a.card FROM network_card AS a JOIN network_card AS b ON b.card = a.card
+    JOIN host_process AS p ON p.node = a.node JOIN host_process AS q ON q.node = b.node AND q.machine <> p.machine
+  ),
   -- Where many machines have something of their own, that is by design.
   telling AS (SELECT r.kind AS kind FROM rare AS r JOIN seen AS s GROUP BY r.kind HAVING COUNT(DISTINCT r.node) * 3 <= s.nodes),
   lost AS (
@@ -36,8 +49,9 @@ sql: |
     SELECT l.origin AS node, l.trouble AS trouble FROM lost AS l JOIN node AS n ON n.node = l.target AND n.state = 'answered'
     UNION SELECT l.target, l.trouble FROM lost AS l JOIN node AS n ON n.node = l.target AND n.state <> 'unresponsive'
     UNION SELECT s.node, 'dead' FROM stopped_server AS s
-    -- The firewall forgets idle connections before the first keepalive.
+    -- These do harm that a scan rarely sees.
     UNION SELECT r.node, 'cut off' FROM rare AS r WHERE r.text GLOB '*timeout_established:[0-9][0-9]'
+      OR r.kind = 'mac' OR r.text GLOB '*somaxconn:*' AND CAST(SUBSTR(r.text, 20) AS INTEGER) < 64
     UNION SELECT n.node, 'slow' FROM node AS n
     LEFT JOIN attached_replica AS a ON a.replica = n.node AND a.state = 'online'
     LEFT JOIN rate AS r ON r.node = n.node AND r.name = 'aof_delayed_fsync'
@@ -87,6 +101,7 @@ explains:
   - network/large-packets-lost
   - host/server-not-started
   - host/server-crashed
+  - host/somaxconn-low
 evidence:
   - { source: "machine of {node:node}, {kind}", text: "{text}" }
 falsepositives:

@@ -24,8 +24,7 @@ explain: |
   usually the largest, which is the server, and usually during a save, when fork needs extra memory. A supervisor restarts it
   at once, so that all anybody sees is a short gap and a small uptime.
   maxmemory must leave room below the limit for buffers, fragmentation and the copies made during a save.
-explains:
-  - host/recent-restarts
+explains: [host/recent-restarts, host/restart-loop]
 evidence:
   - { source: "{machine} memory.events or /proc/vmstat", text: "oom_kill {kills}" }
   - { source: "limit of its control group", text: "{limit_bytes:bytes}" }

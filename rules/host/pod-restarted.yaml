@@ -19,6 +19,7 @@ explains:
   - topology/shard-down
   - topology/node-down
   - topology/replica-node-down
+  - host/restart-loop
 evidence:
   - { source: "kubectl get pods", text: "{pod}: {restarts:plural(restart)}, last {reason}" }
   - { source: "kubectl get pods", text: "exit code {exit_code}" }

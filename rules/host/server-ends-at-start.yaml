@@ -16,8 +16,9 @@ sql: |
       AND e.text NOT LIKE 'Server initialized%' AND e.text NOT LIKE 'Configuration loaded%' AND e.text NOT LIKE '%just started'
     GROUP BY e.node
   ),
+  -- LEFT JOIN, since a scan of files has no machine.
   dead AS (
-    SELECT e.node AS node FROM said AS e UNION SELECT s.node FROM stopped_server AS s WHERE s.taken_by IS NOT NULL
+    SELECT e.node AS node FROM said AS e UNION SELECT s.node FROM (SELECT 1) LEFT JOIN stopped_server AS s WHERE s.taken_by IS NOT NULL
   ),
   reason AS (
     SELECT d.node AS node, COALESCE(s.machine, 'its machine') AS machine, COALESCE(a.text, e.text, 'nothing relevant') AS text,

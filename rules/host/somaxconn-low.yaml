@@ -28,7 +28,7 @@ fix:
   - advice: |
       On {machine}, as root, then restart the servers one by one, replicas first:
         sysctl -w net.core.somaxconn={backlog}
-        echo net.core.somaxconn={backlog} > /etc/sysctl.d/60-redis.conf
+        echo net.core.somaxconn={backlog} > /etc/sysctl.d/99-redis.conf
 tests:
   - name: an old kernel's default
     given:

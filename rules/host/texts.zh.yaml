@@ -106,7 +106,7 @@ too-many-nodes-per-host:
     - 把部分服务器移到其他机器，或者每个处理器最多放一个，并把它们的保存时间错开。
 killed-for-memory:
   title: 内核因内存不足杀死了服务器
-  message: "{machine} 的内核因内存不足杀死了 {node:node}，之后没有人再启动它"
+  message: "{machine} 的内核杀死了 {node:node}：{why}"
   impact: 在重新启动之前该节点不可用；如果没有其他改变，它还会再次被杀死
   explain: "当机器或服务器所在控制组的内存耗尽时，内核会杀死一个进程，通常是最大的那个。服务器来不及写下任何信息，它的日志会突然中断；内核则会在自己的日志中留下记录。"
   fix:
@@ -114,6 +114,9 @@ killed-for-memory:
     - |
       在 {machine} 上重新启动它，然后把 maxmemory 降到可用内存的 60% 左右，或者增加内存：
       >
+  words:
+    "it reached the memory limit of its unit or container (cgroup)": "它达到了所在 unit 或容器（cgroup）的内存上限"
+    "the machine ran out of memory": "机器内存不足"
 server-not-started:
   title: 服务器停止后没有人再启动它
   message: "{node:node} 没有在 {machine} 上运行（{what}），已有 {seconds:duration}没有人启动它"
@@ -186,6 +189,7 @@ process-stopped:
   message: "{node:node} 停住了：它在 {machine} 上的进程 {pid} {how}，之后没有人让它继续"
   impact: 客户端会一直等待；其他节点把它标记为失败，如果它是主节点并有合适的从节点，就会被取代
   words:
+    "by a virus scanner that does not answer (fanotify)": "被没有响应的病毒扫描程序（fanotify）"
     "by a frozen file system (fsfreeze)": "被冻结的文件系统（fsfreeze）停住"
     "by its log, a pipe that nobody reads": "被无人读取的日志管道停住"
     "by a syslog daemon that does not read": "被不再读取的 syslog 服务停住"
@@ -280,10 +284,13 @@ machine-differs:
       确认这是否是有意为之。如果不是，把 {node} 的机器改成与其他机器一致。查看全部比较内容：
       >
   words:
+    "its address is missing from the machine": "机器上没有它的地址"
+    "another machine has the same MAC address": "另一台机器有相同的 MAC 地址"
+    "its program can't be started": "它的程序无法启动"
     "has died": "已退出"
     "its systemd unit sets a limit": "它的 systemd unit 设置了限制"
     "an IPsec policy holds back its packets": "IPsec 策略拦住了它的数据包"
-    "a NAT or packet rule rewrites its traffic": "NAT 或数据包规则改写了它的流量"
+    "a NAT or packet rule rewrites or diverts its traffic": "NAT 或数据包规则改写了它的流量"
     "its netmask is different": "它的子网掩码不同"
     "a routing rule diverts its packets": "路由规则改变了数据包的去向"
     "a tc filter drops incoming packets": "tc 过滤器丢弃了收到的数据包"
@@ -307,3 +314,15 @@ main-thread-waits:
   words:
     "for a slow disk, with appendfsync always": "缓慢的磁盘（appendfsync always）"
     "for a CPU that others use, for its disk, or for swap": "被其他程序占用的 CPU、磁盘或交换区"
+restart-loop:
+  title: 有程序在不断重启服务器
+  message: "{node:node} {how}后又被重启，十分钟内启动了 {times} 次：通常是健康检查或进程管理器所为"
+  impact: "每次它的客户端都会断开，它的分片不断重新同步"
+  explain: "服务器能正常启动，也没有崩溃，所以是别的程序结束了它。不带密码的存活探针会这样，Type 与 daemonize、supervised 不匹配的 systemd unit 也会这样。"
+  fix:
+    - |
+      看看是谁结束了它。手动运行健康检查：它需要密码，并且必须接受 LOADING。
+      >
+  words:
+    "told to shut down": "被要求关闭"
+    "killed": "被杀死"

@@ -45,3 +45,8 @@ tests:
         - { node: "h:9001", kind: "replica", host: "10.0.0.8", output_bytes: 390000000, query_bytes: 0 }
       client_load: [{ node: "h:9001", connected: 4 }]
     expect: [{ node: "h:9002", clients: null }]
+  - name: an open transaction
+    given:
+      memory: [{ node: "h:1", clients_bytes: 11000000, used_bytes: 20000000, limit_bytes: 20000000 }]
+      client: [{ node: "h:1", kind: normal, flags: x, output_bytes: 0, memory_bytes: 11000000 }]
+    expect: [{ how: one queues commands after MULTI and sends no EXEC, bound: null }]

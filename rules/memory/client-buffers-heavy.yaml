@@ -5,45 +5,33 @@ key: [node]
 subjects: [node]
 sql: |
   WITH held AS (
-    SELECT c.node AS node, SUM(c.output_bytes + COALESCE(c.query_bytes, 0)) AS bytes, MAX(c.output_bytes) AS biggest
+    -- The other columns come from the client that holds most.
+    SELECT c.node AS node, SUM(c.output_bytes + COALESCE(c.query_bytes, 0)) AS bytes,
+      MAX(MAX(c.output_bytes, COALESCE(c.memory_bytes, 0))) AS biggest, c.host AS host, c.client_id AS client_id, c.kind AS kind,
+      c.flags AS flags, c.output_bytes AS output_bytes
     FROM client AS c
     WHERE c.kind IN ('normal', 'pubsub', 'monitor')
     GROUP BY c.node
   )
   SELECT m.node AS node, MAX(COALESCE(m.clients_bytes, 0), COALESCE(h.bytes, 0)) AS buffer_bytes, m.used_bytes AS used_bytes,
-    m.limit_bytes AS limit_bytes, l.connected AS clients,
-    (
-      SELECT MIN(c.host) FROM client AS c
-      WHERE c.node = m.node AND c.output_bytes = h.biggest AND h.biggest > 0 AND c.kind IN ('normal', 'pubsub', 'monitor')
-    ) AS client_host,
-    h.biggest AS biggest_bytes,
-    (
-      SELECT MIN(c.client_id) FROM client AS c
-      WHERE c.node = m.node AND c.output_bytes = h.biggest AND h.biggest > 0 AND c.kind IN ('normal', 'pubsub', 'monitor')
-    ) AS client_id,
+    m.limit_bytes AS limit_bytes, l.connected AS clients, h.biggest AS biggest_bytes,
+    CASE WHEN h.biggest > 0 THEN h.host END AS client_host, CASE WHEN h.biggest > 0 THEN h.client_id END AS client_id,
     CASE WHEN COALESCE(h.biggest, 0) * 2 < MAX(COALESCE(m.clients_bytes, 0), COALESCE(h.bytes, 0)) THEN 'spread over many'
-      ELSE COALESCE((
-        SELECT CASE c.kind WHEN 'monitor' THEN 'one runs MONITOR and does not read' WHEN 'pubsub' THEN 'one subscriber does not read'
-          ELSE 'one does not read its replies' END
-        FROM client AS c
-        WHERE c.node = m.node AND c.output_bytes = h.biggest AND c.kind IN ('normal', 'pubsub', 'monitor')
-      ), 'spread over many') END AS how,
-    -- As CONFIG SET takes it: a tenth of the memory for one client.
-    COALESCE((
-      SELECT MAX(CASE c.kind WHEN 'pubsub' THEN 'pubsub' ELSE 'normal' END) FROM client AS c
-      WHERE c.node = m.node AND c.output_bytes = h.biggest AND c.kind IN ('normal', 'pubsub', 'monitor')
-    ), 'normal') || CASE WHEN m.limit_bytes BETWEEN 1 AND 640000000 THEN ' ' || MAX(m.limit_bytes / 10485760, 2) || 'mb 1mb 60' ELSE ' 64mb 16mb 60' END
-      AS bound
+      WHEN h.output_bytes * 2 < h.biggest AND h.flags GLOB '*x*' THEN 'one queues commands after MULTI and sends no EXEC'
+      WHEN h.output_bytes * 2 < h.biggest THEN 'one sends more than the server has executed'
+      WHEN h.kind = 'monitor' THEN 'one runs MONITOR and does not read'
+      WHEN h.kind = 'pubsub' THEN 'one subscriber does not read'
+      ELSE 'one does not read its replies' END AS how,
+    -- As CONFIG SET takes it: a tenth of the memory for one client. It limits replies only.
+    CASE WHEN h.output_bytes * 2 < h.biggest THEN NULL WHEN h.kind = 'pubsub' THEN 'pubsub' ELSE 'normal' END
+      || CASE WHEN m.limit_bytes BETWEEN 1 AND 640000000 THEN ' ' || MAX(m.limit_bytes / 10485760, 2) || 'mb 1mb 60' ELSE ' 64mb 16mb 60' END AS bound
   FROM memory AS m
   LEFT JOIN held AS h ON h.node = m.node
   LEFT JOIN client_load AS l ON l.node = m.node
-  WHERE MAX(COALESCE(m.clients_bytes, 0), COALESCE(h.bytes, 0)) > CASE WHEN m.limit_bytes BETWEEN 1 AND 134217728 THEN 8388608 ELSE 33554432 END
-    AND (
-      MAX(COALESCE(m.clients_bytes, 0), COALESCE(h.bytes, 0)) * 4 > m.used_bytes
-      OR (m.limit_bytes > 0 AND MAX(COALESCE(m.clients_bytes, 0), COALESCE(h.bytes, 0)) * 10 > m.limit_bytes)
-    )
+  WHERE buffer_bytes > CASE WHEN m.limit_bytes BETWEEN 1 AND 134217728 THEN 8388608 ELSE 33554432 END
+    AND (buffer_bytes * 4 > m.used_bytes OR m.limit_bytes > 0 AND buffer_bytes * 10 > m.limit_bytes)
 message: "{node:node} holds {buffer_bytes:bytes} in client buffers, of {used_bytes:bytes} in all: {how}"
-impact: "buffers count against maxmemory: keys are evicted or writes refused because a client does not read its replies"
+impact: "buffers count against maxmemory: keys are evicted or writes refused"
 explain: |
   Replies that a client does not read wait in the server's memory. Normal clients have no limit by default
   (client-output-buffer-limit normal 0 0 0), so one KEYS or LRANGE of a huge list over a slow link, a MONITOR, or a subscriber that hangs

@@ -32,11 +32,7 @@ explain: |
   there is nothing to evict, and it answers "OOM command not allowed when used memory > 'maxmemory'" to every command that could
   need memory. Reads and DEL still work. Replica buffers do not count; client buffers do.
   By hand: used_memory and maxmemory in INFO memory, errorstat_OOM in INFO errorstats (6.2+).
-explains:
-  - clients/commands-refused
-  - traffic/out-of-memory
-  - memory/maxmemory-near
-  - memory/overhead-eats-budget
+explains: [clients/commands-refused, traffic/out-of-memory, memory/maxmemory-near]
 evidence:
   - { node: node, info: used_memory }
   - { node: node, config: maxmemory }

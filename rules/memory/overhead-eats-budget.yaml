@@ -4,21 +4,36 @@ applies: ">=4.0"
 key: [node]
 subjects: [node]
 sql: |
-  SELECT m.node AS node, m.overhead_bytes - COALESCE(m.startup_bytes, 0) AS overhead_bytes, m.limit_bytes AS limit_bytes,
-    (m.overhead_bytes - COALESCE(m.startup_bytes, 0)) * 100 / m.limit_bytes AS percent, m.dataset_bytes AS dataset_bytes,
+  WITH part AS (
+    SELECT m.node AS node, m.overhead_bytes - COALESCE(m.startup_bytes, 0) AS bytes,
+      CASE WHEN m.backlog_bytes * 2 > m.overhead_bytes THEN 'the replication backlog (repl-backlog-size)'
+        WHEN m.clients_bytes * 2 > m.overhead_bytes THEN 'client connections'
+        WHEN m.bus_links_bytes * 2 > m.overhead_bytes THEN 'cluster bus links' ELSE 'overhead' END AS what
+    FROM memory AS m
+    UNION ALL
+    -- The server counts this table as data. An entry takes 100 bytes and more.
+    SELECT l.node, CAST(i.value AS INTEGER) * 100, 'the keys that it tracks for client-side caching (tracking-table-max-keys)'
+    FROM client_load AS l JOIN info AS i ON i.node = l.node AND i.field = 'tracking_total_keys'
+    WHERE l.tracking > 0
+  )
+  SELECT m.node AS node, MAX(p.bytes) AS overhead_bytes, p.what AS what, m.limit_bytes AS limit_bytes,
+    p.bytes * 100 / m.limit_bytes AS percent, m.dataset_bytes AS dataset_bytes,
     COALESCE(m.backlog_bytes, 0) AS backlog_bytes, COALESCE(m.clients_bytes, 0) AS clients_bytes,
     COALESCE(m.bus_links_bytes, 0) AS links_bytes, COALESCE(n.keys, 0) AS keys
   FROM memory AS m
+  JOIN part AS p ON p.node = m.node
   LEFT JOIN node AS n ON n.node = m.node
-  WHERE m.limit_bytes >= 67108864 AND (m.overhead_bytes - COALESCE(m.startup_bytes, 0)) * 4 > m.limit_bytes
-message: "{percent} % of maxmemory of {node:node} is overhead: {overhead_bytes:bytes} for {dataset_bytes:bytes} of data"
+  WHERE m.limit_bytes >= 67108864 AND p.bytes * 4 > m.limit_bytes
+    OR m.limit_bytes >= 8388608 AND p.bytes * 2 > m.limit_bytes AND p.what <> 'overhead'
+  GROUP BY m.node
+message: "{node:node} spends {percent} % of its maxmemory ({overhead_bytes:bytes}) on {what}"
 impact: "less data fits than the limit suggests; evictions and OOM errors come early"
 explain: |
   used_memory is data plus overhead: the tables that hold the keys (about 60 to 100 bytes for each key), buffers of clients and
   replicas, the replication backlog, the links of the cluster bus. Many tiny keys, or a backlog that was made large on a small node,
   make the overhead as big as the data.
   By hand: used_memory_overhead versus used_memory_dataset in INFO memory, and MEMORY STATS for the parts.
-explains: []
+explains: [memory/oom-noeviction, memory/maxmemory-near, memory/evictions-running, clients/commands-refused]
 evidence:
   - { node: node, info: used_memory_overhead }
   - { node: node, info: used_memory_dataset }

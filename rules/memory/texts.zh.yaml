@@ -2,11 +2,13 @@ client-buffers-heavy:
   title: 客户端缓冲区占用了大量内存
   message: "{node:node} 总共使用 {used_bytes:bytes}，其中客户端缓冲区占 {buffer_bytes:bytes}：{how}"
   words:
+    "one queues commands after MULTI and sends no EXEC": "其中一个在 MULTI 之后不断排入命令，却不发送 EXEC"
+    "one sends more than the server has executed": "其中一个发送的内容多于服务器已执行的"
     "spread over many": 许多客户端合计
     "one runs MONITOR and does not read": 其中一个在执行 MONITOR 却不读取
     "one subscriber does not read": 其中一个订阅者不读取
     "one does not read its replies": 其中一个不读取它的应答
-  impact: 缓冲区计入 maxmemory：因为某个客户端不读取应答，键会被淘汰或写入被拒绝
+  impact: 缓冲区计入 maxmemory：键会被淘汰或写入被拒绝
   explain: "客户端没有取走的应答留在服务器的内存中。普通客户端默认没有限制（client-output-buffer-limit normal 0 0 0），所以慢速线路上的一次 KEYS 或大列表的 LRANGE、一个 MONITOR，或一个停住的订阅者都可能占满节点。成千上万个查询缓冲区很大的连接也会这样。手动查看：CLIENT LIST 的 omem、tot-mem 和 qbuf 字段；INFO memory 中的 mem_clients_normal。"
   fix:
     - |
@@ -105,13 +107,19 @@ one-key-takes-most:
       如果全部都需要，就把它拆成多个键。
 overhead-eats-budget:
   title: 管理开销占用了内存上限的很大一部分
-  message: "{node:node} 的 maxmemory 中有 {percent}% 是管理开销：{overhead_bytes:bytes}，而数据为 {dataset_bytes:bytes}"
+  message: "{node:node} 把 maxmemory 的 {percent}%（{overhead_bytes:bytes}）用于{what}"
   impact: 实际能放的数据比上限看起来的少；淘汰和 OOM 错误会提前到来
   explain: "used_memory 是数据加上开销：保存键的表（每个键约 60 到 100 字节）、客户端和从节点的缓冲区、复制积压缓冲区、集群总线的连接。大量很小的键，或小节点上设得很大的积压缓冲区，会使开销与数据一样大。手动查看：INFO memory 中的 used_memory_overhead 与 used_memory_dataset，各部分见 MEMORY STATS。"
   fix:
     - |
       看看开销是什么，然后减少那一部分（用哈希代替大量小键；repl-backlog-size；客户端的上限）：
       >
+  words:
+    "the replication backlog (repl-backlog-size)": "复制积压缓冲区（repl-backlog-size）"
+    "client connections": "客户端连接"
+    "cluster bus links": "集群总线连接"
+    "overhead": "管理开销"
+    "the keys that it tracks for client-side caching (tracking-table-max-keys)": "为客户端缓存跟踪的键（tracking-table-max-keys）"
 queue-evicted:
   title: 作业队列会丢失作业，因为服务器可以丢弃任何键
   message: "{node:node} 上有作业队列（{command}），却会丢弃任何键来腾出内存（{policy}）：等待中的作业会丢失"

@@ -26,7 +26,7 @@ sql: |
   WHERE f.direction IS NOT 'out' AND f.packets > 0 AND (f.text LIKE '%connlimit%' OR f.text LIKE '%hashlimit%' OR f.text LIKE '%ct count%' OR f.text LIKE '%limit rate%')
     AND NOT EXISTS (SELECT 1 FROM broken_contact AS c WHERE c.filter = f.text)
 message: "the firewall of {machine} drops, for {node:node}, {what}"
-impact: "nodes that can't reach each other consider healthy ones down, a replica behind it gets no data, and clients can't connect"
+impact: "blocked nodes consider healthy ones down, a blocked replica gets no data, and blocked clients can't connect"
 explain: |
   Each node opens connections to the client ports and to the bus ports (client port + 10000) of all others, so every machine must let both
   out and in. Existing connections usually survive for a while, so the effect shows hours after the rule was added.
@@ -61,7 +61,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
   - advice: |
-      Remove that rule on {machine}, or put one before it that lets the other nodes and the clients through, to client port and bus port:
+      On {machine}, add a rule before it that lets the other nodes and the clients through, to client port and bus port:
         nft -a list ruleset          or          iptables -S
 tests:
   - name: an outgoing filter, felt towards two others

@@ -63,7 +63,7 @@ fix:
   - advice: |
       Give both machines the same MTU as the others, and persist it in the network configuration:
         ip link set {device} mtu {usual_mtu}
-      If all have the same, find the largest packet that gets through, or let ICMP "fragmentation needed" pass:
+      Find the largest packet that gets through, or let ICMP "fragmentation needed" pass:
         ping -M do -s 1472 {host}
 tests:
   - name: jumbo frames on two machines, and a switch that doesn't take them

@@ -8,7 +8,7 @@ sql: |
     SELECT p.node AS node, n.role AS role, p.changes_since_save AS changes, COALESCE(s.value, 'yes') AS stop_writes, l.text AS text,
       COALESCE(NULLIF(d.path, ''), NULLIF(f.value, ''), w.value, 'DIR') AS folder, d.free_bytes AS free_bytes, n.version_num AS version_num,
       CASE WHEN d.free_bytes < 1048576 OR l.kind = 'disk-full' THEN 'the disk is full'
-        WHEN l.kind = 'fork-failed' THEN 'the system refuses the memory for a fork'
+        WHEN l.kind = 'fork-failed' THEN 'the system refuses to fork'
         WHEN l.text LIKE '%permission denied%' OR l.text LIKE '%read-only%' THEN 'its folder is not writable'
         WHEN l.text LIKE '%no such file%' OR g.node IS NOT NULL OR f.value = '' THEN 'its folder was deleted'
         ELSE 'its log says why' END AS why

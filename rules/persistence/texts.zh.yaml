@@ -186,7 +186,7 @@ rdb-save-failing:
     "it refuses every write with MISCONF until a save succeeds": 在保存成功之前，它以 MISCONF 拒绝所有写入
     "its changes are kept in memory only": 它的变更只在内存中
     "the disk is full": 磁盘已满
-    "the system refuses the memory for a fork": 系统没有给 fork 足够的内存
+    "the system refuses to fork": 系统拒绝 fork
     "its folder is not writable": 目录不可写
     "its folder was deleted": 目录已被删除
     "its log says why": 原因见日志

@@ -5,10 +5,14 @@ key: [replica]
 subjects: { replica: from, master: to }
 sql: |
   SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.rung AS rung, c.result AS result,
-    c.since_seconds AS since_seconds, c.since_seconds AS down_seconds, c.source AS source, c.text AS text
+    c.since_seconds AS since_seconds, c.since_seconds AS down_seconds, c.source AS source, c.text AS text,
+    CASE WHEN c.result = 'no_password_wanted' THEN 'has no requirepass, and refuses a replica that sends a password'
+      WHEN d.node IS NOT NULL THEN 'refuses its login, as it lacks the masteruser that the other nodes have'
+      ELSE 'refuses the password in its masterauth' END AS why
   FROM broken_contact AS c
+  LEFT JOIN config_drift AS d ON d.node = c.origin AND d.name = 'masteruser' AND d.value = ''
   WHERE c.purpose = 'replication' AND c.result IN ('wrong_password', 'no_password_wanted')
-message: "{replica:node} cannot sync: {master:node} refuses the password in its masterauth"
+message: "{replica:node} cannot sync: {master:node} {why}"
 impact: "it has stopped replicating from {master:node}; if that master fails, this replica may not take over"
 explain: |
   When a replica connects, it first sends AUTH with its masterauth, and gives up if the master answers with an error. The
@@ -55,13 +59,9 @@ fix:
     risk: disruptive
     procedure: align-passwords
   - advice: |
-      A node that was started without a config file forgets the password when it restarts: CONFIG REWRITE answers "ERR The
-      server is running without a config file". "redis-cli -u redis://{replica} INFO server" shows the file as
-      config_file. If that is empty, write these two lines into the file that the node will be started with, for
-      example /etc/redis/redis.conf:
+      Give {replica} the password of its master. In a config file the last masterauth line wins, included files too:
         masterauth PASSWORD
-        requirepass PASSWORD
-      and start the node with: redis-server /etc/redis/redis.conf
+      A node that was started without a config file can't persist it, and forgets it when it restarts.
 tests:
   - name: the master refuses the password
     given:

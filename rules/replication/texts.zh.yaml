@@ -113,15 +113,19 @@ masterauth-missing:
       然后启动节点：redis-server /etc/redis/redis.conf
 masterauth-wrong:
   title: 从节点的密码登录不了主节点
-  message: "{replica:node} 无法同步：{master:node} 拒绝它 masterauth 中的密码"
+  message: "{replica:node} 无法同步：{master:node} {why}"
   impact: 它的副本已不再跟随 {master:node}；如果该主节点失效，这个从节点可能无法接管，槽会下线
   explain: "从节点连接时，先用 masterauth 发送 AUTH；如果主节点返回错误，就放弃连接。密码与主节点的 requirepass 不同时，主节点会拒绝。主节点自己没有密码时，也会拒绝任何密码：对没有密码的节点执行 AUTH 会报错，从节点也就不再继续。这种情况多半是只改了部分节点的密码，或者某个文件里写错了。集群总线不使用密码，所以 CLUSTER NODES 和 cluster_state 仍然看起来正常。手动查看：从节点上 INFO replication 显示 master_link_status:down，日志反复出现 “Unable to AUTH to MASTER”（Valkey 8 起为 PRIMARY），并带有 WRONGPASS、“invalid password” 或 “no password is set”。Redis 6.0 起，主节点的 ACL LOG 中保留着被拒绝的登录。"
   fix:
     - 让所有节点使用相同的密码：先在各处设置 masterauth，再设置 requirepass，然后写入配置文件，最后逐对验证
     - |
-      不带配置文件启动的节点重启后会忘记密码：CONFIG REWRITE 应答 "ERR The server is running without a config file"。"redis-cli -u redis://{replica} INFO server" 中的 config_file 就是配置文件。如果它为空，就把这两行写进将用来启动该节点的文件，例如 /etc/redis/redis.conf：
+      把主节点的密码交给 {replica}。配置文件（包括 include 的文件）中以最后一行 masterauth 为准：
       >
-      然后启动节点：redis-server /etc/redis/redis.conf
+      没有用配置文件启动的节点无法保存它，重启后就会丢失。
+  words:
+    "has no requirepass, and refuses a replica that sends a password": "没有 requirepass，会拒绝发送密码的从节点"
+    "refuses its login, as it lacks the masteruser that the other nodes have": "拒绝它的登录，因为它缺少其他节点都有的 masteruser"
+    "refuses the password in its masterauth": "拒绝它 masterauth 中的密码"
 masters-follow-each-other:
   title: 两个服务器互相跟随，都不是主节点
   message: "{one:node} 是 {whom} 的从节点{back}：没有主节点"

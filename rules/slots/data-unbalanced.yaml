@@ -14,6 +14,7 @@ sql: |
   -- Its share of the keys is twice its share of the slots, and there are enough keys for that to mean something. What keys
   -- there are in all is only known where every owner has answered.
   WHERE t.owners > 1 AND t.owners = (SELECT COUNT(*) FROM shard) AND t.keys >= 1000 AND n.keys * 16384 >= t.keys * s.slot_count * 2
+    AND n.keys * t.owners > t.keys
 message: "{node:node} holds {percent} % of all keys with {slot_percent} % of the slots"
 impact: "it fills up first, and resharding won't help while the keys share a slot"
 explain: |

@@ -24,6 +24,7 @@ explains:
   - memory/volatile-policy-without-ttl
   - clients/hot-key-or-slot
   - clients/cpu-saturated
+  - clients/hot-node
 evidence:
   - { source: "{node:node} CLUSTER COUNTKEYSINSLOT {slot}", text: "{slot_keys:number} of {keys:number}" }
 falsepositives:

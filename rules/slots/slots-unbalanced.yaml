@@ -17,7 +17,7 @@ impact: "it carries more keys and load than the others, and fills up first"
 explain: |
   Keys fall into slots evenly, so a master's share of the slots is its share of data and work, hash tags aside.
   By hand: redis-cli --cluster info.
-explains: []
+explains: [memory/oom-noeviction, memory/evictions-running]
 evidence:
   - { source: "CLUSTER NODES", text: "{most} {most_slots}, {least} {least_slots}" }
 falsepositives:

@@ -266,3 +266,11 @@ wrong-data-file:
       不要再写入。不保存地停止两个服务器，让每个都用自己的数据文件，再启动：
       >
       文件在 CONFIG GET dir 给出的目录中：dump.rdb 或 appendonlydir，而不是 nodes.conf。之后从节点会复制正确的数据。
+target-refuses-keys:
+  title: 槽迁移的目标节点拒绝接收键
+  message: "{node:node}（{version}）无法读取 {source:node}（{source_version}）的键：RDB 格式对它来说太新"
+  impact: "槽 {slot} 一直处于迁移状态，每次迁移都会失败"
+  explain: "MIGRATE 以源节点的 RDB 格式发送每个键。服务器会拒绝比自己更新的格式。槽可以迁到更新的服务器，但不能迁回。"
+  fix:
+    - |
+      把 {node} 升级到 {source_version}，然后用 rcdoctor fix 完成迁移。

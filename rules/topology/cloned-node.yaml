@@ -1,16 +1,25 @@
 title: Two running servers have the same node id
 severity: critical
 applies: ">=3.0"
-key: [node, clone]
+key: [id]
 subjects: [node, clone]
 confirm: 2s
 sql: |
   -- Which of the two was met first differs from scan to scan.
-  SELECT MIN(c.target, p.target) AS node, MAX(c.target, p.target) AS clone, p.detail AS id, c.rung AS rung
+  SELECT MIN(c.target, p.target) AS node, MAX(c.target, p.target) AS clone, MAX(c.target, p.target) AS other, p.detail AS id,
+    c.rung AS rung, 'CLUSTER MYID of both' AS source, p.detail AS text
   FROM broken_contact AS c
   JOIN probe AS p ON p.kind = 'announced-address' AND p.node = c.target AND p.result = 'clone'
   WHERE c.purpose = 'redirect' AND c.result = 'clone'
-message: "{node:node} and {clone:node} have the same node id: one is a copy of the other"
+  UNION ALL
+  -- Only one was reached, but the others log another address for it with every ping.
+  SELECT n.node, NULL, 'another server', n.id, 'address', e.file, e.text || ' (' || MAX(e.recent_count) || 'x)'
+  FROM node AS n
+  LEFT JOIN log_event AS e ON e.subject_id = n.id AND e.kind = 'address-changed'
+  WHERE e.recent_count >= 10 AND e.age_seconds < 30
+    AND NOT EXISTS (SELECT 1 FROM probe AS p WHERE p.result = 'clone' AND p.detail = n.id)
+  GROUP BY n.node
+message: "{node:node} and {other:node} have the same node id: one is a copy of the other"
 impact: "the cluster treats them as one node that keeps moving: clients are sent to either one, and their data diverges"
 explain: |
   A node is known by the id in its nodes.conf, not by its address. Copying a machine, an image or a data folder copies the id, too.
@@ -26,8 +35,16 @@ explains:
   - network/address-lost
   - topology/node-identity-lost
   - topology/config-epoch-collision-at-rest
+  - replication/link-flapping
+  - network/link-flapping
+  - network/bus-port-blocked
+  - network/announce-port-wrong
+  - network/announce-bus-port-wrong
+  - replication/replication-link-down
+  - topology/node-down
+  - topology/replica-node-down
 evidence:
-  - { source: "CLUSTER MYID of both", text: "{id}" }
+  - { source: "{source}", text: "{text}" }
   - { node: node, info: run_id }
 falsepositives:
   - "One server with two addresses: its run_id is the same at both."
@@ -36,7 +53,7 @@ references:
 fix:
   - advice: |
       Find out which of the two is the copy, and stop it:
-        redis-cli -u redis://{clone} INFO server
+        redis-cli -u redis://{node} INFO server
       If it is to become a separate node, delete nodes.conf, AOF and RDB in its folder before it starts again, then introduce it with
       redis-cli --cluster add-node.
 tests:
@@ -50,3 +67,10 @@ tests:
       broken_contact: [{ origin: rcdoctor, target: "h:7000", purpose: redirect, rung: address, result: other_node }]
       probe: [{ kind: announced-address, node: "h:7000", target: "i:7000", result: other_node, detail: bb }]
     expect: []
+  - name: one address keeps changing, another changed once
+    given:
+      node: [{ node: "h:1", id: aa }, { node: "h:2", id: bb }]
+      log_event:
+        - { kind: address-changed, subject_id: aa, recent_count: 207, age_seconds: 0 }
+        - { kind: address-changed, subject_id: bb, recent_count: 1, age_seconds: 0 }
+    expect: [{ node: "h:1", other: another server }]

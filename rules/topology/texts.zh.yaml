@@ -1,6 +1,6 @@
 cloned-node:
   title: 两个运行中的服务器有相同的节点 ID
-  message: "{node:node} 和 {clone:node} 以同一个节点 ID 运行：其中一个是另一个的副本"
+  message: "{node:node} 和 {other:node} 以同一个节点 ID 运行：其中一个是另一个的副本"
   impact: 集群把两者当成一个不断移动的节点：客户端时而被引到这个，时而被引到那个，数据逐渐不一致
   explain: "节点的身份是 nodes.conf 中的 ID，而不是地址。复制机器、镜像或数据目录时，ID 也会一起复制。于是两个服务器在总线上使用同一个身份，其他节点相信最后发言的那个。手动查看：两边的 CLUSTER MYID 相同，而 INFO server 中的 run_id 不同。"
   fix:
@@ -8,6 +8,8 @@ cloned-node:
       查明哪个是副本，并停止它：
       >
       如果要让它成为独立的节点，就在再次启动之前删除其目录中的 nodes.conf、AOF 和 RDB，然后用 redis-cli --cluster add-node 把它加入集群。
+  words:
+    "another server": "另一个服务器"
 cluster-not-formed:
   title: 节点以集群模式运行，但还没有组成集群
   message: "还没有集群：{nodes:number} 个节点处于集群模式，互不相识，也没有槽"
@@ -595,4 +597,13 @@ one-zone-decides:
   fix:
     - |
       为每个分片在 {zone} 之外配置一个从节点，然后提升这些从节点，直到该可用区的主节点少于一半：
+      >
+failover-waits:
+  title: 节点超时过长，宕机的主节点迟迟不被取代
+  message: "{node:node} 已宕机，它的从节点要等 {seconds:duration}才会接管：cluster-node-timeout 为 {timeout_ms}"
+  impact: "在此之前它的槽无法访问，而 cluster_state 仍为 ok"
+  explain: "即使对方拒绝连接，节点也要等到 cluster-node-timeout 之后才会怀疑它。这个超时常常为了维护而调大，之后被遗忘。"
+  fix:
+    - |
+      如果主节点不会马上恢复，就在所有节点上恢复默认值，随后会发生故障转移：
       >

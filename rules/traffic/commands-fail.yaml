@@ -7,7 +7,10 @@ parameters:
   minimum: { default: 10, unit: "errors", meaning: "fewer may be typing errors or probes" }
 sql: |
   SELECT e.client AS client, e.node AS node, e.command AS command, e.code AS code, SUM(e.count) AS count, c.calls AS calls, MIN(e.first_frame) AS first_frame,
-    MIN(e.stream) AS stream, e.code || COALESCE(' ' || MIN(e.reason), '') AS reason
+    MIN(e.stream) AS stream, e.code || COALESCE(' ' || MIN(e.reason), '') AS reason,
+    COALESCE((SELECT '; just before, ' || w.client || ' sent ' || w.command FROM traffic_command AS w
+      WHERE w.node = e.node AND w.client <> e.client AND w.writes = 1 AND w.first_frame > c.first_frame
+        AND e.first_frame - w.first_frame BETWEEN 1 AND 100), '') AS lead_up
   FROM traffic_error AS e
   JOIN traffic_command AS c ON c.client = e.client AND c.node = e.node AND c.command = e.command
   WHERE e.command <> '(unknown)'
@@ -20,7 +23,7 @@ sql: |
     AND e.command NOT IN ('HELLO', 'CLIENT', 'CLIENT SETINFO', 'COMMAND DOCS', 'PSYNC', 'SYNC', 'REPLCONF')
   GROUP BY e.client, e.node, e.command, e.code
   HAVING SUM(e.count) >= :minimum AND SUM(e.count) * 2 >= c.calls
-message: "{command} from {client} fails on {node:node} with \"{reason}\": {count} of {calls:plural(call)}, first in frame {first_frame}"
+message: "{command} from {client} fails on {node:node} with \"{reason}\": {count} of {calls:plural(call)}, first in frame {first_frame}{lead_up}"
 impact: "the operation is not performed; the rest of the application may keep running and hide that"
 explain: |
   The server receives the command but can't execute it: a wrong number of arguments, a value of the wrong kind, something that a cluster or this configuration does

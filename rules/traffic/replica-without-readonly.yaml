@@ -7,9 +7,11 @@ sql: |
   SELECT r.client AS client, r.node AS node, SUM(r.count) AS count, MIN(r.first_frame) AS first_frame
   FROM redirect AS r
   JOIN bus_node AS b ON b.node = r.node AND b.role = 'replica'
-  WHERE r.kind = 'moved' AND r.count >= 2
+  WHERE r.kind = 'moved'
     AND NOT EXISTS (
       SELECT 1 FROM traffic_command AS c WHERE c.client = r.client AND c.node = r.node AND c.command = 'READONLY'
+        -- It holds for one connection.
+        AND c.calls >= (SELECT COUNT(*) FROM flow AS o WHERE o.client_host = r.client AND o.server = r.node)
     )
     -- It may have been sent before the capture began.
     AND NOT EXISTS (
@@ -17,6 +19,8 @@ sql: |
       WHERE f.client_host = r.client AND f.server = r.node AND (f.handshake <> 'answered' OR f.holes > 0)
     )
   GROUP BY r.client, r.node
+  HAVING MAX(r.count) >= 2 OR SUM(r.count) >= 20
+    AND NOT EXISTS (SELECT 1 FROM traffic_command AS w WHERE w.client = r.client AND w.node = r.node AND w.writes = 1)
 message: "{client} reads from the replica {node:node} without READONLY: {count:plural(MOVED)}, first in frame {first_frame}"
 impact: "the replica only redirects the client to its master, which costs two round trips and offloads nothing"
 explain: |

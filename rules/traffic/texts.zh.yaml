@@ -273,7 +273,7 @@ clusters-joined:
       >
 commands-fail:
   title: 客户端发送的某种命令大多失败
-  message: "{client} 的 {command} 在 {node:node} 上以 “{reason}” 失败：{calls:number} 次中的 {count} 次，首次在第 {first_frame} 帧"
+  message: "{client} 的 {command} 在 {node:node} 上以 “{reason}” 失败：{calls:number} 次中的 {count} 次，首次在第 {first_frame} 帧{lead_up}"
   impact: 应用想用它做的事没有做成；应用的其余部分可能照常运行，把问题掩盖起来
   explain: "服务器收到了命令，却无法执行：参数个数不对，值的类型不对，或者集群或当前配置不允许。多半是应用的新版本，或者应用是为另一种服务器编写的。错误中引用的键和值不会显示。"
   fix:
@@ -1072,6 +1072,7 @@ unknown-command:
     - |
       Sentinel 只告知主节点在哪里：让应用向它询问（SENTINEL GET-MASTER-ADDR-BY-NAME，即其库中的 Sentinel 类），并把命令发送到那里。否则把这个节点的版本（redis-cli -u redis://{node} INFO server）和模块（MODULE LIST）与其他节点的比较。
   words:
+    ", since a load balancer sends it the PROXY protocol header (send-proxy)": "，因为负载均衡器向它发送了 PROXY 协议头（send-proxy）"
     ", since it is a Sentinel and has no data": "，因为它是 Sentinel，没有数据"
 wrong-node:
   title: 客户端一再向某个节点请求别的节点的槽
@@ -1091,6 +1092,7 @@ wrong-password:
       每个节点都有自己的用户和密码。如果其他节点接受它，就比较两边的 ACL LIST，并在这里把该用户设置得与那里相同。否则把正确的密码给 {client} 上的客户端。如果没有人认识它，就对它关闭端口，并查看：
       >
   words:
+    ", or just without the user name that other clients send": "，或者只是没有像其他客户端那样发送用户名"
     " or user, though other nodes of the cluster accept both": "或用户（集群的其他节点接受两者）"
 wrongtype:
   title: 客户端把键当作别的类型使用
@@ -1158,4 +1160,51 @@ wait-times-out:
   fix:
     - |
       把 WAIT 中的数量与在线的从节点比较，然后调低该数量或增加从节点：
+      >
+client-misuse:
+  title: 客户端用法有误，却没有收到错误
+  message: "{client} {what}：{count:number} 次，首次在第 {first_frame} 帧"
+  impact: "{effect}"
+  explain: "服务器照常执行请求，所以它的计数器和慢日志都看不出问题。错误只体现在一个连接上请求的顺序和时间中。"
+  fix:
+    - |
+      修改 {client} 上的应用。{remedy}
+  words:
+    "shares one connection between blocking and other commands": "让阻塞命令和其他命令共用一个连接"
+    "the other commands wait until the blocking one returns": "其他命令要等到阻塞命令返回"
+    "Give blocking commands a connection of their own.": "让阻塞命令使用单独的连接。"
+    "keeps hanging up on blocking commands: its socket timeout is shorter than theirs": "不断在阻塞命令返回前断开：它的套接字超时比命令的超时短"
+    "it reconnects all the time, and an element that is popped meanwhile is lost": "它不断重连，其间弹出的元素会丢失"
+    "Make the socket timeout longer than that of the command.": "让套接字超时长于命令的超时。"
+    "has left a connection inside MULTI": "让一个连接停留在 MULTI 中"
+    "its commands get QUEUED and do not run": "它的命令得到 QUEUED，却不会执行"
+    "Send EXEC or DISCARD on every path before the connection returns to its pool.": "在连接归还连接池之前，确保每条路径都发送 EXEC 或 DISCARD。"
+    "writes requests in pieces without TCP_NODELAY": "没有设置 TCP_NODELAY，又分段写入请求"
+    "each request waits 40 ms for a delayed ACK": "每个请求都要为延迟 ACK 等待 40 ms"
+    "Set TCP_NODELAY, or write each request at once.": "设置 TCP_NODELAY，或一次写完每个请求。"
+    "sets expiry times in the past: its clock, time zone or unit is wrong": "设置的过期时间已经过去：它的时钟、时区或单位有误"
+    "these keys are deleted at once": "这些键会立即被删除"
+    "Check its clock, or use EXPIRE with a duration.": "检查它的时钟，或改用带时长的 EXPIRE。"
+    "sets expiry times in a unit that is 1000 times too small": "设置过期时间所用的单位小了 1000 倍"
+    "these keys never expire": "这些键永远不会过期"
+    "EXPIREAT takes seconds, PEXPIREAT milliseconds.": "EXPIREAT 的单位是秒，PEXPIREAT 是毫秒。"
+failover-harmful:
+  title: 手动故障转移丢失写入或互相抵消
+  message: "{client} 向 {node:node} 发送了 {typed}，{how}"
+  impact: "每次故障转移都会暂停并重定向该分片的客户端；FORCE 和 TAKEOVER 会丢弃尚未复制的写入"
+  explain: "普通的 CLUSTER FAILOVER 会等到从节点拥有全部写入。FORCE 和 TAKEOVER 不会等，所以只适用于已宕机的主节点。反复的故障转移说明有两个控制器想要不同的主节点。"
+  fix:
+    - |
+      只让一个程序管理角色；主节点还活着时，让 {client} 使用普通的 CLUSTER FAILOVER。
+  words:
+    "again and again, and each time the role is taken back": "而且一再发送，每次角色又被夺回"
+    "while it lagged behind its master: acknowledged writes are lost": "而它当时落后于主节点：已确认的写入丢失了"
+accept-queue-full:
+  title: 新连接卡住，而已建立的连接正常
+  message: "到 {node:node} 的 {connections} 个新连接中有 {late} 个等待了一秒以上，而已建立的连接正常：它的连接队列溢出"
+  impact: "大量客户端同时连接时会超时"
+  explain: "内核把新连接放在队列中，直到服务器接受它们。队列长度取 tcp-backlog 和 net.core.somaxconn 中较小者。队列满时 SYN 被丢弃，客户端一秒后重发。"
+  fix:
+    - |
+      调大 tcp-backlog 和 net.core.somaxconn，然后重启服务器。如果机器没有记录溢出，就检查防火墙的速率限制：
       >

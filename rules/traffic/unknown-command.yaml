@@ -10,7 +10,8 @@ sql: |
     GROUP_CONCAT(DISTINCT e.command) AS commands,
     CASE WHEN EXISTS (SELECT 1 FROM traffic_sentinel AS s WHERE s.sentinel = e.node)
       OR EXISTS (SELECT 1 FROM traffic_command AS s WHERE s.node = e.node AND s.command LIKE 'SENTINEL%' AND s.errors < s.replies)
-      THEN ', since it is a Sentinel and has no data' ELSE '' END AS why
+      THEN ', since it is a Sentinel and has no data'
+      WHEN MAX(e.command = 'PROXY') THEN ', since a load balancer sends it the PROXY protocol header (send-proxy)' ELSE '' END AS why
   FROM traffic_error AS e
   WHERE e.code = 'ERR' AND e.reason IN ('unknown command', 'unknown subcommand')
     -- Clients try these at older servers and go on without them.

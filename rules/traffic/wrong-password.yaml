@@ -6,7 +6,9 @@ subjects: { node: node, client: about }
 sql: |
   SELECT l.client AS client, l.node AS node, l.count AS connections, CAST(l.seconds AS INTEGER) AS seconds,
     l.first_frame AS first_frame, l.first_at AS first_at, l.stream AS stream,
-    CASE WHEN b.node IS NOT NULL AND e.client IS NOT NULL THEN ' or user, though other nodes of the cluster accept both' ELSE '' END AS difference
+    CASE WHEN b.node IS NOT NULL AND e.client IS NOT NULL THEN ' or user, though other nodes of the cluster accept both'
+      WHEN (SELECT MIN(h.client <> l.client) FROM traffic_habit AS h WHERE h.habit = 'names_user' AND h.node = l.node)
+      THEN ', or just without the user name that other clients send' ELSE '' END AS difference
   FROM traffic_login AS l
   LEFT JOIN (SELECT DISTINCT n.node AS node FROM bus_node AS n) AS b ON b.node = l.node
   LEFT JOIN (
@@ -24,7 +26,7 @@ explains:
   - traffic/connection-churn
   - traffic/noauth
 evidence:
-  - { source: "{client} to {node:node}, {first_at}", text: "AUTH refused: frame {first_frame}, tcp.stream eq {stream}" }
+  - { source: "{client} to {node:node}, {first_at}", text: "AUTH refused on the connection that starts in frame {first_frame}, tcp.stream eq {stream}" }
   - { source: "{client} to {node:node}", text: "{connections:plural(connection)} in {seconds:duration}" }
 falsepositives:
   - "One typo by hand."

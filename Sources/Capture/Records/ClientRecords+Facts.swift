@@ -81,6 +81,17 @@ extension ClientRecords {
                 seconds: seen.seconds
             )
         }.sorted { ($0.firstFrame, $0.outcome) < ($1.firstFrame, $1.outcome) }
+        summary.habits = habits.map { key, seen in
+            TrafficHabitFact(
+                client: client(key.conversation),
+                node: node(key.conversation),
+                habit: key.habit.rawValue,
+                count: seen.count,
+                firstFrame: seen.firstFrame,
+                stream: seen.stream,
+                seconds: seen.seconds
+            )
+        }.sorted { ($0.firstFrame, $0.habit) < ($1.firstFrame, $1.habit) }
         summary.slow = slow.sorted { $0.latency > $1.latency }.map { request in
             let ended = origin.seconds(request.moment.time)
             return SlowRequestFact(

@@ -1,4 +1,5 @@
 import ClusterModel
+import RESP
 
 /// One host's activity on one server.
 struct Conversation {
@@ -46,6 +47,11 @@ struct ClientRecords: ~Copyable {
     struct CommandKey: Hashable {
         let conversation: Int32
         let command: UInt16
+    }
+
+    struct HabitKey: Hashable {
+        let conversation: Int32
+        let habit: ClientHabit
     }
 
     struct ErrorKey: Hashable {
@@ -99,6 +105,7 @@ struct ClientRecords: ~Copyable {
     private(set) var redirects: [RedirectKey: Occurrences] = [:]
     private(set) var secrets: [CommandKey: Occurrences] = [:]
     private(set) var logins: [LoginKey: Occurrences] = [:]
+    private(set) var habits: [HabitKey: Occurrences] = [:]
     private(set) var actions = ActionRecords()
     private(set) var sentinels = SentinelRecords()
     private(set) var slow: [SlowRequest] = []
@@ -209,6 +216,23 @@ struct ClientRecords: ~Copyable {
     /// CLUSTER SLOTS and similar commands.
     func noteMapRead(_ conversation: Int32) { conversations[Int(conversation)].pointee.mapReads += 1 }
 
+    @inline(never)
+    mutating func note(_ habit: ClientHabit, _ conversation: Int32, _ moment: Moment) {
+        guard conversation >= 0 else { return }
+        habits[HabitKey(conversation: conversation, habit: habit), default: Occurrences()].add(moment)
+    }
+
+    /// Compares the time in EXPIREAT or PEXPIREAT with that of the capture.
+    mutating func noteExpiry(_ conversation: Int32, _ bytes: UnsafeRawPointer, _ size: Int, _ moment: Moment) {
+        guard let time = reader.word(2, bytes, size).flatMap({ UInt64(String(decoding: $0, as: UTF8.self)) }) else {
+            return
+        }
+        let seconds = reader.isWord(0, bytes, size, "PEXPIREAT") ? time / 1000 : time
+        if let habit = ClientHabit(expiry: seconds, now: moment.time / 1_000_000_000) {
+            note(habit, conversation, moment)
+        }
+    }
+
     /// Records an administrative command.
     @inline(never)
     mutating func noteAction(
@@ -296,6 +320,9 @@ struct ClientRecords: ~Copyable {
                     && (3..<100).contains { reader.word($0, bytes, size)?.first == 0x3E }
             }
         guard isSecret else { return false }
+        if request.special == .hello || request.special == .auth, reader.skim.count > 2, !has("DEFAULT") {
+            note(.namesUser, conversation, moment)
+        }
         let key = CommandKey(conversation: conversation, command: request.command)
         secrets[key, default: Occurrences()].add(moment)
         return true

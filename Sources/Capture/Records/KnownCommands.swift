@@ -33,12 +33,12 @@ enum KnownCommands {
         "BRPOPLPUSH": .blocking, "BLMPOP": .blocking, "BZPOPMIN": .blocking, "BZPOPMAX": .blocking,
         "BZMPOP": .blocking, "WAIT": .wait, "WAITAOF": .blocking, "XREAD": .mayBlock, "XREADGROUP": .mayBlock,
         "MIGRATE": .migrate, "QUIT": .quit, "PUBLISH": .publish,
-        "SENTINEL": .sentinel,
+        "SENTINEL": .sentinel, "EXPIREAT": .expireAt, "PEXPIREAT": .expireAt,
     ]
 
-    /// Servers hide these from COMMAND.
+    /// Servers hide these from COMMAND; PROXY is the header of a load balancer.
     private static let hidden = [
-        "DEBUG SLEEP", "DEBUG SEGFAULT", "DEBUG RELOAD", "DEBUG OBJECT", "DEBUG JMAP", "SENTINEL FAILOVER",
+        "DEBUG SLEEP", "DEBUG SEGFAULT", "DEBUG RELOAD", "DEBUG OBJECT", "DEBUG JMAP", "SENTINEL FAILOVER", "PROXY",
     ].map(traits)
 
     static let all =

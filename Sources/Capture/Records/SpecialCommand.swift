@@ -13,7 +13,7 @@ enum SpecialCommand: UInt8 {
     case wait
     /// Blocks only with certain arguments.
     case mayBlock
-    case migrate, quit
+    case migrate, quit, expireAt
     /// Used between Sentinels.
     case publish, sentinel
     /// For administrators.

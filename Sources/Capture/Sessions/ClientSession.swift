@@ -16,6 +16,8 @@ struct ClientSession {
     private var queue = RequestQueue()
     private(set) var deepestPipeline = 0
     private var blockedInQueue: Int32 = 0
+    /// When MULTI was sent.
+    private var transactionStart: UInt64 = 0
     private var request = PartialValue()
     /// The long request being skipped; it is queued once complete.
     private var open: PendingRequest?
@@ -46,6 +48,8 @@ struct ClientSession {
 
     /// Pending requests, except those that may block.
     var unanswered: Int { oldestRequest == nil ? 0 : queue.count }
+
+    var isBlocked: Bool { blockedInQueue > 0 }
 
     /// The oldest pending request; nil if none expects a prompt reply.
     var oldestRequest: PendingRequest? {
@@ -143,6 +147,7 @@ struct ClientSession {
         _ moment: Moment,
         _ records: inout TrafficRecords
     ) -> ReplicationTurn? {
+        let pause = moment.time &- step.lastTime
         step.hear(.client, at: moment.time)
         if isBroken { return nil }
         guard step.isKnown else { return unsyncedRequests(bytes, count, moment, &records) }
@@ -160,6 +165,9 @@ struct ClientSession {
                 endRequest(moment, left: length, &records.clients)
             }
         } else if request.kept > 0 {
+            if ClientHabit.delayedAcknowledgement.contains(pause), queue.isEmpty, request.kept < 1000 {
+                records.clients.note(.splitRequest, conversation, moment)
+            }
             (base, length) = records.clients.reader.join(&request, bytes, count)
         }
         var position = 0
@@ -213,9 +221,22 @@ struct ClientSession {
         let statistic = statistic(command, &records.clients)
         statistic.pointee.note(call: size, moment)
         pending.special = fast.special
-        pending.isBlocked = blockedInQueue > 0
+        pending.isBlocked = isBlocked
+        if isBlocked || modes.contains(.transaction), fast.special == .none { noteWaiting(moment, &records.clients) }
         if fast.special == .none, modes.isDisjoint(with: .affecting) { return .reply(pending) }
         return readSpecial(pending, bytes, size, moment, &records)
+    }
+
+    /// An ordinary request that has to wait for a blocking command, or for EXEC.
+    @inline(never)
+    private func noteWaiting(_ moment: Moment, _ records: inout ClientRecords) {
+        if modes.contains(.transaction) {
+            if moment.time > transactionStart &+ ClientHabit.transaction {
+                records.note(.openTransaction, conversation, moment)
+            }
+        } else if let first = queue.first?.pointee, moment.time > first.time &+ ClientHabit.pipeline {
+            records.note(.behindBlocking, conversation, moment)
+        }
     }
 
     @inline(__always)
@@ -317,7 +338,8 @@ struct ClientSession {
             return modes.contains(.muted) ? .nothing : .reply(pending)
         case .blocking, .wait: block(&pending)
         case .mayBlock: if records.clients.reader.place(of: "BLOCK", bytes, size) != nil { block(&pending) }
-        case .multi: modes.insert(.transaction)
+        case .multi: if modes.insert(.transaction).inserted { transactionStart = moment.time }
+        case .expireAt: records.clients.noteExpiry(conversation, bytes, size, moment)
         case .exec: modes.remove(.transaction)
         case .auth, .hello, .config, .acl, .migrate:
             if records.clients.noteSecret(pending, conversation, bytes, size, moment),

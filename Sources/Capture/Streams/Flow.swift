@@ -168,6 +168,13 @@ extension UnsafeMutablePointer<Flow> {
             records.clients.close(pointee.client, wasReset: wasReset, endedOpen: endedOpen, pointee.start)
             if directions[0].isSeen, directions[1].isSeen {
                 records.clients.noteUnanswered(pointee.client, at: moment(end, pointee.lastFrame, direction: 0, 0))
+                if pointee.client.isBlocked, !endedOpen, pointee.closer == pointee.clientDirection {
+                    records.clients.note(
+                        .abandonsBlocking,
+                        pointee.client.conversation,
+                        moment(pointee.lastTime, pointee.lastFrame, direction: 0, 0)
+                    )
+                }
             }
         }
         noteEnd(&records.outages)

@@ -11,7 +11,7 @@ package struct LogEvent: Sendable {
     package private(set) var text = ""
     /// A node id that the last one mentions.
     package private(set) var subject: NodeID?
-    /// How many in the last ten minutes of the log; for failed nodes, only those about the same one as the last.
+    /// How many in the last ten minutes of the log; for failed and moved nodes, only those about the same one as the last.
     package private(set) var recent = 0
     private var lately = RecentCount()
     private var message = ""
@@ -22,9 +22,10 @@ package struct LogEvent: Sendable {
     mutating func add(_ message: String, _ number: Int, _ level: LogLine.Level?, _ time: LogTime?) {
         count += 1
         line = number
-        self.message = message
+        // After each line with the reason comes one that only says that the background job failed.
+        if self.message.isEmpty || !Self.isSummary(message) { self.message = message }
         self.level = level ?? self.level
-        if kind == .nodeFailing {
+        if kind == .nodeFailing || kind == .addressChanged {
             let subject = Self.subject(of: message, kind)
             if subject != self.subject { lately = RecentCount() }
             self.subject = subject
@@ -42,6 +43,10 @@ package struct LogEvent: Sendable {
         recent = end.map { lately.count(before: $0.clock) } ?? count
         message = ""
         lately = RecentCount()
+    }
+
+    private static func isSummary(_ message: String) -> Bool {
+        message.hasPrefix("Background ") && message.hasSuffix(" error")
     }
 
     private static func subject(of message: String, _ kind: LogEventKind) -> NodeID? {

@@ -10,6 +10,8 @@ package struct LogSummary: Sendable {
     package private(set) var end: LogTime?
     /// The pid of the server that wrote last, not of its children.
     package private(set) var processID: Int?
+    /// The version that the last start announced.
+    package private(set) var version: String?
     private var kinds: [LogEventKind: LogEvent] = [:]
     private var known: [String: LogEventKind] = [:]
     /// The last warning of the server itself.
@@ -57,6 +59,10 @@ package struct LogSummary: Sendable {
         if line.role != .child {
             processID = line.processID
             if line.level == .warning { warning = (line.message, number, line.time) }
+        }
+        // `Redis version=8.2.3, bits=64, …, just started`
+        if line.message.hasSuffix(", just started") {
+            version = String(line.message.drop { $0 != "=" }.dropFirst().prefix { $0.isNumber || $0 == "." })
         }
         let kind = kind(of: line.message)
         // A banner follows the start, and some messages begin with a newline.

@@ -29,4 +29,12 @@ package enum HashSlot {
     private static let table: [UInt16] = (0..<256).map { index in
         (0..<8).reduce(UInt16(index) << 8) { crc, _ in crc & 0x8000 == 0 ? crc << 1 : (crc << 1) ^ 0x1021 }
     }
+
+    /// A key that belongs to this slot.
+    package static func key(in slot: Int) -> [UInt8] { [UInt8(keys[slot] >> 8), UInt8(keys[slot] & 255)] }
+
+    /// CRC16 maps two-byte strings onto all slots.
+    private static let keys = (0..<65_536).reduce(into: [Int](repeating: 0, count: count)) { keys, key in
+        keys[of(key: [UInt8(key >> 8), UInt8(key & 255)])] = key
+    }
 }

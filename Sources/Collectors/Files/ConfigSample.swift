@@ -71,7 +71,10 @@ struct ConfigSample: Sendable {
     /// Names the machine: two files with one host are two nodes on one machine.
     ///
     /// The announced address may have been copied, so it is the last resort.
-    var host: String { boundHost ?? machine ?? text("cluster-announce-ip") ?? "127.0.0.1" }
+    var host: String {
+        boundHost ?? machine ?? text("cluster-announce-ip") ?? boundAddresses.first { $0.hasPrefix("127.") }
+            ?? "127.0.0.1"
+    }
 
     /// The bind address that identifies its machine.
     var boundHost: String? { boundAddresses.first { !Self.everywhere.contains($0) && !Self.isLoopback($0) } }

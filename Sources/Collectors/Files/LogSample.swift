@@ -44,6 +44,8 @@ struct LogSample: Sendable {
     /// The last process that wrote to it.
     var processID: Int? { summary?.processID }
 
+    var version: String? { summary?.version }
+
     /// Servers that it followed, or that followed it.
     var partners: Set<Endpoint> { summary?.partners ?? [] }
 

@@ -29,13 +29,25 @@ private struct Table {
     var facts: [FirewallRuleFact] = []
     private var chain = ""
     private var direction: String?
+    /// Named sets of addresses or ports, such as the bans of fail2ban.
+    private var sets: [String: [String]] = [:]
+    private var set = ""
 
     init(machine: String) { self.machine = machine }
 
     /// `chain input {`, `type filter hook input priority 0; policy drop;`,
     /// `tcp dport { 22, 80-90 } counter packets 3 bytes 180 drop`.
     mutating func take(_ words: [String], _ text: String) {
-        if words[0] == "chain", words.count > 1 {
+        let words = words.flatMap { sets[$0] ?? [$0] }
+        if words[0] == "set", words.count > 1 {
+            set = "@" + words[1]
+        } else if words[0] == "elements" {
+            // An element may be followed by `timeout 1h expires 59m`.
+            sets[set] =
+                ["{"] + words.filter { Int($0.prefix { $0 != "-" }) != nil || $0.contains(where: ".:".contains) } + [
+                    "}"
+                ]
+        } else if words[0] == "chain", words.count > 1 {
             chain = words[1]
             direction = nil
         } else if let hook = words.firstIndex(of: "hook"), hook + 1 < words.count {

@@ -71,7 +71,8 @@ package struct ShellQuestion: ShellCall, Hashable {
         f_read() { if [ -e "$1" ] && [ ! -f "$1" ]; then echo "$1: no regular file"; return 1; fi; "$2" -c "$3" "$1"; }
         f_firewall() {
           { nft list ruleset; iptables-save -c; iptables-legacy-save -c; } 2>/dev/null |
-            grep -E 'chain |hook |drop|reject|accept|DROP|REJECT|ACCEPT' | head -n 1000
+            awk '{ printf "%s%s", $0, /,$/ ? "" : "\\n" }' | cut -c 1-20000 |
+            grep -E 'set |elements |chain |hook |drop|reject|accept|DROP|REJECT|ACCEPT' | head -n 1000
         }
         f_kernel() { dmesg 2>/dev/null | grep -E '\(KernelLog.pattern)' | tail -n 200; }
         f_routes() {

@@ -57,6 +57,7 @@ struct StoppedServers {
                     startFolder: startFolder(folder, config),
                     user: user,
                     program: unit?.program ?? before?.program.map(Self.server),
+                    version: sample.logs.compactMap(\.version).first,
                     daemonize: config.map { $0.text("daemonize")?.lowercased() == "yes" },
                     appendonly: config.map { logsWrites($0, in: folder) },
                     pid: sample.logs.compactMap(\.processID).first ?? before?.pid,

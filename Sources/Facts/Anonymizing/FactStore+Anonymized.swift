@@ -8,11 +8,13 @@ extension FactStore {
         var scrubber = CellScrubber(scrubber: Scrubber(pseudonyms))
         let target = try FactStore()
         try read { source in
-            for table in FactCatalogue.collected {
+            let empty = try FactCatalogue.emptyTables(in: source)
+            let tables = FactCatalogue.collected.filter { !empty.contains($0.name) }
+            for table in tables {
                 try Self.rows(of: table, in: source) { values in scrubber.learn(Self.texts(values, table)) }
             }
             try target.database.write { target in
-                for table in FactCatalogue.collected {
+                for table in tables {
                     let insert = try target.makeStatement(sql: table.insertStatement)
                     try Self.rows(of: table, in: source) { values in
                         let row = Self.texts(values, table)

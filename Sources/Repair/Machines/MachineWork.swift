@@ -39,6 +39,8 @@ package enum MachineWork: Sendable, Hashable, Codable {
 package struct ServerStart: Sendable, Hashable, Codable {
     var unit: String?
     var program: String
+    /// The version that it last ran: an older program may not read its files, and a newer one is an upgrade.
+    var version: String?
     var config: String
     /// The working directory.
     var folder: String

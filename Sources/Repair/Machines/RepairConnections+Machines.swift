@@ -25,6 +25,10 @@ extension RepairConnections {
             }
             try await order(.restore(step.file, from: backup), at: node)
         case .start(let server):
+            // Without systemd the program is only our guess.
+            if server.unit == nil, let version = server.version {
+                try await order(.require(version, of: server.program, as: server.user), at: node)
+            }
             let answer = try await call([ShellOrder.start(server)], at: node)[0]
             if await comesUp(node) { return }
             let reason = await reason(server, answer.text, at: node)

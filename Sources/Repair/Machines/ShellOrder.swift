@@ -20,6 +20,11 @@ struct ShellOrder: ShellCall {
         return ShellOrder("r_start", server.user ?? "", server.folder, server.program, server.config)
     }
 
+    /// Fails unless the program has this version.
+    static func require(_ version: String, of program: String, as user: String?) -> ShellOrder {
+        ShellOrder("r_version", user ?? "", program, version)
+    }
+
     static func stop(unit: String) -> ShellOrder { ShellOrder("r_unit", "stop", unit) }
     static func stop(process: Int) -> ShellOrder { ShellOrder("r_stop", "\(process)") }
 
@@ -36,6 +41,11 @@ struct ShellOrder: ShellCall {
           if [ -z "$1" ] || [ "$1" = "$(id -un)" ]; then "$3" "$4"
           elif command -v runuser >/dev/null; then runuser -u "$1" -- "$3" "$4"
           else su -s /bin/sh "$1" -c 'exec "$0" "$1"' "$3" "$4"; fi
+        }
+        r_version() {
+          case $(r_start "$1" / "$2" --version) in *" v=$3"[!0-9]*) return 0 ;; esac
+          echo "the server ran version $3, and $2 is not that version. Start it by hand with the right program"
+          return 1
         }
         r_stop() {
           kill "$1" || return 1

@@ -72,6 +72,7 @@ struct StartServer: Procedure {
         return ServerStart(
             unit: unit,
             program: program,
+            version: server.version,
             config: config,
             folder: folder,
             user: server.user,

@@ -149,7 +149,7 @@ actor VitalSignsMonitor {
             for (address, questions) in Dictionary(grouping: questions, by: \.address) {
                 group.addTask {
                     // It counts neither as a hit nor as a miss.
-                    let commands = questions.map { RESPCommand("MEMORY", "USAGE", .bytes(SlotKeys.key(of: $0.slot))) }
+                    let commands = questions.map { RESPCommand("MEMORY", "USAGE", .bytes(HashSlot.key(in: $0.slot))) }
                     let replies = try? await self.connections.sendAll(
                         commands,
                         to: address,
@@ -164,18 +164,4 @@ actor VitalSignsMonitor {
             return all
         }
     }
-}
-
-/// A key for each slot.
-private enum SlotKeys {
-    /// CRC16 maps two-byte strings onto all slots.
-    private static let keys: [[UInt8]] = {
-        var keys = [[UInt8]](repeating: [], count: HashSlot.count)
-        for high in UInt8.min...UInt8.max {
-            for low in UInt8.min...UInt8.max { keys[HashSlot.of(key: [high, low])] = [high, low] }
-        }
-        return keys
-    }()
-
-    static func key(of slot: Int) -> [UInt8] { keys[slot] }
 }

@@ -42,6 +42,7 @@ final class ScriptHandler: ChannelInboundHandler {
             record.add(command)
             answer(command, context)
         }
+        context.flush()
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
@@ -59,7 +60,9 @@ final class ScriptHandler: ChannelInboundHandler {
     private func answer(_ command: [String], _ context: ChannelHandlerContext) {
         switch behaviour {
         case .answer(let script):
-            if let reply = script(command) { write(reply.wire, context) }
+            if let reply = script(command) {
+                context.write(wrapOutboundOut(ByteBuffer(string: reply.wire)), promise: nil)
+            }
         case .neverAnswer, .closeAtOnce, .turnAway, .floodAtOnce: break
         case .flood(let first, let rest):
             guard flood == nil else { return }

@@ -18,6 +18,8 @@ package struct StoppedServerFact: Fact {
     package var user: String?
     /// Its program, from the last scan that saw it alive or its unit.
     package var program: String?
+    /// The version that it last ran, according to its log.
+    package var version: String?
     /// 1 if its config file makes it daemonize.
     package var daemonize: Bool?
     /// 1 if AOF is enabled (appendonly), so that it restarts with all its data.

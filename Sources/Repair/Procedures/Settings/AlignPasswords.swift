@@ -28,7 +28,10 @@ struct AlignPasswords: Procedure {
         let users = Set(open.compactMap(\.replicationUser))
         let logins = Dictionary(uniqueKeysWithValues: users.map { ($0, ReplicationLogin($0, examination)) })
         let changes = open.map { node in
-            let login = node.replicationUser.flatMap { logins[$0] }
+            // A node that has the password of a replication user lacks only its masteruser: the password must stay.
+            let own = examination.vault[node.name, "masterauth"]
+            let user = node.replicationUser ?? users.first { own != nil && logins[$0]??.password == own }
+            let login = user.flatMap { logins[$0] }
             var change = NodeChange(node, examination.vault, reference, login, refuses: refusing.contains(node.name))
             change.door = node.nodes?.myself?.masterID.flatMap { examination.sample.name(of: $0) }
             return change

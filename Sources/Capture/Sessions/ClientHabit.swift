@@ -1,0 +1,32 @@
+/// A way to use a connection that gets no error reply, and so shows only in the order and timing of requests.
+enum ClientHabit: String {
+    /// A request is sent while a blocking command has long been waiting on the same connection.
+    case behindBlocking = "behind_blocking"
+    /// The client hangs up on a blocking command.
+    case abandonsBlocking = "abandons_blocking"
+    /// A request is queued long after MULTI.
+    case openTransaction = "open_transaction"
+    /// The rest of a small request waits for a delayed ACK.
+    case splitRequest = "split_request"
+    case expiryInPast = "expiry_in_past"
+    case expiryInMilliseconds = "expiry_in_ms"
+    /// AUTH or HELLO names a user.
+    case namesUser = "names_user"
+
+    /// Nanoseconds after which a request is not part of the same pipeline or transaction.
+    static let pipeline: UInt64 = 100_000_000
+    static let transaction: UInt64 = 1_000_000_000
+    /// Linux delays an ACK by 40 ms.
+    static let delayedAcknowledgement: ClosedRange<UInt64> = 35_000_000...55_000_000
+
+    /// What is wrong with an expiry time, both in seconds since 1970; 0 and 1 delete a key on purpose.
+    init?(expiry: UInt64, now: UInt64) {
+        if expiry > 1, expiry < now, now - expiry > 5 {
+            self = .expiryInPast
+        } else if expiry / 900 > now, expiry / 1100 < now {
+            self = .expiryInMilliseconds
+        } else {
+            return nil
+        }
+    }
+}

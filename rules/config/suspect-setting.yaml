@@ -1,0 +1,84 @@
+title: An unusual setting fits the trouble of a node
+severity: warning
+applies: ">=3.0"
+key: [node, name]
+subjects: [node]
+confirm: 2s
+sql: |
+  WITH unusual(name, low, high, trouble, effect) AS (
+    VALUES
+      ('hash-max-listpack-entries', 10000, NULL, 'slow', 'large keys are searched from end to end'),
+      ('zset-max-listpack-entries', 10000, NULL, 'slow', 'large keys are searched from end to end'),
+      ('set-max-listpack-entries', 10000, NULL, 'slow', 'large keys are searched from end to end'),
+      ('set-max-intset-entries', 50000, NULL, 'slow', 'large keys are searched from end to end'),
+      ('maxmemory-samples', 50, NULL, 'slow', 'each eviction takes long'),
+      ('maxmemory-eviction-tenacity', 80, NULL, 'slow', 'each eviction takes long'),
+      ('hz', 400, NULL, 'slow', 'background work takes much CPU time'),
+      ('active-defrag-cycle-min', 40, NULL, 'slow', 'background work takes much CPU time'),
+      ('active-expire-effort', 8, NULL, 'slow', 'background work takes much CPU time'),
+      ('io-threads', 32, NULL, 'slow', 'idle threads compete for the CPU'),
+      ('slowlog-max-len', 100000, NULL, 'memory', 'this log is kept in memory'),
+      ('acllog-max-len', 100000, NULL, 'memory', 'this log is kept in memory'),
+      ('hash-max-listpack-entries', 0, 4, 'memory', 'small keys take several times the memory'),
+      ('hash-max-listpack-value', 0, 4, 'memory', 'small keys take several times the memory'),
+      ('zset-max-listpack-entries', 0, 4, 'memory', 'small keys take several times the memory'),
+      ('auto-aof-rewrite-percentage', 0, 0, 'disk', 'the AOF keeps growing'),
+      ('auto-aof-rewrite-min-size', 10737418240, NULL, 'disk', 'the AOF keeps growing'),
+      ('repl-backlog-ttl', 1, 10, 'sync', 'a short break ends in a full sync'),
+      ('timeout', 1, 5, 'churn', 'it closes the idle connections of pools'),
+      ('min-replicas-max-lag', 1, 1, 'writes', 'replicas acknowledge only once a second')
+  ),
+  found AS (
+    SELECT c.node AS node, c.name AS name, c.value AS value, u.trouble AS trouble, u.effect AS effect
+    FROM unusual AS u
+    JOIN config AS c ON c.name = u.name AND c.origin = 'live' AND CAST(c.value AS INTEGER) BETWEEN u.low AND COALESCE(u.high, 1e18)
+    UNION ALL
+    SELECT c.node, c.name, c.value, CASE WHEN d.largest_file LIKE '%log' THEN 'disk' ELSE 'waits' END, 'it logs every connection'
+    FROM config AS c LEFT JOIN disk AS d ON d.node = c.node
+    WHERE c.name = 'loglevel' AND c.origin = 'live' AND c.value IN ('debug', 'verbose')
+    UNION ALL
+    -- This harm is plain to see, so it needs no other finding.
+    SELECT c.node, c.name, c.value, NULL, 'its replica waits that many seconds for a full sync'
+    FROM config AS c JOIN attached_replica AS a ON a.node = c.node AND a.state = 'wait_bgsave'
+    WHERE c.name = 'repl-diskless-sync-delay' AND c.origin = 'live' AND CAST(c.value AS INTEGER) > 120
+  )
+  SELECT f.node AS node, f.name AS name, f.value AS value, f.effect AS effect, CASE f.trouble
+    WHEN 'slow' THEN 'clients/slow-commands clients/event-loop-blocked clients/cpu-saturated clients/expire-or-evict-spikes topology/node-slow'
+    WHEN 'memory' THEN 'memory/oom-noeviction memory/maxmemory-near memory/evictions-running'
+    WHEN 'disk' THEN 'persistence/disk-full host/disk-nearly-full'
+    WHEN 'waits' THEN 'host/main-thread-waits'
+    WHEN 'sync' THEN 'replication/full-sync-loop'
+    WHEN 'churn' THEN 'clients/connection-churn'
+    WHEN 'writes' THEN 'replication/min-replicas-blocks-writes' END AS suspected_of
+  FROM found AS f
+message: "{node:node} is in trouble, probably because of {name} {value}: {effect}"
+impact: "the trouble comes back as long as this setting stays"
+explain: |
+  A value far from the default may be intended and harmless. It is named only if the node also has the kind of trouble that
+  this setting causes, and nothing else explains that trouble.
+explains: [config/critical-config-drift]
+evidence:
+  - { source: "{node:node} CONFIG GET {name}", text: "{value}" }
+falsepositives:
+  - "A coincidence: the setting is older than the trouble."
+references:
+  - "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"
+fix:
+  - advice: |
+      Find out why it was changed. Set a value closer to the default, and persist it if the trouble ends:
+        redis-cli -u redis://{node} CONFIG SET {name} VALUE
+        redis-cli -u redis://{node} CONFIG REWRITE
+tests:
+  - name: a debug log fills the disk, and a replica waits
+    given:
+      config:
+        - { node: "h:1", name: loglevel, value: debug, origin: live }
+        - { node: "h:1", name: repl-diskless-sync-delay, value: "5000", origin: live }
+        - { node: "h:1", name: timeout, value: "1", origin: live }
+      disk: [{ node: "h:1", largest_file: /data/server.log }]
+      attached_replica: [{ node: "h:1", state: wait_bgsave }]
+    expect: [{ suspected_of: persistence/disk-full host/disk-nearly-full }, { suspected_of: null }, { name: timeout }]
+  - name: usual values
+    given:
+      config: [{ node: "h:1", name: hz, value: "100", origin: live }, { node: "h:1", name: timeout, value: "300", origin: live }]
+    expect: []

@@ -1,0 +1,55 @@
+title: Something keeps restarting a server
+severity: error
+applies: ">=3.0"
+key: [node]
+subjects: [node]
+sql: |
+  SELECT e.node AS node, e.file AS file, e.recent_count AS times,
+    CASE WHEN s.recent_count * 2 > e.recent_count THEN 'told to shut down' ELSE 'killed' END AS how
+  FROM log_event AS e
+  LEFT JOIN log_event AS s ON s.node = e.node AND s.kind = 'shutdown-requested'
+  WHERE e.kind = 'ready' AND e.recent_count >= 4 AND e.age_seconds < 60
+    AND NOT EXISTS (SELECT 1 FROM log_event AS c WHERE c.node = e.node AND c.kind IN ('crash', 'last-word') AND c.recent_count > 0)
+  GROUP BY e.node
+message: "{node:node} was {how} and restarted, {times} starts in ten minutes: a health check or supervisor is the usual cause"
+impact: "its clients lose their connections each time, and its shard keeps syncing"
+explain: |
+  The server starts well and does not crash, so something else ends it. A liveness probe without the password does that, and so
+  does a systemd unit whose Type does not fit daemonize and supervised.
+explains:
+  - network/bus-port-blocked
+  - network/peer-link-broken
+  - network/link-flapping
+  - topology/node-comes-and-goes
+  - topology/node-down
+  - topology/replica-node-down
+  - topology/failover-churn
+  - host/recent-restarts
+  - host/server-not-started
+  - replication/link-flapping
+  - replication/full-sync-loop
+  - replication/replication-link-down
+evidence:
+  - { source: "{file}", text: "Ready to accept connections ({times}x)" }
+falsepositives:
+  - "An operator who restarts it by hand."
+references:
+  - "https://redis.io/docs/latest/operate/oss_and_stack/reference/signals/"
+fix:
+  - advice: |
+      See who ends it. Run the health check by hand: it needs the password, and must accept LOADING.
+        journalctl --since -10min | grep -iE "redis|valkey"
+        kubectl describe pod POD
+tests:
+  - name: a health check
+    given:
+      log_event:
+        - { node: "h:1", kind: ready, recent_count: 5, age_seconds: 2 }
+        - { node: "h:1", kind: shutdown-requested, recent_count: 4 }
+    expect: [{ how: told to shut down }]
+  - name: it crashes
+    given:
+      log_event:
+        - { node: "h:1", kind: ready, recent_count: 5, age_seconds: 2 }
+        - { node: "h:1", kind: crash, recent_count: 4 }
+    expect: []

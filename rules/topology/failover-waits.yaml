@@ -1,0 +1,42 @@
+title: A dead master is not replaced before a very long node timeout
+severity: critical
+applies: ">=3.0"
+key: [node]
+subjects: { node: shard }
+for: cluster
+sql: |
+  SELECT m.node AS node, r.node AS replica, n.node_timeout_ms AS timeout_ms, n.node_timeout_ms / 1000 AS seconds
+  FROM broken_contact AS c
+  JOIN member AS m ON m.node = c.target AND m.slot_count > 0 AND m.fail_votes = 0 AND m.answered = 0
+  JOIN member AS r ON r.node = c.origin AND r.master = m.node
+  JOIN node AS n ON n.node = r.node AND n.node_timeout_ms > 60000
+  GROUP BY m.node
+message: "{node:node} is down, and its replica waits {seconds:duration} to take over: cluster-node-timeout is {timeout_ms}"
+impact: "its slots are not served until then, while cluster_state stays ok"
+explain: |
+  Nodes suspect a peer only after cluster-node-timeout, even if it refuses connections. The timeout is often raised for
+  maintenance and then forgotten.
+explains: [config/node-timeout-too-high]
+evidence:
+  - { node: replica, config: cluster-node-timeout }
+falsepositives:
+  - "A planned restart, for which the timeout was raised."
+references:
+  - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
+fix:
+  - advice: |
+      If the master is not about to come back, restore the default on all nodes; the failover follows:
+        redis-cli --cluster call {replica} CONFIG SET cluster-node-timeout 15000
+tests:
+  - name: an hour
+    given:
+      broken_contact: [{ origin: "h:4", target: "h:1" }]
+      member: [{ node: "h:1", slot_count: 9, fail_votes: 0, answered: 0 }, { node: "h:4", master: "h:1" }]
+      node: [{ node: "h:4", node_timeout_ms: 3600000 }]
+    expect: [{ node: "h:1", seconds: 3600 }]
+  - name: the default
+    given:
+      broken_contact: [{ origin: "h:4", target: "h:1" }]
+      member: [{ node: "h:1", slot_count: 9, fail_votes: 0, answered: 0 }, { node: "h:4", master: "h:1" }]
+      node: [{ node: "h:4", node_timeout_ms: 15000 }]
+    expect: []

@@ -1,0 +1,43 @@
+title: Manual failovers lose writes or undo each other
+severity: error
+applies: ">=3.0"
+key: [node]
+subjects: { node: about, client: about }
+sql: |
+  SELECT a.node AS node, a.client AS client, MIN(a.frame) AS frame, 'CLUSTER FAILOVER' || COALESCE(' ' || UPPER(a.name), '') AS typed,
+    CASE WHEN r.master IS NULL THEN 'again and again, and each time the role is taken back'
+      ELSE 'while it lagged behind its master: acknowledged writes are lost' END AS how,
+    r.asked_offset - r.offset AS lost_bytes
+  FROM traffic_action AS a
+  -- The former master asks to continue from an offset that the new one has not reached.
+  LEFT JOIN resync AS r ON a.name IN ('force', 'takeover') AND r.master = a.node AND r.frame > a.frame AND r.asked_offset > r.offset + 100
+  WHERE a.command = 'CLUSTER FAILOVER' AND a.refusal IS NULL
+  GROUP BY a.node
+  HAVING r.master IS NOT NULL OR (SELECT COUNT(*) FROM traffic_event AS e WHERE e.kind = 'promoted' AND e.node = a.node) >= 3
+message: "{client} sent {node:node} {typed} {how}"
+impact: "each failover pauses and redirects the clients of the shard; FORCE and TAKEOVER drop what was not replicated"
+explain: |
+  A plain CLUSTER FAILOVER waits until the replica has all writes. FORCE and TAKEOVER do not, so they are for a master that is
+  dead. Repeated failovers mean that two controllers want different masters.
+explains: [traffic/failover, traffic/partial-resync-loop, traffic/flapping, traffic/two-masters, traffic/slot-claimed-twice]
+evidence:
+  - { source: "{client} to {node:node}", text: "{typed}: frame {frame}" }
+  - { source: "PSYNC of the former master", text: "at least {lost_bytes:bytes} ahead" }
+falsepositives:
+  - "A failover test."
+references:
+  - "https://redis.io/docs/latest/commands/cluster-failover/"
+fix:
+  - advice: |
+      Let only one program manage roles, and let {client} use plain CLUSTER FAILOVER while the master is alive.
+tests:
+  - name: the old master was ahead
+    given:
+      traffic_action: [{ node: "h:4", client: c, command: CLUSTER FAILOVER, name: takeover, frame: 5 }]
+      resync: [{ master: "h:4", frame: 9, asked_offset: 6000, offset: 1000 }]
+    expect: [{ lost_bytes: 5000 }]
+  - name: both were level
+    given:
+      traffic_action: [{ node: "h:4", client: c, command: CLUSTER FAILOVER, name: takeover, frame: 5 }]
+      resync: [{ master: "h:4", frame: 9, asked_offset: 1001, offset: 1000 }]
+    expect: []
