@@ -23,11 +23,11 @@ extension LiveSample {
             try writer.add(nodes.map(\.fact))
             try writer.add(nodes.flatMap(\.collectionFacts))
             try writer.add(nodes.flatMap(\.extraCollectionFacts))
-            try writer.add(nodes.flatMap(\.infoFacts))
+            for node in nodes { try writer.add(node.infoFacts) }
             try writer.add(nodes.compactMap { $0.certificateFact(now: Date()) })
             try writer.add(nodes.compactMap(\.clusterInfoFact))
             try writer.add(nodes.compactMap(\.clockFact))
-            try writer.add(settings.sorted { $0.key < $1.key }.flatMap(\.value))
+            for (_, facts) in settings.sorted(by: { $0.key < $1.key }) { try writer.add(facts) }
             for node in nodes {
                 try writer.add(node.secretFacts(&numbers.passwords))
                 try writer.add(node.openHalves)

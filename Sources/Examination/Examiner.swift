@@ -27,7 +27,7 @@ package struct Examiner: Sendable {
         note: @Sendable (String) -> Void = { _ in }
     ) async throws -> Examination {
         var look = try await sources.look(toolVersion)
-        var outcomes = try judge(look.store, sources)
+        var outcomes = try await judge(look.store, sources)
         var diagnosis = try diagnose(outcomes, look.store)
 
         // A transient condition, such as a failover, is reported only if a second look finds it again.
@@ -39,7 +39,7 @@ package struct Examiner: Sendable {
         } else if sources.isLive, !doubtful.isEmpty {
             if let second = try await sources.lookAgain(after: look, for: doubtful, toolVersion, note) {
                 look = second
-                outcomes = Confirmation.keep(try judge(look.store, sources), seenIn: outcomes)
+                outcomes = Confirmation.keep(try await judge(look.store, sources), seenIn: outcomes)
             } else {
                 outcomes = Confirmation.keep(outcomes, seenIn: [])
                 try look.store.add([Confirmation.cutShort(doubtful)])
@@ -52,24 +52,23 @@ package struct Examiner: Sendable {
     }
 
     /// Derives further facts from the collected ones, and evaluates the rules on all of them.
-    private func judge(_ store: FactStore, _ sources: Sources) throws -> [RuleOutcome] {
+    private func judge(_ store: FactStore, _ sources: Sources) async throws -> [RuleOutcome] {
         if let target = sources.upgrade { try store.add([UpgradeFact(target)]) }
-        try Derivations.run(on: store)
-        let outcomes = try evaluate(store, sources)
+        let rules = try rules(for: store, sources)
+        let outcomes = try await RuleEngine(store: store).evaluate(rules, after: { try Derivations.run(on: store) })
         return sources.snapshot.map { Confirmation.keep(outcomes, where: $0.confirms) } ?? outcomes
     }
 
-    /// Runs the rules that have data to evaluate.
-    private func evaluate(_ store: FactStore, _ sources: Sources) throws -> [RuleOutcome] {
+    /// The rules that have data to evaluate.
+    private func rules(for store: FactStore, _ sources: Sources) throws -> [Rule] {
         let hasTraffic = try store.holdsTraffic()
         let hasCluster = try store.run()?.kind != Examination.Kind.capture.rawValue
-        let wanted = rules.filter { rule in
+        return rules.filter { rule in
             // Custom rules always run; they report missing data themselves.
             if rule.isUserMade { return true }
             if rule.id.hasPrefix("traffic/") { return hasTraffic }
             return hasCluster && (!rule.id.hasPrefix("upgrade/") || sources.upgrade != nil)
         }
-        return try RuleEngine(store: store).evaluate(wanted)
     }
 
     private func diagnose(_ outcomes: [RuleOutcome], _ store: FactStore) throws -> Diagnosis {

@@ -1,4 +1,3 @@
-import Dispatch
 package import Facts
 import GRDB
 package import RuleFormat
@@ -17,26 +16,59 @@ package struct RuleEngine: Sendable {
     /// One outcome for each rule, in their order.
     package func evaluate(_ rules: [Rule]) throws -> [RuleOutcome] {
         let scope = try store.read { try EvaluationScope($0) }
-        let waiting = Mutex(rules.indices)
-        let outcomes = Mutex([RuleOutcome?](repeating: nil, count: rules.count))
+        let connection = try RuleConnection(store)
+        return rules.map { Self.outcome(of: $0, scope, connection) }
+    }
+
+    /// The same on two threads, once `derive` has completed the store.
+    ///
+    /// Preparing queries is a fifth of a small scan, so those that are sure to run are prepared meanwhile.
+    package func evaluate(_ rules: [Rule], after derive: @Sendable @escaping () throws -> Void) async throws
+        -> [RuleOutcome]
+    {
         // SQLite counts memory for the whole process, so rules with a tight budget run alone.
-        DispatchQueue.concurrentPerform(iterations: rules.contains(where: \.isUserMade) ? 1 : 2) { _ in
-            let connection = Result { try RuleConnection(store) }
-            while let index = waiting.withLock({ $0.popFirst() }) {
-                let outcome = Self.outcome(of: rules[index], scope, connection)
-                outcomes.withLock { $0[index] = outcome }
+        guard rules.allSatisfy({ $0.reading != nil && !$0.isUserMade }) else {
+            try derive()
+            return try evaluate(rules)
+        }
+        async let emptyTables = store.read(FactCatalogue.emptyTables)
+        let connection = try RuleConnection(store)
+        // Load the schema now: it is locked while `derive` writes.
+        _ = try connection.prepare("SELECT 1 FROM run", isChecked: true)
+        let empty = try await emptyTables
+        async let derived = {
+            try derive(); return try store.read(EvaluationScope.init)
+        }()
+        let prepared = rules.map { rule in
+            empty.isDisjoint(with: rule.reading?.decisive ?? [])
+                ? try? connection.prepare(rule.sql, isChecked: true) : nil
+        }
+        let scope = try await derived
+
+        let waiting = Mutex(rules.indices.filter { prepared[$0] == nil })
+        let work: @Sendable (RuleConnection) -> [(Int, RuleOutcome)] = { connection in
+            AnyIterator { waiting.withLock { $0.popLast() } }.map {
+                ($0, Self.outcome(of: rules[$0], scope, connection))
             }
         }
-        return outcomes.withLock { $0.compactMap { $0 } }
+        async let others = work(RuleConnection(store))
+        let own =
+            rules.indices.compactMap { index in
+                prepared[index].map { (index, Self.outcome(of: rules[index], scope, connection, prepared: $0)) }
+            } + work(connection)
+        return try await (own + others).sorted { $0.0 < $1.0 }.map(\.1)
     }
 
     private static func outcome(
         of rule: Rule,
         _ scope: EvaluationScope,
-        _ connection: Result<RuleConnection, any Error>
+        _ connection: RuleConnection,
+        prepared: RuleStatement? = nil
     ) -> RuleOutcome {
         do {
-            let status = try status(of: rule, scope, connection.get())
+            let status = try status(of: rule, scope) {
+                try prepared ?? connection.prepare(rule.sql, isChecked: rule.reading != nil)
+            }
             return RuleOutcome(rule: rule, status: status, machines: scope.machines(rule.reading?.needed ?? []))
         } catch {
             return RuleOutcome(rule: rule, status: .broken("\(rule.id): \(error)"))
@@ -46,7 +78,7 @@ package struct RuleEngine: Sendable {
     private static func status(
         of rule: Rule,
         _ scope: EvaluationScope,
-        _ connection: RuleConnection
+        _ prepare: () throws -> RuleStatement
     ) throws -> RuleOutcome.Status {
         if let reason = scope.versionReason(rule) ?? scope.topologyReason(rule) { return .notEvaluated(reason) }
         // A damaged capture can prove a fault, but never its absence.
@@ -61,7 +93,7 @@ package struct RuleEngine: Sendable {
                 return doubt.map { .notEvaluated($0) } ?? .clean
             }
         }
-        let statement = try connection.prepare(rule.sql, isChecked: rule.reading != nil)
+        let statement = try prepare()
         if rule.reading == nil,
             let reason = scope.reasonNotToEvaluate(RuleNeeds(rule.sql, statement.reads).tables)
         {

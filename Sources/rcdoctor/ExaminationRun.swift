@@ -40,7 +40,7 @@ struct ExaminationRun {
         // snapshots need the count, for their budget. Once SQLite has read a snapshot, this call does nothing.
         if !book.rules.contains(where: \.isUserMade) { sqlite_disable_memory_statistics() }
         // Its many small allocations grow the heap page by page, which costs another tenth.
-        mallopt(M_TOP_PAD, 4 << 20)
+        for option in [M_TOP_PAD, M_MMAP_THRESHOLD, M_TRIM_THRESHOLD] { mallopt(option, 16 << 20) }
         let examiner = book.examiner
         // Reading files is quick, so Ctrl-C may simply end the command.
         guard !sources.seeds.isEmpty else { return try await examiner.examine(sources) }

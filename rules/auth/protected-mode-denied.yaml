@@ -5,7 +5,7 @@ key: [node]
 subjects: [node]
 sql: |
   SELECT n.node AS node, COALESCE(m.role, 'node') AS role, m.master AS master, MIN(c.origin) AS refused, MIN(c.source) AS source,
-    CASE WHEN n.state = 'protected' THEN n.node END AS refuses_us, CAST(MIN(i.value) AS INTEGER) AS rejected
+    CASE WHEN n.state = 'protected' THEN n.node END AS refuses_us, MIN(i.rejected_connections) AS rejected
   FROM node AS n
   LEFT JOIN member AS m ON m.node = n.node
   -- It may answer rcdoctor, which runs on its machine, and refuse its replicas.
@@ -13,8 +13,8 @@ sql: |
   -- Nor does anybody say so where only the master is asked: it goes on counting, with room for many more clients.
   LEFT JOIN config AS p ON p.node = n.node AND p.name = 'protected-mode' AND p.value = 'yes' AND p.origin = 'live'
   LEFT JOIN client_load AS l ON l.node = n.node AND l.connected * 2 < l.limit_clients
-  LEFT JOIN info AS i ON i.node = p.node AND i.node = l.node AND i.field = 'rejected_connections'
-    AND i.value >= 5 AND i.value * 10 > n.uptime_seconds AND n.auth_required = 0
+  LEFT JOIN activity AS i ON i.node = p.node AND i.node = l.node
+    AND i.rejected_connections >= 5 AND i.rejected_connections * 10 > n.uptime_seconds AND n.auth_required = 0
   WHERE n.state = 'protected' OR c.target IS NOT NULL OR i.node IS NOT NULL
   GROUP BY n.node
 message: "{node:node} runs in protected mode and refuses connections from other machines"
@@ -59,14 +59,14 @@ tests:
       node: [{ node: "10.0.0.1:7000", state: answered, auth_required: 0, uptime_seconds: 80 }]
       config: [{ node: "10.0.0.1:7000", name: protected-mode, value: "yes", origin: live }]
       client_load: [{ node: "10.0.0.1:7000", connected: 3, limit_clients: 10000 }]
-      info: [{ node: "10.0.0.1:7000", section: stats, field: rejected_connections, value: "72" }]
+      activity: [{ node: "10.0.0.1:7000", rejected_connections: 72 }]
     expect: [{ node: "10.0.0.1:7000", rejected: 72 }]
   - name: it was full last week
     given:
       node: [{ node: "10.0.0.1:7000", state: answered, auth_required: 0, uptime_seconds: 604800 }]
       config: [{ node: "10.0.0.1:7000", name: protected-mode, value: "yes", origin: live }]
       client_load: [{ node: "10.0.0.1:7000", connected: 3, limit_clients: 10000 }]
-      info: [{ node: "10.0.0.1:7000", section: stats, field: rejected_connections, value: "72" }]
+      activity: [{ node: "10.0.0.1:7000", rejected_connections: 72 }]
     expect: []
   - name: other refusals are other findings
     given: { node: [{ node: "10.0.0.1:7000", state: no_password }, { node: "10.0.0.2:7000", state: answered }] }

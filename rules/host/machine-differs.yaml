@@ -63,6 +63,7 @@ sql: |
     CASE t.trouble WHEN 'slow' THEN 'is slow' WHEN 'dead' THEN 'has died' ELSE 'has connections that fail' END AS how
   FROM rare AS r
   JOIN telling AS k ON k.kind = r.kind
+  JOIN machine_trait AS examined ON examined.node = r.node
   JOIN effect AS e ON e.kind = r.kind
   JOIN troubled AS t ON t.node = r.node AND
     -- Only another source address explains why the firewalls of the others drop its packets.

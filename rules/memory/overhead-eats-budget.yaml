@@ -13,7 +13,7 @@ sql: |
     UNION ALL
     -- The server counts this table as data. An entry takes 100 bytes and more.
     SELECT l.node, CAST(i.value AS INTEGER) * 100, 'the keys that it tracks for client-side caching (tracking-table-max-keys)'
-    FROM client_load AS l JOIN info AS i ON i.node = l.node AND i.field = 'tracking_total_keys'
+    FROM client_load AS l CROSS JOIN info AS i ON i.node = l.node AND i.field = 'tracking_total_keys'
     WHERE l.tracking > 0
   )
   SELECT m.node AS node, MAX(p.bytes) AS overhead_bytes, p.what AS what, m.limit_bytes AS limit_bytes,

@@ -11,8 +11,8 @@ sql: |
     WHERE h.origin = 'live' AND h.name = 'cluster-announce-hostname'
   )
   SELECT h.node AS node, COUNT(*) AS tellers, MIN(t.node) AS teller, (SELECT MIN(o.name) FROM held AS o WHERE o.name <> '') AS example
-  FROM held AS h
-  JOIN config AS t ON t.origin = 'live' AND t.name = 'cluster-preferred-endpoint-type' AND t.value = 'hostname' AND t.node <> h.node
+  FROM config AS t
+  CROSS JOIN held AS h ON t.origin = 'live' AND t.name = 'cluster-preferred-endpoint-type' AND t.value = 'hostname' AND t.node <> h.node
   -- Where most have no name, telling names is the mistake: moved-question-mark.
   WHERE h.name = '' AND (SELECT COUNT(*) FROM held AS o WHERE o.name <> '') * 2 > (SELECT COUNT(*) FROM held)
   GROUP BY h.node

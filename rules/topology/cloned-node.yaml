@@ -1,9 +1,8 @@
 title: Two running servers have the same node id
 severity: critical
 applies: ">=3.0"
-key: [id]
+key: [node, clone]
 subjects: [node, clone]
-confirm: 2s
 sql: |
   -- Which of the two was met first differs from scan to scan.
   SELECT MIN(c.target, p.target) AS node, MAX(c.target, p.target) AS clone, MAX(c.target, p.target) AS other, p.detail AS id,

@@ -28,6 +28,20 @@ package struct ClusterNode: Sendable, Hashable {
         }
     }
 
+    // These are read for each pair of nodes, and from other modules a key path is resolved at run time.
+    package var id: NodeID {
+        get { told.words.id }
+        set { self[dynamicMember: \.id] = newValue }
+    }
+    package var flags: NodeFlags {
+        get { told.words.flags }
+        set { self[dynamicMember: \.flags] = newValue }
+    }
+    package var masterID: NodeID? {
+        get { told.words.masterID }
+        set { self[dynamicMember: \.masterID] = newValue }
+    }
+
     /// Whether the observer hears from it: a link may count as connected while nobody answers at its other end.
     package var isHeard: Bool {
         isMyself || told.words.linkConnected && told.words.flags.isDisjoint(with: [.handshake, .noaddr, .pfail, .fail])

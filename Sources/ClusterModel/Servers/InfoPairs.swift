@@ -7,21 +7,22 @@ package struct InfoPairs: Sendable, Hashable {
     }
 
     /// The value; the first duplicate wins.
-    package subscript(_ name: String) -> String? { value(name).map { String($0) } }
-
-    package func integer(_ name: String) -> Int? { value(name).flatMap { Int($0) } }
-
-    // There are tens of thousands of lines with few values each: searching is cheaper than indexing.
-    private func value(_ name: String) -> Substring? {
-        var rest = text[...].utf8
-        while !rest.isEmpty {
-            let part = rest.prefix { $0 != UInt8(ascii: ",") }
-            if part.starts(with: name.utf8) {
-                let tail = part.dropFirst(name.utf8.count)
-                if tail.first == UInt8(ascii: "=") { return Substring(tail.dropFirst()) }
+    ///
+    /// There are tens of thousands of lines with few values each: searching is cheaper than indexing.
+    package subscript(_ name: String) -> String? {
+        var (text, label) = (text, name + "=")
+        return text.withUTF8 { bytes in
+            label.withUTF8 { label in
+                var start = 0
+                while start < bytes.count {
+                    let end = bytes[start...].firstIndex(of: UInt8(ascii: ",")) ?? bytes.count
+                    if bytes[start..<end].starts(with: label) { return bytes[(start + label.count)..<end].text }
+                    start = end + 1
+                }
+                return nil
             }
-            rest = rest[part.endIndex...].dropFirst()
         }
-        return nil
     }
+
+    package func integer(_ name: String) -> Int? { self[name].flatMap { Int($0) } }
 }

@@ -17,7 +17,7 @@ package enum KnownDirectives {
 
     /// Under the old and the new spelling, so that slave-priorty becomes slave-priority, which a 4.0 knows.
     private static let names: Set<String> = Set(
-        (text.split(whereSeparator: \.isWhitespace).map(String.init) + DirectiveAge.names)
+        (text[...].utf8.split { $0 <= UInt8(ascii: " ") }.map(\.text) + DirectiveAge.names)
             .flatMap { [$0, ConfigName.canonical($0)] }
     )
 

@@ -110,8 +110,8 @@ package enum SettingTable {
 
     private static let kinds: [String: Kind] = {
         var kinds: [String: Kind] = [:]
-        for line in values.split(separator: "\n") {
-            let words = line.split(separator: " ")
+        values.forEachLine { _, line in
+            let words = line.split(separator: UInt8(ascii: " ")).map { Substring($0) }
             if let name = words.first { kinds[String(name)] = Kind(words.dropFirst()) }
         }
         return kinds

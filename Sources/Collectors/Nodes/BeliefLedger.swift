@@ -46,8 +46,9 @@ struct BeliefLedger {
             views[name] = view.nodes.count
             for line in view.nodes {
                 let identity = ObjectIdentifier(line.told)
-                let place = known[identity] ?? place(of: line, &places, reached)
-                known[identity] = place
+                let old = known[identity]
+                let place = old ?? place(of: line, &places, reached)
+                if old == nil { known[identity] = place }
                 held[place].holders.append(holder)
             }
         }

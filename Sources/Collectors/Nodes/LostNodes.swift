@@ -66,6 +66,7 @@ package struct LostNodes: Sendable {
     /// master outside a cluster has just lost a replica.
     package static func placesInLogs(_ sample: LiveSample) -> Set<Endpoint> {
         let unknown = sample.machines.partners.subtracting(sample.nodes.map(\.endpoint))
+        if unknown.isEmpty { return [] }
         if sample.nodes.allSatisfy({ $0.nodes == nil }) { return sample.machines.hasLostReplica ? unknown : [] }
         let found = Set(sample.nodes.compactMap(\.id))
         let isMissing = sample.nodes.contains { node in

@@ -82,7 +82,7 @@ package struct RepairPlanner: Sendable {
 
     /// Don't change slot owners, roles or members from what may be the minority side of a partition.
     private static func leaveTopology(_ plan: inout RepairPlan, _ examination: Examination) {
-        guard let doubt = examination.minorityDoubt, let step = plan.steps.first(where: \.decidesTopology) else {
+        guard let step = plan.steps.first(where: \.decidesTopology), let doubt = examination.minorityDoubt else {
             return
         }
         plan.steps.removeAll(where: \.decidesTopology)

@@ -54,7 +54,7 @@ extension SQLTokens {
     private func hasAggregate(_ query: Part) -> Bool {
         var rest = query
         while let token = rest.popFirst() {
-            if Self.aggregates.contains(where: token.isWord) { return true }
+            if Self.aggregates.contains(where: token.isWord), rest.first?.isSign("(") == true { return true }
             if token.isSign("("), rest.first?.isWord("SELECT") == true { rest = rest.drop { $0.depth > token.depth } }
         }
         return false

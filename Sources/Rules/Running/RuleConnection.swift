@@ -83,7 +83,7 @@ package final class RuleConnection {
         guardian.beginPreparing()
         var statement: OpaquePointer?
         var rest = 0
-        let bytes = Array(sql.utf8.map { CChar(bitPattern: $0) }) + [0]
+        let bytes = Array(sql.utf8CString)
         let code = bytes.withUnsafeBufferPointer { buffer -> Int32 in
             var tail: UnsafePointer<CChar>?
             let code = sqlite3_prepare_v2(handle, buffer.baseAddress, Int32(bytes.count), &statement, &tail)
