@@ -7,7 +7,7 @@ SERVERS = RealClusters|^(ServerConnectionTests|LabTests)\.|ConnectionPoolTests|H
 
 # How many CPU-bound tests and how many waiting tests run in parallel.
 COMPUTING = 4
-WAITING = 8
+WAITING = 10
 
 PREFIX = /usr/local
 

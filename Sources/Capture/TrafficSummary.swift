@@ -155,6 +155,6 @@ extension TrafficSummary {
 
     private var missingReplication: String? {
         resyncs.isEmpty && quality.replicationConnections == 0
-            ? "the capture has no connection between a replica and its master" : nil
+            ? "the capture has no readable connection between a replica and its master" : nil
     }
 }

@@ -22,7 +22,7 @@ package struct RuleEngine: Sendable {
 
     /// The same on two threads, once `derive` has completed the store.
     ///
-    /// Preparing queries is a fifth of a small scan, so those that are sure to run are prepared meanwhile.
+    /// Preparing queries is a fifth of a small scan, so those whose tables have rows are prepared meanwhile.
     package func evaluate(_ rules: [Rule], after derive: @Sendable @escaping () throws -> Void) async throws
         -> [RuleOutcome]
     {
@@ -36,12 +36,18 @@ package struct RuleEngine: Sendable {
         // Load the schema now: it is locked while `derive` writes.
         _ = try connection.prepare("SELECT 1 FROM run", isChecked: true)
         let empty = try await emptyTables
-        async let derived = {
-            try derive(); return try store.read(EvaluationScope.init)
-        }()
-        let prepared = rules.map { rule in
-            empty.isDisjoint(with: rule.reading?.decisive ?? [])
-                ? try? connection.prepare(rule.sql, isChecked: true) : nil
+        let isDerived = Atomic(false)
+        let complete: @Sendable () throws -> EvaluationScope = {
+            defer { isDerived.store(true, ordering: .relaxed) }
+            try derive()
+            return try store.read(EvaluationScope.init)
+        }
+        async let derived = complete()
+        let prepared = rules.map { rule -> RuleStatement? in
+            guard !isDerived.load(ordering: .relaxed), let reading = rule.reading,
+                empty.isDisjoint(with: reading.decisive)
+            else { return nil }
+            return try? connection.prepare(rule.sql, isChecked: true)
         }
         let scope = try await derived
 

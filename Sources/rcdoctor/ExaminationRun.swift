@@ -39,8 +39,8 @@ struct ExaminationRun {
         // SQLite counts memory under one lock, on which parallel rules spend a seventh of a scan. Only untrusted rules and
         // snapshots need the count, for their budget. Once SQLite has read a snapshot, this call does nothing.
         if !book.rules.contains(where: \.isUserMade) { sqlite_disable_memory_statistics() }
-        // Its many small allocations grow the heap page by page, which costs another tenth.
-        for option in [M_TOP_PAD, M_MMAP_THRESHOLD, M_TRIM_THRESHOLD] { mallopt(option, 16 << 20) }
+        // Keep freed memory for the next reply or query: fresh pages cost a tenth of a scan.
+        for option in [M_MMAP_THRESHOLD, M_TRIM_THRESHOLD] { mallopt(option, 16 << 20) }
         let examiner = book.examiner
         // Reading files is quick, so Ctrl-C may simply end the command.
         guard !sources.seeds.isEmpty else { return try await examiner.examine(sources) }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import CSQLite
 import Foundation
 
 /// The command line: each subcommand is a file of its own; this one only finds it and maps errors to exit codes.
@@ -29,6 +30,8 @@ struct RCDoctor: AsyncParsableCommand {
     )
 
     static func main() async {
+        // Before any thread starts, or its heap grows with a system call for each page.
+        mallopt(M_TOP_PAD, 4 << 20)
         signal(SIGPIPE, SIG_DFL)
         Output.holdStandardStreams()
         var arguments = Array(CommandLine.arguments.dropFirst())

@@ -1,5 +1,7 @@
 import Diagnosis
+import Facts
 import RuleFormat
+import Rules
 import SampleCluster
 import Testing
 
@@ -84,5 +86,24 @@ import Testing
                 }
             )
         }
+    }
+
+    @Test("a suspect is reported only where it explains what nothing else does")
+    func suspects() throws {
+        let rows = ["h:1", "h:2", "h:3"].map {
+            ResultRow(columns: ["node", "suspected_of"], values: [.text($0), .text("x/y c/effect")])
+        }
+        let outcomes = [
+            RuleOutcome(rule: rule("a/suspect", .critical), status: .fired(rows)),
+            Diagnosing.outcome(rule("b/cause", explains: ["c/effect"]), ["h:2"]),
+            Diagnosing.outcome(rule("c/effect"), ["h:1", "h:2"]),
+        ]
+        let diagnosis = try Diagnosis(outcomes: outcomes, store: FactStore())
+        #expect(
+            diagnosis.findings.map { "\($0.rule.id) \($0.nodes[0])" } == [
+                "a/suspect h:1", "c/effect h:1", "b/cause h:2", "c/effect h:2",
+            ]
+        )
+        #expect(diagnosis.outcomes[0].rows.count == 1)
     }
 }

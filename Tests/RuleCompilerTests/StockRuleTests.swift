@@ -96,7 +96,8 @@ import Testing
                 !test.expect.isEmpty && test.parameters.isEmpty
                     && test.given.allSatisfy { collected.contains($0.table) }
             }
-            guard let firing else { continue }
+            // This one is about nothing but the name of a file.
+            guard let firing, file.rule.id != "auth/save-path-hijacked" else { continue }
             try bench.with(firing.given) {
                 let hidden = try bench.store.anonymized(Pseudonyms()).store
                 let before = try bench.rows(firing, of: file.rule)

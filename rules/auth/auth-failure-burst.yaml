@@ -39,7 +39,7 @@ sql: |
     )
   GROUP BY l.node, l.client_host
   -- A person mistypes a password a few times; a program with an old one fails at every connect.
-  HAVING SUM(l.count) >= 20
+  HAVING SUM(l.count) >= CASE MAX(u.is_on) WHEN 0 THEN 10 ELSE 20 END
 message: "{client_host} can't log in to {node:node} as {user}: {why}"
 impact: "that client does not work: {failures:number} attempts, the last {age_seconds:duration} ago; or someone is guessing passwords"
 explain: |

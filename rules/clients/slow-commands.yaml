@@ -7,7 +7,9 @@ sql: |
   SELECT s.node AS node, s.command AS command, COUNT(*) AS times, MAX(s.duration_us) / 1000 AS longest_ms,
     MIN(s.age_seconds) AS age_seconds, CASE s.command WHEN 'save' THEN s.node END AS saver,
     CASE WHEN s.command <> 'save' THEN s.node END AS slow,
-    CASE WHEN MIN(d.name) IS NULL THEN '' ELSE '; unlike the others it keeps large values in a compact encoding that is slow to search' END AS why,
+    CASE WHEN s.command = 'publish' AND EXISTS (SELECT 1 FROM info AS i WHERE i.node = s.node AND i.field = 'pubsub_patterns' AND i.value + 0 > 5000)
+      THEN '; each message is matched against thousands of PSUBSCRIBE patterns'
+      WHEN MIN(d.name) IS NULL THEN '' ELSE '; unlike the others it keeps large values in a compact encoding that is slow to search' END AS why,
     MIN(d.name) AS setting
   FROM slow_entry AS s
   JOIN node AS n ON n.node = s.node
@@ -44,7 +46,7 @@ fix:
   - advice: |
       SAVE blocks all clients of {saver} until the file is written; BGSAVE does the same in the background. See who sends it:
         redis-cli -u redis://{saver} SLOWLOG GET 20
-      See the calls with their arguments and senders; replace them with SCAN, HSCAN, ranges with a limit, or smaller keys:
+      See the calls with their arguments and senders; make each do less: a small COUNT or range, smaller keys, SCAN instead of KEYS:
         redis-cli -u redis://{slow} SLOWLOG GET 20
       Reads from {slow} that may be slightly stale can go to replicas.
 tests:

@@ -357,10 +357,11 @@ slow-commands:
     - |
       SAVE 在文件写完之前会让 {saver} 的所有客户端等待；BGSAVE 在后台完成同样的事。看看是谁发送的：
       >
-      查看这些调用的参数和发送者；用 SCAN、HSCAN、带上限的区间或更小的键来代替：
+      查看这些调用的参数和发送者；让每次调用少做一些：较小的 COUNT 或区间、更小的键、用 SCAN 代替 KEYS：
       >
       对 {slow} 的读取，如果可以容忍稍旧的数据，可以交给从节点。
   words:
+    "; each message is matched against thousands of PSUBSCRIBE patterns": "；每条消息都要与成千上万个 PSUBSCRIBE 模式匹配"
     "; unlike the others it keeps large values in a compact encoding that is slow to search": "；与其他节点不同，它用查找缓慢的紧凑编码保存大的值"
 slowlog-off:
   title: 慢日志已关闭

@@ -11,7 +11,7 @@ sql: |
     OR p.kind = 'unreadable' AND p.line > 0
   GROUP BY p.node, p.origin, p.file, p.line
 message: "{file}:{line}: {text}"
-impact: "the server refuses to start with this file, so the node will be missing after its next restart"
+impact: "the server refuses to start with this file"
 explain: |
   A server reads its config file line by line, and exits at the first one that it rejects: a value of the wrong type or out of
   range, an unknown unit (maxmemory takes kb, mb and gb), an unclosed quote, a missing
@@ -23,6 +23,8 @@ explains:
   - config/critical-config-drift
   - config/node-timeout-drift
   - host/server-ends-at-start
+  - topology/node-down
+  - topology/replica-node-down
 evidence:
   - { source: "{file}:{line}", text: "{text}" }
 falsepositives:

@@ -25,6 +25,7 @@ sql: |
       ('auto-aof-rewrite-percentage', 0, 0, 'disk', 'the AOF keeps growing'),
       ('auto-aof-rewrite-min-size', 10737418240, NULL, 'disk', 'the AOF keeps growing'),
       ('repl-backlog-ttl', 1, 10, 'sync', 'a short break ends in a full sync'),
+      ('proto-max-bulk-len', 1, 10485760, 'errors', 'larger values are refused'),
       ('timeout', 1, 5, 'churn', 'it closes the idle connections of pools'),
       ('min-replicas-max-lag', 1, 1, 'writes', 'replicas acknowledge only once a second')
   ),
@@ -37,17 +38,35 @@ sql: |
     FROM config AS c LEFT JOIN disk AS d ON d.node = c.node
     WHERE c.name = 'loglevel' AND c.origin = 'live' AND c.value IN ('debug', 'verbose')
     UNION ALL
+    SELECT d.node, d.name, d.value, 'memory', 'the other nodes evict keys' FROM config_drift AS d
+    WHERE d.name = 'maxmemory-policy' AND d.value = 'noeviction'
+    UNION ALL
+    SELECT c.node, c.name, c.value, 'login', 'requirepass is ignored, and this file gives the default user no password'
+    FROM config AS c JOIN node AS n ON n.node = c.node AND n.auth_required = 0
+    WHERE c.name = 'aclfile' AND c.origin = 'live' AND c.value <> ''
+    UNION ALL
+    SELECT n.node, 'tls-cluster', 'no', 'address', 'clients that use TLS are sent to its plaintext port' FROM node AS n
+    WHERE n.detail LIKE '%TLS handshake%' AND EXISTS (
+      SELECT 1 FROM config AS c JOIN node AS s ON s.node = c.node AND s.version_num < 70200 WHERE c.name = 'tls-cluster' AND c.value = 'no')
+    UNION ALL
+    SELECT a.node, 'cluster-announce-ip', '""', 'address', 'the cluster was created on 127.0.0.1 and sends remote clients there'
+    FROM address_claim AS a WHERE a.address GLOB '127.0.0.1:*' AND a.node NOT GLOB '127.*' AND a.own = 0
+    UNION ALL
     -- This harm is plain to see, so it needs no other finding.
     SELECT c.node, c.name, c.value, NULL, 'its replica waits that many seconds for a full sync'
     FROM config AS c JOIN attached_replica AS a ON a.node = c.node AND a.state = 'wait_bgsave'
     WHERE c.name = 'repl-diskless-sync-delay' AND c.origin = 'live' AND CAST(c.value AS INTEGER) > 120
   )
-  SELECT f.node AS node, f.name AS name, f.value AS value, f.effect AS effect, CASE f.trouble
+  SELECT f.node AS node, f.name AS name, f.value AS value, f.effect AS effect,
+    CASE WHEN f.name <> 'aclfile' THEN f.node END AS settable, CASE f.trouble
     WHEN 'slow' THEN 'clients/slow-commands clients/event-loop-blocked clients/cpu-saturated clients/expire-or-evict-spikes topology/node-slow'
     WHEN 'memory' THEN 'memory/oom-noeviction memory/maxmemory-near memory/evictions-running'
     WHEN 'disk' THEN 'persistence/disk-full host/disk-nearly-full'
     WHEN 'waits' THEN 'host/main-thread-waits'
     WHEN 'sync' THEN 'replication/full-sync-loop'
+    WHEN 'errors' THEN 'clients/commands-refused'
+    WHEN 'login' THEN 'replication/masterauth-wrong auth/password-not-on-every-node'
+    WHEN 'address' THEN 'topology/node-unresponsive network/stale-ip-after-restart'
     WHEN 'churn' THEN 'clients/connection-churn'
     WHEN 'writes' THEN 'replication/min-replicas-blocks-writes' END AS suspected_of
   FROM found AS f
@@ -58,16 +77,17 @@ explain: |
   this setting causes, and nothing else explains that trouble.
 explains: [config/critical-config-drift]
 evidence:
-  - { source: "{node:node} CONFIG GET {name}", text: "{value}" }
+  - { source: "CONFIG GET {name}", text: "{value}" }
 falsepositives:
   - "A coincidence: the setting is older than the trouble."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"
 fix:
   - advice: |
-      Find out why it was changed. Set a value closer to the default, and persist it if the trouble ends:
-        redis-cli -u redis://{node} CONFIG SET {name} VALUE
-        redis-cli -u redis://{node} CONFIG REWRITE
+      Find out whether this is intended.
+      Try another value, and persist it if the trouble ends:
+        redis-cli -u redis://{settable} CONFIG SET {name} VALUE
+        redis-cli -u redis://{settable} CONFIG REWRITE
 tests:
   - name: a debug log fills the disk, and a replica waits
     given:

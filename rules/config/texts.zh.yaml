@@ -171,7 +171,7 @@ port-used-twice:
 refused-by-server:
   title: 配置文件中有一行会使服务器无法启动
   message: "{file}:{line}：{text}"
-  impact: 服务器会因这个文件而拒绝启动，节点在下次重启后会缺席
+  impact: "服务器拒绝用这个文件启动"
   explain: "服务器逐行读取配置文件，遇到第一行不能接受的内容就退出：类型不对或超出范围的值，不认识的单位（maxmemory 接受 kb、mb 和 gb），没有闭合的引号，不存在的 include 文件。读完之后，如果有互相矛盾的行（集群模式下的 replicaof），或者缺少目录或文件，它也会退出。已在运行的节点不受影响，错误要到下次重启才会暴露。判断依据是服务器自己的应答，包括 Redis 6.2 到 8.2 和 Valkey 8.1 到 9.1；只要其中一个接受某个值，就认为它是对的。"
   fix:
     - |
@@ -275,9 +275,14 @@ suspect-setting:
   explain: "远离默认值的设置可能是有意的，也可能无害。只有节点同时出现这项设置会引起的问题、且没有其他解释时，才会指出它。"
   fix:
     - |
-      查明为什么修改了它。设置一个更接近默认值的值；如果问题消失，就保存下来：
+      查明这是否是有意的。试试别的值；如果问题消失，就保存下来：
       >
   words:
+    "larger values are refused": "更大的值会被拒绝"
+    "the other nodes evict keys": "其他节点会淘汰键"
+    "requirepass is ignored, and this file gives the default user no password": "requirepass 被忽略，而这个文件没有给 default 用户设置密码"
+    "clients that use TLS are sent to its plaintext port": "使用 TLS 的客户端被引到它的明文端口"
+    "the cluster was created on 127.0.0.1 and sends remote clients there": "集群是在 127.0.0.1 上创建的，会把远程客户端引到那里"
     "large keys are searched from end to end": "大键要从头到尾查找"
     "each eviction takes long": "每次淘汰都很耗时"
     "background work takes much CPU time": "后台工作占用大量 CPU 时间"

@@ -14,6 +14,7 @@ sql: |
       ('wait_for_partner', 'by its log, a pipe that nobody reads', 'systemctl restart LOG-READER'),
       ('unix_wait_for_peer', 'by a syslog daemon that does not read', 'systemctl restart rsyslog systemd-journald'),
       ('fanotify*', 'by a virus scanner that does not answer (fanotify)', 'grep -l fanotify /proc/*/fdinfo/*'),
+      ('fuse_*', 'by a network or FUSE file system that does not answer', 'findmnt -t nfs,nfs4,fuse'),
       ('rpc_wait*', 'by a network or FUSE file system that does not answer', 'findmnt -t nfs,nfs4,fuse'),
       ('request_wait_answer', 'by a network or FUSE file system that does not answer', 'findmnt -t nfs,nfs4,fuse')
   )

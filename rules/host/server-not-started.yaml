@@ -24,7 +24,7 @@ sql: |
           'last-word', 'stopped')
         AND o.text NOT LIKE 'Server initialized%' AND o.text NOT LIKE 'Configuration loaded%' AND o.text NOT LIKE '%just started'
     )
-message: "{node:node} is not running on {machine} ({what}), and nobody has started it for {seconds:duration}"
+message: "{node:node} is not running on {machine} ({what}), and has not come back for {seconds:duration}"
 impact: "the node is missing, and cannot take over anything"
 explain: |
   A server that shuts down cleanly says so in its log ("Redis is now ready to exit, bye bye"), and a machine that was booted has run

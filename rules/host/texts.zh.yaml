@@ -119,7 +119,7 @@ killed-for-memory:
     "the machine ran out of memory": "机器内存不足"
 server-not-started:
   title: 服务器停止后没有人再启动它
-  message: "{node:node} 没有在 {machine} 上运行（{what}），已有 {seconds:duration}没有人启动它"
+  message: "{node:node} 没有在 {machine} 上运行（{what}），已有 {seconds:duration}没有恢复"
   impact: 该节点缺失，它应当接管的一切也随之缺失
   words:
     the machine was booted: 机器重启过

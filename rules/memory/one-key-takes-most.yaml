@@ -10,9 +10,12 @@ sql: |
       ('list', 'blmpop'), ('list', 'rpoplpush'), ('list', 'brpoplpush'), ('list', 'lrange'), ('list', 'lrem'), ('list', 'ltrim'), ('list', 'lindex'),
       ('stream', 'xread'), ('stream', 'xreadgroup'), ('stream', 'xack'), ('stream', 'xrange'), ('stream', 'xtrim'), ('stream', 'xdel')
   )
-  SELECT k.node AS node, k.kind AS kind, k.bytes AS bytes, k.searched AS searched, m.used_bytes AS used_bytes, m.limit_bytes AS limit_bytes,
-    k.bytes * 100 / m.used_bytes AS percent,
-    CASE WHEN t.kind IS NOT NULL THEN ', and no client removes anything from it: its consumer is gone' ELSE '' END AS why,
+  SELECT k.node AS node, k.kind AS kind, MIN(k.bytes, m.used_bytes) AS bytes, k.searched AS searched, m.used_bytes AS used_bytes, m.limit_bytes AS limit_bytes,
+    MIN(k.bytes * 100 / m.used_bytes, 100) AS percent,
+    CASE WHEN t.kind IS NOT NULL THEN ', and no client removes anything from it: its consumer is gone'
+      WHEN k.kind = 'stream' AND (SELECT MIN(s.command) FROM command_stat AS s
+        WHERE s.node = k.node AND s.command IN ('xack', 'xackdel', 'xreadgroup')) = 'xreadgroup'
+      THEN ', and its consumers never send XACK: trimming does not free pending entries' ELSE '' END AS why,
     t.kind AS unread
   FROM largest_key AS k
   JOIN memory AS m ON m.node = k.node

@@ -8,6 +8,8 @@ sql: |
     m.policy AS policy, CASE m.policy WHEN 'noeviction' THEN 'may not evict' ELSE 'may evict only keys with a TTL, and has none' END AS evicts,
     COALESCE(e.count, 0) AS refused, m.host_bytes AS host_bytes,
     CASE WHEN m.limit_bytes < 1048576 THEN 'without a unit such as mb, maxmemory counts bytes'
+      WHEN EXISTS (SELECT 1 FROM keyspace AS k WHERE k.node = m.node AND k.average_ttl_ms > 1e12)
+        THEN 'it refuses writes with OOM, and its TTLs are decades: a client passes a timestamp as a duration'
       WHEN i.node IS NOT NULL THEN 'it refuses writes with OOM, while a master without slots has room'
       ELSE 'it refuses writes with OOM' END AS how,
     i.node AS idle

@@ -38,6 +38,8 @@ sql: |
   )
   SELECT e.node AS node, e.keys AS keys, MAX(e.expected) AS expected, e.uptime_seconds AS uptime_seconds, COALESCE(c.calls, 0) AS flushes,
     CASE WHEN c.calls > 0 THEN 'somebody emptied it with FLUSHALL or FLUSHDB'
+      WHEN p.loaded_keys > 0 AND p.aof_enabled = 0 AND e.uptime_seconds + 5 < (SELECT MAX(o.uptime_seconds) FROM node AS o)
+        THEN 'it was restarted from an old RDB, and has no AOF'
       WHEN (g.count > 1 OR e.uptime_seconds + 5 < (SELECT MAX(o.uptime_seconds) FROM node AS o)) AND p.aof_enabled = 0 AND v.node IS NULL
         THEN 'it was restarted and keeps nothing on disk, and its replicas have copied the empty master'
       WHEN (g.count > 1 OR e.uptime_seconds + 5 < (SELECT MAX(o.uptime_seconds) FROM node AS o)) THEN 'it was restarted without its data files' END AS how,

@@ -7,6 +7,7 @@ sql: |
   SELECT n.node AS node, COALESCE(d.path, c.value, 'its folder') AS folder, d.free_bytes AS free_bytes, d.free_inodes AS free_inodes,
     e.text AS text, e.file AS log, n.role AS role,
     CASE WHEN d.free_inodes < 20 THEN 'has no inodes left: there are too many files on it' WHEN e.text LIKE '%quota%' THEN 'has reached its quota'
+      WHEN d.free_bytes * 10 > d.total_bytes * 9 AND p.aof_write_status = 'err' THEN 'has room, but the storage below it (a thin pool) is full'
       ELSE 'is full' END AS what,
     CASE WHEN d.largest_holder IS NOT NULL THEN ', used by ' || d.largest_file || ', which was deleted and is still held open by ' || d.largest_holder
       WHEN d.largest_bytes * 2 > d.total_bytes THEN ', used by ' || d.largest_file ELSE '' END AS hog,

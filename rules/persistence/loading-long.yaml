@@ -8,6 +8,7 @@ sql: |
   SELECT n.node AS node, COALESCE(p.loading_percent, 0) AS percent, p.loading_eta_seconds AS eta_seconds, MIN(s.node) AS sentinel,
     MIN(s.name) AS name,
     CASE WHEN s.node IS NOT NULL THEN 'nobody is served meanwhile, and the Sentinels don''t replace it: a LOADING reply counts as alive'
+      WHEN n.role = 'replica' THEN 'this replica serves no reads meanwhile; that is normal after a full sync'
       ELSE 'nobody is served meanwhile, unless a replica has taken over' END AS effect
   FROM node AS n
   LEFT JOIN persistence AS p ON p.node = n.node

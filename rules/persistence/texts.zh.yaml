@@ -68,6 +68,7 @@ data-lost:
   message: "{node:node} 丢失了数据，只剩 {keys:number} 个键：{how}"
   impact: 一部分键已经丢失，它的从节点也复制了这个状态；客户端只看到未命中，看不到错误
   words:
+    "it was restarted from an old RDB, and has no AOF": "它从旧的 RDB 重启，又没有 AOF"
     somebody emptied it with FLUSHALL or FLUSHDB: 有人用 FLUSHALL 或 FLUSHDB 清空了它
     "it was restarted and keeps nothing on disk, and its replicas have copied the empty master": 它被重启过，而磁盘上什么也不保存，从节点又复制了空的主节点
     it was restarted without its data files: 它在没有数据文件的情况下被重启
@@ -83,6 +84,7 @@ disk-full:
   title: 磁盘已满，服务器无法保存
   message: "{folder} 所在的磁盘{what}{hog}，{node:node} 无法保存"
   words:
+    "has room, but the storage below it (a thin pool) is full": "还有空间，但它下层的存储（精简池）已满"
     "has no inodes left: there are too many files on it": 没有剩余的 inode：上面的文件太多
     "has reached its quota": 的配额已用完
     is full: 已满
@@ -117,6 +119,7 @@ loading-long:
   message: "{node:node} 正在从磁盘加载数据，完成之前一直应答 LOADING"
   impact: "{effect}"
   words:
+    "this replica serves no reads meanwhile; that is normal after a full sync": "在此期间这个从节点不提供读取；全量同步之后这是正常的"
     "nobody is served meanwhile, unless a replica has taken over": 在此期间没有人得到服务，除非已有从节点接管
     "nobody is served meanwhile, and the Sentinels don't replace it: a LOADING reply counts as alive": 在此期间没有人得到服务，而 Sentinel 不会替换它：应答 LOADING 的服务器算作存活
   explain: "服务器启动后读取 RDB 或 AOF，得到全量副本的从节点也要读取它；每 GB 需要几秒。期间它只应答少数命令，集群总线也很少应答。如果加载时间超过 cluster-node-timeout，其他节点会把它标记为 FAIL，由从节点接替，这是正常的。手动查看：INFO persistence 中的 loading_loaded_perc 和 loading_eta_seconds。"

@@ -6,8 +6,8 @@ subjects: { replica: from, master: to }
 sql: |
   SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.rung AS rung, c.result AS result,
     c.since_seconds AS since_seconds, c.since_seconds AS down_seconds, c.source AS source, c.text AS text,
-    CASE WHEN c.result = 'no_password_wanted' THEN 'has no requirepass, and refuses a replica that sends a password'
-      WHEN d.node IS NOT NULL THEN 'refuses its login, as it lacks the masteruser that the other nodes have'
+    CASE WHEN d.node IS NOT NULL THEN 'refuses its login, as it lacks the masteruser that the other nodes have'
+      WHEN c.result = 'no_password_wanted' THEN 'has no requirepass, and refuses a replica that sends a password'
       ELSE 'refuses the password in its masterauth' END AS why
   FROM broken_contact AS c
   LEFT JOIN config_drift AS d ON d.node = c.origin AND d.name = 'masteruser' AND d.value = ''

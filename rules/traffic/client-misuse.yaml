@@ -8,7 +8,7 @@ sql: |
     VALUES
       ('behind_blocking', 10, 'shares one connection between blocking and other commands',
         'the other commands wait until the blocking one returns', 'Give blocking commands a connection of their own.'),
-      ('abandons_blocking', 5, 'keeps hanging up on blocking commands: its socket timeout is shorter than theirs',
+      ('abandons_blocking', 10, 'keeps hanging up on blocking commands: its socket timeout is shorter than theirs',
         'it reconnects all the time, and an element that is popped meanwhile is lost', 'Make the socket timeout longer than that of the command.'),
       ('open_transaction', 20, 'has left a connection inside MULTI',
         'its commands get QUEUED and do not run', 'Send EXEC or DISCARD on every path before the connection returns to its pool.'),
@@ -25,6 +25,9 @@ sql: |
   JOIN known AS k ON k.habit = h.habit
   -- Workers that are shut down hang up all at once.
   WHERE h.seconds >= 1.5
+    -- Who gets the server's timeout waits long enough.
+    AND NOT (h.habit = 'abandons_blocking' AND EXISTS (
+      SELECT 1 FROM traffic_command AS c WHERE c.client = h.client AND c.misses > 0 AND (c.command GLOB 'B[LRZ]*' OR c.command GLOB 'XREAD*')))
   GROUP BY h.client, h.habit
   HAVING SUM(h.count) >= k.minimum
 message: "{client} {what}: {count:plural(time)}, first in frame {first_frame}"

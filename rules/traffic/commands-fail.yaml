@@ -10,7 +10,8 @@ sql: |
     MIN(e.stream) AS stream, e.code || COALESCE(' ' || MIN(e.reason), '') AS reason,
     COALESCE((SELECT '; just before, ' || w.client || ' sent ' || w.command FROM traffic_command AS w
       WHERE w.node = e.node AND w.client <> e.client AND w.writes = 1 AND w.first_frame > c.first_frame
-        AND e.first_frame - w.first_frame BETWEEN 1 AND 100), '') AS lead_up
+        AND e.first_frame - w.first_frame BETWEEN 1 AND 100),
+      CASE e.reason WHEN 'Can''t execute' THEN '; that connection is still subscribed' ELSE '' END) AS lead_up
   FROM traffic_error AS e
   JOIN traffic_command AS c ON c.client = e.client AND c.node = e.node AND c.command = e.command
   WHERE e.command <> '(unknown)'
@@ -22,7 +23,9 @@ sql: |
       'AUTH <password> called without any password configured', 'Protocol error'))
     AND e.command NOT IN ('HELLO', 'CLIENT', 'CLIENT SETINFO', 'COMMAND DOCS', 'PSYNC', 'SYNC', 'REPLCONF')
   GROUP BY e.client, e.node, e.command, e.code
-  HAVING SUM(e.count) >= :minimum AND SUM(e.count) * 2 >= c.calls
+  HAVING SUM(e.count) >= :minimum AND (SUM(e.count) * 2 >= c.calls
+    -- One bad connection of a pool.
+    OR e.reason IN ('Can''t execute', 'MULTI calls can not be nested'))
 message: "{command} from {client} fails on {node:node} with \"{reason}\": {count} of {calls:plural(call)}, first in frame {first_frame}{lead_up}"
 impact: "the operation is not performed; the rest of the application may keep running and hide that"
 explain: |

@@ -8,6 +8,7 @@ parameters:
 sql: |
   SELECT r.*, (
     SELECT MIN(f.server) FROM flow AS f WHERE RTRIM(f.server, '0123456789') = RTRIM(r.server, '0123456789') AND f.kind = 'resp' AND f.server_bytes > 0
+      AND f.server <> r.server
   ) AS other,
     CASE
       WHEN r.server NOT IN (SELECT o.node FROM traffic_outage AS o) AND EXISTS (

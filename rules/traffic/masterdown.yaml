@@ -13,7 +13,7 @@ sql: |
     AND r.frame <= e.last_frame AND e.seconds < :seconds
   WHERE e.code = 'MASTERDOWN' AND r.replica IS NULL
   GROUP BY e.node
-message: "the replica {node:node} has lost its master and refuses reads: {count:plural(MASTERDOWN)}, first in frame {first_frame}"
+message: "the replica {node:node} has lost its master and refuses reads (replica-serve-stale-data no): {count:plural(MASTERDOWN)}, first in frame {first_frame}"
 impact: "reads from this replica fail until it follows its master again"
 explain: |
   With replica-serve-stale-data no a replica answers nothing while its link to the master is down or its first sync is not

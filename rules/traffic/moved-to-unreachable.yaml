@@ -11,6 +11,9 @@ sql: |
   FROM connect_failure AS c
   JOIN redirect AS r ON r.client = c.client AND r.target = c.server
   WHERE c.last_frame > r.first_frame
+    -- The address is right if other clients are served there meanwhile.
+    AND NOT EXISTS (SELECT 1 FROM traffic_command AS o WHERE o.node = c.server AND o.client <> c.client AND o.writes = 1
+      AND o.replies > o.errors AND o.first_frame < c.last_frame AND o.last_frame > c.last_frame AND c.server NOT GLOB '127.*')
     -- A restart: refused once or twice, and then it was there.
     AND NOT (
       c.count < :minimum

@@ -6,7 +6,9 @@ subjects: { node: node, client: about }
 sql: |
   SELECT l.client AS client, l.node AS node, l.count AS connections, l.first_frame AS first_frame, l.first_at AS first_at,
     l.stream AS stream,
-    CASE WHEN b.node IS NOT NULL AND e.client IS NOT NULL THEN ', but this node requires one, unlike others in the cluster' ELSE '' END AS difference
+    CASE WHEN EXISTS (SELECT 1 FROM flow AS p WHERE p.client_host = l.client AND p.server = l.node AND p.sent_password = 1
+        AND p.replies > p.errors AND p.first_frame < l.first_frame AND p.closed_by IS NOT NULL) THEN ' after reconnecting, though it logged in before'
+      WHEN b.node IS NOT NULL AND e.client IS NOT NULL THEN ', but this node requires one, unlike others in the cluster' ELSE '' END AS difference
   FROM traffic_login AS l
   LEFT JOIN (SELECT DISTINCT n.node AS node FROM bus_node AS n) AS b ON b.node = l.node
   LEFT JOIN (
@@ -32,7 +34,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/"
 fix:
   - advice: |
-      If it was set on this node only, set it on all (masterauth everywhere first, then requirepass), or remove it here. Then give the application on {client} the password; in a URL it is redis://:PASSWORD@HOST:PORT, in redis-cli REDISCLI_AUTH.
+      If it was set on this node only, set it on all (masterauth everywhere first, then requirepass). Then give the application on {client} the password; in a URL it is redis://:PASSWORD@HOST:PORT, in redis-cli REDISCLI_AUTH.
 tests:
   - name: one node of a cluster requires a password, and the others take commands without one
     given:

@@ -19,7 +19,8 @@ sql: |
       WHERE f.client_host = r.client AND f.server = r.node AND (f.handshake <> 'answered' OR f.holes > 0)
     )
   GROUP BY r.client, r.node
-  HAVING MAX(r.count) >= 2 OR SUM(r.count) >= 20
+  HAVING (MAX(r.count) >= 2 OR SUM(r.count) >= 20)
+    -- Who writes there took it for the master.
     AND NOT EXISTS (SELECT 1 FROM traffic_command AS w WHERE w.client = r.client AND w.node = r.node AND w.writes = 1)
 message: "{client} reads from the replica {node:node} without READONLY: {count:plural(MOVED)}, first in frame {first_frame}"
 impact: "the replica only redirects the client to its master, which costs two round trips and offloads nothing"

@@ -11,6 +11,8 @@ sql: |
     AND (f.kind IN ('resp', 'replication') OR f.kind = 'unknown' AND EXISTS (SELECT 1 FROM flow AS o WHERE o.server = f.server AND o.kind = 'resp'))
     -- The end of a connection may say so, too; the server resets the one whose buffer is full.
     AND (f.was_reset = 0 OR f.client_zero_windows > 1)
+    -- A large reply may fill the window for a moment.
+    AND NOT (f.client_zero_windows = 1 AND COALESCE(f.replies >= 20 AND f.unanswered <= 1, 0))
     -- A replica that has to catch its breath once or twice keeps up all the same.
     AND (f.kind <> 'replication' OR f.client_zero_windows > 5)
   GROUP BY f.client_host, f.server

@@ -279,6 +279,8 @@ commands-fail:
   fix:
     - |
       在 Wireshark 中查看完整的文字（第 {first_frame} 帧），并查明当时 {client} 上的应用有什么变化。
+  words:
+    "; that connection is still subscribed": "；那个连接仍处于订阅状态"
 connect-refused:
   title: 客户端连接的端口上没有程序监听
   message: "{server:node} 拒绝连接：{clients:number} 台主机共尝试 {count:number} 次，首次在第 {first_frame} 帧；{what}"
@@ -561,7 +563,7 @@ masterauth-wrong:
       >
 masterdown:
   title: 失去主节点的从节点拒绝读取
-  message: "从节点 {node:node} 失去了主节点，拒绝读取：{count:number} 次 MASTERDOWN，首次在第 {first_frame} 帧"
+  message: "从节点 {node:node} 失去了主节点，拒绝读取（replica-serve-stale-data no）：{count:number} 次 MASTERDOWN，首次在第 {first_frame} 帧"
   impact: 在它重新跟随主节点之前，从这个从节点读取都会失败
   explain: "replica-serve-stale-data 为 no 时，只要从节点与主节点的连接断开，或者第一次全量同步还没有完成，它就不应答任何请求。拒绝是按设置行事，真正的故障是复制连接。"
   fix:
@@ -670,10 +672,11 @@ noauth:
   impact: 这些连接上的每条命令都以 NOAUTH 失败
   explain: "节点要求密码（设置了 requirepass，或者 ACL 中没有免密的 default 用户），而这些连接上从未发送过密码，第一次被拒绝之后也没有。多半是应用没有得到密码，或者某个实例还在使用旧配置。只有 PING 的不计算在内，因为健康检查把拒绝也当作存活的标志。"
   words:
+    " after reconnecting, though it logged in before": "（重连之后；它之前登录过）"
     ", but this node requires one, unlike others in the cluster": "，而它要求密码，与集群的其他节点不同"
   fix:
     - |
-      如果只有这个节点设置了密码，就在所有节点上设置（先设 masterauth，再设 requirepass），或者在这里去掉它。然后把密码给 {client} 上的应用；在 URL 中写作 redis://:PASSWORD@HOST:PORT，redis-cli 用 REDISCLI_AUTH。
+      如果只有这个节点设置了密码，就在所有节点上设置（先设 masterauth，再设 requirepass）。然后把密码给 {client} 上的应用；在 URL 中写作 redis://:PASSWORD@HOST:PORT，redis-cli 用 REDISCLI_AUTH。
 node-failed:
   title: 集群宣布某个节点失效
   message: "{subject:node} 在第 {frame} 帧被 {reporter:node} 宣布为 FAIL；{afterwards}"
@@ -1070,7 +1073,7 @@ unknown-command:
   explain: "这条命令比服务器更新，属于没有加载的模块，在配置文件中被改了名，或者发来的根本不是客户端的 RESP。不是已知命令的词不会显示，因为它们可能包含任何内容。"
   fix:
     - |
-      Sentinel 只告知主节点在哪里：让应用向它询问（SENTINEL GET-MASTER-ADDR-BY-NAME，即其库中的 Sentinel 类），并把命令发送到那里。否则把这个节点的版本（redis-cli -u redis://{node} INFO server）和模块（MODULE LIST）与其他节点的比较。
+      查看第 {first_frame} 帧中的请求。如果它是真实的命令，就把 {node} 的版本（INFO server）和模块与其他节点比较。对 Sentinel 只能询问主节点在哪里，请使用客户端库的 Sentinel 类。
   words:
     ", since a load balancer sends it the PROXY protocol header (send-proxy)": "，因为负载均衡器向它发送了 PROXY 协议头（send-proxy）"
     ", since it is a Sentinel and has no data": "，因为它是 Sentinel，没有数据"
@@ -1195,8 +1198,9 @@ failover-harmful:
   explain: "普通的 CLUSTER FAILOVER 会等到从节点拥有全部写入。FORCE 和 TAKEOVER 不会等，所以只适用于已宕机的主节点。反复的故障转移说明有两个控制器想要不同的主节点。"
   fix:
     - |
-      只让一个程序管理角色；主节点还活着时，让 {client} 使用普通的 CLUSTER FAILOVER。
+      只让一个程序管理角色；主节点还活着且从节点已同步时，让 {client} 使用普通的 CLUSTER FAILOVER。
   words:
+    "while it lagged behind: its master paused all writes for 5 s, and the failover timed out": "而它当时落后：主节点暂停了所有写入 5 秒，故障转移超时"
     "again and again, and each time the role is taken back": "而且一再发送，每次角色又被夺回"
     "while it lagged behind its master: acknowledged writes are lost": "而它当时落后于主节点：已确认的写入丢失了"
 accept-queue-full:

@@ -33,8 +33,8 @@ references:
   - "https://redis.io/docs/latest/commands/"
 fix:
   - advice: |
-      A Sentinel only reports where the master is: let the application ask it for that (SENTINEL GET-MASTER-ADDR-BY-NAME, the Sentinel class of its library) and send its commands there. Otherwise compare versions (redis-cli -u redis://{node} INFO server) and modules (MODULE LIST) of this node with those of the
-      others.
+      See the request in frame {first_frame}. If it is a real command, compare the version (INFO server) and modules of {node} with
+      those of the others. Ask a Sentinel only where the master is, with the Sentinel class of the client library.
 tests:
   - name: a module's command
     given:

@@ -14,6 +14,7 @@ sql: |
   LEFT JOIN (
     SELECT DISTINCT f.client_host AS client FROM flow AS f JOIN bus_node AS o ON o.node = f.server
     WHERE f.kind = 'resp' AND f.sent_password = 1 AND f.replies > f.errors + 1
+      AND NOT EXISTS (SELECT 1 FROM traffic_login AS w WHERE w.client = f.client_host AND w.node = f.server AND w.outcome = 'wrong_password')
   ) AS e ON e.client = l.client
   WHERE l.is_replica = 0 AND l.outcome = 'wrong_password' AND l.count >= 3
 message: "{client} logs in to {node:node} with a wrong password{difference}: {connections:plural(connection)}, first in frame {first_frame}"

@@ -16,6 +16,9 @@ struct StartObstacles {
         if config.tlsPort != nil, config.isComplete, config.text("tls-cert-file") == nil {
             note("tls-port", "conflict", "tls-port needs tls-cert-file and tls-key-file")
         }
+        if config.tlsPort != nil, config.tlsPort == config.plainPort, config.isComplete {
+            note("tls-port", "conflict", "tls-port and port are the same; for TLS only, add: port 0")
+        }
         judgePaths()
         judgeCertificate()
     }

@@ -5,7 +5,10 @@ struct FirewallReader {
     let files: FileTree
 
     func facts(_ machine: String) -> [FirewallRuleFact] {
-        let text = files.output(of: ShellQuestion.firewall) ?? ""
+        Self.facts(machine, files.output(of: ShellQuestion.firewall) ?? "")
+    }
+
+    static func facts(_ machine: String, _ text: String) -> [FirewallRuleFact] {
         var own = Table(machine: machine)
         var old = Table(machine: machine)
         for line in text.split(separator: "\n") {
@@ -57,7 +60,7 @@ private struct Table {
         } else if words.contains("accept") {
             allow(words, "dport")
         } else if words.contains("drop") || words.contains("reject") {
-            let packets = words.firstIndex(of: "packets").flatMap { Int(words[min($0 + 1, words.count - 1)]) }
+            let packets = words.lastIndex(of: "packets").flatMap { Int(words[min($0 + 1, words.count - 1)]) }
             add("\(chain): \(text)", words, "dport", ["in": "saddr", "out": "daddr"], packets)
         }
     }

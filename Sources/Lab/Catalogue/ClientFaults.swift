@@ -147,6 +147,22 @@ enum ClientFaults {
             [.set(.all, "appendonly", "no"), .set(.all, "lazyfree-lazy-user-del", "no")] + HeavyWork.hugeKey
                 + [.order(.master, "DEL", "{key}")]
         ),
+        LabFault(
+            "script-undeclared-key",
+            "clients/commands-refused",
+            "a script uses an undeclared key of another master (6.2 on)",
+            at: .other,
+            settles: 3,
+            [.load(.other, every: 0.02, ["EVAL", "return redis.call('INCR', ARGV[1])", "0", "{key}"])]
+        ),
+        LabFault(
+            "reads-without-readonly",
+            "clients/client-not-cluster-aware",
+            "a client reads from a replica without READONLY (6.2 on)",
+            at: .replica,
+            settles: 3,
+            [.load(.replica, every: 0.02, ["GET", "{key}"])]
+        ),
     ]
 
     private static let libraryCode = "#!lua name=lab\nredis.register_function('one', function() return 1 end)"

@@ -119,5 +119,28 @@ enum ReplicationFaults {
             at: .master,
             [.set(.rest, "min-replicas-to-write", "1")]
         ),
+        LabFault(
+            "masteruser-missing",
+            "replication/masterauth-wrong",
+            "a replica has the password of the replication user, but not its name (6.0 on)",
+            at: .replica,
+            settles: 3,
+            [
+                .order(.all, "ACL", "SETUSER", "repl", "on", ">its-own", "+ping", "+replconf", "+psync"),
+                .set(.all, "masteruser", "repl"), .set(.all, "masterauth", "its-own"), .set(.replica, "masteruser", ""),
+                .order(.master, "CLIENT", "KILL", "TYPE", "slave"),
+            ]
+        ),
+        LabFault(
+            "backlog-takes-memory",
+            "memory/overhead-eats-budget",
+            "the replication backlog takes most of a master's maxmemory",
+            at: .master,
+            settles: 1,
+            [
+                .set(.all, "maxmemory", "24mb"), .set(.all, "repl-backlog-size", "18mb"),
+                .many(.master, 40, "EVAL", "redis.call('SET', KEYS[1], string.rep('x', 500000))", "1", "{key}"),
+            ]
+        ),
     ]
 }

@@ -163,6 +163,14 @@ enum TopologyFaults {
             ask: .also(.extra),
             [.extra("cluster-enabled yes"), .tryOrder(.extra, "CLUSTER", "MEET", "localhost", "{master.port}")]
         ),
+        LabFault(
+            "failover-waits",
+            "topology/failover-waits",
+            "a master dies while the node timeout is an hour",
+            at: .master,
+            settles: 3,
+            [.set(.all, "cluster-node-timeout", "3600000"), .crash(.master)]
+        ),
     ]
 
     /// The extra servers as a separate cluster, with higher config epochs than ours.

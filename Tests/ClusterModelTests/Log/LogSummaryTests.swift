@@ -233,4 +233,15 @@ import Testing
         #expect(known[.refusedDirective]?.text == "it refused the config line with requirepass")
         #expect(LogSummary(start + ">>> 'hunter2'\n")[.refusedDirective] == nil)
     }
+
+    @Test("the line with the reason is kept, not the summary after it")
+    func reason() {
+        let log = LogSummary(
+            """
+            7:C 25 Dec 2026 03:40:17.511 # Failed opening the temp RDB file for saving: Read-only file system
+            1:M 25 Dec 2026 03:40:17.611 # Background saving error
+            """
+        )
+        #expect(log[.saveFailed]?.text.hasSuffix("Read-only file system") == true)
+    }
 }

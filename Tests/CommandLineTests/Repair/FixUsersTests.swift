@@ -68,5 +68,17 @@ extension RealClusters {
                 #expect(try revoked.ask("ACL", "GETUSER", "leaked").isNull)
             }
         }
+
+        @Test("a replica that lacks only its masteruser keeps the password of that user")
+        func missingUser() async throws {
+            try await BrokenLab.with { lab in
+                try await lab.inject("masteruser-missing")
+                let found = try await lab.scan { !$0.findings(of: "replication/masterauth-wrong").isEmpty }
+                let replica = try #require(found.findings.first?.nodes.first)
+                let fix = try await lab.fix()
+                #expect(fix.exit == 0 && !fix.text.contains("CONFIG SET masterauth"), "\(fix.text)")
+                #expect(try lab.order(replica, "CONFIG", "GET", "masteruser").array?.last?.string == "repl")
+            }
+        }
     }
 }

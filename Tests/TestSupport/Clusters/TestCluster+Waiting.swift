@@ -12,7 +12,7 @@ extension TestCluster {
             guard ContinuousClock.now < deadline else {
                 throw TestFailure("waited \(limit) without success for \(what)")
             }
-            try await Task.sleep(for: .milliseconds(25))
+            try await Task.sleep(for: .milliseconds(50))
         }
     }
 

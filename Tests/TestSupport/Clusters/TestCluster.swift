@@ -8,8 +8,8 @@ package struct TestCluster: Sendable {
     /// Ports of these servers; their bus ports are 10000 higher.
     private static let ports = 12_000...14_999
 
-    /// Four clusters at once: most of the time they wait for each other's pings, and some of them retry without a pause.
-    private static let turnstile = Turnstile(4)
+    /// Six clusters at once: most of the time they wait for each other's pings, and some of them retry without a pause.
+    private static let turnstile = Turnstile(6)
 
     package let folder: TemporaryFolder
     package let members: [ClusterMember]

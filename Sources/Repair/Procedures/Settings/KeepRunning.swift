@@ -17,11 +17,20 @@ struct KeepRunning: Procedure {
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         // Don't persist a value that another finding flags as wrong.
         guard let node = examination.member(finding.row["node"]?.text), finding.causedBy == nil,
+            !mayBeHarmful(finding, examination),
             finding.row["is_new"]?.integer == 1 || isOnlyFileWithOtherPassword(finding, examination)
         else { return ProcedureResult() }
         var step = RepairStep(finding, on: node, "persist the running settings", .plain("CONFIG", "REWRITE"))
         step.goneWithin = 10_000
         return ProcedureResult(steps: [step])
+    }
+
+    /// Whether an unsaved setting is under suspicion, or its node is in trouble: a restart may be what ends that.
+    private func mayBeHarmful(_ finding: Finding, _ examination: Examination) -> Bool {
+        guard finding.severity == .notice else { return false }
+        return examination.diagnosis.open.contains {
+            $0.nodes.first == finding.nodes.first && ($0.severity >= .error || $0.rule.id == "config/suspect-setting")
+        }
     }
 
     /// All nodes run with the same passwords, and the files of most have them: this one would be locked out by a restart.

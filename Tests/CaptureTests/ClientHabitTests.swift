@@ -1,0 +1,45 @@
+import Facts
+import TestSupport
+import Testing
+
+@testable import Capture
+
+@Suite struct ClientHabitTests {
+    /// The habits of a client that sends these pieces with a pause before each, and gets no reply.
+    private func habits(_ pieces: [UInt8]..., pause milliseconds: UInt64 = 1, hangsUp: Bool = false) throws -> [String]
+    {
+        var capture = CaptureBuilder()
+        var script = TCPScript()
+        script.handshake(&capture)
+        script.request(&capture, TCPScript.command("PING"))
+        script.reply(&capture, "+PONG\r\n")
+        for piece in pieces { script.request(&capture, piece, after: milliseconds * 1_000_000) }
+        if hangsUp { script.close(&capture) }
+        return try Reading.summary(capture.pcap()).habits.map(\.habit)
+    }
+
+    @Test("only a pause tells a mistake from a pipeline")
+    func timing() throws {
+        let (get, pop, multi) = (
+            TCPScript.command("GET", "k"), TCPScript.command("BLPOP", "q", "5"), TCPScript.command("MULTI")
+        )
+        let (head, tail) = (Array(get[..<9]), Array(get[9...]))
+        #expect(try habits(pop, get, pause: 500) == ["behind_blocking"])
+        #expect(try habits(multi, get, pause: 1500) == ["open_transaction"])
+        #expect(try habits(head, tail, pause: 40) == ["split_request"])
+        #expect(try habits(pop, hangsUp: true) == ["abandons_blocking"])
+        #expect(try habits(pop, get) + habits(multi, get) + habits(head, tail) == [])
+    }
+
+    @Test(
+        "expiry times are compared with the clock of the capture",
+        arguments: [
+            ("EXPIREAT", "1700000060", nil), ("PEXPIREAT", "1700000060000", nil), ("EXPIREAT", "0", nil),
+            ("EXPIREAT", "1699990000", "expiry_in_past"), ("PEXPIREAT", "1700000060", "expiry_in_past"),
+            ("EXPIREAT", "1700000060000", "expiry_in_ms"), ("EXPIREAT", "18446744073709551615", nil),
+        ] as [(String, String, String?)]
+    )
+    func expiry(command: String, time: String, habit: String?) throws {
+        #expect(try habits(TCPScript.command(command, "k", time)).first == habit)
+    }
+}
