@@ -52,13 +52,12 @@ package struct Sources: Sendable {
     func look(_ toolVersion: String) async throws -> Look {
         if let snapshot { return Look(store: snapshot.store, sample: snapshot.sample) }
         let collector = liveCollector
-        async let empty = FactStore()
+        async let empty = newStore(toolVersion)
         let visit = await collector.visit(seeds)
         // Run follow-up queries and examine the machine while the first replies are being stored.
         async let answers = collector.complete(visit)
         async let around = collectMachines(visit.first.nodes)
         let store = try await empty
-        try store.add([run(toolVersion)])
         var numbers = SampleNumbers()
         try visit.first.writeNodes(to: store, &numbers)
         var (sample, second) = await answers
@@ -109,8 +108,7 @@ package struct Sources: Sendable {
         sample.setRates(since: first.sample)
         sample.tools = first.sample.tools
         sample.machines = await machineCollector.collectAgain(sample.nodes, after: first.sample.machines)
-        let store = try FactStore()
-        try store.add([run(toolVersion)])
+        let store = try newStore(toolVersion)
         try sample.write(to: store)
         try traffic?.write(to: store, isAlone: false)
         return Look(store: store, sample: sample)
@@ -137,14 +135,17 @@ package struct Sources: Sendable {
         return collector
     }
 
-    private func run(_ toolVersion: String) -> RunFact {
-        RunFact(
+    private func newStore(_ toolVersion: String) throws -> FactStore {
+        let run = RunFact(
             started: started.formatted(.iso8601),
             kind: kind.rawValue,
             targets: targets.joined(separator: " "),
             toolVersion: toolVersion,
             timeoutMilliseconds: seeds.isEmpty ? 0 : Int(access.timeout.milliseconds)
         )
+        let store = try FactStore()
+        try store.add([run])
+        return store
     }
 
     private var kind: Examination.Kind {

@@ -155,7 +155,7 @@ package enum FactCatalogue {
     /// The names of the tables that have no row in a store.
     package static func emptyTables(in db: Database) throws -> Set<String> {
         let questions = tables.map { "EXISTS (SELECT 1 FROM \($0.name))" }.joined(separator: ", ")
-        let answers = try Row.fetchOne(db, sql: "SELECT \(questions)")
+        let answers = try Row.fetchOne(db.cachedStatement(sql: "SELECT \(questions)"))
         return Set(tables.indices.filter { answers?[$0] == false }.map { tables[$0].name })
     }
 }

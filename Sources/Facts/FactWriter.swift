@@ -14,7 +14,7 @@ package struct FactWriter: ~Copyable {
     /// Adds rows that have no Swift type.
     package func add(to table: FactTable, count: Int, _ cells: (Int) -> [FactValue]) throws {
         var row = 0
-        for size in [Self.batch, 1] where count - row >= size {
+        for size in count >= 4 * Self.batch ? [Self.batch, 1] : [1] where count - row >= size {
             let insertion = try RawStatement(table.insertStatement(rows: size), db)
             while count - row >= size {
                 for offset in 0..<size {

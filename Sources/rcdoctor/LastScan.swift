@@ -44,13 +44,11 @@ enum LastScan {
             let stamp = Date.now.formatted(.iso8601.dateSeparator(.omitted).timeSeparator(.omitted))
             let milliseconds = Int(Date.now.timeIntervalSince1970 * 1000) % 1000
             let padded = String(milliseconds + 1000).dropFirst()
-            let name = StateFolder.stem(
-                "\(stamp.dropLast())\(padded)Z",
-                after: StateFolder.stems(in: folder, suffix: suffix)
-            )
+            let stems = StateFolder.stems(in: folder, suffix: suffix)
+            let name = StateFolder.stem("\(stamp.dropLast())\(padded)Z", after: stems)
             let file = folder.appending(path: name + suffix)
             try store.save(to: file)
-            for old in snapshots().dropLast(kept) { _ = unlink(old.path) }
+            for old in stems.dropLast(kept - 1) { _ = unlink(folder.appending(path: old + suffix).path) }
             return file.path
         } catch {
             Output.error("rcdoctor: this scan is not saved for fix: \(error)")

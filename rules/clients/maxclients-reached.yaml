@@ -22,7 +22,7 @@ sql: |
   LEFT JOIN rate AS r ON r.node = n.node AND r.name = 'rejected_connections'
   LEFT JOIN log_event AS e ON e.node = n.node AND e.kind = 'file-limit' AND e.since_start IS NOT 0
   LEFT JOIN connection_holder AS h ON h.node = n.node
-  LEFT JOIN (SELECT o.node AS node, i.host AS host, COUNT(*) AS connections FROM node AS o LEFT JOIN client AS i ON i.node = o.node GROUP BY 1, 2) AS k
+  LEFT JOIN (SELECT i.node AS node, i.host AS host, COUNT(*) AS connections FROM client AS i GROUP BY 1, 2) AS k
     ON k.node = n.node AND k.connections * 2 > l.connected
   LEFT JOIN activity AS a ON a.node = n.node
   -- Protected mode turns clients away, too, and counts them in the same place.

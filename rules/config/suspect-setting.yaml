@@ -46,16 +46,17 @@ sql: |
     WHERE c.name = 'aclfile' AND c.origin = 'live' AND c.value <> ''
     UNION ALL
     SELECT n.node, 'tls-cluster', 'no', 'address', 'clients that use TLS are sent to its plaintext port' FROM node AS n
-    WHERE n.detail LIKE '%TLS handshake%' AND EXISTS (
+    WHERE EXISTS (SELECT 1 FROM node AS o WHERE o.detail LIKE '%TLS handshake%') AND EXISTS (
       SELECT 1 FROM config AS c JOIN node AS s ON s.node = c.node AND s.version_num < 70200 WHERE c.name = 'tls-cluster' AND c.value = 'no')
     UNION ALL
     SELECT a.node, 'cluster-announce-ip', '""', 'address', 'the cluster was created on 127.0.0.1 and sends remote clients there'
-    FROM address_claim AS a WHERE a.address GLOB '127.0.0.1:*' AND a.node NOT GLOB '127.*' AND a.own = 0
+    FROM node AS n LEFT JOIN address_claim AS a ON a.node = n.node
+    WHERE a.address GLOB '127.0.0.1:*' AND a.node NOT GLOB '127.*' AND a.own = 0
     UNION ALL
     -- This harm is plain to see, so it needs no other finding.
     SELECT c.node, c.name, c.value, NULL, 'its replica waits that many seconds for a full sync'
-    FROM config AS c JOIN attached_replica AS a ON a.node = c.node AND a.state = 'wait_bgsave'
-    WHERE c.name = 'repl-diskless-sync-delay' AND c.origin = 'live' AND CAST(c.value AS INTEGER) > 120
+    FROM config AS c LEFT JOIN attached_replica AS a ON a.node = c.node
+    WHERE a.state = 'wait_bgsave' AND c.name = 'repl-diskless-sync-delay' AND c.origin = 'live' AND CAST(c.value AS INTEGER) > 120
   )
   SELECT f.node AS node, f.name AS name, f.value AS value, f.effect AS effect,
     CASE WHEN f.name <> 'aclfile' THEN f.node END AS settable, CASE f.trouble

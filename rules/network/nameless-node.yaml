@@ -7,8 +7,7 @@ subjects: [node]
 sql: |
   WITH held AS MATERIALIZED (
     SELECT h.node AS node, h.value AS name FROM config AS h
-    JOIN node AS n ON n.node = h.node AND n.known_nodes > 1
-    WHERE h.origin = 'live' AND h.name = 'cluster-announce-hostname'
+    WHERE h.origin = 'live' AND h.name = 'cluster-announce-hostname' AND h.node IN (SELECT n.node FROM node AS n WHERE n.known_nodes > 1)
   )
   SELECT h.node AS node, COUNT(*) AS tellers, MIN(t.node) AS teller, (SELECT MIN(o.name) FROM held AS o WHERE o.name <> '') AS example
   FROM config AS t

@@ -12,7 +12,7 @@ sql: |
   LEFT JOIN persistence AS p ON p.node = s.node
   LEFT JOIN config AS c ON c.node = s.node AND c.name = 'save' AND c.origin = 'live'
   -- It counts its saves from 7.0 on.
-  JOIN info AS i ON i.node = s.node AND i.field = 'rdb_saves' AND CAST(i.value AS INTEGER) >= 5
+  CROSS JOIN info AS i ON i.node = s.node AND i.field = 'rdb_saves' AND CAST(i.value AS INTEGER) >= 5
     AND n.uptime_seconds < CAST(i.value AS INTEGER) * 60
   WHERE s.seconds <= 30 AND s.changes <= 1000
     -- A save that takes no time may come often.

@@ -12,7 +12,7 @@ sql: |
   JOIN belief AS b ON b.subject_id = m.id AND b.own = 1 AND b.role = 'replica' AND b.master_id IS NOT NULL
   WHERE m.answered = 1 AND m.observers > 0
     -- The replica itself lists the id that it follows; nobody else does.
-    AND NOT EXISTS (SELECT 1 FROM member AS o WHERE o.id = b.master_id AND (o.answered = 1 OR o.observers > 1))
+    AND b.master_id NOT IN (SELECT o.id FROM member AS o WHERE o.answered = 1 OR o.observers > 1)
 message: "{node:node} is a replica of {master_id}, an id that no node knows"
 impact: "it replicates nothing and can't take over from any master"
 explain: |

@@ -36,7 +36,7 @@ struct RuleBook {
         warn(ignored.union(settings.named))
         rules.removeAll { ignored.contains($0.id) }
         policy.mutes = settings.mutes
-        policy.today = String(Date.now.formatted(.iso8601).prefix(10))
+        if !policy.mutes.isEmpty { policy.today = String(Date.now.formatted(.iso8601).prefix(10)) }
         if let baseline = flags.baseline { policy.baseline = (baseline, try Self.findings(in: baseline)) }
     }
 
