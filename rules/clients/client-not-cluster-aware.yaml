@@ -18,7 +18,8 @@ sql: |
     AND CASE
       -- Redirections are no commands that ran, so both together are what was asked.
       -- The milliseconds of a first look may hold none; the mean then asks for a second look.
-      WHEN r.window_ms < 1000 AND e.per_second > 2 THEN 1
+      -- A large cluster takes long enough to tell at once.
+      WHEN r.window_ms < 300 AND e.per_second > 2 THEN 1
       WHEN r.node IS NOT NULL THEN r.per_second > 10 AND r.difference * 20 > COALESCE(c.difference, 0)
       ELSE e.per_second > 10 AND e.count * 20 > a.commands
     END
