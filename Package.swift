@@ -8,7 +8,7 @@ let settings: [SwiftSetting] = [
     .enableUpcomingFeature("InternalImportsByDefault"),
 ]
 
-/// For modules that work byte by byte: unoptimized, they take a third of the tests' time.
+/// For modules that work byte by byte: unoptimized, they slow down most tests.
 ///
 /// Assertions and bounds checks stay on.
 let optimized = SwiftSetting.unsafeFlags(["-O", "-assert-config", "Debug"], .when(configuration: .debug))

@@ -25,6 +25,7 @@ enum Causes {
         for consequence in findings.indices {
             func isCause(_ candidate: Int) -> Bool {
                 candidate != consequence && !(findings[candidate].isMuted && !findings[consequence].isMuted)
+                    && !(findings[consequence].isMuted && findings[candidate].suspectedOf != nil)
                     && !isBelow(candidate, consequence, findings, places)
             }
             let finding = findings[consequence]

@@ -46,10 +46,8 @@ private struct Table {
             set = "@" + words[1]
         } else if words[0] == "elements" {
             // An element may be followed by `timeout 1h expires 59m`.
-            sets[set] =
-                ["{"] + words.filter { Int($0.prefix { $0 != "-" }) != nil || $0.contains(where: ".:".contains) } + [
-                    "}"
-                ]
+            let elements = words.filter { Int($0.prefix { $0 != "-" }) != nil || $0.contains(where: ".:".contains) }
+            sets[set] = ["{"] + elements + ["}"]
         } else if words[0] == "chain", words.count > 1 {
             chain = words[1]
             direction = nil

@@ -50,6 +50,7 @@ struct SupervisorReader {
 
     /// Nil for a unit that starts no server.
     static func fact(_ machine: String, _ source: String, _ text: String) -> SupervisorFact? {
+        // A machine has hundreds of units.
         guard text.withCString({ strstr($0, "-server") != nil }) else { return nil }
         var type: String?
         var user: String?

@@ -45,7 +45,7 @@ struct TraitReader {
           grep '^nameserver' /etc/resolv.conf | trait resolver
           cd /proc/sys && grep -H . net/core/somaxconn net/ipv4/tcp_[rw]mem net/ipv4/tcp_window_scaling \
             net/ipv4/tcp_retries2 net/ipv4/tcp_abort_on_overflow net/ipv4/tcp_syncookies net/ipv4/ip_default_ttl \
-            net/ipv4/ip_local_port_range net/ipv4/tcp_mem net/ipv4/tcp_keepalive_time net/ipv4/tcp_syn_retries \
+            net/ipv4/ip_local_port_range net/ipv4/tcp_keepalive_time net/ipv4/tcp_syn_retries \
             net/ipv4/conf/all/rp_filter net/ipv4/conf/all/arp_ignore net/ipv6/conf/all/disable_ipv6 \
             net/netfilter/nf_conntrack_tcp_timeout_established net/netfilter/nf_conntrack_tcp_loose | trait sysctl
           ps -eo pcpu=,etimes=,ni=,comm= | awk '$2 > 1 && $4 !~ /redis|valkey/ && $3 < 10 { sum[$4 " (nice " $3 ")"] += $1 }

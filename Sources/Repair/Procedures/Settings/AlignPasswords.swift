@@ -27,10 +27,11 @@ struct AlignPasswords: Procedure {
         let refusing = Set(refused.map(\.node))
         let users = Set(open.compactMap(\.replicationUser))
         let logins = Dictionary(uniqueKeysWithValues: users.map { ($0, ReplicationLogin($0, examination)) })
+        let usual = users.first { user in open.count { $0.replicationUser == user } * 2 > open.count }
         let changes = open.map { node in
-            // A node that has the password of a replication user lacks only its masteruser: the password must stay.
+            // A node that has the password of the usual user lacks only its masteruser: the password must stay.
             let own = examination.vault[node.name, "masterauth"]
-            let user = node.replicationUser ?? users.first { own != nil && logins[$0]??.password == own }
+            let user = node.replicationUser ?? usual.flatMap { logins[$0]??.password == own ? $0 : nil }
             let login = user.flatMap { logins[$0] }
             var change = NodeChange(node, examination.vault, reference, login, refuses: refusing.contains(node.name))
             change.door = node.nodes?.myself?.masterID.flatMap { examination.sample.name(of: $0) }
