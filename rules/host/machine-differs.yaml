@@ -52,6 +52,7 @@ sql: |
     -- These do harm that a scan rarely sees.
     UNION SELECT r.node, 'cut off' FROM rare AS r WHERE r.text GLOB '*timeout_established:[0-9][0-9]'
       OR r.kind = 'mac' OR r.text GLOB '*somaxconn:*' AND CAST(SUBSTR(r.text, 20) AS INTEGER) < 64
+        AND r.node IN (SELECT t.node FROM machine_trait AS t WHERE t.kind = 'overflow')
     UNION SELECT n.node, 'slow' FROM node AS n
     LEFT JOIN attached_replica AS a ON a.replica = n.node AND a.state = 'online'
     LEFT JOIN rate AS r ON r.node = n.node AND r.name = 'aof_delayed_fsync'

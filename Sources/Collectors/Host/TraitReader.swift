@@ -42,6 +42,8 @@ struct TraitReader {
           { tail -n 200 /var/log/syslog; journalctl -q -n 200 --since -1h; } | grep -E '(redis|valkey)-server' |
             grep -oE 'error while loading shared.*|version .GLIBC.*|Exec format error|status=(4/ILL|2[0-9]{2}/[A-Z_]+)' |
             tail -n 1 | trait start-error
+          awk '$1 == "TcpExt:" { if (!at) { for (i = 2; i <= NF; i++) if ($i == "ListenOverflows") at = i }
+            else if ($at > 100) print "overflow accept queue" }' /proc/net/netstat
           grep '^nameserver' /etc/resolv.conf | trait resolver
           cd /proc/sys && grep -H . net/core/somaxconn net/ipv4/tcp_[rw]mem net/ipv4/tcp_window_scaling \
             net/ipv4/tcp_retries2 net/ipv4/tcp_abort_on_overflow net/ipv4/tcp_syncookies net/ipv4/ip_default_ttl \

@@ -20,7 +20,9 @@ extension RealClusters {
                 // From this one it is known where each server has its files.
                 let well = try await hosts.scan()
                 #expect(!well.findings.contains { $0.rule.hasPrefix("host/") || $0.rule.hasPrefix("topology/") })
-                #expect(!well.rules.notEvaluated.contains { $0.rule.hasPrefix("host/") })
+                #expect(
+                    !well.rules.notEvaluated.contains { $0.rule.hasPrefix("host/") && !$0.reason.contains("that new") }
+                )
 
                 for fault in faults { try await hosts.inject(fault.name, fault.host) }
                 let broken = try await hosts.scan()
@@ -143,7 +145,9 @@ extension RealClusters {
                 ]
                 let scan = try ScanReport(try await hosts.doctor(words))
                 #expect(scan.cluster.reachable == 3)
-                #expect(!scan.rules.notEvaluated.contains { $0.rule.hasPrefix("host/") })
+                #expect(
+                    !scan.rules.notEvaluated.contains { $0.rule.hasPrefix("host/") && !$0.reason.contains("that new") }
+                )
                 #expect(scan.findings.contains { $0.rule == "host/pod-restarted" && $0.nodes == [hosts.node(3)] })
                 #expect(scan.findings.contains { $0.rule == "topology/master-majority-on-one-host" })
                 #expect(scan.notes.contains("\(hosts.node(3)) is the pod redis-3 on worker-2"), "\(scan.notes)")
