@@ -20,8 +20,7 @@ sql: |
     -- A server whose folder is gone does not know its name any more.
     LEFT JOIN config AS w ON w.node = p.node AND w.origin <> 'live' AND w.name = 'dir' AND f.value = ''
     LEFT JOIN log_event AS l ON l.node = p.node AND l.age_seconds < 3600 AND l.since_start IS NOT 0
-      AND (l.kind IN ('disk-full', 'fork-failed')
-        OR (l.kind = 'save-failed' AND (l.text LIKE '%permission denied%' OR l.text LIKE '%read-only%' OR l.text LIKE '%no such file%')))
+      AND (l.kind IN ('disk-full', 'fork-failed') OR l.kind = 'save-failed' AND l.text NOT LIKE 'Background saving %')
     -- With the folder its log is gone, too.
     LEFT JOIN nodes_conf AS g ON g.node = p.node AND g.state = 'missing'
     WHERE p.save_status = 'err'

@@ -10,8 +10,11 @@ sql: |
   FROM nodes_conf_member AS r
   JOIN nodes_conf_member AS m ON m.node = r.node AND m.file = r.file AND m.id = r.master_id
   LEFT JOIN node AS n ON n.node = r.node
+  LEFT JOIN (SELECT f.node AS node, MAX(f.server_version) AS server_version FROM data_file AS f GROUP BY f.node) AS d ON d.node = r.node
   -- Newer servers correct the file when they load it.
   WHERE COALESCE(n.version_num, 0) < CASE n.flavour WHEN 'valkey' THEN 80103 ELSE 70403 END
+    -- Of a stopped server, the data file tells the version.
+    AND NOT COALESCE(n.version_num IS NULL AND (d.server_version GLOB 'valkey 8.1.[3-9]*' OR d.server_version GLOB 'valkey 9*' OR d.server_version GLOB '[Rr]edis 8*'), 0)
     AND r.role = 'replica' AND r.shard_id IS NOT NULL AND m.shard_id IS NOT NULL AND r.shard_id <> m.shard_id
 message: "{file} gives {replica:node} a different shard id than its master {master:node}"
 impact: "{node:node} may fail to restart with this file (before Redis 7.4.3 and Valkey 8.1.3): \"Unrecoverable error: corrupted cluster config file\""

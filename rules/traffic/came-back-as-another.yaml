@@ -11,7 +11,7 @@ sql: |
   WHERE n.current_epoch = 0 AND o.current_epoch > 0
     -- With slots that nobody took over, it is another matter.
     AND (o.slot_count = 0 OR EXISTS (SELECT 1 FROM traffic_event AS e WHERE e.kind = 'promoted' AND e.subject = o.node))
-message: "{node:node} has run under a new node id since {at:time}: it lost its nodes.conf, and the cluster still waits for the old one"
+message: "{node:node} has run under a new node id since {at:time}: it lost its nodes.conf, or another server got its address; the cluster still waits for the old one"
 impact: "the others don't know the new node, so its shard has one fewer copy"
 explain: |
   A node keeps its id in nodes.conf. Started without that file (deleted, another folder, a volume that was not mounted) it generates a
@@ -37,6 +37,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
+      If the new server belongs to another cluster, leave it there, and remove its address from the clients.
       If nodes.conf still exists somewhere, stop the node, put the file back into its folder, and start it again.
       Otherwise check that the old id no longer owns slots: never forget one that does. Then make all others forget it, and add the node as a replica (rcdoctor fix does
       both):

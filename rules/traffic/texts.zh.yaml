@@ -205,11 +205,12 @@ cache-refilled:
       >
 came-back-as-another:
   title: 节点以另一个 ID 回来了
-  message: "{node:node} 从 {at:time} 起以新的节点 ID 运行：它丢失了 nodes.conf，集群仍在等待旧的 ID"
+  message: "{node:node} 从 {at:time} 起以新的节点 ID 运行：它丢失了 nodes.conf，或者它的地址被另一个服务器占用；集群仍在等待旧的 ID"
   impact: 其他节点不认识这个新节点，所以它的分片少一个副本
   explain: "节点的 ID 保存在 nodes.conf 中。启动时没有这个文件（被删除、换了目录、卷没有挂载），它就编一个新 ID，谁也不认识。其他节点丢掉旧 ID 的地址并继续等待。手动查看：在它上面执行 CLUSTER MYID，在另一个节点上执行 CLUSTER NODES（noaddr）。"
   fix:
     - |
+      如果新服务器属于另一个集群，就不要动它，并从客户端中删除它的地址。
       如果 nodes.conf 还在某处，就停止该节点，把文件放回它的目录，再启动。
       否则先确认旧 ID 不再拥有任何槽：绝不要忘记仍拥有槽的 ID。然后让其他所有节点忘记它，再把该节点加为从节点（rcdoctor fix 会做这两步）：
       >

@@ -21,7 +21,7 @@ extension RealClusters {
                 let well = try await hosts.scan()
                 #expect(!well.findings.contains { $0.rule.hasPrefix("host/") || $0.rule.hasPrefix("topology/") })
                 #expect(
-                    !well.rules.notEvaluated.contains { $0.rule.hasPrefix("host/") && !$0.reason.contains("that new") }
+                    !well.rules.notEvaluated.contains { $0.rule.hasPrefix("host/") && !$0.because.contains("that new") }
                 )
 
                 for fault in faults { try await hosts.inject(fault.name, fault.host) }
@@ -146,7 +146,7 @@ extension RealClusters {
                 let scan = try ScanReport(try await hosts.doctor(words))
                 #expect(scan.cluster.reachable == 3)
                 #expect(
-                    !scan.rules.notEvaluated.contains { $0.rule.hasPrefix("host/") && !$0.reason.contains("that new") }
+                    !scan.rules.notEvaluated.contains { $0.rule.hasPrefix("host/") && !$0.because.contains("that new") }
                 )
                 #expect(scan.findings.contains { $0.rule == "host/pod-restarted" && $0.nodes == [hosts.node(3)] })
                 #expect(scan.findings.contains { $0.rule == "topology/master-majority-on-one-host" })
