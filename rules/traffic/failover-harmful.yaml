@@ -6,7 +6,7 @@ subjects: { node: about, client: about }
 sql: |
   SELECT a.node AS node, a.client AS client, MIN(a.frame) AS frame, 'CLUSTER FAILOVER' || COALESCE(' ' || UPPER(a.name), '') AS typed,
     CASE WHEN s.node IS NOT NULL THEN 'while it lagged behind: its master paused all writes for 5 s, and the failover timed out'
-      WHEN r.master IS NULL THEN 'again and again, and each time the role is taken back'
+      WHEN r.master IS NULL THEN 'again and again, and each time another failover undoes it'
       ELSE 'while it lagged behind its master: acknowledged writes are lost' END AS how,
     r.asked_offset - r.offset AS lost_bytes
   FROM traffic_action AS a

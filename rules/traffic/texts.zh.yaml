@@ -1202,7 +1202,7 @@ failover-harmful:
       只让一个程序管理角色；主节点还活着且从节点已同步时，让 {client} 使用普通的 CLUSTER FAILOVER。
   words:
     "while it lagged behind: its master paused all writes for 5 s, and the failover timed out": "而它当时落后：主节点暂停了所有写入 5 秒，故障转移超时"
-    "again and again, and each time the role is taken back": "而且一再发送，每次角色又被夺回"
+    "again and again, and each time another failover undoes it": "而且一再发送，每次角色又被夺回"
     "while it lagged behind its master: acknowledged writes are lost": "而它当时落后于主节点：已确认的写入丢失了"
 accept-queue-full:
   title: 新连接卡住，而已建立的连接正常
