@@ -10,6 +10,8 @@ package struct LiveCollector: Sendable {
     package let access: ClusterAccess
     /// Where to look for members whose address the cluster has lost.
     package var lostNodes = LostNodes()
+    /// The result of a recent search of the keyspace, to be used instead of a new one.
+    package var keys: KeySample?
     /// Delay before rechecking possibly transient problems.
     package static let secondLook: Duration = .milliseconds(2050)
     /// The share of a node's timeout for the first batch; the rest is reserved for follow-up queries.
@@ -73,16 +75,14 @@ package struct LiveCollector: Sendable {
         // A large cluster takes longer, but each follow-up query still gets its share of time.
         let share = max(access.timeout * (1 - Self.share), Self.leastForFollowUp)
         let end = max(visit.started + access.timeout, ContinuousClock.now + share)
-        await FollowUp(access: access, pool: visit.pool, deadline: end).complete(&first)
+        await FollowUp(access: access, pool: visit.pool, deadline: end).complete(&first, keys: keys)
         first.wasCutShort = Task.isCancelled
-        if let looked = second {
-            second?.rates = looked.rates(since: first)
+        if second != nil {
+            second?.setRates(since: first.counters)
             second?.probes = first.probes
             second?.slotKeys = first.slotKeys
             second?.censuses = first.censuses
-            second?.largestKeys = first.largestKeys
-            second?.keyGroups = first.keyGroups
-            second?.consumerGroups = first.consumerGroups
+            second?.keys = first.keys
             second?.uncounted = first.uncounted
         }
         await visit.pool.closeAll()

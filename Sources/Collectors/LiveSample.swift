@@ -13,9 +13,9 @@ package struct LiveSample: Sendable {
     package var wasCutShort = false
     package var slotKeys: [SlotKeysFact]
     package var censuses: [KeyCensusFact] = []
-    package var largestKeys: [LargestKeyFact] = []
-    package var keyGroups: [KeyGroupFact] = []
-    package var consumerGroups: [ConsumerGroupFact] = []
+    package var keys = KeySample()
+    /// Commands that the search for large keys sent to each node.
+    var searchCommands: [String: Int] = [:]
     /// Why keys could not be counted at some nodes.
     package var uncounted: [CollectionFact] = []
     package var rates: [RateFact] = []
@@ -58,26 +58,28 @@ package struct LiveSample: Sendable {
     }
 
     /// Rates over a second or more are more reliable than over the milliseconds of one pass.
-    package mutating func setRates(since earlier: LiveSample) {
-        let new = rates(since: earlier)
+    package mutating func setRates(since earlier: [String: Counters]) {
+        let new = nodes.flatMap { node in
+            earlier[node.name].flatMap { node.counters()?.rates(since: $0, node: node.name) } ?? []
+        }
         if !new.isEmpty { rates = new }
     }
 
-    /// How fast the counters of each node rose between an earlier sample and this one.
-    func rates(since earlier: LiveSample) -> [RateFact] {
-        let before = Dictionary(earlier.nodes.map { ($0.name, $0) }) { first, _ in first }
-        let own = earlier.countingCommands
-        return nodes.flatMap { node -> [RateFact] in
-            guard let old = before[node.name], let oldInfo = old.info, let info = node.info,
-                let start = old.answeredAt, let end = node.answeredAt
-            else { return [] }
-            return RateFact.between(oldInfo, info, node: node.name, window: end - start, own: own[node.name] ?? 0)
-        }
+    /// The counters of each node, as the baseline for rates.
+    package var counters: [String: Counters] {
+        // Counting and searching keys often takes more commands than clients send in the same time.
+        var own = searchCommands
+        for census in censuses { own[census.node, default: 0] += census.searched ? HashSlot.count : census.ownedSlots }
+        return nodes.reduce(into: [:]) { $0[$1.name] = $1.counters(own: own[$1.name] ?? 0) }
     }
 
-    /// Counting keys takes one command for each slot, often more than clients send in the same time.
-    var countingCommands: [String: Int] {
-        Dictionary(censuses.map { ($0.node, $0.searched ? HashSlot.count : $0.ownedSlots) }) { first, _ in first }
+    /// Whether a node that has had trouble with clients is receiving requests now.
+    package var needsRates: Bool {
+        nodes.contains { node in
+            // The acknowledgements of two replicas stay below this.
+            node.info?["instantaneous_input_kbps"].flatMap(Double.init) ?? 0 > 0.1
+                && node.counters()?.showsTrouble == true
+        }
     }
 
     /// Slots that stand open somewhere, that two masters claim, or that nobody owns in any view.

@@ -48,6 +48,7 @@ enum Causes {
     }
 
     private static func meets(_ cause: Finding, _ consequence: Finding, _ members: ShardMembers) -> Bool {
+        guard cause.subjects.sharesTopic(with: consequence.subjects) else { return false }
         // A finding about no node in particular is about the whole cluster.
         if cause.subjects.isWholeCluster || consequence.subjects.isWholeCluster { return true }
         return cause.subjects.meet(consequence.subjects, members.shard)

@@ -88,10 +88,11 @@ extension Finding {
             if let node = row[subject.column]?.text, !nodes.contains(node) { nodes.append(node) }
         }
         let impact = try Template(rule.impact).filled(with: row.worded(rule), in: rule.language)
+        let severity = rule.hasFixedSeverity ? nil : row["severity"]?.text.flatMap(Severity.init)
         self.init(
             id: Fingerprint.of(rule, row),
             rule: rule,
-            severity: rule.severity,
+            severity: severity ?? rule.severity,
             message: try Template(rule.message).filled(with: row.worded(rule), in: rule.language),
             impact: topology.fitting(impact),
             nodes: nodes,

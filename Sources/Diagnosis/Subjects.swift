@@ -17,8 +17,12 @@ package struct Subjects: Sendable, Hashable {
     package private(set) var shards: Set<String> = []
     package private(set) var pair: Pair?
     package private(set) var slots: SlotSet?
+    /// Settings or error codes; empty if the finding is not limited to any.
+    private let topics: Set<Substring>
 
     package init(_ rule: Rule, _ row: ResultRow) {
+        let lists = rule.topics.compactMap { try? Template($0).filled(with: row, in: .english) }
+        topics = Set(lists.flatMap { $0.split { $0 == "," || $0 == " " } })
         var from: String?
         var to: String?
         for subject in rule.subjects {
@@ -42,6 +46,10 @@ package struct Subjects: Sendable, Hashable {
 
     /// About nothing in particular: about the whole cluster.
     package var isWholeCluster: Bool { nodes.isEmpty && shards.isEmpty && pair == nil && slots == nil }
+
+    func sharesTopic(with other: Subjects) -> Bool {
+        topics.isEmpty || other.topics.isEmpty || !topics.isDisjoint(with: other.topics)
+    }
 
     /// Whether this, as a cause, and the other, as a consequence, are about the same thing or about one inside the other.
     ///

@@ -10,13 +10,14 @@ package final class EarlierLooks: Sendable {
     private struct State {
         /// When each finding was first seen, if every scan since has found it.
         var since: [String: Date] = [:]
-        /// An earlier sample, kept while a possibly transient finding is unconfirmed.
-        var doubtful: (time: Date, sample: LiveSample)?
+        var isUndecided = false
+        /// Baselines for rates, oldest first.
+        var counters: [(time: Date, nodes: [String: Counters])] = []
         /// The cause of each finding of the last scan, should it persist.
         var causes: [String: String] = [:]
     }
 
-    /// Rules compute rates over the milliseconds of one pass, or between the two passes of a scan.
+    /// The shortest window of a rate.
     private static let rateSeconds: TimeInterval = 2
 
     private let state = Mutex(State())
@@ -24,7 +25,7 @@ package final class EarlierLooks: Sendable {
     package init() {}
 
     /// Whether a prompt recheck would settle a finding.
-    package var isUndecided: Bool { state.withLock { $0.doubtful != nil } }
+    package var isUndecided: Bool { state.withLock { $0.isUndecided } }
 
     /// When a finding was first seen, if its rule requires a recheck.
     package func beginning(of finding: String) -> Date? { state.withLock { $0.since[finding] } }
@@ -32,11 +33,9 @@ package final class EarlierLooks: Sendable {
     /// What would explain a finding, if it lasts.
     package func cause(of finding: String) -> String? { state.withLock { $0.causes[finding] } }
 
-    /// The baseline sample for rates, if it is old enough.
-    func sample(before time: Date) -> LiveSample? {
-        state.withLock { state in
-            state.doubtful.flatMap { time.timeIntervalSince($0.time) >= Self.rateSeconds ? $0.sample : nil }
-        }
+    /// The latest baseline for rates that is old enough.
+    func counters(before time: Date) -> [String: Counters]? {
+        state.withLock { $0.counters.last { time.timeIntervalSince($0.time) >= Self.rateSeconds }?.nodes }
     }
 
     /// Records a look, and returns its outcomes without the findings that have not lasted yet; nil if all of them stand.
@@ -47,7 +46,7 @@ package final class EarlierLooks: Sendable {
         guard sample.nodes.contains(where: { $0.state == .answered }) else { return nil }
         let lasting = take(outcomes, at: time)
         let isDecided = Confirmation.doubtful(in: diagnosis).allSatisfy { lasting.contains($0.id) }
-        end(isDecided ? nil : sample, diagnosis, at: time)
+        end(sample.counters, undecided: isDecided ? nil : diagnosis, at: time)
         return isDecided ? nil : Confirmation.keep(outcomes) { lasting.contains(Fingerprint.of($0, $1)) }
     }
 
@@ -72,14 +71,12 @@ package final class EarlierLooks: Sendable {
         }
     }
 
-    /// - Parameter sample: the collected data, if a recheck is needed.
-    private func end(_ sample: LiveSample?, _ diagnosis: Diagnosis, at time: Date) {
+    private func end(_ counters: [String: Counters], undecided: Diagnosis?, at time: Date) {
         state.withLock { state in
-            state.causes = [:]
-            guard let sample else { return state.doubtful = nil }
-            for finding in diagnosis.findings { state.causes[finding.id] = finding.causedBy }
-            if let known = state.doubtful, time.timeIntervalSince(known.time) < Self.rateSeconds { return }
-            state.doubtful = (time, sample)
+            state.isUndecided = undecided != nil
+            state.causes = (undecided?.findings ?? []).reduce(into: [:]) { $0[$1.id] = $1.causedBy }
+            let needed = state.counters.lastIndex { time.timeIntervalSince($0.time) >= Self.rateSeconds } ?? 0
+            state.counters = state.counters[needed...] + [(time, counters)]
         }
     }
 }

@@ -36,11 +36,11 @@ package struct Examiner: Sendable {
             if let lasting = watch.confirm(outcomes, diagnosis, look.sample, at: sources.started) {
                 diagnosis = try diagnose(lasting, look.store)
             }
-        } else if sources.isLive, !doubtful.isEmpty {
+        } else if sources.isLive, !doubtful.isEmpty || needsRates(sources, look, diagnosis) {
             if let second = try await sources.lookAgain(after: look, for: doubtful, toolVersion, note) {
                 look = second
                 outcomes = Confirmation.keep(try await judge(look.store, sources), seenIn: outcomes)
-            } else {
+            } else if !doubtful.isEmpty {
                 outcomes = Confirmation.keep(outcomes, seenIn: [])
                 try look.store.add([Confirmation.cutShort(doubtful)])
             }
@@ -49,6 +49,11 @@ package struct Examiner: Sendable {
 
         try diagnosis.write(to: look.store)
         return try Examination(sources, look, diagnosis)
+    }
+
+    /// One look takes milliseconds, too few to see what happens to clients; but an outage is reported without waiting.
+    private func needsRates(_ sources: Sources, _ look: Look, _ diagnosis: Diagnosis) -> Bool {
+        sources.measuresRates && diagnosis.problems.first?.worst != .critical && look.sample.needsRates
     }
 
     /// Derives further facts from the collected ones, and evaluates the rules on all of them.

@@ -12,11 +12,13 @@ package struct Sources: Sendable {
     package var access = ClusterAccess()
     /// Whether to also examine this machine if nodes run on it.
     package var examinesHost = true
+    /// Whether to take a second look only to measure rates; a repair rescans too often for that.
+    package var measuresRates = false
     /// Where servers had their files when they last answered.
     package var known = KnownServers()
     /// Where to look for nodes whose address the cluster has lost.
     package var lostNodes = LostNodes()
-    /// An earlier scan whose machine and file data is reused, for callers that scan often.
+    /// An earlier scan whose data on machines, files and keys is reused, for callers that scan often.
     package var surroundings: LiveSample?
     /// Results of earlier scans, for callers that scan repeatedly.
     package var earlierLooks: EarlierLooks?
@@ -69,7 +71,7 @@ package struct Sources: Sendable {
             if !wider.lostNodes.told.isEmpty { return try await wider.look(toolVersion) }
         }
         sample.tools = tools?.collect()
-        if let earlier = earlierLooks?.sample(before: started) { sample.setRates(since: earlier) }
+        if let earlier = earlierLooks?.counters(before: started) { sample.setRates(since: earlier) }
         if kind == .files {
             let servers = sample.machines.atRest
             try servers.writeNodes(to: store, &numbers)
@@ -94,8 +96,9 @@ package struct Sources: Sendable {
         if let second = first.second {
             sample = second
         } else {
-            let wait = doubtful.compactMap(\.confirmMilliseconds).max() ?? 0
-            note("checking again in \(wait) ms: \(Set(doubtful.map(\.id)).sorted().joined(separator: ", "))")
+            let wait = doubtful.compactMap(\.confirmMilliseconds).max() ?? Confirmation.measuringMilliseconds
+            let names = Set(doubtful.map(\.id)).sorted().joined(separator: ", ")
+            note(doubtful.isEmpty ? "measuring rates" : "checking again in \(wait) ms: \(names)")
             try? await Task.sleep(for: .milliseconds(wait))
             // An interrupted recheck has less data than the first pass.
             if Task.isCancelled { return nil }
@@ -103,9 +106,10 @@ package struct Sources: Sendable {
             let replicas = first.sample.nodes.filter { $0.nodes == nil && $0.info?["master_link_status"] == "down" }
             var collector = liveCollector
             collector.lostNodes.told = first.told.union(replicas.map(\.endpoint))
+            collector.keys = first.sample.keys
             sample = await collector.collect(from: seeds).first
         }
-        sample.setRates(since: first.sample)
+        sample.setRates(since: first.sample.counters)
         sample.tools = first.sample.tools
         sample.machines = await machineCollector.collectAgain(sample.nodes, after: first.sample.machines)
         let store = try newStore(toolVersion)
@@ -122,6 +126,7 @@ package struct Sources: Sendable {
     private var liveCollector: LiveCollector {
         var collector = LiveCollector(access: access)
         collector.lostNodes = lostNodes
+        collector.keys = surroundings?.keys
         return collector
     }
 

@@ -28,6 +28,7 @@ struct TemplateCheck {
         }
         template(rule.message, "message")
         template(rule.impact, "impact")
+        for (index, topic) in rule.topics.enumerated() { template(topic, "topics.\(index)") }
         for (index, evidence) in rule.evidence.enumerated() {
             let path = "evidence.\(index)"
             switch evidence {

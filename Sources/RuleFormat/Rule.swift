@@ -36,6 +36,10 @@ package struct Rule: Sendable, Hashable {
     package var explains: [String]
     /// Ids of former rules that this one replaced: settings, mutes and baselines may still name them.
     package var replaces: [String] = []
+    /// Templates for the settings or error codes that it is about; a cause and its consequence must share one.
+    package var topics: [String] = []
+    /// An operator has set the severity, so a `severity` column does not change it.
+    package var hasFixedSeverity = false
     package var harm = Harm.now
     package var evidence: [RuleEvidence]
     package var falsePositives: [String]
@@ -66,6 +70,7 @@ package struct Rule: Sendable, Hashable {
         explain: String,
         explains: [String],
         replaces: [String] = [],
+        topics: [String] = [],
         harm: Harm = .now,
         evidence: [RuleEvidence],
         falsePositives: [String],
@@ -88,6 +93,7 @@ package struct Rule: Sendable, Hashable {
         self.explain = explain
         self.explains = explains
         self.replaces = replaces
+        self.topics = topics
         self.harm = harm
         self.evidence = evidence
         self.falsePositives = falsePositives

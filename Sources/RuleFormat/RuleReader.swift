@@ -7,7 +7,7 @@ package enum RuleReader {
     private static let keys = [
         "title", "severity", "harm", "applies", "for", "key", "subjects", "confirm", "parameters", "sql", "message",
         "impact",
-        "explain", "explains", "replaces", "evidence", "falsepositives", "references", "fix", "tests",
+        "explain", "explains", "replaces", "topics", "evidence", "falsepositives", "references", "fix", "tests",
     ]
 
     /// - Parameters:
@@ -37,6 +37,7 @@ package enum RuleReader {
             explain: top.string("explain"),
             explains: top.strings("explains"),
             replaces: top.strings("replaces"),
+            topics: top.strings("topics"),
             harm: top.node("harm").flatMap { _ in top.choice("harm", Harm.self) } ?? .now,
             evidence: each("evidence", top, evidence),
             falsePositives: top.strings("falsepositives"),

@@ -124,7 +124,9 @@ package struct ProblemTracker: Sendable {
             known.alone += 1
             // The consequences of a cause that has just cleared usually clear too.
             let needed = isFirstLook ? 1 : known.wasExplained ? 5 : sighting.isCertain ? 1 : 2
-            if !known.isTold, known.alone >= needed {
+            // Whoever has seen a warning must hear that it has become an error.
+            let isWorse = known.episode.severity > max(before.severity, .warning) && !known.isFlapping
+            if known.isTold ? isWorse : known.alone >= needed {
                 known.isTold = true
                 known.episode.cause = nil
                 event = tell(&known, sighting.consequences, now)

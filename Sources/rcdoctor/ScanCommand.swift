@@ -93,6 +93,7 @@ struct ScanCommand: AsyncParsableCommand {
         sources.seeds = seeds
         sources.access = access
         sources.examinesHost = host ?? true
+        sources.measuresRates = true
         sources.known = LastScan.known
         sources.lostNodes = LastScan.lostNodes(alsoOnThisMachine: host ?? true)
         sources.tools = host == true ? ToolCollector() : nil

@@ -21,6 +21,24 @@ import Testing
         #expect(cause.causes == [diagnosis.finding("b/effect", "h:1")?.id])
     }
 
+    @Test("a cause explains only findings on its topics")
+    func topics() throws {
+        var (cause, effect) = (rule("a/cause", explains: ["b/effect"]), rule("b/effect"))
+        cause.topics = ["h:1, h:3"]
+        effect.topics = ["{node}"]
+        let diagnosis = try Diagnosing.diagnosis([(cause, [nil]), (effect, ["h:1", "h:2"])])
+        #expect(diagnosis.problems.first?.consequences.flatMap(\.nodes) == ["h:1"])
+    }
+
+    @Test("a row sets its own severity, unless an operator has set one", arguments: [false, true])
+    func rowSeverity(isFixed: Bool) throws {
+        var rule = rule("a/b", .warning)
+        rule.hasFixedSeverity = isFixed
+        let row = ResultRow(columns: ["node", "severity"], values: [.text("h:1"), .text("error")])
+        let diagnosis = try Diagnosis(outcomes: [RuleOutcome(rule: rule, status: .fired([row]))], store: FactStore())
+        #expect(diagnosis.findings.map(\.severity) == [isFixed ? .warning : .error])
+    }
+
     @Test("an incident comes before a risk of the same severity")
     func risks() throws {
         var risk = rule("a/risk")

@@ -20,13 +20,21 @@ import Testing
 
     @Test("what a node writes to disk is aligned only where its finding was chosen, and advice tells how")
     func optional() throws {
-        let made = try Examining(SampleCluster(), row: row("save", "60 1", "", "persistence"), fixes: [fix])
+        let made = try Examining(SampleCluster(), row: row("save", "60 1", "900 1", "persistence"), fixes: [fix])
         let plan = RepairPlanner.plan(made.examination)
         let unasked = plan.chosen(nil)
         #expect(unasked.steps.isEmpty && unasked.advice.map(\.text).first?.contains("--only a/b --apply") == true)
         let chosen = plan.chosen("a/b")
-        #expect(chosen.steps.lines == ["9004: CONFIG SET save \"\"", "9004: CONFIG REWRITE"] && chosen.advice.isEmpty)
+        #expect(
+            chosen.steps.lines == ["9004: CONFIG SET save \"900 1\"", "9004: CONFIG REWRITE"] && chosen.advice.isEmpty
+        )
         #expect(plan.chosen("a/c").isEmpty)
+    }
+
+    @Test("persistence is never turned off", arguments: [("save", "60 1", ""), ("appendonly", "yes", "no")])
+    func persistence(name: String, value: String, usual: String) throws {
+        let made = try Examining(SampleCluster(), row: row(name, value, usual, "persistence"), fixes: [fix])
+        #expect(RepairPlanner.plan(made.examination).chosen("a/b").steps.isEmpty)
     }
 
     @Test("what counts in a failure is aligned with everything else; a limit is never lifted")

@@ -45,6 +45,17 @@ struct ProblemTrackerTests {
         #expect(watch(["", "a", "a", "a", "", ""]) == ["opened a 10", "closed a 40"])
     }
 
+    @Test("a warning that becomes an error is reported again")
+    func worse() {
+        var tracker = ProblemTracker()
+        var seen = sighting("a", at: start)
+        let events = [Severity.warning, .warning, .error, .error, .warning].flatMap { severity in
+            seen.episode.severity = severity
+            return tracker.take([seen], at: start) { _, _ in false }
+        }
+        #expect(events.map(\.severity) == [.warning, .error])
+    }
+
     @Test("what earlier looks have found as well is told at once, with its true beginning")
     func certain() {
         var tracker = ProblemTracker()

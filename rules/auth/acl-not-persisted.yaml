@@ -10,7 +10,7 @@ sql: |
       WHEN 'only-written' THEN 'only in the file' ELSE 'other ' || d.aspect END || ')', ', ') AS what,
     COALESCE(MIN(d.file || ':' || d.line), MIN(d.file)) AS place,
     CASE WHEN c.value IS NULL THEN 'CONFIG REWRITE' ELSE 'ACL SAVE' END AS command,
-    MIN(d.aspect = 'only-running') AS is_new
+    MIN(d.aspect = 'only-running') AS is_new, c.node AS with_file
   FROM (SELECT * FROM acl_difference AS a ORDER BY a.user, a.aspect) AS d
   LEFT JOIN config AS c ON c.node = d.node AND c.origin = 'live' AND c.name = 'aclfile' AND c.value <> ''
   LEFT JOIN config AS p ON p.node = d.node AND p.origin = 'live' AND p.name = 'acl-pubsub-default'
@@ -41,7 +41,8 @@ fix:
   - advice: |
       If the running users are the right ones:
         redis-cli -u redis://{node} {command}
-      If the file is right: redis-cli -u redis://{node} ACL LOAD
+      If the file is right:
+        redis-cli -u redis://{with_file} ACL LOAD
 tests:
   - name: a user that nobody saved, another with a new password
     given:

@@ -3,6 +3,7 @@ severity: error
 applies: ">=6.0"
 key: [node, user]
 subjects: [node]
+topics: [NOPERM, EXECABORT, ERR]
 sql: |
   WITH asked AS (
     SELECT c.node AS node

@@ -10,11 +10,18 @@ sql: |
     JOIN node AS n ON n.node = r.node
     WHERE r.status = 'down'
   ),
+  logged_in AS (
+    SELECT c.node AS node, c.host AS host, c.user AS user, MIN(c.age_seconds) AS age_seconds FROM client AS c
+    WHERE c.own IS NOT 1 AND c.command NOT IN ('auth', 'hello', 'NULL') GROUP BY 1, 2, 3
+  ),
   listed AS (
     SELECT c.node AS node FROM collection AS c WHERE c.collector = 'ACL LIST' AND c.status = 'ok'
   )
   SELECT l.node AS node, l.client_host AS client_host, SUM(l.count) AS failures, MIN(l.user) AS user,
     CAST(MIN(l.age_seconds) AS INTEGER) AS age_seconds,
+    -- It is over if the same user has logged in from there since, or nobody has tried for minutes.
+    CASE WHEN MIN(l.age_seconds) > 300 OR MIN(l.age_seconds) > MIN(i.age_seconds) + 1 THEN 'notice'
+      WHEN MIN(l.age_seconds) < 3 THEN 'error' END AS severity,
     CASE WHEN MIN(a.node) IS NOT NULL AND MAX(u.user) IS NULL
         THEN CASE WHEN MAX(n.uptime_seconds) < 86400 THEN 'there is no such user; one that was not saved is lost in a restart'
           ELSE 'there is no such user' END
@@ -28,6 +35,7 @@ sql: |
   LEFT JOIN listed AS a ON a.node = l.node
   LEFT JOIN acl_user AS u ON u.node = l.node AND u.user = l.user AND u.origin = 'live'
   LEFT JOIN node AS n ON n.node = l.node
+  LEFT JOIN logged_in AS i ON i.node = l.node AND i.host = l.client_host AND i.user = l.user
   -- A replica that connected right after the last failure was the one that failed, and has been repaired.
   LEFT JOIN client AS r ON r.node = l.node AND r.kind = 'replica' AND r.host = l.client_host AND r.user = l.user
     AND l.age_seconds - r.age_seconds BETWEEN -1 AND 3
@@ -40,8 +48,8 @@ sql: |
   GROUP BY l.node, l.client_host
   -- A person mistypes a password a few times; a program with an old one fails at every connect.
   HAVING SUM(l.count) >= CASE MAX(u.is_on) WHEN 0 THEN 10 ELSE 20 END
-message: "{client_host} can't log in to {node:node} as {user}: {why}"
-impact: "that client does not work: {failures:number} attempts, the last {age_seconds:duration} ago; or someone is guessing passwords"
+message: "{client_host} failed to log in to {node:node} as {user}, last {age_seconds:duration} ago: {why}"
+impact: "{failures:number} attempts failed: a client is locked out while this lasts, or someone is guessing passwords"
 explain: |
   ACL LOG keeps the last refusals with user, address and count. Twenty failures from one host within an hour are not a
   typo: usually one instance of an application was not restarted after a password change, or its user exists on some
@@ -113,3 +121,12 @@ tests:
         - { node: "h:9005", master: "h:9002", status: down }
         - { node: "g:9006", master: "h:9001", status: down }
     expect: [{ node: "h:9001", failures: 3000 }]
+  - name: a client that is locked out now is an error
+    given:
+      acl_log: [{ node: "h:1", reason: auth, user: app, client_host: c, count: 90, age_seconds: 0.2 }]
+    expect: [{ severity: error }]
+  - name: it has logged in since
+    given:
+      acl_log: [{ node: "h:1", reason: auth, user: app, client_host: c, count: 90, age_seconds: 40 }]
+      client: [{ node: "h:1", host: c, user: app, kind: normal, command: get, age_seconds: 30 }]
+    expect: [{ severity: notice }]

@@ -16,7 +16,8 @@ sql: |
       ('%unsupported protocol%', 'they support none of its tls-protocols'),
       ('%wrong version number%', 'they do not use TLS')
   )
-  SELECT e.node AS node, e.file AS file, e.text AS text, e.recent_count AS times, k.why AS why
+  SELECT e.node AS node, e.file AS file, e.text AS text, e.recent_count AS times, k.why AS why,
+    IIF(e.age_seconds < 3, 'error', NULL) AS severity
   FROM log_event AS e
   JOIN node AS n ON n.node = e.node AND n.state = 'answered'
   JOIN known AS k ON e.text LIKE k.pattern

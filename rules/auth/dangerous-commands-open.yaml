@@ -4,6 +4,7 @@ harm: later
 applies: ">=6.0"
 key: [node, what]
 subjects: [node]
+topics: [enable-debug-command, enable-module-command, enable-protected-configs]
 sql: |
   SELECT c.node AS node, c.name AS what, c.value AS value, 'a setting' AS kind, 'USER' AS login
   FROM config AS c

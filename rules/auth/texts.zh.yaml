@@ -8,7 +8,8 @@ acl-not-persisted:
     - |
       如果正在运行的用户是对的：
       >
-      如果文件是对的：redis-cli -u redis://{node} ACL LOAD
+      如果文件是对的：
+      >
 acl-users-drift:
   title: 某个用户在一个节点上的权限与其他节点不同
   message: "用户 {user} 在 {node:node} 上{how}：被询问的 {asked} 个节点中有 {nodes} 个彼此一致"
@@ -29,13 +30,13 @@ acl-users-drift:
     "different": 与其他节点不同
 auth-failure-burst:
   title: 某个客户端不断登录失败
-  message: "{client_host} 无法以 {user} 登录 {node:node}：{why}"
+  message: "{client_host} 以 {user} 登录 {node:node} 失败，最近一次在 {age_seconds:duration}前：{why}"
   words:
     "there is no such user; one that was not saved is lost in a restart": 没有这个用户；没有保存的用户在重启后会丢失
     "there is no such user": 没有这个用户
     "the user is disabled": 该用户已停用
     "the password is wrong": 密码错误
-  impact: 那里的应用无法工作，已尝试 {failures:number} 次，最近一次在 {age_seconds:duration}前；也可能是有人在试密码
+  impact: "已失败 {failures:number} 次：在此期间该客户端无法工作；也可能是有人在试密码"
   explain: "ACL LOG 保存最近的拒绝记录，包括用户、地址和次数。同一台主机一小时内失败二十次，不会是输错密码：多半是修改密码后，应用有一个实例没有重启，用户只存在于部分节点，或者用 ACL SETUSER 创建后从未保存。如果没有人认识这台主机，就是有人在试密码。"
   fix:
     - |

@@ -7,7 +7,7 @@ subjects: [node]
 confirm: 2s
 sql: |
   SELECT e.node AS node, e.count AS count, CAST(COALESCE(r.per_second, e.per_second) AS INTEGER) AS per_second,
-    a.commands AS commands,
+    a.commands AS commands, r.window_ms AS window_ms,
     CASE WHEN n.role = 'replica' THEN 'use this replica without READONLY, or take it for a master' ELSE 'ignore the slot map' END AS how
   FROM error_stat AS e
   JOIN activity AS a ON a.node = e.node
@@ -17,9 +17,6 @@ sql: |
   WHERE e.error = 'MOVED'
     AND CASE
       -- Redirections are no commands that ran, so both together are what was asked.
-      -- The milliseconds of a first look may hold none; the mean then asks for a second look.
-      -- A large cluster takes long enough to tell at once.
-      WHEN r.window_ms < 300 AND e.per_second > 2 THEN 1
       WHEN r.node IS NOT NULL THEN r.per_second > 10 AND r.difference * 20 > COALESCE(c.difference, 0)
       ELSE e.per_second > 10 AND e.count * 20 > a.commands
     END

@@ -3,6 +3,7 @@ severity: error
 applies: ">=7.0"
 key: [node]
 subjects: [node]
+topics: [maxmemory-clients]
 sql: |
   SELECT i.node AS node, CAST(i.value AS INTEGER) AS evicted, c.value AS limit_value, r.difference AS now
   FROM info AS i

@@ -3,6 +3,7 @@ severity: error
 applies: ">=6.2"
 key: [node, error]
 subjects: [node]
+topics: ["{error}"]
 confirm: 2s
 sql: |
   WITH known(error, meaning) AS (
@@ -21,6 +22,9 @@ sql: |
       ('OOM', 'its memory limit is reached'),
       ('NOPERM', 'the user lacks a permission'),
       ('ERR', 'the command does not exist here, or its arguments are wrong')
+  ),
+  failing AS MATERIALIZED (
+    SELECT r.node AS node, SUBSTR(r.name, 9) AS command, r.difference AS times FROM rate AS r WHERE r.name GLOB 'cmdstat_*'
   )
   SELECT r.node AS node, k.error AS error, CASE
       WHEN k.error <> 'ERR' THEN k.meaning
@@ -45,24 +49,19 @@ sql: |
   JOIN known AS k ON r.name = 'errorstat_' || k.error
   JOIN error_stat AS e ON e.node = r.node AND e.error = k.error
   -- The command whose failures are about as many is the one that gets this error.
-  LEFT JOIN command_stat AS f ON f.node = r.node AND f.command = (
-    SELECT c.command FROM command_stat AS c
-    WHERE c.node = r.node AND (c.failed + c.rejected) * 2 >= e.count AND c.command NOT LIKE 'cluster|%'
-    ORDER BY c.failed + c.rejected LIMIT 1
+  LEFT JOIN failing AS f ON f.node = r.node AND f.command = (
+    SELECT c.command FROM failing AS c
+    WHERE c.node = r.node AND c.times * 2 >= r.difference AND c.command NOT LIKE 'cluster%'
+    ORDER BY c.times LIMIT 1
   )
-  -- Within the milliseconds of a first look hardly one comes, so there the mean counts. Some ERRs are answers to this scan.
-  WHERE e.count >= 20
-    -- Monitoring asks plain servers for CLUSTER INFO, too.
-    AND (k.error <> 'ERR' OR e.count - COALESCE((
-      SELECT SUM(COALESCE(c.failed, 0) + COALESCE(c.rejected, 0)) FROM command_stat AS c
-      WHERE c.node = r.node AND c.command LIKE 'cluster%'
-    ), 0) >= 20)
+  WHERE e.count >= 20 AND r.difference >= IIF(r.window_ms < 2000, 3, 5)
+    -- Some ERRs are answers to this scan, and monitoring asks plain servers for CLUSTER INFO, too.
+    AND (k.error <> 'ERR'
+      OR r.difference - (SELECT TOTAL(c.times) FROM failing AS c WHERE c.node = r.node AND c.command LIKE 'cluster%') >= IIF(r.window_ms < 2000, 6, 10))
     -- Libraries try up to three optional commands on each new connection, such as CLIENT SETINFO, and ignore the errors.
-    AND NOT (k.error = 'ERR' AND COALESCE(f.command, 'client') LIKE 'client%' AND r.window_ms >= 1000
+    AND NOT (k.error = 'ERR' AND COALESCE(f.command, 'client') LIKE 'client%'
       AND NOT EXISTS (SELECT 1 FROM node AS n LEFT JOIN config_drift AS d ON d.node = n.node WHERE n.node = r.node AND d.name = 'proto-max-bulk-len')
       AND r.difference <= 5 + 3 * (SELECT TOTAL(o.difference) FROM rate AS o WHERE o.node = r.node AND o.name = 'total_connections_received'))
-    AND CASE WHEN r.window_ms < 1000 THEN r.difference > 0 OR e.per_second > 0.5
-    ELSE r.difference >= CASE k.error WHEN 'ERR' THEN 10 ELSE 5 END END
 message: "{node:node} answers {asked} with {error}: {meaning}"
 impact: "these requests fail, and many applications only log it"
 explain: |
@@ -84,26 +83,24 @@ fix:
 tests:
   - name: an exporter asks a plain server for CLUSTER INFO
     given:
-      rate: [{ node: "h:1", name: errorstat_ERR, difference: 17, per_second: 1, window_ms: 19000 }]
+      rate: [{ node: "h:1", name: errorstat_ERR, difference: 17, window_ms: 19000 }, { node: "h:1", name: "cmdstat_cluster|info", difference: 16 }]
       error_stat: [{ node: "h:1", error: ERR, count: 42 }]
-      command_stat: [{ node: "h:1", command: "cluster|info", calls: 40, failed: 0, rejected: 40 }]
     expect: []
   - name: an application calls a command that does not exist
     given:
       rate: [{ node: "h:1", name: errorstat_ERR, difference: 17, per_second: 1, window_ms: 19000 }]
       error_stat: [{ node: "h:1", error: ERR, count: 42 }]
     expect: [{ node: "h:1", error: ERR }]
-  - name: a list is read as a string
+  - name: a list is read as a string, and a script failed long ago
     given:
-      rate: [{ node: "h:1", name: errorstat_WRONGTYPE, difference: 40, per_second: 20, window_ms: 2000 }]
+      rate: [{ node: "h:1", name: errorstat_WRONGTYPE, difference: 40, window_ms: 2000 }, { node: "h:1", name: cmdstat_get, difference: 40 }]
       error_stat: [{ node: "h:1", error: WRONGTYPE, count: 900 }]
-      command_stat: [{ node: "h:1", command: get, calls: 900, failed: 900, rejected: 0 }]
+      command_stat: [{ node: "h:1", command: evalsha, calls: 900, failed: 800, rejected: 0 }]
     expect: [{ node: "h:1", error: WRONGTYPE, now: 40, command: get }]
   - name: an application that comes from a plain server selects a database
     given:
-      rate: [{ node: "h:1", name: errorstat_ERR, difference: 40, per_second: 20, window_ms: 2000 }]
+      rate: [{ node: "h:1", name: errorstat_ERR, difference: 40, window_ms: 2000 }, { node: "h:1", name: cmdstat_select, difference: 39 }]
       error_stat: [{ node: "h:1", error: ERR, count: 900 }]
-      command_stat: [{ node: "h:1", command: select, calls: 890, failed: 890, rejected: 0 }, { node: "h:1", command: get, calls: 890, failed: 20, rejected: 0 }]
     expect: [{ node: "h:1", asked: SELECT, meaning: "clients select a database that does not exist; a cluster has only database 0, unless set otherwise" }]
   - name: a mistake by hand
     given:

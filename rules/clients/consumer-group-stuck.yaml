@@ -17,7 +17,7 @@ sql: |
       ('leak', 'it collects consumers that are never removed', 'Use stable consumer names, and remove old ones with XGROUP DELCONSUMER.')
   )
   SELECT g.node AS node, g.slot AS slot, g.pending AS pending, g.lag AS lag, g.consumers AS consumers, g.pending_seconds AS pending_seconds,
-    g.deliveries AS deliveries, k.kind AS kind, k.why AS why, k.remedy AS remedy
+    g.deliveries AS deliveries, k.kind AS kind, k.why AS why, k.remedy AS remedy, IIF(k.kind = 'poison', 'error', NULL) AS severity
   FROM consumer_group AS g
   JOIN known AS k ON k.kind = CASE
     WHEN g.deliveries >= 20 THEN 'poison'

@@ -4,6 +4,7 @@ applies: ">=6.2"
 for: cluster
 key: [node]
 subjects: [node]
+topics: [CROSSSLOT, EXECABORT]
 sql: |
   SELECT e.node AS node, e.count AS count, n.uptime_seconds AS uptime_seconds
   FROM error_stat AS e

@@ -4,6 +4,7 @@ applies: ">=7.0"
 for: cluster
 key: [library]
 subjects: [holder, node]
+topics: [ERR]
 confirm: 2s
 sql: |
   WITH asked AS (

@@ -10,7 +10,7 @@ sql: |
       WHEN COALESCE(r.difference, 0) = 0 THEN 'has refused clients'
       ELSE 'refuses clients now (' || CAST(r.difference AS INTEGER) || ' during this scan)' END AS how,
     COALESCE('; ' || h.connections || ' of ' || h.total || ' connections belong to ' || COALESCE(h.program || ' on ', '') || h.client_host,
-      '; ' || k.connections || ' of ' || l.connected || ' connections belong to ' || k.host, '') AS holder,
+      '; ' || k.connections || ' of ' || MAX(k.connections, l.connected) || ' connections belong to ' || k.host, '') AS holder,
     -- Where nobody is let in, the limit can be told from the connections that there are.
     CASE WHEN e.node IS NOT NULL THEN ', which it lowered at startup because its open file limit (ulimit -n) is too low,'
       WHEN (SELECT MAX(CAST(o.value AS INTEGER)) FROM config AS o WHERE o.node <> n.node AND o.name = 'maxclients')

@@ -3,6 +3,7 @@ severity: error
 applies: ">=4.0"
 key: [module]
 subjects: [node, holder]
+topics: [ERR, EXECABORT]
 sql: |
   WITH asked AS (
     SELECT c.node AS node FROM collection AS c

@@ -3,6 +3,7 @@ severity: error
 applies: ">=7.2"
 key: [node]
 subjects: [node]
+topics: [client-query-buffer-limit]
 sql: |
   SELECT a.node AS node, a.query_limit_disconnections AS times
   FROM activity AS a JOIN node AS n ON n.node = a.node

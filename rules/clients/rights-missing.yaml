@@ -3,9 +3,10 @@ severity: error
 applies: ">=6.0"
 key: [node, user, reason]
 subjects: [node]
+topics: [NOPERM, EXECABORT, ERR]
 sql: |
   SELECT l.node AS node, l.user AS user, SUM(l.count) AS refusals, MIN(l.object) AS command, MIN(l.client_host) AS client_host,
-    CAST(MIN(l.age_seconds) AS INTEGER) AS age_seconds, l.reason AS reason,
+    CAST(MIN(l.age_seconds) AS INTEGER) AS age_seconds, l.reason AS reason, IIF(MIN(l.age_seconds) > 60, 'warning', NULL) AS severity,
     CASE l.reason WHEN 'channel' THEN 'channels' WHEN 'key' THEN 'keys' ELSE 'commands' END AS what,
     CASE l.reason WHEN 'channel' THEN '"&CHANNEL"' WHEN 'key' THEN '"~KEY-PATTERN"' ELSE '"+' || MIN(l.object) || '"' END AS grant
   FROM acl_log AS l

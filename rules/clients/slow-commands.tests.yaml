@@ -22,3 +22,13 @@ tests:
       slow_entry: [{ node: "h:9001", kind: "slow", command: null, duration_us: 2000000, age_seconds: 10 }]
       node: [{ node: "h:9001", node_timeout_ms: 15000 }]
     expect: []
+  - name: it blocks the node now
+    given:
+      node: [{ node: "h:1" }]
+      slow_entry: [{ node: "h:1", kind: slow, command: keys, duration_us: 1500000, age_seconds: 1 }]
+    expect: [{ severity: error }]
+  - name: it was half an hour ago
+    given:
+      node: [{ node: "h:1" }]
+      slow_entry: [{ node: "h:1", kind: slow, command: keys, duration_us: 1500000, age_seconds: 1800 }]
+    expect: [{ severity: notice }]

@@ -7,6 +7,9 @@ sql: |
   SELECT s.node AS node, s.command AS command, COUNT(*) AS times, MAX(s.duration_us) / 1000 AS longest_ms,
     MIN(s.age_seconds) AS age_seconds, CASE s.command WHEN 'save' THEN s.node END AS saver,
     CASE WHEN s.command <> 'save' THEN s.node END AS slow,
+    -- An error while they block the node for a quarter of the time.
+    CASE WHEN MIN(s.age_seconds) > 600 THEN 'notice'
+      WHEN MIN(s.age_seconds) <= 2 AND SUM(s.duration_us * (s.age_seconds < 5)) >= 1250000 THEN 'error' END AS severity,
     CASE WHEN s.command = 'publish' AND EXISTS (SELECT 1 FROM info AS i WHERE i.node = s.node AND i.field = 'pubsub_patterns' AND i.value + 0 > 5000)
       THEN '; each message is matched against thousands of PSUBSCRIBE patterns'
       ELSE '' END AS why

@@ -6,7 +6,7 @@ key: [node]
 subjects: { node: node, master: about }
 confirm: 2s
 sql: |
-  SELECT e.node AS node, e.count AS count, m.master AS master, s.node AS sentinel, s.name AS name,
+  SELECT e.node AS node, e.count AS count, m.master AS master, s.node AS sentinel, s.name AS name, r.window_ms AS window_ms,
     CASE WHEN l.node IS NULL THEN 'they treat it as the master'
       ELSE 'it was promoted by hand, and the Sentinels reverted that' END AS how,
     l.node AS promoted, CASE WHEN l.node IS NOT NULL THEN s.node END AS asked, l.text AS text, l.age_seconds AS age_seconds,
@@ -16,8 +16,8 @@ sql: |
   LEFT JOIN rate AS r ON r.node = e.node AND r.name = 'errorstat_READONLY'
   LEFT JOIN sentinel_master AS s ON s.master = m.master
   LEFT JOIN log_event AS l ON l.node = e.node AND l.kind = 'told-to-lead' AND l.age_seconds < 3600 AND s.node IS NOT NULL
-  -- What ended with a failover is over: the second look, two seconds later, must find more.
-  WHERE e.error = 'READONLY' AND (r.difference > 0 OR (e.count >= 10 AND COALESCE(r.window_ms, 0) < 1000))
+  -- What ended with a failover is over.
+  WHERE e.error = 'READONLY' AND r.difference > 0
   GROUP BY e.node
 message: "clients write to {node:node}, a replica of {master:node}, which has refused {count:plural(write)}: {how}"
 impact: "these writes fail until the clients learn who the master is"

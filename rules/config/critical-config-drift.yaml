@@ -1,8 +1,10 @@
 title: A node is configured differently from the others
 severity: warning
+harm: later
 applies: ">=3.0"
 key: [node, name]
 subjects: [node]
+topics: ["{name}"]
 sql: |
   SELECT d.node AS node, d.name AS name, d.value AS value, d.usual AS usual, d.nodes_usual AS nodes_usual, d.nodes AS nodes,
     d.kind AS kind
@@ -18,6 +20,8 @@ sql: |
     AND d.name NOT IN ('cluster-node-timeout', 'cluster-require-full-coverage', 'cluster-allow-reads-when-down',
       'cluster-allow-pubsubshard-when-down', 'cluster-replica-no-failover', 'cluster-preferred-endpoint-type',
       'replica-read-only', 'min-replicas-to-write')
+    -- Since 7.0 these are aliases of the listpack settings.
+    AND NOT (d.name LIKE '%ziplist%' AND EXISTS (SELECT 1 FROM config AS a WHERE a.node = d.node AND a.name = REPLACE(d.name, 'ziplist', 'listpack')))
     AND NOT (d.name = 'repl-backlog-size' AND CAST(d.value AS INTEGER) < 1048576)
     AND NOT (d.name = 'maxmemory' AND m.node IS NOT NULL)
     -- A shard whose replicas have it as well is larger on purpose.

@@ -3,6 +3,7 @@ severity: notice
 applies: ">=3.0"
 key: [node, name]
 subjects: [node]
+topics: ["{name}"]
 sql: |
   SELECT c.node AS node, c.name AS name, c.value AS value,
     CASE c.name WHEN 'timeout' THEN '0' ELSE '300' END AS wanted, l.connected AS connected,

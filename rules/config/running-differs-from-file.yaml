@@ -1,8 +1,10 @@
 title: A node runs with settings that its config file does not have
 severity: notice
+harm: later
 applies: ">=3.0"
 key: [node]
 subjects: [node]
+topics: ["{names}"]
 sql: |
   SELECT d.node AS node, COUNT(*) AS settings, MIN(r.file) AS file,
     GROUP_CONCAT(d.name || ' ' || CASE d.running WHEN '' THEN '""' ELSE d.running END, ', ') AS running,

@@ -3,6 +3,7 @@ severity: error
 applies: ">=3.0"
 key: [node]
 subjects: [node]
+topics: [OOM, EXECABORT]
 sql: |
   WITH held AS (
     -- The other columns come from the client that holds most.

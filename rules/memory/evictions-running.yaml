@@ -3,10 +3,11 @@ severity: warning
 applies: ">=3.0"
 key: [node]
 subjects: [node]
+topics: [OOM, EXECABORT, maxmemory, maxmemory-policy]
 confirm: 2s
 sql: |
   SELECT m.node AS node, m.policy AS policy, a.evicted_keys AS evicted, r.per_second AS per_second,
-    CAST(COALESCE(r.per_second, 0) AS INTEGER) AS rate, m.limit_bytes AS limit_bytes,
+    CAST(COALESCE(r.per_second, 0) AS INTEGER) AS rate, m.limit_bytes AS limit_bytes, r.window_ms AS window_ms,
     CASE WHEN d.node IS NULL THEN '' ELSE ', since its maxmemory is lower than on the others' END AS why
   FROM memory AS m
   JOIN activity AS a ON a.node = m.node AND a.evicted_keys > 0
@@ -15,18 +16,15 @@ sql: |
   LEFT JOIN rate AS s ON s.node = m.node AND s.name = 'keyspace_misses'
   LEFT JOIN config_drift AS d ON d.node = m.node AND d.name = 'maxmemory' AND CAST(d.value AS INTEGER) < CAST(d.usual AS INTEGER)
   WHERE m.limit_bytes > 0 AND r.difference > 0
-    -- A cache may evict; it is too small if more reads miss than hit, and 10 keys go each second.
-    AND (m.policy NOT LIKE 'allkeys%' OR (r.per_second >= 10 AND s.difference > h.difference))
+    -- A cache may evict; it is too small if 10 keys go each second, and most reads miss or its peers have more memory.
+    AND (m.policy NOT LIKE 'allkeys%' OR (r.per_second >= 10 AND (s.difference > h.difference OR d.node IS NOT NULL)))
 message: "{node:node} evicts {rate:plural(key)} per second ({policy}, {evicted:number} since startup){why}"
 impact: "with a volatile policy data is evicted before it expires; a cache in which most reads miss is too small for its workload"
 explain: |
   At maxmemory the server evicts keys before it runs a command. That is normal for a cache. With a volatile policy only keys with a TTL
   are evicted, which many use for sessions and locks: they vanish early, with no error.
   By hand: evicted_keys in INFO stats twice, keyspace_hits versus keyspace_misses.
-explains:
-  - clients/expire-or-evict-spikes
-  - config/critical-config-drift
-  - memory/maxmemory-near
+explains: [clients/expire-or-evict-spikes, config/critical-config-drift, memory/maxmemory-near, clients/commands-refused]
 evidence:
   - { node: node, info: evicted_keys }
   - { node: node, config: maxmemory }

@@ -3,6 +3,7 @@ severity: warning
 applies: ">=4.0"
 key: [node]
 subjects: [node]
+topics: [OOM, EXECABORT, ERR]
 sql: |
   WITH taker(kind, command) AS (
     VALUES

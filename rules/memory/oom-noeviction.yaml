@@ -3,6 +3,7 @@ severity: critical
 applies: ">=3.0"
 key: [node]
 subjects: [node]
+topics: [OOM, EXECABORT, ERR]
 sql: |
   SELECT m.node AS node, m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0) AS used_bytes, m.limit_bytes AS limit_bytes,
     m.policy AS policy, CASE m.policy WHEN 'noeviction' THEN 'may not evict' ELSE 'may evict only keys with a TTL, and has none' END AS evicts,

@@ -3,6 +3,7 @@ severity: warning
 applies: ">=4.0"
 key: [node]
 subjects: [node]
+topics: [OOM, EXECABORT]
 sql: |
   WITH part AS (
     SELECT m.node AS node, m.overhead_bytes - COALESCE(m.startup_bytes, 0) AS bytes,

@@ -3,6 +3,7 @@ severity: warning
 applies: ">=3.0"
 key: [node]
 subjects: [node]
+topics: [OOM, EXECABORT]
 sql: |
   SELECT m.node AS node, m.policy AS policy, k.keys AS keys, k.expires AS expires, m.limit_bytes AS limit_bytes,
     m.used_bytes * 100 / m.limit_bytes AS percent

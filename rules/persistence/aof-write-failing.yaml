@@ -3,6 +3,7 @@ severity: critical
 applies: ">=3.0"
 key: [node]
 subjects: [node]
+topics: [MISCONF, EXECABORT, ERR]
 sql: |
   SELECT p.node AS node, n.role AS role, f.value AS fsync,
     CASE WHEN n.role = 'master' THEN 'refuses every write with MISCONF' ELSE 'cannot persist what its master sends' END AS effect,

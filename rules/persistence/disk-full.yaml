@@ -3,6 +3,7 @@ severity: critical
 applies: ">=3.0"
 key: [node]
 subjects: [node]
+topics: [MISCONF, EXECABORT, ERR]
 sql: |
   SELECT n.node AS node, COALESCE(d.path, c.value, 'its folder') AS folder, d.free_bytes AS free_bytes, d.free_inodes AS free_inodes,
     e.text AS text, e.file AS log, n.role AS role,

@@ -4,6 +4,7 @@ harm: later
 applies: ">=3.0"
 key: [master]
 subjects: [master]
+topics: [save, appendonly]
 sql: |
   WITH saver AS (SELECT DISTINCT e.node AS node FROM save_point AS e),
   keeper AS MATERIALIZED (

@@ -3,6 +3,7 @@ severity: critical
 applies: ">=3.0"
 key: [node]
 subjects: [node]
+topics: [MISCONF, EXECABORT, ERR]
 sql: |
   WITH failing AS (
     SELECT p.node AS node, n.role AS role, p.changes_since_save AS changes, COALESCE(s.value, 'yes') AS stop_writes, l.text AS text,

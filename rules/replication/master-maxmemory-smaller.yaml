@@ -3,6 +3,7 @@ severity: critical
 applies: ">=3.0"
 key: [master]
 subjects: { master: node, replica: about }
+topics: [OOM, EXECABORT]
 sql: |
   SELECT s.node AS master, MIN(r.node) AS replica, m.limit_bytes AS limit_bytes, m.used_bytes AS used_bytes,
     -- 0 means no limit.

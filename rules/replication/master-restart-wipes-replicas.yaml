@@ -4,6 +4,7 @@ harm: later
 applies: ">=3.0"
 key: [master]
 subjects: { master: shard, replica: about }
+topics: [save, appendonly]
 sql: |
   SELECT s.master AS master, MIN(r.node) AS replica, n.keys AS keys
   FROM shard AS s

@@ -3,6 +3,7 @@ severity: critical
 applies: ">=3.0"
 key: [node]
 subjects: { node: shard }
+topics: [NOREPLICAS, EXECABORT, ERR, min-replicas-to-write, min-replicas-max-lag]
 confirm: 2s
 sql: |
   SELECT r.node AS node, CAST(c.value AS INTEGER) AS wanted, r.good_replicas AS good, r.replicas AS connected, g.value AS max_lag,

@@ -3,6 +3,7 @@ severity: warning
 applies: ">=3.0"
 key: [node]
 subjects: [node]
+topics: [repl-backlog-size]
 sql: |
   SELECT r.node AS node, r.backlog_bytes AS backlog_bytes, a.partial_syncs_refused AS refused, r.offset / p.uptime_seconds AS rate,
     MAX(1048576, r.offset / p.uptime_seconds * 120) AS wanted

@@ -3,6 +3,7 @@ severity: warning
 applies: ">=5.0"
 key: [node]
 subjects: [node]
+topics: [repl-timeout, repl-ping-replica-period]
 sql: |
   SELECT t.node AS node, CAST(t.value AS INTEGER) AS timeout_seconds, CAST(p.value AS INTEGER) AS ping_seconds
   FROM config AS t

@@ -4,6 +4,7 @@ harm: later
 applies: ">=3.0"
 key: [node]
 subjects: [node]
+topics: [client-output-buffer-limit, repl-backlog-size]
 sql: |
   SELECT o.node AS node, o.hard_bytes AS limit_bytes, r.backlog_bytes AS backlog_bytes,
     o.soft_bytes AS soft_bytes, o.soft_seconds AS soft_seconds,

@@ -1,8 +1,10 @@
 title: A replica may use less memory than its master
 severity: warning
+harm: later
 applies: ">=3.0"
 key: [replica]
 subjects: { replica: from, master: to }
+topics: [maxmemory]
 sql: |
   SELECT m.node AS replica, m.master AS master, r.limit_bytes AS limit_bytes, w.limit_bytes AS master_limit_bytes,
     w.used_bytes AS master_used_bytes, i.value AS ignored

@@ -3,6 +3,7 @@ severity: warning
 applies: ">=3.0"
 key: [replica]
 subjects: { replica: from, master: to }
+topics: [MASTERDOWN, replica-serve-stale-data]
 confirm: 2s
 sql: |
   SELECT l.node AS replica, l.master AS master, l.down_seconds AS down_seconds

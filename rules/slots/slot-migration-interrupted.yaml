@@ -6,11 +6,12 @@ subjects: [node, peer]
 confirm: 2s
 sql: |
   SELECT o.node AS node, o.slot AS slot, o.peer AS peer, o.peer_id AS peer_id, o.keys_here AS keys_here, o.keys_there AS keys_there,
-    s.id AS node_id, p.host AS peer_host, p.port AS peer_port,
+    s.id AS node_id, p.host AS peer_host, p.port AS peer_port, IIF(t.difference > 0, 'error', NULL) AS severity,
     CASE WHEN c.node IS NULL THEN '' ELSE ': MIGRATE is disabled there (rename-command)' END AS why
   FROM open_slot AS o
   JOIN node AS s ON s.node = o.node AND s.role = 'master'
   LEFT JOIN missing_command AS c ON c.node = o.node AND c.command = 'migrate'
+  LEFT JOIN rate AS t ON t.node = o.node AND t.name = 'errorstat_TRYAGAIN'
   LEFT JOIN node AS p ON p.node = o.peer
   -- The numbers of keys are part of the identity: a move that goes on is another row at the second look.
   WHERE o.direction = 'migrating' AND o.partner_open = 1 AND o.keys_here IS NOT NULL AND o.keys_there IS NOT NULL

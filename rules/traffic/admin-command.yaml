@@ -92,6 +92,8 @@ sql: |
     )
   GROUP BY a.node, typed, f.outcome
   HAVING SUM(t.count) >= 2
+  -- Of several outcomes of one command, the most frequent is reported.
+  ORDER BY SUM(t.count) DESC
 message: "{client} sent {node:node} {typed} at {at:time}, and since then {outcome}: {count:plural(time)}, first in frame {first_frame}"
 impact: "it can happen again as long as {client} may send this command"
 explain: |

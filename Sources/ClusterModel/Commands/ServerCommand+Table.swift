@@ -105,4 +105,175 @@ extension ServerCommand {
         -4 r 1 1.2 ZREVRANGE; -4 r 1 2.8 ZREVRANGEBYLEX; -4 r 1 2.2 ZREVRANGEBYSCORE; -3 r 1 2.0 ZREVRANK
         -3 r 1 2.8 ZSCAN; 3 r 1 1.2 ZSCORE; -3 r c1 6.2 ZUNION; -4 w 1 2.0 ZUNIONSTORE
         """
+
+    /// The commands in each ACL category.
+    static let categoryTable = [
+        "@admin": """
+        acl|deluser acl|dryrun acl|getuser acl|list acl|load acl|log acl|save acl|setuser acl|users bgrewriteaof
+        bgsave client|kill client|list client|no-evict client|pause client|unblock client|unpause cluster|addslots
+        cluster|addslotsrange cluster|bumpepoch cluster|cancelslotmigrations cluster|count-failure-reports
+        cluster|delslots cluster|delslotsrange cluster|failover cluster|flushslot cluster|flushslots cluster|forget
+        cluster|getslotmigrations cluster|meet cluster|migrateslots cluster|migration cluster|replicas
+        cluster|replicate cluster|reset cluster|saveconfig cluster|set-config-epoch cluster|setslot cluster|slaves
+        cluster|syncslots commandlog|get commandlog|len commandlog|reset config|get config|resetstat config|rewrite
+        config|set debug failover hotkeys|get hotkeys|reset hotkeys|start hotkeys|stop lastsave latency|doctor
+        latency|graph latency|histogram latency|history latency|latest latency|reset module|list module|load
+        module|loadex module|unload monitor pfdebug pfselftest psync replconf replicaof role save shutdown slaveof
+        slowlog|get slowlog|len slowlog|reset sync
+        """,
+        "@array": """
+        arcount ardel ardelrange arget argetrange argrep arinfo arinsert arlastitems arlen armget armset arnext arop
+        arring arscan arseek arset
+        """,
+        "@bitmap": """
+        bitcount bitfield bitfield_ro bitop bitpos getbit setbit
+        """,
+        "@blocking": """
+        blmove blmpop blpop brpop brpoplpush bzmpop bzpopmax bzpopmin wait waitaof xread xreadgroup
+        """,
+        "@connection": """
+        asking auth client|caching client|capa client|getname client|getredir client|help client|id
+        client|import-source client|info client|kill client|list client|no-evict client|no-touch client|pause
+        client|reply client|setinfo client|setname client|tracking client|trackinginfo client|unblock client|unpause
+        command command|count command|docs command|getkeys command|getkeysandflags command|help command|info
+        command|list echo hello ping quit readonly readwrite reset select wait waitaof
+        """,
+        "@dangerous": """
+        acl|deluser acl|dryrun acl|getuser acl|list acl|load acl|log acl|save acl|setuser acl|users bgrewriteaof
+        bgsave client|kill client|list client|no-evict client|pause client|unblock client|unpause cluster|addslots
+        cluster|addslotsrange cluster|bumpepoch cluster|cancelslotmigrations cluster|count-failure-reports
+        cluster|delslots cluster|delslotsrange cluster|failover cluster|flushslot cluster|flushslots cluster|forget
+        cluster|getslotmigrations cluster|meet cluster|migrateslots cluster|migration cluster|replicas
+        cluster|replicate cluster|reset cluster|saveconfig cluster|set-config-epoch cluster|setslot cluster|slaves
+        cluster|syncslots commandlog|get commandlog|len commandlog|reset config|get config|resetstat config|rewrite
+        config|set debug failover flushall flushdb hotkeys|get hotkeys|reset hotkeys|start hotkeys|stop info keys
+        lastsave latency|doctor latency|graph latency|histogram latency|history latency|latest latency|reset migrate
+        module|list module|load module|loadex module|unload monitor pfdebug pfselftest psync replconf replicaof
+        restore restore-asking role save shutdown slaveof slowlog|get slowlog|len slowlog|reset sort sort_ro swapdb
+        sync trimslots
+        """,
+        "@fast": """
+        append arcount ardel arget arinsert arlen armget armset arnext arseek arset asking auth bitfield_ro bzpopmax
+        bzpopmin dbsize decr decrby delex delifeq digest discard echo exists expire expireat expiretime get getbit
+        getdel getex getset hdel hello hexists hexpire hexpireat hexpiretime hget hgetdel hgetex hincrby hincrbyfloat
+        hlen hmget hmset hpersist hpexpire hpexpireat hpexpiretime hpttl hset hsetex hsetnx hstrlen httl incr incrby
+        incrbyfloat increx lastsave llen lolwut lpop lpush lpushx mget move multi persist pexpire pexpireat
+        pexpiretime pfadd ping pttl publish quit readonly readwrite renamenx reset role rpop rpush rpushx sadd scard
+        select setnx sismember smismember smove spop spublish srem strlen swapdb time touch ttl type unlink unwatch
+        watch xack xackdel xadd xautoclaim xcfgset xclaim xdel xdelex xidmprecord xlen xnack xsetid zadd zcard zcount
+        zincrby zlexcount zmscore zpopmax zpopmin zrank zrem zrevrank zscore
+        """,
+        "@geo": """
+        geoadd geodist geohash geopos georadius georadius_ro georadiusbymember georadiusbymember_ro geosearch
+        geosearchstore
+        """,
+        "@hash": """
+        hdel hexists hexpire hexpireat hexpiretime hget hgetall hgetdel hgetex hincrby hincrbyfloat hkeys hlen hmget
+        hmset hpersist hpexpire hpexpireat hpexpiretime hpttl hrandfield hscan hset hsetex hsetnx hstrlen httl hvals
+        """,
+        "@hyperloglog": """
+        pfadd pfcount pfdebug pfmerge pfselftest
+        """,
+        "@keyspace": """
+        clusterscan cluster|flushslot copy dbsize del dump exists expire expireat expiretime flushall flushdb keys
+        migrate move object|encoding object|freq object|help object|idletime object|refcount persist pexpire pexpireat
+        pexpiretime pttl randomkey rename renamenx restore restore-asking scan swapdb touch trimslots ttl type unlink
+        """,
+        "@list": """
+        blmove blmpop blpop brpop brpoplpush lindex linsert llen lmove lmpop lpop lpos lpush lpushx lrange lrem lset
+        ltrim rpop rpoplpush rpush rpushx sort sort_ro
+        """,
+        "@pubsub": """
+        psubscribe publish pubsub|channels pubsub|numpat pubsub|numsub pubsub|shardchannels pubsub|shardnumsub
+        punsubscribe spublish ssubscribe subscribe sunsubscribe unsubscribe
+        """,
+        "@read": """
+        arcount arget argetrange argrep arinfo arlastitems arlen armget arnext arop arscan bitcount bitfield_ro bitpos
+        clusterscan dbsize digest dump exists expiretime geodist geohash geopos georadius_ro georadiusbymember_ro
+        geosearch get getbit getrange hexists hexpiretime hget hgetall hkeys hlen hmget host: hpexpiretime hpttl
+        hrandfield hscan hstrlen httl hvals keys lcs lindex llen lolwut lpos lrange memory|usage mget object|encoding
+        object|freq object|idletime object|refcount pexpiretime pfcount post pttl randomkey scan scard sdiff sinter
+        sintercard sismember smembers smismember sort_ro srandmember sscan stralgo strlen substr sunion touch ttl type
+        xinfo|consumers xinfo|groups xinfo|stream xlen xpending xrange xread xrevrange zcard zcount zdiff zinter
+        zintercard zlexcount zmscore zrandmember zrange zrangebylex zrangebyscore zrank zrevrange zrevrangebylex
+        zrevrangebyscore zrevrank zscan zscore zunion
+        """,
+        "@scripting": """
+        eval eval_ro evalsha evalsha_ro fcall fcall_ro function|delete function|dump function|flush function|help
+        function|kill function|list function|load function|restore function|stats script|debug script|exists
+        script|flush script|help script|kill script|load script|show
+        """,
+        "@set": """
+        sadd scard sdiff sdiffstore sinter sintercard sinterstore sismember smembers smismember smove sort sort_ro
+        spop srandmember srem sscan sunion sunionstore
+        """,
+        "@slow": """
+        acl acl|cat acl|deluser acl|dryrun acl|genpass acl|getuser acl|help acl|list acl|load acl|log acl|save
+        acl|setuser acl|users acl|whoami ardelrange argetrange argrep arinfo arlastitems arop arring arscan
+        bgrewriteaof bgsave bitcount bitfield bitop bitpos blmove blmpop blpop brpop brpoplpush bzmpop client
+        client|caching client|capa client|getname client|getredir client|help client|id client|import-source
+        client|info client|kill client|list client|no-evict client|no-touch client|pause client|reply client|setinfo
+        client|setname client|tracking client|trackinginfo client|unblock client|unpause cluster clusterscan
+        cluster|addslots cluster|addslotsrange cluster|bumpepoch cluster|cancelslotmigrations
+        cluster|count-failure-reports cluster|countkeysinslot cluster|delslots cluster|delslotsrange cluster|failover
+        cluster|flushslot cluster|flushslots cluster|forget cluster|getkeysinslot cluster|getslotmigrations
+        cluster|help cluster|info cluster|keyslot cluster|links cluster|meet cluster|migrateslots cluster|migration
+        cluster|myid cluster|myshardid cluster|nodes cluster|replicas cluster|replicate cluster|reset
+        cluster|saveconfig cluster|set-config-epoch cluster|setslot cluster|shards cluster|slaves cluster|slot-stats
+        cluster|slots cluster|syncslots command commandlog commandlog|get commandlog|help commandlog|len
+        commandlog|reset command|count command|docs command|getkeys command|getkeysandflags command|help command|info
+        command|list config config|get config|help config|resetstat config|rewrite config|set copy debug del dump eval
+        eval_ro evalsha evalsha_ro exec failover fcall fcall_ro flushall flushdb function function|delete
+        function|dump function|flush function|help function|kill function|list function|load function|restore
+        function|stats geoadd geodist geohash geopos georadius georadius_ro georadiusbymember georadiusbymember_ro
+        geosearch geosearchstore getrange hgetall hkeys host: hotkeys hotkeys|get hotkeys|help hotkeys|reset
+        hotkeys|start hotkeys|stop hrandfield hscan hvals info keys latency latency|doctor latency|graph latency|help
+        latency|histogram latency|history latency|latest latency|reset lcs lindex linsert lmove lmpop lpos lrange lrem
+        lset ltrim memory memory|doctor memory|help memory|malloc-stats memory|purge memory|stats memory|usage migrate
+        module module|help module|list module|load module|loadex module|unload monitor mset msetex msetnx object
+        object|encoding object|freq object|help object|idletime object|refcount pfcount pfdebug pfmerge pfselftest
+        post psetex psubscribe psync pubsub pubsub|channels pubsub|help pubsub|numpat pubsub|numsub
+        pubsub|shardchannels pubsub|shardnumsub punsubscribe randomkey rename replconf replicaof restore
+        restore-asking rpoplpush save scan script script|debug script|exists script|flush script|help script|kill
+        script|load script|show sdiff sdiffstore set setbit setex setrange shutdown sinter sintercard sinterstore
+        slaveof slowlog slowlog|get slowlog|help slowlog|len slowlog|reset smembers sort sort_ro srandmember sscan
+        ssubscribe stralgo subscribe substr sunion sunionstore sunsubscribe sync trimslots unsubscribe wait waitaof
+        xgroup xgroup|create xgroup|createconsumer xgroup|delconsumer xgroup|destroy xgroup|help xgroup|setid xinfo
+        xinfo|consumers xinfo|groups xinfo|help xinfo|stream xpending xrange xread xreadgroup xrevrange xtrim zdiff
+        zdiffstore zinter zintercard zinterstore zmpop zrandmember zrange zrangebylex zrangebyscore zrangestore
+        zremrangebylex zremrangebyrank zremrangebyscore zrevrange zrevrangebylex zrevrangebyscore zscan zunion
+        zunionstore
+        """,
+        "@sortedset": """
+        bzmpop bzpopmax bzpopmin sort sort_ro zadd zcard zcount zdiff zdiffstore zincrby zinter zintercard zinterstore
+        zlexcount zmpop zmscore zpopmax zpopmin zrandmember zrange zrangebylex zrangebyscore zrangestore zrank zrem
+        zremrangebylex zremrangebyrank zremrangebyscore zrevrange zrevrangebylex zrevrangebyscore zrevrank zscan
+        zscore zunion zunionstore
+        """,
+        "@stream": """
+        xack xackdel xadd xautoclaim xcfgset xclaim xdel xdelex xgroup|create xgroup|createconsumer xgroup|delconsumer
+        xgroup|destroy xgroup|help xgroup|setid xidmprecord xinfo|consumers xinfo|groups xinfo|help xinfo|stream xlen
+        xnack xpending xrange xread xreadgroup xrevrange xsetid xtrim
+        """,
+        "@string": """
+        append decr decrby delex delifeq digest get getdel getex getrange getset incr incrby incrbyfloat increx lcs
+        mget mset msetex msetnx psetex set setex setnx setrange stralgo strlen substr
+        """,
+        "@transaction": """
+        discard exec multi unwatch watch
+        """,
+        "@write": """
+        append ardel ardelrange arinsert armset arring arseek arset bitfield bitop blmove blmpop blpop brpop
+        brpoplpush bzmpop bzpopmax bzpopmin cluster|flushslot copy decr decrby del delex delifeq expire expireat
+        flushall flushdb function|delete function|flush function|load function|restore geoadd georadius
+        georadiusbymember geosearchstore getdel getex getset hdel hexpire hexpireat hgetdel hgetex hincrby
+        hincrbyfloat hmset hpersist hpexpire hpexpireat hset hsetex hsetnx incr incrby incrbyfloat increx linsert
+        lmove lmpop lpop lpush lpushx lrem lset ltrim migrate move mset msetex msetnx persist pexpire pexpireat pfadd
+        pfdebug pfmerge psetex rename renamenx restore restore-asking rpop rpoplpush rpush rpushx sadd sdiffstore set
+        setbit setex setnx setrange sinterstore smove sort spop srem sunionstore swapdb trimslots unlink xack xackdel
+        xadd xautoclaim xcfgset xclaim xdel xdelex xgroup|create xgroup|createconsumer xgroup|delconsumer
+        xgroup|destroy xgroup|setid xidmprecord xnack xreadgroup xsetid xtrim zadd zdiffstore zincrby zinterstore
+        zmpop zpopmax zpopmin zrangestore zrem zremrangebylex zremrangebyrank zremrangebyscore zunionstore
+        """,
+    ]
 }

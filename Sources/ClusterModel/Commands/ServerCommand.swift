@@ -26,6 +26,9 @@ package struct ServerCommand: Sendable, Hashable {
 
     private static let byName = Dictionary(uniqueKeysWithValues: all.map { ($0.name, $0) })
 
+    /// The commands of each ACL category, named as in ACL rules: `@admin` has `config|set`.
+    static let categories = categoryTable.mapValues { Set($0.split { $0 == " " || $0 == "\n" }) }
+
     /// Container commands and their subcommands.
     package static let containers = all.reduce(into: [String: [String]]()) { containers, command in
         let words = command.name.split(separator: " ")

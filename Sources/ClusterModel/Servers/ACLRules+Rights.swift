@@ -29,47 +29,34 @@ extension ACLRules {
 
     /// Whether they allow a command that reaches beyond the data: one of the worst of the category @dangerous.
     package var allowsDangerous: Bool {
-        ["config", "debug", "flushall", "flushdb", "module", "replicaof", "shutdown", "swapdb"].contains(
+        ["config|set", "debug", "flushall", "flushdb", "module|load", "replicaof", "shutdown", "swapdb"].contains(
             where: allows
         )
     }
 
-    /// The last rule that matches a command decides; without one it is forbidden.
-    package func allows(_ command: String) -> Bool {
-        let container = command.prefix { $0 != "|" }
-        let categories = Self.categories[String(container)] ?? []
-        return commands.last { rule in
-            let name = rule.dropFirst()
-            if name.hasPrefix("@") { return name == "@all" || categories.contains(String(name.dropFirst())) }
-            // `+config|get` is about one subcommand and leaves the others as they are.
-            return name == command || name == container
-        }?.hasPrefix("+") ?? false
+    package func allows(_ command: String) -> Bool { Self.allows(command, by: commands) }
+
+    /// Drops rules for single commands that change nothing, such as the last one of `+@all -@dangerous +get`.
+    package static func withoutRedundant(_ rules: [String]) -> [String] {
+        rules.reduce(into: []) { kept, rule in
+            let name = String(rule.dropFirst())
+            // Subcommands differ in their categories, and those of modules' commands are not known.
+            let isPlain =
+                !name.hasPrefix("@") && ServerCommand.find([name]) != nil
+                && ServerCommand.containers[name.uppercased()] == nil
+                && !kept.contains { $0.dropFirst().hasPrefix(name + "|") }
+            if !isPlain || allows(name, by: kept) != rule.hasPrefix("+") { kept.append(rule) }
+        }
     }
 
-    /// Categories of the commands that are asked about (`ACL CAT`, alike in Redis 6.0 to 8 and Valkey 7.2 to 9).
-    private static let categories: [String: Set<String>] = [
-        "psync": ["admin", "slow", "dangerous"],
-        "replconf": ["admin", "slow", "dangerous"],
-        "ping": ["fast", "connection"],
-        "info": ["slow", "dangerous"],
-        "publish": ["pubsub", "fast"],
-        "subscribe": ["pubsub", "slow"],
-        "scan": ["keyspace", "read", "slow"],
-        "ttl": ["keyspace", "read", "fast"],
-        "xlen": ["stream", "read", "fast"],
-        "xinfo": ["stream", "read", "slow"],
-        "xpending": ["stream", "read", "slow"],
-        "multi": ["fast", "transaction"],
-        "exec": ["slow", "transaction"],
-        "slaveof": ["admin", "slow", "dangerous"],
-        "client": ["admin", "slow", "dangerous", "connection"],
-        "config": ["admin", "slow", "dangerous"],
-        "debug": ["admin", "slow", "dangerous"],
-        "flushall": ["keyspace", "write", "slow", "dangerous"],
-        "flushdb": ["keyspace", "write", "slow", "dangerous"],
-        "module": ["admin", "slow", "dangerous"],
-        "replicaof": ["admin", "slow", "dangerous"],
-        "shutdown": ["admin", "slow", "dangerous"],
-        "swapdb": ["keyspace", "write", "fast", "dangerous"],
-    ]
+    /// The last rule that matches a command decides; without one it is forbidden.
+    private static func allows(_ command: String, by rules: [String]) -> Bool {
+        let container = command.prefix { $0 != "|" }
+        return rules.last { rule in
+            let name = rule.dropFirst()
+            // `+config|get` is about one subcommand and leaves the others as they are.
+            guard name.hasPrefix("@") else { return name == command || name == container }
+            return name == "@all" || ServerCommand.categories[String(name)]?.contains(command[...]) == true
+        }?.hasPrefix("+") ?? false
+    }
 }

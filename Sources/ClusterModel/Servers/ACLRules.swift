@@ -48,7 +48,7 @@ package struct ACLRules: Sendable, Hashable {
     private var comparableCommands: [String] {
         var result: [String] = []
         var singles: [String] = []
-        for rule in commands {
+        for rule in Self.withoutRedundant(commands) {
             if rule.dropFirst().hasPrefix("@") {
                 result += singles.sorted { $0.dropFirst() < $1.dropFirst() } + [rule]
                 singles = []

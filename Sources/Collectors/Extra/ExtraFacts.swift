@@ -42,6 +42,12 @@ struct ExtraFacts: Sendable {
     var slotStats: [SlotStatFact] = []
     var slotMigrations: [SlotMigrationFact] = []
 
+    /// Whether the scan's user may send these commands for any key; each refusal would be entered in ACL LOG.
+    func mayRead(with commands: [String]) -> Bool {
+        guard let rules = users.first(where: { $0.user == user }) else { return false }
+        return rules.keys.contains { $0 == "~*" || $0 == "%R~*" } && commands.allSatisfy(rules.allows)
+    }
+
     /// Hosts from which Sentinels try to log in, and fail: nobody else sends these four commands.
     var refusedSentinels: Set<String> {
         let isRefused = ["publish", "subscribe", "ping", "info"].map { "cmdstat_\($0)" }.allSatisfy { field in

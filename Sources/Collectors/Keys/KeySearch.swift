@@ -11,7 +11,7 @@ struct KeySearch {
     private static let least = 8 << 20
     private static let leastIfFull = 2 << 20
     private static let groupedKeys = 2_000
-    private static let batch = 1_000
+    private static let fewKeys = 1_000
     private static let mostKeys = 20_000
     /// Where keys are as large as this on average, one of them may be far larger.
     private static let largeMean = 4_096
@@ -19,9 +19,9 @@ struct KeySearch {
     let pool: ConnectionPool
     let deadline: ContinuousClock.Instant
 
-    typealias Found = (key: LargestKeyFact?, group: KeyGroupFact?)
+    typealias Found = (node: String, key: LargestKeyFact?, group: KeyGroupFact?, commands: Int)
 
-    func search(_ nodes: [NodeSample]) async -> (keys: [LargestKeyFact], groups: [KeyGroupFact]) {
+    func search(_ nodes: [NodeSample]) async -> [Found] {
         let found: [Found] = await withTaskGroup(of: Found?.self) { group in
             for node in nodes where Self.isWorthSearching(node) {
                 group.addTask {
@@ -30,30 +30,23 @@ struct KeySearch {
             }
             return await group.reduce(into: []) { if let found = $1 { $0.append(found) } }
         }
-        return (
-            found.compactMap(\.key).sorted { $0.node < $1.node }, found.compactMap(\.group).sorted { $0.node < $1.node }
-        )
+        return found.sorted { $0.node < $1.node }
     }
 
     private func largest(of node: NodeSample, over connection: ServerConnection) async -> Found? {
         let isFull = Self.isFull(node)
-        let user = node.extra?.users.first { $0.user == node.extra?.user }
-        let isGrouping = isFull && user?.allows("ttl") == true
+        let isGrouping = isFull && node.extra?.mayRead(with: ["ttl"]) == true
         var groups = KeyGroups()
         let first = RESPCommand("SELECT", "0")
         var best: LargestKeyFact?
         var searched = 0
         for database in node.info?.databases.keys.sorted() ?? [] {
+            if database != 0 {
+                _ = try? await connection.send([RESPCommand("SELECT", .number(database))], deadline: deadline)
+            }
             var cursor = "0"
             repeat {
-                let scan = RESPCommand("SCAN", .text(cursor), "COUNT", .number(Self.batch))
-                // Later queries on this connection expect the first database.
-                let there = database == 0 ? [] : [RESPCommand("SELECT", .number(database))]
-                guard let replies = try? await connection.send(there + [scan], deadline: deadline),
-                    let page = replies.last?.array, page.count == 2, let next = page[0].string
-                else { return nil }
-                cursor = next
-                let names = (page[1].array ?? []).compactMap(\.bytes)
+                guard let names = await connection.scan(&cursor, until: deadline) else { return nil }
                 let keys = names.map { RESPCommand.Argument.bytes($0) }
                 let usage = keys.map { RESPCommand("MEMORY", "USAGE", $0) }
                 guard let sizes = try? await connection.send(usage, deadline: deadline) else { return nil }
@@ -77,10 +70,14 @@ struct KeySearch {
                     )
                 }
             } while cursor != "0" && searched < Self.mostKeys
+            // Later queries on this connection expect the first database.
             if database != 0 { _ = try? await connection.send([first], deadline: deadline) }
         }
         best?.searched = searched
-        return (best, groups.largest(on: node.name))
+        return (
+            node.name, best, groups.largest(on: node.name),
+            searched + (isGrouping ? min(searched, Self.groupedKeys) : 0)
+        )
     }
 
     private static func peak(_ sizes: [RESPValue]) -> (place: Int, bytes: Int)? {
@@ -99,6 +96,6 @@ struct KeySearch {
             let data = info.integer("used_memory_dataset"), data >= (isFull(node) ? leastIfFull : least)
         else { return false }
         let keys = info.databases.values.reduce(0) { $0.plus($1) }
-        return isFull(node) || keys <= batch || keys <= mostKeys && data / keys >= largeMean
+        return isFull(node) || keys <= fewKeys || keys <= mostKeys && data / keys >= largeMean
     }
 }

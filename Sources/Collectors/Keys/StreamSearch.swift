@@ -33,10 +33,8 @@ struct StreamSearch {
         var keys: [[UInt8]] = []
         var cursor = "0"
         for _ in 0..<Self.pages {
-            let scan = RESPCommand("SCAN", .text(cursor), "COUNT", "1000", "TYPE", "stream")
-            guard let page = await ask(scan, connection)?.array, page.count == 2 else { break }
-            keys += (page[1].array ?? []).compactMap(\.bytes)
-            cursor = page[0].string ?? "0"
+            guard let page = await connection.scan(&cursor, type: "stream", until: deadline) else { break }
+            keys += page
             if cursor == "0" || keys.count >= Self.most { break }
         }
         return keys.prefix(Self.most)
@@ -79,11 +77,8 @@ struct StreamSearch {
         guard node.state == .answered, node.info?["role"] == "master", let extra = node.extra,
             extra.commandStats.contains(where: {
                 $0.field == "cmdstat_xreadgroup" || $0.field.hasPrefix("cmdstat_xgroup")
-            }),
-            let user = extra.users.first(where: { $0.user == extra.user })
+            })
         else { return false }
-        // Each refusal would be entered in the server's ACL LOG.
-        return user.keys.contains { $0 == "~*" || $0 == "%R~*" }
-            && ["scan", "xlen", "xinfo", "xpending"].allSatisfy(user.allows)
+        return extra.mayRead(with: ["scan", "xlen", "xinfo|groups", "xinfo|consumers", "xpending"])
     }
 }

@@ -174,6 +174,10 @@ extension NodeSample {
             var status = refusal.map { CollectionStatus(refusal: $0) } ?? .ok
             // On a Sentinel, an unknown command is unsupported, not renamed.
             if refusal != nil, isSentinel { status = .unsupported }
+            // A plain server has nothing to hide by refusing these.
+            if isOutsideCluster, [.clusterNodes, .clusterInfo].contains(question), status == .denied {
+                status = .unsupported
+            }
             return CollectionFact(
                 node: name,
                 collector: collector,

@@ -96,7 +96,8 @@ extension NodeSample {
     var isOutsideCluster: Bool {
         guard nodes == nil, let info, let refusal = refusals[.clusterNodes] else { return false }
         // A server that is loading data or running a long script reports nothing else.
-        return info["cluster_enabled"] != "1" && CollectionStatus(refusal: refusal) != .denied
+        return info["cluster_enabled"] != "1"
+            && (info["cluster_enabled"] == "0" || CollectionStatus(refusal: refusal) != .denied)
             && !["LOADING", "BUSY"].contains { refusal.hasPrefix($0) }
     }
 

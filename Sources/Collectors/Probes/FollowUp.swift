@@ -10,7 +10,7 @@ struct FollowUp {
     let pool: ConnectionPool
     let deadline: ContinuousClock.Instant
 
-    func complete(_ sample: inout LiveSample) async {
+    func complete(_ sample: inout LiveSample, keys: KeySample?) async {
         let rehearsals = LoginRehearsal.needed(in: sample)
         let addresses = AddressProbe.needed(in: sample)
         async let probes = withTaskGroup(of: ProbeFact.self) { group in
@@ -28,10 +28,18 @@ struct FollowUp {
         let counts = await KeyCounting(pool: pool, deadline: deadline).count(sample)
         (sample.slotKeys, sample.censuses, sample.uncounted) = (counts.slotKeys, counts.censuses, counts.uncounted)
         sample.rates = await rates(sample)
-        (sample.largestKeys, sample.keyGroups) = await KeySearch(pool: pool, deadline: deadline).search(sample.nodes)
         sample.probes += await probes
         sample.probes += await linkStates(sample) + silent + pauses + paths
-        sample.consumerGroups = await StreamSearch(pool: pool, deadline: deadline).search(sample.nodes)
+        if let keys { sample.keys = keys } else { await searchKeys(&sample) }
+    }
+
+    private func searchKeys(_ sample: inout LiveSample) async {
+        for found in await KeySearch(pool: pool, deadline: deadline).search(sample.nodes) {
+            if let key = found.key { sample.keys.largest.append(key) }
+            if let group = found.group { sample.keys.groups.append(group) }
+            sample.searchCommands[found.node] = found.commands
+        }
+        sample.keys.consumerGroups = await StreamSearch(pool: pool, deadline: deadline).search(sample.nodes)
     }
 
     /// Waits for a pool permit, then runs the probe with the time left.
@@ -88,10 +96,10 @@ struct FollowUp {
 
     /// Rereads each node's counters: an increase within milliseconds shows current activity.
     private func rates(_ sample: LiveSample) async -> [RateFact] {
-        let own = sample.countingCommands
+        let counters = sample.counters
         return await withTaskGroup(of: [RateFact].self) { group in
             for node in sample.nodes where node.state == .answered {
-                guard let info = node.info, let start = node.answeredAt else { continue }
+                guard let earlier = counters[node.name] else { continue }
                 group.addTask {
                     let commands = ["stats", "errorstats", "cpu"].map { RESPCommand("INFO", .text($0)) }
                     let answers = await pool.with(node.endpoint, until: deadline) { connection in
@@ -99,8 +107,7 @@ struct FollowUp {
                     }
                     guard let replies = answers ?? nil else { return [] }
                     let later = InfoText(replies.compactMap(\.string).joined(separator: "\n"))
-                    let window = ContinuousClock.now - start
-                    return RateFact.between(info, later, node: node.name, window: window, own: own[node.name] ?? 0)
+                    return Counters(later, at: .now).rates(since: earlier, node: node.name)
                 }
             }
             return await group.reduce(into: []) { $0 += $1 }.sorted { ($0.node, $0.name) < ($1.node, $1.name) }

@@ -25,6 +25,14 @@ package enum PlacementDerivation: Derivation {
             """,
             db
         )
+        // A dead node has no process, but its machine is known if a living one has the same address.
+        let hosts = try texts(
+            """
+            SELECT n.host, min(p.machine) FROM node AS n JOIN host_process AS p USING (node)
+            WHERE n.host IS NOT NULL GROUP BY 1 HAVING count(DISTINCT p.machine) = 1
+            """,
+            db
+        )
         // A dead node at a loopback address was on the machine that was looked at, where its process is missing now.
         let examined = machines.values.min()
         return try db.rows(sql).compactMap { row -> PlacementFact? in
@@ -39,7 +47,7 @@ package enum PlacementDerivation: Derivation {
             let zone: String? = row["zone"]
             return PlacementFact(
                 node: node,
-                machine: machine ?? (isLoopback(host) ? examined ?? "loopback" : host),
+                machine: machine ?? (isLoopback(host) ? examined ?? "loopback" : hosts[host] ?? host),
                 certain: machine != nil,
                 zone: zone == "" ? nil : zone,
                 role: row["role"],

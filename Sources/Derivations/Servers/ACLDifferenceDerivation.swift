@@ -1,3 +1,4 @@
+import ClusterModel
 package import Facts
 package import GRDB
 
@@ -99,6 +100,6 @@ package enum ACLDifferenceDerivation: Derivation {
         let rules = (text ?? "").split(separator: " ")
         let start = rules.lastIndex { $0 == "+@all" || $0 == "-@all" }
         let effective = start.map { rules[$0] == "-@all" ? rules[($0 + 1)...] : rules[$0...] } ?? rules[...]
-        return effective.joined(separator: " ")
+        return ACLRules.withoutRedundant(effective.map(String.init)).joined(separator: " ")
     }
 }

@@ -41,6 +41,11 @@ package enum OddityDerivation: Derivation {
                 'nodes-conf-unwritable', 'rdb-version-too-new', 'replica-buffer-overflow', 'client-buffer-overflow',
                 'disk-full', 'save-failed', 'fork-failed', 'aof-write-failed', 'aof-rewrite-failed', 'aof-fsync-slow',
                 'slow-script', 'security-attack', 'module-error')
+            -- A TCP health check of a TLS port hangs up before the handshake.
+            AND NOT (kind = 'accept-failed' AND (text LIKE '%reset by peer%' OR text LIKE '%unexpected eof%'
+                OR text LIKE '%: Success%' OR text LIKE '%(null)%'))
+            AND NOT (kind = 'save-failed' AND node IN (
+                SELECT node FROM info WHERE field = 'rdb_last_bgsave_status' AND value = 'ok'))
         """
     ]
 }

@@ -115,7 +115,10 @@ struct RuleBook {
     private mutating func apply(_ settings: DoctorSettings) {
         for index in rules.indices {
             let id = rules[index].id
-            if let severity = settings.severities[id] { rules[index].severity = severity }
+            if let severity = settings.severities[id] {
+                rules[index].severity = severity
+                rules[index].hasFixedSeverity = true
+            }
             for (name, value) in settings.parameters[id] ?? [:] {
                 guard let place = rules[index].parameters.firstIndex(where: { $0.name == name }) else {
                     let known = rules[index].parameters.map(\.name)

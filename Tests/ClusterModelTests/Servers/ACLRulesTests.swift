@@ -90,4 +90,11 @@ import Testing
             tame.missingForSentinels == ["+info", "+slaveof", "+config|rewrite", "+client|kill"] && tame.hearsSentinels
         )
     }
+
+    @Test("a rule that changes nothing does not make users differ")
+    func redundant() {
+        func whole(_ more: String) -> Secret? { ACLRules("user app on +@all -@dangerous \(more)")?.whole }
+        for same in ["+get", "-keys"] { #expect(whole(same) == whole(""), "\(same)") }
+        for other in ["-get", "+keys", "+config", "+json.debug"] { #expect(whole(other) != whole(""), "\(other)") }
+    }
 }

@@ -19,6 +19,37 @@ extension RealClusters {
             }
         }
 
+        @Test("a plain server needs no permission for CLUSTER")
+        func withoutCluster() async throws {
+            try await RealServer.with { server in
+                var client = try NodeClient(port: server.endpoint.port)
+                _ = try client.send([["ACL", "SETUSER", "default", "-cluster"]])
+                let (run, report) = try await scan(server, ["\(server.endpoint)"])
+                #expect(run.exit == 0 && report.cluster.masters == 1, "\(run.text)")
+            }
+        }
+
+        @Test("errors count while they last, and name the command that fails now")
+        func rates() async throws {
+            try await RealServer.with { server in
+                var client = try NodeClient(port: server.endpoint.port)
+                _ = try client.send([["SET", "k", "v"]] + Array(repeating: ["LPOP", "k"], count: 500))
+                #expect(try await scan(server, ["\(server.endpoint)"]).run.exit == 0)
+                let application = Task { [port = server.endpoint.port] in
+                    var client = try NodeClient(port: port)
+                    while true {
+                        _ = try client.send([["HGET", "k", "field"]])
+                        try await Task.sleep(for: .milliseconds(50))
+                    }
+                }
+                defer { application.cancel() }
+                try await wait("the failing command to be named") {
+                    let run = try await scan(server, ["\(server.endpoint)"]).run
+                    return run.exit == 1 && run.text.contains("answers HGET with WRONGTYPE")
+                }
+            }
+        }
+
         @Test("a replica or a Sentinel leads to all others, and a dead master is named first")
         func group() async throws {
             let master = try await RealServer.start()

@@ -1,11 +1,12 @@
-/// Current rate of an INFO counter, from two samples in this scan: a few milliseconds apart, or two seconds if a
-/// recheck was needed.
+/// Current rate of an INFO counter, from two samples: a few milliseconds apart, or seconds after a second look and in
+/// a watch.
 package struct RateFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 
     /// Address of the node.
     package var node: String
-    /// Field of INFO, for example evicted_keys, used_cpu_user_main_thread, errorstat_MOVED.
+    /// Field of INFO, for example evicted_keys, used_cpu_user_main_thread, errorstat_MOVED; cmdstat_get counts the
+    /// failed and rejected calls of GET.
     package var name: String
     /// Increase between the two samples, including the scan's own commands.
     package var difference: Double

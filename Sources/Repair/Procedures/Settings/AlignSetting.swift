@@ -25,6 +25,15 @@ struct AlignSetting: Procedure {
         step.goneWithin = 10_000
         // Whoever set a limit had a reason, even if others have none.
         if step.liftsLimit { return ProcedureResult() }
+        // This may be the one node that keeps the data on disk.
+        if (name, usual) == ("appendonly", "no") || (name, usual) == ("save", "") {
+            var result = ProcedureResult()
+            result.advice = [
+                "\(node.name) has \(name) '\(value)', unlike most others. rcdoctor does not turn persistence off. "
+                    + "Consider turning it on for the others."
+            ]
+            return result
+        }
         let password = name == "masteruser" ? self.password(for: usual, finding, node, examination) : []
         var result = ProcedureResult(steps: password + [step, .keep(finding, on: node)])
         if Self.matterOfTaste.contains(finding.row["kind"]?.text ?? "") {
