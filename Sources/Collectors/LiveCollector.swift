@@ -1,5 +1,6 @@
 package import ClusterModel
 import Facts
+import RESP
 import ServerConnection
 
 /// Finds every node of a cluster from any of its nodes and queries them concurrently.
@@ -161,12 +162,16 @@ package struct LiveCollector: Sendable {
             seed: sample.seed,
             lines: visit.lines
         )
-        let answer = await visit.pool.with(sample.endpoint, until: deadline) {
-            await interview.ask($0, authenticate: false, until: deadline)
+        let answer = await visit.pool.with(sample.endpoint, until: deadline) { connection in
+            var again = await interview.ask(connection, authenticate: false, until: deadline)
+            again.extra = sample.extra
+            // Rates of errors and of failed commands must cover the same time.
+            let statistics = try? await connection.send([RESPCommand("INFO", "commandstats")], deadline: deadline)
+            if let text = statistics?.first?.string { again.extra?.commandStats = InfoText(text).entries }
+            return again
         }
         guard var again = answer else { return .lookedAgain(sample) }
         again.authRequired = sample.authRequired
-        again.extra = sample.extra
         again.sentinel = sample.sentinel
         again.connectMilliseconds = sample.connectMilliseconds
         again.certificateEnd = sample.certificateEnd

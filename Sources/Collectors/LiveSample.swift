@@ -77,8 +77,11 @@ package struct LiveSample: Sendable {
     package var needsRates: Bool {
         nodes.contains { node in
             // The acknowledgements of two replicas stay below this.
-            node.info?["instantaneous_input_kbps"].flatMap(Double.init) ?? 0 > 0.1
-                && node.counters()?.showsTrouble == true
+            let hasInput = node.info?["instantaneous_input_kbps"].flatMap(Double.init) ?? 0 > 0.1
+            let hasClient = node.extra?.clients.contains {
+                $0.kind == "normal" && $0.own != true && $0.idleSeconds ?? 0 < 3
+            }
+            return (hasInput || hasClient == true) && node.counters()?.showsTrouble == true
         }
     }
 

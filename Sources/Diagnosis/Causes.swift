@@ -48,6 +48,8 @@ enum Causes {
     }
 
     private static func meets(_ cause: Finding, _ consequence: Finding, _ members: ShardMembers) -> Bool {
+        // A row that lowers its severity does no harm now, and so explains nothing.
+        if cause.severity < cause.rule.severity { return false }
         guard cause.subjects.sharesTopic(with: consequence.subjects) else { return false }
         // A finding about no node in particular is about the whole cluster.
         if cause.subjects.isWholeCluster || consequence.subjects.isWholeCluster { return true }

@@ -5,9 +5,6 @@ import Rules
 
 /// The recheck: a rule with `confirm` keeps only findings that were also present the first time.
 enum Confirmation {
-    /// A rate over this time is its own confirmation.
-    static let measuringMilliseconds = 1000
-
     /// The findings that require collecting the facts again.
     ///
     /// Consequences of a confirmed finding need no recheck, so typical faults are reported at once.
@@ -31,12 +28,10 @@ enum Confirmation {
         )
     }
 
-    /// Keeps what an earlier scan also found, and what was measured since.
+    /// Keeps what an earlier scan also found.
     static func keep(_ outcomes: [RuleOutcome], seenIn earlier: [RuleOutcome]) -> [RuleOutcome] {
         let ids = Set(earlier.flatMap { outcome in outcome.rows.map { Fingerprint.of(outcome.rule, $0) } })
-        return keep(outcomes) { rule, row in
-            ids.contains(Fingerprint.of(rule, row)) || row["window_ms"]?.integer ?? 0 >= measuringMilliseconds
-        }
+        return keep(outcomes) { ids.contains(Fingerprint.of($0, $1)) }
     }
 
     /// Drops transient rows of rules that require a recheck; other rules keep theirs.

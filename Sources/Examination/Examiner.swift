@@ -30,17 +30,24 @@ package struct Examiner: Sendable {
         var outcomes = try await judge(look.store, sources)
         var diagnosis = try diagnose(outcomes, look.store)
 
+        if needsRates(sources, look, diagnosis),
+            let later = try await sources.lookAgain(after: look, for: [], toolVersion, note)
+        {
+            look = later
+            outcomes = try await judge(look.store, sources)
+            diagnosis = try diagnose(outcomes, look.store)
+        }
         // A transient condition, such as a failover, is reported only if a second look finds it again.
         let doubtful = Confirmation.doubtful(in: diagnosis).map(\.rule)
         if let watch = sources.earlierLooks {
             if let lasting = watch.confirm(outcomes, diagnosis, look.sample, at: sources.started) {
                 diagnosis = try diagnose(lasting, look.store)
             }
-        } else if sources.isLive, !doubtful.isEmpty || needsRates(sources, look, diagnosis) {
+        } else if sources.isLive, !doubtful.isEmpty {
             if let second = try await sources.lookAgain(after: look, for: doubtful, toolVersion, note) {
                 look = second
                 outcomes = Confirmation.keep(try await judge(look.store, sources), seenIn: outcomes)
-            } else if !doubtful.isEmpty {
+            } else {
                 outcomes = Confirmation.keep(outcomes, seenIn: [])
                 try look.store.add([Confirmation.cutShort(doubtful)])
             }
@@ -53,7 +60,8 @@ package struct Examiner: Sendable {
 
     /// One look takes milliseconds, too few to see what happens to clients; but an outage is reported without waiting.
     private func needsRates(_ sources: Sources, _ look: Look, _ diagnosis: Diagnosis) -> Bool {
-        sources.measuresRates && diagnosis.problems.first?.worst != .critical && look.sample.needsRates
+        sources.measuresRates && look.second == nil && diagnosis.problems.first?.worst != .critical
+            && look.sample.needsRates
     }
 
     /// Derives further facts from the collected ones, and evaluates the rules on all of them.

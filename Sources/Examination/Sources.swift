@@ -12,7 +12,7 @@ package struct Sources: Sendable {
     package var access = ClusterAccess()
     /// Whether to also examine this machine if nodes run on it.
     package var examinesHost = true
-    /// Whether to take a second look only to measure rates; a repair rescans too often for that.
+    /// Whether to take a second look only to measure rates; the rescans during a repair do without.
     package var measuresRates = false
     /// Where servers had their files when they last answered.
     package var known = KnownServers()
@@ -82,7 +82,7 @@ package struct Sources: Sendable {
         return Look(store: store, sample: sample, second: second, told: lostNodes.told)
     }
 
-    /// Queries the nodes again after the delay that the unconfirmed rules require; nil if interrupted.
+    /// Queries the nodes again after the delay that the unconfirmed rules require, or a second; nil if interrupted.
     ///
     /// Files are read again, as what they are compared with changes, too; the machine is not looked at again.
     func lookAgain(
@@ -96,7 +96,7 @@ package struct Sources: Sendable {
         if let second = first.second {
             sample = second
         } else {
-            let wait = doubtful.compactMap(\.confirmMilliseconds).max() ?? Confirmation.measuringMilliseconds
+            let wait = doubtful.compactMap(\.confirmMilliseconds).max() ?? 1000
             let names = Set(doubtful.map(\.id)).sorted().joined(separator: ", ")
             note(doubtful.isEmpty ? "measuring rates" : "checking again in \(wait) ms: \(names)")
             try? await Task.sleep(for: .milliseconds(wait))
@@ -115,7 +115,7 @@ package struct Sources: Sendable {
         let store = try newStore(toolVersion)
         try sample.write(to: store)
         try traffic?.write(to: store, isAlone: false)
-        return Look(store: store, sample: sample)
+        return Look(store: store, sample: sample, told: first.told)
     }
 
     private func collectMachines(_ nodes: [NodeSample]) async -> MachineSample {

@@ -7,7 +7,7 @@ import RuleFormat
 /// Sends firing and resolved alerts to an Alertmanager (API v2); routing, grouping and silences are its job.
 ///
 /// A cause is one alert, and its consequences raise none. The labels stay the same for as long as a problem lasts, so
-/// each update is the same alert.
+/// each update is the same alert. Only a higher severity makes a new one, and the old one then expires.
 package actor Alertmanager {
     private struct Alert: Encodable {
         let labels: [String: String]
@@ -44,7 +44,7 @@ package actor Alertmanager {
 
     package func take(_ round: Watch.Round) async {
         let now = Dictionary(round.open.map { ($0.finding, $0) }) { first, _ in first }
-        let isNews = Set(now.keys) != Set(open.keys)
+        let isNews = now.mapValues(\.severity) != open.mapValues(\.severity)
         for (id, episode) in open where now[id] == nil {
             over[id] = episode
             over[id]?.closed = round.time

@@ -96,7 +96,9 @@ struct ClusterChanges {
     }
 
     private mutating func damped(_ event: Event, _ time: Date) -> Event? {
-        let key = ([event.subject ?? "", event.name ?? ""] + event.nodes).joined(separator: " ")
+        // A reshard changes the slots in every round, but only a return to earlier ones is flapping.
+        let name = event.subject == Difference.Change.Kind.slots.rawValue ? event.after : event.name
+        let key = ([event.subject ?? "", name ?? ""] + event.nodes).joined(separator: " ")
         let recent = (times[key] ?? []).filter { time.timeIntervalSince($0) < Self.window } + [time]
         times[key] = recent
         if times.count > 1000 { times = times.filter { time.timeIntervalSince($0.value.last ?? time) < Self.window } }

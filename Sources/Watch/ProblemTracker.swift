@@ -91,6 +91,10 @@ package struct ProblemTracker: Sendable {
     ) -> [Event] {
         var events: [Event] = []
         ended = []
+        // A problem keeps its worst severity, and is over once only a notice remains of it.
+        let sightings = sightings.filter {
+            $0.episode.severity > .notice || tracked[$0.episode.finding]?.episode.severity ?? .notice == .notice
+        }
         for sighting in sightings { events += see(sighting, now) }
         let seen = Set(sightings.map(\.episode.finding))
         for id in tracked.keys.sorted() where !seen.contains(id) { events += miss(id, now, isSilent) }
@@ -107,7 +111,7 @@ package struct ProblemTracker: Sendable {
         known.hadAnswer = sighting.hasAnswer
         known.missing = 0
         known.missingSince = nil
-        known.episode.severity = sighting.episode.severity
+        known.episode.severity = max(before.severity, sighting.episode.severity)
         known.episode.remedy = sighting.episode.remedy
         var event: Event?
         if let cause = sighting.episode.cause {
@@ -124,9 +128,10 @@ package struct ProblemTracker: Sendable {
             known.alone += 1
             // The consequences of a cause that has just cleared usually clear too.
             let needed = isFirstLook ? 1 : known.wasExplained ? 5 : sighting.isCertain ? 1 : 2
-            // Whoever has seen a warning must hear that it has become an error.
-            let isWorse = known.episode.severity > max(before.severity, .warning) && !known.isFlapping
-            if known.isTold ? isWorse : known.alone >= needed {
+            if known.isTold, known.episode.severity > before.severity {
+                // Whoever has seen a warning must hear that it has become an error.
+                event = Event(now, .opened, known.episode)
+            } else if !known.isTold, known.alone >= needed {
                 known.isTold = true
                 known.episode.cause = nil
                 event = tell(&known, sighting.consequences, now)

@@ -17,7 +17,11 @@ struct ExaminationRun {
     var examinesHost = true
 
     /// Examines a running cluster.
-    func examine(_ seeds: [Endpoint]) async throws -> Examination { try await Self.examine(sources(seeds), book) }
+    func examine(_ seeds: [Endpoint]) async throws -> Examination {
+        var sources = sources(seeds)
+        sources.measuresRates = true
+        return try await Self.examine(sources, book)
+    }
 
     /// Like `examine`, but during a repair, which handles interruptions itself.
     func lookAgain(_ seeds: [Endpoint]) async throws -> Examination {

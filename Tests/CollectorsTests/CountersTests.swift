@@ -43,7 +43,11 @@ import Testing
     @Test("failures of a command count only against earlier command statistics")
     func failures() {
         let later = "cmdstat_get:calls=9,rejected_calls=2,failed_calls=3\n"
-        #expect(rates("cmdstat_set:calls=1,rejected_calls=0,failed_calls=0\n", later) == ["cmdstat_get +5 10/s"])
+        #expect(
+            rates("cmdstat_set:calls=1,rejected_calls=0,failed_calls=0\n", later) == [
+                "cmdfailed_get +3 6/s", "cmdrejected_get +2 4/s",
+            ]
+        )
         #expect(rates("evicted_keys:0\n", later).isEmpty)
     }
 

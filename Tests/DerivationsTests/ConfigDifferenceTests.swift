@@ -160,7 +160,7 @@ import Testing
     func different() throws {
         let found = try derive([
             user("new", "live"), user("gone", "/a"), user("x", "live"),
-            user("x", "/a", "-@all +@read +get", password: 2),
+            user("x", "/a", "-@all +@read +set", password: 2),
             user("same", "live", "-@all +@read"), user("same", "/a"),
         ])
         #expect(

@@ -27,14 +27,6 @@ import Testing
         #expect(kept(now, [Diagnosing.outcome(rule, [])]) == [] && kept(now, []) == [])
     }
 
-    @Test("a rate over the time between the looks needs no earlier sighting")
-    func measured() {
-        let rows = [20, 1050].map {
-            ResultRow(columns: ["node", "window_ms"], values: [.text("h:\($0)"), .integer($0)])
-        }
-        #expect(kept(RuleOutcome(rule: rule("a/b", confirmed: true), status: .fired(rows)), []) == ["h:1050"])
-    }
-
     @Test("a rule of which nothing is left is clean")
     func clean() throws {
         let now = Diagnosing.outcome(rule("a/b", confirmed: true), ["h:1"])

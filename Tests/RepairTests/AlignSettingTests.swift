@@ -46,6 +46,19 @@ import Testing
         #expect(limit.plan(AlignSetting()).steps.isEmpty)
     }
 
+    @Test(
+        "a node keeps the room that its data needs",
+        arguments: [("maxmemory", "500"), ("maxmemory-policy", "noeviction")]
+    )
+    func room(name: String, usual: String) throws {
+        let made = try Examining(SampleCluster(), row: row(name, "other", usual, "capacity"))
+        var sample = made.examination.sample
+        for (used, steps) in [(990, 0), (100, 2)] {
+            sample.nodes[3].info = InfoText("used_memory:\(used)\nmaxmemory:1000\n")
+            #expect(AlignSetting().plan(made.finding, made.with(sample)).steps.count == steps)
+        }
+    }
+
     /// A cluster whose nodes replicate as a user of their own, but for one.
     private func users() throws -> (Examining, LiveSample) {
         let made = try Examining(SampleCluster(), row: row("masteruser", "", "repl", "danger"))

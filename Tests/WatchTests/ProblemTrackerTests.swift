@@ -45,15 +45,15 @@ struct ProblemTrackerTests {
         #expect(watch(["", "a", "a", "a", "", ""]) == ["opened a 10", "closed a 40"])
     }
 
-    @Test("a warning that becomes an error is reported again")
+    @Test("a warning that becomes an error is reported once more, and is over when it fades to a notice")
     func worse() {
         var tracker = ProblemTracker()
         var seen = sighting("a", at: start)
-        let events = [Severity.warning, .warning, .error, .error, .warning].flatMap { severity in
+        let events = [Severity.warning, .warning, .error, .warning, .error, .notice, .notice].flatMap { severity in
             seen.episode.severity = severity
             return tracker.take([seen], at: start) { _, _ in false }
         }
-        #expect(events.map(\.severity) == [.warning, .error])
+        #expect(events.map(\.severity) == [.warning, .error, .error] && events.last?.kind == .closed)
     }
 
     @Test("what earlier looks have found as well is told at once, with its true beginning")

@@ -20,7 +20,7 @@ sql: |
   SELECT l.node AS node, l.client_host AS client_host, SUM(l.count) AS failures, MIN(l.user) AS user,
     CAST(MIN(l.age_seconds) AS INTEGER) AS age_seconds,
     -- It is over if the same user has logged in from there since, or nobody has tried for minutes.
-    CASE WHEN MIN(l.age_seconds) > 300 OR MIN(l.age_seconds) > MIN(i.age_seconds) + 1 THEN 'notice'
+    CASE WHEN MIN(l.age_seconds) > 300 OR MIN(l.age_seconds) > MAX(5, MIN(i.age_seconds)) THEN 'notice'
       WHEN MIN(l.age_seconds) < 3 THEN 'error' END AS severity,
     CASE WHEN MIN(a.node) IS NOT NULL AND MAX(u.user) IS NULL
         THEN CASE WHEN MAX(n.uptime_seconds) < 86400 THEN 'there is no such user; one that was not saved is lost in a restart'
@@ -54,7 +54,7 @@ explain: |
   ACL LOG keeps the last refusals with user, address and count. Twenty failures from one host within an hour are not a
   typo: usually one instance of an application was not restarted after a password change, or its user exists on some
   nodes only, or was created with ACL SETUSER and never saved. If nobody knows the host, somebody is guessing passwords.
-explains: []
+explains: [auth/logins-refused]
 evidence:
   - { source: "{node:node} ACL LOG", text: "reason=auth, user {user}, {failures:number} times from {client_host}" }
   - { source: "{without:node} ACL LIST", text: "without {user}" }

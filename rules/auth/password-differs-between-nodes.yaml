@@ -64,6 +64,7 @@ explains:
   - replication/masterauth-wrong
   - replication/masterauth-latent
   - replication/replication-link-down
+  - auth/logins-refused
 evidence:
   - { source: "{node:node} AUTH", text: "{answer}" }
   - { node: node, config: requirepass }

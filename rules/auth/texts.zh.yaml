@@ -13,7 +13,7 @@ acl-not-persisted:
 acl-users-drift:
   title: 某个用户在一个节点上的权限与其他节点不同
   message: "用户 {user} 在 {node:node} 上{how}：被询问的 {asked} 个节点中有 {nodes} 个彼此一致"
-  impact: 一旦键的位置或一次故障转移把该用户的客户端带到这个节点，它们就会收到 NOPERM 或 WRONGPASS
+  impact: 一旦键的位置或一次故障转移把该用户的客户端带到这个节点，它们就可能收到 NOPERM 或 WRONGPASS
   explain: "集群不会同步 ACL 用户。ACL SETUSER 只改变收到命令的那个节点：其他主节点不受影响，连它自己的从节点也不受影响。于是，到处登录的应用在大多数槽上正常，在少数槽上失败；或者一直正常，直到发生故障转移。比较的是服务器所保存的规则，密码也包括在内（用编号代替，不保留密码本身）。手动查看：在每个节点上执行 ACL LIST，排序后用 diff 比较。"
   fix:
     - |
@@ -25,6 +25,7 @@ acl-users-drift:
         redis-cli -u redis://{other} CONFIG REWRITE
       如果根本不该有这个用户：在 {holder} 上执行 ACL DELUSER {user}
   words:
+    "at another step of a password rotation": "处于密码轮换的不同阶段"
     "extra": 存在，而多数节点上没有
     "missing": 不存在
     "different": 与其他节点不同
@@ -219,3 +220,21 @@ clients-fail-tls:
     "they support none of its ciphers": "它们不支持它的任何密码套件"
     "they support none of its tls-protocols": "它们不支持它的任何 tls-protocols"
     "they do not use TLS": "它们没有使用 TLS"
+logins-refused:
+  title: 服务器不断拒绝某个客户端或未列出的从节点登录
+  message: "{who}无法登录 {node:node}：{why}"
+  impact: "它的请求全部失败；被拒之门外的从节点复制不到任何数据"
+  explain: "扫描期间服务器的错误计数在增长。这些计数不依赖日志和 ACL LOG，也包括完全不发送密码的客户端。只有从节点会发送 REPLCONF，因此它被拒绝就说明存在 INFO replication 未列出的从节点。"
+  fix:
+    - |
+      把缺失的从节点作为第二个目标，rcdoctor 就能比较密码：
+      >
+      找出客户端的地址，并给它正确的密码：
+      >
+  words:
+    "a replica": "一个从节点"
+    "its masterauth is probably wrong": "它的 masterauth 很可能不对"
+    "it has no masterauth": "它没有设置 masterauth"
+    "a client": "一个客户端"
+    "its password or user is wrong": "它的密码或用户名不对"
+    "it sends no password": "它没有发送密码"

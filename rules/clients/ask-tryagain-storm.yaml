@@ -7,7 +7,7 @@ subjects: [node]
 confirm: 2s
 sql: |
   SELECT e.node AS node, SUM(e.count) AS count, CAST(SUM(COALESCE(r.per_second, e.per_second)) AS INTEGER) AS per_second,
-    (SELECT COUNT(*) FROM open_slot AS o WHERE o.node = e.node) AS open_slots, MAX(r.window_ms) AS window_ms
+    (SELECT COUNT(*) FROM open_slot AS o WHERE o.node = e.node) AS open_slots
   FROM error_stat AS e
   LEFT JOIN rate AS r ON r.node = e.node AND r.name = 'errorstat_' || e.error
   WHERE e.error IN ('ASK', 'TRYAGAIN')

@@ -7,7 +7,7 @@ subjects: [node]
 confirm: 2s
 sql: |
   SELECT e.node AS node, e.count AS count, CAST(COALESCE(r.per_second, e.per_second) AS INTEGER) AS per_second,
-    a.commands AS commands, r.window_ms AS window_ms,
+    a.commands AS commands,
     CASE WHEN n.role = 'replica' THEN 'use this replica without READONLY, or take it for a master' ELSE 'ignore the slot map' END AS how
   FROM error_stat AS e
   JOIN activity AS a ON a.node = e.node
@@ -17,7 +17,7 @@ sql: |
   WHERE e.error = 'MOVED'
     AND CASE
       -- Redirections are no commands that ran, so both together are what was asked.
-      WHEN r.node IS NOT NULL THEN r.per_second > 10 AND r.difference * 20 > COALESCE(c.difference, 0)
+      WHEN r.node IS NOT NULL THEN r.per_second > 5 AND r.difference * 20 > COALESCE(c.difference, 0)
       ELSE e.per_second > 10 AND e.count * 20 > a.commands
     END
 message: "clients of {node:node} {how}: it redirects {per_second:plural(request)} per second with MOVED"

@@ -12,7 +12,6 @@ sql: |
       ('EXECABORT', 'a transaction was aborted because a command in it was refused'),
       ('CROSSSLOT', 'the keys of one command are in different slots'),
       ('NOGROUP', 'a stream or its consumer group does not exist (any more)'),
-      ('BUSYGROUP', 'the consumer group to create already exists'),
       ('NOPROTO', 'the client requests a protocol version that the server does not support'),
       ('UNBLOCKED', 'a blocked client was forcibly unblocked'),
       ('DENIED', 'protected mode rejects clients from other machines'),
@@ -23,8 +22,20 @@ sql: |
       ('NOPERM', 'the user lacks a permission'),
       ('ERR', 'the command does not exist here, or its arguments are wrong')
   ),
-  failing AS MATERIALIZED (
-    SELECT r.node AS node, SUBSTR(r.name, 9) AS command, r.difference AS times FROM rate AS r WHERE r.name GLOB 'cmdstat_*'
+  -- A command is rejected before it runs, or fails while it runs.
+  measured AS MATERIALIZED (
+    SELECT r.node AS node, SUBSTR(r.name, INSTR(r.name, '_') + 1) AS command, r.name GLOB 'cmdfailed_*' AS ran, r.difference AS times
+    FROM rate AS r WHERE r.name GLOB 'cmd*'
+    UNION ALL
+    -- After a single look, the shares since startup have to do.
+    SELECT c.node, c.command, c.failed > c.rejected, r.difference * (c.failed + c.rejected) / (SELECT TOTAL(e.count) FROM error_stat AS e WHERE e.node = c.node)
+    FROM rate AS r LEFT JOIN command_stat AS c ON c.node = r.node
+    WHERE r.name = 'total_error_replies' AND r.difference > 0 AND r.node NOT IN (SELECT m.node FROM rate AS m WHERE m.name GLOB 'cmd*')
+  ),
+  failing AS (
+    SELECT m.node AS node, m.command AS command, m.ran AS ran, m.times AS times, SUBSTR(m.command, 1, INSTR(m.command || '|', '|') - 1)
+      IN ('cluster', 'acl', 'config', 'client', 'command', 'commandlog', 'slowlog', 'latency', 'memory', 'module', 'function', 'time') AS monitors
+    FROM measured AS m
   )
   SELECT r.node AS node, k.error AS error, CASE
       WHEN k.error <> 'ERR' THEN k.meaning
@@ -51,15 +62,18 @@ sql: |
   -- The command whose failures are about as many is the one that gets this error.
   LEFT JOIN failing AS f ON f.node = r.node AND f.command = (
     SELECT c.command FROM failing AS c
-    WHERE c.node = r.node AND c.times * 2 >= r.difference AND c.command NOT LIKE 'cluster%'
+    WHERE c.node = r.node AND c.times * 2 >= r.difference AND NOT c.monitors
+      -- Where other errors occur as well, an execution error belongs to a command that ran.
+      AND (c.ran OR k.error NOT IN ('ERR', 'WRONGTYPE', 'NOGROUP', 'EXECABORT')
+        OR (SELECT TOTAL(o.difference) FROM rate AS o WHERE o.node = r.node AND o.name GLOB 'errorstat_*' AND o.name <> r.name) * 2 < c.times)
     ORDER BY c.times LIMIT 1
   )
   WHERE e.count >= 20 AND r.difference >= IIF(r.window_ms < 2000, 3, 5)
-    -- Some ERRs are answers to this scan, and monitoring asks plain servers for CLUSTER INFO, too.
-    AND (k.error <> 'ERR'
-      OR r.difference - (SELECT TOTAL(c.times) FROM failing AS c WHERE c.node = r.node AND c.command LIKE 'cluster%') >= IIF(r.window_ms < 2000, 6, 10))
+    -- Some are answers to this scan, or to other monitoring.
+    AND (k.error NOT IN ('ERR', 'NOPERM')
+      OR r.difference - (SELECT TOTAL(c.times) FROM failing AS c WHERE c.node = r.node AND c.monitors) >= IIF(r.window_ms < 2000, 6, 10))
     -- Libraries try up to three optional commands on each new connection, such as CLIENT SETINFO, and ignore the errors.
-    AND NOT (k.error = 'ERR' AND COALESCE(f.command, 'client') LIKE 'client%'
+    AND NOT (k.error = 'ERR' AND f.command IS NULL
       AND NOT EXISTS (SELECT 1 FROM node AS n LEFT JOIN config_drift AS d ON d.node = n.node WHERE n.node = r.node AND d.name = 'proto-max-bulk-len')
       AND r.difference <= 5 + 3 * (SELECT TOTAL(o.difference) FROM rate AS o WHERE o.node = r.node AND o.name = 'total_connections_received'))
 message: "{node:node} answers {asked} with {error}: {meaning}"
@@ -83,7 +97,7 @@ fix:
 tests:
   - name: an exporter asks a plain server for CLUSTER INFO
     given:
-      rate: [{ node: "h:1", name: errorstat_ERR, difference: 17, window_ms: 19000 }, { node: "h:1", name: "cmdstat_cluster|info", difference: 16 }]
+      rate: [{ node: "h:1", name: errorstat_ERR, difference: 17, window_ms: 19000 }, { node: "h:1", name: "cmdfailed_cluster|info", difference: 16 }]
       error_stat: [{ node: "h:1", error: ERR, count: 42 }]
     expect: []
   - name: an application calls a command that does not exist
@@ -93,13 +107,13 @@ tests:
     expect: [{ node: "h:1", error: ERR }]
   - name: a list is read as a string, and a script failed long ago
     given:
-      rate: [{ node: "h:1", name: errorstat_WRONGTYPE, difference: 40, window_ms: 2000 }, { node: "h:1", name: cmdstat_get, difference: 40 }]
+      rate: [{ node: "h:1", name: errorstat_WRONGTYPE, difference: 40, window_ms: 2000 }, { node: "h:1", name: cmdfailed_get, difference: 40 }]
       error_stat: [{ node: "h:1", error: WRONGTYPE, count: 900 }]
       command_stat: [{ node: "h:1", command: evalsha, calls: 900, failed: 800, rejected: 0 }]
     expect: [{ node: "h:1", error: WRONGTYPE, now: 40, command: get }]
   - name: an application that comes from a plain server selects a database
     given:
-      rate: [{ node: "h:1", name: errorstat_ERR, difference: 40, window_ms: 2000 }, { node: "h:1", name: cmdstat_select, difference: 39 }]
+      rate: [{ node: "h:1", name: errorstat_ERR, difference: 40, window_ms: 2000 }, { node: "h:1", name: cmdfailed_select, difference: 39 }]
       error_stat: [{ node: "h:1", error: ERR, count: 900 }]
     expect: [{ node: "h:1", asked: SELECT, meaning: "clients select a database that does not exist; a cluster has only database 0, unless set otherwise" }]
   - name: a mistake by hand
@@ -119,3 +133,14 @@ tests:
         - { node: "h:1", name: total_connections_received, difference: 49, window_ms: 2038 }
       error_stat: [{ node: "h:1", error: ERR, count: 552 }]
     expect: []
+  - name: a scan without permissions, and GET that is redirected while HGET fails
+    given:
+      rate:
+        - { node: "h:1", name: errorstat_NOPERM, difference: 9, window_ms: 1050 }
+        - { node: "h:1", name: "cmdrejected_acl|log", difference: 9 }
+        - { node: "h:1", name: errorstat_WRONGTYPE, difference: 12, window_ms: 1050 }
+        - { node: "h:1", name: cmdfailed_hget, difference: 12 }
+        - { node: "h:1", name: errorstat_MOVED, difference: 10 }
+        - { node: "h:1", name: cmdrejected_get, difference: 10 }
+      error_stat: [{ node: "h:1", error: NOPERM, count: 90 }, { node: "h:1", error: WRONGTYPE, count: 90 }]
+    expect: [{ error: WRONGTYPE, asked: HGET }]

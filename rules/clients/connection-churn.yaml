@@ -6,11 +6,11 @@ subjects: [node]
 confirm: 2s
 sql: |
   WITH risen AS MATERIALIZED (
-    SELECT r.node AS node, r.name AS name, r.difference AS difference, r.per_second AS per_second, r.window_ms AS window_ms FROM rate AS r
+    SELECT r.node AS node, r.name AS name, r.difference AS difference, r.per_second AS per_second FROM rate AS r
     WHERE r.name IN ('total_connections_received', 'total_commands_processed')
   )
   SELECT a.node AS node, CAST(COALESCE(r.per_second, a.connections / n.uptime_seconds) AS INTEGER) AS per_second,
-    a.connections AS connections, a.commands AS commands, r.window_ms AS window_ms
+    a.connections AS connections, a.commands AS commands
   FROM activity AS a
   JOIN node AS n ON n.node = a.node
   LEFT JOIN risen AS r ON r.node = a.node AND r.name = 'total_connections_received'

@@ -4,16 +4,31 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
-  SELECT e.node AS node, COALESCE(e.recent_count, e.count) AS times, e.age_seconds AS age_seconds, e.text AS text,
-    CASE WHEN e.text LIKE '%flags=P%' THEN 'subscribers' ELSE 'clients' END AS who,
-    CASE WHEN e.text LIKE '%flags=P%' THEN e.node END AS pubsub_on, CASE WHEN e.text NOT LIKE '%flags=P%' THEN e.node END AS normal_on,
+  WITH logged AS (
+    SELECT e.node AS node, COALESCE(e.recent_count, e.count) AS times, e.text AS text, e.text LIKE '%flags=P%' AS pubsub
+    FROM node AS n LEFT JOIN log_event AS e ON e.node = n.node
+    WHERE e.kind = 'client-buffer-overflow' AND e.age_seconds < 600 AND e.since_start IS NOT 0
+  ),
+  cut AS (
+    SELECT e.node AS node, e.times AS times, e.text AS text, e.pubsub AS pubsub FROM logged AS e
+    UNION ALL
+    -- Without the log there is a counter. It includes replicas, each of which then syncs again.
+    SELECT a.node, IIF(n.uptime_seconds < 600, a.output_limit_disconnections, CAST(r.difference AS INTEGER)), NULL, COALESCE(l.hard_bytes, 0) = 0
+    FROM node AS n
+    LEFT JOIN activity AS a ON a.node = n.node
+    LEFT JOIN replication AS p ON p.node = n.node
+    LEFT JOIN output_limit AS l ON l.node = n.node AND l.kind = 'normal'
+    LEFT JOIN rate AS r ON r.node = n.node AND r.name = 'client_output_buffer_limit_disconnections'
+    WHERE a.output_limit_disconnections > 1 + a.full_syncs + a.partial_syncs - p.replicas
+      AND (n.uptime_seconds < 600 OR r.difference > 0) AND n.node NOT IN (SELECT e.node FROM logged AS e)
+  )
+  SELECT e.node AS node, e.times AS times, e.text AS text, IIF(e.pubsub, 'subscribers', 'clients') AS who,
+    CASE WHEN e.pubsub THEN e.node END AS pubsub_on, CASE WHEN NOT e.pubsub THEN e.node END AS normal_on,
     CASE WHEN l.hard_bytes > 0 THEN 'it sets a limit for normal clients, and their replies exceed it' ELSE 'they read too slowly' END AS why,
     CASE WHEN l.hard_bytes > 0 THEN e.node END AS limited_on
-  FROM log_event AS e
-  JOIN node AS n ON n.node = e.node
+  FROM cut AS e
   -- There is none by default.
-  LEFT JOIN output_limit AS l ON l.node = e.node AND l.kind = 'normal' AND e.text NOT LIKE '%flags=P%'
-  WHERE e.kind = 'client-buffer-overflow' AND e.age_seconds < 600 AND e.since_start IS NOT 0
+  LEFT JOIN output_limit AS l ON l.node = e.node AND l.kind = 'normal' AND NOT e.pubsub
 message: "{node:node} has disconnected {who} {times:plural(time)} within ten minutes: {why} (client-output-buffer-limit)"
 impact: "subscribers lose unread messages, and other clients lose replies"
 explain: |
@@ -53,4 +68,16 @@ tests:
     given:
       node: [{ node: "h:1", state: answered }]
       log_event: [{ node: "h:1", file: /l, kind: client-buffer-overflow, count: 1, age_seconds: 90000, text: "Client id=6 flags=P omem=1053552" }]
+    expect: []
+  - name: no log, but the counter
+    given:
+      node: [{ node: "h:1", uptime_seconds: 60 }]
+      activity: [{ node: "h:1", output_limit_disconnections: 5, full_syncs: 1, partial_syncs: 0 }]
+      replication: [{ node: "h:1", replicas: 1 }]
+    expect: [{ who: subscribers, times: 5 }]
+  - name: those were replicas
+    given:
+      node: [{ node: "h:1", uptime_seconds: 60 }]
+      activity: [{ node: "h:1", output_limit_disconnections: 5, full_syncs: 6, partial_syncs: 0 }]
+      replication: [{ node: "h:1", replicas: 1 }]
     expect: []

@@ -80,7 +80,6 @@ commands-refused:
     the key holds the wrong type for the command: 键的类型与命令不符
     "a transaction was aborted because a command in it was refused": 事务中有命令被拒绝，整个事务被放弃
     a stream or its consumer group does not exist (any more): 流或它的消费者组不存在（或已不存在）
-    the consumer group to create already exists: 要创建的消费者组已经存在
     the client requests a protocol version that the server does not support: 客户端要求的协议版本服务器不支持
     a blocked client was forcibly unblocked: 被阻塞的客户端被强制释放
     protected mode rejects clients from other machines: 保护模式拒绝来自其他机器的客户端

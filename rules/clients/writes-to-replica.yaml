@@ -6,11 +6,12 @@ key: [node]
 subjects: { node: node, master: about }
 confirm: 2s
 sql: |
-  SELECT e.node AS node, e.count AS count, m.master AS master, s.node AS sentinel, s.name AS name, r.window_ms AS window_ms,
+  SELECT e.node AS node, e.count AS count, m.master AS master, s.node AS sentinel, s.name AS name,
     CASE WHEN l.node IS NULL THEN 'they treat it as the master'
       ELSE 'it was promoted by hand, and the Sentinels reverted that' END AS how,
     l.node AS promoted, CASE WHEN l.node IS NOT NULL THEN s.node END AS asked, l.text AS text, l.age_seconds AS age_seconds,
-    (SELECT MIN(c.host) FROM client AS c WHERE c.node = e.node AND c.kind = 'normal' AND c.sentinel IS NULL AND c.own IS NOT 1) AS client_host
+    (SELECT MIN(c.host) FROM client AS c WHERE c.node = e.node AND c.kind = 'normal' AND c.sentinel IS NULL AND c.own IS NOT 1
+      AND COALESCE(c.command, '') NOT IN ('ping', 'info', 'auth', 'publish', 'subscribe')) AS client_host
   FROM error_stat AS e
   JOIN member AS m ON m.node = e.node AND m.role = 'replica'
   LEFT JOIN rate AS r ON r.node = e.node AND r.name = 'errorstat_READONLY'

@@ -17,7 +17,7 @@ sql: |
     LEFT JOIN rate AS s ON s.node = n.node AND s.name = 'used_cpu_sys_main_thread'
   )
   SELECT l.node AS node, CASE WHEN p.aof_enabled AND c.value = 'always' THEN 'for a slow disk, with appendfsync always'
-    ELSE 'for a CPU that others use, for its disk, or for swap' END AS what, l.window_ms AS window_ms
+    ELSE 'for a CPU that others use, for its disk, or for swap' END AS what
   FROM loop AS l
   LEFT JOIN persistence AS p ON p.node = l.node
   LEFT JOIN config AS c ON c.node = l.node AND c.name = 'appendfsync' AND c.origin = 'live'

@@ -7,7 +7,7 @@ topics: [OOM, EXECABORT, maxmemory, maxmemory-policy]
 confirm: 2s
 sql: |
   SELECT m.node AS node, m.policy AS policy, a.evicted_keys AS evicted, r.per_second AS per_second,
-    CAST(COALESCE(r.per_second, 0) AS INTEGER) AS rate, m.limit_bytes AS limit_bytes, r.window_ms AS window_ms,
+    CAST(COALESCE(r.per_second, 0) AS INTEGER) AS rate, m.limit_bytes AS limit_bytes,
     CASE WHEN d.node IS NULL THEN '' ELSE ', since its maxmemory is lower than on the others' END AS why
   FROM memory AS m
   JOIN activity AS a ON a.node = m.node AND a.evicted_keys > 0

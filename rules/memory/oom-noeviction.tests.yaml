@@ -32,3 +32,9 @@ tests:
       keyspace: [{ node: "h:9002", database: 0, keys: 10, expires: 5 }]
       error_stat: [{ node: "h:9005", error: "OOM", count: 400 }]
     expect: [{ node: "h:9001" }]
+  - name: a cache that is full without a single key
+    given:
+      node: [{ node: "h:1", role: master, keys: 0 }]
+      memory: [{ node: "h:1", used_bytes: 6745528, limit_bytes: 6291456, policy: allkeys-lru }]
+      error_stat: [{ node: "h:1", error: OOM, count: 464 }]
+    expect: [{ refused: 464 }]

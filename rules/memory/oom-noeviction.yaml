@@ -6,7 +6,9 @@ subjects: [node]
 topics: [OOM, EXECABORT, ERR]
 sql: |
   SELECT m.node AS node, m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0) AS used_bytes, m.limit_bytes AS limit_bytes,
-    m.policy AS policy, CASE m.policy WHEN 'noeviction' THEN 'may not evict' ELSE 'may evict only keys with a TTL, and has none' END AS evicts,
+    m.policy AS policy, CASE WHEN m.policy = 'noeviction' THEN 'may not evict'
+      WHEN m.policy LIKE 'allkeys%' THEN 'has evicted everything: maxmemory is too small even for its buffers'
+      ELSE 'may evict only keys with a TTL, and has none' END AS evicts,
     COALESCE(e.count, 0) AS refused, m.host_bytes AS host_bytes,
     CASE WHEN m.limit_bytes < 1048576 THEN 'without a unit such as mb, maxmemory counts bytes'
       WHEN EXISTS (SELECT 1 FROM keyspace AS k WHERE k.node = m.node AND k.average_ttl_ms > 1e12)
@@ -25,6 +27,7 @@ sql: |
   WHERE m.limit_bytes > 0 AND m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0) >= m.limit_bytes
     AND (
       m.policy = 'noeviction'
+      OR m.policy LIKE 'allkeys%' AND n.keys = 0 AND e.count > 0
       -- A volatile policy with nothing to evict refuses as well.
       OR (m.policy LIKE 'volatile%' AND COALESCE((SELECT SUM(k.expires) FROM keyspace AS k WHERE k.node = m.node), 0) = 0)
     )

@@ -6,7 +6,7 @@ subjects: [node]
 confirm: 2s
 sql: |
   SELECT m.node AS node, m.policy AS policy, a.evicted_keys AS evicted, m.limit_bytes AS limit_bytes, UPPER(MIN(c.command)) AS command,
-    SUM(c.calls) AS calls, r.window_ms AS window_ms
+    SUM(c.calls) AS calls
   FROM memory AS m
   JOIN activity AS a ON a.node = m.node AND a.evicted_keys > 0
   JOIN rate AS r ON r.node = m.node AND r.name = 'evicted_keys' AND r.difference > 0

@@ -76,6 +76,7 @@ oom-noeviction:
   title: 节点内存已满，拒绝写入
   message: "{node:node} 已使用 {limit_bytes:bytes} 中的 {used_bytes:bytes}，{evicts}（{policy}）：{how}"
   words:
+    "has evicted everything: maxmemory is too small even for its buffers": "已淘汰全部键：maxmemory 连缓冲区都容不下"
     "it refuses writes with OOM, and its TTLs are decades: a client passes a timestamp as a duration": "它以 OOM 拒绝写入，而键的 TTL 长达几十年：有客户端把时间戳当成了时长"
     may not evict: 又不允许淘汰任何键
     "may evict only keys with a TTL, and has none": 又只允许淘汰设置了过期时间的键，而它没有这样的键

@@ -34,7 +34,7 @@ sql: |
     -- An older replica can't read what it is sent, whatever the buffer; a master of Valkey 9.1 writes for older ones.
     AND COALESCE(w.rdb_version <= n.rdb_version OR w.flavour = 'valkey' AND w.version_num >= 90100, 1)))
 message: "{replica:node} fails to sync: {master:node} has started {full_syncs:plural(full sync)} in {uptime_seconds:duration}, {how}"
-impact: "each round costs the master a fork, the network the whole data set, and the shard has no usable copy"
+impact: "each round costs the master a fork, the network the whole data set, and this replica has no usable copy"
 explain: |
   While a full sync runs, the master keeps all new writes for the replica in a buffer. If the buffer exceeds
   client-output-buffer-limit for replicas, the master disconnects the replica, and it starts over. With enough writes that

@@ -1,5 +1,6 @@
 title: The replication backlog is too small for a short interruption
 severity: warning
+harm: later
 applies: ">=3.0"
 key: [node]
 subjects: [node]

@@ -29,7 +29,7 @@ full-sync-loop:
   words:
     and none lasts: 没有一次成功
     and disconnects it midway because client-output-buffer-limit is too small for writes during the sync: 并中途断开它，因为 client-output-buffer-limit 容不下期间写入的内容
-  impact: 每一轮都要主节点 fork 一次、网络传输全部数据，而分片没有可用的副本
+  impact: 每一轮都要主节点 fork 一次、网络传输全部数据，而该从节点没有可用的数据
   explain: "全量同步期间，主节点把新的写入都存放在该从节点的输出缓冲区里。一旦超过 client-output-buffer-limit 为从节点规定的上限，主节点就断开它，同步只能从头再来。写入量足够大时，这会没完没了。复制积压缓冲区太小，同步完成之后也会出现同样的情况。手动查看：主节点 INFO stats 中的 sync_full 不断增加，日志里有 “overcoming of output buffer limits”。"
   fix:
     - 给 {master} 的从节点一次同步所需的余地

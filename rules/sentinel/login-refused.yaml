@@ -78,6 +78,7 @@ explains:
   - auth/acl-not-persisted
   - sentinel/failover-failing
   - replication/master-down
+  - auth/logins-refused
 evidence:
   - { source: "{poorer:node} ACL LOG and ACL LIST", text: "user {user} is refused, and not in the list" }
   - { source: "{node:node} SENTINEL MASTERS and REPLICAS", text: "the last PONG is {seconds} s old, the last answer younger" }

@@ -19,9 +19,7 @@ explain: |
   with a user since 6.0). redis-trib.rb sends none, redis-cli before 6.0 has no user support, and a user without permission to RESTORE
   is refused as well: "ERR Target instance replied with error: NOAUTH Authentication required".
   By hand: failed_calls of migrate in INFO commandstats of the source, errorstat_NOAUTH at the target.
-explains:
-  - slots/slot-migration-interrupted
-  - slots/slot-open-migrating-only
+explains: [slots/slot-migration-interrupted, slots/slot-open-migrating-only, auth/logins-refused]
 evidence:
   - { source: "{node:node} INFO commandstats", text: "migrate failed_calls={failed}" }
   - { node: peer, info: errorstat_NOAUTH }

@@ -19,7 +19,7 @@ struct ExtraInterview {
         else { return }
         var extra = ExtraFacts()
         let asksForMap = sample.nodes != nil && quotas.takeMaps()
-        let asksForLinks = quotas.takeLinks(clusterSize: sample.nodes?.nodes.count ?? 0)
+        let asksForLinks = sample.nodes.map { quotas.takeLinks(clusterSize: $0.nodes.count) } ?? false
         let questions = ExtraQuestion.allCases.filter { question in
             switch question {
             case .clusterSlots, .clusterShards: asksForMap && question.isKnown(to: version)

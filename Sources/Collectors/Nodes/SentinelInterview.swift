@@ -26,7 +26,8 @@ struct SentinelInterview {
             var watched = SentinelView.Master(master)
             let place = index * 3
             if place + 2 < answers.count {
-                watched.replicas = Self.lines(answers[place])
+                // Sentinel takes `redis-cli --rdb` for a replica at port 0.
+                watched.replicas = Self.lines(answers[place]).filter { $0.integer("port") != 0 }
                 watched.sentinels = Self.lines(answers[place + 1])
                 let quorum = answers[place + 2]
                 watched.quorumWord = quorum.error?.description ?? quorum.string

@@ -9,6 +9,7 @@ package struct Counters: Sendable {
         "evicted_clients", "expired_keys", "keyspace_hits", "keyspace_misses", "sync_full", "sync_partial_err",
         "aof_delayed_fsync", "total_error_replies", "total_net_input_bytes", "total_net_output_bytes", "used_cpu_sys",
         "used_cpu_user", "eventloop_duration_sum", "used_cpu_sys_main_thread", "used_cpu_user_main_thread",
+        "client_output_buffer_limit_disconnections",
     ]
     /// In a shorter window, a single event dominates the rate.
     private static let shortest: Duration = .milliseconds(5)
@@ -34,8 +35,10 @@ package struct Counters: Sendable {
         }
         for entry in commandStats where !entry.value.hasSuffix("rejected_calls=0,failed_calls=0") {
             let pairs = InfoPairs(entry.value)
-            let failures = (pairs.integer("rejected_calls") ?? 0).plus(pairs.integer("failed_calls") ?? 0)
-            if failures > 0 { values[entry.field] = Double(failures) }
+            for outcome in ["rejected", "failed"] {
+                guard let calls = pairs.integer("\(outcome)_calls"), calls > 0 else { continue }
+                values["cmd\(outcome)_\(entry.field.trimmingPrefix("cmdstat_"))"] = Double(calls)
+            }
         }
     }
 
@@ -43,8 +46,10 @@ package struct Counters: Sendable {
     var showsTrouble: Bool {
         func sum(_ prefix: String) -> Double { values.reduce(0) { $1.key.hasPrefix(prefix) ? $0 + $1.value : $0 } }
         let connections = sum("total_connections_received")
-        // Scans and exporters send CLUSTER commands to plain servers, too.
-        return sum("errorstat_") - sum("cmdstat_cluster") >= 10 || sum("evicted_") > 0 || connections >= 100_000
+        // Scans and exporters cause errors, too: CLUSTER INFO on a plain server, or ACL LOG without permission.
+        let monitoring = values.filter { $0.key.contains("|") || $0.key.hasSuffix("_cluster") }.values.reduce(0, +)
+        return sum("errorstat_") - monitoring >= 10 || sum("evicted_") + sum("client_output_") > 0
+            || connections >= 100_000
             || connections >= 100 && connections * 10 > sum("total_commands_processed")
     }
 
@@ -68,7 +73,7 @@ package struct Counters: Sendable {
 
     /// Errors are listed only once they have occurred.
     private func value(of name: String) -> Double? {
-        values[name] ?? (name.hasPrefix("errorstat_") || hasCommandStats && name.hasPrefix("cmdstat_") ? 0 : nil)
+        values[name] ?? (name.hasPrefix("errorstat_") || hasCommandStats && name.hasPrefix("cmd") ? 0 : nil)
     }
 }
 

@@ -28,9 +28,9 @@ struct FollowUp {
         let counts = await KeyCounting(pool: pool, deadline: deadline).count(sample)
         (sample.slotKeys, sample.censuses, sample.uncounted) = (counts.slotKeys, counts.censuses, counts.uncounted)
         sample.rates = await rates(sample)
+        if let keys { sample.keys = keys } else { await searchKeys(&sample) }
         sample.probes += await probes
         sample.probes += await linkStates(sample) + silent + pauses + paths
-        if let keys { sample.keys = keys } else { await searchKeys(&sample) }
     }
 
     private func searchKeys(_ sample: inout LiveSample) async {

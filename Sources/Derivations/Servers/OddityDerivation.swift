@@ -18,14 +18,15 @@ package enum OddityDerivation: Derivation {
         """
     ]
 
-    /// Redirections are routine, and old versions answer some scan commands with ERR.
+    /// Redirections, health checks without a password and repeated XGROUP CREATE are routine, and old versions answer
+    /// some scan commands with ERR.
     private static let errors = [
         """
         SELECT r.node, r.name, r.node || ' INFO errorstats' AS source,
             r.name || ' rose by ' || cast(r.difference AS INTEGER) || ' within ' || r.window_ms || ' ms' AS text
         FROM rate AS r
-        WHERE r.name GLOB 'errorstat_*' AND r.difference > 0
-            AND r.name NOT IN ('errorstat_MOVED', 'errorstat_ASK', 'errorstat_ERR')
+        WHERE r.name GLOB 'errorstat_*' AND r.difference > 0 AND r.per_second >= 3
+            AND r.name NOT IN ('errorstat_MOVED', 'errorstat_ASK', 'errorstat_ERR', 'errorstat_NOAUTH', 'errorstat_BUSYGROUP')
             AND NOT (r.name = 'errorstat_NOPERM'
                 AND EXISTS (SELECT 1 FROM collection AS c WHERE c.node = r.node AND c.status = 'denied'))
         """

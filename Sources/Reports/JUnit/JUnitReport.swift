@@ -70,7 +70,8 @@ package struct JUnitReport {
         case .fired:
             let text = (findings[outcome.rule.id] ?? []).map { "\($0.message)\n\($0.impact)" }.joined(separator: "\n")
             if isFailure(outcome) {
-                let type = XML.attribute("type", outcome.rule.severity.rawValue)
+                let severity = findings[outcome.rule.id]?.map(\.severity).max() ?? outcome.rule.severity
+                let type = XML.attribute("type", severity.rawValue)
                 let message = XML.attribute("message", outcome.rule.title)
                 body = "<failure \(message) \(type)>\(XML.text(text))</failure>"
             } else {

@@ -5,8 +5,8 @@ package struct RateFact: Fact {
 
     /// Address of the node.
     package var node: String
-    /// Field of INFO, for example evicted_keys, used_cpu_user_main_thread, errorstat_MOVED; cmdstat_get counts the
-    /// failed and rejected calls of GET.
+    /// Field of INFO, for example evicted_keys, used_cpu_user_main_thread, errorstat_MOVED; cmdfailed_get and
+    /// cmdrejected_get are the failed_calls and rejected_calls of GET.
     package var name: String
     /// Increase between the two samples, including the scan's own commands.
     package var difference: Double

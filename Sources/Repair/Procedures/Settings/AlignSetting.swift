@@ -24,7 +24,9 @@ struct AlignSetting: Procedure {
         step.undo = .plain("CONFIG", "SET", name, value)
         step.goneWithin = 10_000
         // Whoever set a limit had a reason, even if others have none.
-        if step.liftsLimit { return ProcedureResult() }
+        if step.liftsLimit || leavesNoRoom(node, name, usual) || isContested(name, finding, examination) {
+            return ProcedureResult()
+        }
         // This may be the one node that keeps the data on disk.
         if (name, usual) == ("appendonly", "no") || (name, usual) == ("save", "") {
             var result = ProcedureResult()
@@ -44,6 +46,29 @@ struct AlignSetting: Procedure {
             ]
         }
         return result
+    }
+
+    /// Whether the node would refuse writes, or evict keys, with this value.
+    private func leavesNoRoom(_ node: NodeSample, _ name: String, _ value: String) -> Bool {
+        let limit: Int? =
+            switch name {
+            case "maxmemory": Int(value)
+            case "maxmemory-policy" where value == "noeviction": node.info?.integer("maxmemory")
+            default: nil
+            }
+        guard let limit, limit > 0, let used = node.info?.integer("used_memory") else { return false }
+        return used > limit / 10 * 9
+    }
+
+    /// Whether the repair of an error on this node chooses its own value for the setting.
+    private func isContested(_ name: String, _ finding: Finding, _ examination: Examination) -> Bool {
+        examination.diagnosis.findings.contains { other in
+            other.severity >= .error && !other.isMuted && other.nodes.contains(where: finding.nodes.contains)
+                && other.rule.fixes.contains { fix in
+                    guard case .command(let command) = fix else { return false }
+                    return command.run.starts(with: ["CONFIG", "SET", name])
+                }
+        }
     }
 
     /// A user is of no use without its password, nor the other way round.
