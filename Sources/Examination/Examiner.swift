@@ -58,10 +58,10 @@ package struct Examiner: Sendable {
         return try Examination(sources, look, diagnosis)
     }
 
-    /// One look takes milliseconds, too few to see what happens to clients; but an outage is reported without waiting.
+    /// One look takes milliseconds, too few to see what happens to clients; but a certain outage is reported at once.
     private func needsRates(_ sources: Sources, _ look: Look, _ diagnosis: Diagnosis) -> Bool {
-        sources.measuresRates && look.second == nil && diagnosis.problems.first?.worst != .critical
-            && look.sample.needsRates
+        guard sources.measuresRates, look.second == nil, look.sample.needsRates else { return false }
+        return diagnosis.problems.first?.worst != .critical || !Confirmation.doubtful(in: diagnosis).isEmpty
     }
 
     /// Derives further facts from the collected ones, and evaluates the rules on all of them.

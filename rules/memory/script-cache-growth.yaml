@@ -3,8 +3,11 @@ severity: warning
 applies: ">=3.0"
 key: [node]
 subjects: [node]
+topics: ["{topic}"]
 sql: |
-  SELECT m.node AS node, m.cached_scripts AS scripts, COALESCE(m.scripts_bytes, 0) AS bytes
+  SELECT m.node AS node, m.cached_scripts AS scripts, COALESCE(m.scripts_bytes, 0) AS bytes,
+    -- It explains a full memory only if it takes a good part of it.
+    IIF(m.scripts_bytes * 4 > m.limit_bytes, 'OOM', 'scripts') AS topic
   FROM memory AS m
   WHERE m.cached_scripts > 1000 OR (m.cached_scripts > 100 AND m.scripts_bytes > 104857600)
 message: "{node:node} has cached {scripts:plural(script)} ({bytes:bytes})"
@@ -14,7 +17,7 @@ explain: |
   makes a new script with each call. From 7.4 on the server keeps no more than 500 scripts sent by EVAL; SCRIPT LOAD is unbounded
   everywhere.
   By hand: number_of_cached_scripts and used_memory_scripts in INFO memory.
-explains: []
+explains: [memory/oom-noeviction]
 evidence:
   - { node: node, info: number_of_cached_scripts }
   - { node: node, info: used_memory_scripts }
