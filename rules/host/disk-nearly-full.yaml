@@ -5,6 +5,8 @@ key: [node]
 subjects: [node]
 sql: |
   SELECT d.node AS node, d.path AS path, d.free_bytes AS free_bytes, m.used_bytes AS used_bytes, d.total_bytes AS total_bytes,
+    -- Data is compressed, so a disk that is mostly free may well be large enough.
+    IIF(d.free_bytes * 2 > d.total_bytes, 'warning', NULL) AS severity,
     CASE WHEN d.largest_holder IS NOT NULL THEN ', used by ' || d.largest_file || ', which was deleted and is still held open by ' || d.largest_holder
       WHEN d.largest_bytes * 2 > d.total_bytes THEN ', used by ' || d.largest_file ELSE '' END AS hog,
     CASE WHEN d.largest_holder IS NOT NULL THEN 'ls -l /proc/*/fd 2>/dev/null | grep deleted' END AS open_files,
@@ -50,3 +52,8 @@ tests:
         - { node: "h:9002", path: /dev/shm, free_bytes: 10, total_bytes: 9000, kind: tmpfs }
       memory: [{ node: "h:9001", used_bytes: 1000 }, { node: "h:9002", used_bytes: 1000 }, { node: "h:9003", used_bytes: 9999999 }]
     expect: []
+  - name: a small disk that is nearly empty is only a risk
+    given:
+      disk: [{ node: "h:1", path: /d, kind: ext4, free_bytes: 55, total_bytes: 57 }]
+      memory: [{ node: "h:1", used_bytes: 58 }]
+    expect: [{ severity: warning }]

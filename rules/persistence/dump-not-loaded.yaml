@@ -8,6 +8,8 @@ sql: |
     CASE WHEN p.aof_enabled = 1 THEN p.aof_base_bytes END AS aof_bytes,
     CASE WHEN d.kind = 'other-rdb' AND w.node IS NOT NULL THEN 'dir is a relative path, and it was started in another folder'
       WHEN d.kind = 'other-rdb' THEN 'dbfilename names another file'
+      WHEN p.aof_enabled = 1 AND EXISTS (SELECT 1 FROM data_file AS a WHERE a.node = n.node AND a.kind IN ('aof', 'aof-manifest') AND a.state = 'missing')
+        THEN 'with appendonly yes it reads only its AOF, and the AOF or its manifest is missing'
       WHEN p.aof_enabled = 1 THEN 'with appendonly yes it reads only its AOF, and that was empty'
       ELSE 'with appendonly no it reads only its RDB, which is older or missing' END AS why,
     CASE WHEN d.kind = 'rdb' THEN d.path END AS dump, CASE WHEN d.kind = 'other-rdb' AND w.node IS NULL THEN d.path END AS other,
@@ -55,6 +57,7 @@ fix:
         cp {path} {path}.keep
       What was written since startup ({keys:plural(key)} now) is not in it. Then stop the server without saving:
         redis-cli -u redis://{node} SHUTDOWN NOSAVE
+      If appendonlydir has files newer than {dump}, back them up and restore their manifest instead.
       To serve {dump}, move the AOF aside, put the copy back, start the server with --appendonly no, and then re-enable the AOF with CONFIG SET appendonly yes.
       To serve {stray}, set dir in the config file to the absolute path of its folder, and start the server.
       To serve {other}, correct dbfilename in the configuration file, and start the server.

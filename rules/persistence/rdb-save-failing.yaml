@@ -9,6 +9,7 @@ sql: |
     SELECT p.node AS node, n.role AS role, p.changes_since_save AS changes, COALESCE(s.value, 'yes') AS stop_writes, l.text AS text,
       COALESCE(NULLIF(d.path, ''), NULLIF(f.value, ''), w.value, 'DIR') AS folder, d.free_bytes AS free_bytes, n.version_num AS version_num,
       CASE WHEN d.free_bytes < 1048576 OR l.kind = 'disk-full' THEN 'the disk is full'
+        WHEN l.text LIKE '%by signal 9' THEN 'the saving process was killed, usually for lack of memory'
         WHEN l.kind = 'fork-failed' THEN 'the system refuses to fork'
         WHEN l.text LIKE '%permission denied%' OR l.text LIKE '%read-only%' THEN 'its folder is not writable'
         WHEN l.text LIKE '%no such file%' OR g.node IS NOT NULL OR f.value = '' THEN 'its folder was deleted'
@@ -21,7 +22,7 @@ sql: |
     -- A server whose folder is gone does not know its name any more.
     LEFT JOIN config AS w ON w.node = p.node AND w.origin <> 'live' AND w.name = 'dir' AND f.value = ''
     LEFT JOIN log_event AS l ON l.node = p.node AND l.age_seconds < 3600 AND l.since_start IS NOT 0
-      AND (l.kind IN ('disk-full', 'fork-failed') OR l.kind = 'save-failed' AND l.text NOT LIKE 'Background saving %')
+      AND (l.kind IN ('disk-full', 'fork-failed') OR l.kind = 'save-failed' AND (l.text NOT LIKE 'Background saving %' OR l.text LIKE '%by signal 9'))
     -- With the folder its log is gone, too.
     LEFT JOIN nodes_conf AS g ON g.node = p.node AND g.state = 'missing'
     WHERE p.save_status = 'err'

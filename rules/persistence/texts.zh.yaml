@@ -188,6 +188,7 @@ rdb-save-failing:
       >
       如果排除原因需要很久，而这是一个主节点，就让它的从节点接管，用 redis-cli 在从节点上执行：CLUSTER FAILOVER
   words:
+    "the saving process was killed, usually for lack of memory": "保存进程被杀死，通常是因为内存不足"
     "it refuses every write with MISCONF until a save succeeds": 在保存成功之前，它以 MISCONF 拒绝所有写入
     "its changes are kept in memory only": 它的变更只在内存中
     "the disk is full": 磁盘已满
@@ -210,6 +211,7 @@ dump-not-loaded:
   impact: 该文件中的数据没有提供服务，而且可能被覆盖
   explain: "服务器启动时只读取一个文件：appendonly yes 时是 AOF，否则是 dir 目录中 dbfilename 指定的 RDB。如果后者不存在，它就以空数据启动，不作任何提示。appendonly yes 时，服务器从不读取 RDB：把 dump.rdb 复制到目录中来恢复备份，得到的是空的服务器，第一次保存之后 dump.rdb 也会变空。如果用 CONFIG SET 打开 AOF 而没有写入配置文件，下次启动得到的是旧的 RDB。手动查看：比较 DBSIZE 与文件的大小；启动日志中没有 “DB loaded from disk”。"
   words:
+    "with appendonly yes it reads only its AOF, and the AOF or its manifest is missing": "appendonly yes 时它只读取 AOF，而 AOF 或它的清单文件不存在"
     "dbfilename names another file": dbfilename 指定的是另一个文件
     "dir is a relative path, and it was started in another folder": dir 是相对路径，而它是在另一个目录中启动的
     "with appendonly yes it reads only its AOF, and that was empty": appendonly yes 时它只读取 AOF，而 AOF 是空的
@@ -220,6 +222,7 @@ dump-not-loaded:
       >
       启动后写入的内容（现在有 {keys:number} 个键）不在其中。然后不保存地停止服务器：
       >
+      如果 appendonlydir 中有比 {dump} 更新的文件，应先备份它们并恢复其清单文件。
       要使用 {dump}，移走 AOF，放回副本，以 --appendonly no 启动，然后用 CONFIG SET appendonly yes 重新打开 AOF。
       要使用 {stray}，在配置文件中把 dir 写成该目录的完整路径，再启动服务器。
       要使用 {other}，改正配置文件中的 dbfilename，再启动服务器。

@@ -257,13 +257,14 @@ wrong-data-file:
   message: "{node:node} 的数据中有属于其他主节点的 {slots:number} 个槽中的键：{how}"
   impact: 客户端在别处查找这些键而找不到，但没有键丢失
   words:
+    "it was started with the data file of another server": "它启动时用的是另一个服务器的数据文件"
     "each has the data file of the other: they were swapped": 两者各有对方的数据文件：它们被对调了
     it deleted them at startup: 它在启动时删除了它们
-    it was started with a copy of that node's data file: 它启动时用的是后者数据文件的副本
   explain: "节点的槽记在 nodes.conf 中，键在旁边的 RDB 或 AOF 中。如果恢复或复制时把一个主节点的文件放进了另一个的目录，它启动后持有的键就没有客户端会去那里找。5.0 到 7.0 的服务器随后会把数千个槽标记为 importing。手动查看：在它上面对另一方的槽执行 CLUSTER COUNTKEYSINSLOT。"
   fix:
     - |
-      不要再写入。不保存地停止两个服务器，让每个都用自己的数据文件，再启动：
+      停止写入并备份数据文件。只停止数据不对的服务器，换回它自己的文件后再启动。
+      它们启动以来接受的写入会丢失：
       >
       文件在 CONFIG GET dir 给出的目录中：dump.rdb 或 appendonlydir，而不是 nodes.conf。之后从节点会复制正确的数据。
 target-refuses-keys:

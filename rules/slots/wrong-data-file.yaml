@@ -16,7 +16,7 @@ sql: |
   )
   SELECT a.node AS node, a.owner AS other, MAX(a.slots) AS slots,
     CASE WHEN MAX(b.slots) >= 200 THEN 'each has the data file of the other: they were swapped'
-      ELSE 'it was started with a copy of that node''s data file' END AS how
+      ELSE 'it was started with the data file of another server' END AS how
   FROM half AS a
   LEFT JOIN half AS b ON b.node = a.owner AND b.owner = a.node
   -- A reshard moves one slot after the other; hundreds at once come from a file.
@@ -48,7 +48,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice: |
-      Stop all writes. Stop both servers without saving, give each its own data file, and start them again:
+      Stop all writes, and back up the data files. Stop only servers that have the wrong data, give each its own file, and start it again.
+      What they have accepted since startup is lost:
         redis-cli -u redis://{node} SHUTDOWN NOSAVE
       The files are in the folder that CONFIG GET dir names: dump.rdb or appendonlydir, not nodes.conf. Replicas copy the right data afterwards.
 tests:

@@ -14,9 +14,11 @@ sql: |
         )) THEN 'its data is stale, since its master refused its login for a long time'
         ELSE 'its link was down for too long' END
       WHEN 'no-data' THEN 'it has never synced' WHEN 'no-majority' THEN 'too few masters are left to vote'
-      WHEN 'failed-in-view' THEN 'the others consider it failed' ELSE 'no election starts' END AS why
+      WHEN 'failed-in-view' THEN 'the others consider it failed'
+      ELSE IIF(MAX(u.id) IS NULL, 'no election starts', 'other nodes have forgotten it (CLUSTER FORGET), and so do not vote') END AS why
   FROM shard AS s
   JOIN takeover AS t ON t.master = s.master
+  LEFT JOIN (SELECT DISTINCT k.id AS id FROM unknown_member AS k) AS u ON u.id = s.master_id
   WHERE s.master_alive = 0 AND s.live_replicas > 0
   GROUP BY s.master
   HAVING SUM(t.eligible) = 0
@@ -49,7 +51,8 @@ fix:
     risk: destructive
     procedure: promote-replica
   - advice: |
-      Ideally, restart {master}. Otherwise, on the replica with the newest data (slave_repl_offset in INFO replication):
+      Restart {master} only if its data on disk is current: its replicas will copy that.
+      Otherwise, on the replica with the newest data (slave_repl_offset in INFO replication):
         redis-cli -u redis://{replica} CLUSTER FAILOVER FORCE          asks the other masters for their votes
         redis-cli -u redis://{replica} CLUSTER FAILOVER TAKEOVER       without votes, if there is no majority
       What that replica does not have is lost.

@@ -52,3 +52,9 @@ tests:
       shard: [{ master: "h:9001", master_id: "aa", live_replicas: 0 }]
       belief: [{ subject_id: "dd", subject: "h:9004", role: "replica", master_id: "zz", own: 1 }]
     expect: []
+  - name: its dead master was forgotten, and still has the slots
+    given:
+      member: [{ id: r, node: "h:2", answered: 1, observers: 4 }]
+      belief: [{ subject_id: r, own: 1, role: replica, master_id: m }]
+      shard: [{ master: "h:1", master_id: m, slot_count: 5461 }]
+    expect: []

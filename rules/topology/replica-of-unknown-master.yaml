@@ -13,6 +13,8 @@ sql: |
   WHERE m.answered = 1 AND m.observers > 0
     -- The replica itself lists the id that it follows; nobody else does.
     AND b.master_id NOT IN (SELECT o.id FROM member AS o WHERE o.answered = 1 OR o.observers > 1)
+    -- While nobody else has taken the slots, this replica may have the only copy of their keys.
+    AND b.master_id NOT IN (SELECT s.master_id FROM shard AS s WHERE s.slot_count > 0 AND s.master_id IS NOT NULL)
 message: "{node:node} is a replica of {master_id}, an id that no node knows"
 impact: "it replicates nothing and can't take over from any master"
 explain: |

@@ -143,6 +143,7 @@ failover-stuck:
   title: 主节点下线，而它活着的从节点都不能接管
   message: "{master:node} 已下线，它没有从节点能够接管：{why}"
   words:
+    "other nodes have forgotten it (CLUSTER FORGET), and so do not vote": "其他节点已将它遗忘（CLUSTER FORGET），因此不会投票"
     cluster-replica-no-failover forbids it: cluster-replica-no-failover 禁止接管
     its link was down for too long: 它的复制连接断开太久
     "its data is stale, since its master refused its login for a long time": 它的数据太旧，因为主节点早已拒绝它登录
@@ -155,7 +156,8 @@ failover-stuck:
   fix:
     - 提升它数据最新的从节点
     - |
-      最好重新启动 {master}。否则，在数据最新的从节点上执行（看 INFO replication 中的 slave_repl_offset）：
+      只有 {master} 磁盘上的数据是最新的，才重启它：从节点会复制这份数据。
+      否则，在数据最新的从节点上执行（看 INFO replication 中的 slave_repl_offset）：
         redis-cli -u redis://{replica} CLUSTER FAILOVER FORCE          向其他主节点请求投票
         redis-cli -u redis://{replica} CLUSTER FAILOVER TAKEOVER       没有多数派时，不经投票
       该从节点没有的数据会丢失。

@@ -27,7 +27,10 @@ sql: |
     -- Two nodes that send clients to each other.
     SELECT r.node, 'circle', MIN(r.first_at), MIN(r.first_frame), SUM(r.count) FROM redirect AS r
     JOIN redirect AS b ON b.client = r.client AND b.slot = r.slot AND b.node = r.target AND b.target = r.node AND b.kind = 'moved'
-    WHERE r.kind = 'moved' AND r.count >= 2 AND b.count >= 2 GROUP BY r.node
+    WHERE r.kind = 'moved' AND r.count >= 2 AND b.count >= 2
+      -- A slot that is moved and moved back redirects both ways, too, but not at the same time.
+      AND COALESCE(r.first_frame < b.last_frame AND b.first_frame < r.last_frame, 1)
+    GROUP BY r.node
     UNION ALL
     -- A migration was called off after keys had arrived, and none went back.
     SELECT a.node, 'stranded', a.at, a.frame, c.calls FROM traffic_action AS a
