@@ -9,8 +9,9 @@ sql: |
     SELECT r.node AS node,
       TOTAL(r.difference * (r.name = 'errorstat_NOAUTH')) AS without, TOTAL(r.difference * (r.name = 'errorstat_WRONGPASS')) AS wrong,
       TOTAL(r.difference * (r.name = 'cmdrejected_replconf')) AS handshakes,
-      -- What replicas, Sentinels and health checks send.
-      TOTAL(r.difference * (r.name GLOB 'cmdrejected_*' AND SUBSTR(r.name, 13) IN ('ping', 'info', 'role', 'replconf', 'psync', 'publish', 'subscribe'))) AS others
+      -- What replicas, Sentinels, health checks and other scans send.
+      TOTAL(r.difference * (r.name GLOB 'cmdrejected_*' AND SUBSTR(r.name, 13) IN ('ping', 'info', 'role', 'replconf', 'psync', 'publish', 'subscribe',
+        'cluster|nodes', 'cluster|info', 'cluster|myid', 'cluster', 'config|get', 'config', 'time'))) AS others
     FROM rate AS r
     WHERE r.window_ms >= 1000 AND (r.name IN ('errorstat_NOAUTH', 'errorstat_WRONGPASS') OR r.name GLOB 'cmd*')
     GROUP BY r.node
@@ -77,4 +78,14 @@ tests:
       rate:
         - { node: "h:1", name: errorstat_NOAUTH, difference: 10, window_ms: 2000 }
         - { node: "h:1", name: cmdrejected_ping, difference: 10, window_ms: 2000 }
+    expect: []
+  - name: another scan that has no password
+    given:
+      rate:
+        - { node: "h:1", name: "errorstat_NOAUTH", difference: 5, window_ms: 2000 }
+        - { node: "h:1", name: "cmdrejected_cluster|nodes", difference: 1, window_ms: 2000 }
+        - { node: "h:1", name: "cmdrejected_cluster|info", difference: 1, window_ms: 2000 }
+        - { node: "h:1", name: "cmdrejected_info", difference: 1, window_ms: 2000 }
+        - { node: "h:1", name: "cmdrejected_config|get", difference: 1, window_ms: 2000 }
+        - { node: "h:1", name: "cmdrejected_time", difference: 1, window_ms: 2000 }
     expect: []
