@@ -90,8 +90,8 @@ let package = Package(
         module(
             "Repair",
             [
-                "ClusterModel", "RESP", "ServerConnection", "Facts", "Collectors", "RuleFormat", "Rules", "Diagnosis",
-                "Examination",
+                "ClusterModel", "RESP", "ServerConnection", "Facts", "Collectors", "Derivations", "RuleFormat", "Rules",
+                "Diagnosis", "Examination",
             ]
         ),
         module(
@@ -195,9 +195,8 @@ let package = Package(
         tests(
             "RepairTests",
             [
-                "ClusterModel", "RESP", "Facts", "Collectors", "RuleFormat", "Rules", "Diagnosis", "Examination",
-                "Repair",
-                "SampleCluster", "TestSupport",
+                "ClusterModel", "RESP", "Facts", "Collectors", "Derivations", "RuleFormat", "Rules", "Diagnosis",
+                "Examination", "Repair", "SampleCluster", "TestSupport",
             ]
         ),
         tests(

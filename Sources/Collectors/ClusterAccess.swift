@@ -18,6 +18,8 @@ package struct ClusterAccess: Sendable {
     package var routes = Routes()
     /// Access to the nodes' machines; nil if only the nodes are queried.
     package var machines: MachineAccess?
+    /// The options that make redis-cli, or another run of rcdoctor, connect like this one; they hold no password.
+    package var commandLine = ConnectionWords()
     /// Whether key names and client names may become facts.
     package var includesUserData = false
 

@@ -23,6 +23,7 @@ package struct LiveSample: Sendable {
     package var machines = MachineSample()
     /// The password that was given for all nodes; memory only.
     package var givenPassword: Secret?
+    package var commandLine = ConnectionWords()
     /// Programs of this machine, if they were looked for.
     package var tools: ToolSample?
 

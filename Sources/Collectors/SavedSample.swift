@@ -30,7 +30,18 @@ package struct SavedSample {
         let keys = try Row.fetchAll(db, sql: "SELECT node, slot, keys FROM slot_keys").map {
             SlotKeysFact(node: $0[0], slot: $0[1], keys: $0[2])
         }
-        return LiveSample(nodes: nodes, slotKeys: keys)
+        var sample = LiveSample(nodes: nodes, slotKeys: keys)
+        sample.censuses = try Row.fetchAll(db, sql: "SELECT * FROM key_census WHERE hidden_keys > 0").map {
+            KeyCensusFact(
+                node: $0["node"],
+                keys: $0["keys"],
+                ownedKeys: $0["owned_keys"],
+                ownedSlots: $0["owned_slots"],
+                searched: true,
+                hiddenKeys: $0["hidden_keys"]
+            )
+        }
+        return sample
     }
 
     private func node(_ row: Row) -> NodeSample? {

@@ -31,7 +31,7 @@ package enum Derivations {
         AddressClaimDerivation.self, SlotConflictDerivation.self, SlotDisownedDerivation.self,
         TakeoverLoginDerivation.self, ConfigDifferenceDerivation.self, ACLDifferenceDerivation.self,
         PlacementDerivation.self, ContactDerivation.self, BrokenContactDerivation.self,
-        OddityDerivation.self, UpgradeSettingDerivation.self,
+        OddityDerivation.self, UpgradeSettingDerivation.self, CopyDerivation.self,
     ]
 
     /// Fills all derived tables of a store that holds what was collected.

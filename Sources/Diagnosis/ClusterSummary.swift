@@ -1,3 +1,4 @@
+import ClusterModel
 package import Facts
 import GRDB
 package import RuleFormat
@@ -65,7 +66,8 @@ package struct ClusterSummary: Sendable, Hashable {
         masters = row["masters"]
         replicas = row["replicas"]
         topology = row["clustered"] as Int? == 0 ? .replication : .cluster
-        slotsServed = topology == .cluster ? served : 0
+        // Slots that two masters claim are served once.
+        slotsServed = topology == .cluster ? min(served, HashSlot.count) : 0
         self.version = version
         service = row["service"]
         sentinels = row["sentinels"]

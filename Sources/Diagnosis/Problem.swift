@@ -12,11 +12,12 @@ package struct Problem: Sendable {
     /// The worst of the findings and of what follows from them.
     package var worst: Severity { max(severity, consequences.map(\.severity).max() ?? severity) }
 
-    /// Orders by severity, including consequences; then incidents before risks; then by earliest start, most
+    /// Orders by severity, including consequences; then by harm; then by earliest start, most
     /// consequences, and position in a capture.
     private var rank: (Severity, Severity, Int, Int64, Int, Int64) {
         let frame = findings.compactMap(\.frame).min() ?? 0
-        let urgency = rule.harm == .now || consequences.contains { $0.rule.harm == .now } ? 1 : 0
+        let harms = [rule.harm] + consequences.map(\.rule.harm)
+        let urgency = rule.harm == .loss ? 2 : harms.contains { $0 != .later } ? 1 : 0
         return (worst, severity, urgency, findings.map(\.sinceSeconds).max() ?? 0, consequences.count, -frame)
     }
 

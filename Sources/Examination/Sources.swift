@@ -71,6 +71,7 @@ package struct Sources: Sendable {
             if !wider.lostNodes.told.isEmpty { return try await wider.look(toolVersion) }
         }
         sample.tools = tools?.collect()
+        sample.commandLine = access.commandLine
         if let earlier = earlierLooks?.counters(before: started) { sample.setRates(since: earlier) }
         if kind == .files {
             let servers = sample.machines.atRest
@@ -111,6 +112,7 @@ package struct Sources: Sendable {
         }
         sample.setRates(since: first.sample.counters)
         sample.tools = first.sample.tools
+        sample.commandLine = access.commandLine
         sample.machines = await machineCollector.collectAgain(sample.nodes, after: first.sample.machines)
         let store = try newStore(toolVersion)
         try sample.write(to: store)

@@ -114,6 +114,7 @@ package enum FactCatalogue {
         MemberFact.table,
         ShardFact.table,
         ReplicaLinkFact.table,
+        CopyFact.table,
         SlotGapFact.table,
         OpenSlotFact.table,
         AttachedReplicaFact.table,

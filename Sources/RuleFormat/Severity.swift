@@ -48,7 +48,12 @@ package enum Risk: String, Sendable, CaseIterable, Comparable, Codable {
     }
 }
 
-/// Whether a rule finds an incident or a risk; at equal severity, incidents come first.
+/// What a rule's findings do; at equal severity they are ordered like these cases.
 package enum Harm: String, Sendable, CaseIterable {
-    case now, later
+    /// Repairing another problem first would lose data.
+    case loss
+    /// An incident.
+    case now
+    /// A risk.
+    case later
 }

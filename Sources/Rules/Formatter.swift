@@ -71,7 +71,7 @@ package enum Formatter: Sendable, Hashable {
         }
     }
 
-    private static func bytes(_ count: Int64) -> String {
+    package static func bytes(_ count: Int64) -> String {
         var amount = Double(count)
         for unit in ["B", "kB", "MB", "GB", "TB"] {
             if amount < 1024 || unit == "TB" {

@@ -31,8 +31,8 @@ enum ReadOnlyCommands {
     }
 
     private static let plain: Set<String> = [
-        "ASKING", "AUTH", "DBSIZE", "ECHO", "EXISTS", "HELLO", "INFO", "LASTSAVE", "PING", "PTTL", "READONLY",
-        "READWRITE", "ROLE", "SCAN", "SELECT", "TIME", "TTL", "TYPE", "XLEN", "XPENDING",
+        "ASKING", "AUTH", "DBSIZE", "ECHO", "EXEC", "EXISTS", "HELLO", "INFO", "LASTSAVE", "MULTI", "PING", "PTTL",
+        "READONLY", "READWRITE", "ROLE", "SCAN", "SELECT", "TIME", "TTL", "TYPE", "XLEN", "XPENDING",
     ]
 
     private static let containers: [String: Set<String>] = [

@@ -7,6 +7,9 @@ package struct RDBHeader: Sendable, Hashable {
     /// `redis-ver` or `valkey-ver`, `redis-bits`, `ctime`, `used-mem`, `aof-base`, …; numbers in decimal.
     package private(set) var fields: [String: String] = [:]
 
+    /// Whether the end marker follows the header: the file holds no key.
+    package private(set) var isEmpty = false
+
     /// Enough for every header that a server writes.
     package static let length = 4096
 
@@ -27,6 +30,7 @@ package struct RDBHeader: Sendable, Hashable {
             guard let key = Self.string(bytes, &position), let value = Self.string(bytes, &position) else { return }
             fields[key] = value
         }
+        isEmpty = position < bytes.count && bytes[position] == 0xFF
     }
 
     /// Version of the server that wrote it.
@@ -36,6 +40,12 @@ package struct RDBHeader: Sendable, Hashable {
 
     /// When it was written, Unix time.
     package var created: Int? { fields["ctime"].flatMap { Int($0) } }
+
+    /// The replication id and offset of its data; nil if its writer had neither master nor replicas.
+    package var position: (id: String, offset: Int)? {
+        guard let id = fields["repl-id"], let offset = fields["repl-offset"].flatMap({ Int($0) }) else { return nil }
+        return (id, offset)
+    }
 
     /// Whether the end of a file is that of a whole RDB: the opcode FF and eight bytes of checksum (version 5 on).
     package static func isWhole(end: some BidirectionalCollection<UInt8>) -> Bool {

@@ -72,6 +72,9 @@ struct DataFileSample: Sendable {
             if let header = RDBHeader(head) {
                 fact.rdbVersion = header.version
                 fact.serverVersion = header.serverVersion
+                fact.createdSeconds = header.created.map(files.clock.age)
+                (fact.replid, fact.offset) = (header.position?.id, header.position?.offset)
+                fact.hasKeys = !header.isEmpty
                 if header.version >= 5, !RDBHeader.isWhole(end: tail) {
                     fact.state = "corrupt"
                     fact.problem = "it has no RDB end marker: it is truncated"
@@ -140,6 +143,9 @@ struct DataFileSample: Sendable {
             if header == nil, let first = head.first, first != UInt8(ascii: "*"), first != UInt8(ascii: "#") {
                 fact.state = "corrupt"
                 fact.problem = "it begins neither with a command nor with an RDB"
+            } else if header == nil, let end = head.firstIndex(of: 0x0A), end > 0, head[end - 1] != 0x0D {
+                fact.state = "corrupt"
+                fact.problem = "its lines end in LF instead of CR LF: it was converted as if it were text"
             } else {
                 judge(tail, isWhole: header == nil && tail.count == fact.bytes, hasRDB: header != nil, isLast, &fact)
             }
@@ -167,6 +173,14 @@ struct DataFileSample: Sendable {
         var fact = fact("temp", path)
         _ = look(&fact, head: 1, tail: 1)
         if fact.state != "missing" { facts.append(fact) }
+    }
+
+    /// Keeps the ages true when the files are not read again.
+    mutating func age(by seconds: Int) {
+        for index in facts.indices {
+            facts[index].ageSeconds = facts[index].ageSeconds?.plus(seconds)
+            facts[index].createdSeconds = facts[index].createdSeconds?.plus(seconds)
+        }
     }
 
     /// Bytes of commands, and of the RDB that they begin with.

@@ -15,7 +15,7 @@ struct KeyCensus {
         let held = keys.reduce(0) { $0.plus($1) }
         let isSearched = total > held
         let fullest = zip(owned, keys).max { $0.1 < $1.1 }.flatMap { $0.1 > 0 ? $0 : nil }
-        let census = KeyCensusFact(
+        var census = KeyCensusFact(
             node: question.node,
             keys: total,
             ownedKeys: held,
@@ -28,6 +28,7 @@ struct KeyCensus {
         let others = Array(SlotSet.all.subtracting(owned))
         let counts = try await question.keys(in: others)
         let strays = zip(others, counts).filter { $1 > 0 }.map { SlotKeysFact(node: question.node, slot: $0, keys: $1) }
+        if total > strays.reduce(held, { $0.plus($1.keys) }) { census.hiddenKeys = await question.hiddenKeys() }
         return KeyCounts(census, strays: strays)
     }
 }

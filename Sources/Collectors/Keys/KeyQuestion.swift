@@ -14,12 +14,14 @@ struct KeyQuestion {
     /// Databases that hold keys; the server counts only the selected one.
     let databases: [Int]
     let deadline: ContinuousClock.Instant
+    private let hidesKeys: Bool
 
     init(connection: ServerConnection, node: NodeSample, deadline: ContinuousClock.Instant) {
         self.connection = connection
         self.node = node.name
         databases = node.info?.databases.keys.sorted() ?? [0]
         self.deadline = deadline
+        hidesKeys = node.hidesForeignKeys
     }
 
     /// Keys in each of the slots, in their order.
@@ -35,6 +37,12 @@ struct KeyQuestion {
         let numbers = try await numbers([size] + counts + [size])
         let total = numbers.reduce(0) { $0.plus(min($1.first ?? 0, $1.last ?? 0)) }
         return (Self.sums(numbers.map { $0.dropFirst().dropLast() }, of: slots.count), total)
+    }
+
+    /// Keys that no slot shows; nil if the server hides none or does not say.
+    func hiddenKeys() async -> Int? {
+        guard hidesKeys else { return nil }
+        return (try? await send(HiddenKeys.commands))?.last.flatMap(HiddenKeys.count)
     }
 
     private static func sums(_ numbers: [some Collection<Int>], of count: Int) -> [Int] {

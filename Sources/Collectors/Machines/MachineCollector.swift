@@ -41,6 +41,10 @@ package struct MachineCollector: Sendable {
         let running = Set(nodes.filter { $0.state == .answered }.map(\.name))
         sample.host.stopped.removeAll { running.contains($0.node) }
         sample.files = await filesHere(nodes, sample)
+        // Ages of files are compared with the uptimes of servers.
+        sample.taken = .now
+        let seconds = Int((sample.taken - first.taken).components.seconds)
+        for index in sample.settled.dataFiles.indices { sample.settled.dataFiles[index].age(by: seconds) }
         return sample
     }
 
@@ -99,6 +103,8 @@ package struct MachineSample: Sendable {
     var visited: Set<String> = []
     /// Nodes whose machine is this one.
     package var here: Set<String> = []
+    /// The moment that the ages of data files refer to.
+    var taken = ContinuousClock.now
 
     package init() {}
 

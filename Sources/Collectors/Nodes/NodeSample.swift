@@ -79,6 +79,12 @@ package struct NodeSample: Sendable {
         return Endpoint(host: host, port: own.busPort ?? own.port + 10_000)
     }
 
+    /// Whether it may hide the keys of slots that it neither owns nor imports, as Redis does since atomic slot migration
+    /// (8.4; measured on 8.6.2 and 8.8.0).
+    package var hidesForeignKeys: Bool {
+        info.flatMap { ServerVersion(info: $0) }.map { $0.flavour != .valkey && $0.number >= 80_400 } ?? false
+    }
+
     /// The permissions of an ACL user on this node.
     package func rules(of user: String) -> ACLRules? { extra?.users.first { $0.user == user } }
 

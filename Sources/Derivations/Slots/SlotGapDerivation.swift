@@ -20,7 +20,7 @@ package enum SlotGapDerivation: Derivation {
     private static func split(_ range: ClosedRange<Int>, _ evidence: Evidence) -> [SlotGapFact] {
         var gaps: [(range: ClosedRange<Int>, owner: Owner?)] = []
         for slot in range {
-            let owner = evidence.holder(of: slot) ?? evidence.neighbour(of: range) ?? evidence.smallest
+            let owner = evidence.holder(of: slot) ?? evidence.hiding ?? evidence.neighbour(of: range) ?? evidence.smallest
             if let last = gaps.last, last.owner?.node == owner?.node, last.owner?.reason == owner?.reason {
                 let keys = (last.owner?.keys ?? 0) + (owner?.keys ?? 0)
                 var merged = owner
@@ -54,6 +54,8 @@ package enum SlotGapDerivation: Derivation {
         private let holders: [Int: Owner]
         private let masters: [(node: String, slots: SlotSet)]
         let counted: Bool
+        /// The only master with keys that no slot shows: a gap's keys are hidden like that.
+        let hiding: Owner?
 
         init(_ db: Database) throws {
             let sql = "SELECT node, slots FROM member WHERE role = 'master' AND answered ORDER BY node"
@@ -65,7 +67,9 @@ package enum SlotGapDerivation: Derivation {
                 ORDER BY k.keys
                 """
             )
-            counted = !keys.isEmpty
+            let hidden = try db.strings("SELECT node FROM key_census WHERE hidden_keys > 0")
+            hiding = hidden.count == 1 ? Owner(node: hidden[0], reason: "hidden_keys") : nil
+            counted = !keys.isEmpty && hidden.isEmpty
             // Ascending order: the master with the most keys of a slot is written last and stays.
             holders = keys.filter { $0["keys"] as Int > 0 }
                 .reduce(into: [:]) { $0[$1["slot"]] = Owner(node: $1["node"], reason: "keys", keys: $1["keys"]) }

@@ -33,7 +33,19 @@ package enum StrayKeysDerivation: Derivation {
             found.keys = found.keys.plus(row["keys"])
             strays[group] = found
         }
-        return strays.sorted { ($0.key.node, $0.key.owner ?? "") < ($1.key.node, $1.key.owner ?? "") }.map {
+        let hidden = try db.rows("SELECT node, hidden_keys FROM key_census WHERE hidden_keys > 0 ORDER BY node").map {
+            row in
+            let slots = SlotSet.all.subtracting(owned.first { $0.node == row["node"] }?.slots ?? SlotSet())
+            return StrayKeysFact(
+                node: row["node"],
+                slots: slots.description,
+                slotCount: slots.count,
+                keys: row["hidden_keys"],
+                importing: false,
+                hidden: true
+            )
+        }
+        let visible = strays.sorted { ($0.key.node, $0.key.owner ?? "") < ($1.key.node, $1.key.owner ?? "") }.map {
             group,
             found in
             StrayKeysFact(
@@ -45,6 +57,7 @@ package enum StrayKeysDerivation: Derivation {
                 importing: group.importing
             )
         }
+        return visible + hidden
     }
 
     private struct SlotAt: Hashable {

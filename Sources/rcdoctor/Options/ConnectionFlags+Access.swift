@@ -52,7 +52,29 @@ extension ConnectionFlags {
             let (node, password) = try Self.nodePassword(entry)
             access.nodePasswords[node] = password
         }
+        access.commandLine = words(for: access, isPasswordKept: typed == nil && login.password == kept)
         return access
+    }
+
+    /// - Parameter isPasswordKept: the password, if any, came from the environment.
+    private func words(for access: ClusterAccess, isPasswordKept: Bool) -> ConnectionWords {
+        func option(_ name: String, _ value: String?) -> [String] { value.map { [name, ShellWord.quoted($0)] } ?? [] }
+        var words = ConnectionWords()
+        if access.options.tls != nil {
+            let files = [("--cacert", cacert), ("--cacertdir", cacertdir), ("--cert", cert), ("--key", key)]
+            words.options = ["--tls"] + files.flatMap { option($0, $1.map { URL(fileURLWithPath: $0).path }) }
+            words.options += option("--sni", sni) + (insecure ? ["--insecure"] : [])
+        }
+        words.options += option("--user", access.username)
+        if access.password != nil, isPasswordKept {
+            let isRedis = ProcessInfo.processInfo.environment["REDISCLI_AUTH"]?.isEmpty == false
+            words.passwordVariable = isRedis ? "REDISCLI_AUTH" : "VALKEYCLI_AUTH"
+        } else if access.password != nil {
+            words.options.append("--askpass")
+        }
+        words.ownOptions = map.flatMap { option("--map", $0) } + nodePassword.flatMap { option("--node-password", $0) }
+        words.routes = access.routes
+        return words
     }
 
     private func warnOfPassword() {

@@ -23,4 +23,12 @@ package struct DataFileFact: Fact {
     package var state: String
     /// What is wrong with it.
     package var problem: String?
+    /// Seconds since an RDB was created, by its header; copying the file does not change that.
+    package var createdSeconds: Int?
+    /// Replication id in the header of an RDB.
+    package var replid: String?
+    /// Replication offset in the header of an RDB, bytes.
+    package var offset: Int?
+    /// 1 if an RDB holds a key.
+    package var hasKeys: Bool?
 }

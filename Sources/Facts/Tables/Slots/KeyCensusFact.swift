@@ -16,4 +16,7 @@ package struct KeyCensusFact: Fact {
     package var fullestKeys: Int?
     /// 1 if its other slots were counted one by one, since the numbers did not agree.
     package var searched: Bool
+    /// Keys that DBSIZE counts and no slot shows: Redis 8.6 and 8.8 hide those of slots that a node neither owns nor
+    /// imports. NULL if there was no reason to ask.
+    package var hiddenKeys: Int?
 }

@@ -14,4 +14,6 @@ package struct StrayKeysFact: Fact {
     package var owner: String?
     /// 1 if these slots are being moved: this node imports them, or their owner is migrating them.
     package var importing: Bool
+    /// 1 if the server hides them: they are somewhere in these slots.
+    package var hidden: Bool?
 }

@@ -1,0 +1,27 @@
+import ClusterModel
+package import RESP
+
+/// Holds the key counts of all slots against DBSIZE.
+///
+/// Redis 8.6.2 and 8.8.0 answer COUNTKEYSINSLOT with 0, and leave keys out of SCAN, for a slot that they neither own nor
+/// import. So a count of 0 alone proves nothing.
+package enum HiddenKeys {
+    /// One transaction for the selected database, so that clients can't change the counts in between.
+    package static let commands =
+        [RESPCommand("MULTI"), RESPCommand("DBSIZE"), RESPCommand("CLUSTER", "INFO")]
+        + (0..<HashSlot.count).map { RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number($0)) } + [RESPCommand("EXEC")]
+
+    /// How many keys no slot shows; nil if a command was refused.
+    ///
+    /// - Parameter reply: that of EXEC.
+    package static func count(_ reply: RESPValue) -> Int? {
+        guard let replies = reply.array, replies.count == HashSlot.count + 2, let total = replies[0].integer else {
+            return nil
+        }
+        // An atomic slot migration hides keys on purpose, until it has ended and its source has deleted them.
+        let activity = InfoText(replies[1].string ?? "").entries.filter { $0.field.contains("migration_active") }
+        if activity.contains(where: { $0.value != "0" }) { return 0 }
+        let counts = replies.dropFirst(2).compactMap(\.integer)
+        return counts.count == HashSlot.count ? max(0, counts.reduce(Int(total)) { $0.minus(Int($1)) }) : nil
+    }
+}

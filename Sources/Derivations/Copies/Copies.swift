@@ -1,0 +1,181 @@
+import ClusterModel
+import Facts
+package import GRDB
+
+/// All copies of the data of all shards, and whose master each node follows.
+package struct Copies: Sendable {
+    private var copies: [String: DataCopy] = [:]
+    /// Nodes by the other addresses that replicas and Sentinels have for them.
+    private var names: [String: String] = [:]
+
+    /// In the order of their nodes.
+    package var all: [DataCopy] { copies.values.sorted { $0.node < $1.node } }
+
+    package init(_ copies: [DataCopy] = []) {
+        for copy in copies { self.copies[copy.node] = copy }
+    }
+
+    /// The copy of a node; one that can't be examined if nothing is known of it.
+    package subscript(node: String) -> DataCopy {
+        get { copies[node] ?? DataCopy(node: node) }
+        set { copies[node] = newValue }
+    }
+
+    /// Whether a server, and not a Sentinel or a stranger, has this address.
+    package func contains(_ node: String) -> Bool { copies[node] != nil }
+
+    /// The node at an address.
+    package func node(at address: String) -> String { names[address] ?? address }
+
+    /// The copies that this master's data replaces.
+    package func followers(of master: String) -> [DataCopy] {
+        copies.values.filter { $0.master == master }.sorted { $0.node < $1.node }
+    }
+
+    /// Whether the data of a copy is kept if it is replaced by this master's.
+    ///
+    /// A replica that has changed shards leaves its data with its former master.
+    package func survival(of copy: DataCopy, under master: DataCopy) -> Containment {
+        let own = master.holds(copy)
+        guard own < .contained, copy.place != .unknown else { return own }
+        let isElsewhere = copies.values.contains {
+            $0.node != copy.node && $0.master == nil && $0.place == .memory && $0.covers(copy)
+        }
+        return isElsewhere ? .contained : own
+    }
+
+    /// The copy of a shard that holds all that the others hold: its master's if that does; nil if there is none.
+    ///
+    /// Copies that can't be examined are left out.
+    package func best(in master: String) -> DataCopy? {
+        let members = ([self[master]] + followers(of: master)).filter { $0.place != .unknown }
+        let complete = members.filter { one in
+            members.allSatisfy { $0.node == one.node || survival(of: $0, under: one) >= .presumed }
+        }
+        return complete.first { $0.node == master } ?? complete.first { $0.place == .memory } ?? complete.first
+    }
+}
+
+// MARK: - From the facts
+
+extension Copies {
+    /// Reads them from a store in which the members are derived.
+    package init(_ db: Database) throws {
+        self.init()
+        // The servers of a scan of files are predicted; only their files are real.
+        let isAtRest = try db.strings("SELECT kind FROM run") == ["files"]
+        let infos = isAtRest ? [:] : try Self.infos(db)
+        let settings = try db.rows(
+            """
+            SELECT node, name, value FROM config
+            WHERE name IN ('appendonly', 'aof-use-rdb-preamble', 'repl-backlog-ttl', 'replicaof') AND shadowed IS NOT 1
+            """
+        ).reduce(into: [String: [String: String]]()) { $0[$1["node"], default: [:]][$1["name"]] = $1.text("value") }
+        let files = try Self.files(db)
+        let stopped = Set(try db.strings(Self.stoppedNodes))
+        for node in try db.strings("SELECT node FROM node WHERE role IS NOT 'sentinel'") {
+            let own = DataFiles(
+                facts: infos[node] != nil || isAtRest || stopped.contains(node) ? files[node] ?? [] : [],
+                readsAOF: settings[node]?["appendonly"]?.lowercased() == "yes",
+                hasPreamble: settings[node]?["aof-use-rdb-preamble"] != "no"
+            )
+            var copy = infos[node].map { DataCopy(node: node, info: $0, files: own) } ?? DataCopy(node: node, files: own)
+            copy.backlogTTL = settings[node]?["repl-backlog-ttl"].flatMap { Int($0) } ?? copy.backlogTTL
+            copies[node] = copy
+        }
+        for row in try db.rows("SELECT address, node FROM alias") { names[row["address"]] = row.text("node") }
+        for (node, settings) in settings where infos[node] == nil {
+            let words = settings["replicaof"]?.split(separator: " ") ?? []
+            if words.count == 2 { follow(node, address: String(words[0]), Int(words[1])) }
+        }
+        for row in try db.rows("SELECT node, master FROM member WHERE master IS NOT NULL AND master <> node") {
+            copies[row["node"]]?.master = row.text("master")
+        }
+        for (node, info) in infos {
+            if info["role"] == "master" { copies[node]?.master = nil }
+            if let host = info["master_host"] { follow(node, address: host, info.integer("master_port")) }
+        }
+        try addFormerMasters(db)
+    }
+
+    /// Stopped servers whose data folder is known: it is where they last had it, and holds their nodes.conf.
+    private static let stoppedNodes = """
+        SELECT s.node FROM stopped_server AS s
+        JOIN data_file AS d ON d.node = s.node AND d.kind = 'rdb' AND substr(d.path, 1, length(s.folder)) = s.folder
+        WHERE NOT EXISTS (SELECT 1 FROM nodes_conf AS c WHERE c.node = s.node AND c.state = 'missing')
+        """
+
+    /// A replica syncs from whatever answers at its master's address, even if that has another node id by now.
+    private mutating func follow(_ node: String, address host: String, _ port: Int?) {
+        guard let port else { return }
+        let told = Endpoint(host: host, port: port)
+        let address = (Endpoint(node).map(told.told(by:)) ?? told).description
+        let master = self.node(at: address)
+        if copies[master] == nil, let known = copies[node]?.master {
+            names[address] = known
+        } else if master != node {
+            copies[node]?.master = master
+        }
+    }
+
+    /// A master that was replaced becomes a replica as soon as it hears of that.
+    private mutating func addFormerMasters(_ db: Database) throws {
+        let sql = """
+            SELECT m.node, c.slots FROM member AS m JOIN nodes_conf AS c ON c.node = m.node
+            WHERE m.role = 'master' AND m.slot_count = 0 AND NOT m.answered AND c.slots <> ''
+            """
+        for row in try db.rows(sql) {
+            let slots = SlotText.set(row["slots"])
+            let successor = try db.rows("SELECT master, slots FROM shard").first {
+                !SlotText.set($0["slots"]).intersection(slots).isEmpty
+            }
+            copies[row["node"]]?.master = successor?.text("master")
+        }
+        // Of Sentinels that disagree, those with the highest config epoch prevail.
+        let watched = """
+            SELECT m.master, o.node FROM sentinel_master AS m
+            JOIN (SELECT name, replica AS node FROM sentinel_replica UNION SELECT name, master FROM sentinel_master) AS o
+                ON o.name = m.name
+            ORDER BY m.config_epoch
+            """
+        let masters = try db.rows(watched).reduce(into: [String: String]()) {
+            $0[node(at: $1["node"])] = node(at: $1["master"])
+        }
+        for (node, master) in masters where copies[node]?.process?.isMaster != false {
+            copies[node]?.master = node == master ? nil : master
+        }
+    }
+
+    private static func infos(_ db: Database) throws -> [String: InfoText] {
+        let sql = """
+            SELECT node, section, field, value FROM info
+            WHERE section IN ('replication', 'keyspace', 'commandstats', 'persistence') OR field IN ('uptime_in_seconds',
+                'used_memory', 'used_memory_dataset', 'sync_full', 'sync_partial_ok', 'total_net_repl_input_bytes')
+            """
+        var entries: [String: [InfoText.Entry]] = [:]
+        let rows = try db.cursor(sql)
+        while let row = try rows.next() {
+            entries[row[0], default: []].append(InfoText.Entry(section: row[1], field: row[2], value: row[3]))
+        }
+        return entries.mapValues(InfoText.init)
+    }
+
+    private static func files(_ db: Database) throws -> [String: [DataFileFact]] {
+        let facts = try db.rows("SELECT * FROM data_file").map { row in
+            DataFileFact(
+                node: row["node"],
+                kind: row["kind"],
+                path: row["path"],
+                bytes: row["bytes"],
+                ageSeconds: row["age_seconds"],
+                rdbVersion: row["rdb_version"],
+                state: row["state"],
+                createdSeconds: row["created_seconds"],
+                replid: row["replid"],
+                offset: row["offset"],
+                hasKeys: row["has_keys"]
+            )
+        }
+        return Dictionary(grouping: facts, by: \.node)
+    }
+}

@@ -1,0 +1,25 @@
+package import Facts
+package import GRDB
+
+/// The copies of each shard's data, and which contains which.
+package enum CopyDerivation: Derivation {
+    package static func derive(from db: Database) throws -> [CopyFact] {
+        let copies = try Copies(db)
+        return copies.all.map { copy in
+            let master = copy.master.map { copies[$0] }
+            return CopyFact(
+                node: copy.node,
+                master: copy.master,
+                place: copy.place.rawValue,
+                keys: copy.keys,
+                bytes: copy.bytes,
+                replid: copy.position?.id,
+                offset: copy.position?.offset,
+                loaded: copy.process?.loaded.rawValue,
+                ageSeconds: copy.changed.map { -$0 },
+                inMaster: master.map { copies.survival(of: copy, under: $0).rawValue },
+                holdsMaster: master.map { copy.holds($0).rawValue }
+            )
+        }
+    }
+}

@@ -1,0 +1,278 @@
+package import ClusterModel
+import Facts
+
+/// Whether one copy holds all that another holds; ordered from worst to best.
+package enum Containment: String, Sendable, Comparable {
+    /// It does not.
+    case lacking
+    case unknown
+    /// Times and circumstances say so, but no replication id proves it.
+    case presumed
+    case contained
+
+    private var rank: Int { [Self.lacking, .unknown, .presumed, .contained].firstIndex(of: self) ?? 0 }
+
+    package static func < (left: Self, right: Self) -> Bool { left.rank < right.rank }
+}
+
+/// One copy of a shard's data: the memory of a node, or the files of a stopped one.
+///
+/// Times are in seconds since the scan, so those of the past are negative. What INFO says after each kind of start was
+/// measured on Redis 6.2.6, 7.2.11 and 8.8.0, and on Valkey 9.1.0.
+package struct DataCopy: Sendable {
+    package enum Place: String, Sendable {
+        case memory, rdb, aof
+        /// A stopped node without data.
+        case none
+        /// It can't be examined.
+        case unknown
+    }
+
+    /// What a server loaded when it started.
+    package enum Source: String, Sendable {
+        case nothing, rdb, aof, unknown
+    }
+
+    /// A point in a history of writes: a replication id, and an offset in bytes.
+    package struct Position: Sendable, Hashable {
+        package let id: String
+        package let offset: Int
+
+        func covers(_ other: Position) -> Bool { id == other.id && offset >= other.offset }
+    }
+
+    /// What only a running server tells.
+    package struct Process: Sendable {
+        package var isMaster: Bool
+        package var linkIsUp: Bool
+        /// A full sync is replacing its data already.
+        package var isSyncing: Bool
+        package var loaded: Source
+        /// No command has written to it since it started.
+        package var isUnwritten: Bool
+        /// Keys have come from another master (MIGRATE, ASKING) since it started.
+        package var hasImported: Bool
+        package var writesAOF: Bool
+        var started: Int
+        /// A replica has synced from it since it started.
+        var hasFed: Bool
+        /// Keys without a TTL: time does not change their number.
+        var lastingKeys: Int
+    }
+
+    /// Times of files and processes are whole seconds, and are not read at one moment.
+    private static let slack = 2
+
+    package let node: String
+    /// The master whose data replaces this copy at the next full sync.
+    package var master: String?
+    package private(set) var place: Place
+    package private(set) var keys: Int?
+    package private(set) var bytes: Int?
+    package private(set) var position: Position?
+    /// When its data last changed, at the latest; nil if unknown, or if it may change at any time.
+    package private(set) var changed: Int?
+    package var process: Process?
+    package let files: DataFiles
+    /// Where its history branched off from an earlier one: `master_replid2`.
+    private var fork: Position?
+    /// Whether its offset continues that of `fork`.
+    private var keepsOffset = true
+    /// Whether its replication id came from replication, and not from a restart.
+    private var hasHistory = false
+    /// When it started from nothing, so that it can't continue anything older.
+    private var beganEmpty: Int?
+    /// When the file that a running server loaded was written.
+    private var loadedFile: Int?
+    /// `repl-backlog-ttl`, seconds: a master without replicas changes its replication id after that long.
+    package var backlogTTL = 3600
+
+    package var isEmpty: Bool { place == .none || keys == 0 }
+
+    /// The copy of a stopped node, or, without files, one that can't be examined.
+    package init(node: String, files: DataFiles = DataFiles()) {
+        self.node = node
+        self.files = files
+        place = files.place
+        if place == .rdb, let rdb = files.rdb {
+            position = rdb.replid.flatMap { id in rdb.offset.map { Position(id: id, offset: $0) } }
+            hasHistory = position != nil
+            (bytes, changed) = (rdb.bytes, files.rdbAge.map { -$0 })
+        } else if place == .aof {
+            bytes = files.aof.reduce(0) { $0.plus($1.bytes ?? 0) }
+            (changed, beganEmpty) = (files.aofAge.map { -$0 }, files.aofBeganEmpty.map { -$0 })
+        }
+    }
+
+    /// The copy of a running node.
+    ///
+    /// - Parameters:
+    ///   - info: its INFO, with the section commandstats.
+    ///   - now: when it answered.
+    package init(node: String, info: InfoText, files: DataFiles = DataFiles(), at now: Int = 0) {
+        self.node = node
+        self.files = files
+        guard let link = ReplicationInfo(info) else {
+            place = .unknown
+            return
+        }
+        let keys = info.databases.values.reduce(0) { $0.plus($1) }
+        let started = now.minus(info.integer("uptime_in_seconds") ?? 0)
+        let isUnwritten = Self.isUnwritten(info)
+        let loaded = Self.source(info, files, keys: keys, started: started, isUnwritten: isUnwritten)
+        let expiring = info.entries(in: "keyspace").reduce(0) { $0.plus(InfoPairs($1.value).integer("expires") ?? 0) }
+        let isLoading = info["loading"] == "1"
+        // A server that is loading shows only a part of its data.
+        place = isLoading ? .unknown : .memory
+        self.keys = isLoading ? nil : keys
+        bytes = info.integer("used_memory_dataset") ?? info.integer("used_memory")
+        position = Self.position(info["master_replid"], info.integer("master_repl_offset"))
+        fork = Self.position(info["master_replid2"], info.integer("second_repl_offset")?.minus(1))
+        process = Process(
+            isMaster: link.role == .master,
+            linkIsUp: link.linkStatus == .up,
+            isSyncing: link.syncMoves,
+            loaded: loaded,
+            isUnwritten: isUnwritten,
+            hasImported: ["restore-asking", "restore", "asking"].contains { info["cmdstat_\($0)"] != nil },
+            writesAOF: info["aof_enabled"] == "1",
+            started: started,
+            hasFed: ["sync_full", "sync_partial_ok"].contains { info.integer($0) ?? 0 > 0 },
+            lastingKeys: keys.minus(expiring)
+        )
+        let wasReplica = link.role == .master ? fork != nil || info.integer("total_net_repl_input_bytes") ?? 0 > 0 : !link.neverConnected
+        hasHistory = wasReplica || position?.offset ?? 0 > 0 && (link.role == .master || loaded != .aof)
+        if !wasReplica {
+            beganEmpty = loaded == .nothing ? started : loaded == .aof ? files.aofBeganEmpty.map { -$0 } : nil
+        }
+        // A file that is older than the process is the one that it loaded.
+        let written = (loaded == .aof ? files.aofAge : loaded == .rdb ? files.rdbAge : nil).map { -$0 }
+        loadedFile = written.flatMap { $0 <= started.plus(1) ? $0 : nil }
+        changed = link.downSeconds.map { now.minus($0) } ?? (isUnwritten && !link.hasSynced(info) ? loadedFile : nil)
+        // Before 7.0 a master does not take over the replication id of its RDB.
+        if fork == nil, link.role == .master, loaded == .rdb, loadedFile != nil {
+            fork = Self.position(files.rdb?.replid, files.rdb?.offset)
+            keepsOffset = false
+        }
+    }
+
+    // MARK: - Which contains which
+
+    /// Whether this copy holds all that the other holds.
+    ///
+    /// History decides, not key counts: deletions, expiry and eviction along one history are no loss.
+    package func holds(_ other: DataCopy) -> Containment {
+        if other.place == .unknown { return .unknown }
+        if other.isEmpty {
+            // If it has deleted the keys of this one, they would come back.
+            if isEmpty || place == .unknown { return .contained }
+            if other.covers(self), !covers(other) { return .lacking }
+            return other.process?.loaded == .aof && other.beganEmpty == nil ? .unknown : .contained
+        }
+        if place == .unknown { return .unknown }
+        // A replica's answer may be later than its master's.
+        if covers(other) || other.process?.linkIsUp == true && other.master == node { return .contained }
+        if sharesHistory(with: other) { return .lacking }
+        return continues(other)
+    }
+
+    /// Whether the history of this copy passes through the other's data.
+    func covers(_ other: DataCopy) -> Bool {
+        var points = [other.position]
+        // Without a write of its own it is still where it branched off.
+        if let fork = other.fork,
+            other.process?.isUnwritten == true || other.keepsOffset && other.position?.offset == fork.offset
+        {
+            points.append(fork)
+        }
+        return points.compactMap(\.self).contains { position?.covers($0) == true || fork?.covers($0) == true }
+    }
+
+    private func sharesHistory(with other: DataCopy) -> Bool {
+        !Set([position?.id, fork?.id].compactMap(\.self)).isDisjoint(with: [other.position?.id, other.fork?.id].compactMap(\.self))
+    }
+
+    /// For copies without a replication id in common: an AOF has none, and a master changes its id now and then.
+    private func continues(_ other: DataCopy) -> Containment {
+        let isItsMaster = other.master == node
+        if isItsMaster, let process, hasRun(process, since: other) {
+            // Then this very process sent what a replica last wrote to its AOF.
+            let isItsAOF = !other.hasHistory && other.changed != nil && fork == nil && process.hasFed
+            return isItsAOF ? .contained : .presumed
+        }
+        if let beganEmpty {
+            let isOlder = other.changed.map { $0 < beganEmpty } ?? false
+            let isForeign = process.map { $0.loaded == .nothing && (other.hasHistory || !$0.hasFed) } ?? false
+            if isOlder || isForeign { return .lacking }
+        }
+        if isEmpty { return process?.loaded == .aof && beganEmpty == nil ? .unknown : .lacking }
+        let written = process?.isMaster == true ? loadedFile : changed
+        let isAsNew = written.flatMap { own in other.changed.map { own.plus(1) >= $0 } }
+        guard isItsMaster, place == .aof || process?.loaded == .aof else { return isAsNew == true ? .presumed : .unknown }
+        // An AOF that is older than the last contact is complete if nobody wrote since, and then the counts agree.
+        if isAsNew == false, let own = process?.lastingKeys, let others = other.process?.lastingKeys, own != others {
+            return .unknown
+        }
+        return .presumed
+    }
+
+    /// Whether this master has run without a break since the other copy last changed.
+    private func hasRun(_ process: Process, since other: DataCopy) -> Bool {
+        guard process.isMaster, let last = other.changed ?? other.process.flatMap({ $0.isUnwritten ? $0.started : nil }),
+            process.started.plus(Self.slack) < last
+        else { return false }
+        guard other.hasHistory else { return process.hasFed || fork != nil }
+        // Two failovers, or a long time without replicas, leave no id in common; but the offset goes on.
+        return (fork != nil || backlogTTL > 0 && -last >= backlogTTL) && position?.offset ?? 0 >= other.position?.offset ?? 0
+    }
+
+    // MARK: - Reading INFO
+
+    private static func position(_ id: String?, _ offset: Int?) -> Position? {
+        guard let id, id.contains(where: { $0 != "0" }), let offset, offset >= 0 else { return nil }
+        return Position(id: id, offset: offset)
+    }
+
+    private static func isUnwritten(_ info: InfoText) -> Bool {
+        let commands = info.entries(in: "commandstats")
+        // CONFIG RESETSTAT clears the commands, but not this count; loading an AOF raises it.
+        guard !commands.isEmpty, info["aof_enabled"] == "1" || info["rdb_changes_since_last_save"] == "0" else {
+            return false
+        }
+        return commands.allSatisfy { entry in
+            let words = entry.field.dropFirst("cmdstat_".count).split(separator: "|").map(String.init)
+            let counts = InfoPairs(entry.value)
+            let isContainer = words.count == 1 && ServerCommand.containers[words[0].uppercased()] != nil
+            // A module's command is not in the table, and may write.
+            return isContainer || ServerCommand.find(words)?.writes == false
+                || counts.integer("calls") == counts.integer("failed_calls") ?? 0
+        }
+    }
+
+    private static func source(_ info: InfoText, _ files: DataFiles, keys: Int, started: Int, isUnwritten: Bool)
+        -> Source
+    {
+        let loadedKeys = info.integer("rdb_last_load_keys_loaded")
+        guard info["aof_enabled"] == "1" else {
+            if let loadedKeys { return loadedKeys > 0 ? .rdb : .nothing }
+            if isUnwritten { return keys > 0 ? .rdb : .nothing }
+            guard !files.facts.isEmpty else { return .unknown }
+            return files.rdb == nil ? .nothing : -(files.rdbAge ?? 0) > started ? .unknown : files.rdbHasKeys ? .rdb : .nothing
+        }
+        // After a rewrite the sizes say nothing about the start, and the AOF may have been enabled since.
+        guard info["aof_last_rewrite_time_sec"] == "-1", info["aof_rewrite_in_progress"] != "1" else {
+            return loadedKeys ?? 0 > 0 || isUnwritten && keys > 0 ? .aof : .unknown
+        }
+        if keys == 0, info.integer("aof_current_size") ?? 0 <= DataFiles.emptyBytes { return .nothing }
+        if info.integer("aof_base_size") ?? 0 > 0 || isUnwritten && keys > 0 { return .aof }
+        // Without the RDB preamble an empty base file has no bytes, whatever follows it.
+        return files.hasPreamble ? .nothing : .unknown
+    }
+}
+
+extension ReplicationInfo {
+    /// Whether a full sync may have changed the data, which no command counts.
+    fileprivate func hasSynced(_ info: InfoText) -> Bool {
+        role == .replica ? !neverConnected : info.integer("total_net_repl_input_bytes") ?? 0 > 0
+    }
+}

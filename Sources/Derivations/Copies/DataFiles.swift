@@ -1,0 +1,54 @@
+import ClusterModel
+package import Facts
+
+/// The persistence files of one node, as far as their headers, sizes and times tell.
+package struct DataFiles: Sendable {
+    /// The RDB at the beginning of an AOF has 88 to 92 bytes if it holds no key.
+    static let emptyBytes = 95
+
+    /// Empty if the node's folder could not be examined.
+    package var facts: [DataFileFact] = []
+    /// Whether its config file says `appendonly yes`; then a server reads only the AOF, else only the RDB.
+    package var readsAOF = false
+    /// `aof-use-rdb-preamble`.
+    var hasPreamble = true
+
+    package var rdb: DataFileFact? { facts.first { $0.kind == "rdb" && $0.isPresent } }
+    /// All parts of the AOF, its manifest too.
+    package var aof: [DataFileFact] { facts.filter { $0.kind.hasPrefix("aof") && $0.isPresent } }
+
+    private var aofData: [DataFileFact] { aof.filter { $0.kind != "aof-manifest" } }
+
+    var rdbHasKeys: Bool { rdb.map(Self.hasKeys) ?? false }
+    var aofHasKeys: Bool { aofData.contains(where: Self.hasKeys) }
+    /// Seconds before the scan; copying a file changes its time, but not its header.
+    var rdbAge: Int? { rdb.flatMap { $0.createdSeconds ?? $0.ageSeconds } }
+    var aofAge: Int? { aofData.filter(Self.hasKeys).compactMap(\.ageSeconds).min() }
+
+    /// Seconds since a server that had no data began this AOF; only Redis 7.0 and later show that.
+    var aofBeganEmpty: Int? {
+        aof.first { $0.kind == "aof-base" && $0.path.contains(".1.base.") && !Self.hasKeys($0) }?.ageSeconds
+    }
+
+    /// Where the newest data of a stopped node is.
+    var place: DataCopy.Place {
+        let own = facts.filter { $0.kind == "rdb" || $0.kind.hasPrefix("aof") }
+        let read = own.filter { $0.kind.hasPrefix("aof") == readsAOF }
+        if own.isEmpty || read.contains(where: { ["corrupt", "unreadable"].contains($0.state) }) { return .unknown }
+        // An AOF that is in use has all that the RDB beside it has.
+        if aofHasKeys, readsAOF || !rdbHasKeys || aofAge ?? .max < rdbAge ?? 0 { return .aof }
+        // So has an empty one that is as new: the keys were deleted.
+        if readsAOF, let age = aofData.compactMap(\.ageSeconds).min(), aofBeganEmpty == nil, age <= rdbAge ?? 0 {
+            return .none
+        }
+        return rdbHasKeys ? .rdb : .none
+    }
+
+    private static func hasKeys(_ file: DataFileFact) -> Bool {
+        file.hasKeys ?? (file.bytes ?? 0 > (file.rdbVersion == nil ? 0 : emptyBytes))
+    }
+}
+
+extension DataFileFact {
+    fileprivate var isPresent: Bool { state != "missing" }
+}

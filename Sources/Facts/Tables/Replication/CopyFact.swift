@@ -1,0 +1,28 @@
+/// A copy of a shard's data, in the memory of a node or in the files of a stopped one, compared with its master's.
+package struct CopyFact: Fact {
+    static let filledBy: [CollectorName] = [.info]
+
+    /// Address of the node.
+    package var node: String
+    /// Address of the master whose data replaces this copy at the next full sync; NULL for that master itself.
+    package var master: String?
+    /// memory, rdb, aof, none (a stopped node without data), or unknown (it can't be examined).
+    package var place: String
+    /// Keys in memory; NULL for files.
+    package var keys: Int?
+    /// Size of the data in memory, or of the files.
+    package var bytes: Int?
+    /// Replication id; NULL for an AOF, which has none.
+    package var replid: String?
+    /// Replication offset, bytes.
+    package var offset: Int?
+    /// What a running server loaded when it started: nothing, rdb, aof or unknown.
+    package var loaded: String?
+    /// Seconds since the data last changed, at the least; NULL if unknown, or if it may change at any time.
+    package var ageSeconds: Int?
+    /// Whether its master, or the master of another shard, holds all that it holds: contained, presumed, unknown or
+    /// lacking.
+    package var inMaster: String?
+    /// Whether it holds all that its master holds, in the same words.
+    package var holdsMaster: String?
+}
