@@ -3,7 +3,8 @@
 extension SettingTable {
     /// A setting, the kind of its value, and its range or its words: what at least one of these servers takes.
     ///
-    /// Redis 6.2.14, Redis 7.0.15, Redis 8.2.3, Redis 8.6.2, Redis 8.8.0, Valkey 8.1.8, Valkey 9.1.2; 2026-12.
+    /// Redis 6.2.6, Redis 6.2.14, Redis 7.0.15, Redis 7.2.11, Redis 8.2.3, Redis 8.6.2, Redis 8.8.0, Valkey 8.1.8,
+    /// Valkey 9.1.0, Valkey 9.1.2; 2026-12.
     static let values = """
         acl-pubsub-default choice allchannels resetchannels
         aclfile text
@@ -75,7 +76,7 @@ extension SettingTable {
         cluster-slot-migration-handoff-max-lag-bytes bytes
         cluster-slot-migration-log-max-len number 0 9223372036854775807
         cluster-slot-migration-write-pause-timeout number 0 9223372036854775807
-        cluster-slot-stats-enabled text
+        cluster-slot-stats-enabled flags no yes cpu net mem
         commandlog-execution-slower-than number -1 9223372036854775807
         commandlog-large-reply-max-len number 0 9223372036854775807
         commandlog-large-request-max-len number 0 9223372036854775807
