@@ -65,6 +65,7 @@ check: lint
 	SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH=$(COMPUTING) $(SWIFT) test --skip-build --skip '$(SERVERS)'
 
 test: check
+	.ci/trials
 	.ci/servers
 	SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH=$(WAITING) $(SWIFT) test --skip-build --filter '$(SERVERS)'
 
@@ -72,7 +73,7 @@ test: check
 # that no test covers are printed), the parsers run under libFuzzer, a minute each, up to 1000 nodes are scanned, every fault
 # of the lab is injected, every odd state and a fresh cluster of every server beside them, and rcdoctor is killed two hundred
 # times in the middle of its repairs; then the suites under two sanitizers, and the package on bare machines.
-test-full: test trials starts fuzz scale faults repairs pairs chaos hostile machines asan tsan try-deb
+test-full: test starts fuzz scale faults repairs pairs chaos hostile machines asan tsan try-deb
 	"$$(swift build --show-bin-path)/rcdoctor" rules mutate rules --at-most 16
 
 # Updates the expected outputs below fixtures/golden. Read git diff before you commit.
@@ -84,7 +85,7 @@ golden:
 # crashed meanwhile; once more on a server with several databases.
 chaos:
 	RCDOCTOR_TEST_CHAOS=10 $(SWIFT) test --skip-build --filter FixChaos
-	RCDOCTOR_TEST_CHAOS=10 RCDOCTOR_TEST_SERVER="$(CURDIR)/.build/servers/valkey-9.1.2/server" \
+	RCDOCTOR_TEST_CHAOS=10 RCDOCTOR_TEST_SERVER="$(CURDIR)/.build/servers/valkey-9.1.0/server" \
 		$(SWIFT) test --skip-build --filter FixChaosEverywhere
 
 # The recorded cases of past blind trials, diagnosed again.

@@ -11,7 +11,11 @@ jobs:
     container: swift:6.2-noble
     timeout-minutes: 90
     steps:
-      - run: apt-get update -q && apt-get install -q -y git make
+      - run: apt-get update -q && apt-get install -q -y git make curl ca-certificates bzip2
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
       - uses: actions/checkout@v4
       - uses: actions/cache@v4
         with:

@@ -19,7 +19,7 @@ struct FaultPair: Sendable {
     /// With further replicas one that may not take over is a copy by plan.
     private static let exclusive: [Set<String>] = [["uneven-replicas", "failover-disabled"]]
     private static let servers: [(name: String?, databases: Int)] = [
-        (nil, 1), ("redis-8.2", 1), ("valkey-8.1", 1), ("valkey-9.1", 4),
+        (nil, 1), ("redis-8.8", 1), ("redis-7.2", 1), ("valkey-9.1", 4),
     ]
 
     private init(number: Int, faults: [LabFault], server: String?, databases: Int) {

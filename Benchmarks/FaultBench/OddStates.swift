@@ -174,7 +174,6 @@ enum OddStates {
 /// What a lab of the installed 7.0 can be upgraded to.
 private enum Upgrade {
     static var program: String? {
-        let path = FileManager.default.currentDirectoryPath + "/.build/servers/redis-8.2.3/server"
-        return FileManager.default.isExecutableFile(atPath: path) ? path : nil
+        ServerProgram.redis88.isHere ? ServerProgram.redis88.path : nil
     }
 }

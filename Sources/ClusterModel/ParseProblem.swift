@@ -25,7 +25,7 @@ package struct ParseProblem: Sendable, Hashable {
         case duplicateNode(NodeID)
         /// No line carries the flag `myself`, so the text doesn't say whose view it is.
         case noMyself
-        /// `nodes.conf` ends without its `vars` line: it is truncated.
+        /// `nodes.conf` ends in the middle of a line, before `vars`: it is truncated.
         case missingVars
         case badVars(String)
         /// The `vars` line lacks one of its two epochs.

@@ -28,4 +28,30 @@ import Testing
         var scrubber = Scrubber(Pseudonyms())
         #expect(scrubber.text(text) == text)
     }
+
+    @Test(
+        "an address field is replaced whatever it holds",
+        arguments: ["payments", "127.payments.example", String(repeating: "5e", count: 20), "pay_ments!"]
+    )
+    func addressFields(host: String) {
+        var scrubber = CellScrubber(scrubber: Scrubber(Pseudonyms()))
+        for table in FactCatalogue.collected {
+            for column in table.columns
+            where column.type == .text && column.meaning.starts(with: /Address|Host|Its addresses/) {
+                for text in [host, "\(host):7000"] {
+                    let result = scrubber.scrub(text, column.name, of: table.name, [:])
+                    #expect(!result.contains(host), "\(table.name).\(column.name)")
+                }
+            }
+        }
+        let values = [
+            "slave0": "ip=\(host),port=7000,state=online", "master0": "name=a,status=ok,address=\(host):7000,slaves=1",
+            "master_host": host, "slaveof": "\(host) 7000", "slave-announce-ip": host,
+            "cluster-announce-client-ipv4": host,
+        ]
+        for (field, value) in values {
+            let result = scrubber.scrub(value, "value", of: "info", ["field": field])
+            #expect(!result.contains(host) && result.contains("7000") == value.contains("7000"), "\(result)")
+        }
+    }
 }

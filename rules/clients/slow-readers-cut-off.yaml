@@ -19,7 +19,7 @@ sql: |
     LEFT JOIN replication AS p ON p.node = n.node
     LEFT JOIN output_limit AS l ON l.node = n.node AND l.kind = 'normal'
     LEFT JOIN rate AS r ON r.node = n.node AND r.name = 'client_output_buffer_limit_disconnections'
-    WHERE a.output_limit_disconnections > 1 + a.full_syncs + a.partial_syncs - p.replicas
+    WHERE a.output_limit_disconnections > 1 + MAX(0, a.full_syncs + a.partial_syncs - p.replicas)
       AND (n.uptime_seconds < 600 OR r.difference > 0) AND n.node NOT IN (SELECT e.node FROM logged AS e)
   )
   SELECT e.node AS node, e.times AS times, e.text AS text, IIF(e.pubsub, 'subscribers', 'clients') AS who,
@@ -80,4 +80,10 @@ tests:
       node: [{ node: "h:1", uptime_seconds: 60 }]
       activity: [{ node: "h:1", output_limit_disconnections: 5, full_syncs: 6, partial_syncs: 0 }]
       replication: [{ node: "h:1", replicas: 1 }]
+    expect: []
+  - name: more replicas than syncs, as after CONFIG RESETSTAT
+    given:
+      node: [{ node: "h:1", uptime_seconds: 60 }]
+      activity: [{ node: "h:1", output_limit_disconnections: 0, full_syncs: 0, partial_syncs: 0 }]
+      replication: [{ node: "h:1", replicas: 2 }]
     expect: []

@@ -4,41 +4,67 @@ applies: ">=3.0"
 key: [replica]
 subjects: [replica, master]
 sql: |
-  SELECT l.node AS replica, l.master AS master, r.flavour || ' ' || r.version AS replica_version,
-    m.flavour || ' ' || m.version AS master_version, r.rdb_version AS replica_rdb, m.rdb_version AS master_rdb, e.text AS text,
-    e.file AS log
-  FROM replica_link AS l
-  JOIN node AS r ON r.node = l.node
-  JOIN node AS m ON m.node = l.master
-  LEFT JOIN log_event AS e ON e.node = l.node AND e.kind = 'rdb-version-too-new' AND e.since_start = 1
-  WHERE l.status = 'down' AND m.rdb_version > r.rdb_version
-    -- From Valkey 9.1 on a master can write for older replicas in their version, so there only the replica's own word counts.
-    AND (m.flavour = 'redis' OR m.version_num < 90100 OR e.kind IS NOT NULL)
-message: "{replica:node} ({replica_version}) cannot load what {master:node} ({master_version}) sends: its format is too new"
-impact: "the replica has no data and can't take over, and it keeps requesting a full sync"
+  WITH pair AS (
+    SELECT l.node AS replica, l.master AS master, l.status AS status, r.flavour || ' ' || r.version AS replica_version,
+      m.flavour || ' ' || m.version AS master_version, r.rdb_version AS replica_rdb, m.rdb_version AS master_rdb, e.text AS text,
+      e.file AS log,
+      -- Versions 12 to 79 are those of Redis alone.
+      (m.rdb_version > r.rdb_version OR r.flavour = 'valkey' AND m.rdb_version BETWEEN 12 AND 79)
+        -- From Valkey 9.1 on a master writes for older replicas in their version, as long as its data fits.
+        AND (m.flavour = 'redis' OR m.version_num < 90100 OR e.kind IS NOT NULL OR k.node IS NOT NULL) AS unreadable,
+      CASE WHEN m.version_num / 100 > r.version_num / 100 OR m.flavour <> r.flavour THEN NULLIF(a.replication_errors, 0) END AS rejected,
+      k.field_expires AS hashes
+    FROM replica_link AS l
+    JOIN node AS r ON r.node = l.node
+    JOIN node AS m ON m.node = l.master
+    LEFT JOIN log_event AS e ON e.node = l.node AND e.kind = 'rdb-version-too-new' AND e.since_start = 1
+    LEFT JOIN keyspace AS k ON k.node = l.master AND k.field_expires > 0
+    LEFT JOIN activity AS a ON a.node = l.node
+  )
+  SELECT p.replica AS replica, p.master AS master, p.replica_version AS replica_version, p.master_version AS master_version,
+    p.replica_rdb AS replica_rdb, p.master_rdb AS master_rdb, p.text AS text, p.log AS log, p.rejected AS rejected,
+    SUM(p.hashes) AS hashes,
+    CASE WHEN p.status = 'down' THEN 'it cannot load the snapshot, and keeps requesting a full sync'
+      WHEN p.rejected THEN 'it has rejected writes, and acknowledged them anyway'
+      ELSE 'the link is up, but the next full sync will fail' END AS how,
+    CASE WHEN p.status = 'up' AND p.rejected IS NULL THEN 'warning' END AS severity
+  FROM pair AS p
+  WHERE p.unreadable OR p.status = 'up' AND p.rejected
+  GROUP BY p.replica
+message: "{replica:node} ({replica_version}) cannot read all that {master:node} ({master_version}) sends: {how}"
+impact: "the replica can't keep a complete copy, and a failover to it loses what it lacks"
 explain: |
   A full sync is an RDB, and an RDB has a version: 8 with Redis 4.0, 9 with 5 and 6, 10 with 7.0, 11 with 7.2 and Valkey to 8, 12 with
-  7.4 to 8.4, 13 with 8.6, 80 with Valkey 9. A server reads all older ones and no newer one: "Can't handle RDB format version".
-  In an upgrade it comes from upgrading the masters first, or from a failover back to an old node.
+  7.4 to 8.4, 13 with 8.6, 14 with 8.8, 80 with Valkey 9. A server reads older ones and no newer one: "Can't handle RDB format version".
+  Valkey reads none from 12 to 79. Valkey 9.1 writes version 11 for older replicas, until one hash field has a TTL.
+  A link that is up proves little: after a failover it needs no snapshot, and a replica that does not know a command or an option
+  skips it and still advances its offset. By hand: unexpected_error_replies in INFO stats of the replica.
+  In an upgrade it comes from upgrading the masters first, or from a failover to a new node while old replicas remain.
 explains:
   - replication/link-flapping
   - replication/replication-link-down
   - replication/full-sync-loop
+  - replication/copy-differs
+  - clients/commands-refused
   - topology/orphaned-master
   - topology/no-replica-can-take-over
 evidence:
   - { source: "{replica:node} {replica_version}", text: "reads RDB versions up to {replica_rdb}" }
   - { source: "{master:node} {master_version}", text: "writes RDB version {master_rdb}" }
+  - { source: "{master:node} INFO keyspace", text: "{hashes:plural(hash has|hashes have)} a field with a TTL" }
+  - { source: "{replica:node} INFO stats", text: "unexpected_error_replies:{rejected}" }
   - { source: "{log}", text: "{text}" }
 falsepositives:
   - "The link is down for another reason in the middle of a rolling upgrade that goes the right way round."
+  - "A full sync has replaced the replica's data since it rejected the writes: the counter stays until CONFIG RESETSTAT."
 references:
   - "redis/redis#994"
   - "src/rdb.h"
 fix:
   - advice: |
       Upgrade the replica to the version of its master, replicas before masters: {replica} first, then fail over to it, then the old
-      master. You can't downgrade with newer data.
+      master. You can't downgrade with newer data. If it has rejected writes, start it without its data files, so that it
+      copies everything again. Redis 7.4 and later can't replicate to Valkey: use the same server on both.
 tests:
   - name: the master was upgraded first
     given:
@@ -69,14 +95,65 @@ tests:
         - { node: "h:9001", flavour: valkey, version: 9.1.2, version_num: 90102, rdb_version: 80 }
         - { node: "h:9004", flavour: valkey, version: 8.1.8, version_num: 80108, rdb_version: 11 }
     expect: []
-  - name: a rolling upgrade in the right order, and a link that is up
+  - name: Valkey 9.1 can't write a field with a TTL for an old replica
+    given:
+      replica_link: [{ node: "h:2", master: "h:1", status: down }]
+      node:
+        - { node: "h:1", flavour: valkey, version: 9.1.0, version_num: 90100, rdb_version: 80 }
+        - { node: "h:2", flavour: redis, version: 7.2.11, version_num: 70211, rdb_version: 11 }
+      keyspace: [{ node: "h:1", database: 0, field_expires: 1 }, { node: "h:1", database: 1, field_expires: 2 }]
+    expect: [{ replica: "h:2", hashes: 3, severity: null }]
+  - name: Redis 7.2 rejects SET IFEQ from Valkey 9.1
+    given:
+      replica_link: [{ node: "h:2", master: "h:1", status: up }, { node: "h:3", master: "h:1", status: up }]
+      node:
+        - { node: "h:1", flavour: valkey, version: 9.1.0, version_num: 90100, rdb_version: 80 }
+        - { node: "h:2", flavour: redis, version: 7.2.11, version_num: 70211, rdb_version: 11 }
+        - { node: "h:3", flavour: redis, version: 7.2.11, version_num: 70211, rdb_version: 11 }
+      keyspace: [{ node: "h:1", database: 0, field_expires: 0 }, { node: "h:9", database: 0, field_expires: 1 }]
+      activity: [{ node: "h:2", replication_errors: 2 }, { node: "h:3", replication_errors: 0 }]
+    expect: [{ replica: "h:2", rejected: 2, severity: null }]
+  - name: errors between equal versions, or before the link broke, are another matter
+    given:
+      replica_link: [{ node: "h:2", master: "h:1", status: up }, { node: "h:3", master: "h:1", status: down }]
+      node:
+        - { node: "h:1", flavour: redis, version: 8.2.3, version_num: 80203, rdb_version: 12 }
+        - { node: "h:2", flavour: redis, version: 8.2.1, version_num: 80201, rdb_version: 12 }
+        - { node: "h:3", flavour: redis, version: 7.4.1, version_num: 70401, rdb_version: 12 }
+      activity: [{ node: "h:2", replication_errors: 2 }, { node: "h:3", replication_errors: 2 }]
+    expect: []
+  - name: a newer command in the same snapshot format
+    given:
+      replica_link: [{ node: "h:2", master: "h:1", status: up }]
+      node:
+        - { node: "h:1", flavour: redis, version: 8.2.3, version_num: 80203, rdb_version: 12 }
+        - { node: "h:2", flavour: redis, version: 7.4.1, version_num: 70401, rdb_version: 12 }
+      activity: [{ node: "h:2", replication_errors: 1 }]
+    expect: [{ rejected: 1 }]
+  - name: 8.6 follows 8.8 after a failover
+    given:
+      replica_link: [{ node: "h:2", master: "h:1", status: up }]
+      node:
+        - { node: "h:1", flavour: redis, version: 8.8.0, version_num: 80800, rdb_version: 14 }
+        - { node: "h:2", flavour: redis, version: 8.6.2, version_num: 80602, rdb_version: 13 }
+    expect: [{ replica: "h:2", severity: warning }]
+  - name: Valkey reads Redis 7.2, and no later one
+    given:
+      replica_link: [{ node: "h:2", master: "h:1", status: down }, { node: "h:4", master: "h:3", status: down }]
+      node:
+        - { node: "h:1", flavour: redis, version: 8.8.0, version_num: 80800, rdb_version: 14 }
+        - { node: "h:2", flavour: valkey, version: 9.1.0, version_num: 90100, rdb_version: 80 }
+        - { node: "h:3", flavour: redis, version: 7.2.11, version_num: 70211, rdb_version: 11 }
+        - { node: "h:4", flavour: valkey, version: 9.1.0, version_num: 90100, rdb_version: 80 }
+    expect: [{ replica: "h:2" }]
+  - name: a rolling upgrade in the right order
     given:
       replica_link: [{ node: "h:9004", master: "h:9001", status: down }, { node: "h:9005", master: "h:9002", status: up }]
       node:
         - { node: "h:9001", flavour: redis, version: 6.2.14, version_num: 60214, rdb_version: 9 }
         - { node: "h:9004", flavour: redis, version: 7.0.15, version_num: 70015, rdb_version: 10 }
-        - { node: "h:9002", flavour: redis, version: 7.0.15, version_num: 70015, rdb_version: 10 }
-        - { node: "h:9005", flavour: redis, version: 6.2.14, version_num: 60214, rdb_version: 9 }
+        - { node: "h:9002", flavour: redis, version: 8.8.0, version_num: 80800, rdb_version: 14 }
+        - { node: "h:9005", flavour: redis, version: 8.8.0, version_num: 80800, rdb_version: 14 }
     expect: []
   - name: a build of the tip may read anything
     given:

@@ -253,12 +253,16 @@ replica-maxmemory-smaller:
       >
 replica-older-rdb-version:
   title: 从节点读不了较新的主节点发来的数据
-  message: "{replica:node}（{replica_version}）无法加载 {master:node}（{master_version}）发来的数据：格式太新"
-  impact: 从节点没有副本，无法接管，并且一再请求全量同步
-  explain: "全量同步传输的是 RDB，而 RDB 有版本号：Redis 4.0 为 8，5 和 6 为 9，7.0 为 10，7.2 和 Valkey 8 及以前为 11，7.4 到 8.2 为 12，Valkey 9 为 80。服务器能读取所有更旧的版本，却读不了更新的：“Can't handle RDB format version”。升级时先升级了主节点，或者故障转移又回到了旧节点，就会出现这种情况。"
+  message: "{replica:node}（{replica_version}）无法完整读取 {master:node}（{master_version}）发来的数据：{how}"
+  impact: 从节点无法保持完整的副本，故障转移到它会丢失它缺少的数据
+  words:
+    it cannot load the snapshot, and keeps requesting a full sync: 它无法加载快照，并且一再请求全量同步
+    it has rejected writes, and acknowledged them anyway: 它拒绝了一些写入，却仍然确认了它们
+    the link is up, but the next full sync will fail: 链路正常，但下一次全量同步会失败
+  explain: "全量同步传输的是 RDB，而 RDB 有版本号：Redis 4.0 为 8，5 和 6 为 9，7.0 为 10，7.2 和 Valkey 8 及以前为 11，7.4 到 8.4 为 12，8.6 为 13，8.8 为 14，Valkey 9 为 80。服务器能读取更旧的版本，却读不了更新的：“Can't handle RDB format version”。Valkey 读不了 12 到 79。Valkey 9.1 会为较旧的从节点写出版本 11，直到某个哈希字段带有 TTL。链路正常并不能说明问题：故障转移之后不需要快照，而从节点遇到不认识的命令或选项时会跳过它，偏移量照样前进。手动查看：从节点 INFO stats 中的 unexpected_error_replies。升级时先升级了主节点，或者故障转移到新节点时仍有旧的从节点，就会出现这种情况。"
   fix:
     - |
-      把从节点升级到主节点的版本，先从节点后主节点：先升级 {replica}，再故障转移到它，然后升级旧主节点。较新的数据无法退回到旧版本。
+      把从节点升级到主节点的版本，先从节点后主节点：先升级 {replica}，再故障转移到它，然后升级旧主节点。较新的数据无法退回到旧版本。如果它拒绝过写入，就去掉数据文件再启动，让它重新复制全部数据。Redis 7.4 及以后无法复制到 Valkey：两端要使用同一种服务器。
 replica-refuses-stale-reads:
   title: 失去主节点的从节点拒绝读取
   message: "在到达不了 {master:node} 期间，{replica:node} 以 MASTERDOWN 应答读取"

@@ -67,13 +67,21 @@ migrate-busykey:
   fix:
     - 比较 {peer} 和 {node} 上的两份（DUMP KEY）。如果相同，就用 REPLACE 迁移；否则保留客户端最后写入的那份。
 migration-failed:
-  title: 服务器放弃了槽的迁移
+  title: 服务器之间的槽迁移失败
   message: "槽 {slots:slots} 无法从 {source:node} 迁移到 {target:node}：{why}"
-  impact: 这些槽和其中的所有键留在原处；重新分片无法继续
-  explain: "Valkey 9（CLUSTER MIGRATESLOTS）和 Redis 8.4（CLUSTER MIGRATION）自行迁移槽，过程类似从节点同步。出错时两端都放弃这次尝试，不会丢失数据。两端都记得原因，主动放弃的一端更准确。手动查看：在两个节点上执行 CLUSTER GETSLOTMIGRATIONS（Valkey）或 CLUSTER MIGRATION STATUS ALL（Redis）。"
+  impact: "{effect}"
+  explain: "Valkey 9（CLUSTER MIGRATESLOTS）和 Redis 8.4（CLUSTER MIGRATION）自行迁移槽，过程类似从节点同步。出错时两端都放弃这次尝试，不会丢失数据；Redis 随后会重试。两端都记得原因，主动放弃的一端更准确。手动查看：在两个节点上执行 CLUSTER GETSLOTMIGRATIONS（Valkey）或 CLUSTER MIGRATION STATUS ALL（Redis）。"
   fix:
-    - "{remedy}然后再次迁移这些槽。"
+    - |
+      {remedy}{sequel}要停止重试：
+      >
   words:
+    "the slots stay where they are, with all their keys; a reshard does not continue": 这些槽和其中的所有键留在原处；重新分片无法继续
+    "the target keeps retrying, so the slots may still move at any time; until then their keys stay at the source": 目标节点会不断重试，因此这些槽随时可能迁移；在此之前键留在源节点
+    "Then move the slots again.": 然后再次迁移这些槽。
+    "The target retries by itself.": 目标节点会自行重试。
+    "the source does not support CLUSTER MIGRATION": 源节点不支持 CLUSTER MIGRATION
+    "Upgrade the source to Redis 8.4 or later, or cancel the import and use redis-cli --cluster reshard. No password is wrong.": 把源节点升级到 Redis 8.4 或更高版本，或者取消导入并使用 redis-cli --cluster reshard。密码没有问题。
     "the two have different internal secrets": "两者的内部密钥不同"
     "one of them does not know CLUSTER SYNCSLOTS": "其中一个不认识 CLUSTER SYNCSLOTS"
     "Repair the cluster bus between them, over which they share the secret.": "修复两者之间的集群总线，密钥是通过总线共享的。"

@@ -620,3 +620,14 @@ failover-waits:
     - |
       如果主节点不会马上恢复，就在所有节点上恢复默认值，随后会发生故障转移：
       >
+
+redis-and-valkey-mixed:
+  title: 同一个集群中既有 Redis 8 节点又有 Valkey 节点
+  message: "Valkey 节点误读了 {who} 的地址：Redis 8 和 Valkey 不能组成同一个集群"
+  impact: 集群状态为 ok，但被 Valkey 节点重定向到该节点的客户端无法连接
+  words:
+    a Redis node: 某个 Redis 节点
+  explain: "自 7.2 起，Redis 和 Valkey 各自扩展了集群总线，同一个扩展类型在两者中含义不同。Valkey 节点会把 Redis 8 节点的其他数据当作客户端应使用的地址，并写入 MOVED 和 CLUSTER SLOTS。任何 DNS 记录或设置都无法纠正。rcdoctor 用 not-an-address.invalid 代替这些数据显示。手动查看：在 Valkey 节点上执行 CLUSTER NODES，Redis 节点的主机是 40 位十六进制数。"
+  fix:
+    - |
+      让所有节点只运行其中一种。两者都不能加载对方的快照，因此无法通过从节点过渡：用客户端把键复制到另一个集群，再把应用切换过去。如果其中一种节点不持有槽，就停止它们，并在其他所有节点上用 CLUSTER FORGET 移除。

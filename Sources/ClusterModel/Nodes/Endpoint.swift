@@ -3,9 +3,19 @@ package struct Endpoint: Sendable, Hashable {
     package let host: String
     package let port: Int
 
+    /// Stands for what a node gives as another node's host after it has misread that node's bus messages.
+    package static let misreadHost = "not-an-address.invalid"
+
     package init(host: String, port: Int) {
-        self.host = host
+        self.host = Self.checked(host)
         self.port = port
+    }
+
+    /// The host, or `misreadHost` for 40 hex digits.
+    ///
+    /// Those are another field of a bus message, which must be neither looked up nor shown.
+    package static func checked(_ host: String) -> String {
+        host.utf8.count == 40 && NodeID(host) != nil ? misreadHost : host
     }
 
     /// Reads `127.0.0.1:9001`, `host:9001` or `[::1]:9001`.

@@ -91,7 +91,7 @@ extension NodeDescription.Words {
             return false
         }
         let isBracketed = name.first == UInt8(ascii: "[") && name.last == UInt8(ascii: "]")
-        host = (isBracketed ? name.dropFirst().dropLast() : name).text
+        host = Endpoint.checked((isBracketed ? name.dropFirst().dropLast() : name).text)
         port = number
         return true
     }

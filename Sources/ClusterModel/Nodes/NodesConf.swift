@@ -7,7 +7,7 @@ package struct NodesConf: Sendable, Hashable {
     package var currentEpoch: Int64?
     /// The epoch of its last vote in a failover election, nil if the file does not say.
     package var lastVoteEpoch: Int64?
-    /// Empty for a file with which a server would start.
+    /// Empty for an intact file.
     package var problems: [ParseProblem]
 
     /// Reads the file of any version; a bad line becomes a problem without affecting the good ones.
@@ -27,7 +27,8 @@ package struct NodesConf: Sendable, Hashable {
         var file = NodesConf(nodes: view.nodes, problems: view.problems)
         if let vars {
             file.readVars(vars.text, vars.line)
-        } else {
+        } else if text.utf8.last != UInt8(ascii: "\n") {
+            // A server does without the line, but an unfinished last line may have lost slots.
             file.problems.note(0, .missingVars)
         }
         return file

@@ -24,7 +24,7 @@ struct ClusterMapReader {
                 return ToldEndpointFact(
                     source: "CLUSTER SLOTS",
                     id: id,
-                    endpoint: parts[0].string,
+                    endpoint: parts[0].string.map(Endpoint.checked),
                     port: parts[1].integer.map { Int($0) },
                     hostname: parts.count > 3 ? parts[3]["hostname"]?.string : nil,
                     role: place == 0 ? "master" : "replica",
@@ -41,7 +41,7 @@ struct ClusterMapReader {
                 ToldEndpointFact(
                     source: "CLUSTER SHARDS",
                     id: node["id"]?.string,
-                    endpoint: node["endpoint"]?.string,
+                    endpoint: node["endpoint"]?.string.map(Endpoint.checked),
                     port: node["port"]?.integer.map { Int($0) },
                     tlsPort: node["tls-port"]?.integer.map { Int($0) },
                     hostname: node["hostname"]?.string.flatMap { $0.isEmpty ? nil : $0 },

@@ -19,6 +19,8 @@ struct ConfigLines: Sendable {
     /// A server has no such bound and crashes on a cycle; real files include one or two levels.
     private static let deepest = 8
     private static let mostFiles = 200
+    /// How far above its config file a server may have been started.
+    private static let mostLevelsUp = 3
 
     private(set) var lines: [Line] = []
     private(set) var problems: [Problem] = []
@@ -29,12 +31,14 @@ struct ConfigLines: Sendable {
     private(set) var isReadable = false
     /// When the newest of these files was written, Unix time.
     private(set) var written: Int?
-    private let folder: String
+    /// Where the server is started: the folder of its file, unless a relative `include` exists only further up.
+    private(set) var startFolder: String
+    private var isStartFolderKnown = false
     private let files: FileTree
     private var filesRead = 0
 
     init(_ file: String, files: FileTree = FileTree()) {
-        folder = FilePath.folder(of: file)
+        startFolder = FilePath.folder(of: file)
         self.files = files
         read(file, from: nil, above: [])
     }
@@ -65,7 +69,7 @@ struct ConfigLines: Sendable {
         }
         for directive in config.directives {
             if directive.name == "include", directive.argumentCount == 1 {
-                for path in directive.arguments.flatMap(paths) {
+                for path in directive.arguments.flatMap({ paths($0) }) {
                     read(path, from: (file, directive.line), above: above + [real])
                 }
             } else {
@@ -90,8 +94,26 @@ struct ConfigLines: Sendable {
         note((file, directive.line), kind, unknown.text, nearest: unknown.nearest, missing: false)
     }
 
+    /// A server resolves a relative path from its working folder: the last `dir` so far, or else where it was started.
+    private mutating func paths(_ argument: String) -> [String] {
+        guard !argument.hasPrefix("/") else { return paths(argument, in: startFolder) }
+        let dir = lines.last { $0.directive.name == "dir" }?.directive.arguments.first
+        var folder = startFolder
+        for _ in 0...(isStartFolderKnown ? 0 : Self.mostLevelsUp) {
+            let found = paths(argument, in: FilePath.absolute(dir ?? ".", in: folder))
+            if found.contains(where: files.isFile) {
+                (startFolder, isStartFolderKnown) = (folder, true)
+                return found
+            }
+            folder = FilePath.folder(of: folder)
+        }
+        // Files that were copied from another machine come without the folder that `dir` names.
+        let working = FilePath.absolute(dir ?? ".", in: startFolder)
+        return paths(argument, in: files.isFolder(working) ? working : startFolder)
+    }
+
     /// `include` takes patterns from Redis 7.0 on; what matches nothing is taken literally.
-    private func paths(_ argument: String) -> [String] {
+    private func paths(_ argument: String, in folder: String) -> [String] {
         let path = FilePath.absolute(argument, in: folder)
         return FileTree.isPattern(path) ? files.matches(path) : [path]
     }

@@ -124,7 +124,7 @@ struct ConfigSample: Sendable {
     var describedNode: String { isReadable ? port.map { Endpoint(host: host, port: $0).description } ?? file : file }
 
     /// The server's working directory when it opens its files.
-    var dataFolder: String { FilePath.absolute(text("dir") ?? ".", in: folder) }
+    var dataFolder: String { FilePath.absolute(text("dir") ?? ".", in: lines.startFolder) }
 
     var nodesFile: String { text("cluster-config-file") ?? "nodes.conf" }
 

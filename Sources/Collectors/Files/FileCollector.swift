@@ -17,11 +17,15 @@ package struct FileCollector: Sendable {
         let machines = folders.map(MachineFolder.all)
         let plain = zip(folders, machines).filter { $1.isEmpty }.map(\.0)
         let paths = files + plain.flatMap { ConfigFinder.files(below: $0, in: tree) }
-        configs =
+        let found =
             Self.placed(paths.filter { seen.insert(tree.identity($0)).inserted }.map { ConfigSample($0, files: tree) })
             + machines.joined().flatMap(\.configs)
+        let foreign = found.filter { $0.isReadable && Kvrocks.owns($0) }.map(\.file)
+        configs = found.filter { !foreign.contains($0.file) }
         guard !configs.contains(where: \.isReadable) else { return }
-        let reasons = configs.compactMap { $0.lines.trouble?.description }
+        let reasons =
+            foreign.prefix(1).map { "\($0) belongs to Kvrocks. \(Kvrocks.reason)" }
+            + configs.compactMap { $0.lines.trouble?.description }
         throw FileExaminationError(
             description: reasons.isEmpty
                 ? "no config file under \(targets.joined(separator: " ")). A node's file is called redis.conf or "

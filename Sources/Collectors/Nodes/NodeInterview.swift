@@ -19,6 +19,10 @@ struct NodeInterview {
         do throws(ConnectionError) {
             // A node that was still in the queue at Ctrl-C.
             if Task.isCancelled { throw ConnectionError(.cancelled, address: access.routes.address(of: endpoint)) }
+            guard endpoint.host != Endpoint.misreadHost else {
+                let detail = "the other nodes have no valid address for this node; name it as a target, too"
+                return (NodeSample(endpoint: endpoint, seed: seed, state: .unresolvable, detail: detail), nil)
+            }
             let connection = try await access.connect(to: endpoint, deadline: deadline)
             var sample = await ask(connection, authenticate: true, until: deadline)
             // A repair may have given it the password of the others meanwhile.
@@ -27,11 +31,7 @@ struct NodeInterview {
                 other.access.nodePasswords[endpoint] = password
                 sample = await other.ask(connection, authenticate: true, until: deadline)
             }
-            if sample.state == .closed, await speaksTLS(deadline) {
-                sample.state = .tls
-                sample.detail =
-                    "\(endpoint) speaks TLS only. Use --tls, and --cacert with its CA certificate."
-            }
+            if sample.state == .closed { await explainClosing(&sample, deadline) }
             sample.takeInsideName(access.routes)
             if seed, sample.endpoint == endpoint {
                 sample.endpoint = await clusterAddress(of: sample, connection, deadline)
@@ -47,6 +47,45 @@ struct NodeInterview {
             }
             return (sample, nil)
         }
+    }
+
+    /// Tells apart what closes a connection: a TLS port, a proxy, and a server that has just ended.
+    private func explainClosing(_ sample: inout NodeSample, _ deadline: ContinuousClock.Instant) async {
+        if await speaksTLS(deadline) {
+            sample.state = .tls
+            sample.detail = "\(endpoint) speaks TLS only. Use --tls, and --cacert with its CA certificate."
+            return
+        }
+        do throws(ConnectionError) {
+            let connection = try await access.connect(to: endpoint, deadline: deadline)
+            if await isProxy(connection, deadline) {
+                sample = unsupported(
+                    "is a proxy such as twemproxy: it answers PING and closes the connection on INFO. "
+                        + "Name one of the servers behind it."
+                )
+            }
+            await connection.close()
+        } catch {
+            if case .refused = error.kind { sample = failed(error) }
+        }
+    }
+
+    /// A proxy that shards by key can't forward a command without one; a server would answer both or neither.
+    private func isProxy(_ connection: ServerConnection, _ deadline: ContinuousClock.Instant) async -> Bool {
+        guard let pong = try? await connection.send([RESPCommand("PING")], deadline: deadline).first,
+            pong.string == "PONG" || pong.error?.code == "NOAUTH"
+        else { return false }
+        do throws(ConnectionError) {
+            _ = try await connection.send([RESPCommand("INFO")], deadline: deadline)
+            return false
+        } catch {
+            return NodeState(error) == .closed
+        }
+    }
+
+    /// Holds none of its replies, so that no rule and no repair takes them for those of Redis.
+    private func unsupported(_ what: String) -> NodeSample {
+        NodeSample(endpoint: endpoint, seed: seed, state: .unsupported, detail: "\(endpoint) \(what)")
     }
 
     /// A TLS port closes a connection that begins with a plain command, and so does a server that is shutting down.
@@ -126,6 +165,7 @@ struct NodeInterview {
             noteAuthentication(replies.removeFirst(), &sample)
         }
         for (question, reply) in zip(Question.allCases, replies) { question.take(reply, &sample, lines) }
+        if sample.info?["kvrocks_version"] != nil { return unsupported("is a Kvrocks server. \(Kvrocks.reason)") }
         conclude(failure, &sample)
         return sample
     }

@@ -157,6 +157,11 @@ extension NodeSample {
         return host
     }
 
+    /// The hosts at which it was reached, and those that it announces.
+    var ownHosts: [String] {
+        [asked.host, endpoint.host, nodes?.myself?.host, nodes?.myself?.hostname].compactMap(\.self)
+    }
+
     /// Whether a server answers there, if only to refuse us.
     var speaks: Bool {
         switch state {

@@ -18,6 +18,8 @@ package enum NodeState: String, Sendable {
     case tls
     case closed
     case notRedis = "not_redis"
+    /// A proxy, or a server of another family: it speaks the protocol, but no rule or repair fits it.
+    case unsupported
     case unresolvable
     case unreachable
 

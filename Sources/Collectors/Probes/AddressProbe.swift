@@ -13,6 +13,8 @@ struct AddressProbe: Hashable {
     let target: Endpoint
     /// Its run id: a clone has the same node id but a different run id.
     let run: String?
+    /// The target is a host name that the node itself does not announce, so it is not worth a DNS query.
+    var isContradicted = false
 
     /// Limit per node: enough for a few interfaces and their names.
     private static let mostOfOne = 8
@@ -21,13 +23,17 @@ struct AddressProbe: Hashable {
     /// Addresses worth probing: what members say about others, and where clients are sent.
     static func needed(in sample: LiveSample) -> [AddressProbe] {
         let known = sample.nodes.compactMap { node in
-            node.id.map { ($0, (name: node.name, endpoint: node.endpoint, run: node.info?["run_id"])) }
+            node.id.map {
+                ($0, (name: node.name, endpoint: node.endpoint, run: node.info?["run_id"], hosts: node.ownHosts))
+            }
         }
         let reached = Dictionary(known) { first, _ in first }
         var probes: Set<AddressProbe> = []
         func note(_ id: NodeID, _ endpoint: Endpoint) {
             guard let node = reached[id], node.endpoint != endpoint, "\(endpoint)" != node.name else { return }
-            probes.insert(AddressProbe(id: id, node: node.name, target: endpoint, run: node.run))
+            var probe = AddressProbe(id: id, node: node.name, target: endpoint, run: node.run)
+            probe.isContradicted = !endpoint.hostIsAddress && !node.hosts.contains(endpoint.host)
+            probes.insert(probe)
         }
         var seen: Set<ObjectIdentifier> = []
         for view in sample.nodes.compactMap(\.nodes) {
@@ -77,6 +83,7 @@ struct AddressProbe: Hashable {
     }
 
     private func ask(_ access: ClusterAccess, until deadline: ContinuousClock.Instant) async -> (String, String?) {
+        if isContradicted { return ("contradicted", "\(node) does not announce this name") }
         do throws(ConnectionError) {
             let connection = try await access.connect(to: target, deadline: deadline)
             var commands = [RESPCommand("INFO", "server"), RESPCommand("CLUSTER", "MYID")]

@@ -6,6 +6,13 @@ struct InfoReports {
     /// Fields of each node; if a field appears twice, the first counts, which is the server's own.
     private let nodes: [(node: String, fields: [String: String])]
 
+    /// From Redis 8.4 on, `connected_slaves` includes the connections of a slot migration; the list of replicas does not.
+    private static let listedReplicas = """
+        SELECT n.node, (SELECT count(*) FROM info AS i WHERE i.node = n.node AND i.field GLOB 'slave[0-9]*') AS replicas
+        FROM node AS n
+        WHERE n.flavour = 'redis' AND n.version_num >= 80400 AND n.cluster_enabled AND n.uptime_seconds IS NOT NULL
+        """
+
     init(_ db: Database) throws {
         let wanted = Set(InfoView.tables.flatMap(\.columns).flatMap(\.fields))
         var nodes: [(node: String, fields: [String: String])] = []
@@ -28,6 +35,10 @@ struct InfoReports {
             }
             let field: String = row[1]
             if nodes[place].fields[field] == nil { nodes[place].fields[field] = row[2] }
+        }
+        for row in try db.rows(Self.listedReplicas) {
+            guard let place = places[row["node"] as String] else { continue }
+            nodes[place].fields["connected_slaves"] = String(row["replicas"] as Int)
         }
         self.nodes = nodes
     }

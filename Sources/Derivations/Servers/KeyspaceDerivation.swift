@@ -17,7 +17,8 @@ package enum KeyspaceDerivation: Derivation {
                 database: database,
                 keys: keys,
                 expires: pairs.integer("expires"),
-                averageTtlMilliseconds: pairs.integer("avg_ttl")
+                averageTtlMilliseconds: pairs.integer("avg_ttl"),
+                fieldExpires: pairs.integer("subexpiry") ?? pairs.integer("keys_with_volatile_items")
             )
         }
     }

@@ -7,7 +7,8 @@ struct CellScrubber {
     private static let addresses: Set<String> = [
         "node", "host", "observer", "subject", "peer", "target", "endpoint", "hostname", "client_host", "address",
         "replica", "master", "machine", "targets", "nodes", "client", "server", "sender", "reporter", "other_node",
-        "destination", "announced_ip", "server_host", "target_host", "other", "pod", "namespace",
+        "destination", "announced_ip", "server_host", "target_host", "other", "pod", "namespace", "sentinel", "twin",
+        "gateway", "addresses",
     ]
     private static let ids: Set<String> = [
         "id", "subject_id", "peer_id", "master_id", "my_id", "shard_id", "answers_id", "new_id",
@@ -21,7 +22,8 @@ struct CellScrubber {
     /// Settings and INFO fields that hold hosts.
     private static let hostFields: Set<String> = [
         "bind", "bind-source-addr", "cluster-announce-ip", "cluster-announce-hostname", "replica-announce-ip",
-        "cluster-announce-human-nodename", "master_host", "server_name",
+        "cluster-announce-human-nodename", "master_host", "server_name", "cluster-announce-client-ipv4",
+        "cluster-announce-client-ipv6", "slave-announce-ip", "replicaof", "slaveof",
     ]
 
     /// Settings with user-chosen values: relative file names, and names for other programs.
@@ -40,7 +42,7 @@ struct CellScrubber {
             }
         }
         if let value = row["value"], let name = row["name"] ?? row["field"], Self.hostFields.contains(name) {
-            for word in value.split(separator: " ") { scrubber.learn(String(word)) }
+            for word in value.split(separator: " ") where UInt16(word) == nil { scrubber.learn(String(word)) }
         }
         if let value = row["value"], let name = row["name"] ?? row["field"], Self.ownWords.contains(name) {
             _ = scrubber.paths(value)
@@ -80,7 +82,16 @@ struct CellScrubber {
         if name == "masteruser" { return scrubber.user(value) }
         if Self.hostFields.contains(name) { return scrubber.addresses(value) }
         if Self.ownWords.contains(name) { return scrubber.paths(value) }
-        if name == "replicaof" { return scrubber.addresses(value) }
-        return scrubber.text(value)
+        // INFO lists replicas, and the masters of a Sentinel, as pairs.
+        guard value.contains("ip=") || value.contains("address=") else { return scrubber.text(value) }
+        return value.split(separator: ",", omittingEmptySubsequences: false).map { pair in
+            guard let key = ["ip=", "address="].first(where: { pair.hasPrefix($0) }) else {
+                return scrubber.text(String(pair))
+            }
+            let address = String(pair.dropFirst(key.count))
+            // A Sentinel appends the port to an IPv6 address without brackets.
+            let isBare = key == "address=" && Endpoint(address) == nil
+            return key + (isBare ? scrubber.text(address) : scrubber.addresses(address))
+        }.joined(separator: ",")
     }
 }

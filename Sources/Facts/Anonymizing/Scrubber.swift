@@ -136,7 +136,7 @@ struct Scrubber {
 
     private static func isPublic(_ host: String) -> Bool {
         ["", "?", "*", "-", "localhost", "0.0.0.0", "::", "::1", "live", "::*", "-::*", "-::1"].contains(host)
-            || host.hasPrefix("127.")
+            || host == Endpoint.misreadHost || host.hasPrefix("127.") && isIPv4(host)
     }
 
     private static func isWordCharacter(_ character: Character) -> Bool {

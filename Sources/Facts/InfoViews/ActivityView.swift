@@ -27,6 +27,11 @@ enum ActivityView {
             .integer("fork_us", from: "latest_fork_usec", meaning: "Duration of the last fork, microseconds."),
             .integer("errors", from: "total_error_replies", meaning: "Error replies (6.2 on)."),
             .integer(
+                "replication_errors",
+                from: "unexpected_error_replies",
+                meaning: "Commands from its master or its AOF that failed (6.0 on)."
+            ),
+            .integer(
                 "output_limit_disconnections",
                 from: "client_output_buffer_limit_disconnections",
                 meaning: "Clients dropped at the output buffer limit (7.4 on)."

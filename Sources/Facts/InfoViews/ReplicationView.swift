@@ -18,7 +18,7 @@ enum ReplicationView {
                 from: "master_sync_last_io_seconds_ago",
                 meaning: "Seconds since the last byte of it."
             ),
-            .integer("replicas", from: "connected_slaves", meaning: "Replicas that are connected."),
+            .integer("replicas", from: "connected_slaves", meaning: "Connected replicas, without slot migrations."),
             .integer(
                 "good_replicas",
                 from: "min_slaves_good_slaves",

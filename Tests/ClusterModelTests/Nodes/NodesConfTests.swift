@@ -28,7 +28,7 @@ import Testing
 
     @Test(
         arguments: [
-            ("", [.empty, .missingVars]), ("\n\n", [.empty, .missingVars]), ("vars", [.empty, .incompleteVars]),
+            ("", [.empty, .missingVars]), ("\n\n", [.empty]), ("vars", [.empty, .incompleteVars]),
             ("abc 127.0.0.1:1@2 master - 0 0 0 connected", [.badNodeID("abc"), .empty, .missingVars]),
             ("vars currentEpoch x lastVoteEpoch 0", [.empty, .badVars("currentEpoch")]),
             ("vars currentEpoch 1 other 2 lastVoteEpoch", [.empty, .badVars("other"), .badVars("lastVoteEpoch")]),
@@ -38,12 +38,20 @@ import Testing
         #expect(NodesConf.parse(text).problems.map(\.reason) == reasons)
     }
 
-    @Test("a file cut off anywhere in its last line or before has a problem", arguments: Samples.versions)
+    @Test("a file cut off inside a line has a problem", arguments: Samples.versions)
     func cutOff(version: String) throws {
         let text = try Samples.text("\(version)/nodes.conf")
         let vars = try #require(text.firstRange(of: "vars currentEpoch 6"))
         for length in stride(from: 0, to: text[..<vars.upperBound].utf8.count, by: 7) {
-            #expect(!NodesConf.parse(String(text.prefix(length))).problems.isEmpty)
+            let part = String(text.prefix(length))
+            if !part.hasSuffix("\n") { #expect(!NodesConf.parse(part).problems.isEmpty) }
         }
+    }
+
+    @Test("servers start without the vars line", arguments: Samples.versions)
+    func withoutVars(version: String) throws {
+        let text = try Samples.text("\(version)/nodes.conf")
+        let file = NodesConf.parse(String(text[..<(try #require(text.firstRange(of: "vars "))).lowerBound]))
+        #expect(file.problems.isEmpty && file.nodes.count == 6 && file.currentEpoch == nil)
     }
 }

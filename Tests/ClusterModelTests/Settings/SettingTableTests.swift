@@ -15,7 +15,7 @@ import Testing
             "requirepass two words", "notify-keyspace-events KEQ", "cluster-announce-hostname under_score",
             "unixsocketperm 999", "databases 0", "dbfilename /data/dump.rdb", "proto-max-bulk-len 512k",
             "loglevel notice warning", "bind 10.0.0.1,10.0.0.2", "bind 10.0.0.1:6379", "bind 10.0.0.0/8",
-            "replicaof 10.0.0.1:6379", "save 0 1",
+            "replicaof 10.0.0.1:6379", "save 0 1", "cluster-slot-stats-enabled cpu disk",
         ]
     )
     func wrong(line: String) throws { #expect(try expectation(line) != nil) }
@@ -28,7 +28,8 @@ import Testing
             "client-output-buffer-limit normal 0 0 0 slave 256mb 64mb 60", "shutdown-on-sigterm save force",
             "module.setting 1 2 3", "loadmodule /a.so x y", "bind fe80::1%eth0 redis-0.local", "slaveof no one",
             "bind \"127.0.0.1 ::1\"", "save \"900 1\"", "save",
-            "slot-migration-max-failover-repl-bytes -1",
+            "slot-migration-max-failover-repl-bytes -1", "cluster-slot-stats-enabled cpu net",
+            "cluster-slot-stats-enabled yes",
         ]
     )
     func right(line: String) throws { #expect(try expectation(line) == nil) }

@@ -77,4 +77,22 @@ import Testing
             #expect(fix.exit != 64 && fix.output.contains(files[0]), "\(fix.text)")
         }
     }
+
+    @Test("a relative include is found from the working folder: where the server is started, or its dir")
+    func workingFolder() async throws {
+        let folder = try TemporaryFolder("include")
+        defer { folder.remove() }
+        for name in ["node", "data"] { #expect(mkdir(folder.file(name), 0o700) == 0) }
+        for name in ["above.conf", "node/beside.conf", "data/inside.conf"] { try folder.write("timeout 0\n", to: name) }
+        let dir = "dir \(folder.file("data"))"
+        let cases = [
+            ("include above.conf", true), ("include beside.conf\n\(dir)", true), ("\(dir)\ninclude inside.conf", true),
+            ("\(dir)\ninclude beside.conf", false),
+        ]
+        for (lines, starts) in cases {
+            try folder.write("port 7100\n\(lines)\n", to: "node/redis.conf")
+            let run = try await folder.doctor(["scan", folder.file("node/redis.conf"), "--format", "json"])
+            #expect(try ScanReport(run).serious == (starts ? [] : ["config/refused-by-server"]), "\(lines)")
+        }
+    }
 }

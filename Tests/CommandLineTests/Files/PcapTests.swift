@@ -194,14 +194,15 @@ import Testing
         #expect(fail.filter == "frame.number == \(fail.frame)" && look.contains("\(fail.frame),"))
         guard FileManager.default.isExecutableFile(atPath: "/usr/bin/tshark") else { return }
         let peer = try #require(json.peers.first)
-        for (filter, frames) in [(look.drop { $0 != "f" }, 17), (peer.filter[...], nil)] {
+        let listed = Set(look.matches(of: /\d+/).map(\.output))
+        for (filter, frames) in [(look.drop { $0 != "f" }, listed), (peer.filter[...], nil)] {
             let run = try await ProgramRun.start(
                 "/usr/bin/tshark",
                 ["-r", file, "-Y", String(filter), "-T", "fields", "-e", "frame.number"],
                 environment: folder.environment
             ).end()
-            let count = run.output.split(separator: "\n").count
-            #expect(run.exit == 0 && count > 0 && (frames == nil || frames == count), "\(filter): \(run.text)")
+            let shown = Set(run.output.split(separator: "\n"))
+            #expect(run.exit == 0 && !shown.isEmpty && (frames == nil || frames == shown), "\(filter): \(run.text)")
         }
     }
 

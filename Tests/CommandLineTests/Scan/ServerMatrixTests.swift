@@ -1,10 +1,11 @@
+import Foundation
 import RESP
 import TestSupport
 import Testing
 
 extension RealClusters {
     /// The tutorial's fault on other servers than the installed one: healthy, broken, named, healed, healthy.
-    @Suite(.serialized) struct ServerMatrixTests {
+    @Suite struct ServerMatrixTests {
         private let password = "tutorial-pass"
 
         @Test("the tutorial's fault is named and healed on every server", arguments: ServerProgram.here)
@@ -31,10 +32,32 @@ extension RealClusters {
             }
         }
 
+        @Test("a cluster that speaks TLS only is found whole on every server", arguments: ServerProgram.here)
+        func tls(_ server: ServerProgram) async throws {
+            let certificates = try await TestCertificates(hosts: "IP:127.0.0.1", days: 400)
+            defer { certificates.folder.remove() }
+            let settings = [
+                "port 0", "tls-port {port}", "tls-cluster yes", "tls-replication yes", "tls-auth-clients no",
+                "tls-ca-cert-file \(certificates.authority)", "tls-cert-file \(certificates.certificate)",
+                "tls-key-file \(certificates.key)",
+            ]
+            try await TestCluster.with(3, server: server.path, settings: settings, formed: false) { cluster in
+                let trust = ["--tls", "--cacert", certificates.authority]
+                let formed = try await cluster.doctor(["fix"] + cluster.names + ["--apply", "--yes"] + trust)
+                #expect(formed.exit == 0, "\(formed.text)")
+                let run = try await cluster.doctor(["scan", cluster.names[0], "--format", "json"] + trust)
+                let report = try ScanReport(run)
+                #expect(report.cluster.reachable == 3 && report.cluster.slots_served == 16384, "\(run.text)")
+                #expect(report.serious.isEmpty, "\(report.findings.map(\.message))")
+            }
+        }
+
         @Test(
-            "servers that could not be had are skipped by name",
-            .enabled(if: ServerProgram.absent.isEmpty, "absent, see .ci/servers: \(ServerProgram.absent.map(\.name))")
+            "in CI no server is missing",
+            .enabled(if: ProcessInfo.processInfo.environment["CI"] == "true", "only with CI=true")
         )
-        func absent() {}
+        func complete() {
+            #expect(ServerProgram.absent.map(\.name) == [], "run .ci/servers")
+        }
     }
 }

@@ -74,7 +74,13 @@ package struct ClusterMember: Sendable, Hashable {
 
     package func freeze() { kill(processID, SIGSTOP) }
     package func thaw() { kill(processID, SIGCONT) }
-    package func killAtOnce() { kill(processID, SIGKILL) }
+
+    /// Returns when it is dead: on a busy machine its port goes on accepting connections for a while after the signal.
+    package func killAtOnce() {
+        kill(processID, SIGKILL)
+        var info = siginfo_t()
+        while waitid(P_PID, id_t(processID), &info, WEXITED | WNOWAIT) != 0, errno == EINTR {}
+    }
 
     /// Ends it whatever state it is in.
     func end() async {

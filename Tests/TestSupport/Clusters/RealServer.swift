@@ -43,9 +43,10 @@ package struct RealServer: Sendable {
     /// Runs the body and stops the server whatever happens.
     package static func with<Result>(
         _ arguments: [String] = [],
+        program: String = RealServer.executable,
         _ body: (RealServer) async throws -> Result
     ) async throws -> Result {
-        let server = try await start(executable, arguments)
+        let server = try await start(program, arguments)
         do {
             let result = try await body(server)
             await server.stop()

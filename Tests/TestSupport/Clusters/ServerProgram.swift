@@ -1,22 +1,30 @@
 import Foundation
 import Testing
 
-/// A server that `.ci/servers` gets, or the one under test.
+/// A server that `.ci/servers` installs.
 package struct ServerProgram: Sendable, CustomTestStringConvertible {
     package let name: String
     package let path: String
 
     package var testDescription: String { name }
 
-    /// False where it could not be had: its tests are skipped then.
+    /// False where it could not be installed: `.ci/servers` has said so, and its tests are skipped.
     package var isHere: Bool { FileManager.default.isExecutableFile(atPath: path) }
 
-    /// Four servers, one for each break of the formats since 6.2, by the names that `.ci/servers` gives them.
-    package static let others = ["redis-6.2.14", "redis-8.2.3", "valkey-8.1.8", "valkey-9.1.2"].map { name in
-        let folder = try? ProjectFolder.url().appending(path: ".build/servers").path
-        return ServerProgram(name: name, path: "\(folder ?? "")/\(name)/server")
-    }
+    package static let redis62 = ServerProgram("redis-6.2.6")
+    package static let redis72 = ServerProgram("redis-7.2.11")
+    package static let redis86 = ServerProgram("redis-8.6.2")
+    package static let redis88 = ServerProgram("redis-8.8.0")
+    package static let valkey91 = ServerProgram("valkey-9.1.0")
 
+    /// All besides the system's own server.
+    package static let others = [redis62, redis72, redis86, redis88, valkey91]
     package static let here = others.filter(\.isHere)
     package static let absent = others.filter { !$0.isHere }
+
+    private init(_ name: String) {
+        let folder = try? ProjectFolder.url().appending(path: ".build/servers").path
+        self.name = name
+        path = "\(folder ?? "")/\(name)/server"
+    }
 }

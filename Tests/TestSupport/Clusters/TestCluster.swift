@@ -57,7 +57,7 @@ package struct TestCluster: Sendable {
     }
 
     private static func end(_ members: [ClusterMember], _ folder: TemporaryFolder) async {
-        for member in members { member.killAtOnce() }
+        for member in members { kill(member.processID, SIGKILL) }
         for member in members { await member.end() }
         folder.remove()
         await turnstile.leave()

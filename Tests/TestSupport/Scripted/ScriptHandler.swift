@@ -60,8 +60,10 @@ final class ScriptHandler: ChannelInboundHandler {
     private func answer(_ command: [String], _ context: ChannelHandlerContext) {
         switch behaviour {
         case .answer(let script):
-            if let reply = script(command) {
-                context.write(wrapOutboundOut(ByteBuffer(string: reply.wire)), promise: nil)
+            switch script(command) {
+            case nil: break
+            case .close: context.close(promise: nil)
+            case let reply?: context.write(wrapOutboundOut(ByteBuffer(string: reply.wire)), promise: nil)
             }
         case .neverAnswer, .closeAtOnce, .turnAway, .floodAtOnce: break
         case .flood(let first, let rest):

@@ -39,12 +39,15 @@ package enum ScriptedReply: Sendable {
     case bulk(String)
     /// A simple string.
     case simple(String)
+    /// No answer: the connection is closed.
+    case close
 
     var wire: String {
         switch self {
         case .bytes(let text): text
         case .bulk(let text): "$\(text.utf8.count)\r\n\(text)\r\n"
         case .simple(let text): "+\(text)\r\n"
+        case .close: ""
         }
     }
 }

@@ -12,7 +12,7 @@ package struct NodeFact: Fact {
     package var id: String?
     /// answered; or why not: refused, timed_out (no TCP), unresponsive (TCP accepts, nothing answers), no_password,
     /// wrong_password, no_permission, protected, max_clients, busy, loading, not_cluster, tls, closed, not_redis,
-    /// unresolvable, unreachable.
+    /// unsupported (a proxy, or Kvrocks), unresolvable, unreachable.
     package var state: String
     /// The verbatim server or system error.
     package var detail: String?

@@ -17,8 +17,9 @@ package struct ProbeFact: Fact {
     package var ok: Bool
     /// open, refused, timed_out, unreachable, unresolvable, or what the kind of probe adds.
     ///
-    /// For an address: same_node, other_node (then detail is the id that answers there), or clone (another process with
-    /// the same id). For a login: accepted, wrong_password, password_needed, no_password_wanted, no_permission, error.
+    /// For an address: same_node, other_node (then detail is the id that answers there), clone (another process with
+    /// the same id), or contradicted (a host name that the node itself does not announce; it is not looked up).
+    /// For a login: accepted, wrong_password, password_needed, no_password_wanted, no_permission, error.
     /// For a state: connect, connecting, handshake, sync or connected, as ROLE reports it.
     package var result: String
     /// The verbatim server or system response.

@@ -12,4 +12,6 @@ package struct KeyspaceFact: Fact {
     package var expires: Int?
     /// Estimated mean time to live, milliseconds.
     package var averageTtlMilliseconds: Int?  // average_ttl_ms
+    /// Hashes in which a field has a time to live (Redis 7.4+, Valkey 9.0+).
+    package var fieldExpires: Int?
 }

@@ -1,0 +1,47 @@
+import ClusterModel
+import TestSupport
+import Testing
+
+extension RealClusters {
+    /// What speaks the protocol and is neither Redis nor Valkey, with the replies of Kvrocks 2.14.0 and twemproxy 0.5.0.
+    @Suite struct UnsupportedServerTests {
+        /// Neither command goes on, and both say why.
+        private func expectRefusal(_ target: String, exit: Int, _ words: String) async throws {
+            let folder = try TemporaryFolder("unsupported")
+            defer { folder.remove() }
+            for command in [["scan", target], ["fix", target, "--apply", "--yes"]] {
+                let run = try await folder.doctor(command)
+                #expect(run.exit == exit && run.errors.contains(words) && run.output.isEmpty, "\(run.text)")
+            }
+        }
+
+        @Test("Kvrocks is not taken for Redis 4.0")
+        func kvrocks() async throws {
+            let info = ServerScript.info("kvrocks_version:2.14.0\r\nkvrocks_mode:cluster\r\n", version: "4.0.0")
+            try await ScriptedNode.with(ServerScript(port: 9001, ["INFO": ServerScript.bulk(info)]).behaviour) { node in
+                try await expectRefusal("\(node.endpoint)", exit: 69, "\(node.endpoint) is a Kvrocks server")
+            }
+        }
+
+        @Test(
+            "nor are its files",
+            arguments: [
+                ["kvrocks.conf": "port 6666\nworkers 8\n"], ["a.conf": "port 6666\nrocksdb.max_open_files 8096\n"],
+                ["a.conf": "port 6666\ncluster-enabled yes\n", "nodes.conf": "version 1\nid aaaa\n"],
+            ]
+        )
+        func kvrocksFiles(files: [String: String]) async throws {
+            let folder = try TemporaryFolder("kvrocks")
+            defer { folder.remove() }
+            for (name, text) in files { try folder.write(text, to: name) }
+            try await expectRefusal(folder.path, exit: 66, "belongs to Kvrocks")
+        }
+
+        @Test("a proxy is recognized", arguments: ["+PONG\r\n", "-NOAUTH Authentication required\r\n"])
+        func proxy(pong: String) async throws {
+            try await ScriptedNode.with(.answer { $0 == ["PING"] ? .bytes(pong) : .close }) { node in
+                try await expectRefusal("\(node.endpoint)", exit: 69, "\(node.endpoint) is a proxy")
+            }
+        }
+    }
+}
