@@ -55,10 +55,12 @@ extension RealClusters {
                 let victim = cluster.members[2]
                 victim.freeze()
                 let scan = try cluster.startDoctor(["scan", cluster.names[0], "--format", "json", "--timeout", "20s"])
+                // Foundation reads nothing from a file that reports no size.
+                #expect(symlink("/proc/net/tcp", cluster.folder.file("tcp")) == 0)
                 // An established connection to its client port: address, peer, state.
                 let port = String(format: "%04X", victim.port)
                 try await cluster.wait("the scan to connect") {
-                    try String(contentsOfFile: "/proc/net/tcp", encoding: .utf8).contains(":\(port) 01 ")
+                    cluster.folder.read("tcp")?.contains(":\(port) 01 ") == true
                 }
                 victim.killAtOnce()
                 let run = try await scan.end()

@@ -13,7 +13,8 @@ extension RealClusters {
         )
         func oneCluster() async throws {
             try await TestCluster.with(1, server: ServerProgram.redis88.path, formed: false) { redis in
-                try await RealServer.with(["--cluster-enabled", "yes"], program: ServerProgram.valkey91.path) {
+                let options = ["--cluster-enabled", "yes", "--cluster-node-timeout", "2000"]
+                try await RealServer.with(options, program: ServerProgram.valkey91.path) {
                     valkey in
                     let one = redis.members[0]
                     func ask(_ words: String...) throws -> RESPValue {
