@@ -15,7 +15,7 @@ PREFIX = /usr/local
 SWIFT = env -u MAKELEVEL -u MAKEFLAGS -u MFLAGS -u MAKE_TERMOUT -u MAKE_TERMERR _="$$(command -v swift)" swift
 
 .PHONY: build share demo check test test-full golden chaos fuzz scale bench trials starts faults repairs pairs hostile machines asan tsan dist install \
-	release image picture try-deb format lint clean
+	histories release image picture try-deb format lint clean
 
 build:
 	.ci/install
@@ -140,6 +140,11 @@ repairs:
 # Faults in pairs, repaired together, on four kinds of servers; verified without rules. PAIRS="--pairs 150 --seed 2".
 pairs:
 	.ci/faults $(or $(PAIRS),--pairs 12)
+
+# Random histories of faults on real servers, then a repair, which must lose no data. HISTORIES="--seeds 1-200 --jobs 8".
+histories: $(if $(RCDOCTOR),,build)
+	$(if $(findstring --servers,$(HISTORIES)),,.ci/servers)
+	Benchmarks/histories/run $(HISTORIES)
 
 format:
 	swift format --in-place --recursive $(SWIFT_FOLDERS)

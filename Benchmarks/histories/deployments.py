@@ -1,0 +1,177 @@
+"""A cluster, plain replication, or replication with Sentinel: how it is built, and how it looks to a client."""
+
+import binascii
+import signal
+import subprocess
+import time
+from collections import namedtuple
+
+from servers import PASSWORD, Server, wait_for
+
+TIMEOUT_MS = 1500
+RANGES = [(0, 5460), (5461, 10922), (10923, 16383)]
+TAGS = ["b", "f", "c", "g", "a", "d"]  # Hash tags, two for each range.
+
+# `masters` maps each tag to the nodes at which clients read its keys, the owner first. No `faults` means whole.
+View = namedtuple("View", "masters faults details")
+
+
+def slot(tag):
+    return binascii.crc_hqx(tag.encode(), 0) % 16384
+
+
+def covers(ranges, number):
+    bounds = [text.split("-") for text in ranges if not text.startswith("[")]
+    return any(int(bound[0]) <= number <= int(bound[-1]) for bound in bounds)
+
+
+def nft(script):
+    subprocess.run(["nft", "-f", "-"], input=script, text=True, check=True)
+
+
+class Deployment:
+    def __init__(self, history, program, root):
+        self.history, self.program, self.root, self.topology = history, program, root, history.topology
+        # An address for each server, so that a firewall rule can tell who connects.
+        self.nodes = [Server(program, root, f"127.0.0.{11 + i}", 9001 + i) for i in range(history.nodes)]
+        self.sentinels = [Server(program, root, f"127.0.0.{21 + i}", 9101 + i, sentinel=True)
+                          for i in range(3 if self.topology == "sentinel" else 0)]
+        self.servers = self.nodes + self.sentinels
+        self.configured_master = self.nodes[0]  # Where clients of plain replication connect.
+
+    def build(self):
+        history, first = self.history, self.nodes[0]
+        subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
+        for server in self.servers:
+            lines = [] if history.server.startswith("redis-6") else [f"bind-source-addr {server.host}"]
+            if not server.sentinel:
+                # The latency histograms grow with each new command, so a mere look would evict keys.
+                lines += ["latency-tracking no"] if lines else []
+                lines += [f"masterauth {PASSWORD}", "repl-diskless-sync-delay 0", "repl-ping-replica-period 1",
+                          "maxmemory 64mb", f"maxmemory-policy {history.policy}",
+                          "save 3600 1" if history.persistence == "rdb" else 'save ""',
+                          f"appendonly {'yes' if history.persistence == 'aof' else 'no'}"]
+                lines += [] if history.server.startswith("redis-6") else ["shutdown-timeout 1"]
+            if server.sentinel:
+                lines += [f"sentinel myid {server.port:040}", f"sentinel monitor main {first.host} {first.port} 2",
+                          f"sentinel auth-pass main {PASSWORD}", "sentinel failover-timeout main 4000",
+                          f"sentinel down-after-milliseconds main {TIMEOUT_MS}"]
+                lines += [f"sentinel known-replica main {node.host} {node.port}" for node in self.nodes[1:]]
+                lines += [f"sentinel known-sentinel main {other.host} {other.port} {other.port:040}"
+                          for other in self.sentinels if other is not server]
+            elif self.topology == "cluster":
+                lines += ["cluster-enabled yes", f"cluster-node-timeout {TIMEOUT_MS}",
+                          f"cluster-replica-no-failover {'no' if history.automatic_failover else 'yes'}"]
+            elif server is not first:
+                lines += [f"replicaof {first.host} {first.port}"]
+            server.configure(lines)
+            if not server.start():
+                raise RuntimeError(f"{server.address} did not start")
+        if self.topology == "cluster":
+            self.join()
+        wait_for(lambda: not self.view().faults, "a healthy deployment")
+
+    def join(self):
+        for index, node in enumerate(self.nodes):
+            node.call("CLUSTER", "SET-CONFIG-EPOCH", index + 1)
+        for node, (first, last) in zip(self.nodes, RANGES):
+            node.call("CLUSTER", "ADDSLOTS", *range(first, last + 1))
+        for index, node in enumerate(self.nodes):
+            node.pipeline([("CLUSTER", "MEET", other.host, other.port) for other in self.nodes[:index]])
+        for master, replica in zip(self.nodes, self.nodes[3:]):
+            name = master.call("CLUSTER", "MYID")
+            wait_for(lambda: replica.call("CLUSTER", "REPLICATE", name) == "OK", "the nodes to meet")
+
+    def cut(self, server, others):
+        hosts = "{ " + ", ".join(other.host for other in others) + " }"
+        nft(f"""table ip cuts {{
+            chain output {{
+                type filter hook output priority 0
+                tcp flags & rst == rst accept
+                ip saddr {server.host} ip daddr {hosts} meta l4proto tcp reject with tcp reset
+                ip saddr {hosts} ip daddr {server.host} meta l4proto tcp reject with tcp reset
+            }}
+        }}""")
+
+    def bring_back(self):
+        nft("table ip cuts\ndelete table ip cuts")
+        for server in self.servers:
+            if server.state == "frozen":
+                server.signal(signal.SIGCONT, "running")
+        for server in self.servers:
+            if server.state == "stopped":
+                server.start()
+
+    def view(self):
+        faults, infos = set(), {}
+        for node in self.nodes:
+            if node.state == "running" and node.answers():
+                infos[node] = node.info()
+            else:
+                faults.add("a node is away")
+        masters = [node for node, info in infos.items() if info["role"] == "master"]
+        for node, info in infos.items():
+            if info.get("master_link_status", "up") != "up":
+                wrong = node.call("CONFIG", "GET", "masterauth")[1] != PASSWORD
+                faults.add("a replica can't log in" if wrong else "a replica's link is down")
+        details = [(node.port, info.get("master_port"), info.get("master_link_status")) for node, info in infos.items()]
+        if self.topology == "cluster":
+            return View(self.cluster_masters(infos, faults, details), faults, details)
+        if len(masters) != 1:
+            faults.add("several masters" if masters else "no master")
+        if self.sentinels:
+            replies = [sentinel.call("SENTINEL", "MASTER", "main") for sentinel in self.sentinels]
+            reports = [dict(zip(reply[::2], reply[1::2])) for reply in replies]
+            port = int(max(reports, key=lambda report: int(report["config-epoch"]))["port"])
+            details += [(report["port"], report["flags"]) for report in reports]
+            masters = [node for node in masters if node.port == port]
+            if not masters or any((int(report["port"]), report["flags"]) != (port, "master") for report in reports):
+                faults.add("the Sentinels do not agree on a working master")
+            if any(int(info.get("master_port", port)) != port for info in infos.values()):
+                faults.add("a replica follows another master")
+        elif self.configured_master in masters:
+            masters = [self.configured_master]
+        return View({tag: masters for tag in TAGS}, faults, details)
+
+    def cluster_masters(self, nodes, faults, details):
+        own, layouts = {}, set()
+        for node in nodes:
+            text, state = node.pipeline([("CLUSTER", "NODES"), ("CLUSTER", "INFO")])
+            rows = sorted(line.split() for line in text.splitlines())
+            own[node] = next(row for row in rows if "myself" in row[2])
+            layouts.add(str([(row[0], row[3], [part for part in row[8:] if part[0] != "["]) for row in rows]))
+            details.append(("cluster_state:ok" in state, [row[2] for row in rows]))
+            if "cluster_state:ok" not in state or "cluster_slots_ok:16384" not in state:
+                faults.add("slots are not served")
+            if "[" in text:
+                faults.add("a slot is open")
+            if len(rows) != len(self.nodes) or any(flag in text for flag in ("fail?", ",fail", "handshake", "noaddr")):
+                faults.add("a member is missing or marked as failed")
+        if len(layouts) > 1:
+            faults.add("the nodes disagree")
+        masters = {}
+        for tag in TAGS:
+            owners = sorted((node for node in own if covers(own[node][8:], slot(tag))), key=lambda n: -int(own[n][6]))
+            importing = [node for node in own if any(part.startswith(f"[{slot(tag)}-<") for part in own[node][8:])]
+            masters[tag] = owners[:1] + importing if owners else []
+        return masters
+
+    def settle(self, quiet, patient=False):
+        """Waits until the deployment is whole, or has not changed for `quiet` seconds."""
+        start = changed = time.monotonic()
+        last = None
+        while True:
+            time.sleep(0.4)
+            try:
+                view = self.view()
+            except (OSError, KeyError, TypeError, StopIteration):  # A node is loading, or has dropped its clients.
+                if time.monotonic() - start > 60:
+                    raise
+                continue
+            now = time.monotonic()
+            if view != last:
+                last, changed = view, now
+            # Sentinel corrects roles only after its next INFO, up to 10 s later, and a further delay of 8 s.
+            slow = patient and self.sentinels and view.faults - {"a replica can't log in"}
+            if now - changed >= (0.4 if not view.faults else 22 if slow else quiet) or now - start > 60:
+                return view

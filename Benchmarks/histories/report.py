@@ -1,0 +1,65 @@
+"""The line of a history, the summary, and the listing of copies."""
+
+import re
+from collections import Counter
+
+import events
+
+
+def says_what_to_decide(output):
+    advice, refusal = r"^ *not automatic\n +\S", r"^rcdoctor: .+ Nothing was changed|✗.* refused\n +\S"
+    return bool(re.search(f"{advice}|{refusal}", output, re.MULTILINE))
+
+
+def state(state, saved):
+    text = f"{', '.join(state.faults) or 'whole'}; clients can read {len(state.readable)} keys\n"
+    for copy in state.copies + saved:
+        text += f"\n{copy.name}: {len(copy.keys)} keys\n"
+        text += "".join(f"    {name}: {value}\n" for name, value in copy.info.items())
+        text += f"    keys: {' '.join(sorted(copy.keys))}\n"
+    return text
+
+
+def failed(result):
+    return bool(result["keys"]["lost"] or result["keys"]["resurrected"])
+
+
+def needed_repair(result):
+    return bool(result["before"]) and result.get("whole without fix") is not True
+
+
+def line(seed, result):
+    history = events.draw(seed)
+    head = f"{seed:4} {history.server:12} {history.topology:11} {history.persistence:4} "
+    head += " ".join(map(events.describe, history.events))
+    if "error" in result:
+        return f"{head} | ERROR {result['error']}"
+    verdict = [f"{name.upper() if name in ('lost', 'resurrected') else name} {len(keys)}"
+               for name, keys in result["keys"].items() if keys]
+    verdict += ["the control started from another state"] * result.get("control differs", False)
+    verdict += [f"not whole ({'; '.join(result['after'])})" if result["after"] else "whole"]
+    verdict += ["says what to decide" if result["says"] else "no advice"] * bool(result["after"])
+    verdict += ["needed no repair"] * (not needed_repair(result))
+    return f"{head} | exit {result['status']} | {'' if failed(result) else 'ok, '}{', '.join(verdict)}"
+
+
+def summary(results):
+    judged = {seed: result for seed, result in sorted(results.items()) if "error" not in result}
+    needed = [seed for seed, result in judged.items() if needed_repair(result)]
+    rest = [seed for seed in needed if judged[seed]["after"]]
+
+    def row(name, seeds):
+        return f"{name:28}{len(seeds):4}" + (f"   seeds {','.join(map(str, seeds))}" if seeds else "")
+
+    rows = [f"{'histories':28}{len(judged):4}", row("not judged (errors)", sorted(set(results) - set(judged)))]
+    for name in ("lost", "resurrected", "saved only", "stranded", "deletion had no copy", "excused"):
+        rows.append(row(name, [seed for seed, result in judged.items() if result["keys"].get(name)]))
+    whole = len(needed) - len(rest)
+    rows += [row("fix timed out", [seed for seed, result in judged.items() if result["status"] == "timeout"]),
+             row("needed none, not whole", [seed for seed in judged if judged[seed]["after"] and seed not in needed]),
+             f"{'needed a repair':28}{len(needed):4}",
+             f"{'  ended whole':28}{whole:4}   {100 * whole // max(len(needed), 1)} %",
+             f"{'  says what to decide':28}{sum(judged[seed]['says'] for seed in rest):4}",
+             row("  no advice", [seed for seed in rest if not judged[seed]["says"]])]
+    reasons = Counter(reason for result in judged.values() for reason in result["after"])
+    return "\n".join(rows + [f"not whole: {reason} ({count})" for reason, count in reasons.most_common()])
