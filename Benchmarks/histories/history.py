@@ -55,6 +55,7 @@ def main(seed, servers, root, records, seconds, program=None):
             else time.sleep(float(seconds))
         duration = time.monotonic() - start
         log(f"exit status {status}; everything comes back")
+        left = oracle.keys_of(oracle.copies_of(deployment))
         deployment.bring_back()
         after = oracle.look(deployment, deployment.settle(6, patient=True))
         log(f"settled: {after.faults or 'whole'}")
@@ -62,12 +63,14 @@ def main(seed, servers, root, records, seconds, program=None):
         (records / "after.txt").write_text(report.state(after, saved))
     finally:
         for server in deployment.servers:
+            server.kill()
             if server.log.exists():
                 shutil.copy(server.log, records / f"{server.port}.log")
     copies = [(copy.name, copy.info.get("role"), sorted(copy.keys)) for copy in before.copies]
     print(json.dumps({
         "keys": oracle.judge(player.written, player.deleted, before, after, saved),
         "before": before.faults, "after": after.faults, "status": status, "fix seconds": duration,
+        "gone early": sorted(oracle.keys_of(before.copies) - left),
         "start": hashlib.sha1(repr(copies).encode()).hexdigest(),
         "says": bool(program) and report.says_what_to_decide((records / "fix.txt").read_text(errors="replace")),
     }))

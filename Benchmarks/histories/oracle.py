@@ -1,5 +1,6 @@
 """Lists the keys of every copy before and after a repair, and compares them. Reasons from keys alone."""
 
+import contextlib
 import shutil
 from collections import namedtuple
 
@@ -33,8 +34,13 @@ def file_keys(deployment, path):
 
 
 def memory_copy(deployment, node):
-    keys, count = node.pipeline([("KEYS", "*"), ("DBSIZE",)])
-    info = {name: value for name, value in node.info().items() if name in FIELDS}
+    def ask():
+        with contextlib.suppress(ConnectionError):  # Sentinel drops all clients of a node whose role it changes.
+            keys, count = node.pipeline([("KEYS", "*"), ("DBSIZE",)])
+            if isinstance(keys, list) and isinstance(count, int):
+                return keys, count, {name: value for name, value in node.info().items() if name in FIELDS}
+
+    keys, count, info = wait_for(ask, f"{node.address} to list its keys")
     if count != len(keys):
         # Redis 8.6 and later hide the keys of slots that they don't own, but do save them.
         dump, aside = node.folder / "dump.rdb", deployment.root / "aside.rdb"
@@ -45,20 +51,24 @@ def memory_copy(deployment, node):
     return Copy(f"{node.port} memory", set(keys), info)
 
 
-def look(deployment, view):
-    copies, memory = [], {}
+def copies_of(deployment):
+    copies = []
     for node in deployment.nodes:
         if node.state == "running":
-            wait_for(node.answers, f"{node.address} to answer")
-            memory[node] = memory_copy(deployment, node)
-            copies.append(memory[node])
+            copies.append(memory_copy(deployment, node))
         elif node.state == "frozen":
             copies.append(node.copy_when_frozen._replace(name=f"{node.port} frozen"))
         else:
             copies += [Copy(f"{node.port} {path.name}", file_keys(deployment, path), {})
                        for path in data_files(node.folder)]
-    readable = {key for tag, masters in view.masters.items() for node in masters if node in memory
-                for key in memory[node].keys if key.startswith(f"{{{tag}}}")}
+    return copies
+
+
+def look(deployment, view):
+    copies = copies_of(deployment)
+    keys = {copy.name: copy.keys for copy in copies}
+    readable = {key for tag, masters in view.masters.items() for node in masters
+                for key in keys[f"{node.port} memory"] if key.startswith(f"{{{tag}}}")}
     return State(copies, readable, sorted(view.faults))
 
 

@@ -7,8 +7,9 @@ import events
 
 
 def says_what_to_decide(output):
-    advice, refusal = r"^ *not automatic\n +\S", r"^rcdoctor: .+ Nothing was changed|✗.* refused\n +\S"
-    return bool(re.search(f"{advice}|{refusal}", output, re.MULTILINE))
+    patterns = [r"^ *not automatic\n +\S", r"^rcdoctor: .+ Nothing was changed",
+                r" not done\n +(?!\S+ answered )\S"]  # A server's error reply is a failure, not a refusal.
+    return any(re.search(pattern, output, re.MULTILINE) for pattern in patterns)
 
 
 def state(state, saved):
@@ -52,7 +53,7 @@ def summary(results):
         return f"{name:28}{len(seeds):4}" + (f"   seeds {','.join(map(str, seeds))}" if seeds else "")
 
     rows = [f"{'histories':28}{len(judged):4}", row("not judged (errors)", sorted(set(results) - set(judged)))]
-    for name in ("lost", "resurrected", "saved only", "stranded", "deletion had no copy", "excused"):
+    for name in ("lost", "resurrected", "saved only", "stranded", "deletion had no copy", "excused", "excused, gone early"):
         rows.append(row(name, [seed for seed, result in judged.items() if result["keys"].get(name)]))
     whole = len(needed) - len(rest)
     rows += [row("fix timed out", [seed for seed, result in judged.items() if result["status"] == "timeout"]),

@@ -30,11 +30,12 @@ def read_reply(stream):
 
 def wait_for(condition, what, timeout=40):
     deadline, pause = time.monotonic() + timeout, 0.02
-    while not condition():
+    while not (result := condition()):
         if time.monotonic() > deadline:
             raise TimeoutError(f"waited {timeout} s for {what}")
         time.sleep(pause)
         pause = min(pause * 1.5, 0.4)
+    return result
 
 
 class Server:
