@@ -2,7 +2,9 @@
 
 import contextlib
 import shutil
+import tempfile
 from collections import namedtuple
+from pathlib import Path
 
 from servers import Server, copy_into, data_files, wait_for
 
@@ -73,11 +75,18 @@ def look(deployment, view):
 
 
 def saved_copies(deployment, folder):
+    """What the repair saved: AOFs of running nodes in its own folder, data files of stopped ones beside them."""
+    paths = [(path, "appendonly.aof") for path in sorted(folder.glob("*.aof"))]
+    for saved in sorted(path for node in deployment.nodes for path in node.folder.glob("rcdoctor-copy-*")):
+        paths += [(saved / name, name) for name in ("dump.rdb", "appendonly.aof") if (saved / name).exists()]
+        paths += [(saved / "aof", "appendonlydir")] if any((saved / "aof").iterdir()) else []
     copies = []
-    for path in sorted(folder.rglob("*")):
-        if path.is_file() and path.read_bytes().startswith((b"REDIS", b"VALKEY")):
-            keys = load(deployment, path)
-            copies.append(Copy(f"saved {path.relative_to(folder)}", keys or set(), {"loads": keys is not None}))
+    for path, name in paths:
+        with tempfile.TemporaryDirectory(dir=deployment.root) as aside:
+            renamed = Path(aside) / name
+            shutil.copytree(path, renamed) if path.is_dir() else shutil.copy(path, renamed)
+            keys = load(deployment, renamed)
+        copies.append(Copy(f"saved {path.relative_to(deployment.root)}", keys or set(), {"loads": keys is not None}))
     return copies
 
 

@@ -13,7 +13,7 @@ package struct Finding: Sendable {
     package let impact: String
     /// The affected addresses, the main one first.
     package let nodes: [String]
-    package let row: ResultRow
+    package var row: ResultRow
     package let evidence: [Evidence]
     /// Used to match causes with consequences.
     package let subjects: Subjects
@@ -43,6 +43,14 @@ package struct Finding: Sendable {
 
     package var key: [(column: String, value: FactValue)] {
         rule.key.map { ($0, row[$0] ?? .null) }
+    }
+
+    /// The finding with only these columns of its row.
+    package func restricted(to columns: Set<String>) -> Finding {
+        let cells = row.cells.filter { columns.contains($0.column) }
+        var finding = self
+        finding.row = ResultRow(columns: cells.map(\.column), values: cells.map(\.value))
+        return finding
     }
 
     /// Matches its current id, or its id under a rule that this one replaced.

@@ -18,6 +18,8 @@ package struct Report: Sendable {
     package var capture: CaptureOverview?
     /// Shell-quoted arguments that make `rcdoctor fix` examine the same targets.
     package var repairTargets: [String] = []
+    /// Shell-quoted options that make it connect in the same way.
+    package var repairOptions: [String] = []
     /// Config files were examined, and no node.
     package var isOfFiles = false
     /// Remote machines were examined, and a repair may need access to them.
@@ -28,7 +30,7 @@ package struct Report: Sendable {
     package var language = Language.english
 
     /// The command that plans a repair of these targets, wherever it is run.
-    var repairCommand: String { (["rcdoctor fix"] + repairTargets).joined(separator: " ") }
+    var repairCommand: String { (["rcdoctor fix"] + repairTargets + repairOptions).joined(separator: " ") }
 
     /// Nothing but captures was examined.
     var isCapture: Bool {

@@ -37,7 +37,7 @@ import Testing
         let second = try RuleReader.read(CompilerText.good, id: "c/circle", file: "c.yaml").rule
         var cause = second
         cause.explains = ["a/b"]
-        let checker = try RuleChecker(graph: RuleGraph([rule.rule, cause]), procedures: [], clusterNodes: nil)
+        let checker = try RuleChecker(graph: RuleGraph([rule.rule, cause]), procedures: [:], clusterNodes: nil)
         #expect(
             try checker.problems(in: rule).first?.description
                 == """
@@ -57,7 +57,7 @@ import Testing
                     THEN n.state = 'refused' END
                 """
         )
-        let checker = try RuleChecker(graph: RuleGraph([]), procedures: [], clusterNodes: 160)
+        let checker = try RuleChecker(graph: RuleGraph([]), procedures: [:], clusterNodes: 160)
         let problems = try checker.problems(in: RuleReader.read(text, id: "a/b", file: "b.yaml"))
         #expect(problems.count == 1)
         #expect(problems.first?.description.hasPrefix("b.yaml:8:3: error: the query takes ") == true)
@@ -76,7 +76,7 @@ import Testing
             )
         let checker = try RuleChecker(
             graph: RuleGraph([try RuleReader.read(CompilerText.good, id: "b/other", file: "o.yaml").rule]),
-            procedures: [],
+            procedures: [:],
             clusterNodes: nil
         )
         #expect(try checker.problems(in: RuleReader.read(text, id: "a/b", file: "b.yaml")) == [])

@@ -9,7 +9,7 @@ import Testing
     func skeleton() throws {
         let text = try #require(RuleSkeleton.text(for: "clients/too-slow"))
         let file = try RuleReader.read(text, id: "clients/too-slow", file: "too-slow.yaml")
-        let checker = try RuleChecker(graph: RuleGraph([file.rule]), procedures: [], clusterNodes: 20)
+        let checker = try RuleChecker(graph: RuleGraph([file.rule]), procedures: [:], clusterNodes: 20)
         #expect(try checker.problems(in: file).map(\.description) == [])
     }
 

@@ -29,6 +29,9 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
   - "src/server.c"
 fix:
+  - title: "switch cluster mode on in the file of a stopped node"
+    risk: safe
+    procedure: enable-cluster-mode
   - advice: |
       Add this line to {file} and restart the server (cluster mode can't be enabled at runtime):
         cluster-enabled yes

@@ -41,6 +41,9 @@ references:
   - "redis/redis#4667"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
+  - title: "write the missing password into the file of a stopped node"
+    risk: safe
+    procedure: complete-passwords
   - advice: |
       Write both lines, with the same password, into the file of every node of the cluster, here into {file}:
         masterauth PASSWORD

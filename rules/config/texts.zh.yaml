@@ -26,6 +26,7 @@ cluster-mode-off:
   impact: 服务器会作为单机启动：它不打开总线端口，无法加入集群，对 CLUSTER 命令应答错误
   explain: "服务器是否处于集群模式，在启动时就已确定，CONFIG SET 无法更改。没有 cluster-enabled yes，它就没有节点 ID、nodes.conf 和总线端口，对 CLUSTER MEET 应答 “ERR This instance has cluster support disabled”。redis-cli --cluster create 会停在这个节点上。这条指令常常是这样丢失的：文件是从单机服务器复制来的，指令写在没有被 include 的文件里，或者出现了两次，而以最后一次为准。"
   fix:
+    - 在已停止节点的配置文件中开启集群模式
     - |
       在 {file} 中加上这一行并重启服务器（运行时无法打开集群模式）：
       >
@@ -97,6 +98,7 @@ masterauth-missing-in-file:
   impact: 一旦这个节点与它的主节点或从节点的密码不一致，复制就会悄悄停止，副本越来越旧
   explain: "requirepass 是节点要求每个连接者提供的密码。masterauth 是它作为从节点连接主节点时发送的密码。在集群中，每个节点都可能是其中任何一种角色：故障转移会把从节点变成主节点，旧主节点回来时则成为它的从节点。所以每个文件都需要这两项，并使用同一个密码。只有 requirepass 时，使用同一密码的主节点都会拒绝这个节点：它的日志反复出现 “NOAUTH Authentication required”。只有 masterauth 时，它对所有人敞开；等它自己成为主节点，其他节点发来它不认识的密码，收到错误后就会放弃。启动时不会有任何警告：集群总线不使用密码，所以 CLUSTER NODES 和 cluster_state 看起来一切正常。"
   fix:
+    - 把缺少的密码写入已停止节点的配置文件
     - |
       在集群每个节点的文件中写上这两行，密码相同；这里是写入 {file}：
       >

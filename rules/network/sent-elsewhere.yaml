@@ -17,12 +17,13 @@ sql: |
   )
   SELECT w.node AS node, h.machine AS machine, w.how AS how, w.device AS device, w.home AS home, w.route AS route, COUNT(DISTINCT w.peer) AS peers,
     MIN(w.peer) AS example, n.host AS host,
-    CASE WHEN w.how LIKE 'it has%' THEN n.host END AS neighbour, CASE WHEN w.how LIKE 'it has%' OR w.route LIKE 'RTNETLINK%' THEN NULL ELSE w.route END AS wrong_route,
+    CASE WHEN w.how LIKE 'it has%' THEN n.host END AS neighbour, CASE WHEN w.how LIKE 'it has%' OR w.route LIKE 'RTNETLINK%' OR w.route LIKE 'local %' THEN NULL ELSE w.route END AS wrong_route,
     CASE WHEN w.how LIKE 'it has%' THEN w.card END AS card, CASE WHEN w.how LIKE 'it has%' THEN w.real_card END AS real_card
   FROM wrong AS w
   -- A machine may have its reasons for another way, as long as the other node is reached.
   JOIN broken_contact AS c ON c.rung IN ('packets', 'data') AND (c.origin = w.node AND c.target = w.peer OR c.origin = w.peer AND c.target = w.node)
-  JOIN node AS n ON n.node = w.peer
+  -- A dead node on another address of the same machine has a local route, as it should.
+  JOIN node AS n ON n.node = w.peer AND NOT (n.state = 'refused' AND COALESCE(w.route, '') LIKE 'local %')
   LEFT JOIN host_process AS h ON h.node = w.node
   GROUP BY w.node
 message: "{machine} sends packets for {peers:plural(other node)} to the wrong place: {how}"

@@ -7,7 +7,9 @@ sql: |
   SELECT f.node AS node, f.path AS path, COALESCE(f.problem, f.state) AS problem,
     CASE f.kind WHEN 'aof' THEN f.path ELSE COALESCE(m.path, f.path) END AS check_path,
     CASE WHEN n.state = 'answered' AND COALESCE(n.uptime_seconds, 1) > 0 THEN 'it will not restart with it' ELSE 'the server does not start with it' END AS effect,
-    e.text AS text, e.file AS log
+    e.text AS text, e.file AS log,
+    -- --fix cuts the file off at the first damage, which may be its first byte.
+    CASE WHEN f.state = 'truncated' THEN COALESCE(m.path, f.path) END AS fix_path
   FROM data_file AS f
   LEFT JOIN node AS n ON n.node = f.node
   LEFT JOIN data_file AS m ON m.node = f.node AND m.kind = 'aof-manifest'
@@ -20,7 +22,7 @@ sql: |
   GROUP BY f.node, f.path
   UNION ALL
   SELECT e.node, COALESCE(f.path, e.file), 'the server could not load it', COALESCE(f.path, 'FILE'),
-    'the server does not start with it', e.text, e.file
+    'the server does not start with it', e.text, e.file, NULL
   FROM config_file AS k
   LEFT JOIN log_event AS e ON e.node = k.node AND e.kind = 'aof-corrupt' AND e.since_start = 1
   LEFT JOIN node AS n ON n.node = k.node
@@ -61,8 +63,9 @@ fix:
       Restore a missing file from a backup. In a cluster a replica that has taken over has the data: then empty the node's data folder (keep nodes.conf), and let it
       sync as a replica. If this is the last copy, back up the files first, then:
         redis-check-aof {check_path}
-        redis-check-aof --fix {check_path}
-      which truncates everything after the damage.
+        redis-check-aof --fix {fix_path}
+      The check reports as "diff" how many bytes --fix would cut off: all that follows the first damage. If that is more
+      than the last command, restore a backup or repair the damaged place by hand instead.
 tests:
   - name: junk at the end, nothing running
     given:

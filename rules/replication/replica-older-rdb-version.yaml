@@ -41,6 +41,7 @@ explain: |
   skips it and still advances its offset. By hand: unexpected_error_replies in INFO stats of the replica.
   In an upgrade it comes from upgrading the masters first, or from a failover to a new node while old replicas remain.
 explains:
+  - replication/sync-breaks-off
   - replication/link-flapping
   - replication/replication-link-down
   - replication/full-sync-loop

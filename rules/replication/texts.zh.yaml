@@ -382,7 +382,9 @@ sync-breaks-off:
     "it takes longer than repl-timeout allows": 耗时超过了 repl-timeout
 two-masters:
   title: 同一组中有两个服务器接受写入
-  message: "{other:node} 原来是 {master:node} 的从节点，现在自己也是主节点，而 {master:node} 仍在接受写入"
+  message: "{other:node} 原来是 {master:node} 的从节点，现在自己也是主节点，而 {master:node} 仍在接受写入{how}"
+  words:
+    ", and they have diverged": ，两者的数据已经分叉
   impact: 两边都有写入；当其中一个重新成为另一个的从节点时，它自己的写入会被丢弃
   explain: "两者中有一个原来是另一个的从节点，现在以主节点的身份延续着同一段复制历史。执行 REPLICAOF NO ONE，重启时缺少 replicaof 一行，或者在联系不上旧主节点时做了故障转移，都会造成这种情况。Sentinel 一旦能连上旧主节点，就会把它变成从节点。手动查看：其中一个的 INFO replication 中的 master_replid2，等于另一个的 master_replid。"
   fix:
@@ -399,3 +401,16 @@ failover-hangs:
     - |
       中止它，然后确认目标节点没有也成为主节点。下次给 FAILOVER 加上 TIMEOUT。
       >
+only-copy:
+  title: 从节点持有主节点已丢失的数据
+  message: "{replica:node}（{keys} 个键）{how}，{master:node}（{master_keys} 个键）没有这些数据"
+  impact: 这些数据只因复制连接中断才得以保留：从节点一旦连上主节点，全量同步就会覆盖它们
+  explain: "从节点重新连接后会成为主节点的完整副本，不管双方各有什么数据。主节点空着重启，或从较旧的快照重启，就不再延续从节点所跟随的复制历史。此时修复密码、地址或防火墙，会删掉最新的数据，甚至全部数据。手动查看：比较双方 INFO replication 中的 master_replid、master_replid2、second_repl_offset 和 master_repl_offset。键的数量不能作为证据，因为键会被删除或过期。"
+  fix:
+    - 让更完整的副本成为主节点，或者先保存它
+    - |
+      先不要修复复制连接。先保存从节点的数据，并把它的 RDB 文件复制到别的目录：
+      >
+  words:
+    holds the only copy of data that: 持有某些数据的唯一副本
+    "has diverged from its master: it holds data that": 与主节点各有对方没有的写入

@@ -1,20 +1,36 @@
 title: Two servers in one group accept writes
 severity: error
+harm: loss
 applies: ">=3.0"
 for: replication
 key: [master, other]
 subjects: { master: shard, other: node }
 confirm: 2s
 sql: |
-  SELECT a.node AS master, b.node AS other, n.keys AS keys, o.keys AS other_keys, b.replid2 AS history
-  FROM replication AS b
-  JOIN replication AS a ON a.role = 'master' AND a.replid = b.replid2 AND a.node <> b.node
-  -- Sentinels turn an old master that comes back into a replica.
-  JOIN node AS n ON n.node = a.node AND (n.uptime_seconds > 30 OR NOT EXISTS (SELECT 1 FROM sentinel AS s)
-    OR EXISTS (SELECT 1 FROM sentinel_replica AS r WHERE r.replica = a.node AND r.down = 1))
-  JOIN node AS o ON o.node = b.node
-  WHERE b.role = 'master'
-message: "{other:node} was a replica of {master:node} and is now a master, while {master:node} still accepts writes"
+  WITH pair AS (
+    SELECT a.node AS master, b.node AS other, b.replid2 AS history
+    FROM replication AS b
+    JOIN replication AS a ON a.role = 'master' AND a.replid = b.replid2 AND a.node <> b.node
+    -- Sentinels turn an old master that comes back into a replica.
+    JOIN node AS n ON n.node = a.node AND (n.uptime_seconds > 30 OR NOT EXISTS (SELECT 1 FROM sentinel AS s)
+      OR EXISTS (SELECT 1 FROM sentinel_replica AS r WHERE r.replica = a.node AND r.down = 1))
+    WHERE b.role = 'master'
+    UNION ALL
+    -- Sentinels have replaced it, and it has writes of its own.
+    SELECT r.node, c.master, NULL
+    FROM replication AS r
+    LEFT JOIN copy AS c ON c.node = r.node
+    WHERE r.role = 'master' AND c.in_master = 'lacking'
+  )
+  SELECT p.master AS master, p.other AS other, n.keys AS keys, o.keys AS other_keys, MAX(p.history) AS history,
+    IIF(c.in_master = 'lacking' AND c.holds_master = 'lacking', 'critical', NULL) AS severity,
+    CASE WHEN c.in_master = 'lacking' AND c.holds_master = 'lacking' THEN ', and they have diverged' ELSE '' END AS how
+  FROM pair AS p
+  JOIN node AS n ON n.node = p.master
+  JOIN node AS o ON o.node = p.other AND o.role IS NOT 'replica'
+  LEFT JOIN copy AS c ON c.node = p.master AND c.master = p.other
+  GROUP BY p.master, p.other
+message: "{other:node} was a replica of {master:node} and is now a master, while {master:node} still accepts writes{how}"
 impact: "writes go to both; when one becomes a replica of the other again, its own are discarded"
 explain: |
   {other} was a replica of {master} and continues its history as a master of its own. That is what REPLICAOF NO ONE does, a restart
@@ -36,7 +52,7 @@ fix:
   - advice: |
       If {other} serves another project now, leave both as they are: whichever follows the other loses all of its data.
       Otherwise decide which data to keep ({keys} keys on {master}, {other_keys} on {other}), save the other's, then make that one a replica:
-        redis-cli -u redis://LOSER BGSAVE
+        redis-cli -u redis://LOSER BGSAVE          then copy its RDB file to another folder
         redis-cli -u redis://LOSER REPLICAOF WINNER-IP PORT
 tests:
   - name: promoted by hand
@@ -73,3 +89,10 @@ tests:
       node: [{ node: "h:1", keys: 5, uptime_seconds: 900 }]
       replication: [{ node: "h:1", role: master, replid: aa, replid2: aa }]
     expect: []
+  - name: Sentinels have replaced a master that still takes writes
+    given:
+      sentinel: [{ node: "h:26379" }]
+      node: [{ node: "h:1", keys: 5, uptime_seconds: 9 }, { node: "h:2", keys: 7, uptime_seconds: 900 }]
+      replication: [{ node: "h:1", role: master, replid: cc }, { node: "h:2", role: master, replid: bb, replid2: aa }]
+      copy: [{ node: "h:1", master: "h:2", place: memory, in_master: lacking, holds_master: lacking }]
+    expect: [{ master: "h:1", other: "h:2", severity: critical }]

@@ -13,6 +13,8 @@ sql: |
     -- Slots that it has dropped, or that nobody owns, are findings of their own, and the keys are at home there.
     AND NOT EXISTS (SELECT 1 FROM slot_disowned AS d WHERE d.node = k.node)
     AND NOT EXISTS (SELECT 1 FROM slot_gap AS g WHERE g.owner = k.node)
+    -- Hidden keys may be those of a slot that is on its way.
+    AND NOT (k.hidden IS 1 AND EXISTS (SELECT 1 FROM open_slot AS o WHERE o.direction = 'migrating' AND o.partner_open IS NOT 1))
 message: "{node:node} holds {keys:plural(key)} of slots that belong to others: {slots:slots}"
 impact: "clients can't reach these keys, they use memory, and they would come back as stale values if the slot ever returned"
 explain: |

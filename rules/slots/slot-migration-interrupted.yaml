@@ -5,13 +5,16 @@ key: [node, slot, keys_here, keys_there]
 subjects: [node, peer]
 confirm: 2s
 sql: |
-  SELECT o.node AS node, o.slot AS slot, o.peer AS peer, o.peer_id AS peer_id, o.keys_here AS keys_here, o.keys_there AS keys_there,
+  SELECT o.node AS node, o.slot AS slot, o.peer AS peer, o.peer_id AS peer_id, o.keys_here AS keys_here,
+    -- Redirected clients create keys at the target, whether or not anything moves.
+    IIF(a.calls > 0, NULL, o.keys_there) AS keys_there, o.keys_there AS target_keys,
     s.id AS node_id, p.host AS peer_host, p.port AS peer_port, IIF(t.difference > 0, 'error', NULL) AS severity,
     CASE WHEN c.node IS NULL THEN '' ELSE ': MIGRATE is disabled there (rename-command)' END AS why
   FROM open_slot AS o
   JOIN node AS s ON s.node = o.node AND s.role = 'master'
   LEFT JOIN missing_command AS c ON c.node = o.node AND c.command = 'migrate'
   LEFT JOIN rate AS t ON t.node = o.node AND t.name = 'errorstat_TRYAGAIN'
+  LEFT JOIN command_stat AS a ON a.node = o.peer AND a.command = 'asking'
   LEFT JOIN node AS p ON p.node = o.peer
   -- The numbers of keys are part of the identity: a move that goes on is another row at the second look.
   WHERE o.direction = 'migrating' AND o.partner_open = 1 AND o.keys_here IS NOT NULL AND o.keys_there IS NOT NULL
@@ -26,7 +29,7 @@ explains:
   - clients/ask-tryagain-storm
 evidence:
   - { source: "{node:node} CLUSTER NODES", text: "[{slot}->-{peer_id}]" }
-  - { source: "CLUSTER COUNTKEYSINSLOT {slot}", text: "{keys_here} on {node}, {keys_there} on {peer}" }
+  - { source: "CLUSTER COUNTKEYSINSLOT {slot}", text: "{keys_here} on {node}, {target_keys} on {peer}" }
 falsepositives:
   - "A reshard is running: the numbers change between samples."
   - "A very big key is in transit, which takes seconds."
@@ -45,7 +48,7 @@ fix:
         redis-cli -u redis://{node} MIGRATE {peer_host} {peer_port} "" 0 5000 KEYS KEY1 KEY2 …
         redis-cli -u redis://{peer} CLUSTER SETSLOT {slot} NODE {peer_id}
         redis-cli -u redis://{node} CLUSTER SETSLOT {slot} NODE {peer_id}
-      Or undo it; the {keys_there} keys on the target must move back first:
+      Or undo it; the {target_keys} keys on the target must move back first:
         redis-cli -u redis://{peer} CLUSTER SETSLOT {slot} STABLE
         redis-cli -u redis://{node} CLUSTER SETSLOT {slot} STABLE
 tests:

@@ -146,7 +146,7 @@ slot-migration-interrupted:
     - |
       还有迁移任务在别处运行吗？如果没有，就完成它。列出剩下的键，迁走它们，然后通知两侧，先通知目标节点：
       >
-      或者撤回；目标节点上有 {keys_there} 个键，要先迁回来：
+      或者撤回；目标节点上有 {target_keys} 个键，要先迁回来：
       >
   words:
     ": MIGRATE is disabled there (rename-command)": "：那里禁用了 MIGRATE（rename-command）"

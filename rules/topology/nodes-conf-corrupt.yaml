@@ -45,6 +45,9 @@ references:
   - "redis/redis#14137"
   - "src/cluster.c"
 fix:
+  - title: "rebuild the file of a stopped node from another node's"
+    risk: safe
+    procedure: rebuild-nodes-conf
   - advice: |
       Back up the damaged file first:
         cp -p {file} {file}.damaged

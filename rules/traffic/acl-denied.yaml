@@ -7,7 +7,7 @@ sql: |
   SELECT e.client AS client, e.node AS node, SUM(e.count) AS count, MIN(e.first_frame) AS first_frame,
     GROUP_CONCAT(DISTINCT e.command) AS commands,
     -- As ACL SETUSER takes it: +cluster|slots
-    '+' || REPLACE(REPLACE(LOWER(GROUP_CONCAT(DISTINCT e.command)), ',', ' +'), 'cluster ', 'cluster|') AS rights
+    REPLACE(GROUP_CONCAT(DISTINCT '''+' || REPLACE(LOWER(e.command), ' ', '|') || ''''), ',', ' ') AS rights
   FROM traffic_error AS e
   WHERE e.code = 'NOPERM' AND e.command NOT IN ('PSYNC', 'SYNC', 'REPLCONF')
   GROUP BY e.client, e.node

@@ -4,6 +4,16 @@ package import GRDB
 
 /// All copies of the data of all shards, and whose master each node follows.
 package struct Copies: Sendable {
+    /// What one Sentinel would do for one group.
+    package struct Sentinel: Sendable {
+        package let node: String
+        package let group: String
+        package let master: String
+        /// The replica that it would promote; nil if none is eligible.
+        package let candidate: String?
+    }
+
+    package private(set) var sentinels: [Sentinel] = []
     private var copies: [String: DataCopy] = [:]
     /// Nodes by the other addresses that replicas and Sentinels have for them.
     private var names: [String: String] = [:]
@@ -96,7 +106,25 @@ extension Copies {
             if let host = info["master_host"] { follow(node, address: host, info.integer("master_port")) }
         }
         try addFormerMasters(db)
+        sentinels = try db.rows(Self.candidates).map { row in
+            Sentinel(
+                node: row["node"],
+                group: row["name"],
+                master: node(at: row["master"]),
+                candidate: row.text("candidate").map(node(at:))
+            )
+        }
     }
+
+    /// Source: `sentinelSelectSlave` in `sentinel.c`.
+    private static let candidates = """
+        SELECT m.node, m.name, m.master, (
+            SELECT r.replica FROM sentinel_replica AS r LEFT JOIN node AS n ON n.node = r.replica
+            WHERE r.node = m.node AND r.name = m.name AND NOT r.down AND r.priority > 0
+                AND coalesce(r.link_down_ms, 0) <= m.down_after_ms * 10 + coalesce(m.down_ms, 0)
+            ORDER BY r.priority, r.offset DESC, n.id LIMIT 1) AS candidate
+        FROM sentinel_master AS m ORDER BY m.node
+        """
 
     /// Stopped servers whose data folder is known: it is where they last had it, and holds their nodes.conf.
     private static let stoppedNodes = """
@@ -131,6 +159,13 @@ extension Copies {
             }
             copies[row["node"]]?.master = successor?.text("master")
         }
+        // Outside of a cluster, a promoted replica is the successor of its master.
+        let promoted = """
+            SELECT a.node, b.node AS successor FROM replication AS a JOIN replication AS b ON b.replid2 = a.replid
+            JOIN node AS n ON n.node = a.node AND n.cluster_enabled = 0
+            WHERE a.role = 'master' AND b.role = 'master' AND a.node <> b.node
+            """
+        for row in try db.rows(promoted) { copies[row["node"]]?.master = row.text("successor") }
         // Of Sentinels that disagree, those with the highest config epoch prevail.
         let watched = """
             SELECT m.master, o.node FROM sentinel_master AS m

@@ -156,6 +156,11 @@ package struct DataCopy: Sendable {
         }
     }
 
+    /// What is left after FLUSHALL, or after a start that loads nothing.
+    package mutating func erase() {
+        (place, keys, position, fork, process) = (.none, nil, nil, nil, nil)
+    }
+
     // MARK: - Which contains which
 
     /// Whether this copy holds all that the other holds.

@@ -10,8 +10,8 @@ package struct FileRepair: Sendable {
     }
 
     /// Throws at the first file that can't be changed; files before it stay changed, and undo restores them.
-    package func run(_ plan: FilePlan, report: (Int, FileStep, _ backup: String) -> Void) throws {
-        for (index, step) in plan.steps.enumerated() {
+    package func run(_ edits: [FileStep], report: (Int, FileStep, _ backup: String) -> Void) throws {
+        for (index, step) in edits.enumerated() {
             let backup = try apply(step, number: index + 1)
             report(index + 1, step, backup)
         }

@@ -31,10 +31,7 @@ package struct FileStep: Sendable, Hashable, Codable {
     }
 }
 
-/// What can be done about config files, and what is left for a person.
-package struct FilePlan: Sendable {
-    package var steps: [FileStep] = []
-    package var advice: [RepairPlan.Advice] = []
-
-    package var isEmpty: Bool { steps.isEmpty && advice.isEmpty }
+extension RepairStep {
+    /// The edit that it makes to a file.
+    package var edit: FileStep? { if case .edit(let edit, _)? = machine { edit } else { nil } }
 }

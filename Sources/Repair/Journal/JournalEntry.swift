@@ -17,6 +17,8 @@ package struct JournalEntry: Codable, Sendable {
         case dropped
         /// The step was undone.
         case undone
+        /// The copy of `node` was saved; `detail` says where.
+        case saved
         case finished
     }
 

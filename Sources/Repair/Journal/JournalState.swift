@@ -44,7 +44,7 @@ package struct JournalState: Sendable {
             case .done: steps[number] = .done
             case .failed: steps[number] = .failed
             case .dropped: steps[number] = .dropped
-            case .started, .planned, .undone, .finished: break
+            case .started, .planned, .undone, .saved, .finished: break
             }
         }
         self.steps = steps

@@ -9,10 +9,11 @@ import Rules
 struct CorrectFile: Procedure {
     static let name = "correct-file"
     static let stage = RepairStage.answers
+    static let columns: [[String]] = [["node", "file", "line", "text", "nearest"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let node = finding.row["node"]?.text, examination.sample.machines.isOpen(node),
-            let edit = FilePlanner.step(finding), case .rename = edit.edit
+            let edit = edits(finding).first
         else { return ProcedureResult() }
         let work = MachineWork.edit(edit, backup: nil)
         var step = RepairStep(
@@ -30,7 +31,15 @@ struct CorrectFile: Procedure {
         let last = examination.diagnosis.findings.last { other in
             other.rule.id == finding.rule.id && other.row["node"]?.text == node
         }
-        let start = last?.id == finding.id ? StartServer.step(finding, examination) : nil
-        return ProcedureResult(steps: [step] + [start].compactMap { $0 })
+        let start = last?.id == finding.id ? StartServer.steps(node, finding, examination).steps : []
+        return ProcedureResult(steps: [step] + start)
+    }
+
+    func edits(_ finding: Finding) -> [FileStep] {
+        let row = finding.row
+        guard let line = row["line"]?.integer, let name = row["text"]?.text, let nearest = row["nearest"]?.text else {
+            return []
+        }
+        return finding.edit(.rename(line: Int(line), from: name, to: nearest), "the directive that was probably meant")
     }
 }

@@ -1,3 +1,5 @@
+import ClusterModel
+
 /// What a repair does on the machine of a node.
 package enum MachineWork: Sendable, Hashable, Codable {
     /// Edits a config file, keeping a backup next to it once the repair has assigned a backup name.
@@ -49,5 +51,16 @@ package struct ServerStart: Sendable, Hashable, Codable {
     /// Where it logs why it exits.
     var log: String?
 
-    fileprivate var command: String { "\(program) \(config)" }
+    /// Overrides the config file, so that it loads the kind of file that holds its data.
+    var appendonly: Bool?
+
+    var arguments: [String] { [config] + (appendonly.map { ["--appendonly", $0 ? "yes" : "no"] } ?? []) }
+
+    /// As a person types it.
+    var shellCommand: String {
+        if let unit { return "systemctl start \(ShellWord.quoted(unit))" }
+        return "cd \(ShellWord.quoted(folder)) && " + ([program] + arguments).map(ShellWord.quoted).joined(separator: " ")
+    }
+
+    fileprivate var command: String { ([program] + arguments).joined(separator: " ") }
 }

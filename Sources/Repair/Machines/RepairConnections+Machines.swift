@@ -1,5 +1,7 @@
 import ClusterModel
 import Collectors
+import Derivations
+import Facts
 import Foundation
 import RESP
 
@@ -41,6 +43,26 @@ extension RepairConnections {
             }
             try await order(.stop(process: process), at: node)
         }
+    }
+
+    /// Copies the data files of a stopped node into a folder beside them.
+    func save(_ copy: DataCopy, as name: String, program: String?) async throws(RepairFailure) -> SavedCopy {
+        let files = copy.place == .aof ? copy.files.aof : [copy.files.rdb].compactMap(\.self)
+        let main = files.first { ["aof-manifest", "aof", "rdb"].contains($0.kind) }
+        guard let main, let rdb = copy.files.facts.first(where: { $0.kind == "rdb" }) else {
+            throw RepairFailure("its files are not known")
+        }
+        let folder = URL(fileURLWithPath: rdb.path).deletingLastPathComponent().appending(path: "rcdoctor-copy-\(name)").path
+        let file = URL(fileURLWithPath: main.path).lastPathComponent
+        let config =
+            switch main.kind {
+            case "rdb": "dbfilename \"\(file)\"\n"
+            case "aof": "appendonly yes\nappendfilename \"\(file)\"\n"
+            default: "appendonly yes\nappenddirname aof\nappendfilename \"\(file.dropLast(".manifest".count))\"\n"
+            }
+        let bytes = copy.bytes ?? 0
+        try await order(.save(files.map(\.path), bytes: bytes, to: folder, config: config), at: copy.node)
+        return SavedCopy(node: copy.node, path: folder, bytes: bytes, keys: nil, program: program ?? "redis-server")
     }
 
     // MARK: - The shell there

@@ -1,5 +1,6 @@
 import ClusterModel
 import Collectors
+import Derivations
 import Diagnosis
 import Examination
 import Facts
@@ -8,75 +9,62 @@ import Rules
 
 /// Starts a stopped server on its machine, as it was started before.
 ///
-/// Never starts a master without an AOF whose replicas are waiting for it: they would sync its stale or empty dataset.
+/// A shard that is down starts from its newest copy: a master with older data waits until that copy has taken over.
 struct StartServer: Procedure {
     static let name = "start-server"
     static let stage = RepairStage.answers
+    static let columns: [[String]] = [["node"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         // If another finding caused the exit, the server would just exit again.
-        guard finding.causedBy == nil else { return ProcedureResult() }
-        if let warning = Self.warning(finding, examination) { return ProcedureResult(advice: [warning]) }
-        return ProcedureResult(steps: [Self.step(finding, examination)].compactMap { $0 })
+        guard finding.causedBy == nil, let node = finding.row["node"]?.text else { return ProcedureResult() }
+        return Self.steps(node, finding, examination)
     }
 
-    /// What must be said before any advice about a stopped master whose start would wipe its replicas.
-    static func warning(_ finding: Finding, _ examination: Examination) -> String? {
-        guard let node = finding.row["node"]?.text, let replica = endangered(by: node, examination) else { return nil }
-        return "Don't start \(node) as it is: without an append-only file it comes back with older data or none, and "
-            + "\(replica) copies that. Let \(replica) take over first."
-    }
-
-    /// A replica that would lose writes if the server was started.
-    private static func endangered(by node: String, _ examination: Examination) -> String? {
-        guard let server = examination.sample.machines.stopped(node), server.appendonly != true else { return nil }
-        let endpoint = examination.sample.nodes.first { $0.name == node }?.endpoint
-        return examination.sample.nodes.first { other in
-            guard let info = other.info, let host = info["master_host"], let port = info.integer("master_port"),
-                // Keys that came with the full sync leave the offset at 0.
-                info.integer("slave_repl_offset") ?? 0 > 0 || !info.databases.isEmpty
-            else { return false }
-            let master = Endpoint(host: host, port: port)
-            return master.description == node || master == endpoint
-        }?.name
-    }
-
-    /// Nil if the machine is inaccessible, or it is unknown how the server was started.
-    static func step(_ finding: Finding, _ examination: Examination) -> RepairStep? {
-        guard let node = finding.row["node"]?.text, endangered(by: node, examination) == nil,
-            let server = examination.sample.machines.stopped(node),
-            let start = start(server)
-        else { return nil }
-        let work = MachineWork.start(start)
-        var step = RepairStep(
-            rule: finding.rule.id,
-            findings: [finding.id],
-            title: "start the server as it was started before",
-            node: node,
-            run: work.words,
-            risk: .disruptive
-        )
-        step.machine = work
-        step.undo = MachineWork.stop(start).words
+    /// No steps if the machine is inaccessible, or it is unknown how the server was started.
+    static func steps(_ node: String, _ finding: Finding, _ examination: Examination) -> ProcedureResult {
+        let copies = Gate(examination).copies
+        guard let server = start(of: node, examination, copies), server.unit != nil || examination.sample.machines.stopped(node)?.daemonize == true
+        else { return ProcedureResult() }
+        var step = RepairStep(finding, on: node, "start the server as it was started before", .machine(.start(server)))
+        step.undo = MachineWork.stop(server).words
         step.goneWithin = 20_000
-        return step
+        var steps = [step]
+        if let appendonly = server.appendonly {
+            steps[0].title = "start the server so that it loads its \(appendonly ? "AOF" : "RDB file"), which its config file would skip"
+            let action: Action = appendonly ? .rewriteConfig : .set("appendonly", .text("yes"))
+            steps.append(RepairStep(finding, on: node, "keep the data in an AOF from now on", action))
+        }
+        guard copies[node].master == nil, let best = copies.best(in: node), best.node != node else {
+            return ProcedureResult(steps: steps)
+        }
+        guard best.place == .memory else {
+            return ProcedureResult(advice: [
+                "Don't start \(node) (\(copies[node].summary)) before \(best.node) (\(best.summary)) runs and has taken "
+                    + "over: that has the newer data. Run rcdoctor fix again when it runs."
+            ])
+        }
+        return PromoteBestCopy.steps(best.node, over: node, starting: steps, finding, examination, copies)
     }
 
-    private static func start(_ server: StoppedServerFact) -> ServerStart? {
-        guard let config = server.configFile else { return nil }
+    /// How a stopped node is started, if that is known.
+    static func start(of node: String, _ examination: Examination, _ copies: Copies) -> ServerStart? {
+        guard let server = examination.sample.machines.stopped(node), let config = server.configFile,
+            let folder = server.startFolder
+        else { return nil }
         // No state means a unit file without systemd.
         let unit = server.unitState == nil ? nil : server.unit
-        // A foreground server was started by something that we don't know.
-        guard unit != nil || server.daemonize == true, let folder = server.startFolder else { return nil }
-        let program = server.program ?? (config.contains("valkey") ? "valkey-server" : "redis-server")
+        let copy = copies[node]
+        let isSkipped = [.rdb, .aof].contains(copy.place) && (copy.place == .aof) != copy.files.readsAOF
         return ServerStart(
             unit: unit,
-            program: program,
+            program: server.program ?? (config.contains("valkey") ? "valkey-server" : "redis-server"),
             version: server.version,
             config: config,
             folder: folder,
             user: server.user,
-            log: server.logFile
+            log: server.logFile,
+            appendonly: isSkipped && unit == nil ? copy.place == .aof : nil
         )
     }
 }

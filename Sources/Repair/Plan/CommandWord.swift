@@ -38,6 +38,10 @@ package enum CommandWord: Sendable, Hashable, Codable {
     }
 }
 
+extension ArraySlice<CommandWord> {
+    var shown: String { Array(self).shown }
+}
+
 extension [CommandWord] {
     /// Whether the command contains a password, which no file may hold.
     package var needsPassword: Bool { contains { if case .secret = $0 { true } else { false } } }

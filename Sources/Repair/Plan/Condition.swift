@@ -11,6 +11,10 @@ package struct Condition: Sendable, Hashable, Codable {
         case config(name: String, oneOf: [CommandWord])
         /// master_link_status is up.
         case linkUp
+        /// The node says role:master.
+        case leads
+        /// The Sentinel has the master of this group at this port.
+        case watches(group: String, port: Int)
         /// Number of keys the node holds in a slot, in all databases.
         case keysInSlot(Int, Int)
         /// The node holds no key in any database.
@@ -54,6 +58,8 @@ extension Condition: CustomStringConvertible {
         case .config(let name, let values):
             "\(node) has \(name) \(values.map { $0.shown }.joined(separator: " or "))"
         case .linkUp: "\(node) has its link to the master up"
+        case .leads: "\(node) is a master"
+        case .watches(let group, let port): "\(node) has the master of \(group) at port \(port)"
         case .keysInSlot(let slot, let count): "\(node) holds \(count) keys of slot \(slot)"
         case .noKeys: "\(node) holds no keys"
         case .slotClosed(let slot): "slot \(slot) is closed at \(node)"
@@ -78,7 +84,8 @@ extension Condition {
     var question: RESPCommand {
         switch kind {
         case .config(let name, _): RESPCommand("CONFIG", "GET", .text(name))
-        case .linkUp: RESPCommand("INFO", "replication")
+        case .linkUp, .leads: RESPCommand("INFO", "replication")
+        case .watches(let group, _): RESPCommand("SENTINEL", "GET-MASTER-ADDR-BY-NAME", .text(group))
         case .keysInSlot(let slot, _): RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number(slot))
         case .noKeys: RESPCommand("INFO", "keyspace")
         case .stateOK: RESPCommand("CLUSTER", "INFO")
@@ -97,6 +104,8 @@ extension Condition {
         case .linkUp:
             guard let text = reply.string else { return false }
             return ReplicationInfo(InfoText(text))?.linkStatus == .up
+        case .leads: return reply.string.flatMap { ReplicationInfo(InfoText($0)) }?.role == .master
+        case .watches(_, let port): return reply.array?.last?.string == String(port)
         case .keysInSlot(_, let count): return reply.integer == Int64(count)
         case .noKeys:
             guard let text = reply.string, text.contains("# Keyspace") else { return false }

@@ -1,4 +1,5 @@
 package import Diagnosis
+package import Examination
 package import RuleFormat
 
 /// Everything that can be done about a diagnosis, in order, and what is left for a person.
@@ -31,7 +32,8 @@ package struct RepairPlan: Sendable, Hashable, Codable {
             available: !own.isEmpty,
             risk: own.isEmpty ? .manual : own.map(\.risk).max() ?? .safe,
             steps: own.map {
-                FixSummary.Step(on: $0.node, run: $0.run.shown, undo: $0.undo.isEmpty ? nil : $0.undo.shown)
+                if let edit = $0.edit, $0.undo.isEmpty { return FixSummary.Step(on: edit.file, run: edit.words, undo: nil) }
+                return FixSummary.Step(on: $0.node, run: $0.run.shown, undo: $0.undo.isEmpty ? nil : $0.undo.shown)
             },
             advice: advice.isEmpty ? nil : advice.map(\.text).joined(separator: "\n")
         )
@@ -69,6 +71,39 @@ extension RepairPlan {
         return plan
     }
 
+    /// Leaves out the findings that need a destructive step; the gate is asked again, as later steps may rely on those.
+    package func withoutDestructive(_ examination: Examination) -> RepairPlan {
+        var plan = self
+        plan.steps.removeAll { $0.risk == .destructive && $0.isAlternative == true }
+        while plan.risk == .destructive {
+            let held = Set(plan.steps.filter { $0.risk == .destructive }.flatMap(\.findings))
+            plan.steps.removeAll { !held.isDisjoint(with: $0.findings) }
+            plan.pass(Gate(examination))
+        }
+        return plan
+    }
+
+    /// Gives each step the risk that the gate computes, unless it has a higher one; a finding with a step that the gate
+    /// refuses gets the reason in place of its steps.
+    mutating func pass(_ first: Gate) {
+        var gate = first
+        var judged = steps
+        for (index, step) in steps.enumerated() {
+            let action = step.action
+            let verdict = gate.judge(action, on: step.node)
+            if let refusal = verdict.refusal {
+                let text = "\(step.run.prefix(6).shown) on \(step.node) is not run: \(refusal)"
+                advice += step.findings.map { Advice(rule: step.rule, finding: $0, text: text) }.prefix(1)
+                steps.removeAll { $0 == step || !Set(step.findings).isDisjoint(with: $0.findings) }
+                return pass(first)
+            }
+            judged[index].risk = max(step.risk, verdict.risk)
+            judged[index].copies = verdict.reasons.isEmpty ? nil : verdict.reasons.joined(separator: " ")
+            gate.apply(action, on: step.node)
+        }
+        steps = judged
+    }
+
     /// The step that does the same work.
     func step(like other: RepairStep) -> RepairStep? { steps.first { $0.isSameWork(as: other) } }
 
@@ -77,8 +112,7 @@ extension RepairPlan {
     /// A replica swap is all or nothing: half of it would leave a master without a replica.
     func lacks(of group: [(number: Int, step: RepairStep)]) -> Set<Int> {
         let gone = group.filter { step(like: $0.step) == nil }
-        let replicate = [CommandWord].plain("CLUSTER", "REPLICATE")
-        let moving = group.filter { Array($0.step.run.prefix(2)) == replicate }
+        let moving = group.filter(\.step.replicates)
         let isBroken = moving.contains { one in gone.contains { $0.number == one.number } }
         return Set((gone + (isBroken ? moving : [])).map(\.number))
     }

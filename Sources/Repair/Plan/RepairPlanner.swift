@@ -21,11 +21,10 @@ package struct RepairPlanner: Sendable {
             steps.append((stage(of: finding), own))
             return true
         }
-        let topology = Self.topology(of: examination)
+        let topology = examination.kind == .files ? .cluster : Self.topology(of: examination)
         for problem in examination.diagnosis.problems {
             for finding in problem.findings where handled.insert(finding.id).inserted {
                 if !take(finding) {
-                    if let warning = StartServer.warning(finding, examination) { plan.advise(finding, warning) }
                     for text in finding.advice(in: topology) { plan.advise(finding, text) }
                 }
             }
@@ -45,13 +44,21 @@ package struct RepairPlanner: Sendable {
         leaveServices(&plan, examination)
         plan.steps = merged(plan.steps).joiningClaims().joiningMoves()
         dropRewrites(&plan, examination)
-        return plan
+        return gated(plan, examination)
     }
 
-    /// Whether a step moves slots only for a better layout.
-    package static func spreadsSlots(_ step: RepairStep, _ examination: Examination) -> Bool {
-        guard step.move?.kind == .slots else { return false }
-        return examination.diagnosis.findings.contains { $0.id == step.findings.first && stage(of: $0) == .layout }
+    /// No step and no advice leaves the planner any other way.
+    private static func gated(_ plan: RepairPlan, _ examination: Examination) -> RepairPlan {
+        guard !plan.isEmpty else { return plan }
+        var plan = plan
+        let gate = Gate(examination)
+        plan.pass(gate)
+        let advising = AdviceGate(gate: gate, examination: examination)
+        let findings = Dictionary(examination.diagnosis.findings.map { ($0.id, $0) }) { first, _ in first }
+        plan.advice = plan.advice.map {
+            RepairPlan.Advice(rule: $0.rule, finding: $0.finding, text: advising.fitted($0.text, findings[$0.finding]))
+        }
+        return plan
     }
 
     /// What a person can do about findings whose steps have failed.
@@ -60,7 +67,7 @@ package struct RepairPlanner: Sendable {
         for finding in examination.diagnosis.findings where findings.contains(finding.id) {
             for text in finding.advice(in: topology(of: examination)) { plan.advise(finding, text) }
         }
-        return plan
+        return gated(plan, examination)
     }
 
     private static func topology(of examination: Examination) -> Topology {
@@ -114,10 +121,9 @@ package struct RepairPlanner: Sendable {
     /// A node follows only one master: the first finding that needs it gets it, and the others are re-examined
     /// afterwards.
     private static func shareReplicas(_ plan: inout RepairPlan, _ examination: Examination) {
-        let replicate = [CommandWord].plain("CLUSTER", "REPLICATE")
         var taken: [String: RepairStep] = [:]
         var waiting: [String: String] = [:]
-        for step in plan.steps where step.run.starts(with: replicate) {
+        for step in plan.steps where step.replicates {
             let first = taken[step.node] ?? step
             taken[step.node] = first
             guard let finding = step.findings.first, first.findings.first != finding, first.run != step.run else {
@@ -125,7 +131,7 @@ package struct RepairPlanner: Sendable {
             }
             waiting[finding] = step.node
         }
-        plan.steps.removeAll { $0.run.starts(with: replicate) && waiting[$0.findings.first ?? ""] != nil }
+        plan.steps.removeAll { $0.replicates && waiting[$0.findings.first ?? ""] != nil }
         for finding in examination.diagnosis.findings {
             guard let node = waiting[finding.id] else { continue }
             plan.advise(
@@ -147,6 +153,8 @@ package struct RepairPlanner: Sendable {
             switch fix {
             case .advice: break
             case .command(let command):
+                // Nothing runs where only files were examined.
+                guard examination.kind != .files else { break }
                 var step = step(command, finding)
                 // A rule names no node where its command would not help.
                 if step.node.isEmpty { return nil }
@@ -163,7 +171,7 @@ package struct RepairPlanner: Sendable {
                     plan.advise(finding, "\(title): this version has no procedure '\(name)'")
                     continue
                 }
-                let result = procedure.plan(finding, examination)
+                let result = procedure.result(for: finding, examination)
                 steps += result.steps
                 // A procedure's advice is specific to this cluster, so it always applies.
                 for text in result.advice { plan.advise(finding, text) }

@@ -43,6 +43,18 @@ package struct RepairStep: Sendable, Hashable, Codable {
     package var isOptional: Bool?
     /// What is lost, if anything is.
     package var loses: String?
+    /// The gate's account of the copies that it endangers.
+    package var copies: String?
+
+    /// What it does; `run`, `move` and `machine` are how plans and journals write that down.
+    package var action: Action {
+        get { move.map(Action.move) ?? machine.map(Action.machine) ?? Action(run) }
+        set {
+            run = newValue.words
+            move = if case .move(let move) = newValue { move } else { nil }
+            machine = if case .machine(let work) = newValue { work } else { nil }
+        }
+    }
 
     package init(
         rule: String,
@@ -83,27 +95,36 @@ package struct RepairStep: Sendable, Hashable, Codable {
         findings.first == next.findings.first || (rule == next.rule && risk == .safe && next.risk == .safe)
     }
 
-    private func runs(_ words: String...) -> Bool { run.starts(with: words.map { .text($0) }) }
-
     /// A MEET that produces no link is undone: the address would keep spreading.
-    var introduces: Bool { runs("CLUSTER", "MEET") }
+    var introduces: Bool { if case .meet = action { true } else { false } }
 
     /// A password change that doesn't work is also undone.
-    var isUndoneUnlessProved: Bool { introduces || runs("CONFIG", "SET", "masterauth") }
+    var isUndoneUnlessProved: Bool { introduces || setting == "masterauth" }
 
-    /// Vital signs that it necessarily worsens: a node being forgotten or met again is temporarily unknown.
-    var unsettles: Set<VitalSigns.Sign> { runs("CLUSTER", "FORGET") ? [.members] : [] }
+    /// The name of the setting that it changes.
+    var setting: String? { if case .set(let name, _) = action { name } else { nil } }
+
+    var replicates: Bool { if case .replicate = action { true } else { false } }
+
+    /// Vital signs that it necessarily worsens for a while.
+    var unsettles: Set<VitalSigns.Sign> {
+        switch action {
+        case .forget: [.members]
+        // Another copy becomes the master's; the gate has compared the two.
+        case .failover(.force), .failover(.takeover), .follow, .promote, .sentinelFailover, .switchOver: [.keys, .links]
+        case .erase: [.keys]
+        default: []
+        }
+    }
 
     /// Whether it decides who owns slots, who is master, or who belongs to the cluster.
     var decidesTopology: Bool { move != nil || [.text("CLUSTER"), .text("FLUSHALL")].contains(run.first) }
 
     /// Whether it removes a memory or buffer limit entirely.
     var liftsLimit: Bool {
-        guard run.count == 4, runs("CONFIG", "SET"), case .text(let name) = run[2],
-            case .text(let value) = run[3]
-        else { return false }
+        guard case .set(let name, .text(let value)) = action else { return false }
         let old: String? = if case .text(let text)? = undo.last { text } else { nil }
-        switch name.lowercased() {
+        switch name {
         case "maxmemory", "maxmemory-clients":
             return value == "0" && old != "0"
         case "client-output-buffer-limit":
@@ -120,7 +141,7 @@ package struct RepairStep: Sendable, Hashable, Codable {
 
     /// Closes an open slot, under guards.
     var closesSlot: Bool {
-        runs("CLUSTER", "SETSLOT") && run.last == .text("STABLE") && !guards.isEmpty
+        if case .closeSlot = action { !guards.isEmpty } else { false }
     }
 
     /// The same work on the same node, whatever the reasons for it.
@@ -130,8 +151,7 @@ package struct RepairStep: Sendable, Hashable, Codable {
 
     /// Whether it changes a setting again that was set for another reason.
     package func takesBack(_ earlier: RepairStep) -> Bool {
-        rule != earlier.rule && node == earlier.node && run != earlier.run
-            && runs("CONFIG", "SET") && run.prefix(3) == earlier.run.prefix(3)
+        rule != earlier.rule && node == earlier.node && run != earlier.run && setting != nil && setting == earlier.setting
     }
 }
 
@@ -147,9 +167,14 @@ extension RepairStep {
         self.init(rule: finding.rule.id, findings: [finding.id], title: title, node: node.name, run: run, risk: risk)
     }
 
+    init(_ finding: Finding, on node: String, _ title: String, _ action: Action) {
+        self.init(rule: finding.rule.id, findings: [finding.id], title: title, node: node, run: [], risk: .safe)
+        self.action = action
+    }
+
     /// Persists a node's changed settings; undone last, once they are restored.
     static func keep(_ finding: Finding, on node: NodeSample) -> RepairStep {
-        var step = RepairStep(finding, on: node, "persist the change", .plain("CONFIG", "REWRITE"))
+        var step = RepairStep(finding, on: node.name, "persist the change", .rewriteConfig)
         step.undo = step.run
         step.undoLast = true
         return step
@@ -195,8 +220,10 @@ extension [RepairStep] {
 
 extension RepairStep {
     fileprivate func isClaim(like other: RepairStep) -> Bool {
-        runs("CLUSTER", "ADDSLOTS") && other.runs("CLUSTER", "ADDSLOTS") && node == other.node && rule == other.rule
-            && risk == other.risk && undoNodes == other.undoNodes
+        guard node == other.node, rule == other.rule, risk == other.risk, undoNodes == other.undoNodes,
+            run.prefix(2) == other.run.prefix(2), case .addSlots = action
+        else { return false }
+        return true
     }
 
     fileprivate mutating func claim(_ other: RepairStep) {

@@ -69,6 +69,8 @@ package struct SavedPlan: Codable, Sendable {
     private static func deed(_ step: RepairStep) -> RepairStep {
         var step = step
         step.findings = []
+        // Counts and offsets change with every write.
+        step.copies = nil
         return step
     }
 }

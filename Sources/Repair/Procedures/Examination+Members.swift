@@ -119,9 +119,23 @@ extension Examination {
         return nil
     }
 
-    /// Keys that a node was found to hold in a slot; nil if nobody counted.
+    /// Keys that a node was found to hold in a slot; nil if nobody counted, or if it may hide some.
     func keys(in slot: Int, at node: String) -> Int? {
-        sample.slotKeys.first { $0.node == node && $0.slot == slot }?.keys
+        hidesKeys(node, of: slot) ? nil : sample.slotKeys.first { $0.node == node && $0.slot == slot }?.keys
+    }
+
+    /// Whether a node has keys that no slot shows, and would not show those of this slot.
+    func hidesKeys(_ node: String, of slot: Int) -> Bool {
+        guard sample.censuses.contains(where: { $0.node == node && $0.hiddenKeys ?? 0 > 0 }),
+            let own = member(node)?.nodes?.myself
+        else { return false }
+        return !own.slots.contains(slot) && !own.openSlots.contains { $0.slot == slot && $0.direction == .importing }
+    }
+
+    /// The node with this id or, after a failover, the master that it follows now.
+    func master(of id: NodeID) -> NodeSample? {
+        let node = member(sample.name(of: id))
+        return node?.nodes?.myself?.masterID.map { member(sample.name(of: $0)) } ?? node
     }
 
     /// The master of the shard to which a node belonged before it was reset.

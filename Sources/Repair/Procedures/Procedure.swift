@@ -1,5 +1,7 @@
 import Diagnosis
 import Examination
+import Facts
+import Rules
 
 /// A repair whose steps depend on one another or on several nodes.
 ///
@@ -7,7 +9,22 @@ import Examination
 protocol Procedure: Sendable {
     static var name: String { get }
     static var stage: RepairStage { get }
+    /// The columns of a finding that it reads: a rule that names it must return all of one list. It sees no others.
+    static var columns: [[String]] { get }
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult
+    /// The same repair where only config files were examined.
+    func edits(_ finding: Finding) -> [FileStep]
+}
+
+extension Procedure {
+    func edits(_ finding: Finding) -> [FileStep] { [] }
+
+    func result(for finding: Finding, _ examination: Examination) -> ProcedureResult {
+        let finding = finding.restricted(to: Set(Self.columns.joined()))
+        guard examination.kind == .files else { return plan(finding, examination) }
+        let node = finding.row["replica"]?.text ?? finding.nodes.first ?? ""
+        return ProcedureResult(steps: edits(finding).map { RepairStep(finding, on: node, $0.title, .machine(.edit($0, backup: nil))) })
+    }
 }
 
 /// The order of repairs, regardless of finding: each stage builds on those before.
@@ -48,9 +65,15 @@ package enum Procedures {
         KeepUsers(), AlignSetting(), AllowFailover(), EndPause(), CopyLibrary(), SaveLikeOthers(), RaiseNodeTimeout(),
         LowerMinReplicas(), TellSentinels(),
         CloseOrphanedSlot(), SwapReplicas(), FailoverElsewhere(), CorrectFile(), StartServer(), CopyAgain(),
+        PromoteBestCopy(), EnableClusterMode(), CompletePasswords(), RebuildNodesConf(),
     ]
 
     package static var names: [String] { all.map { type(of: $0).name } }
+
+    /// The columns that each reads, by its name: all of one list.
+    package static var columns: [String: [[String]]] {
+        Dictionary(uniqueKeysWithValues: all.map { (type(of: $0).name, type(of: $0).columns) })
+    }
 
     static func named(_ name: String) -> (any Procedure)? {
         all.first { type(of: $0).name == name }

@@ -10,7 +10,7 @@ import ServerConnection
 /// even if the task is cancelled, so a step is never abandoned halfway.
 actor RepairConnections {
     /// What a connection of a node is for.
-    enum Lane: Hashable { case main, survey, handOver, lock, vitalSigns, login }
+    enum Lane: Hashable { case main, survey, handOver, lock, vitalSigns, login, gate, backup }
 
     private struct Line: Hashable {
         let node: String
@@ -36,6 +36,13 @@ actor RepairConnections {
         localNodes = Set(nodes.filter(\.isOnLoopback).map(\.name))
         nodesHere = examination.sample.machines.here
         vault = examination.vault
+    }
+
+    /// For a server of this machine that listens on this Unix socket alone.
+    init(socket: String) {
+        access = ClusterAccess()
+        endpoints = [socket: Routes.socket(socket)]
+        (localNodes, nodesHere, vault) = ([], [], SecretVault())
     }
 
     /// Passwords may have changed since the start.
@@ -180,6 +187,27 @@ actor RepairConnections {
         return sums
     }
 
+    /// How many keys DBSIZE counts that no slot shows, in all databases together.
+    func hiddenKeys(at node: String, lane: Lane = .main) async throws(RepairFailure) -> Int {
+        var sum = 0
+        for database in try await databases(of: node, lane: lane) {
+            let replies = try await sendAll(HiddenKeys.commands, to: node, lane: lane, database: database, within: .seconds(20))
+            guard let count = replies.last.flatMap(HiddenKeys.count) else {
+                throw RepairFailure("\(node) does not count its keys in a transaction")
+            }
+            sum = sum.plus(count)
+        }
+        return sum
+    }
+
+    /// Throws unless that many more bytes fit below the node's maxmemory.
+    func requireRoom(for bytes: Int, at node: String) async throws(RepairFailure) {
+        guard bytes > 0, let text = try await send(RESPCommand("INFO", "memory"), to: node, lane: .gate).string else {
+            return
+        }
+        if let reason = NodeLimits(InfoText(text), nil).lacksRoom(for: bytes, node) { throw RepairFailure(reason) }
+    }
+
     // MARK: - Passwords and other words that only memory or a node knows
 
     /// The words of a step with everything filled in.
@@ -255,6 +283,8 @@ actor RepairConnections {
         guard let endpoint = endpoints[node] ?? Endpoint(node) else {
             throw RepairFailure("\(node) is not an address. Write HOST:PORT.")
         }
+        var access = access
+        if line.lane == .backup { access.options.limits = .server }
         let connection = try await access.connect(to: endpoint, deadline: deadline)
         do {
             // The node's own requirepass works even if the operator's password differs; but its default user may have

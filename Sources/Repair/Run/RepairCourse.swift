@@ -2,6 +2,7 @@ package import Collectors
 import Diagnosis
 package import Examination
 import Facts
+import RuleFormat
 
 /// One round of a repair: one finding at a time, with a rescan in between.
 ///
@@ -61,9 +62,9 @@ package struct RepairCourse: Sendable {
             if isStale, isNew, !goesOn {
                 guard let fresh = try await look() else { return await stop() }
                 view = fresh
+                await executor.use(view)
             }
             previous = group.map(\.step)
-            await executor.use(view.vault)
             let wanted = isNew && !goesOn && (hasActed || !before.isEmpty) ? RepairPlanner.plan(view) : nil
             let needless = wanted.map { $0.lacks(of: group) } ?? []
             var wasRefused = false
@@ -78,7 +79,8 @@ package struct RepairCourse: Sendable {
                 if let wanted {
                     // A finding isn't gone just because its node can't be seen.
                     let state = view.sample.nodes.first { $0.name == planned.node }?.state
-                    guard state == .answered || state == .busy || planned.machine != nil else {
+                    let isStarted = group.contains { $0.step.node == planned.node && $0.step.machine != nil }
+                    guard state == .answered || state == .busy || isStarted else {
                         let reason = "\(planned.node) can no longer be queried"
                         report(.failed(number: number, planned, reason: reason, wasRun: false))
                         failed.formUnion(planned.findings)
@@ -86,7 +88,8 @@ package struct RepairCourse: Sendable {
                     }
                     guard !needless.contains(number), let fresh = wanted.step(like: planned) else {
                         try executor.drop(step, number: number)
-                        report(.dropped(number: number, step))
+                        let isOpen = view.diagnosis.findings.contains { step.findings.contains($0.id) }
+                        report(isOpen ? .replanned(number: number, step) : .dropped(number: number, step))
                         continue
                     }
                     step = fresh
@@ -95,7 +98,7 @@ package struct RepairCourse: Sendable {
                 hasActed = true
                 isStale = true
                 promises.note(planned)
-                switch try await executor.run(step, number: number, before: before[number], report: report) {
+                switch try await executor.run(step, number: number, mayLose: planned.risk == .destructive, before: before[number], report: report) {
                 case .done: wasRefused = false
                 case .withoutTrace:
                     wasRefused = true
@@ -109,6 +112,7 @@ package struct RepairCourse: Sendable {
             guard let last = group.last, let limit = due.values.max() else { continue }
             guard let fresh = try await look(until: due, within: .milliseconds(limit)) else { return await stop() }
             (view, isStale) = (fresh, false)
+            await executor.use(view)
             for left in fresh.diagnosis.findings where due[left.id] != nil {
                 let reason = "carried out, but after \(limit / 1000) s the problem remains: \(left.message)"
                 report(.failed(number: last.number, last.step, reason: reason, wasRun: true))

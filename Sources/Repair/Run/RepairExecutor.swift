@@ -1,8 +1,12 @@
 import ClusterModel
 import Collectors
+import Derivations
 import Examination
+import Facts
+import Foundation
 import RESP
 import RuleFormat
+import Synchronization
 
 /// Runs individual steps of a plan: guard, journal, run, check, and a look at the cluster's vital signs.
 package struct RepairExecutor: Sendable {
@@ -12,6 +16,9 @@ package struct RepairExecutor: Sendable {
         case failed(number: Int, RepairStep, reason: String, wasRun: Bool)
         /// The step is skipped because its finding is gone.
         case dropped(number: Int, RepairStep)
+        /// The step is skipped because the plan for its finding has changed; the next round has the new one.
+        case replanned(number: Int, RepairStep)
+        case saved(number: Int, SavedCopy)
         /// Progress of a long step.
         case progress(number: Int, RepairStep, String)
     }
@@ -30,19 +37,27 @@ package struct RepairExecutor: Sendable {
 
     private let connections: RepairConnections
     private let vitalSigns: VitalSignsMonitor
+    private let gate: LiveGate
     private let journal: Journal
+    private let machines: MachineSample
+    private let saved = SavedCopies()
 
     init(access: ClusterAccess, examination: Examination, journal: Journal) {
         connections = RepairConnections(access: access, examination: examination)
         vitalSigns = VitalSignsMonitor(connections: connections, examination: examination)
+        gate = LiveGate(connections: connections, examination: examination)
         self.journal = journal
+        machines = examination.sample.machines
     }
 
     /// Before the first step.
     func begin() async { await vitalSigns.begin() }
 
-    /// Passwords may have changed since the last step.
-    func use(_ vault: SecretVault) async { await connections.use(vault) }
+    /// Passwords and copies may have changed since the last scan.
+    func use(_ examination: Examination) async {
+        await connections.use(examination.vault)
+        await gate.use(examination)
+    }
 
     func finish() async throws {
         try journal.append(journal.entry(.finished))
@@ -62,10 +77,13 @@ package struct RepairExecutor: Sendable {
         return true
     }
 
-    /// - Parameter before: what the journal of an interrupted repair says about this step.
+    /// - Parameters:
+    ///   - mayLose: it was confirmed as a destructive step.
+    ///   - before: what the journal of an interrupted repair says about this step.
     func run(
         _ step: RepairStep,
         number: Int,
+        mayLose: Bool,
         before: JournalState.Step? = nil,
         report: @escaping @Sendable (Event) -> Void
     ) async throws -> Outcome {
@@ -78,8 +96,25 @@ package struct RepairExecutor: Sendable {
                 report(.failed(number: number, step, reason: reason, wasRun: false))
                 return .withoutTrace
             }
-            switch try await carryOut(step, number, report) {
-            case .success(let count): merged = count
+            let paused: String?
+            do throws(RepairFailure) {
+                paused = try await pass(step, number, mayLose: mayLose, report)
+            } catch {
+                report(.failed(number: number, step, reason: error.description, wasRun: false))
+                return .withoutTrace
+            }
+            let result = try await carryOut(step, number, report)
+            if let paused {
+                // An election takes a moment; a server ends the pause by itself if rcdoctor dies meanwhile.
+                if case (.success, .failover) = (result, step.action) {
+                    _ = await connections.await(Condition(step.node, .leads), within: .seconds(5))
+                }
+                _ = try? await connections.send(RESPCommand("CLIENT", "UNPAUSE"), to: paused)
+            }
+            switch result {
+            case .success(let count):
+                merged = count
+                await gate.apply(step.action, on: step.node)
             case .failure(let failure):
                 report(.failed(number: number, step, reason: failure.description, wasRun: false))
                 return failure.leavesTrace ? .stopped : .withoutTrace
@@ -94,6 +129,60 @@ package struct RepairExecutor: Sendable {
         let milliseconds = (ContinuousClock.now - started).milliseconds
         report(.done(number: number, step, milliseconds: milliseconds, checks: step.checks))
         return .done
+    }
+
+    /// Asks the gate, and saves the copies that the step endangers; throws if the step must not run.
+    ///
+    /// - Returns: a master whose writes are paused, so that it gets none that the gate has not seen.
+    private func pass(
+        _ step: RepairStep,
+        _ number: Int,
+        mayLose: Bool,
+        _ report: @Sendable (Event) -> Void
+    ) async throws(RepairFailure) -> String? {
+        var paused: String?
+        while true {
+            let verdict = await gate.judge(step.action, on: step.node)
+            do throws(RepairFailure) {
+                if let refusal = verdict.refusal { throw RepairFailure(refusal) }
+                if verdict.risk == .destructive, !mayLose {
+                    let reasons = verdict.reasons.joined(separator: " ")
+                    throw RepairFailure("it may lose data now, and was not confirmed for that. \(reasons)")
+                }
+                for copy in verdict.endangered where copy.place != .unknown && !saved.contains(copy) {
+                    report(.saved(number: number, try await save(copy, number)))
+                    saved.insert(copy)
+                }
+            } catch {
+                if let paused { _ = try? await connections.send(RESPCommand("CLIENT", "UNPAUSE"), to: paused) }
+                throw error
+            }
+            guard paused == nil, let master = verdict.replaced,
+                (try? await connections.send(RESPCommand("CLIENT", "PAUSE", "10000", "WRITE"), to: master))?.isOK == true
+            else { return paused }
+            paused = master
+        }
+    }
+
+    private func save(_ copy: DataCopy, _ number: Int) async throws(RepairFailure) -> SavedCopy {
+        let name = backup(number) + "-" + String(copy.node.map { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == ".") ? $0 : "-" })
+        do throws(RepairFailure) {
+            let result: SavedCopy
+            if copy.place == .memory {
+                let folder = URL(fileURLWithPath: journal.path).deletingLastPathComponent().deletingLastPathComponent()
+                let path = folder.appending(path: "copies/\(name).aof").path
+                result = try await CopySaver(connections: connections, node: copy.node).save(to: path, estimate: copy.bytes ?? 0)
+            } else {
+                result = try await connections.save(copy, as: name, program: machines.stopped(copy.node)?.program)
+            }
+            var entry = journal.entry(.saved)
+            (entry.node, entry.detail) = (copy.node, result.path)
+            // The next line of the journal fails, too, and ends the repair.
+            try? journal.append(entry)
+            return result
+        } catch {
+            throw RepairFailure("the copy of \(copy.node) could not be saved: \(error)")
+        }
     }
 
     /// What is wrong after a step; it is undone if it did harm, was a MEET that produced no link, or gave a replica a
@@ -141,6 +230,10 @@ package struct RepairExecutor: Sendable {
         _ number: Int,
         _ report: @escaping @Sendable (Event) -> Void
     ) async throws -> Result<Int, RepairFailure> {
+        if step.action == .saveCopy {
+            for event in [JournalEntry.Event.begin, .done] { try journal.append(entry(event, step, number)) }
+            return .success(0)
+        }
         if let move = step.move {
             try journal.append(entry(.begin, step, number))
             let merged: Int
@@ -223,7 +316,7 @@ package struct RepairExecutor: Sendable {
         guard let back = UndoStep(entry(.begin, step, number), isCertain: true), !step.undoLast else {
             return (false, "it can't be undone")
         }
-        if let problem = await back.takeBack(connections, remembersPasswords: true) {
+        if let problem = await back.takeBack(connections, gate, remembersPasswords: true) {
             return (false, "it could not be undone: \(problem)")
         }
         try journal.append(entry(.undone, step, number))
@@ -247,5 +340,23 @@ package struct RepairExecutor: Sendable {
         entry.undoLast = step.undoLast
         entry.undoNeedsEmpty = step.undoGuards.isEmpty ? nil : step.undoGuards.map(\.node)
         return entry
+    }
+}
+
+/// The copies that this round has saved, as they were then.
+private final class SavedCopies: Sendable {
+    private struct State: Hashable {
+        let node: String
+        let keys: Int?
+        let position: DataCopy.Position?
+    }
+
+    private let states = Mutex<Set<State>>([])
+
+    func contains(_ copy: DataCopy) -> Bool { states.withLock { $0.contains(Self.state(copy)) } }
+    func insert(_ copy: DataCopy) { states.withLock { _ = $0.insert(Self.state(copy)) } }
+
+    private static func state(_ copy: DataCopy) -> State {
+        State(node: copy.node, keys: copy.keys, position: copy.position)
     }
 }

@@ -35,9 +35,10 @@ package struct RepairUndo: Sendable {
         progress: @escaping @Sendable (String) -> Void = { _ in }
     ) async throws -> Bool {
         let connections = RepairConnections(access: access, examination: examination)
+        let gate = LiveGate(connections: connections, examination: examination)
         var complete = true
         for step in steps {
-            let problem = await step.takeBack(connections, progress)
+            let problem = await step.takeBack(connections, gate, progress)
             report(step, problem)
             if problem == nil {
                 var entry = journal.entry(.undone)
@@ -86,6 +87,7 @@ package struct UndoStep: Sendable {
     /// - Returns: why it could not be undone; nil if it was.
     func takeBack(
         _ connections: RepairConnections,
+        _ gate: LiveGate,
         remembersPasswords: Bool = false,
         _ progress: @escaping @Sendable (String) -> Void = { _ in }
     ) async -> String? {
@@ -95,6 +97,11 @@ package struct UndoStep: Sendable {
         do throws(RepairFailure) {
             for node in needsEmpty where try await !connections.holds(Condition(node, .noKeys)) {
                 return "\(node) holds keys; undoing this would lose them"
+            }
+            let action = move.map(Action.move) ?? machine.map(Action.machine) ?? Action(words)
+            for node in nodes {
+                let verdict = await gate.judge(action, on: node)
+                if verdict.mayLose { return "undoing this may lose data. \(verdict.warning)" }
             }
             if let move {
                 try await SlotMover(connections: connections, move: move, report: progress).run()

@@ -64,7 +64,8 @@ struct VitalSigns: Sendable {
         let missing = before.keys - keys - merged
         guard missing > 0 else { return nil }
         var explained = 0
-        for (name, node) in nodes {
+        // Replicas repeat the deletions of their masters, and get MIGRATE as DEL.
+        for (name, node) in nodes where node.isMaster && before.nodes[name]?.isMaster == true {
             explained = explained.plus(node.losses.most(since: before.nodes[name]?.losses ?? KeyLosses()))
         }
         return missing > explained ? "\(missing) of \(before.keys) keys are gone" : nil
@@ -85,11 +86,11 @@ struct VitalSigns: Sendable {
         return Self.list(Set(forgetful.keys)).map { "\($0) no longer knows all members" }
     }
 
-    /// Keys of the cluster's masters; clients can't reach keys on a node that no other node knows.
+    /// Keys of the masters; in a cluster, clients can't reach keys on a node that no other node knows.
     private var keys: Int {
         var members: Set<NodeID> = []
         for (node, ids) in known { members.formUnion(ids.subtracting([nodes[node]?.id].compactMap { $0 })) }
-        return nodes.values.filter { $0.isMaster && $0.id.map(members.contains) ?? false }
+        return nodes.values.filter { $0.isMaster && $0.id.map(members.contains) ?? known.isEmpty }
             .reduce(0) { $0.plus($1.keys) }
     }
 

@@ -48,6 +48,7 @@ struct KeyCarrier {
                 open.append(slot)
                 batches += KeyBatch.cut(fresh.map(\.0), fresh.map(\.1))
             }
+            try await connections.requireRoom(for: batches.reduce(0) { $0.plus($1.bytes) }, at: target)
             carried += try await send(KeyBatch.groups(batches), login)
             carried.moved += batches.reduce(0) { $0 + $1.keys.count }
             if !isEarly { left = open }

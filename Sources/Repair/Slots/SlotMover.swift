@@ -26,7 +26,9 @@ struct SlotMover {
         case .slots:
             todo = try await slotsLeft()
             if todo.isEmpty { return 0 }
-            if try await AtomicMove(connections: connections, move: move, report: report).run(todo) { return 0 }
+            // Only keys that are moved one by one are measured before they arrive.
+            let limit = try await connections.send(RESPCommand("INFO", "memory"), to: target).string.flatMap { InfoText($0).integer("maxmemory") }
+            if limit ?? 0 == 0, try await AtomicMove(connections: connections, move: move, report: report).run(todo) { return 0 }
             todo = try await slotsLeft()
         case .keys: todo = Array(move.slots)
         }
@@ -68,6 +70,8 @@ struct SlotMover {
     private func carry(_ slots: [Int], _ known: KeySurvey?) async throws(RepairFailure) -> CarriedKeys {
         switch move.kind {
         case .slots:
+            let known = if let known { known } else { try await KeyCarrier(connections: connections, move: move).survey(slots) }
+            try await connections.requireRoom(for: known.sizes.joined().reduce(0) { $0.plus($1 ?? 0) }, at: target)
             try await setSlots(slots, target, "IMPORTING", move.source.id)
             try await setSlots(slots, source, "MIGRATING", move.target.id)
             return try await carryKeys(slots, known: known)
@@ -225,8 +229,11 @@ struct SlotMover {
         } catch {
             result = .failure(error)
         }
-        // Always close it again: the slot is the target's and must not stay open here.
+        // The slots are the target's, and must not stay open here; but some servers would hide the keys that are left.
+        let left = try await connections.keys(in: strays, at: source)
         try await setSlots(strays, source, "STABLE", nil)
+        let shown = try await connections.keys(in: strays, at: source)
+        try await setSlots(strays.indices.filter { shown[$0] < left[$0] }.map { strays[$0] }, source, "IMPORTING", move.target.id)
         if case .success = result {
             try await requireEmpty(disputed)
             try await setSlots(disputed, source, "NODE", move.target.id)
@@ -241,10 +248,12 @@ struct SlotMover {
     /// source has released the slots, the two must not hear each other: the servers would drop the keys of one of them.
     private func giveWay(_ slots: [Int]) async throws(RepairFailure) -> CarriedKeys {
         var carried = CarriedKeys()
+        let hidden = try await connections.hiddenKeys(at: source)
         for _ in 0..<5 {
             carried += try await carryKeys(slots)
             try await tell(slots, "DELSLOTS")
-            if try await connections.keys(in: slots, at: source).allSatisfy({ $0 == 0 }) { return carried }
+            let isEmpty = try await connections.keys(in: slots, at: source).allSatisfy { $0 == 0 }
+            if isEmpty, try await connections.hiddenKeys(at: source) <= hidden { return carried }
             try await tell(slots, "ADDSLOTS")
         }
         throw RepairFailure(

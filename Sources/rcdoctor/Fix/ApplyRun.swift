@@ -10,7 +10,7 @@ import RuleFormat
 /// Runs or resumes a plan: confirms, locks, runs each step, rescans.
 struct ApplyRun {
     /// One problem may hide another; new findings get their own plan.
-    private static let mostRounds = 4
+    private static let mostRounds = 6
 
     /// How the cluster is scanned before, between and after the steps.
     private(set) var examining: ExaminationRun
@@ -30,6 +30,14 @@ struct ApplyRun {
             if !plan.advice.isEmpty { throw ExitCode(ExitStatus.findings.rawValue) }
             return
         }
+        var plan = plan
+        // What may lose data waits for a person, and the rest need not; a saved or confirmed plan runs as a whole.
+        if plan.risk == .destructive, !confirmation.allowDestructive, confirmation.confirm == nil, next != nil,
+            case let rest = plan.withoutDestructive(examination), !rest.steps.isEmpty
+        {
+            Output.result("  Problems that need a destructive step are left out; \(rest.steps.count) of the steps remain.\n\n")
+            plan = rest
+        }
         try confirmation.ask(plan.steps, target: examination.targets.first)
         let folder = try RepairSession.stateFolder().appending(path: "journals")
         learnPasswords(examination)
@@ -40,7 +48,7 @@ struct ApplyRun {
             // Created under the locks, so that a refused run leaves no journal.
             let members = examination.sample.nodes.compactMap(\.id?.text)
             return try Journal(in: folder, targets: examination.targets, members: members, tool: Version.text)
-        } run: { [self] first, journal, report in
+        } run: { [self, plan] first, journal, report in
             try await rounds(plan, first, journal, seeds, report)
         }
     }
@@ -56,21 +64,25 @@ struct ApplyRun {
     ) async throws -> Bool {
         var (plan, view) = (plan, examination)
         var tried: [RepairStep] = []
+        let skipped = JournalBox()
+        var count = 0
         for round in 1...Self.mostRounds {
             let course = course(view, journal, seeds)
-            guard try await course.run(plan, after: tried.count, report: report) else { return false }
-            tried += plan.steps
+            let isComplete = try await course.run(plan, after: count) { event in
+                if case .replanned(let number, _) = event { skipped.replanned.insert(number) }
+                report(event)
+            }
+            guard isComplete else { return false }
+            tried += plan.steps.enumerated().filter { !skipped.replanned.contains(count + $0.offset + 1) }.map(\.element)
+            count += plan.steps.count
             guard let next, confirmation.yes, round < Self.mostRounds, !Task.isCancelled else { break }
             view = try await lookAfterElections(seeds)
             plan = next(view)
-            // Rebalancing is a separate job that nobody asked for.
-            plan.steps.removeAll { step in
-                RepairPlanner.spreadsSlots(step, view) && !tried.contains { $0.rule == step.rule }
-            }
             // A limit that was raised for a replica now differs from those of the other nodes, and has to.
             plan.steps.removeAll { step in tried.contains { step.takesBack($0) } }
-            let isNew = plan.steps.contains { step in !tried.contains { $0.isSameWork(as: step) } }
-            guard isNew, plan.risk < .destructive else { break }
+            plan.steps.removeAll { step in step.action == .saveCopy && tried.contains { $0.isSameWork(as: step) } }
+            plan = plan.withoutDestructive(view)
+            guard plan.steps.contains(where: { step in !tried.contains { $0.isSameWork(as: step) } }) else { break }
             Output.result("\n  What is left, or has come up meanwhile:\n\n")
         }
         return true
@@ -126,6 +138,8 @@ struct ApplyRun {
         let style = ReportWriter(flags: flags).style
         let session = RepairSession(access: examining.access)
         let journals = JournalBox()
+        let words = examining.access.commandLine
+        let target = examination.targets.map(ShellWord.quoted) + words.options + words.ownOptions
         let complete: Bool
         do {
             complete = try await session.operate(examination) {
@@ -136,7 +150,7 @@ struct ApplyRun {
                         Output.progress("  \(number)  \(step.node)   \(words)")
                     } else {
                         if case .failed(_, let step, _, _) = event { journals.failed.formUnion(step.findings) }
-                        Output.result(StepText.line(event, unicode: style.unicode))
+                        Output.result(StepText.line(event, unicode: style.unicode, target: target))
                     }
                 }
             }
@@ -180,6 +194,12 @@ struct ApplyRun {
         let after = try await examining.examine(seeds)
         let reports = ReportWriter(flags: flags)
         try await reports.write(after, examining.book)
+        if var left = next?(after), left.risk == .destructive {
+            left.steps.removeAll { $0.risk < .destructive }
+            let words = examining.access.commandLine
+            let text = PlanText(left, targets: after.targets, style: reports.style, for: .offer, isComplete: true, rules: examining.book.rules, options: words.options + words.ownOptions)
+            Output.result("\nThese steps may lose data, so they are yours to decide.\n" + text.steps)
+        }
         try reports.exit(after.diagnosis)
     }
 }

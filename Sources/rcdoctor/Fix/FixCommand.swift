@@ -22,6 +22,7 @@ struct FixCommand: AsyncParsableCommand {
               rcdoctor fix --only RULE            the part that repairs one finding
               rcdoctor fix --resume               resume an interrupted repair
               rcdoctor fix --undo                 undo the last repair
+              rcdoctor fix --restore COPY         bring back the keys of a saved copy
               rcdoctor fix --plan-out plan.json   save the plan, have it reviewed,
               rcdoctor fix --plan plan.json --apply   and apply exactly that
 
@@ -87,6 +88,12 @@ struct FixCommand: AsyncParsableCommand {
     @Flag(help: "Resume an interrupted repair, by default the last one.")
     var resume = false
 
+    @Option(help: ArgumentHelp("Write the keys of a saved copy to the masters; keys that exist stay.", valueName: "copy"), completion: .file())
+    var restore: String?
+
+    @Option(help: ArgumentHelp("With --restore: the server that loads saved data files.", valueName: "program"))
+    var server = "redis-server"
+
     @Option(help: ArgumentHelp("Write the plan to a file. Changes nothing.", valueName: "file"), completion: .file())
     var planOut: String?
 
@@ -98,7 +105,7 @@ struct FixCommand: AsyncParsableCommand {
 
     func validate() throws {
         guard allow == nil || allow == .destructive else { throw ValidationError("--allow takes only 'destructive'") }
-        let modes = [apply && !resume ? "--apply" : nil, undo ? "--undo" : nil, resume ? "--resume" : nil].compactMap(
+        let modes = [apply && !resume ? "--apply" : nil, undo ? "--undo" : nil, resume ? "--resume" : nil, restore.map { _ in "--restore" }].compactMap(
             \.self
         )
         guard modes.count <= 1 else { throw ValidationError("\(modes.joined(separator: " and ")) can't be combined") }
@@ -117,6 +124,7 @@ struct FixCommand: AsyncParsableCommand {
         if undo {
             return try await UndoRun(access: try await access([]), confirmation: confirmation).run(targets.first)
         }
+        if let restore { return try await bringBack(restore) }
         // A saved plan is later compared verbatim with a fresh one.
         let language = plan == nil && planOut == nil ? flags.words.language : .english
         let book = try RuleBook(ruleFlags, language: language)
@@ -176,7 +184,7 @@ struct FixCommand: AsyncParsableCommand {
             for: apply ? .apply : .offer,
             isComplete: isComplete,
             rules: book.rules,
-            options: machineFlags.words
+            options: machineFlags.words + examining.access.commandLine.options + examining.access.commandLine.ownOptions
         )
         Output.result(words.text)
         if let planOut { try write(plan, examination.targets, to: planOut) }
@@ -186,6 +194,21 @@ struct FixCommand: AsyncParsableCommand {
         }
         guard apply else { throw ExitCode(ExitStatus.findings.rawValue) }
         try await run.apply(plan, examination, seeds)
+    }
+
+    private func bringBack(_ path: String) async throws {
+        let access = try await access(targets)
+        let examination = try await ExaminationRun(access: access).lookAgain(seeds())
+        var restore = CopyRestore(access: access, examination: examination)
+        var summary: String { "\(restore.restored) keys were restored; \(restore.kept) exist already, and keep their values." }
+        do {
+            try await restore.run(path, program: server)
+        } catch let error as JournalError {
+            throw Failure(.unreadableInput, "\(error) \(summary)")
+        } catch {
+            throw Failure(.fixFailed, "\(path): \(error). \(summary)")
+        }
+        Output.result("\(summary) \(path) is unchanged.\n")
     }
 
     private func access(_ targets: [String]) async throws -> ClusterAccess {

@@ -48,11 +48,16 @@ struct PlanText {
     var text: String {
         let name = targets.joined(separator: " ")
         guard !plan.isEmpty else { return nothing(name) }
-        var text = say(
+        let title = say(
             "Plan for \(name).\(purpose == .apply ? "" : " Nothing has been changed.")\n",
             "\(name) 的修复计划。\(purpose == .apply ? "" : "尚未做任何改动。")\n"
         )
-        var rule = ""
+        return title + steps
+    }
+
+    /// The plan without its title.
+    var steps: String {
+        var (text, rule) = ("", "")
         for group in StepGroup.group(plan.steps) {
             if group.first.rule != rule { text += "\n  \(group.first.rule)\n" + reason(group.first.rule) }
             rule = group.first.rule
@@ -89,6 +94,7 @@ struct PlanText {
         let passwords = (step.run + step.undo).compactMap(password)
         if let first = passwords.first { lines.append((say("with", "密码"), first)) }
         if let loses = step.loses { lines.append((say("note", "注意"), loses)) }
+        if let copies = step.copies { lines.append((say("data", "数据"), copies)) }
         if !step.undo.isEmpty {
             let byHand =
                 step.undo.needsPassword ? say(" (by hand: the journal holds no passwords)", "（需手动执行：日志中不保存密码）") : ""

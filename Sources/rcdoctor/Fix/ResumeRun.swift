@@ -83,6 +83,14 @@ final class JournalBox: Sendable {
     private let held = Mutex<Journal?>(nil)
     private let failures = Mutex<Set<String>>([])
 
+    private let skipped = Mutex<Set<Int>>([])
+
+    /// Numbers of the steps that were skipped although their findings are still there.
+    var replanned: Set<Int> {
+        get { skipped.withLock { $0 } }
+        set { skipped.withLock { $0 = newValue } }
+    }
+
     /// Findings with a failed step.
     var failed: Set<String> {
         get { failures.withLock { $0 } }

@@ -30,6 +30,7 @@ extension Report {
         )
         // fix finds a live target by itself; a page or a folder may be read later or elsewhere.
         repairTargets = examination.targets.map(Shell.path)
+        repairOptions = examination.sample.commandLine.options + examination.sample.commandLine.ownOptions
         isOfFiles = examination.kind == .files
         hasMachines = !examination.sample.machines.isEmpty
     }
@@ -37,19 +38,7 @@ extension Report {
     /// What a plan would do about a running cluster or its files; elsewhere each finding carries its advice.
     private static func fixes(_ examination: Examination) -> [String: FixSummary] {
         let findings = examination.diagnosis.findings
-        if examination.kind == .live { return RepairPlanner.plan(examination).chosen(nil).summaries(of: findings) }
-        let edits = examination.kind == .files ? FilePlanner.plan(examination.diagnosis).steps : []
-        let own = Dictionary(grouping: edits, by: \.finding)
-        return Dictionary(findings.map { ($0.id, summary($0, own[$0.id] ?? [])) }) { first, _ in first }
-    }
-
-    private static func summary(_ finding: Finding, _ edits: [FileStep]) -> FixSummary {
-        guard !edits.isEmpty else { return FixSummary(adviceFor: finding) }
-        return FixSummary(
-            available: true,
-            risk: edits.map(\.risk).max() ?? .safe,
-            steps: edits.map { FixSummary.Step(on: $0.file, run: $0.words, undo: nil) },
-            advice: nil
-        )
+        if examination.kind != .capture { return RepairPlanner.plan(examination).chosen(nil).summaries(of: findings).filter { examination.kind == .live || $1.available || $1.advice != nil } }
+        return [:]
     }
 }

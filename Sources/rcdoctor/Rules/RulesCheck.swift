@@ -40,7 +40,7 @@ struct RulesCheck: ParsableCommand {
         for id in sources.brokenIDs where graph.explains[id] == nil { graph.explains[id] = [] }
         let checker = try RuleChecker(
             graph: graph,
-            procedures: Procedures.names,
+            procedures: Procedures.columns,
             clusterNodes: nodes > 0 ? nodes : nil
         )
         var broken = sources.brokenIDs.count

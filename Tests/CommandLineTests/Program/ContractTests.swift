@@ -49,6 +49,26 @@ extension RealClusters {
             }
         }
 
+        @Test("a node that dies while it is asked is down, not unknown")
+        func diesMeanwhile() async throws {
+            try await TestCluster.with(3) { cluster in
+                let victim = cluster.members[2]
+                victim.freeze()
+                let scan = try cluster.startDoctor(["scan", cluster.names[0], "--format", "json", "--timeout", "20"])
+                // Foundation reads nothing from a file that reports no size.
+                #expect(symlink("/proc/net/tcp", cluster.folder.file("tcp")) == 0)
+                // An established connection to its client port: address, peer, state.
+                let port = String(format: "%04X", victim.port)
+                try await cluster.wait("the scan to connect") {
+                    cluster.folder.read("tcp")?.contains(":\(port) 01 ") == true
+                }
+                victim.killAtOnce()
+                let run = try await scan.end()
+                let report = try ScanReport(run)
+                #expect(run.exit == 1 && report.findings.contains { $0.nodes.first == victim.name }, "\(run.text)")
+            }
+        }
+
         @Test("fix without a target looks again at what was scanned last, and its plan changes nothing")
         func lastScan() async throws {
             try await TestCluster.with(3) { cluster in

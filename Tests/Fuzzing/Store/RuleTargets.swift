@@ -6,7 +6,7 @@ import RuleFormat
 enum RuleTargets {
     private nonisolated(unsafe) static let checker: RuleChecker = {
         do {
-            return try RuleChecker(graph: RuleGraph([]), procedures: Procedures.names, clusterNodes: nil)
+            return try RuleChecker(graph: RuleGraph([]), procedures: Procedures.columns, clusterNodes: nil)
         } catch {
             fatalError("\(error)")
         }

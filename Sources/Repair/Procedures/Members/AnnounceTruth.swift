@@ -10,6 +10,7 @@ import Rules
 struct AnnounceTruth: Procedure {
     static let name = "announce-truth"
     static let stage = RepairStage.settings
+    static let columns: [[String]] = [["id", "other_id"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         var result = ProcedureResult()

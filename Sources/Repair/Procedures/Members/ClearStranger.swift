@@ -13,6 +13,7 @@ import Rules
 struct ClearStranger: Procedure {
     static let name = "clear-stranger"
     static let stage = RepairStage.members
+    static let columns: [[String]] = [["keys", "node"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let node = examination.member(finding.row["node"]?.text), let own = node.nodes?.myself else {

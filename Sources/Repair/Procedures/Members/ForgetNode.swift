@@ -13,9 +13,10 @@ import Rules
 struct ForgetNode: Procedure {
     static let name = "forget-node"
     static let stage = RepairStage.members
+    static let columns: [[String]] = [["id"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
-        guard let text = (finding.row["old_id"] ?? finding.row["id"])?.text, let id = NodeID(text) else {
+        guard let text = finding.row["id"]?.text, let id = NodeID(text) else {
             return ProcedureResult()
         }
         // The id shows whose data the node at its address holds, so repair that node first.

@@ -10,6 +10,7 @@ import RuleFormat
 struct FormCluster: Procedure {
     static let name = "form-cluster"
     static let stage = RepairStage.members
+    static let columns: [[String]] = [[]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         let nodes = examination.sample.nodes.filter { $0.state == .answered && $0.id != nil }

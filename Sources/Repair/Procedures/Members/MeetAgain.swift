@@ -10,6 +10,7 @@ import Rules
 struct MeetAgain: Procedure {
     static let name = "meet-again"
     static let stage = RepairStage.members
+    static let columns: [[String]] = [["node"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let node = examination.member(finding.row["node"]?.text), let id = node.id else {

@@ -12,6 +12,7 @@ import Rules
 struct MeetNode: Procedure {
     static let name = "meet-node"
     static let stage = RepairStage.members
+    static let columns: [[String]] = [["node"], ["node", "id"], ["node", "id", "master", "old_id", "slot_count"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let node = examination.member(finding.row["node"]?.text), let id = node.id else {

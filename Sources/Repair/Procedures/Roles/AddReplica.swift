@@ -10,6 +10,7 @@ import Rules
 struct AddReplica: Procedure {
     static let name = "add-replica"
     static let stage = RepairStage.layout
+    static let columns: [[String]] = [["master"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let master = examination.member(finding.row["master"]?.text), let masterID = master.id,

@@ -13,6 +13,7 @@ import Rules
 struct CopyAgain: Procedure {
     static let name = "copy-again"
     static let stage = RepairStage.roles
+    static let columns: [[String]] = [["evicts", "replica"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard finding.row["evicts"]?.integer == 1, let replica = examination.member(finding.row["replica"]?.text),

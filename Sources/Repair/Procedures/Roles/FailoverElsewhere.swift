@@ -10,6 +10,7 @@ import Rules
 struct FailoverElsewhere: Procedure {
     static let name = "failover-elsewhere"
     static let stage = RepairStage.layout
+    static let columns: [[String]] = [["node", "owners"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let named = examination.member(finding.row["node"]?.text) else { return ProcedureResult() }

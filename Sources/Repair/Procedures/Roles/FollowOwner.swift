@@ -10,21 +10,13 @@ import Rules
 struct FollowOwner: Procedure {
     static let name = "follow-owner"
     static let stage = RepairStage.roles
+    static let columns: [[String]] = [["node"], ["node", "upstream"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let node = examination.member(finding.row["node"]?.text), node.nodes?.myself?.isReplica == true else {
             return ProcedureResult()
         }
         let owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }
-        let served = owners.reduce(into: SlotSet()) { $0.formUnion($1.nodes?.myself?.slots ?? SlotSet()) }
-        if served.count < HashSlot.count, node.info?.databases.isEmpty != true {
-            var result = ProcedureResult()
-            result.advice = [
-                "\(node.name) may have the only copy of slots that no running master serves, and following another master "
-                    + "would erase it. Back it up first: redis-cli -u redis://\(node.name) BGSAVE, then copy its RDB file."
-            ]
-            return result
-        }
         // In a chain, use the upstream node's master; otherwise the master with the fewest replicas.
         let upstream = finding.row["upstream"]?.text.flatMap { name in owners.first { $0.name == name } }
         let neediest = owners.min { replicas(of: $0, examination) < replicas(of: $1, examination) }

@@ -1,5 +1,6 @@
 import ClusterModel
 import Collectors
+import Derivations
 import Diagnosis
 import Examination
 import Facts
@@ -8,11 +9,11 @@ import Rules
 
 /// Promotes the replica with the newest data of a shard whose master is gone and that can't recover otherwise.
 ///
-/// FORCE where a majority of masters can vote, TAKEOVER where none is left. What the replica does not have is lost, and
-/// the offsets of all replicas are shown in the plan.
+/// FORCE where a majority of masters can vote, TAKEOVER where none is left. The gate says what that may lose.
 struct PromoteReplica: Procedure {
     static let name = "promote-replica"
     static let stage = RepairStage.roles
+    static let columns: [[String]] = [["master"], []]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         let wanted = finding.row["master"]?.text
@@ -36,24 +37,18 @@ struct PromoteReplica: Procedure {
         _ finding: Finding,
         _ examination: Examination
     ) -> RepairStep? {
-        let candidates = examination.liveReplicas(of: line.id).map { ($0, offset(of: $0)) }
-            .sorted { ($1.1, $0.0.name) < ($0.1, $1.0.name) }
-        guard let (best, offset) = candidates.first, let id = best.id else { return nil }
+        let copies = Gate(examination).copies
+        let replicas = examination.liveReplicas(of: line.id).sorted { (offset(of: $1), $0.name) < (offset(of: $0), $1.name) }
+        // Offsets can be compared only within one history.
+        let complete = replicas.first { one in
+            replicas.allSatisfy { $0.name == one.name || copies[one.name].holds(copies[$0.name]) >= .presumed }
+        }
+        guard let best = complete ?? replicas.first, let id = best.id else { return nil }
         let voters = examination.slotOwners
         let hasMajority = voters.count { examination.sample.name(of: $0.id) != nil } * 2 > voters.count
         let master = line.endpoint?.description ?? line.id.short
-        var step = RepairStep(
-            finding,
-            on: best,
-            "take over from \(master), \(why)",
-            .plain("CLUSTER", "FAILOVER", hasMajority ? "FORCE" : "TAKEOVER"),
-            risk: hasMajority ? .disruptive : .destructive
-        )
-        let offsets = candidates.map { "\($0.0.name) \($0.1)" }.joined(separator: ", ")
-        step.loses =
-            "writes that \(master) had and this replica (offset \(offset)) lacks are lost; offsets: \(offsets)"
-            + (hasMajority
-                ? "" : ". No vote is taken: never while the other side of a network partition may serve clients")
+        var step = RepairStep(finding, on: best.name, "take over from \(master), \(why)", .failover(hasMajority ? .force : .takeover))
+        if !hasMajority { step.loses = "no vote is taken: never while the other side of a network partition may serve clients" }
         step.guards = [Condition(best.name, .follows(replica: id, master: line.id))]
         step.checks = examination.formed.map { Condition($0.name, .slotsBelong(line.slots, to: id)) }
         step.checkWithin = 30_000

@@ -10,6 +10,7 @@ import Rules
 struct SwapReplicas: Procedure {
     static let name = "swap-replicas"
     static let stage = RepairStage.layout
+    static let columns: [[String]] = [["master"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let master = examination.member(finding.row["master"]?.text), let id = master.id else {

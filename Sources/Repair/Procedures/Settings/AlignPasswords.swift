@@ -4,6 +4,7 @@ import Diagnosis
 import Examination
 import Facts
 import RuleFormat
+import Rules
 
 /// Gives all nodes one password, in an order that breaks nothing.
 ///
@@ -12,6 +13,7 @@ import RuleFormat
 struct AlignPasswords: Procedure {
     static let name = "align-passwords"
     static let stage = RepairStage.settings
+    static let columns: [[String]] = [[], ["replica", "file", "master_file", "has_password"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         let nodes = examination.sample.nodes
@@ -60,6 +62,16 @@ struct AlignPasswords: Procedure {
             )
         }
         return result
+    }
+
+    func edits(_ finding: Finding) -> [FileStep] {
+        guard let master = finding.row["master_file"]?.text else { return [] }
+        // A replica without a password would refuse the others' masterauth once it is promoted.
+        let names = finding.row["has_password"]?.integer == 1 ? ["masterauth"] : ["masterauth", "requirepass"]
+        return names.flatMap { name in
+            let remark = name == "requirepass" ? "; an unrestricted 'user default on nopass' line is commented out" : ""
+            return finding.edit(.copySecret(name: name, from: "requirepass", ofFile: master), "the password of its master" + remark)
+        }
     }
 
     private func setMasterauth(_ change: NodeChange, _ reference: Reference, _ finding: Finding) -> RepairStep {

@@ -13,6 +13,7 @@ import Rules
 struct AlignSetting: Procedure {
     static let name = "align-setting"
     static let stage = RepairStage.settings
+    static let columns: [[String]] = [["kind", "name", "node", "usual", "value"]]
     private static let matterOfTaste: Set<String> = ["persistence", "format"]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {

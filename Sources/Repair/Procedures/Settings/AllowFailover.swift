@@ -10,6 +10,7 @@ import Rules
 struct AllowFailover: Procedure {
     static let name = "allow-failover"
     static let stage = RepairStage.settings
+    static let columns: [[String]] = [["replica", "master"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         let setting = "cluster-replica-no-failover"

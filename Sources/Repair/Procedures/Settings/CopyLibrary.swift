@@ -10,6 +10,7 @@ import Rules
 struct CopyLibrary: Procedure {
     static let name = "copy-library"
     static let stage = RepairStage.settings
+    static let columns: [[String]] = [["different", "holder", "lacking_nodes", "library"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let library = finding.row["library"]?.text, let holder = examination.member(finding.row["holder"]?.text),

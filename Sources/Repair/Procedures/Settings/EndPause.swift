@@ -10,6 +10,7 @@ import Rules
 struct EndPause: Procedure {
     static let name = "end-pause"
     static let stage = RepairStage.answers
+    static let columns: [[String]] = [["node"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let node = examination.member(finding.row["node"]?.text),

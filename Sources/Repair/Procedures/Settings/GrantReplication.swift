@@ -13,6 +13,7 @@ import Rules
 struct GrantReplication: Procedure {
     static let name = "grant-replication"
     static let stage = RepairStage.settings
+    static let columns: [[String]] = [["user"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let user = finding.row["user"]?.text else { return ProcedureResult() }

@@ -13,6 +13,7 @@ import Rules
 struct KeepRunning: Procedure {
     static let name = "keep-running"
     static let stage = RepairStage.settings
+    static let columns: [[String]] = [["is_new", "node"], ["is_new", "node", "name"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         // Don't persist a value that another finding flags as wrong.
@@ -50,6 +51,7 @@ struct KeepRunning: Procedure {
 struct KeepUsers: Procedure {
     static let name = "keep-users"
     static let stage = RepairStage.settings
+    static let columns: [[String]] = [["is_new", "node"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let node = examination.member(finding.row["node"]?.text), finding.row["is_new"]?.integer == 1 else {

@@ -13,6 +13,7 @@ import Rules
 struct LowerMinReplicas: Procedure {
     static let name = "lower-min-replicas"
     static let stage = RepairStage.thresholds
+    static let columns: [[String]] = [["node", "replicas", "wanted"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let node = examination.member(finding.row["node"]?.text),

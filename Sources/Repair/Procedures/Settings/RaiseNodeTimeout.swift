@@ -10,6 +10,7 @@ import Rules
 struct RaiseNodeTimeout: Procedure {
     static let name = "raise-node-timeout"
     static let stage = RepairStage.settings
+    static let columns: [[String]] = [["pause_ms"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let pause = finding.row["pause_ms"]?.integer else { return ProcedureResult() }

@@ -10,6 +10,7 @@ import Rules
 struct SaveLikeOthers: Procedure {
     static let name = "save-like-others"
     static let stage = RepairStage.settings
+    static let columns: [[String]] = [["master"], ["master", "replica"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let master = examination.member(finding.row["master"]?.text), let id = master.id else {

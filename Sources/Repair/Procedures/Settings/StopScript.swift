@@ -10,6 +10,7 @@ import Rules
 struct StopScript: Procedure {
     static let name = "stop-script"
     static let stage = RepairStage.answers
+    static let columns: [[String]] = [["node", "way_out"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let node = finding.row["node"]?.text, let way = finding.row["way_out"]?.text,
@@ -31,7 +32,7 @@ struct StopScript: Procedure {
         }.first
         let why = "if its script has written and can't be killed"
         guard let line, var takeover = PromoteReplica.takeover(from: line, why, finding, examination),
-            takeover.risk < .destructive
+            takeover.action == .failover(.force)
         else {
             return ProcedureResult(steps: [step])
         }

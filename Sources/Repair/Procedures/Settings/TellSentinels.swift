@@ -12,6 +12,7 @@ import Rules
 struct TellSentinels: Procedure {
     static let name = "tell-sentinels"
     static let stage = RepairStage.settings
+    static let columns: [[String]] = [["name", "nodes", "teach"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         // If only a replica rejects them, its password differs from its master's, and Sentinels use one for both.

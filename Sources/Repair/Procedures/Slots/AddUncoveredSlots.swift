@@ -12,12 +12,21 @@ import Rules
 struct AddUncoveredSlots: Procedure {
     static let name = "add-uncovered-slots"
     static let stage = RepairStage.owners
+    static let columns: [[String]] = [["owner", "owner_reason", "slots"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let owner = finding.row["owner"]?.text, let text = finding.row["slots"]?.text,
             let slots = SlotSet(text: text),
             let node = examination.sample.nodes.first(where: { $0.name == owner }), let id = node.id
         else { return ProcedureResult() }
+        // Nodes that know nobody would each claim a part, and never hear of each other.
+        guard node.nodes?.nodes.count ?? 0 > 1 || examination.views.count == 1 else {
+            return ProcedureResult(advice: [
+                "\(owner) knows no other node, so it gets no slots. If these nodes were a cluster and have lost their nodes.conf, "
+                    + "back up their data files and restore nodes.conf from a backup. Without one: keep one node of each shard, "
+                    + "empty the others, introduce all with CLUSTER MEET, then run rcdoctor fix again."
+            ])
+        }
         let unseen = examination.unseenMasters
         guard unseen.isEmpty else {
             return ProcedureResult(advice: [
@@ -27,7 +36,7 @@ struct AddUncoveredSlots: Procedure {
         }
         // This many slots are not lost by accident: their owner may still be running with the keys.
         let isShare = slots.count * 2 * max(1, examination.masters.count) >= HashSlot.count
-        guard !isShare || finding.row["owner_reason"]?.text == "keys" else {
+        guard !isShare || ["keys", "hidden_keys"].contains(finding.row["owner_reason"]?.text) else {
             return ProcedureResult(advice: [
                 "slots \(text): as many as a master has. If it still runs and the others have forgotten it, name it as well: "
                     + "rcdoctor fix \(owner) HOST:PORT. Whoever gets its slots meanwhile gets them without their keys, and it "
@@ -80,6 +89,7 @@ struct AddUncoveredSlots: Procedure {
     private func reason(_ finding: Finding) -> String {
         switch finding.row["owner_reason"]?.text {
         case "keys": "it holds keys in these slots"
+        case "hidden_keys": "it alone has keys that no slot shows"
         case "neighbours": "it owns the slots on both sides"
         case "one_neighbour": "it owns adjacent slots"
         default: "it has the fewest slots"

@@ -10,6 +10,7 @@ import Rules
 struct CloseOpenSlot: Procedure {
     static let name = "close-open-slot"
     static let stage = RepairStage.keys
+    static let columns: [[String]] = [["node", "slot"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let name = finding.row["node"]?.text, let slot = finding.row["slot"]?.integer.map(Int.init),
@@ -20,15 +21,18 @@ struct CloseOpenSlot: Procedure {
         if half.direction == .migrating, let owner, owner.name != name {
             return leftOpen(finding, examination, node, slot, owner)
         }
-        let peer = examination.sample.name(of: half.peer)
-        let importer = half.direction == .importing ? name : peer
-        guard let importer, let keys = examination.keys(in: slot, at: importer) else {
-            return ProcedureResult(advice: [Self.unknown(slot, importer ?? half.peer.text)])
-        }
+        let peer = examination.master(of: half.peer)
+        let importer = half.direction == .importing ? name : peer?.name
+        let keys = importer.flatMap { examination.keys(in: slot, at: $0) }
         // Keys that were moved already sit on the importing side; closing would make them unreachable.
-        if keys > 0 {
-            return half.direction == .importing
-                ? SendKeysHome().plan(finding, examination) : FinishMove().plan(finding, examination)
+        if half.direction == .importing, keys ?? 0 > 0 {
+            return SendKeysHome().plan(finding, examination)
+        }
+        if half.direction == .migrating, let peer, keys ?? 0 > 0 || examination.hidesKeys(peer.name, of: slot) {
+            return FinishMove.steps(slot, from: node, to: peer, finding, examination)
+        }
+        guard let importer, keys != nil else {
+            return ProcedureResult(advice: [Self.unknown(slot, importer ?? half.peer.text)])
         }
         var step = RepairStep(
             rule: finding.rule.id,

@@ -13,6 +13,7 @@ import Rules
 struct CloseOrphanedSlot: Procedure {
     static let name = "close-orphaned-slot"
     static let stage = RepairStage.keys
+    static let columns: [[String]] = [["node", "slot"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let node = examination.member(finding.row["node"]?.text), node.nodes?.myself?.isMaster == true,
@@ -28,11 +29,13 @@ struct CloseOrphanedSlot: Procedure {
         }
         let owner = examination.masters.first { $0.nodes?.myself?.slots.contains(slot) == true }
         let others = examination.masters.filter { $0.name != owner?.name }
-        let holders = others.map { ($0, examination.keys(in: slot, at: $0.name) ?? 0) }.filter { $1 > 0 }
+        // Opening the slot shows the keys that a server hides.
+        let holders = others.map { ($0, examination.hidesKeys($0.name, of: slot) ? 1 : examination.keys(in: slot, at: $0.name) ?? 0) }
+            .filter { $1 > 0 }
         if let owner, let holder = holders.max(by: { ($0.1, $1.0.name) < ($1.1, $0.0.name) })?.0,
             [owner.name, holder.name].contains(node.name)
         {
-            return finish(finding, slot, from: owner, to: holder, examination)
+            return FinishMove.steps(slot, from: owner, to: holder, finding, examination)
         }
         var step = RepairStep(
             finding,
@@ -48,20 +51,5 @@ struct CloseOrphanedSlot: Procedure {
             [Condition(node.name, .slotOpen(slot))] + holding.map { Condition($0.name, .keysInSlot(slot, 0)) }
         step.checks = [Condition(node.name, .slotClosed(slot))]
         return ProcedureResult(steps: [step])
-    }
-
-    private func finish(
-        _ finding: Finding,
-        _ slot: Int,
-        from owner: NodeSample,
-        to holder: NodeSample,
-        _ examination: Examination
-    ) -> ProcedureResult {
-        if let objection = examination.partialView { return ProcedureResult(advice: ["slot \(slot): \(objection)"]) }
-        guard let move = examination.move(.slots, SlotSet(range: slot...slot), from: owner, to: holder) else {
-            return ProcedureResult()
-        }
-        let title = "finish the move with \(holder.name), which has the keys that had moved"
-        return ProcedureResult(steps: [examination.moveStep(finding, title, move)])
     }
 }

@@ -14,6 +14,7 @@ import Rules
 struct ReclaimSlots: Procedure {
     static let name = "reclaim-slots"
     static let stage = RepairStage.owners
+    static let columns: [[String]] = [["keys", "node", "observers", "slots"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let name = finding.row["node"]?.text, let text = finding.row["slots"]?.text,

@@ -12,6 +12,7 @@ import Rules
 struct SendKeysHome: Procedure {
     static let name = "send-keys-home"
     static let stage = RepairStage.keys
+    static let columns: [[String]] = [["node", "slots"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let node = examination.member(finding.row["node"]?.text), let slots = slots(finding, node, examination)
@@ -29,8 +30,9 @@ struct SendKeysHome: Procedure {
                 "move the keys to the owner of their slots, then close the slots",
                 move
             )
-            step.loses = "nothing; but keys that clients have deleted at the owner since then come back"
-            step.checks += shared.map { Condition(node.name, .keysInSlot($0, 0)) }
+            step.loses = "keys that clients have deleted at the owner since then come back"
+            // Hidden keys are looked for in all slots; the rescan shows whether any are left.
+            if shared.count <= ShareSlots.stepSize { step.checks += shared.map { Condition(node.name, .keysInSlot($0, 0)) } }
             result.steps.append(step)
         }
         if !left.isEmpty { result.advice.append("slots \(left): nobody owns them; give them an owner first.") }
@@ -45,6 +47,10 @@ struct SendKeysHome: Procedure {
         let counted = examination.sample.slotKeys.filter { $0.node == node.name && $0.keys > 0 }.map(\.slot)
         var slots = SlotSet()
         for slot in counted where named.contains(slot) && !own.contains(slot) { slots.insert(slot) }
-        return slots.isEmpty ? named.subtracting(own) : slots
+        let isHidden = named.contains { examination.hidesKeys(node.name, of: $0) }
+        guard isHidden else { return slots.isEmpty ? named.subtracting(own) : slots }
+        // A slot that is still open is finished by its own repair.
+        let open = examination.masters.flatMap { $0.nodes?.myself?.openSlots ?? [] }
+        return named.subtracting(own).subtracting(SlotSet(open.map { $0.slot...$0.slot }))
     }
 }

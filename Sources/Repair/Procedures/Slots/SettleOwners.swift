@@ -13,6 +13,7 @@ import Rules
 struct SettleOwners: Procedure {
     static let name = "settle-owners"
     static let stage = RepairStage.owners
+    static let columns: [[String]] = [["node", "other", "slots"], ["observer", "owner", "slots"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let slots = finding.row["slots"]?.text.flatMap({ SlotSet(text: $0) }) else { return ProcedureResult() }

@@ -10,6 +10,7 @@ import Rules
 struct ShareSlots: Procedure {
     static let name = "share-slots"
     static let stage = RepairStage.layout
+    static let columns: [[String]] = [[]]
     /// Slots per step, so that the repair can stop between steps.
     static let stepSize = 256
 
@@ -31,6 +32,7 @@ struct ShareSlots: Procedure {
                 }
                 let title = "give \(target.name) its share of the slots: \(transfer.slots.count) of \(source.name)"
                 var step = examination.moveStep(finding, title, move)
+                step.isOptional = true
                 step.guards = [
                     Condition(source.name, .slotsBelong(part, to: owner)),
                     Condition(target.name, .slotsBelong(part, to: owner)),
@@ -38,6 +40,9 @@ struct ShareSlots: Procedure {
                 ]
                 result.steps.append(step)
             }
+        }
+        if !result.steps.isEmpty {
+            result.advice = ["Slots are moved for balance only on request:\n  rcdoctor fix --only \(finding.rule.id) --apply"]
         }
         return result
     }

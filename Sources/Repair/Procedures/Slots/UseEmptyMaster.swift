@@ -10,6 +10,7 @@ import Rules
 struct UseEmptyMaster: Procedure {
     static let name = "use-empty-master"
     static let stage = RepairStage.layout
+    static let columns: [[String]] = [["neediest", "node"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let node = examination.member(finding.row["node"]?.text) else { return ProcedureResult() }

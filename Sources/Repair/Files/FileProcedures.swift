@@ -1,0 +1,57 @@
+import Diagnosis
+import Examination
+import Facts
+import RuleFormat
+import Rules
+
+/// A repair that exists only as an edit of files, for nodes that are stopped.
+protocol FileProcedure: Procedure {}
+
+extension FileProcedure {
+    static var stage: RepairStage { .settings }
+    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult { ProcedureResult() }
+}
+
+struct EnableClusterMode: FileProcedure {
+    static let name = "enable-cluster-mode"
+    static let columns = [["file"]]
+
+    func edits(_ finding: Finding) -> [FileStep] {
+        finding.edit(.set(name: "cluster-enabled", value: "yes"), "switch cluster mode on, as in the others")
+    }
+}
+
+/// Gives a file that has one of requirepass and masterauth the other, too.
+struct CompletePasswords: FileProcedure {
+    static let name = "complete-passwords"
+    static let columns = [["file", "absent", "present", "place"]]
+
+    func edits(_ finding: Finding) -> [FileStep] {
+        let row = finding.row
+        guard let file = row["file"]?.text, let absent = row["absent"]?.text, let present = row["present"]?.text else {
+            return []
+        }
+        let place = row["place"]?.text.map { String($0[..<($0.lastIndex(of: ":") ?? $0.endIndex)]) } ?? file
+        let title = "the same password for both, since a master may become a replica"
+        return finding.edit(.copySecret(name: absent, from: present, ofFile: place), title)
+    }
+}
+
+struct RebuildNodesConf: FileProcedure {
+    static let name = "rebuild-nodes-conf"
+    static let columns = [["file", "peer_file", "port"]]
+
+    func edits(_ finding: Finding) -> [FileStep] {
+        guard let peer = finding.row["peer_file"]?.text, let port = finding.row["port"]?.integer else { return [] }
+        let title = "a peer's view, adapted to this node; the peer's config epochs apply"
+        return finding.edit(.rebuild(peer: peer, port: Int(port)), title)
+    }
+}
+
+extension Finding {
+    /// An edit of the file in the column `file`; none if that is NULL.
+    func edit(_ edit: FileStep.Edit, _ title: String) -> [FileStep] {
+        guard let file = row["file"]?.text else { return [] }
+        return [FileStep(rule: rule.id, finding: id, title: title, file: file, edit: edit, risk: .safe)]
+    }
+}

@@ -1,0 +1,340 @@
+import ClusterModel
+import Collectors
+import Derivations
+import Examination
+import Facts
+import RuleFormat
+import Rules
+
+/// Knows what the servers will do to the copies of the data after an action, and computes its risk from that.
+///
+/// Every step passes it when it is planned, and again right before it runs; so do undo and advice.
+struct Gate: Sendable {
+    /// What an action may cost.
+    struct Verdict: Sendable {
+        var risk = Risk.safe
+        /// Copies that it may overwrite and that no other copy provably holds: they are saved first.
+        var endangered: [DataCopy] = []
+        /// What each side holds, a sentence for each copy.
+        var reasons: [String] = []
+        /// Why it must not run, whoever confirms it.
+        var refusal: String?
+        /// A running master that it replaces, and that must take no writes meanwhile.
+        var replaced: String?
+
+        var mayLose: Bool { risk == .destructive || refusal != nil }
+
+        /// The same for somebody who runs the action by hand, so that nothing is saved.
+        var warning: String { refusal ?? reasons.joined(separator: " ").replacing(" rcdoctor saves it first.", with: "") }
+
+        /// Records what becomes of a copy that is replaced by another.
+        mutating func overwrite(_ copy: DataCopy, with other: DataCopy, _ containment: Containment) {
+            guard containment != .contained, !endangered.contains(where: { $0.node == copy.node }) else { return }
+            endangered.append(copy)
+            risk = max(risk, containment == .presumed ? .disruptive : .destructive)
+            let relation =
+                switch containment {
+                case .lacking: "lacks some of its writes"
+                case .presumed: "should have all of it, but no replication id proves that"
+                default: "may lack some of its writes"
+                }
+            reasons.append(
+                "The copy of \(copy.node) (\(copy.summary)) may be replaced by that of \(other.node) (\(other.summary)), "
+                    + "which \(relation). "
+                    + (copy.place == .unknown ? "It can't be saved." : "rcdoctor saves it first.")
+            )
+        }
+    }
+
+    var copies: Copies
+    var nodes: [String: NodeLimits] = [:]
+
+    init(copies: Copies) {
+        self.copies = copies
+    }
+
+    init(_ examination: Examination) {
+        // Without copies nothing is known to be contained in anything, which is the safe side.
+        copies = (try? examination.store.read { try Copies($0) }) ?? Copies()
+        for node in examination.sample.nodes {
+            guard let info = node.info else { continue }
+            nodes[node.name] = NodeLimits(info, node.nodes)
+        }
+        for count in examination.sample.slotKeys { nodes[count.node]?.counts[count.slot] = count.keys }
+        for census in examination.sample.censuses { nodes[census.node]?.hiddenKeys = census.hiddenKeys ?? 0 }
+    }
+
+    /// Judges an action on a node.
+    func judge(_ action: Action, on node: String) -> Verdict {
+        var verdict = Verdict()
+        switch action {
+        case .saveCopy: verdict.endangered = [copies[node]]
+        case .rewriteConfig, .forget, .machine(.restore): break
+        case .set(let name, let value):
+            verdict.refusal = nodes[node]?.eviction(bySetting: name, to: value.shown, node)
+            if !Self.leavesLinksAlone(name) {
+                reconnect(node, asMaster: !["masterauth", "masteruser"].contains(name), &verdict)
+            }
+        case .other(let words):
+            let title = words.prefix(2).shown.uppercased()
+            if !Self.harmlessCommands.contains(title) { reconnect(node, asMaster: true, &verdict) }
+        case .machine(.edit): reconnect(node, asMaster: true, &verdict)
+        case .meet(let address, _):
+            for side in [node, copies.node(at: address.description)] {
+                reconnect(side, asMaster: true, onlyRunning: true, &verdict)
+                outvote(side, &verdict)
+            }
+        case .bumpEpoch: outvote(node, &verdict)
+        case .failover(let kind):
+            verdict.risk = kind == .takeover ? .destructive : .disruptive
+            takeOver(node, isCoordinated: kind == .coordinated, &verdict)
+        case .sentinelFailover(let name):
+            verdict.risk = .disruptive
+            guard let candidate = copies.sentinels.first(where: { $0.node == node && $0.group == name })?.candidate else {
+                break
+            }
+            takeOver(candidate, isCoordinated: copies[candidate].process?.linkIsUp == true, &verdict)
+            verdict.replaced = nil
+        case .promote:
+            verdict.risk = .disruptive
+            verdict.refusal = nodes[node]?.evictionAsMaster(node)
+            for follower in copies.followers(of: node) { sync(follower, from: copies[node], &verdict) }
+        case .switchOver(let address):
+            verdict.risk = .disruptive
+            let heir = copies.node(at: address.description)
+            verdict.refusal = nodes[heir]?.evictionAsMaster(heir)
+        case .follow(let address): follow(node, copies.node(at: address.description), &verdict)
+        case .replicate(let id): follow(node, name(of: id) ?? id.short, &verdict)
+        case .machine(.start(let server)): start(node, server, &verdict)
+        case .machine(.stop): stop(node, &verdict)
+        case .shutDown: stop(node, &verdict)
+        case .erase:
+            guard !copies[node].isEmpty else { break }
+            verdict.risk = .destructive
+            verdict.endangered = [copies[node]]
+            verdict.reasons = ["It changes the copy of \(node) (\(copies[node].summary)). rcdoctor saves it first."]
+        case .addSlots(let slots): verdict.refusal = objection(toGiving: slots, to: node)
+        case .assignSlot(let slot, let id):
+            verdict.refusal = name(of: id).flatMap { objection(toGiving: SlotSet(range: slot...slot), to: $0) }
+        case .closeSlot(let slot): verdict.refusal = objection(toClosing: slot, at: node)
+        case .move(let move): judge(move, &verdict)
+        }
+        return verdict
+    }
+
+    /// Takes an action as done, so that the steps after it are judged by what they will find.
+    mutating func apply(_ action: Action, on node: String) {
+        switch action {
+        case .set(let name, let value): nodes[node]?.set(name, value.shown)
+        case .failover: changeRoles(to: node)
+        case .switchOver(let address): changeRoles(to: copies.node(at: address.description))
+        case .sentinelFailover(let name):
+            if let candidate = copies.sentinels.first(where: { $0.node == node && $0.group == name })?.candidate {
+                changeRoles(to: candidate)
+            }
+        case .promote: copies[node].master = nil
+        case .follow(let address): copies[node].master = copies.node(at: address.description)
+        case .replicate(let id): copies[node].master = name(of: id)
+        case .erase: copies[node].erase()
+        case .move(let move):
+            nodes[move.source.node]?.giveUp(move.slots)
+            if move.kind == .slots { nodes[move.target.node]?.slots.formUnion(move.slots) }
+        case .addSlots(let slots): nodes[node]?.slots.formUnion(slots)
+        default: break
+        }
+    }
+
+    private mutating func changeRoles(to winner: String) {
+        guard let old = copies[winner].master else { return }
+        for node in [old] + copies.followers(of: old).map(\.node) { copies[node].master = winner }
+        copies[winner].master = nil
+    }
+
+    func name(of id: NodeID) -> String? { nodes.first { $0.value.id == id }?.key }
+
+    // MARK: - Full syncs
+
+    /// Commands that let no replica reach its master; all others are taken to do so.
+    private static let harmlessCommands: Set<String> = [
+        "ACL SAVE", "CLIENT UNPAUSE", "CLUSTER DELSLOTS", "CLUSTER FLUSHSLOTS", "CLUSTER SAVECONFIG", "CLUSTER SETSLOT",
+        "CLUSTER SET-CONFIG-EPOCH", "FUNCTION DELETE", "FUNCTION KILL", "FUNCTION LOAD", "SCRIPT FLUSH", "SCRIPT KILL",
+    ]
+
+    /// The same for settings.
+    private static func leavesLinksAlone(_ setting: String) -> Bool {
+        [
+            "append", "save", "slowlog-", "latency-", "min-replicas-", "min-slaves-", "replica-read-only",
+            "cluster-require-", "cluster-allow-reads", "cluster-preferred-", "cluster-node-timeout", "maxmemory-policy",
+        ].contains(where: setting.hasPrefix)
+    }
+
+    /// Copies that are cut off from their master, which is all that keeps them.
+    ///
+    /// - Parameter node: a change there may end that; a Sentinel concerns all of them.
+    func cutOff(near node: String, asMaster: Bool = true) -> [DataCopy] {
+        let near = copies.contains(node) ? [copies[node]] + (asMaster ? copies.followers(of: node) : []) : copies.all
+        return near.filter { $0.master != nil && $0.process?.linkIsUp != true && $0.process?.isSyncing != true }
+    }
+
+    private func reconnect(_ node: String, asMaster: Bool, onlyRunning: Bool = false, _ verdict: inout Verdict) {
+        for copy in cutOff(near: node, asMaster: asMaster) {
+            guard let master = copy.master.map({ copies[$0] }) else { continue }
+            // An introduction or a Sentinel reaches no node that is away.
+            let needsBoth = onlyRunning || !copies.contains(node)
+            if needsBoth, copy.place != .memory || master.place != .memory { continue }
+            sync(copy, from: master, &verdict)
+        }
+    }
+
+    private func sync(_ copy: DataCopy, from master: DataCopy, _ verdict: inout Verdict) {
+        verdict.overwrite(copy, with: master, copies.survival(of: copy, under: master))
+    }
+
+    /// The old master and the other replicas will sync from the winner, those that are away when they return.
+    private func takeOver(_ node: String, isCoordinated: Bool, _ verdict: inout Verdict) {
+        verdict.refusal = nodes[node]?.evictionAsMaster(node)
+        guard let master = copies[node].master else { return }
+        // A server that has come back under another id is no member, and follows nobody.
+        let isStranger = nodes[master]?.id != nil && nodes[node]?.masterID.map { $0 != nodes[master]?.id } == true
+        if !isCoordinated, !isStranger {
+            sync(copies[master], from: copies[node], &verdict)
+            if copies[master].place == .memory { verdict.replaced = master }
+        }
+        for other in copies.followers(of: master) where other.node != node {
+            if isCoordinated, other.process?.linkIsUp == true { continue }
+            sync(other, from: copies[node], &verdict)
+        }
+    }
+
+    private func follow(_ node: String, _ master: String, _ verdict: inout Verdict) {
+        verdict.risk = .disruptive
+        verdict.refusal = unreadable(from: master, at: node)
+        // What a linked replica holds stays with its master.
+        guard copies[node].process?.linkIsUp != true else { return }
+        sync(copies[node], from: copies[master], &verdict)
+        if copies[node].process?.isMaster == true { verdict.replaced = node }
+    }
+
+    private func start(_ node: String, _ server: ServerStart, _ verdict: inout Verdict) {
+        verdict.risk = .disruptive
+        let stored = copies[node]
+        var loaded = stored
+        if [.rdb, .aof].contains(stored.place), (stored.place == .aof) != (server.appendonly ?? stored.files.readsAOF) {
+            // It reads the other kind of file, and soon overwrites this one.
+            loaded.erase()
+            if stored.master == nil { verdict.overwrite(stored, with: loaded, .lacking) }
+        }
+        if let master = stored.master.map({ copies[$0] }) {
+            // While its master is stopped too, it only serves its own data; the master's start is judged then.
+            let isStopped = [.rdb, .aof, .none].contains(master.place)
+            if !isStopped || loaded.place != stored.place { sync(stored, from: master, &verdict) }
+        }
+        for follower in copies.followers(of: node) { sync(follower, from: loaded, &verdict) }
+    }
+
+    private func stop(_ node: String, _ verdict: inout Verdict) {
+        verdict.risk = .disruptive
+        let copy = copies[node]
+        if copy.isEmpty || copy.process?.writesAOF == true || copy.process?.linkIsUp == true { return }
+        let others = copies.all.filter { $0.node != node && $0.place == .memory }
+        if others.contains(where: { $0.holds(copy) == .contained }) { return }
+        verdict.risk = .destructive
+        verdict.endangered = [copy]
+        verdict.reasons = ["\(node) (\(copy.summary)) may hold writes that are in no file and on no other node."]
+    }
+
+    /// A master that hears of a higher config epoch for its slots deletes its keys in them.
+    private func outvote(_ node: String, _ verdict: inout Verdict) {
+        guard let own = nodes[node]?.slots else { return }
+        for (name, rival) in nodes.sorted(by: { $0.key < $1.key }) where name != node {
+            let shared = rival.slots.intersection(own)
+            if !shared.isEmpty, rival.keys(in: shared) != 0 {
+                verdict.overwrite(copies[name], with: copies[node], copies[node].holds(copies[name]))
+            }
+        }
+    }
+
+    // MARK: - Slots and keys
+
+    private var masters: [(name: String, limits: NodeLimits)] {
+        nodes.filter { $0.value.id != nil && $0.value.isMaster }.map { ($0, $1) }.sorted { $0.name < $1.name }
+    }
+
+    private func objection(toGiving slots: SlotSet, to owner: String) -> String? {
+        for (name, other) in masters where name != owner {
+            let claimed = other.slots.intersection(slots)
+            if let keys = other.keys(in: claimed), keys > 0 {
+                return "\(name) holds \(Self.keys(keys)) of slots \(claimed), and would delete them with the slots."
+            }
+            // Hidden keys of the new owner show again; those of others stay hidden, and a restart deletes them.
+            if other.hides(in: slots), nodes[owner]?.hiddenKeys ?? 0 == 0 { return Self.hidden(other, name) }
+        }
+        return nil
+    }
+
+    private func objection(toClosing slot: Int, at node: String) -> String? {
+        let slots = SlotSet(range: slot...slot)
+        let isOwner = nodes[node]?.slots.contains(slot) == true
+        for (name, other) in masters where !other.slots.contains(slot) && (isOwner || name == node) {
+            if other.hides(in: slots) { return Self.hidden(other, name) }
+            if let keys = other.counts[slot], keys > 0 {
+                return "\(name) holds \(Self.keys(keys)) of slot \(slot); with the slot closed, no client reaches them."
+            }
+        }
+        return nil
+    }
+
+    private func judge(_ move: SlotMove, _ verdict: inout Verdict) {
+        verdict.risk = .disruptive
+        let (source, target) = (move.source.node, move.target.node)
+        guard let from = nodes[source], let to = nodes[target] else { return }
+        let keys = from.keys(in: move.slots) ?? from.estimatedKeys(in: move.slots)
+        if keys > 0 || move.kind == .slots { verdict.refusal = unreadable(from: source, at: target) }
+        verdict.refusal = verdict.refusal ?? to.lacksRoom(for: keys.times(from.bytesPerKey), target)
+        guard move.kind == .keys, keys > 0 else { return }
+        let origin: String
+        if !to.knownIDs.contains(move.source.id) {
+            origin = "\(source) is not a member of the cluster of \(target)"
+        } else if let process = copies[source].process, [.rdb, .aof].contains(process.loaded), !process.hasImported,
+            process.isUnwritten
+        {
+            origin = "\(source) loaded these keys from a file, which may be old"
+        } else {
+            return
+        }
+        verdict.risk = .destructive
+        verdict.reasons = [
+            "\(origin). Moving its \(Self.keys(keys)) to \(target) brings back those that clients have deleted since."
+        ]
+    }
+
+    /// Snapshots and the payloads of MIGRATE have the RDB version of their writer.
+    func unreadable(from writer: String, at reader: String) -> String? {
+        guard let written = nodes[writer]?.version?.rdbVersion, nodes[reader]?.version?.reads(rdb: written) == false
+        else { return nil }
+        return "\(reader) can't read the data format of \(writer) (RDB version \(written)). Run the same server version "
+            + "on both first."
+    }
+
+    private static func hidden(_ node: NodeLimits, _ name: String) -> String {
+        "\(name) has \(keys(node.hiddenKeys)) that DBSIZE counts and no slot shows; they may belong to this slot."
+    }
+
+    private static func keys(_ count: Int) -> String { Formatter.plural(Int64(count), "key") }
+}
+
+extension DataCopy {
+    /// What it holds, in a few words.
+    var summary: String {
+        let size = Formatter.bytes(Int64(bytes ?? 0))
+        let offset = position.map { ", offset \($0.offset) of history \($0.id.prefix(8))" } ?? ""
+        let age = changed.map { ", last written \(Formatter.duration(Int64(max(0, -$0)))) ago" } ?? ""
+        return switch place {
+        case .memory: Formatter.plural(Int64(keys ?? 0), "key") + (isEmpty ? "" : ", \(size)\(offset)")
+        case .rdb: "an RDB file of \(size)\(offset)\(age)"
+        case .aof: "an AOF of \(size)\(age)"
+        case .none: "no data"
+        case .unknown: "can't be examined"
+        }
+    }
+}

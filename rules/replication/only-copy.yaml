@@ -1,0 +1,79 @@
+title: A replica holds data that its master has lost
+severity: critical
+harm: loss
+applies: ">=3.0"
+key: [replica]
+subjects: { replica: from, master: to }
+sql: |
+  SELECT c.node AS replica, c.master AS master, c.keys AS keys, m.keys AS master_keys, c.replid AS replid,
+    c.offset AS offset, m.replid AS master_replid, m.offset AS master_offset, m.loaded AS loaded,
+    CASE WHEN c.holds_master IN ('contained', 'presumed') THEN 'holds the only copy of data that'
+      ELSE 'has diverged from its master: it holds data that' END AS how
+  FROM copy AS c
+  JOIN copy AS m ON m.node = c.master AND m.place = 'memory'
+  JOIN replica_link AS l ON l.node = c.node AND l.status = 'down' AND l.syncing = 0
+  WHERE c.in_master = 'lacking'
+confirm: 1s
+message: "{replica:node} ({keys:plural(key)}) {how} {master:node} ({master_keys:plural(key)}) lacks"
+impact: "only the broken link keeps that data: as soon as the replica reaches its master, a full sync replaces it"
+explain: |
+  A replica that reconnects becomes an exact copy of its master, whatever either of them holds. A master that restarts
+  empty, or from an older snapshot, does not continue the history that the replica has followed. So repairing the
+  password, the address or the firewall deletes the newest data, or all of it.
+  By hand: compare master_replid, master_replid2, second_repl_offset and master_repl_offset in INFO replication of both.
+  Key counts prove nothing, as keys are deleted and expire.
+explains:
+  - replication/cross-shard-stale-history
+  - persistence/data-lost
+evidence:
+  - { source: "{replica:node} INFO replication", text: "history {replid}, offset {offset}" }
+  - { source: "{master:node} INFO replication", text: "history {master_replid}, offset {master_offset}" }
+  - { source: "{master:node} INFO persistence", text: "loaded at its start: {loaded}" }
+falsepositives:
+  - "A cache whose old contents nobody needs."
+  - "A master that was restored from a backup on purpose."
+references:
+  - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
+fix:
+  - title: "make the better copy the master, or save it"
+    risk: disruptive
+    procedure: promote-best-copy
+  - advice: |
+      Don't repair the link yet. Save the replica's data first, and copy its RDB file to another folder:
+        redis-cli -u redis://{replica} BGSAVE
+tests:
+  - name: the master has restarted empty
+    given:
+      copy:
+        - { node: "h:1", place: memory, keys: 0 }
+        - { node: "h:2", master: "h:1", place: memory, keys: 190, in_master: lacking, holds_master: contained }
+      replica_link: [{ node: "h:2", master: "h:1", status: down, syncing: 0 }]
+    expect: [{ replica: "h:2", master: "h:1", keys: 190, how: holds the only copy of data that }]
+  - name: the master has taken writes since
+    given:
+      copy:
+        - { node: "h:1", place: memory, keys: 5 }
+        - { node: "h:2", master: "h:1", place: memory, keys: 190, in_master: lacking, holds_master: lacking }
+      replica_link: [{ node: "h:2", master: "h:1", status: down, syncing: 0 }]
+    expect: [{ replica: "h:2", how: "has diverged from its master: it holds data that" }]
+  - name: nothing is proved
+    given:
+      copy:
+        - { node: "h:1", place: memory, keys: 5 }
+        - { node: "h:2", master: "h:1", place: memory, keys: 190, in_master: unknown }
+      replica_link: [{ node: "h:2", master: "h:1", status: down, syncing: 0 }]
+    expect: []
+  - name: the master is stopped, and may never come back
+    given:
+      copy:
+        - { node: "h:1", place: none }
+        - { node: "h:2", master: "h:1", place: memory, keys: 190, in_master: lacking }
+      replica_link: [{ node: "h:2", master: "h:1", status: down, syncing: 0 }]
+    expect: []
+  - name: the sync has begun
+    given:
+      copy:
+        - { node: "h:1", place: memory, keys: 0 }
+        - { node: "h:2", master: "h:1", place: memory, keys: 190, in_master: lacking }
+      replica_link: [{ node: "h:2", master: "h:1", status: down, syncing: 1 }]
+    expect: []
