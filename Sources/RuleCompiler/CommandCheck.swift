@@ -21,13 +21,18 @@ enum CommandCheck {
     }
 
     /// A procedure that misses a column would plan nothing, in silence.
-    static func missingColumns(_ file: RuleFile, _ columns: [String], _ procedures: [String: [[String]]]) -> [RuleProblem] {
+    static func missingColumns(_ file: RuleFile, _ columns: [String], _ procedures: [String: [[String]]])
+        -> [RuleProblem]
+    {
         file.rule.fixes.enumerated().compactMap { index, fix in
             guard case .procedure(let name, _, _) = fix,
-                let missing = procedures[name]?.map({ $0.filter { !columns.contains($0) } }).min(by: { $0.count < $1.count }),
+                let missing = procedures[name]?.map({ $0.filter { !columns.contains($0) } }).min(by: {
+                    $0.count < $1.count
+                }),
                 !missing.isEmpty
             else { return nil }
-            let message = "procedure '\(name)' reads columns that the query does not return: \(missing.joined(separator: ", "))"
+            let message =
+                "procedure '\(name)' reads columns that the query does not return: \(missing.joined(separator: ", "))"
             return file.source.problem("fix.\(index).procedure", message)
         }
     }

@@ -403,7 +403,7 @@ failover-hangs:
       >
 only-copy:
   title: 从节点持有主节点已丢失的数据
-  message: "{replica:node}（{keys} 个键）{how}，{master:node}（{master_keys} 个键）没有这些数据"
+  message: "{replica:node}（{keys:number} 个键）{how}，{master:node}（{master_keys:number} 个键）没有这些数据"
   impact: 这些数据只因复制连接中断才得以保留：从节点一旦连上主节点，全量同步就会覆盖它们
   explain: "从节点重新连接后会成为主节点的完整副本，不管双方各有什么数据。主节点空着重启，或从较旧的快照重启，就不再延续从节点所跟随的复制历史。此时修复密码、地址或防火墙，会删掉最新的数据，甚至全部数据。手动查看：比较双方 INFO replication 中的 master_replid、master_replid2、second_repl_offset 和 master_repl_offset。键的数量不能作为证据，因为键会被删除或过期。"
   fix:

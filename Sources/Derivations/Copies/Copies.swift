@@ -89,7 +89,8 @@ extension Copies {
                 readsAOF: settings[node]?["appendonly"]?.lowercased() == "yes",
                 hasPreamble: settings[node]?["aof-use-rdb-preamble"] != "no"
             )
-            var copy = infos[node].map { DataCopy(node: node, info: $0, files: own) } ?? DataCopy(node: node, files: own)
+            var copy =
+                infos[node].map { DataCopy(node: node, info: $0, files: own) } ?? DataCopy(node: node, files: own)
             copy.backlogTTL = settings[node]?["repl-backlog-ttl"].flatMap { Int($0) } ?? copy.backlogTTL
             copies[node] = copy
         }

@@ -140,7 +140,9 @@ package struct DataCopy: Sendable {
             hasFed: ["sync_full", "sync_partial_ok"].contains { info.integer($0) ?? 0 > 0 },
             lastingKeys: keys.minus(expiring)
         )
-        let wasReplica = link.role == .master ? fork != nil || info.integer("total_net_repl_input_bytes") ?? 0 > 0 : !link.neverConnected
+        let wasReplica =
+            link.role == .master
+            ? fork != nil || info.integer("total_net_repl_input_bytes") ?? 0 > 0 : !link.neverConnected
         hasHistory = wasReplica || position?.offset ?? 0 > 0 && (link.role == .master || loaded != .aof)
         if !wasReplica {
             beganEmpty = loaded == .nothing ? started : loaded == .aof ? files.aofBeganEmpty.map { -$0 } : nil
@@ -194,7 +196,9 @@ package struct DataCopy: Sendable {
     }
 
     private func sharesHistory(with other: DataCopy) -> Bool {
-        !Set([position?.id, fork?.id].compactMap(\.self)).isDisjoint(with: [other.position?.id, other.fork?.id].compactMap(\.self))
+        !Set([position?.id, fork?.id].compactMap(\.self)).isDisjoint(
+            with: [other.position?.id, other.fork?.id].compactMap(\.self)
+        )
     }
 
     /// For copies without a replication id in common: an AOF has none, and a master changes its id now and then.
@@ -213,7 +217,9 @@ package struct DataCopy: Sendable {
         if isEmpty { return process?.loaded == .aof && beganEmpty == nil ? .unknown : .lacking }
         let written = process?.isMaster == true ? loadedFile : changed
         let isAsNew = written.flatMap { own in other.changed.map { own.plus(1) >= $0 } }
-        guard isItsMaster, place == .aof || process?.loaded == .aof else { return isAsNew == true ? .presumed : .unknown }
+        guard isItsMaster, place == .aof || process?.loaded == .aof else {
+            return isAsNew == true ? .presumed : .unknown
+        }
         // An AOF that is older than the last contact is complete if nobody wrote since, and then the counts agree.
         if isAsNew == false, let own = process?.lastingKeys, let others = other.process?.lastingKeys, own != others {
             return .unknown
@@ -223,12 +229,14 @@ package struct DataCopy: Sendable {
 
     /// Whether this master has run without a break since the other copy last changed.
     private func hasRun(_ process: Process, since other: DataCopy) -> Bool {
-        guard process.isMaster, let last = other.changed ?? other.process.flatMap({ $0.isUnwritten ? $0.started : nil }),
+        guard process.isMaster,
+            let last = other.changed ?? other.process.flatMap({ $0.isUnwritten ? $0.started : nil }),
             process.started.plus(Self.slack) < last
         else { return false }
         guard other.hasHistory else { return process.hasFed || fork != nil }
         // Two failovers, or a long time without replicas, leave no id in common; but the offset goes on.
-        return (fork != nil || backlogTTL > 0 && -last >= backlogTTL) && position?.offset ?? 0 >= other.position?.offset ?? 0
+        return (fork != nil || backlogTTL > 0 && -last >= backlogTTL)
+            && position?.offset ?? 0 >= other.position?.offset ?? 0
     }
 
     // MARK: - Reading INFO
@@ -262,7 +270,8 @@ package struct DataCopy: Sendable {
             if let loadedKeys { return loadedKeys > 0 ? .rdb : .nothing }
             if isUnwritten { return keys > 0 ? .rdb : .nothing }
             guard !files.facts.isEmpty else { return .unknown }
-            return files.rdb == nil ? .nothing : -(files.rdbAge ?? 0) > started ? .unknown : files.rdbHasKeys ? .rdb : .nothing
+            return files.rdb == nil
+                ? .nothing : -(files.rdbAge ?? 0) > started ? .unknown : files.rdbHasKeys ? .rdb : .nothing
         }
         // After a rewrite the sizes say nothing about the start, and the AOF may have been enabled since.
         guard info["aof_last_rewrite_time_sec"] == "-1", info["aof_rewrite_in_progress"] != "1" else {

@@ -20,7 +20,8 @@ package enum SlotGapDerivation: Derivation {
     private static func split(_ range: ClosedRange<Int>, _ evidence: Evidence) -> [SlotGapFact] {
         var gaps: [(range: ClosedRange<Int>, owner: Owner?)] = []
         for slot in range {
-            let owner = evidence.holder(of: slot) ?? evidence.hiding ?? evidence.neighbour(of: range) ?? evidence.smallest
+            let owner =
+                evidence.holder(of: slot) ?? evidence.hiding ?? evidence.neighbour(of: range) ?? evidence.smallest
             if let last = gaps.last, last.owner?.node == owner?.node, last.owner?.reason == owner?.reason {
                 let keys = (last.owner?.keys ?? 0) + (owner?.keys ?? 0)
                 var merged = owner

@@ -31,7 +31,10 @@ struct AdviceGate {
             lines += (warning.isEmpty || lines.contains(sentence) ? [] : [sentence]) + ["  # " + command]
         }
         if hasClient, let variable = examination.sample.commandLine.passwordVariable {
-            lines.append("redis-cli takes the password from REDISCLI_AUTH" + (variable == "REDISCLI_AUTH" ? "." : ": set it like \(variable)."))
+            lines.append(
+                "redis-cli takes the password from REDISCLI_AUTH"
+                    + (variable == "REDISCLI_AUTH" ? "." : ": set it like \(variable).")
+            )
         }
         return lines.joined(separator: "\n")
     }
@@ -60,13 +63,18 @@ struct AdviceGate {
         if words.first == "rcdoctor", ["scan", "fix"].contains(words.dropFirst().first) {
             return (([command] + options.options + options.ownOptions).joined(separator: " ") + remark, Gate.Verdict())
         }
-        if words.first == "redis-server" || words.first == "systemctl" && !Set(words).isDisjoint(with: ["start", "--now"]) {
+        if words.first == "redis-server"
+            || words.first == "systemctl" && !Set(words).isDisjoint(with: ["start", "--now"])
+        {
             return start(line, finding)
         }
         guard command.contains("redis-cli -u redis://") || command.hasPrefix("redis-cli --cluster") else {
             return (line, Gate.Verdict())
         }
-        var full = command.replacing("redis-cli ", with: (["redis-cli"] + options.options + [""]).joined(separator: " "))
+        var full = command.replacing(
+            "redis-cli ",
+            with: (["redis-cli"] + options.options + [""]).joined(separator: " ")
+        )
         guard words.count > 3, words[1] == "-u", let node = Endpoint(words[2].dropFirst("redis://".count)) else {
             return (full + remark, clusterTool(words))
         }
@@ -88,7 +96,8 @@ struct AdviceGate {
         guard words.count > 2, ["fix", "rebalance", "reshard"].contains(words[2]) else { return verdict }
         let masters = examination.masters.map(\.name)
         let formats = Dictionary(grouping: masters) { gate.nodes[$0]?.version?.rdbVersion }.compactMap(\.value.first)
-        verdict.refusal = formats.sorted().lazy.flatMap { one in formats.compactMap { gate.unreadable(from: one, at: $0) } }.first
+        verdict.refusal =
+            formats.sorted().lazy.flatMap { one in formats.compactMap { gate.unreadable(from: one, at: $0) } }.first
         if words[2] == "fix", let node = masters.first(where: { gate.nodes[$0]?.hiddenKeys ?? 0 > 0 }) {
             verdict.refusal = "\(node) has keys that no slot shows, and redis-cli does not see them."
         }

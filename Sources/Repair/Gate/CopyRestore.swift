@@ -36,14 +36,22 @@ package struct CopyRestore {
     private static func keys(in folder: String, _ program: String) async throws -> String {
         let here = Endpoint(host: "127.0.0.1", port: 1)
         let call = ShellOrder.load(folder, with: program)
-        let answer = try await MachineAccess.here.call([call], functions: ShellOrder.functions, at: here, Routes(), within: .seconds(600))[0]
+        let answer = try await MachineAccess.here.call(
+            [call],
+            functions: ShellOrder.functions,
+            at: here,
+            Routes(),
+            within: .seconds(600)
+        )[0]
         let last = answer.text.split(whereSeparator: \.isNewline).last.map(String.init) ?? ""
         guard answer.status == 0 else { throw RepairFailure("\(program) does not load \(folder): \(last)") }
         let server = RepairConnections(socket: last + "/socket")
         while (try? await server.send(RESPCommand("PING"), to: last + "/socket"))?.error?.code == "LOADING" {
             try await Task.sleep(for: .milliseconds(100))
         }
-        let saving = Task { try await CopySaver(connections: server, node: last + "/socket").save(to: last + "/keys", estimate: 0) }
+        let saving = Task {
+            try await CopySaver(connections: server, node: last + "/socket").save(to: last + "/keys", estimate: 0)
+        }
         let result = await saving.result
         _ = try? await server.send(RESPCommand("SHUTDOWN", "NOSAVE"), to: last + "/socket")
         await server.close()
@@ -80,9 +88,13 @@ package struct CopyRestore {
     }
 
     private mutating func send(_ keys: [[[UInt8]]], _ database: Int) async throws(RepairFailure) {
-        let owners = Dictionary(grouping: keys) { key in masters.first { $0.slots.contains(HashSlot.of(key: key[1])) }?.name }
+        let owners = Dictionary(grouping: keys) { key in
+            masters.first { $0.slots.contains(HashSlot.of(key: key[1])) }?.name
+        }
         for (owner, keys) in owners {
-            guard let owner else { throw RepairFailure("no single master serves some of these keys. Repair that first") }
+            guard let owner else {
+                throw RepairFailure("no single master serves some of these keys. Repair that first")
+            }
             try await connections.requireRoom(for: keys.reduce(0) { $0 + 2 * ($1[1].count + $1[3].count) }, at: owner)
             let commands = keys.map { RESPCommand("RESTORE", arguments: $0.dropFirst().map { .bytes($0) }) }
             for reply in try await connections.sendAll(commands, to: owner, database: database, within: .seconds(120)) {

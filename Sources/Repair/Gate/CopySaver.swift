@@ -77,13 +77,16 @@ struct CopySaver {
             repeat {
                 if Task.isCancelled { throw RepairFailure("interrupted") }
                 let page = try await ask([RESPCommand("SCAN", .text(cursor), "COUNT", .number(Self.batch))])[0].array
-                guard let page, page.count == 2, let next = page[0].string, let keys = page[1].array?.compactMap(\.bytes)
+                guard let page, page.count == 2, let next = page[0].string,
+                    let keys = page[1].array?.compactMap(\.bytes)
                 else { throw RepairFailure("\(node) does not list its keys") }
                 cursor = next
                 // Big keys go alone: the replies to one batch are limited.
                 let sizes = try await ask(keys.map { RESPCommand("MEMORY", "USAGE", .bytes($0)) })
                 for part in KeyBatch.cut(keys, sizes.map { $0.integer.map(Int.init) }) {
-                    let questions = part.keys.flatMap { [RESPCommand("PTTL", .bytes($0)), RESPCommand("DUMP", .bytes($0))] }
+                    let questions = part.keys.flatMap {
+                        [RESPCommand("PTTL", .bytes($0)), RESPCommand("DUMP", .bytes($0))]
+                    }
                     let commands = Self.commands(part.keys, try await ask(questions))
                     try file.write(contentsOf: RESPEncoder.encode(commands))
                     count += commands.count
@@ -99,7 +102,13 @@ struct CopySaver {
             guard let left = replies[2 * index].integer, left != -2, let value = replies[2 * index + 1].bytes else {
                 return nil
             }
-            return RESPCommand("RESTORE", .bytes(key), .number(left < 0 ? 0 : now.plus(Int(left))), .bytes(value), "ABSTTL")
+            return RESPCommand(
+                "RESTORE",
+                .bytes(key),
+                .number(left < 0 ? 0 : now.plus(Int(left))),
+                .bytes(value),
+                "ABSTTL"
+            )
         }
     }
 

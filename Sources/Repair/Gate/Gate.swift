@@ -25,7 +25,9 @@ struct Gate: Sendable {
         var mayLose: Bool { risk == .destructive || refusal != nil }
 
         /// The same for somebody who runs the action by hand, so that nothing is saved.
-        var warning: String { refusal ?? reasons.joined(separator: " ").replacing(" rcdoctor saves it first.", with: "") }
+        var warning: String {
+            refusal ?? reasons.joined(separator: " ").replacing(" rcdoctor saves it first.", with: "")
+        }
 
         /// Records what becomes of a copy that is replaced by another.
         mutating func overwrite(_ copy: DataCopy, with other: DataCopy, _ containment: Containment) {
@@ -90,7 +92,8 @@ struct Gate: Sendable {
             takeOver(node, isCoordinated: kind == .coordinated, &verdict)
         case .sentinelFailover(let name):
             verdict.risk = .disruptive
-            guard let candidate = copies.sentinels.first(where: { $0.node == node && $0.group == name })?.candidate else {
+            guard let candidate = copies.sentinels.first(where: { $0.node == node && $0.group == name })?.candidate
+            else {
                 break
             }
             takeOver(candidate, isCoordinated: copies[candidate].process?.linkIsUp == true, &verdict)
@@ -312,7 +315,8 @@ struct Gate: Sendable {
     func unreadable(from writer: String, at reader: String) -> String? {
         guard let written = nodes[writer]?.version?.rdbVersion, nodes[reader]?.version?.reads(rdb: written) == false
         else { return nil }
-        return "\(reader) can't read the data format of \(writer) (RDB version \(written)). Run the same server version "
+        return
+            "\(reader) can't read the data format of \(writer) (RDB version \(written)). Run the same server version "
             + "on both first."
     }
 

@@ -103,7 +103,9 @@ struct NodeLimits: Sendable {
     /// A size as CONFIG SET takes it: `100mb`, `1g`.
     private static func bytes(_ value: String) -> Int? {
         let digits = value.prefix(while: \.isNumber)
-        let units = ["": 1, "b": 1, "k": 1000, "kb": 1 << 10, "m": 1_000_000, "mb": 1 << 20, "g": 1_000_000_000, "gb": 1 << 30]
+        let units = [
+            "": 1, "b": 1, "k": 1000, "kb": 1 << 10, "m": 1_000_000, "mb": 1 << 20, "g": 1_000_000_000, "gb": 1 << 30,
+        ]
         return Int(digits).flatMap { units[value.dropFirst(digits.count).lowercased()]?.times($0) }
     }
 

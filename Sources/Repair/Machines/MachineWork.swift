@@ -59,7 +59,8 @@ package struct ServerStart: Sendable, Hashable, Codable {
     /// As a person types it.
     var shellCommand: String {
         if let unit { return "systemctl start \(ShellWord.quoted(unit))" }
-        return "cd \(ShellWord.quoted(folder)) && " + ([program] + arguments).map(ShellWord.quoted).joined(separator: " ")
+        return "cd \(ShellWord.quoted(folder)) && "
+            + ([program] + arguments).map(ShellWord.quoted).joined(separator: " ")
     }
 
     fileprivate var command: String { ([program] + arguments).joined(separator: " ") }

@@ -52,7 +52,8 @@ extension RepairConnections {
         guard let main, let rdb = copy.files.facts.first(where: { $0.kind == "rdb" }) else {
             throw RepairFailure("its files are not known")
         }
-        let folder = URL(fileURLWithPath: rdb.path).deletingLastPathComponent().appending(path: "rcdoctor-copy-\(name)").path
+        let folder = URL(fileURLWithPath: rdb.path).deletingLastPathComponent().appending(path: "rcdoctor-copy-\(name)")
+            .path
         let file = URL(fileURLWithPath: main.path).lastPathComponent
         let config =
             switch main.kind {

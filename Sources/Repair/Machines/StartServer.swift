@@ -24,14 +24,16 @@ struct StartServer: Procedure {
     /// No steps if the machine is inaccessible, or it is unknown how the server was started.
     static func steps(_ node: String, _ finding: Finding, _ examination: Examination) -> ProcedureResult {
         let copies = Gate(examination).copies
-        guard let server = start(of: node, examination, copies), server.unit != nil || examination.sample.machines.stopped(node)?.daemonize == true
+        guard let server = start(of: node, examination, copies),
+            server.unit != nil || examination.sample.machines.stopped(node)?.daemonize == true
         else { return ProcedureResult() }
         var step = RepairStep(finding, on: node, "start the server as it was started before", .machine(.start(server)))
         step.undo = MachineWork.stop(server).words
         step.goneWithin = 20_000
         var steps = [step]
         if let appendonly = server.appendonly {
-            steps[0].title = "start the server so that it loads its \(appendonly ? "AOF" : "RDB file"), which its config file would skip"
+            steps[0].title =
+                "start the server so that it loads its \(appendonly ? "AOF" : "RDB file"), which its config file would skip"
             let action: Action = appendonly ? .rewriteConfig : .set("appendonly", .text("yes"))
             steps.append(RepairStep(finding, on: node, "keep the data in an AOF from now on", action))
         }

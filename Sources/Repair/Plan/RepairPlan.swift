@@ -32,7 +32,9 @@ package struct RepairPlan: Sendable, Hashable, Codable {
             available: !own.isEmpty,
             risk: own.isEmpty ? .manual : own.map(\.risk).max() ?? .safe,
             steps: own.map {
-                if let edit = $0.edit, $0.undo.isEmpty { return FixSummary.Step(on: edit.file, run: edit.words, undo: nil) }
+                if let edit = $0.edit, $0.undo.isEmpty {
+                    return FixSummary.Step(on: edit.file, run: edit.words, undo: nil)
+                }
                 return FixSummary.Step(on: $0.node, run: $0.run.shown, undo: $0.undo.isEmpty ? nil : $0.undo.shown)
             },
             advice: advice.isEmpty ? nil : advice.map(\.text).joined(separator: "\n")

@@ -111,7 +111,8 @@ package struct RepairStep: Sendable, Hashable, Codable {
         switch action {
         case .forget: [.members]
         // Another copy becomes the master's; the gate has compared the two.
-        case .failover(.force), .failover(.takeover), .follow, .promote, .sentinelFailover, .switchOver: [.keys, .links]
+        case .failover(.force), .failover(.takeover), .follow, .promote, .sentinelFailover, .switchOver:
+            [.keys, .links]
         case .erase: [.keys]
         default: []
         }
@@ -151,7 +152,8 @@ package struct RepairStep: Sendable, Hashable, Codable {
 
     /// Whether it changes a setting again that was set for another reason.
     package func takesBack(_ earlier: RepairStep) -> Bool {
-        rule != earlier.rule && node == earlier.node && run != earlier.run && setting != nil && setting == earlier.setting
+        rule != earlier.rule && node == earlier.node && run != earlier.run && setting != nil
+            && setting == earlier.setting
     }
 }
 

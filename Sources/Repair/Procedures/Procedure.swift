@@ -23,7 +23,9 @@ extension Procedure {
         let finding = finding.restricted(to: Set(Self.columns.joined()))
         guard examination.kind == .files else { return plan(finding, examination) }
         let node = finding.row["replica"]?.text ?? finding.nodes.first ?? ""
-        return ProcedureResult(steps: edits(finding).map { RepairStep(finding, on: node, $0.title, .machine(.edit($0, backup: nil))) })
+        return ProcedureResult(
+            steps: edits(finding).map { RepairStep(finding, on: node, $0.title, .machine(.edit($0, backup: nil))) }
+        )
     }
 }
 

@@ -191,7 +191,13 @@ actor RepairConnections {
     func hiddenKeys(at node: String, lane: Lane = .main) async throws(RepairFailure) -> Int {
         var sum = 0
         for database in try await databases(of: node, lane: lane) {
-            let replies = try await sendAll(HiddenKeys.commands, to: node, lane: lane, database: database, within: .seconds(20))
+            let replies = try await sendAll(
+                HiddenKeys.commands,
+                to: node,
+                lane: lane,
+                database: database,
+                within: .seconds(20)
+            )
             guard let count = replies.last.flatMap(HiddenKeys.count) else {
                 throw RepairFailure("\(node) does not count its keys in a transaction")
             }

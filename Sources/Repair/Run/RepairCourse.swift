@@ -98,7 +98,13 @@ package struct RepairCourse: Sendable {
                 hasActed = true
                 isStale = true
                 promises.note(planned)
-                switch try await executor.run(step, number: number, mayLose: planned.risk == .destructive, before: before[number], report: report) {
+                switch try await executor.run(
+                    step,
+                    number: number,
+                    mayLose: planned.risk == .destructive,
+                    before: before[number],
+                    report: report
+                ) {
                 case .done: wasRefused = false
                 case .withoutTrace:
                     wasRefused = true

@@ -158,20 +158,26 @@ package struct RepairExecutor: Sendable {
                 throw error
             }
             guard paused == nil, let master = verdict.replaced,
-                (try? await connections.send(RESPCommand("CLIENT", "PAUSE", "10000", "WRITE"), to: master))?.isOK == true
+                (try? await connections.send(RESPCommand("CLIENT", "PAUSE", "10000", "WRITE"), to: master))?.isOK
+                    == true
             else { return paused }
             paused = master
         }
     }
 
     private func save(_ copy: DataCopy, _ number: Int) async throws(RepairFailure) -> SavedCopy {
-        let name = backup(number) + "-" + String(copy.node.map { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == ".") ? $0 : "-" })
+        let name =
+            backup(number) + "-"
+            + String(copy.node.map { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == ".") ? $0 : "-" })
         do throws(RepairFailure) {
             let result: SavedCopy
             if copy.place == .memory {
                 let folder = URL(fileURLWithPath: journal.path).deletingLastPathComponent().deletingLastPathComponent()
                 let path = folder.appending(path: "copies/\(name).aof").path
-                result = try await CopySaver(connections: connections, node: copy.node).save(to: path, estimate: copy.bytes ?? 0)
+                result = try await CopySaver(connections: connections, node: copy.node).save(
+                    to: path,
+                    estimate: copy.bytes ?? 0
+                )
             } else {
                 result = try await connections.save(copy, as: name, program: machines.stopped(copy.node)?.program)
             }

@@ -27,8 +27,12 @@ struct SlotMover {
             todo = try await slotsLeft()
             if todo.isEmpty { return 0 }
             // Only keys that are moved one by one are measured before they arrive.
-            let limit = try await connections.send(RESPCommand("INFO", "memory"), to: target).string.flatMap { InfoText($0).integer("maxmemory") }
-            if limit ?? 0 == 0, try await AtomicMove(connections: connections, move: move, report: report).run(todo) { return 0 }
+            let limit = try await connections.send(RESPCommand("INFO", "memory"), to: target).string.flatMap {
+                InfoText($0).integer("maxmemory")
+            }
+            if limit ?? 0 == 0, try await AtomicMove(connections: connections, move: move, report: report).run(todo) {
+                return 0
+            }
             todo = try await slotsLeft()
         case .keys: todo = Array(move.slots)
         }
@@ -70,7 +74,8 @@ struct SlotMover {
     private func carry(_ slots: [Int], _ known: KeySurvey?) async throws(RepairFailure) -> CarriedKeys {
         switch move.kind {
         case .slots:
-            let known = if let known { known } else { try await KeyCarrier(connections: connections, move: move).survey(slots) }
+            let known =
+                if let known { known } else { try await KeyCarrier(connections: connections, move: move).survey(slots) }
             try await connections.requireRoom(for: known.sizes.joined().reduce(0) { $0.plus($1 ?? 0) }, at: target)
             try await setSlots(slots, target, "IMPORTING", move.source.id)
             try await setSlots(slots, source, "MIGRATING", move.target.id)
@@ -233,7 +238,12 @@ struct SlotMover {
         let left = try await connections.keys(in: strays, at: source)
         try await setSlots(strays, source, "STABLE", nil)
         let shown = try await connections.keys(in: strays, at: source)
-        try await setSlots(strays.indices.filter { shown[$0] < left[$0] }.map { strays[$0] }, source, "IMPORTING", move.target.id)
+        try await setSlots(
+            strays.indices.filter { shown[$0] < left[$0] }.map { strays[$0] },
+            source,
+            "IMPORTING",
+            move.target.id
+        )
         if case .success = result {
             try await requireEmpty(disputed)
             try await setSlots(disputed, source, "NODE", move.target.id)

@@ -142,7 +142,9 @@ package struct TerminalReport {
         // Without a target fix looks again at what was scanned last; a folder of files is named, as it may be one of many.
         let fix =
             report.isOfFiles
-            ? TerminalText.clean(report.repairCommand) : TerminalText.clean((["rcdoctor fix"] + report.repairOptions).joined(separator: " ")) + (report.hasMachines ? " --ssh" : "")
+            ? TerminalText.clean(report.repairCommand)
+            : TerminalText.clean((["rcdoctor fix"] + report.repairOptions).joined(separator: " "))
+                + (report.hasMachines ? " --ssh" : "")
         return text + "\(label)\(fix)        \(style.say(.showsThePlan))\n\(pad)\(explain)\n"
     }
 

@@ -35,7 +35,9 @@ struct ApplyRun {
         if plan.risk == .destructive, !confirmation.allowDestructive, confirmation.confirm == nil, next != nil,
             case let rest = plan.withoutDestructive(examination), !rest.steps.isEmpty
         {
-            Output.result("  Problems that need a destructive step are left out; \(rest.steps.count) of the steps remain.\n\n")
+            Output.result(
+                "  Problems that need a destructive step are left out; \(rest.steps.count) of the steps remain.\n\n"
+            )
             plan = rest
         }
         try confirmation.ask(plan.steps, target: examination.targets.first)
@@ -73,7 +75,9 @@ struct ApplyRun {
                 report(event)
             }
             guard isComplete else { return false }
-            tried += plan.steps.enumerated().filter { !skipped.replanned.contains(count + $0.offset + 1) }.map(\.element)
+            tried += plan.steps.enumerated().filter { !skipped.replanned.contains(count + $0.offset + 1) }.map(
+                \.element
+            )
             count += plan.steps.count
             guard let next, confirmation.yes, round < Self.mostRounds, !Task.isCancelled else { break }
             view = try await lookAfterElections(seeds)
@@ -197,7 +201,15 @@ struct ApplyRun {
         if var left = next?(after), left.risk == .destructive {
             left.steps.removeAll { $0.risk < .destructive }
             let words = examining.access.commandLine
-            let text = PlanText(left, targets: after.targets, style: reports.style, for: .offer, isComplete: true, rules: examining.book.rules, options: words.options + words.ownOptions)
+            let text = PlanText(
+                left,
+                targets: after.targets,
+                style: reports.style,
+                for: .offer,
+                isComplete: true,
+                rules: examining.book.rules,
+                options: words.options + words.ownOptions
+            )
             Output.result("\nThese steps may lose data, so they are yours to decide.\n" + text.steps)
         }
         try reports.exit(after.diagnosis)

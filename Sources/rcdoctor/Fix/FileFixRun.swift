@@ -73,7 +73,9 @@ struct FileFixRun {
                 "    \(number)\(String(repeating: " ", count: max(1, 6 - number.count)))\(step.words)\n"
             )
             // The edit itself overwrites nothing; the next start may.
-            let warning = planned.risk == .destructive ? planned.copies?.replacing(" rcdoctor saves it first.", with: " Copy it first.") : nil
+            let warning =
+                planned.risk == .destructive
+                ? planned.copies?.replacing(" rcdoctor saves it first.", with: " Copy it first.") : nil
             for (label, words) in [("in", step.file), ("why", step.title)] + (warning.map { [("data", $0)] } ?? []) {
                 text += TerminalText.entry(label, words, indent: 10, column: 6, width: style.width)
             }

@@ -88,7 +88,10 @@ struct FixCommand: AsyncParsableCommand {
     @Flag(help: "Resume an interrupted repair, by default the last one.")
     var resume = false
 
-    @Option(help: ArgumentHelp("Write the keys of a saved copy to the masters; keys that exist stay.", valueName: "copy"), completion: .file())
+    @Option(
+        help: ArgumentHelp("Write the keys of a saved copy to the masters; keys that exist stay.", valueName: "copy"),
+        completion: .file()
+    )
     var restore: String?
 
     @Option(help: ArgumentHelp("With --restore: the server that loads saved data files.", valueName: "program"))
@@ -105,7 +108,10 @@ struct FixCommand: AsyncParsableCommand {
 
     func validate() throws {
         guard allow == nil || allow == .destructive else { throw ValidationError("--allow takes only 'destructive'") }
-        let modes = [apply && !resume ? "--apply" : nil, undo ? "--undo" : nil, resume ? "--resume" : nil, restore.map { _ in "--restore" }].compactMap(
+        let modes = [
+            apply && !resume ? "--apply" : nil, undo ? "--undo" : nil, resume ? "--resume" : nil,
+            restore.map { _ in "--restore" },
+        ].compactMap(
             \.self
         )
         guard modes.count <= 1 else { throw ValidationError("\(modes.joined(separator: " and ")) can't be combined") }
@@ -200,7 +206,9 @@ struct FixCommand: AsyncParsableCommand {
         let access = try await access(targets)
         let examination = try await ExaminationRun(access: access).lookAgain(seeds())
         var restore = CopyRestore(access: access, examination: examination)
-        var summary: String { "\(restore.restored) keys were restored; \(restore.kept) exist already, and keep their values." }
+        var summary: String {
+            "\(restore.restored) keys were restored; \(restore.kept) exist already, and keep their values."
+        }
         do {
             try await restore.run(path, program: server)
         } catch let error as JournalError {

@@ -34,7 +34,8 @@ struct StepGroup {
     }
 
     private func isAlike(_ step: RepairStep) -> Bool {
-        guard first.title == step.title, first.risk == step.risk, first.rule == step.rule, first.copies == step.copies else { return false }
+        guard first.title == step.title, first.risk == step.risk, first.rule == step.rule, first.copies == step.copies
+        else { return false }
         if let move = first.move, let other = step.move {
             return (move.kind, move.source, move.target) == (other.kind, other.source, other.target)
         }

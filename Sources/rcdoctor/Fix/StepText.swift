@@ -27,11 +27,16 @@ enum StepText {
                 "  \(number)  -  \(step.node)   \(command(step))   no longer needed\n"
             )
         case .replanned(let number, let step):
-            return TerminalText.clean("  \(number)  -  \(step.node)   \(command(step))   skipped: the plan has changed\n")
+            return TerminalText.clean(
+                "  \(number)  -  \(step.node)   \(command(step))   skipped: the plan has changed\n"
+            )
         case .saved(let number, let copy):
-            let size = (copy.keys.map { Formatter.plural(Int64($0), "key") + ", " } ?? "") + Formatter.bytes(Int64(copy.bytes))
+            let size =
+                (copy.keys.map { Formatter.plural(Int64($0), "key") + ", " } ?? "") + Formatter.bytes(Int64(copy.bytes))
             let server = copy.program.map { ["--server", ShellWord.quoted($0)] } ?? []
-            let command = (["rcdoctor fix"] + target + ["--restore", ShellWord.quoted(copy.path)] + server).joined(separator: " ")
+            let command = (["rcdoctor fix"] + target + ["--restore", ShellWord.quoted(copy.path)] + server).joined(
+                separator: " "
+            )
             return TerminalText.clean(
                 "  \(number)     \(copy.node)   its copy is saved (\(size))\n"
                     + "       to bring its keys back\(copy.keys == nil ? ", on its machine" : ""):\n         \(command)\n"

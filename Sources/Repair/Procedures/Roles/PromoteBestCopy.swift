@@ -54,15 +54,25 @@ struct PromoteBestCopy: Procedure {
         // A Sentinel may pick another replica after all, and this one would sync from that.
         let save = RepairStep(finding, on: best, "keep its data, which the next full sync replaces", .saveCopy)
         guard let sentinel = sentinels.first(where: { $0.candidate == best }) else {
-            return ProcedureResult(steps: [save], advice: [
-                "\(best) has data that \(master) lacks, but the Sentinels would not promote it: its link has been down for too "
-                    + "long, its priority is 0, or they prefer another replica. fix --apply saves its keys, and prints a "
-                    + "command that writes them to the master. Run that with \(master) up, then repair the link with "
-                    + "--allow destructive."
-            ])
+            return ProcedureResult(
+                steps: [save],
+                advice: [
+                    "\(best) has data that \(master) lacks, but the Sentinels would not promote it: its link has been down for too "
+                        + "long, its priority is 0, or they prefer another replica. fix --apply saves its keys, and prints a "
+                        + "command that writes them to the master. Run that with \(master) up, then repair the link with "
+                        + "--allow destructive."
+                ]
+            )
         }
-        var step = RepairStep(finding, on: sentinel.node, "let \(best) take over from \(master), \(why)", .sentinelFailover(sentinel.group))
-        step.checks = [Condition(best, .leads)] + sentinels.map { Condition($0.node, .watches(group: $0.group, port: replica.endpoint.port)) }
+        var step = RepairStep(
+            finding,
+            on: sentinel.node,
+            "let \(best) take over from \(master), \(why)",
+            .sentinelFailover(sentinel.group)
+        )
+        step.checks =
+            [Condition(best, .leads)]
+            + sentinels.map { Condition($0.node, .watches(group: $0.group, port: replica.endpoint.port)) }
         step.checkWithin = 30_000
         return ProcedureResult(steps: [save, step] + starting)
     }
@@ -75,13 +85,16 @@ struct PromoteBestCopy: Procedure {
         _ finding: Finding,
         _ examination: Examination
     ) -> ProcedureResult {
-        guard let link = replica.info.flatMap({ ReplicationInfo($0) }), let host = link.masterHost, let port = link.masterPort
+        guard let link = replica.info.flatMap({ ReplicationInfo($0) }), let host = link.masterHost,
+            let port = link.masterPort
         else { return ProcedureResult() }
         func step(_ node: String, _ title: String, _ action: Action) -> RepairStep {
             RepairStep(finding, on: node, title, action)
         }
         func password(of node: String) -> CommandWord? {
-            examination.vault[node, "requirepass"].map { $0.isEmpty ? .text("") : .secret(node: node, name: "requirepass", shown: "masterauth") }
+            examination.vault[node, "requirepass"].map {
+                $0.isEmpty ? .text("") : .secret(node: node, name: "requirepass", shown: "masterauth")
+            }
         }
         let promote = step(replica.name, "it has the best copy", .promote)
         let follow = step(master, "copy the data of \(replica.name)", .follow(replica.endpoint))
@@ -96,7 +109,10 @@ struct PromoteBestCopy: Procedure {
         let version = replica.info.flatMap { ServerVersion(info: $0) }?.number ?? 0
         guard version >= 60_200, let password = password(of: master) ?? password(of: replica.name) else {
             steps += [master, replica.name].map { step($0, "persist the roles", .rewriteConfig) }
-            return ProcedureResult(steps: steps, advice: ["\(replica.name) is the master afterwards: point the clients at it."])
+            return ProcedureResult(
+                steps: steps,
+                advice: ["\(replica.name) is the master afterwards: point the clients at it."]
+            )
         }
         if usesDefault { steps.append(step(replica.name, "let it log in to \(master)", .set("masterauth", password))) }
         var back = step(replica.name, "give \(master) its role back", .switchOver(Endpoint(host: host, port: port)))

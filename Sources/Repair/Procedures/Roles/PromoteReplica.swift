@@ -38,7 +38,9 @@ struct PromoteReplica: Procedure {
         _ examination: Examination
     ) -> RepairStep? {
         let copies = Gate(examination).copies
-        let replicas = examination.liveReplicas(of: line.id).sorted { (offset(of: $1), $0.name) < (offset(of: $0), $1.name) }
+        let replicas = examination.liveReplicas(of: line.id).sorted {
+            (offset(of: $1), $0.name) < (offset(of: $0), $1.name)
+        }
         // Offsets can be compared only within one history.
         let complete = replicas.first { one in
             replicas.allSatisfy { $0.name == one.name || copies[one.name].holds(copies[$0.name]) >= .presumed }
@@ -47,8 +49,15 @@ struct PromoteReplica: Procedure {
         let voters = examination.slotOwners
         let hasMajority = voters.count { examination.sample.name(of: $0.id) != nil } * 2 > voters.count
         let master = line.endpoint?.description ?? line.id.short
-        var step = RepairStep(finding, on: best.name, "take over from \(master), \(why)", .failover(hasMajority ? .force : .takeover))
-        if !hasMajority { step.loses = "no vote is taken: never while the other side of a network partition may serve clients" }
+        var step = RepairStep(
+            finding,
+            on: best.name,
+            "take over from \(master), \(why)",
+            .failover(hasMajority ? .force : .takeover)
+        )
+        if !hasMajority {
+            step.loses = "no vote is taken: never while the other side of a network partition may serve clients"
+        }
         step.guards = [Condition(best.name, .follows(replica: id, master: line.id))]
         step.checks = examination.formed.map { Condition($0.name, .slotsBelong(line.slots, to: id)) }
         step.checkWithin = 30_000

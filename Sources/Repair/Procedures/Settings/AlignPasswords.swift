@@ -70,7 +70,10 @@ struct AlignPasswords: Procedure {
         let names = finding.row["has_password"]?.integer == 1 ? ["masterauth"] : ["masterauth", "requirepass"]
         return names.flatMap { name in
             let remark = name == "requirepass" ? "; an unrestricted 'user default on nopass' line is commented out" : ""
-            return finding.edit(.copySecret(name: name, from: "requirepass", ofFile: master), "the password of its master" + remark)
+            return finding.edit(
+                .copySecret(name: name, from: "requirepass", ofFile: master),
+                "the password of its master" + remark
+            )
         }
     }
 

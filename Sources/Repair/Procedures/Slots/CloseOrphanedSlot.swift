@@ -30,8 +30,10 @@ struct CloseOrphanedSlot: Procedure {
         let owner = examination.masters.first { $0.nodes?.myself?.slots.contains(slot) == true }
         let others = examination.masters.filter { $0.name != owner?.name }
         // Opening the slot shows the keys that a server hides.
-        let holders = others.map { ($0, examination.hidesKeys($0.name, of: slot) ? 1 : examination.keys(in: slot, at: $0.name) ?? 0) }
-            .filter { $1 > 0 }
+        let holders = others.map {
+            ($0, examination.hidesKeys($0.name, of: slot) ? 1 : examination.keys(in: slot, at: $0.name) ?? 0)
+        }
+        .filter { $1 > 0 }
         if let owner, let holder = holders.max(by: { ($0.1, $1.0.name) < ($1.1, $0.0.name) })?.0,
             [owner.name, holder.name].contains(node.name)
         {

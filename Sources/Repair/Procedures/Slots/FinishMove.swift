@@ -39,7 +39,9 @@ struct FinishMove: Procedure {
             ])
         }
         // A target that can't take the keys, and has none yet, is left out of it.
-        if examination.keys(in: slot, at: target.name) == 0, let refusal = Gate(examination).judge(.move(move), on: source.name).refusal {
+        if examination.keys(in: slot, at: target.name) == 0,
+            let refusal = Gate(examination).judge(.move(move), on: source.name).refusal
+        {
             return ProcedureResult(
                 steps: [source, target].map { node in
                     var step = RepairStep(finding, on: node.name, "call the move off: \(refusal)", .closeSlot(slot))

@@ -32,7 +32,9 @@ struct SendKeysHome: Procedure {
             )
             step.loses = "keys that clients have deleted at the owner since then come back"
             // Hidden keys are looked for in all slots; the rescan shows whether any are left.
-            if shared.count <= ShareSlots.stepSize { step.checks += shared.map { Condition(node.name, .keysInSlot($0, 0)) } }
+            if shared.count <= ShareSlots.stepSize {
+                step.checks += shared.map { Condition(node.name, .keysInSlot($0, 0)) }
+            }
             result.steps.append(step)
         }
         if !left.isEmpty { result.advice.append("slots \(left): nobody owns them; give them an owner first.") }

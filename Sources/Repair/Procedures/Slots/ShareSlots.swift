@@ -42,7 +42,9 @@ struct ShareSlots: Procedure {
             }
         }
         if !result.steps.isEmpty {
-            result.advice = ["Slots are moved for balance only on request:\n  rcdoctor fix --only \(finding.rule.id) --apply"]
+            result.advice = [
+                "Slots are moved for balance only on request:\n  rcdoctor fix --only \(finding.rule.id) --apply"
+            ]
         }
         return result
     }

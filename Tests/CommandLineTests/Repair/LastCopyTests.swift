@@ -1,0 +1,274 @@
+import ClusterModel
+import Foundation
+import RESP
+import TestSupport
+import Testing
+
+extension RealClusters {
+    /// Repairs that have to choose between copies of the data.
+    @Suite struct LastCopyTests {
+        private static let server = RealServer.executable
+        private let pair = Array(repeating: server, count: 2)
+        private let masters = Array(repeating: server, count: 3)
+        private let six = Array(repeating: server, count: 6)
+        /// A hash tag of the first master's slot 100.
+        private let tag = TestCluster.key(inSlot: 100)
+
+        private static func program(_ name: String) -> String? { ServerProgram.here.first { $0.name == name }?.path }
+
+        private func command(_ part: String, in text: String) throws -> String {
+            String(try #require(text.split(separator: "\n").first { $0.contains(part) }, "\(text)"))
+        }
+
+        @Test("a locked-out replica of a master that restarted empty gives it the data back", arguments: [false, true])
+        func restartedEmpty(cluster: Bool) async throws {
+            // The cluster must not fail over by itself.
+            try await DaemonGroup.with(
+                cluster ? six : pair,
+                cluster: cluster,
+                settings: { _ in ["cluster-node-timeout 20000"] }
+            ) { group in
+                let replica = try #require(
+                    try group.ports.indices.first { try group.info($0, "master_port") == "\(group.ports[0])" }
+                )
+                try group.write(190, tag, to: 0, replicas: 1)
+                try await group.lockOut(replica)
+                try await group.kill(0)
+                try await group.start(0)
+                let scan = try await group.doctor("scan", "--brief")
+                #expect(try command("CRITICAL", in: scan.output).contains("replication/only-copy"))
+                let fix = try await group.doctor("fix", "--apply", "--yes")
+                #expect(fix.exit == 0, "\(fix.text)")
+                #expect(try [group.keys(0), group.keys(replica)] == [190, 190])
+                #expect(try group.info(cluster ? replica : 0, "role") == "master")
+            }
+        }
+
+        @Test("copies that have diverged wait for a person; the one that is given up is saved, and can be brought back")
+        func diverged() async throws {
+            try await DaemonGroup.with(pair) { group in
+                try group.write(190, "old", to: 0, replicas: 1)
+                try await group.lockOut(1)
+                try await group.kill(0)
+                try await group.start(0)
+                try group.write(300, "new", to: 0)
+                let refused = try await group.doctor("fix", "--apply", "--yes")
+                #expect(
+                    refused.exit == 3 && refused.text.contains("190 keys") && refused.text.contains("300 keys"),
+                    "\(refused.text)"
+                )
+                #expect(try group.keys(1) == 190)
+
+                let fix = try await group.doctor(
+                    "fix",
+                    "--apply",
+                    "--allow",
+                    "destructive",
+                    "--confirm",
+                    group.names[1]
+                )
+                try await group.wait("the sync: \(fix.text)") { try group.keys(1) == 300 }
+                let restore = try command("--restore", in: fix.output)
+                let file = try #require(restore.split(separator: " ").last)
+                #expect(
+                    try FileManager.default.attributesOfItem(atPath: String(file))[.posixPermissions] as? Int == 0o600
+                )
+                let back = try await group.shell(restore)
+                #expect(back.exit == 0 && back.output.contains("190 keys were restored"), "\(back.text)")
+                #expect(try group.keys(0) == 490)
+            }
+        }
+
+        @Test("under Sentinel the only copy is promoted by Sentinel, or saved", arguments: [100, 0])
+        func sentinel(priority: Int) async throws {
+            try await DaemonGroup.with(pair, settings: { _ in ["replica-priority \(priority)"] }) { group in
+                try group.write(190, "key", to: 0, replicas: 1)
+                let sentinel = try await RealServer.startSentinel(of: Endpoint(host: "127.0.0.1", port: group.ports[0]))
+                defer {
+                    sentinel.killAtOnce()
+                    sentinel.folder.remove()
+                }
+                let cli = "env -u REDISCLI_AUTH redis-cli -p \(sentinel.endpoint.port) SENTINEL"
+                _ = try await group.shell(
+                    "\(cli) SET main auth-pass \(DaemonGroup.password); \(cli) RESET main; "
+                        + "until \(cli) REPLICAS main | grep -qx ok; do sleep 0.2; done"
+                )
+                try await group.lockOut(1)
+                try await group.kill(0)
+                try await group.start(0)
+                let fix = try await group.doctor("fix", "--apply", "--yes", sentinel.endpoint.description)
+                #expect(try group.keys(1) == 190, "\(fix.text)")
+                #expect(fix.output.contains("its copy is saved (190 keys"), "\(fix.text)")
+                #expect(try group.info(1, "role") == (priority > 0 ? "master" : "slave"), "\(fix.text)")
+            }
+        }
+
+        @Test("the replica of a frozen master is not forced to take over")
+        func frozen() async throws {
+            try await DaemonGroup.with(six, cluster: true, settings: { _ in ["cluster-replica-no-failover yes"] }) {
+                group in
+                let replica = try #require(
+                    try group.ports.indices.first { try group.info($0, "master_port") == "\(group.ports[0])" }
+                )
+                try await group.lockOut(replica)
+                try group.write(50, tag, to: 0)
+                group.signal(0, SIGSTOP)
+                try await group.wait("the failure") {
+                    try group.ask(1, "CLUSTER", "INFO").string?.contains("state:fail") == true
+                }
+                let fix = try await group.doctor("fix", "--apply", "--yes", "--timeout", "1")
+                #expect(fix.text.contains("can't be examined") && fix.exit != 0, "\(fix.text)")
+                #expect(try group.info(replica, "role") == "slave")
+                group.signal(0, SIGCONT)
+                #expect(try group.keys(0) == 50)
+            }
+        }
+
+        @Test("a shard that is down starts from its newest copy, and the older files can be brought back")
+        func newestCopy() async throws {
+            try await DaemonGroup.with(pair, settings: { $0 == 1 ? ["appendonly yes", "appendfsync always"] : [] }) {
+                group in
+                try group.write(20, "old", to: 0, replicas: 1)
+                try group.ask(0, "SAVE")
+                // Times of files count in whole seconds.
+                let saved = Date.now
+                try await group.wait("the snapshot to age") { Date.now.timeIntervalSince(saved) > 3 }
+                try group.write(30, "new", to: 0, replicas: 1)
+                try group.askAll(0, [["DEL", "old0"], ["WAIT", "1", "4000"]])
+                _ = try await group.doctor("scan")
+                try await group.kill(1)
+                try await group.kill(0)
+                let fix = try await group.doctor("fix", "--apply", "--yes")
+                #expect(try [group.keys(0), group.keys(1)] == [49, 49], "\(fix.text)")
+                #expect(try group.info(0, "role") == "master", "\(fix.text)")
+                let back = try await group.shell(try command("--restore", in: fix.output))
+                #expect(back.output.contains("1 keys were restored; 19 exist"), "\(back.text)")
+            }
+        }
+
+        @Test("a server with appendonly yes and only an RDB file is started with its data")
+        func loneSnapshot() async throws {
+            try await DaemonGroup.with([Self.server]) { group in
+                try group.write(40, "key", to: 0)
+                try group.ask(0, "SAVE")
+                _ = try await group.doctor("scan")
+                try await group.kill(0)
+                _ = try await group.shell("echo appendonly yes >>\(group.path(0))/redis.conf")
+                let fix = try await group.doctor("fix", "--apply", "--yes")
+                #expect(try group.keys(0) == 40 && group.info(0, "aof_enabled") == "1", "\(fix.text)")
+            }
+        }
+
+        @Test("no key is evicted for a common policy, or for an even share of slots")
+        func eviction() async throws {
+            try await DaemonGroup.with(
+                masters,
+                cluster: true,
+                settings: { ["maxmemory 6mb", "maxmemory-policy \($0 == 0 ? "noeviction" : "allkeys-lru")"] }
+            ) { group in
+                try? group.write(1_500, tag, to: 0, size: 4_000)
+                let full = try group.keys(0)
+                try group.write(600, TestCluster.key(inSlot: 16_000), to: 2, size: 4_000)
+                let first = try group.ask(0, "CLUSTER", "MYID").string ?? ""
+                let empty = (5_500..<10_500).map { ["CLUSTER", "SETSLOT", "\($0)", "NODE", first] }
+                for index in [0, 1, 2] { try group.askAll(index, empty) }
+                try group.ask(0, "CLUSTER", "BUMPEPOCH")
+                let fix = try await group.doctor("fix", "--apply", "--yes")
+                #expect(fix.output.contains("would evict keys") && !fix.output.contains("MOVE SLOTS"), "\(fix.text)")
+                #expect(try group.info(0, "maxmemory_policy") == "noeviction")
+                #expect(try [group.keys(0), group.keys(2)] == [full, 600])
+            }
+        }
+
+        @Test("keys of a removed node that restarts from its old files are not merged in")
+        func removedNode() async throws {
+            try await DaemonGroup.with(masters, cluster: true, settings: { _ in ["cluster-require-full-coverage no"] })
+            { group in
+                try group.write(20, tag, to: 0)
+                try group.ask(0, "SAVE")
+                let old = try group.ask(0, "CLUSTER", "MYID").string ?? ""
+                let slots =
+                    ClusterNodes.parse(try group.ask(0, "CLUSTER", "NODES").string ?? "").myself?.slots ?? SlotSet()
+                try await group.kill(0)
+                for index in [1, 2] { try group.ask(index, "CLUSTER", "FORGET", old) }
+                try group.askAll(1, [["CLUSTER", "ADDSLOTS"] + slots.map(String.init), ["CLUSTER", "BUMPEPOCH"]])
+                // The others answer its pings, and would tell it that it has lost its slots.
+                _ = try await group.shell(
+                    "cd \(group.path(0)) && sed -i '/myself/!s/127.0.0.1:[0-9]*@[0-9]*/127.0.0.1:9001@9002/' nodes.conf"
+                )
+                try await group.start(0)
+                let fix = try await group.doctor("fix", "--apply", "--yes", "--timeout", "1")
+                #expect(try [group.keys(0), group.keys(1)] == [20, 0], "\(fix.text)")
+                #expect(fix.exit != 0, "\(fix.text)")
+            }
+        }
+
+        @Test(
+            "keys that Redis 8.8 hides are found, with the slot half open or closed",
+            .enabled(if: program("redis-8.8.0") != nil),
+            arguments: [false, true]
+        )
+        func hiddenKeys(isClosed: Bool) async throws {
+            let server = try #require(Self.program("redis-8.8.0"))
+            try await DaemonGroup.with([server, server, server], cluster: true) { group in
+                try group.write(20, tag, to: 0)
+                let ids = try [0, 1].map { try group.ask($0, "CLUSTER", "MYID").string ?? "" }
+                try group.ask(1, "CLUSTER", "SETSLOT", "100", "IMPORTING", ids[0])
+                try group.ask(0, "CLUSTER", "SETSLOT", "100", "MIGRATING", ids[1])
+                let move = [
+                    "MIGRATE", "127.0.0.1", "\(group.ports[1])", "", "0", "5000", "AUTH", DaemonGroup.password, "KEYS",
+                ]
+                try group.askAll(0, [move + (0..<5).map { "\(tag)\($0)" }])
+                for index in isClosed ? [0, 1] : [1] { try group.ask(index, "CLUSTER", "SETSLOT", "100", "STABLE") }
+                #expect(try group.keys(1) == 5 && group.ask(1, "CLUSTER", "COUNTKEYSINSLOT", "100").integer == 0)
+                let fix = try await group.doctor("fix", "--apply", "--yes")
+                #expect(
+                    try group.ask(isClosed ? 0 : 1, "CLUSTER", "COUNTKEYSINSLOT", "100").integer == 20,
+                    "\(fix.text)"
+                )
+            }
+        }
+
+        @Test(
+            "no slot is opened towards a server that can't read the keys",
+            .enabled(if: program("redis-8.8.0") != nil && program("redis-8.6.2") != nil)
+        )
+        func olderFormat() async throws {
+            let (new, old) = (try #require(Self.program("redis-8.8.0")), try #require(Self.program("redis-8.6.2")))
+            try await DaemonGroup.with([new, old, old], cluster: true) { group in
+                let first = try group.ask(0, "CLUSTER", "MYID").string ?? ""
+                let more = (5_500..<10_500).map { ["CLUSTER", "SETSLOT", "\($0)", "NODE", first] }
+                for index in [0, 1, 2] { try group.askAll(index, more) }
+                try group.ask(0, "CLUSTER", "BUMPEPOCH")
+                try group.write(20, TestCluster.key(inSlot: 10_400), to: 0)
+                let fix = try await group.doctor("fix", "--apply", "--yes", "--only", "slots/slots-unbalanced")
+                #expect(fix.output.contains("RDB version 14"), "\(fix.text)")
+                #expect(try group.keys(0) == 20 && group.ask(0, "CLUSTER", "NODES").string?.contains("[") == false)
+            }
+        }
+
+        @Test("an abandoned open slot is finished while clients create keys in it")
+        func abandoned() async throws {
+            try await DaemonGroup.with(masters, cluster: true) { group in
+                try group.write(20, tag, to: 0)
+                let ids = try [0, 1].map { try group.ask($0, "CLUSTER", "MYID").string ?? "" }
+                try group.ask(1, "CLUSTER", "SETSLOT", "100", "IMPORTING", ids[0])
+                try group.ask(0, "CLUSTER", "SETSLOT", "100", "MIGRATING", ids[1])
+                let client = Task { [tag] in
+                    var written = 0
+                    while !Task.isCancelled {
+                        if try group.askAll(1, [["ASKING"], ["SET", "\(tag)new\(written)", "v"]])[1].isOK {
+                            written += 1
+                        }
+                        try? await Task.sleep(for: .milliseconds(50))
+                    }
+                    return written
+                }
+                let fix = try await group.doctor("fix", "--apply", "--yes")
+                client.cancel()
+                let written = try await client.value
+                #expect(try group.keys(1) == 20 + written && group.keys(0) == 0, "\(fix.text)")
+            }
+        }
+    }
+}

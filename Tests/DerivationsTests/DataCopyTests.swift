@@ -1,0 +1,101 @@
+import ClusterModel
+import Facts
+import Testing
+
+@testable import Derivations
+
+@Suite struct DataCopyTests {
+    /// A running node; the fields that are given replace those of an idle master that started empty 100 s ago.
+    private func copy(_ node: String, keys: Int, _ fields: String, files: [DataFileFact] = []) -> DataCopy {
+        let usual =
+            "role:master uptime_in_seconds:100 aof_enabled:0 rdb_last_load_keys_loaded:0 rdb_changes_since_last_save:0 "
+            + "aof_last_rewrite_time_sec:-1"
+        let lines = (fields + " " + usual).split(separator: " ").joined(separator: "\n")
+        let writes = fields.contains("written") ? "cmdstat_set:calls=3\n" : ""
+        let keyspace = keys > 0 ? "db0:keys=\(keys),expires=0\n" : ""
+        let info = InfoText("\(lines)\n# Commandstats\ncmdstat_info:calls=1\n\(writes)# Keyspace\n\(keyspace)")
+        var copy = DataCopy(node: node, info: info, files: DataFiles(facts: files))
+        if node == "replica" { copy.master = "master" }
+        return copy
+    }
+
+    private func replica(keys: Int = 190, down: Int = 200) -> DataCopy {
+        let link = "role:slave master_link_status:down master_link_down_since_seconds:\(down) uptime_in_seconds:9000"
+        return copy("replica", keys: keys, "\(link) master_replid:aa master_repl_offset:500 written:1")
+    }
+
+    @Test(
+        "history decides which copy contains which, not offsets or key counts",
+        arguments: [
+            // Deletions along one history.
+            (3, "master_replid:aa master_repl_offset:900 written:1", Containment.contained, Containment.lacking),
+            // A promoted replica that had it all.
+            (
+                9, "master_replid:bb master_repl_offset:900 master_replid2:aa second_repl_offset:501 written:1",
+                .contained, .lacking
+            ),
+            // An old snapshot, without and with writes since; its offset is the higher one.
+            (
+                300, "master_replid:bb master_repl_offset:900 master_replid2:aa second_repl_offset:101", .lacking,
+                .contained
+            ),
+            (
+                300, "master_replid:bb master_repl_offset:900 master_replid2:aa second_repl_offset:101 written:1",
+                .lacking, .lacking
+            ),
+            // Started empty.
+            (0, "master_replid:bb master_repl_offset:0", .lacking, .contained),
+            (999, "master_replid:bb master_repl_offset:900 sync_full:1 written:1", .lacking, .unknown),
+            // Restarted from its AOF, and with a new one.
+            (
+                190, "master_replid:bb master_repl_offset:0 aof_enabled:1 aof_base_size:88 aof_current_size:999",
+                .presumed, .unknown
+            ),
+            (
+                5, "master_replid:bb master_repl_offset:0 aof_enabled:1 aof_base_size:0 aof_current_size:999 written:1",
+                .lacking, .unknown
+            ),
+        ]
+    )
+    func history(keys: Int, fields: String, holds: Containment, isHeld: Containment) {
+        let master = copy("master", keys: keys, fields)
+        #expect(master.holds(replica()) == holds)
+        #expect(replica().holds(master) == isHeld)
+    }
+
+    @Test("a master changes its replication id after an hour without replicas, and has lost nothing")
+    func backlogFreed() {
+        let master = copy(
+            "master",
+            keys: 200,
+            "uptime_in_seconds:9000 master_replid:bb master_repl_offset:900 written:1"
+        )
+        #expect(master.holds(replica(down: 4_000)) == .presumed)
+        #expect(master.holds(replica(down: 60)) == .lacking)
+    }
+
+    @Test("a copy that can't be examined is contained in nothing, and contains nothing")
+    func unknown() {
+        #expect(replica().holds(DataCopy(node: "master")) == .unknown)
+        #expect(DataCopy(node: "master").holds(replica()) == .unknown)
+    }
+
+    @Test(
+        "the header of an RDB file places a stopped node in the history",
+        arguments: [(100, Containment.lacking), (500, .contained)]
+    )
+    func snapshot(offset: Int, holds: Containment) {
+        let file = DataFileFact(
+            node: "master",
+            kind: "rdb",
+            path: "/d/dump.rdb",
+            bytes: 999,
+            ageSeconds: 1,
+            state: "ok",
+            replid: "aa",
+            offset: offset,
+            hasKeys: true
+        )
+        #expect(DataCopy(node: "master", files: DataFiles(facts: [file])).holds(replica()) == holds)
+    }
+}
