@@ -14,7 +14,7 @@ PREFIX = /usr/local
 # As a shell would call it: SwiftPM embeds all rules again if a single variable differs.
 SWIFT = env -u MAKELEVEL -u MAKEFLAGS -u MFLAGS -u MAKE_TERMOUT -u MAKE_TERMERR _="$$(command -v swift)" swift
 
-.PHONY: build share demo check test test-full golden chaos fuzz scale bench trials starts faults repairs pairs hostile machines asan tsan dist install \
+.PHONY: build share demo check test test-full golden chaos fuzz scale bench trials starts faults repairs advice pairs hostile machines asan tsan dist install \
 	histories release image picture try-deb format lint clean
 
 build:
@@ -73,7 +73,7 @@ test: check
 # that no test covers are printed), the parsers run under libFuzzer, a minute each, up to 1000 nodes are scanned, every fault
 # of the lab is injected, every odd state and a fresh cluster of every server beside them, and rcdoctor is killed two hundred
 # times in the middle of its repairs; then the suites under two sanitizers, and the package on bare machines.
-test-full: test starts fuzz scale faults repairs pairs chaos hostile machines asan tsan try-deb
+test-full: test starts fuzz scale faults repairs advice histories pairs chaos hostile machines asan tsan try-deb
 	"$$(swift build --show-bin-path)/rcdoctor" rules mutate rules --at-most 16
 
 # Updates the expected outputs below fixtures/golden. Read git diff before you commit.
@@ -141,6 +141,11 @@ repairs:
 # Faults in pairs, repaired together, on four kinds of servers; verified without rules. PAIRS="--pairs 150 --seed 2".
 pairs:
 	.ci/faults $(or $(PAIRS),--pairs 12)
+
+# The commands in the advice for every fault of the lab are run as printed.
+advice:
+	RCDOCTOR_TEST_FAULTS="$$("$$(swift build --show-bin-path)/rcdoctor" lab list | grep -o '^[a-z][a-z0-9-]*  ')" \
+		SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH=6 $(SWIFT) test --skip-build --filter PrintedAdviceTests
 
 # Random histories of faults on real servers, then a repair, which must lose no data. HISTORIES="--seeds 1-200 --jobs 8".
 histories: $(if $(RCDOCTOR),,build)

@@ -144,6 +144,10 @@ struct RepairTrial: Codable, Sendable {
             }
             trial.runs += 1
             words = ["--apply", "--yes"]
+            if let rule = last.output.firstMatch(of: /on request:\s+rcdoctor fix --only (\S+)/)?.1 {
+                words += ["--only", String(rule)]
+                continue
+            }
             // Notices leave the exit status at 0.
             let isOver = last.exit == 0 && !last.output.contains("fix      rcdoctor fix (")
             if isOver || !last.output.contains("  ok ") { break }

@@ -73,7 +73,10 @@ import Testing
                 risk: .disruptive
             )
         }
-        let (one, two) = (step("CLUSTER", "REPLICATE", "one"), step("CLUSTER", "REPLICATE", "two"))
+        let (one, two) = (
+            step("CLUSTER", "REPLICATE", String(repeating: "a", count: 40)),
+            step("CLUSTER", "REPLICATE", String(repeating: "b", count: 40))
+        )
         let group = [(number: 1, step: one), (2, two), (3, step("PING")), (4, step("TIME"))]
         var fresh = RepairPlan()
         fresh.steps = [one, step("PING")]

@@ -9,7 +9,7 @@ sql: |
     MAX(q.uptime_seconds) AS replica_seconds
   FROM member AS m
   JOIN node AS n ON n.node = m.node AND n.uptime_seconds < 86400
-  JOIN persistence AS p ON p.node = m.node AND p.aof_enabled = 0
+  JOIN persistence AS p ON p.node = m.node AND p.aof_enabled = 0 AND COALESCE(p.loaded_keys, 0) = 0
   JOIN config AS c ON c.node = m.node AND c.origin = 'live' AND c.name = 'save' AND c.value = ''
   JOIN replica_link AS r ON r.master = m.node AND r.status = 'up'
   LEFT JOIN log_event AS e ON e.node = m.node AND e.kind = 'started' AND e.count > 1

@@ -35,7 +35,7 @@ fix:
     risk: disruptive
     procedure: settle-owners
   - advice: |
-      {other} has the higher epoch. If it holds the keys, or neither does, take the slots from {node}, after moving keys that only it holds:
+      {other} has the higher epoch, or {node} has been removed from the cluster. If it holds the keys, or neither does, take the slots from {node}, after moving keys that only it holds:
         redis-cli -u redis://{node} CLUSTER SETSLOT SLOT NODE {other_id}
       If only {node} holds keys, raise its epoch instead, and the other yields:
         redis-cli -u redis://{node} CLUSTER BUMPEPOCH

@@ -56,6 +56,8 @@ struct NodeInterview {
             sample.detail = "\(endpoint) speaks TLS only. Use --tls, and --cacert with its CA certificate."
             return
         }
+        // A process that is being killed resets its connections before it stops listening.
+        try? await Task.sleep(for: .milliseconds(100))
         do throws(ConnectionError) {
             let connection = try await access.connect(to: endpoint, deadline: deadline)
             if await isProxy(connection, deadline) {

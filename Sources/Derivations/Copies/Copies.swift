@@ -78,7 +78,8 @@ extension Copies {
         let settings = try db.rows(
             """
             SELECT node, name, value FROM config
-            WHERE name IN ('appendonly', 'aof-use-rdb-preamble', 'repl-backlog-ttl', 'replicaof') AND shadowed IS NOT 1
+            WHERE name IN ('appendonly', 'aof-use-rdb-preamble', 'repl-backlog-ttl', 'replicaof')
+            ORDER BY origin = 'live'
             """
         ).reduce(into: [String: [String: String]]()) { $0[$1["node"], default: [:]][$1["name"]] = $1.text("value") }
         let files = try Self.files(db)

@@ -85,7 +85,7 @@ package struct DataCopy: Sendable {
     /// When the file that a running server loaded was written.
     private var loadedFile: Int?
     /// `repl-backlog-ttl`, seconds: a master without replicas changes its replication id after that long.
-    package var backlogTTL = 3600
+    var backlogTTL = 3600
 
     package var isEmpty: Bool { place == .none || keys == 0 }
 
@@ -149,13 +149,24 @@ package struct DataCopy: Sendable {
         }
         // A file that is older than the process is the one that it loaded.
         let written = (loaded == .aof ? files.aofAge : loaded == .rdb ? files.rdbAge : nil).map { -$0 }
-        loadedFile = written.flatMap { $0 <= started.plus(1) ? $0 : nil }
+        loadedFile = written.flatMap { $0 <= started.plus(Self.slack) ? $0 : nil }
         changed = link.downSeconds.map { now.minus($0) } ?? (isUnwritten && !link.hasSynced(info) ? loadedFile : nil)
         // Before 7.0 a master does not take over the replication id of its RDB.
         if fork == nil, link.role == .master, loaded == .rdb, loadedFile != nil {
             fork = Self.position(files.rdb?.replid, files.rdb?.offset)
             keepsOffset = false
         }
+    }
+
+    /// Keeps what an earlier answer of the same process has shown, and a later one no longer does.
+    package mutating func remember(_ earlier: DataCopy) {
+        backlogTTL = earlier.backlogTTL
+        guard let old = earlier.process, let process, abs(process.started.minus(old.started)) <= Self.slack else {
+            return
+        }
+        // A promoted replica no longer says when it last heard from its master.
+        loadedFile = !old.isMaster && process.isMaster ? earlier.changed : earlier.loadedFile ?? loadedFile
+        if fork == nil, !earlier.keepsOffset, process.isMaster { (fork, keepsOffset) = (earlier.fork, false) }
     }
 
     /// What is left after FLUSHALL, or after a start that loads nothing.
@@ -216,7 +227,9 @@ package struct DataCopy: Sendable {
         }
         if isEmpty { return process?.loaded == .aof && beganEmpty == nil ? .unknown : .lacking }
         let written = process?.isMaster == true ? loadedFile : changed
-        let isAsNew = written.flatMap { own in other.changed.map { own.plus(1) >= $0 } }
+        // Within the same second an AOF has more than a snapshot.
+        let margin = other.place == .aof && place != .aof && (place == .rdb || process?.loaded == .rdb) ? -1 : 1
+        let isAsNew = written.flatMap { own in other.changed.map { own.plus(margin) >= $0 } }
         guard isItsMaster, place == .aof || process?.loaded == .aof else {
             return isAsNew == true ? .presumed : .unknown
         }

@@ -41,7 +41,7 @@ struct AdviceGate {
 
     /// A firewall, a route or a password may be all that keeps a copy, and prose can't be judged by its commands.
     private func warnings(_ finding: Finding?) -> [String] {
-        guard let finding, finding.rule.harm != .loss else { return [] }
+        guard let finding, finding.rule.harm != .loss, finding.severity >= .error else { return [] }
         let near = finding.nodes.filter(gate.copies.contains).flatMap { gate.cutOff(near: $0) }
         return Set(near.map(\.node)).sorted().compactMap { node in
             let copy = gate.copies[node]
@@ -56,7 +56,10 @@ struct AdviceGate {
     private func command(_ line: String, _ finding: Finding?) -> (String, Gate.Verdict) {
         // Words after a wide gap explain the command.
         let gap = line.firstRange(of: "   ")
-        let command = String(line[..<(gap?.lowerBound ?? line.endIndex)])
+        var command = String(line[..<(gap?.lowerBound ?? line.endIndex)])
+        if examination.sample.commandLine.options.contains("--tls") {
+            command = command.replacing("redis-cli --tls -u rediss://", with: "redis-cli -u redis://")
+        }
         let remark = gap.map { "   # " + line[$0.upperBound...].split(separator: " ").joined(separator: " ") } ?? ""
         let words = ArgumentSplitter.words(command) ?? []
         let options = examination.sample.commandLine

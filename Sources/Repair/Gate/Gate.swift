@@ -74,6 +74,12 @@ struct Gate: Sendable {
         case .rewriteConfig, .forget, .machine(.restore): break
         case .set(let name, let value):
             verdict.refusal = nodes[node]?.eviction(bySetting: name, to: value.shown, node)
+            // An election that it allows is a forced failover, while the master is away.
+            if ["failover", "validity", "priority"].contains(where: name.contains),
+                copies[node].master.map({ copies[$0].place != .memory }) == true
+            {
+                takeOver(node, isCoordinated: false, &verdict)
+            }
             if !Self.leavesLinksAlone(name) {
                 reconnect(node, asMaster: !["masterauth", "masteruser"].contains(name), &verdict)
             }
@@ -84,7 +90,7 @@ struct Gate: Sendable {
         case .meet(let address, _):
             for side in [node, copies.node(at: address.description)] {
                 reconnect(side, asMaster: true, onlyRunning: true, &verdict)
-                outvote(side, &verdict)
+                outvote(side, meeting: side == node ? copies.node(at: address.description) : node, &verdict)
             }
         case .bumpEpoch: outvote(node, &verdict)
         case .failover(let kind):
@@ -143,6 +149,7 @@ struct Gate: Sendable {
             nodes[move.source.node]?.giveUp(move.slots)
             if move.kind == .slots { nodes[move.target.node]?.slots.formUnion(move.slots) }
         case .addSlots(let slots): nodes[node]?.slots.formUnion(slots)
+        case .other(.plain("CLUSTER", "FLUSHSLOTS")): nodes[node]?.giveUp(.all)
         default: break
         }
     }
@@ -214,6 +221,8 @@ struct Gate: Sendable {
         verdict.refusal = unreadable(from: master, at: node)
         // What a linked replica holds stays with its master.
         guard copies[node].process?.linkIsUp != true else { return }
+        // No client has deleted anything on a cluster node without slots.
+        if copies[node].isEmpty, nodes[node]?.id != nil, nodes[node]?.slots.isEmpty == true { return }
         sync(copies[node], from: copies[master], &verdict)
         if copies[node].process?.isMaster == true { verdict.replaced = node }
     }
@@ -247,9 +256,11 @@ struct Gate: Sendable {
     }
 
     /// A master that hears of a higher config epoch for its slots deletes its keys in them.
-    private func outvote(_ node: String, _ verdict: inout Verdict) {
+    private func outvote(_ node: String, meeting other: String? = nil, _ verdict: inout Verdict) {
         guard let own = nodes[node]?.slots else { return }
-        for (name, rival) in nodes.sorted(by: { $0.key < $1.key }) where name != node {
+        // A node that knows nobody, and that nobody is introduced to, hears nothing.
+        for (name, rival) in nodes.sorted(by: { $0.key < $1.key })
+        where name != node && (rival.knownIDs.count > 1 || name == other) {
             let shared = rival.slots.intersection(own)
             if !shared.isEmpty, rival.keys(in: shared) != 0 {
                 verdict.overwrite(copies[name], with: copies[node], copies[node].holds(copies[name]))
@@ -264,7 +275,8 @@ struct Gate: Sendable {
     }
 
     private func objection(toGiving slots: SlotSet, to owner: String) -> String? {
-        for (name, other) in masters where name != owner {
+        // A node that knows nobody hears of no new owner.
+        for (name, other) in masters where name != owner && other.knownIDs.count > 1 {
             let claimed = other.slots.intersection(slots)
             if let keys = other.keys(in: claimed), keys > 0 {
                 return "\(name) holds \(Self.keys(keys)) of slots \(claimed), and would delete them with the slots."
@@ -294,10 +306,16 @@ struct Gate: Sendable {
         let keys = from.keys(in: move.slots) ?? from.estimatedKeys(in: move.slots)
         if keys > 0 || move.kind == .slots { verdict.refusal = unreadable(from: source, at: target) }
         verdict.refusal = verdict.refusal ?? to.lacksRoom(for: keys.times(from.bytesPerKey), target)
-        guard move.kind == .keys, keys > 0 else { return }
+        guard move.kind == .keys else { return }
+        if to.knownIDs.contains(move.source.id), !from.knownIDs.contains(move.target.id) {
+            verdict.refusal = "\(target) is not a member of the cluster of \(source), so it gets none of its slots."
+        }
+        guard keys > 0 else { return }
         let origin: String
         if !to.knownIDs.contains(move.source.id) {
             origin = "\(source) is not a member of the cluster of \(target)"
+        } else if !from.slots.isEmpty, from.slots.subtracting(to.slots).isEmpty {
+            origin = "\(source) has been replaced by \(target) as the master of its shard"
         } else if let process = copies[source].process, [.rdb, .aof].contains(process.loaded), !process.hasImported,
             process.isUnwritten
         {

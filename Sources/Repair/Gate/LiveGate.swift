@@ -3,24 +3,26 @@ import Collectors
 import Derivations
 import Examination
 import RESP
+import RuleFormat
 
 /// The gate right before a step: it asks the nodes that the step concerns once more.
 actor LiveGate {
     private let connections: RepairConnections
     private var gate: Gate
-    /// When the scan ended; the times of copies count from there.
-    private var scanned = ContinuousClock.now
+    /// When the nodes answered the scan; the times of copies count from there.
+    private var scanned: ContinuousClock.Instant
     private var lastCensus: ContinuousClock.Instant?
 
     init(connections: RepairConnections, examination: Examination) {
         self.connections = connections
         gate = Gate(examination)
+        scanned = examination.answeredAt
     }
 
     /// A new scan has read the files of stopped nodes again.
     func use(_ examination: Examination) {
         gate = Gate(examination)
-        scanned = .now
+        scanned = examination.answeredAt
     }
 
     func judge(_ action: Action, on node: String) async -> Gate.Verdict {
@@ -31,6 +33,13 @@ actor LiveGate {
             await refresh(concerned(by: action, node))
             await count(for: action, on: node)
             verdict = gate.judge(action, on: node)
+            if case .move(let move) = action, !verdict.mayLose, await hasStaleCopies(move) {
+                verdict.risk = .destructive
+                verdict.reasons = [
+                    "\(move.target.node) has some of these keys itself, so they are copies; clients have deleted keys there, and "
+                        + "those would come back. Add --allow destructive to move them all the same."
+                ]
+            }
             if !verdict.mayLose { break }
         }
         if case .closeSlot = action {} else { lastCensus = nil }
@@ -54,6 +63,18 @@ actor LiveGate {
         if !gate.copies.contains(node) { return Set(gate.copies.all.map(\.node)) }
         let shards = nodes.map { gate.copies[$0].master ?? $0 }
         return nodes.union(shards).union(shards.flatMap { gate.copies.followers(of: $0).map(\.node) })
+    }
+
+    /// MIGRATE leaves a key on one side only. If a sample has keys that the owner has and keys that it lacks, the latter
+    /// may have been deleted there.
+    private func hasStaleCopies(_ move: SlotMove) async -> Bool {
+        guard move.kind == .keys, gate.nodes[move.target.node]?.hasDeleted == true else { return false }
+        let slots = move.slots.filter { gate.nodes[move.source.node]?.counts[$0] ?? 0 > 0 }.prefix(10)
+        let questions = slots.map { RESPCommand("CLUSTER", "GETKEYSINSLOT", .number($0), "1000") }
+        let lists = (try? await connections.sendAll(questions, to: move.source.node, lane: .gate)) ?? []
+        let checks = lists.flatMap { $0.array ?? [] }.compactMap(\.bytes).map { RESPCommand("EXISTS", .bytes($0)) }
+        let answers = (try? await connections.sendAll(checks, to: move.target.node, lane: .gate)) ?? []
+        return Set(answers.compactMap(\.integer)) == [0, 1]
     }
 
     private var masters: [String] { gate.nodes.filter { $1.isMaster && $1.id != nil }.map(\.key) }
@@ -80,7 +101,7 @@ actor LiveGate {
                 let info = InfoText(text + "\n" + (replies[1].string ?? ""))
                 let now = Int((ContinuousClock.now - scanned).components.seconds)
                 copy = DataCopy(node: node, info: info, files: old.files, at: now)
-                copy.backlogTTL = old.backlogTTL
+                copy.remember(old)
                 copy.master = master(of: old, info)
                 let view = replies[2].string.map { ClusterNodes.parse($0) }
                 gate.nodes[node, default: NodeLimits(info, view)].update(info, view)
@@ -125,4 +146,8 @@ actor LiveGate {
         }
         if needsCensus { lastCensus = .now }
     }
+}
+
+extension Examination {
+    fileprivate var answeredAt: ContinuousClock.Instant { sample.nodes.compactMap(\.answeredAt).min() ?? .now }
 }

@@ -8,6 +8,8 @@ struct NodeLimits: Sendable {
     private(set) var knownIDs: Set<NodeID> = []
     private(set) var version: ServerVersion?
     private(set) var isMaster = false
+    /// Clients have deleted keys there since it started.
+    private(set) var hasDeleted = false
     var slots = SlotSet()
     /// Keys of the slots that were counted.
     var counts: [Int: Int] = [:]
@@ -29,6 +31,7 @@ struct NodeLimits: Sendable {
     mutating func update(_ info: InfoText, _ view: ClusterNodes?) {
         version = ServerVersion(info: info)
         isMaster = info["role"] == "master"
+        hasDeleted = KeyLosses(info).removals > 0
         keys = info.databases.values.reduce(0) { $0.plus($1) }
         used = (info.integer("used_memory") ?? 0).minus(info.integer("mem_not_counted_for_evict") ?? 0)
         dataset = info.integer("used_memory_dataset") ?? used

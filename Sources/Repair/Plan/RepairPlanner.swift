@@ -165,6 +165,14 @@ package struct RepairPlanner: Sendable {
                     step.undo = []
                     step.undoLast = false
                 }
+                // A mere improvement that has a price is the operator's choice.
+                if finding.severity == .notice, command.loses != nil || steps.first?.isOptional == true {
+                    step.isOptional = true
+                    plan.advise(
+                        finding,
+                        "This has a price, so it is changed only on request:\n  rcdoctor fix --only \(finding.rule.id) --apply"
+                    )
+                }
                 steps.append(step)
             case .procedure(let name, let title, _):
                 guard let procedure = Procedures.named(name) else {

@@ -11,7 +11,7 @@ import RuleFormat
 package struct RepairCourse: Sendable {
     package typealias Report = @Sendable (RepairExecutor.Event) -> Void
 
-    private let executor: RepairExecutor
+    private var executor: RepairExecutor
     private let reexamine: @Sendable () async throws -> Examination
     private let examination: Examination
     private let journal: Journal
@@ -20,9 +20,11 @@ package struct RepairCourse: Sendable {
         access: ClusterAccess,
         examination: Examination,
         journal: Journal,
+        allowsDestructive: Bool = false,
         reexamine: @escaping @Sendable () async throws -> Examination
     ) {
         executor = RepairExecutor(access: access, examination: examination, journal: journal)
+        executor.allowsDestructive = allowsDestructive
         self.examination = examination
         self.journal = journal
         self.reexamine = reexamine

@@ -41,6 +41,8 @@ package struct RepairExecutor: Sendable {
     private let journal: Journal
     private let machines: MachineSample
     private let saved = SavedCopies()
+    /// `--allow destructive` was given: deleted keys may come back even where the plan could not foresee it.
+    var allowsDestructive = false
 
     init(access: ClusterAccess, examination: Examination, journal: Journal) {
         connections = RepairConnections(access: access, examination: examination)
@@ -145,9 +147,9 @@ package struct RepairExecutor: Sendable {
             let verdict = await gate.judge(step.action, on: step.node)
             do throws(RepairFailure) {
                 if let refusal = verdict.refusal { throw RepairFailure(refusal) }
-                if verdict.risk == .destructive, !mayLose {
+                if verdict.risk == .destructive, !mayLose, !(allowsDestructive && step.move != nil) {
                     let reasons = verdict.reasons.joined(separator: " ")
-                    throw RepairFailure("it may lose data now, and was not confirmed for that. \(reasons)")
+                    throw RepairFailure("it is destructive, and was not confirmed as that. \(reasons)")
                 }
                 for copy in verdict.endangered where copy.place != .unknown && !saved.contains(copy) {
                     report(.saved(number: number, try await save(copy, number)))

@@ -104,7 +104,12 @@ struct ApplyRun {
     }
 
     private func course(_ examination: Examination, _ journal: Journal, _ seeds: [Endpoint]) -> RepairCourse {
-        RepairCourse(access: examining.access, examination: examination, journal: journal) { [examining] in
+        RepairCourse(
+            access: examining.access,
+            examination: examination,
+            journal: journal,
+            allowsDestructive: confirmation.allowDestructive
+        ) { [examining] in
             try await examining.lookAgain(seeds)
         }
     }

@@ -28,7 +28,11 @@ extension RealClusters {
                 try rival.order("CLUSTER", "ADDSLOTS", "\(slot)")
                 try rival.order("SET", other, "kept")
 
-                var said = ""
+                // Keys from a node that the owner does not know are merged only on request.
+                var said = try await cluster.doctor(["fix"] + cluster.names + ["--apply", "--yes"]).text
+                #expect(try owner.ask("CLUSTER", "COUNTKEYSINSLOT", "\(slot)").integer != 0, "\(said)")
+                let allowed = ["--apply", "--allow", "destructive", "--confirm", owner.name]
+                said += try await cluster.doctor(["fix"] + cluster.names + allowed).text
                 for _ in 0..<3 {
                     let fix = try await cluster.doctor(["fix"] + cluster.names + ["--apply", "--yes"])
                     said += fix.text

@@ -28,9 +28,9 @@ extension RealClusters {
                 let writer = try ProgramRun.start("sh", ["-c", script], environment: cluster.environment)
                 try await Task.sleep(for: .milliseconds(500))
                 // The open slot first; slots that stand open keep shares from being made equal.
-                for _ in 0..<2 {
+                for only in [[], ["--only", "slots/slots-unbalanced"]] {
                     let fix = try await cluster.doctor(
-                        ["fix", cluster.names[0], "--apply", "--yes", "--ignore", "clients/slow-commands"]
+                        ["fix", cluster.names[0], "--apply", "--yes", "--ignore", "clients/slow-commands"] + only
                     )
                     #expect([0, 1].contains(fix.exit), "\(fix.text)")
                 }

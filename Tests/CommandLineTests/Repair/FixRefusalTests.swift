@@ -25,7 +25,17 @@ extension RealClusters {
                     environment: cluster.environment
                 )
                 try await cluster.wait("the script") { try busy.ask("PING").error?.code == "BUSY" }
-                let fix = try await cluster.doctor("fix", replica.name, "--apply", "--yes")
+                let careful = try await cluster.doctor("fix", replica.name, "--apply", "--yes")
+                #expect(try cluster.linkStatus(of: replica) != nil, "still a replica: \(careful.text)")
+                let fix = try await cluster.doctor(
+                    "fix",
+                    replica.name,
+                    "--apply",
+                    "--allow",
+                    "destructive",
+                    "--confirm",
+                    replica.name
+                )
                 #expect(fix.output.contains("UNKILLABLE"), "\(fix.text)")
                 #expect(fix.output.contains("CLUSTER FAILOVER FORCE"), "\(fix.text)")
                 let owner = try cluster.view(of: shards[1].master).nodes.first { $0.slots == slots }

@@ -165,7 +165,9 @@ extension RealClusters {
                 #expect(before.output.contains("slots/slots-unbalanced"))
 
                 let port = cluster.members[2].port
-                let fix = try cluster.startDoctor(["fix", cluster.names[0], "--apply", "--yes"])
+                let fix = try cluster.startDoctor([
+                    "fix", cluster.names[0], "--apply", "--yes", "--only", "slots/slots-unbalanced",
+                ])
                 var client = RoutingClient(port: port)
                 var acknowledged: [String: Int] = [:]
                 var count = 0

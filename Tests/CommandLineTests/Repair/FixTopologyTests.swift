@@ -94,7 +94,7 @@ extension RealClusters {
                 let way = "--allow destructive, and in a script --confirm \(word) as well"
                 #expect(refused.errors.contains(way), "\(refused.text)")
                 #expect(refused.output.contains("CLUSTER FAILOVER TAKEOVER"))
-                #expect(refused.output.contains("offset"))
+                #expect(refused.output.contains("no vote is taken"))
                 let call = [
                     "fix", start, "--apply", "--yes", "--allow", "destructive", "--only",
                     "topology/master-majority-lost",

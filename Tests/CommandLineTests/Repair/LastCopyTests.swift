@@ -118,7 +118,7 @@ extension RealClusters {
                 }
                 let fix = try await group.doctor("fix", "--apply", "--yes", "--timeout", "1")
                 #expect(fix.text.contains("can't be examined") && fix.exit != 0, "\(fix.text)")
-                #expect(try group.info(replica, "role") == "slave")
+                #expect(try group.info(replica, "role") == "slave", "\(fix.text)")
                 group.signal(0, SIGCONT)
                 #expect(try group.keys(0) == 50)
             }
@@ -130,9 +130,6 @@ extension RealClusters {
                 group in
                 try group.write(20, "old", to: 0, replicas: 1)
                 try group.ask(0, "SAVE")
-                // Times of files count in whole seconds.
-                let saved = Date.now
-                try await group.wait("the snapshot to age") { Date.now.timeIntervalSince(saved) > 3 }
                 try group.write(30, "new", to: 0, replicas: 1)
                 try group.askAll(0, [["DEL", "old0"], ["WAIT", "1", "4000"]])
                 _ = try await group.doctor("scan")
@@ -242,8 +239,91 @@ extension RealClusters {
                 try group.ask(0, "CLUSTER", "BUMPEPOCH")
                 try group.write(20, TestCluster.key(inSlot: 10_400), to: 0)
                 let fix = try await group.doctor("fix", "--apply", "--yes", "--only", "slots/slots-unbalanced")
-                #expect(fix.output.contains("RDB version 14"), "\(fix.text)")
+                #expect(fix.output.contains("can't read the data format"), "\(fix.text)")
                 #expect(try group.keys(0) == 20 && group.ask(0, "CLUSTER", "NODES").string?.contains("[") == false)
+            }
+        }
+
+        @Test("masters that have lost their nodes.conf rejoin with their keys", arguments: [[0], [0, 1, 2]])
+        func lostNodesConf(lost: [Int]) async throws {
+            try await DaemonGroup.with(
+                masters,
+                cluster: true,
+                settings: { _ in ["appendonly yes", "appendfsync always"] }
+            ) { group in
+                for index in 0..<3 { try group.askAll(index, (0..<300).map { ["SET", "key\($0)", "v"] }) }
+                for index in lost { try await group.kill(index) }
+                for index in lost {
+                    unlink(group.path(index) + "/nodes.conf")
+                    try await group.start(index)
+                }
+                let fix = try await group.doctor("fix", "--apply", "--yes")
+                try await group.wait("all slots to be served: \(fix.text)") {
+                    try (0..<3).allSatisfy { try group.ask($0, "CLUSTER", "INFO").string?.contains("state:ok") == true }
+                }
+                let found = try (0..<3).flatMap { try group.askAll($0, (0..<300).map { ["GET", "key\($0)"] }) }
+                #expect(found.count { $0.string == "v" } == 300)
+            }
+        }
+
+        @Test("an open slot is finished with the successor of a side that has failed over", arguments: [0, 1])
+        func failedOver(side: Int) async throws {
+            try await DaemonGroup.with(six, cluster: true) { group in
+                try group.write(20, tag, to: 0, replicas: 1)
+                let ids = try [0, 1].map { try group.ask($0, "CLUSTER", "MYID").string ?? "" }
+                try group.ask(1, "CLUSTER", "SETSLOT", "100", "IMPORTING", ids[0])
+                try group.ask(0, "CLUSTER", "SETSLOT", "100", "MIGRATING", ids[1])
+                let move = [
+                    "MIGRATE", "127.0.0.1", "\(group.ports[1])", "", "0", "5000", "AUTH", DaemonGroup.password, "KEYS",
+                ]
+                try group.askAll(0, [move + (0..<5).map { "\(tag)\($0)" }])
+                let heir = try #require(
+                    try group.ports.indices.first { try group.info($0, "master_port") == "\(group.ports[side])" }
+                )
+                try group.ask(heir, "CLUSTER", "FAILOVER")
+                try await group.wait("the failover") { try group.info(side, "master_link_status") == "up" }
+                let fix = try await group.doctor("fix", "--apply", "--yes")
+                let reads = try group.ports.indices.map {
+                    try group.askAll($0, (0..<20).map { ["GET", "\(tag)\($0)"] })
+                }
+                #expect(reads.contains { $0.allSatisfy { $0.error == nil && !$0.isNull } }, "\(fix.text)")
+            }
+        }
+
+        @Test("a masterauth that an included file overrides is corrected there, and outlasts a restart")
+        func included() async throws {
+            try await DaemonGroup.with(pair) { group in
+                try await group.kill(1)
+                _ = try await group.shell(
+                    "cd \(group.path(1)); echo masterauth old >more.conf; echo include $PWD/more.conf >>redis.conf"
+                )
+                try await group.start(1)
+                let fix = try await group.doctor("fix", "--apply", "--yes")
+                try await group.kill(1)
+                try await group.start(1)
+                try await group.wait("the link: \(fix.text)") { try group.info(1, "master_link_status") == "up" }
+            }
+        }
+
+        @Test("copies of keys that the owner has deleted since are not moved back")
+        func staleCopies() async throws {
+            try await DaemonGroup.with(masters, cluster: true) { group in
+                try group.write(20, tag, to: 0)
+                try group.ask(
+                    1,
+                    "CLUSTER",
+                    "SETSLOT",
+                    "100",
+                    "IMPORTING",
+                    try group.ask(0, "CLUSTER", "MYID").string ?? ""
+                )
+                let copy = [
+                    "MIGRATE", "127.0.0.1", "\(group.ports[1])", "", "0", "5000", "COPY", "AUTH", DaemonGroup.password,
+                    "KEYS",
+                ]
+                try group.askAll(0, [copy + (0..<5).map { "\(tag)\($0)" }, ["DEL", "\(tag)0"]])
+                let fix = try await group.doctor("fix", "--apply", "--yes")
+                #expect(try fix.exit == 3 && group.keys(0) == 19, "\(fix.text)")
             }
         }
 

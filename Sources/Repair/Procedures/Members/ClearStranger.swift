@@ -22,6 +22,7 @@ struct ClearStranger: Procedure {
         guard node.info?.entries(in: "keyspace").isEmpty == false else {
             return ProcedureResult(steps: [Self.drop(own.slots, finding, node)])
         }
+        if examination.formed.isEmpty { return ProcedureResult(steps: RejoinNodes(finding, examination).stepsForAll()) }
         guard let past = examination.past(of: node) else {
             // Until its replica has taken its place, its copy is the only one that counts.
             return ProcedureResult(steps: Self.takeover(from: own, at: node, finding, examination))
@@ -63,7 +64,8 @@ struct ClearStranger: Procedure {
         }
         guard let lost else { return [] }
         let why = "which came back as another node"
-        return PromoteReplica.takeover(from: lost, why, finding, examination).map { [$0] } ?? []
+        return PromoteReplica.takeover(from: lost, why, finding, examination).map { [$0] }
+            ?? RejoinNodes(finding, examination).steps(replacing: lost)
     }
 
     private static func drop(_ slots: SlotSet, _ finding: Finding, _ node: NodeSample) -> RepairStep {

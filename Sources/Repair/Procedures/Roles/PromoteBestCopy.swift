@@ -27,7 +27,8 @@ struct PromoteBestCopy: Procedure {
         let choice =
             "\(replica) (\(own.summary)) and \(master) (\(copies[master].summary)) each have writes that the other lacks. "
             + "Decide which to keep. To keep those of \(master), repair the link with --allow destructive; fix saves the keys "
-            + "of \(replica) first, and prints a command that adds them to the master's."
+            + "of \(replica) first, and prints a command that adds them to the master's. To save them by hand, "
+            + "copy its RDB file to another folder after:\n  redis-cli -u redis://\(replica) BGSAVE"
         return ProcedureResult(steps: copies.sentinels.isEmpty ? [] : [save], advice: [choice])
     }
 
@@ -40,6 +41,11 @@ struct PromoteBestCopy: Procedure {
         _ examination: Examination,
         _ copies: Copies
     ) -> ProcedureResult {
+        // Of equal copies, take the one that Sentinels prefer.
+        let preferred = copies.sentinels.compactMap(\.candidate).first {
+            copies[$0].master == master && copies[$0].holds(copies[best]) == .contained
+        }
+        let best = preferred ?? best
         guard let replica = examination.member(best) else { return ProcedureResult() }
         let why = "which lacks data that this replica has"
         if let id = replica.nodes?.myself?.masterID, let line = replica.nodes?[id] {
@@ -57,10 +63,9 @@ struct PromoteBestCopy: Procedure {
             return ProcedureResult(
                 steps: [save],
                 advice: [
-                    "\(best) has data that \(master) lacks, but the Sentinels would not promote it: its link has been down for too "
-                        + "long, its priority is 0, or they prefer another replica. fix --apply saves its keys, and prints a "
-                        + "command that writes them to the master. Run that with \(master) up, then repair the link with "
-                        + "--allow destructive."
+                    "\(best) has data that \(master) lacks, but the Sentinels would not promote it now. Don't start \(master), "
+                        + "and don't repair the link, until that data is safe: fix --apply saves its keys, and prints a command "
+                        + "that writes them to whichever server is the master then."
                 ]
             )
         }
@@ -74,7 +79,14 @@ struct PromoteBestCopy: Procedure {
             [Condition(best, .leads)]
             + sentinels.map { Condition($0.node, .watches(group: $0.group, port: replica.endpoint.port)) }
         step.checkWithin = 30_000
-        return ProcedureResult(steps: [save, step] + starting)
+        // Sentinels would do the same some seconds later, and writes to it until then would be lost.
+        let follow = RepairStep(
+            finding,
+            on: master,
+            "follow the master that the Sentinels have chosen",
+            .follow(replica.endpoint)
+        )
+        return ProcedureResult(steps: [save, step] + starting + [follow])
     }
 
     /// Clients of plain replication know only the master's address, so it gets the data, and then its role back.
@@ -98,8 +110,8 @@ struct PromoteBestCopy: Procedure {
         }
         let promote = step(replica.name, "it has the best copy", .promote)
         let follow = step(master, "copy the data of \(replica.name)", .follow(replica.endpoint))
-        // A running master stops taking writes first.
-        var steps = starting.isEmpty ? [follow, promote] : [promote] + starting + [follow]
+        // If the master takes a write in between, the gate stops there: it goes on serving, and both copies stay.
+        var steps = [promote] + starting + [follow]
         let usesDefault = replica.replicationUser == nil
         if usesDefault, let password = password(of: replica.name) {
             steps.append(step(master, "let it log in to \(replica.name)", .set("masterauth", password)))

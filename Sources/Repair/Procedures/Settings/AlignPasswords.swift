@@ -166,6 +166,11 @@ struct AlignPasswords: Procedure {
                 "the nodes have \(count) different passwords. Choose one for all of them: run again with it in "
                 + "REDISCLI_AUTH, without --user, and with --node-password HOST:PORT=FILE for each node that has another one."
         }
+        guard !locked.isEmpty else {
+            return
+                "no node has a requirepass, so replicas log in as an ACL user. Set masteruser and masterauth on each to a "
+                + "user that its master accepts."
+        }
         let (asks, does) = (open.count == 1 ? "asks" : "ask", locked.count == 1 ? "does" : "do")
         return
             "\(open.joined(separator: ", ")) \(asks) for no password, \(locked.joined(separator: ", ")) \(does). Choose "

@@ -13,15 +13,49 @@ import Rules
 struct KeepRunning: Procedure {
     static let name = "keep-running"
     static let stage = RepairStage.settings
-    static let columns: [[String]] = [["is_new", "node"], ["is_new", "node", "name"]]
+    static let columns: [[String]] = [["is_new", "node"], ["is_new", "node", "name", "file", "place"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+        if let result = included(finding, examination) { return result }
         // Don't persist a value that another finding flags as wrong.
         guard let node = examination.member(finding.row["node"]?.text), finding.causedBy == nil,
             !mayBeHarmful(finding, examination),
             finding.row["is_new"]?.integer == 1 || isOnlyFileWithOtherPassword(finding, examination)
         else { return ProcedureResult() }
         var step = RepairStep(finding, on: node, "persist the running settings", .plain("CONFIG", "REWRITE"))
+        step.goneWithin = 10_000
+        return ProcedureResult(steps: [step])
+    }
+
+    /// CONFIG REWRITE leaves included files alone, and a line there may override what it writes.
+    private func included(_ finding: Finding, _ examination: Examination) -> ProcedureResult? {
+        guard let node = finding.row["node"]?.text, let name = finding.row["name"]?.text,
+            let main = finding.row["file"]?.text,
+            let place = finding.row["place"]?.text, let colon = place.lastIndex(of: ":"), place[..<colon] != main
+        else { return nil }
+        let vault = examination.vault
+        let isOnlyDifference =
+            examination.diagnosis.findings.count { $0.rule.id == finding.rule.id && $0.nodes.first == node } == 1
+        guard name == "masterauth", isOnlyDifference, examination.sample.machines.here.contains(node),
+            vault[node, name]?.isEmpty == false, vault[node, name] == vault[node, "requirepass"]
+        else {
+            return ProcedureResult(advice: [
+                "\(place) sets the \(name) of \(node) at its next start, and CONFIG REWRITE does not change included files. "
+                    + "Correct that line."
+            ])
+        }
+        let title = "this included file overrides the config file"
+        let change = FileStep.Edit.copySecret(name: name, from: "requirepass", ofFile: main)
+        let edit = FileStep(
+            rule: finding.rule.id,
+            finding: finding.id,
+            title: title,
+            file: String(place[..<colon]),
+            edit: change,
+            risk: .safe
+        )
+        var step = RepairStep(finding, on: node, title, .machine(.edit(edit, backup: nil)))
+        step.undo = MachineWork.restore(edit, backup: "").words
         step.goneWithin = 10_000
         return ProcedureResult(steps: [step])
     }

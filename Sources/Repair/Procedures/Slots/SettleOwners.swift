@@ -74,8 +74,14 @@ struct SettleOwners: Procedure {
     ) -> ProcedureResult {
         let epochs = (node.nodes?.myself?.configEpoch ?? 0, other.nodes?.myself?.configEpoch ?? 0)
         var (winner, loser) = epochs.0 > epochs.1 ? (node, other) : (other, node)
+        // A node that the cluster has removed still lists the members, and its epoch counts for nothing.
+        let removed = [(node, other), (other, node)].first { one, two in
+            one.id.map { two.nodes?[$0] == nil } == true && two.id.map { one.nodes?[$0] != nil } == true
+                && examination.masters.count { master in one.id.map { master.nodes?[$0] == nil } == true } > 1
+        }
+        if let removed { (loser, winner) = removed }
         let held = (keys(of: slots, at: winner, examination), keys(of: slots, at: loser, examination))
-        guard let winning = held.0, let losing = held.1 else {
+        guard let winning = removed == nil ? held.0 : 1, let losing = removed == nil ? held.1 : 1 else {
             return ProcedureResult(advice: [
                 "slots \(slots): nobody has counted the keys that \(node.name) and \(other.name) hold of them."
             ])

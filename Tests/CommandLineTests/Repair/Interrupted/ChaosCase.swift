@@ -9,7 +9,7 @@ struct ChaosCase: Sendable, CustomTestStringConvertible {
     let name: String
     let members: Int
     let settings: [String]
-    /// Further targets than the first member.
+    /// The targets of the repair, and its options.
     let targets: @Sendable (TestCluster) -> [String]
     let breakIt: @Sendable (TestCluster) async throws -> Void
     /// How many kills it must at least have seen.
@@ -47,7 +47,9 @@ struct ChaosCase: Sendable, CustomTestStringConvertible {
         ChaosCase("send-keys-home") { try $0.strand(slot, TestCluster.key(inSlot: slot) + "stray") },
         ChaosCase("reclaim-slots") { try $0.dropAtOwner(slot) },
         ChaosCase("add-uncovered-slots") { try await $0.uncover([slot, slot + 1]) },
-        ChaosCase("share-slots") { try await $0.unbalance(byServers: true) },
+        ChaosCase("share-slots", targets: { [$0.names[0], "--only", "slots/slots-unbalanced"] }) {
+            try await $0.unbalance(byServers: true)
+        },
         ChaosCase("config drift") { try $0.set("cluster-node-timeout", "9000", on: [$0.members[1]]) },
         ChaosCase("add-replica", members: 6, settings: ["cluster-allow-replica-migration no"]) {
             try await $0.orphan()

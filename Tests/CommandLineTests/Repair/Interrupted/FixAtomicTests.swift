@@ -19,7 +19,9 @@ extension RealClusters {
                 let keys = try cluster.writeKeys(4_000)
                 try await cluster.unbalance()
                 let (first, second) = (cluster.members[0], cluster.members[1])
-                let fix = try cluster.startDoctor(["fix", cluster.names[0], "--apply", "--yes"])
+                let fix = try cluster.startDoctor([
+                    "fix", cluster.names[0], "--apply", "--yes", "--only", "slots/slots-unbalanced",
+                ])
                 var client = RoutingClient(port: cluster.members[2].port)
                 var acknowledged: [String: Int] = [:]
                 var count = 0

@@ -92,7 +92,8 @@ extension RealClusters {
                 for victim in [cluster.members[0], cluster.members[1]] {
                     try await cluster.unbalance()
                     cluster.dropJournals()
-                    let call = ["fix", cluster.names[0], "--apply", "--yes"] + Self.ignored
+                    let call =
+                        ["fix", cluster.names[0], "--apply", "--yes", "--only", "slots/slots-unbalanced"] + Self.ignored
                     let doctor = try cluster.startDoctor(call)
                     try await cluster.wait("the first step") {
                         !doctor.process.isRunning || (try? cluster.journals().contains("\"event\":\"begin\"")) == true
@@ -122,6 +123,10 @@ extension RealClusters {
 
         /// What an operator would do: go on if there is something to continue, else look again.
         private func recover(_ cluster: TestCluster, _ call: [String], byResume: Bool) async throws {
+            // Slots that an interrupted rebalancing has left open are another finding.
+            if !byResume, let only = call.firstIndex(of: "--only") {
+                _ = try await cluster.doctor(Array(call[..<only] + call[(only + 2)...]))
+            }
             try await cluster.waitUntilAllAnswer()
             var run = try await cluster.doctor(byResume ? ["fix", "--resume", "--yes"] : call)
             var said = [run.text]

@@ -51,7 +51,7 @@ extension RealClusters {
                 for round in 0..<4 * Self.rounds {
                     try await unbalance(cluster)
                     let call = ["fix", cluster.names[0], "--apply", "--yes"]
-                    let doctor = try cluster.startDoctor(call)
+                    let doctor = try cluster.startDoctor(call + ["--only", "slots/slots-unbalanced"])
                     // From before the first step to the middle of the moves.
                     try await Task.sleep(for: .milliseconds(300 + 137 * (round % 11)))
                     if doctor.process.isRunning {
@@ -63,7 +63,9 @@ extension RealClusters {
                     // Either way ends it; where nothing was begun there is nothing to resume.
                     let words = round.isMultiple(of: 2) ? ["fix", "--resume", "--yes"] : call
                     var run = try await cluster.doctor(words)
-                    if run.exit != 0 { run = try await cluster.doctor(call) }
+                    if run.exit != 0 || words == call {
+                        run = try await cluster.doctor(call + ["--only", "slots/slots-unbalanced"])
+                    }
                     #expect(run.exit == 0, "round \(round): \(run.text)")
                     #expect(try cluster.lostKeys(keys).isEmpty)
                     for member in cluster.members {

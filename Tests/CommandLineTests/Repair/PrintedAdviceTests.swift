@@ -1,0 +1,73 @@
+import ClusterModel
+import Foundation
+import TestSupport
+import Testing
+
+extension RealClusters {
+    /// The commands in advice are run as they are printed.
+    @Suite struct PrintedAdviceTests {
+        /// `make advice` goes through all faults of the lab.
+        private static let faults =
+            ProcessInfo.processInfo.environment["RCDOCTOR_TEST_FAULTS"]?.split(whereSeparator: \.isWhitespace).map(
+                String.init
+            )
+            ?? ["replica-maxmemory-smaller"]
+
+        /// The redis-cli commands in which a person has nothing to fill in.
+        private func commands(_ report: ScanReport) -> [String] {
+            let placeholder =
+                /\b(BYTES|HOST|NEWHOST|PORT|PASSWORD|NAME|REPLICA|MASTER|SLOT|KEY1?|FIRST|ID[-_]OF\S*|MILLISECONDS|APPLICATION)\b|…/
+            return report.findings.compactMap(\.fix?.advice).flatMap { $0.split(separator: "\n") }
+                .filter { $0.hasPrefix("  redis-cli ") && !$0.split(separator: "#")[0].contains(placeholder) }.map(
+                    String.init
+                )
+        }
+
+        private func run(_ commands: [String], _ environment: [String: String]) async throws {
+            for command in commands {
+                let run = try await ProgramRun.start(
+                    "/bin/sh",
+                    ["-c", "timeout 20 \(command)"],
+                    environment: environment
+                ).end()
+                let mistake =
+                    /(?i)syntax|unknown (sub)?command|wrong number|unrecognized|not found|NOAUTH|WRONGPASS|reset by peer|Invalid/
+                #expect(
+                    run.errors.contains(mistake) == false && !run.output.prefix(200).contains(mistake),
+                    "\(command)\n\(run.text)"
+                )
+            }
+        }
+
+        @Test("for the faults of the lab", arguments: faults)
+        func lab(fault: String) async throws {
+            try await BrokenLab.with { lab in
+                try await lab.inject(fault)
+                let report = try await lab.scan(until: { !$0.findings.isEmpty })
+                #expect(Self.faults.count > 1 || !commands(report).isEmpty, "\(report.overview)")
+                try await run(commands(report), lab.folder.environment)
+            }
+        }
+
+        @Test("with TLS, a user and a password")
+        func tls() async throws {
+            let user = ["--user", "default", "off", "--user", "ops", "on", ">ops-pass", "~*", "&*", "+@all"]
+            try await TLSServer.with(authenticatesClients: true, arguments: user + ["--maxmemory", "1"]) {
+                server,
+                files in
+                let options = [
+                    "--tls", "--cacert", files.authority, "--cert", files.certificate, "--key", files.key, "--user",
+                    "ops",
+                ]
+                let password = ["REDISCLI_AUTH": "ops-pass"]
+                let scan = try await files.folder.doctor(
+                    ["scan", server.description, "--format", "json"] + options,
+                    environment: password
+                )
+                let printed = commands(try ScanReport(scan))
+                #expect(!printed.isEmpty && !scan.text.contains("ops-pass"), "\(scan.text)")
+                try await run(printed, files.folder.environment.merging(password) { $1 })
+            }
+        }
+    }
+}

@@ -1,0 +1,81 @@
+import ClusterModel
+import Derivations
+import RuleFormat
+import Testing
+
+@testable import Repair
+
+@Suite struct GateTests {
+    /// A replica `h:2` with 190 keys and a broken link, and its master `h:1`, which is empty or can't be examined.
+    private func gate(masterAnswers: Bool = true) -> Gate {
+        let common = "uptime_in_seconds:9\nrdb_last_load_keys_loaded:0\n"
+        let text = "role:slave\nmaster_link_status:down\nmaster_link_down_since_seconds:60\nmaster_replid:aa\n"
+        var replica = DataCopy(
+            node: "h:2",
+            info: InfoText(common + text + "master_repl_offset:5\n# Keyspace\ndb0:keys=190\n")
+        )
+        replica.master = "h:1"
+        let master = DataCopy(
+            node: "h:1",
+            info: InfoText(common + "role:master\nmaster_replid:bb\nmaster_repl_offset:0\n")
+        )
+        return Gate(copies: Copies([replica, masterAnswers ? master : DataCopy(node: "h:1")]))
+    }
+
+    private func plan(_ commands: [(node: String, words: String)], _ gate: Gate) -> RepairPlan {
+        var plan = RepairPlan()
+        plan.steps = commands.map { node, words in
+            let run = words.split(separator: " ").map { CommandWord.text(String($0)) }
+            return RepairStep(rule: "a/b", findings: [words], title: "", node: node, run: run, risk: .safe)
+        }
+        plan.pass(gate)
+        return plan
+    }
+
+    @Test(
+        "whatever may let the only copy sync is destructive, though its rule calls it safe",
+        arguments: [
+            ("h:2", "CONFIG SET masterauth x"), ("h:1", "CONFIG SET requirepass x"), ("h:1", "ACL SETUSER sync on"),
+            ("h:1", "CONFIG SET a-setting-of-the-future 1"), ("h:1", "A-COMMAND-OF-THE-FUTURE"), ("h:2", "FLUSHALL"),
+            ("h:2", "REPLICAOF elsewhere 6379"), ("h:2", "CLUSTER REPLICATE " + String(repeating: "a", count: 40)),
+            ("h:2", "SHUTDOWN NOSAVE"), ("h:26379", "SENTINEL SET main auth-pass x"),
+        ]
+    )
+    func destructive(node: String, words: String) {
+        let step = plan([(node, words)], gate()).steps[0]
+        #expect(step.risk == .destructive && step.copies?.contains("190 keys") == true)
+    }
+
+    @Test("a step is judged by what the steps before it leave")
+    func order() {
+        let steps = [
+            ("h:2", "CLUSTER FAILOVER FORCE"), ("h:2", "CONFIG SET masterauth x"), ("h:1", "CONFIG SET save 60"),
+        ]
+        #expect(plan(steps, gate()).steps.map(\.risk) == [.disruptive, .safe, .safe])
+    }
+
+    @Test(
+        "no failover, forced or merely allowed, from a master that can't be examined",
+        arguments: ["CLUSTER FAILOVER FORCE", "CONFIG SET cluster-replica-no-failover no"]
+    )
+    func unknownMaster(words: String) {
+        let step = plan([("h:2", words)], gate(masterAnswers: false)).steps[0]
+        #expect(step.risk == .destructive && step.copies?.contains("It can't be saved") == true)
+    }
+
+    @Test("a limit and a policy that evict only together are refused")
+    func eviction() {
+        var gate = gate()
+        let info = InfoText(
+            "role:master\nused_memory:5000000\nmaxmemory:0\nmaxmemory_policy:noeviction\n# Keyspace\ndb0:keys=9\n"
+        )
+        gate.copies["h:3"] = DataCopy(node: "h:3", info: info)
+        gate.nodes["h:3"] = NodeLimits(info, nil)
+        let plan = plan(
+            [("h:3", "CONFIG SET maxmemory 4mb"), ("h:3", "CONFIG SET maxmemory-policy allkeys-lru")],
+            gate
+        )
+        #expect(plan.steps.map(\.setting) == ["maxmemory"])
+        #expect(plan.advice.first?.text.contains("would evict keys") == true)
+    }
+}
