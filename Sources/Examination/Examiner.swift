@@ -40,20 +40,27 @@ package struct Examiner: Sendable {
             diagnosis = try diagnose(outcomes, look.store)
         }
         // A transient condition, such as a failover, is reported only if a second look finds it again.
-        let doubtful = Confirmation.doubtful(in: diagnosis).map(\.rule)
         if let watch = sources.earlierLooks {
             if let lasting = watch.confirm(outcomes, diagnosis, look.sample, at: sources.started) {
                 diagnosis = try diagnose(lasting, look.store)
             }
-        } else if sources.isLive, !doubtful.isEmpty {
-            if let second = try await sources.lookAgain(after: look, for: doubtful, toolVersion, note) {
-                look = second
-                outcomes = Confirmation.keep(try await judge(look.store, sources), seenIn: outcomes)
-            } else {
-                outcomes = Confirmation.keep(outcomes, seenIn: [])
-                try look.store.add([Confirmation.cutShort(doubtful)])
+        } else if sources.isLive {
+            var earlier = (outcomes: outcomes, doubtful: Confirmation.doubtful(in: diagnosis).map(\.rule))
+            for _ in 1...2 where !earlier.doubtful.isEmpty {
+                guard let later = try await sources.lookAgain(after: look, for: earlier.doubtful, toolVersion, note)
+                else {
+                    try look.store.add([Confirmation.cutShort(earlier.doubtful)])
+                    diagnosis = try diagnose(Confirmation.keep(earlier.outcomes, seenIn: []), look.store)
+                    break
+                }
+                look = later
+                outcomes = try await judge(look.store, sources)
+                diagnosis = try diagnose(Confirmation.keep(outcomes, seenIn: earlier.outcomes), look.store)
+                // A node that fails during the scan shows one fault first and another then; neither is transient.
+                guard !diagnosis.isComplete, !diagnosis.problems.contains(where: { $0.worst >= .error }) else { break }
+                let new = Confirmation.doubtful(in: try diagnose(outcomes, look.store)).filter { $0.severity >= .error }
+                earlier = (outcomes, new.map(\.rule))
             }
-            diagnosis = try diagnose(outcomes, look.store)
         }
 
         try diagnosis.write(to: look.store)

@@ -7,11 +7,19 @@ subjects: { replica: from, master: to }
 sql: |
   SELECT c.node AS replica, c.master AS master, c.keys AS keys, m.keys AS master_keys, c.replid AS replid,
     c.offset AS offset, m.replid AS master_replid, m.offset AS master_offset, m.loaded AS loaded,
-    CASE WHEN c.holds_master IN ('contained', 'presumed') THEN 'holds the only copy of data that'
+    IIF(p.is_proved, NULL, 'warning') AS severity,
+    CASE WHEN NOT p.is_proved THEN 'may hold data that'
+      WHEN c.holds_master IN ('contained', 'presumed') THEN 'holds the only copy of data that'
       ELSE 'has diverged from its master: it holds data that' END AS how
   FROM copy AS c
   JOIN copy AS m ON m.node = c.master AND m.place = 'memory'
   JOIN replica_link AS l ON l.node = c.node AND l.status = 'down' AND l.syncing = 0
+  -- Pings, and the messages of Sentinels, raise an offset, too.
+  JOIN (
+    SELECT a.node AS node, b.loaded IS 'nothing' AND b.keys <> a.keys OR a.keys > b.keys
+      OR a.keys < b.keys AND NOT EXISTS (SELECT 1 FROM sentinel AS s) AS is_proved
+    FROM copy AS a JOIN copy AS b ON b.node = a.master
+  ) AS p ON p.node = c.node
   WHERE c.in_master = 'lacking'
 confirm: 1s
 message: "{replica:node} ({keys:plural(key)}) {how} {master:node} ({master_keys:plural(key)}) lacks"
@@ -56,6 +64,14 @@ tests:
         - { node: "h:2", master: "h:1", place: memory, keys: 190, in_master: lacking, holds_master: lacking }
       replica_link: [{ node: "h:2", master: "h:1", status: down, syncing: 0 }]
     expect: [{ replica: "h:2", how: "has diverged from its master: it holds data that" }]
+  - name: ahead of the master, perhaps only by the messages of Sentinels
+    given:
+      sentinel: [{ node: "h:26379" }]
+      copy:
+        - { node: "h:1", place: memory, keys: 200, loaded: rdb }
+        - { node: "h:2", master: "h:1", place: memory, keys: 190, in_master: lacking, holds_master: lacking }
+      replica_link: [{ node: "h:2", master: "h:1", status: down, syncing: 0 }]
+    expect: [{ replica: "h:2", severity: warning, how: may hold data that }]
   - name: nothing is proved
     given:
       copy:

@@ -412,5 +412,6 @@ only-copy:
       先不要修复复制连接。先保存从节点的数据，并把它的 RDB 文件复制到别的目录：
       >
   words:
+    may hold data that: 可能持有某些数据
     holds the only copy of data that: 持有某些数据的唯一副本
     "has diverged from its master: it holds data that": 与主节点各有对方没有的写入

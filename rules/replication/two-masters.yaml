@@ -23,8 +23,10 @@ sql: |
     WHERE r.role = 'master' AND c.in_master = 'lacking'
   )
   SELECT p.master AS master, p.other AS other, n.keys AS keys, o.keys AS other_keys, MAX(p.history) AS history,
-    IIF(c.in_master = 'lacking' AND c.holds_master = 'lacking', 'critical', NULL) AS severity,
-    CASE WHEN c.in_master = 'lacking' AND c.holds_master = 'lacking' THEN ', and they have diverged' ELSE '' END AS how
+    -- Pings raise offsets, too; so the counts must differ as well.
+    IIF(c.in_master = 'lacking' AND c.holds_master = 'lacking' AND n.keys <> o.keys, 'critical', NULL) AS severity,
+    CASE WHEN c.in_master = 'lacking' AND c.holds_master = 'lacking' AND n.keys <> o.keys
+      THEN ', and they have diverged' ELSE '' END AS how
   FROM pair AS p
   JOIN node AS n ON n.node = p.master
   JOIN node AS o ON o.node = p.other AND o.role IS NOT 'replica'

@@ -166,6 +166,8 @@ package struct DataCopy: Sendable {
         }
         // A promoted replica no longer says when it last heard from its master.
         loadedFile = !old.isMaster && process.isMaster ? earlier.changed : earlier.loadedFile ?? loadedFile
+        // Whole seconds, asked at another moment, may differ by one.
+        if let before = earlier.changed, let now = changed, abs(now.minus(before)) <= Self.slack { changed = before }
         if fork == nil, !earlier.keepsOffset, process.isMaster { (fork, keepsOffset) = (earlier.fork, false) }
     }
 
@@ -228,7 +230,8 @@ package struct DataCopy: Sendable {
         if isEmpty { return process?.loaded == .aof && beganEmpty == nil ? .unknown : .lacking }
         let written = process?.isMaster == true ? loadedFile : changed
         // Within the same second an AOF has more than a snapshot.
-        let margin = other.place == .aof && place != .aof && (place == .rdb || process?.loaded == .rdb) ? -1 : 1
+        let isOfAOF = other.place == .aof || other.process?.loaded == .aof && !other.hasHistory
+        let margin = isOfAOF && (place == .rdb || process?.loaded == .rdb && process?.isMaster == true) ? -1 : 1
         let isAsNew = written.flatMap { own in other.changed.map { own.plus(margin) >= $0 } }
         guard isItsMaster, place == .aof || process?.loaded == .aof else {
             return isAsNew == true ? .presumed : .unknown

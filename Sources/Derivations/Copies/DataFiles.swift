@@ -27,7 +27,8 @@ package struct DataFiles: Sendable {
 
     /// Seconds since a server that had no data began this AOF; only Redis 7.0 and later show that.
     var aofBeganEmpty: Int? {
-        aof.first { $0.kind == "aof-base" && $0.path.contains(".1.base.") && !Self.hasKeys($0) }?.ageSeconds
+        aof.first { $0.kind == "aof-base" && $0.path.contains(".1.base.") && !Self.hasKeys($0) }
+            .flatMap { $0.createdSeconds ?? $0.ageSeconds }
     }
 
     /// Where the newest data of a stopped node is.

@@ -109,7 +109,8 @@ package struct RepairStep: Sendable, Hashable, Codable {
     /// Vital signs that it necessarily worsens for a while.
     var unsettles: Set<VitalSigns.Sign> {
         switch action {
-        case .forget: [.members]
+        // Forgetting an id that owns slots leaves them without an owner.
+        case .forget: risk > .safe ? [.members, .slots] : [.members]
         // Another copy becomes the master's; the gate has compared the two.
         case .failover(.force), .failover(.takeover), .follow, .promote, .sentinelFailover, .switchOver:
             [.keys, .links]

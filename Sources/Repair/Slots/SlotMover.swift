@@ -226,6 +226,9 @@ struct SlotMover {
         let claimed = view.myself?.slots ?? SlotSet()
         let (strays, disputed) = (slots.filter { !claimed.contains($0) }, slots.filter { claimed.contains($0) })
         if !disputed.isEmpty, view[move.target.id] == nil { return try await giveWay(disputed) }
+        // A node that imports a slot ignores news of its owner, and MIGRATE needs one.
+        let unowned = strays.filter { slot in !view.nodes.contains { $0.slots.contains(slot) } }
+        try await setSlots(unowned, source, "NODE", move.target.id)
         try await setSlots(strays, source, "IMPORTING", move.target.id)
         try await setSlots(disputed, source, "MIGRATING", move.target.id)
         let result: Result<CarriedKeys, RepairFailure>

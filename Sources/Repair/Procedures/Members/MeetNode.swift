@@ -39,6 +39,12 @@ struct MeetNode: Procedure {
             return result
         }
         guard node.info?.entries(in: "keyspace").isEmpty == true else {
+            let old = finding.row["old_id"]?.text.flatMap { NodeID($0) }
+            if let old, let lost = examination.formed.first?.nodes?[old], examination.liveReplicas(of: old).isEmpty,
+                case let steps = RejoinNodes(finding, examination).steps(replacing: lost), !steps.isEmpty
+            {
+                return ProcedureResult(steps: steps)
+            }
             return ProcedureResult(advice: [
                 "\(node.name) holds keys and belongs to no cluster. Save them first: it joins only when it is empty."
             ])

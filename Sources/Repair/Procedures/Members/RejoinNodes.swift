@@ -41,8 +41,10 @@ struct RejoinNodes {
         let introduction = MeetNode().meet(finding, node, id, from: [member], isNewcomer: true, examination).steps
         guard !introduction.isEmpty else { return [] }
         let replicas = member.nodes?.nodes.filter { $0.masterID == lost.id }.map(\.id) ?? []
-        return claim(lost.slots, node) + (replicas + [lost.id]).flatMap { ForgetNode.steps($0, finding, examination) }
-            + introduction
+        // Before they meet: the old id has the higher config epoch, and the node would give way and delete its keys.
+        var forgetting = (replicas + [lost.id]).flatMap { ForgetNode.steps($0, finding, examination) }
+        for index in forgetting.indices { forgetting[index].risk = .disruptive }
+        return claim(lost.slots, node) + forgetting + introduction
     }
 
     /// All nodes have lost their nodes.conf; slots without keys go to the owner of the slot before them.
