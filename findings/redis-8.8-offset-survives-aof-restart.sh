@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Redis 8.8.0 keeps master_repl_offset over a restart from its AOF, but takes a new replication id and has no second one.
+# After a restart from its AOF, Redis 8.8.0 has its old master_repl_offset, but a new replication id and no second one.
 # Redis 7.2.11 starts again at offset 0. So on 8.8 an offset above 0 does not show that the replication id has a history.
 # The offset is in the AOF's manifest, which a clean shutdown rewrites.
 #

@@ -138,6 +138,14 @@ struct RepairTrial: Codable, Sendable {
                 words = ["--apply", "--yes", "--allow", "destructive", "--confirm", word]
                 continue
             }
+            // The other problems are repaired; the plan ends with what needs confirmation.
+            if !words.contains("--allow"),
+                let word = last.output.matches(of: /in a script, add:  --confirm (\S+)/).last?.1,
+                last.output.contains("yours to decide")
+            {
+                words = ["--apply", "--yes", "--allow", "destructive", "--confirm", String(word)]
+                continue
+            }
             if last.errors.contains("--allow destructive"), !words.contains("--allow") {
                 words += ["--allow", "destructive"]
                 continue

@@ -1,6 +1,8 @@
 package import Collectors
+package import Derivations
 package import Diagnosis
 package import Facts
+import Synchronization
 
 /// The result of an examination: the facts, the diagnosis, and the passwords seen during it (in memory only).
 package struct Examination: Sendable {
@@ -23,6 +25,20 @@ package struct Examination: Sendable {
     package let snapshot: Snapshot?
     /// Index in the sample of each node that answered.
     package let places: [String: Int]
+    private let cache = Cache()
+
+    private final class Cache: Sendable {
+        let copies = Mutex<Copies?>(nil)
+    }
+
+    /// The copies of the data; if the store can't be read, none is known to contain another.
+    package var copies: Copies {
+        cache.copies.withLock { known in
+            let copies = known ?? (try? store.read { try Copies($0) }) ?? Copies()
+            known = copies
+            return copies
+        }
+    }
 
     package init(
         kind: Kind = .live,

@@ -20,7 +20,7 @@ enum CommandCheck {
         }
     }
 
-    /// A procedure that misses a column would plan nothing, in silence.
+    /// A procedure that misses a column would silently plan nothing.
     static func missingColumns(_ file: RuleFile, _ columns: [String], _ procedures: [String: [[String]]])
         -> [RuleProblem]
     {

@@ -33,6 +33,22 @@ import Testing
         #expect(after.worsening(since: before, except: []).isEmpty)
     }
 
+    @Test(
+        "the DEL that MIGRATE sends to replicas excuses no loss, in a cluster or outside of one",
+        arguments: [true, false]
+    )
+    func replicaDeletions(isCluster: Bool) throws {
+        var before = try healthy()
+        if !isCluster {
+            before.known = [:]
+            for name in before.nodes.keys { before.nodes[name]?.id = nil }
+        }
+        var after = before
+        after.nodes["h:1"]?.keys = 600
+        after.nodes["h:3"]?.losses = counters("# Commandstats\ncmdstat_del:calls=1\n")
+        #expect(after.worsening(since: before, except: []) == ["400 of 2000 keys are gone"])
+    }
+
     @Test("each sign that got worse is named, unless the step had to worsen it")
     func worse() throws {
         let before = try healthy()

@@ -13,6 +13,16 @@ import Testing
         #expect(try checker.problems(in: file).map(\.description) == [])
     }
 
+    @Test("a rule must return the columns that its procedure reads")
+    func columns() throws {
+        let text = try #require(RuleSkeleton.text(for: "clients/too-slow"))
+        var file = try RuleReader.read(text, id: "clients/too-slow", file: "too-slow.yaml")
+        file.rule.fixes = [.procedure(name: "move", title: "move it", risk: .safe)]
+        let procedures = ["move": [["node", "peer"], ["owner", "slots", "observer"]]]
+        let checker = try RuleChecker(graph: RuleGraph([file.rule]), procedures: procedures, clusterNodes: nil)
+        #expect(try checker.problems(in: file).contains { $0.description.contains("does not return: peer") })
+    }
+
     @Test(
         "an id is area/name in lower case",
         arguments: ["clients", "a/b/c", "A/b", "a/b_c", "../a/b", "a/", "/b", "a/-b"]

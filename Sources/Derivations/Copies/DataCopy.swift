@@ -89,6 +89,18 @@ package struct DataCopy: Sendable {
 
     package var isEmpty: Bool { place == .none || keys == 0 }
 
+    /// A file with data that a running master did not load, and that its next save or AOF rewrite replaces.
+    package var unloaded: Place? {
+        guard let process, process.isMaster else { return nil }
+        func isOlder(_ age: Int?) -> Bool { age.map { -$0 <= process.started } ?? false }
+        if !process.writesAOF, files.aofHasKeys, isOlder(files.aofAge),
+            process.loaded == .nothing || loadedFile != nil && files.aofAge ?? .max < files.rdbAge ?? 0
+        {
+            return .aof
+        }
+        return process.loaded == .nothing && files.rdbHasKeys && isOlder(files.rdbAge) ? .rdb : nil
+    }
+
     /// The copy of a stopped node, or, without files, one that can't be examined.
     package init(node: String, files: DataFiles = DataFiles()) {
         self.node = node

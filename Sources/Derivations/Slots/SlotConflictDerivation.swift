@@ -12,7 +12,10 @@ package enum SlotConflictDerivation: Derivation {
         let parties = claims.owners(of: claims.contested).filter { views.own[$0.claim.id] != nil }
         let removed = Set(
             try db.strings(
-                "SELECT subject_id FROM unaware GROUP BY subject_id HAVING count(*) > 1 AND count(*) * 2 > (SELECT count(*) FROM node WHERE state = 'answered')"
+                """
+                SELECT subject_id FROM unaware GROUP BY subject_id
+                HAVING count(*) > 1 AND count(*) * 2 > (SELECT count(*) FROM node WHERE state = 'answered')
+                """
             )
         )
         var conflicts: [SlotConflictFact] = []

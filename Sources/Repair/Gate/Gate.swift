@@ -56,8 +56,7 @@ struct Gate: Sendable {
     }
 
     init(_ examination: Examination) {
-        // Without copies nothing is known to be contained in anything, which is the safe side.
-        copies = (try? examination.store.read { try Copies($0) }) ?? Copies()
+        copies = examination.copies
         for node in examination.sample.nodes {
             guard let info = node.info else { continue }
             nodes[node.name] = NodeLimits(info, node.nodes)
@@ -74,6 +73,11 @@ struct Gate: Sendable {
         case .rewriteConfig, .forget, .machine(.restore): break
         case .set(let name, let value):
             verdict.refusal = nodes[node]?.eviction(bySetting: name, to: value.shown, node)
+            if let file = copies[node].unloaded, name == (file == .aof ? "appendonly" : "save") {
+                verdict.refusal =
+                    "\(node) has not loaded its \(file == .aof ? "AOF" : "RDB file"), which holds data, and would "
+                    + "overwrite it. Move that file to another folder first."
+            }
             // An election that it allows is a forced failover, while the master is away.
             if ["failover", "validity", "priority"].contains(where: name.contains),
                 copies[node].master.map({ copies[$0].place != .memory }) == true
@@ -204,7 +208,7 @@ struct Gate: Sendable {
     private func takeOver(_ node: String, isCoordinated: Bool, _ verdict: inout Verdict) {
         verdict.refusal = nodes[node]?.evictionAsMaster(node)
         guard let master = copies[node].master else { return }
-        // A server that has come back under another id is no member, and follows nobody.
+        // A server that has come back under another id is not a member, and follows nobody.
         let isStranger = nodes[master]?.id != nil && nodes[node]?.masterID.map { $0 != nodes[master]?.id } == true
         if !isCoordinated, !isStranger {
             sync(copies[master], from: copies[node], &verdict)
@@ -260,7 +264,7 @@ struct Gate: Sendable {
         guard let own = nodes[node]?.slots else { return }
         // A node that knows nobody, and that nobody is introduced to, hears nothing.
         for (name, rival) in nodes.sorted(by: { $0.key < $1.key })
-        where name != node && (rival.knownIDs.count > 1 || name == other) {
+        where name != node && (rival.knowsOthers || name == other) {
             let shared = rival.slots.intersection(own)
             if !shared.isEmpty, rival.keys(in: shared) != 0 {
                 verdict.overwrite(copies[name], with: copies[node], copies[node].holds(copies[name]))
@@ -276,7 +280,7 @@ struct Gate: Sendable {
 
     private func objection(toGiving slots: SlotSet, to owner: String) -> String? {
         // A node that knows nobody hears of no new owner.
-        for (name, other) in masters where name != owner && other.knownIDs.count > 1 {
+        for (name, other) in masters where name != owner && other.knowsOthers {
             let claimed = other.slots.intersection(slots)
             if let keys = other.keys(in: claimed), keys > 0 {
                 return "\(name) holds \(Self.keys(keys)) of slots \(claimed), and would delete them with the slots."
@@ -307,12 +311,12 @@ struct Gate: Sendable {
         if keys > 0 || move.kind == .slots { verdict.refusal = unreadable(from: source, at: target) }
         verdict.refusal = verdict.refusal ?? to.lacksRoom(for: keys.times(from.bytesPerKey), target)
         guard move.kind == .keys else { return }
-        if to.knownIDs.contains(move.source.id), !from.knownIDs.contains(move.target.id) {
+        if to.knows(move.source.id), !from.knows(move.target.id) {
             verdict.refusal = "\(target) is not a member of the cluster of \(source), so it gets none of its slots."
         }
         guard keys > 0 else { return }
         let origin: String
-        if !to.knownIDs.contains(move.source.id) {
+        if !to.knows(move.source.id) {
             origin = "\(source) is not a member of the cluster of \(target)"
         } else if !from.slots.isEmpty, from.slots.subtracting(to.slots).isEmpty {
             origin = "\(source) has been replaced by \(target) as the master of its shard"

@@ -65,8 +65,9 @@ actor LiveGate {
         return nodes.union(shards).union(shards.flatMap { gate.copies.followers(of: $0).map(\.node) })
     }
 
-    /// MIGRATE leaves a key on one side only. If a sample has keys that the owner has and keys that it lacks, the latter
-    /// may have been deleted there.
+    /// MIGRATE leaves a key on one side only.
+    ///
+    /// If a sample has keys that the owner has and keys that it lacks, the latter may have been deleted there.
     private func hasStaleCopies(_ move: SlotMove) async -> Bool {
         guard move.kind == .keys, gate.nodes[move.target.node]?.hasDeleted == true else { return false }
         let slots = move.slots.filter { gate.nodes[move.source.node]?.counts[$0] ?? 0 > 0 }.prefix(10)

@@ -5,7 +5,6 @@ import Rules
 struct NodeLimits: Sendable {
     private(set) var id: NodeID?
     private(set) var masterID: NodeID?
-    private(set) var knownIDs: Set<NodeID> = []
     private(set) var version: ServerVersion?
     private(set) var isMaster = false
     /// Clients have deleted keys there since it started.
@@ -15,6 +14,7 @@ struct NodeLimits: Sendable {
     var counts: [Int: Int] = [:]
     /// Keys that no slot shows.
     var hiddenKeys = 0
+    private var view: ClusterNodes?
     private var importing = SlotSet()
     private var keys = 0
     /// Bytes that count towards `maxmemory`, and bytes of keys.
@@ -40,7 +40,7 @@ struct NodeLimits: Sendable {
         backlog = info.integer("repl_backlog_size") ?? 0
         guard let view, let own = view.myself else { return }
         (id, masterID, slots) = (own.id, own.masterID, own.isMaster ? own.slots : SlotSet())
-        knownIDs = Set(view.nodes.map(\.id))
+        self.view = view
         importing = SlotSet(own.openSlots.filter { $0.direction == .importing }.map { $0.slot...$0.slot })
     }
 
@@ -54,6 +54,9 @@ struct NodeLimits: Sendable {
         for slot in moved { counts[slot] = 0 }
         hiddenKeys = 0
     }
+
+    func knows(_ other: NodeID) -> Bool { view?[other] != nil }
+    var knowsOthers: Bool { view?.nodes.count ?? 0 > 1 }
 
     // MARK: - Keys
 

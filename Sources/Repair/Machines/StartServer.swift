@@ -23,7 +23,7 @@ struct StartServer: Procedure {
 
     /// No steps if the machine is inaccessible, or it is unknown how the server was started.
     static func steps(_ node: String, _ finding: Finding, _ examination: Examination) -> ProcedureResult {
-        let copies = Gate(examination).copies
+        let copies = examination.copies
         guard let server = start(of: node, examination, copies),
             server.unit != nil || examination.sample.machines.stopped(node)?.daemonize == true
         else { return ProcedureResult() }

@@ -44,7 +44,7 @@ package enum Action: Sendable, Hashable {
     case saveCopy
     case other([CommandWord])
 
-    /// The command; for what is no single command, its description.
+    /// The command; for anything but a single command, its description.
     package var words: [CommandWord] {
         switch self {
         case .set(let name, let value): .plain("CONFIG", "SET", name) + [value]

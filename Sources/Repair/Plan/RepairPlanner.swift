@@ -170,7 +170,7 @@ package struct RepairPlanner: Sendable {
                     step.isOptional = true
                     plan.advise(
                         finding,
-                        "This has a price, so it is changed only on request:\n  rcdoctor fix --only \(finding.rule.id) --apply"
+                        "This may lose writes, so it is changed only on request:\n  rcdoctor fix --only \(finding.rule.id) --apply"
                     )
                 }
                 steps.append(step)

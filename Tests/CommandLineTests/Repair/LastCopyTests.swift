@@ -156,6 +156,22 @@ extension RealClusters {
             }
         }
 
+        @Test("an AOF that a master did not load is not overwritten by turning persistence on")
+        func unloadedAOF() async throws {
+            try await DaemonGroup.with(pair, settings: { $0 == 1 ? ["appendonly yes"] : [] }) { group in
+                try group.ask(0, "CONFIG", "SET", "appendonly", "yes")
+                try await group.wait("the rewrite") { try group.info(0, "aof_last_rewrite_time_sec") != "-1" }
+                try group.write(40, "key", to: 0, replicas: 1)
+                try await group.kill(0)
+                try await group.start(0)
+                try await group.wait("the sync") {
+                    try group.keys(1) == 0 && group.info(1, "master_link_status") == "up"
+                }
+                let fix = try await group.doctor("fix", "--apply", "--yes")
+                #expect(fix.output.contains("has not") && (try? group.info(0, "aof_enabled")) == "0", "\(fix.text)")
+            }
+        }
+
         @Test("no key is evicted for a common policy, or for an even share of slots")
         func eviction() async throws {
             try await DaemonGroup.with(
@@ -334,6 +350,7 @@ extension RealClusters {
                 let ids = try [0, 1].map { try group.ask($0, "CLUSTER", "MYID").string ?? "" }
                 try group.ask(1, "CLUSTER", "SETSLOT", "100", "IMPORTING", ids[0])
                 try group.ask(0, "CLUSTER", "SETSLOT", "100", "MIGRATING", ids[1])
+                try group.askAll(1, [["ASKING"], ["SET", "\(tag)first", "v"]])
                 let client = Task { [tag] in
                     var written = 0
                     while !Task.isCancelled {
@@ -347,7 +364,7 @@ extension RealClusters {
                 let fix = try await group.doctor("fix", "--apply", "--yes")
                 client.cancel()
                 let written = try await client.value
-                #expect(try group.keys(1) == 20 + written && group.keys(0) == 0, "\(fix.text)")
+                #expect(try group.keys(1) == 21 + written && group.keys(0) == 0, "\(fix.text)")
             }
         }
     }

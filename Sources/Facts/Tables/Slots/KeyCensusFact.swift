@@ -16,7 +16,8 @@ package struct KeyCensusFact: Fact {
     package var fullestKeys: Int?
     /// 1 if its other slots were counted one by one, since the numbers did not agree.
     package var searched: Bool
-    /// Keys that DBSIZE counts and no slot shows: Redis 8.6 and 8.8 hide those of slots that a node neither owns nor
-    /// imports. NULL if there was no reason to ask.
+    /// Keys that DBSIZE counts and no slot shows; NULL if there was no reason to ask.
+    ///
+    /// Redis 8.6 and 8.8 hide those of slots that a node neither owns nor imports.
     package var hiddenKeys: Int?
 }

@@ -18,7 +18,7 @@ struct RejoinNodes {
     init(_ finding: Finding, _ examination: Examination) {
         self.finding = finding
         self.examination = examination
-        let copies = Gate(examination).copies
+        let copies = examination.copies
         let alone = examination.sample.nodes.filter { $0.nodes?.nodes.count == 1 && !$0.slots.isEmpty }
         var chosen: [NodeSample] = []
         for node in alone.sorted(by: { $0.name < $1.name }) {

@@ -14,7 +14,7 @@ struct PromoteBestCopy: Procedure {
     static let columns = [["replica", "master"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
-        let copies = Gate(examination).copies
+        let copies = examination.copies
         guard let replica = finding.row["replica"]?.text, let master = finding.row["master"]?.text else {
             return ProcedureResult()
         }
@@ -49,7 +49,7 @@ struct PromoteBestCopy: Procedure {
         guard let replica = examination.member(best) else { return ProcedureResult() }
         let why = "which lacks data that this replica has"
         if let id = replica.nodes?.myself?.masterID, let line = replica.nodes?[id] {
-            // A master that has come back under another id is no part of this shard.
+            // A master that has come back under another id is not a part of this shard.
             guard examination.member(master)?.id ?? id == id,
                 let step = PromoteReplica.takeover(from: line, why, finding, examination)
             else { return ProcedureResult() }

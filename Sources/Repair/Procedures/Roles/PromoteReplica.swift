@@ -37,7 +37,7 @@ struct PromoteReplica: Procedure {
         _ finding: Finding,
         _ examination: Examination
     ) -> RepairStep? {
-        let copies = Gate(examination).copies
+        let copies = examination.copies
         let replicas = examination.liveReplicas(of: line.id).sorted {
             (offset(of: $1), $0.name) < (offset(of: $0), $1.name)
         }

@@ -22,9 +22,8 @@ struct AddUncoveredSlots: Procedure {
         // Nodes that know nobody would each claim a part, and never hear of each other.
         guard node.nodes?.nodes.count ?? 0 > 1 || examination.views.count == 1 else {
             return ProcedureResult(advice: [
-                "\(owner) knows no other node, so it gets no slots. If these nodes were a cluster and have lost their nodes.conf, "
-                    + "back up their data files and restore nodes.conf from a backup. Without one: keep one node of each shard, "
-                    + "empty the others, introduce all with CLUSTER MEET, then run rcdoctor fix again."
+                "\(owner) knows no other node, so it gets no slots. If these nodes were a cluster and have lost "
+                    + "their nodes.conf, name all of them: rcdoctor fix HOST:PORT HOST:PORT …"
             ])
         }
         let unseen = examination.unseenMasters
