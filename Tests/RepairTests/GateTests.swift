@@ -63,6 +63,18 @@ import Testing
         #expect(step.risk == .destructive && step.copies?.contains("It can't be saved") == true)
     }
 
+    @Test("no slot leaves a shard whose replica has keys that its master lacks")
+    func slotOfOnlyCopy() throws {
+        var gate = gate()
+        let ids = try ["a", "b"].map { try #require(NodeID(String(repeating: $0, count: 40))) }
+        for (name, id, slots) in [("h:1", ids[0], "0-100"), ("h:3", ids[1], "101-16383")] {
+            let view = ClusterNodes.parse("\(id.text) \(name)@9 myself,master - 0 0 1 connected \(slots)\n")
+            gate.nodes[name] = NodeLimits(InfoText("role:master\n"), view)
+        }
+        #expect(gate.judge(.assignSlot(100, ids[1]), on: "h:3").endangered.map(\.node) == ["h:2"])
+        #expect(gate.judge(.assignSlot(101, ids[0]), on: "h:1").endangered.isEmpty)
+    }
+
     @Test("a limit and a policy that evict only together are refused")
     func eviction() {
         var gate = gate()

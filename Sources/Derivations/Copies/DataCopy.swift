@@ -89,6 +89,9 @@ package struct DataCopy: Sendable {
 
     package var isEmpty: Bool { place == .none || keys == 0 }
 
+    /// Whether it is a master that continues the history of another.
+    package var wasPromoted: Bool { process?.isMaster == true && fork != nil }
+
     /// A file with data that a running master did not load, and that its next save or AOF rewrite replaces.
     package var unloaded: Place? {
         guard let process, process.isMaster else { return nil }
@@ -261,7 +264,8 @@ package struct DataCopy: Sendable {
             let last = other.changed ?? other.process.flatMap({ $0.isUnwritten ? $0.started : nil }),
             process.started.plus(Self.slack) < last
         else { return false }
-        guard other.hasHistory else { return process.hasFed || fork != nil }
+        // An RDB without a replication id was written by a server that had neither master nor replicas.
+        guard other.hasHistory else { return other.place != .rdb && (process.hasFed || fork != nil) }
         // Two failovers, or a long time without replicas, leave no id in common; but the offset goes on.
         return (fork != nil || backlogTTL > 0 && -last >= backlogTTL)
             && position?.offset ?? 0 >= other.position?.offset ?? 0

@@ -96,7 +96,9 @@ struct Gate: Sendable {
                 reconnect(side, asMaster: true, onlyRunning: true, &verdict)
                 outvote(side, meeting: side == node ? copies.node(at: address.description) : node, &verdict)
             }
-        case .bumpEpoch: outvote(node, &verdict)
+        case .bumpEpoch:
+            outvote(node, &verdict)
+            take(nodes[node]?.slots ?? SlotSet(), for: node, &verdict)
         case .failover(let kind):
             verdict.risk = kind == .takeover ? .destructive : .disruptive
             takeOver(node, isCoordinated: kind == .coordinated, &verdict)
@@ -128,7 +130,9 @@ struct Gate: Sendable {
             verdict.reasons = ["It changes the copy of \(node) (\(copies[node].summary)). rcdoctor saves it first."]
         case .addSlots(let slots): verdict.refusal = objection(toGiving: slots, to: node)
         case .assignSlot(let slot, let id):
-            verdict.refusal = name(of: id).flatMap { objection(toGiving: SlotSet(range: slot...slot), to: $0) }
+            guard let owner = name(of: id) else { break }
+            verdict.refusal = objection(toGiving: SlotSet(range: slot...slot), to: owner)
+            take(SlotSet(range: slot...slot), for: owner, &verdict)
         case .closeSlot(let slot): verdict.refusal = objection(toClosing: slot, at: node)
         case .move(let move): judge(move, &verdict)
         }
@@ -278,6 +282,13 @@ struct Gate: Sendable {
         nodes.filter { $0.value.id != nil && $0.value.isMaster }.map { ($0, $1) }.sorted { $0.name < $1.name }
     }
 
+    /// A replica that hears that its master has lost a slot deletes its own keys of it, even with its link down.
+    private func take(_ slots: SlotSet, for owner: String, _ verdict: inout Verdict) {
+        for (name, master) in masters where name != owner && !master.slots.intersection(slots).isEmpty {
+            for replica in cutOff(near: name) { sync(replica, from: copies[name], &verdict) }
+        }
+    }
+
     private func objection(toGiving slots: SlotSet, to owner: String) -> String? {
         // A node that knows nobody hears of no new owner.
         for (name, other) in masters where name != owner && other.knowsOthers {
@@ -307,6 +318,7 @@ struct Gate: Sendable {
         verdict.risk = .disruptive
         let (source, target) = (move.source.node, move.target.node)
         guard let from = nodes[source], let to = nodes[target] else { return }
+        take(move.slots, for: target, &verdict)
         let keys = from.keys(in: move.slots) ?? from.estimatedKeys(in: move.slots)
         if keys > 0 || move.kind == .slots { verdict.refusal = unreadable(from: source, at: target) }
         verdict.refusal = verdict.refusal ?? to.lacksRoom(for: keys.times(from.bytesPerKey), target)
@@ -328,7 +340,7 @@ struct Gate: Sendable {
             return
         }
         verdict.risk = .destructive
-        verdict.reasons = [
+        verdict.reasons += [
             "\(origin). Moving its \(Self.keys(keys)) to \(target) brings back those that clients have deleted since."
         ]
     }
@@ -356,7 +368,8 @@ extension DataCopy {
         let offset = position.map { ", offset \($0.offset) of history \($0.id.prefix(8))" } ?? ""
         let age = changed.map { ", last written \(Formatter.duration(Int64(max(0, -$0)))) ago" } ?? ""
         return switch place {
-        case .memory: Formatter.plural(Int64(keys ?? 0), "key") + (isEmpty ? "" : ", \(size)\(offset)")
+        case .memory:
+            Formatter.plural(Int64(keys ?? 0), "key") + (isEmpty ? "" : (bytes == 0 ? "" : ", \(size)") + offset)
         case .rdb: "an RDB file of \(size)\(offset)\(age)"
         case .aof: "an AOF of \(size)\(age)"
         case .none: "no data"

@@ -53,7 +53,8 @@ actor LiveGate {
         var nodes: Set = [node]
         switch action {
         case .rewriteConfig, .forget: return []
-        case .move(let move): return [move.source.node, move.target.node]
+        case .move(let move):
+            return Set([move.source.node, move.target.node] + gate.copies.followers(of: move.source.node).map(\.node))
         case .follow(let other), .switchOver(let other), .meet(let other, _):
             nodes.insert(gate.copies.node(at: other.description))
         case .replicate(let id): nodes.formUnion([gate.name(of: id)].compactMap(\.self))

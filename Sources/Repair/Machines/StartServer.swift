@@ -27,6 +27,16 @@ struct StartServer: Procedure {
         guard let server = start(of: node, examination, copies),
             server.unit != nil || examination.sample.machines.stopped(node)?.daemonize == true
         else { return ProcedureResult() }
+        // Without Sentinels or a cluster, nothing turns a master that was replaced into a replica.
+        if examination.views.isEmpty, copies.sentinels.isEmpty, copies[node].master == nil,
+            copies.followers(of: node).isEmpty,
+            let successor = copies.all.first(where: \.wasPromoted)
+        {
+            return ProcedureResult(advice: [
+                "\(successor.node) may have taken the place of \(node), which would start as a second master. If so, back up "
+                    + "its data files and add a replicaof line to \(server.config); then run rcdoctor fix again."
+            ])
+        }
         var step = RepairStep(finding, on: node, "start the server as it was started before", .machine(.start(server)))
         step.undo = MachineWork.stop(server).words
         step.goneWithin = 20_000

@@ -147,7 +147,9 @@ package struct RepairExecutor: Sendable {
             let verdict = await gate.judge(step.action, on: step.node)
             do throws(RepairFailure) {
                 if let refusal = verdict.refusal { throw RepairFailure(refusal) }
-                if verdict.risk == .destructive, !mayLose, !(allowsDestructive && step.move != nil) {
+                if verdict.risk == .destructive, !mayLose,
+                    !(allowsDestructive && verdict.endangered.isEmpty && step.move != nil)
+                {
                     let reasons = verdict.reasons.joined(separator: " ")
                     throw RepairFailure("it is destructive, and was not confirmed as that. \(reasons)")
                 }
