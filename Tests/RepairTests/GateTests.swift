@@ -66,6 +66,7 @@ import Testing
     @Test("no slot leaves a shard whose replica has keys that its master lacks")
     func slotOfOnlyCopy() throws {
         var gate = gate()
+        gate.copies["h:3"] = DataCopy(node: "h:3")
         let ids = try ["a", "b"].map { try #require(NodeID(String(repeating: $0, count: 40))) }
         for (name, id, slots) in [("h:1", ids[0], "0-100"), ("h:3", ids[1], "101-16383")] {
             let view = ClusterNodes.parse("\(id.text) \(name)@9 myself,master - 0 0 1 connected \(slots)\n")
