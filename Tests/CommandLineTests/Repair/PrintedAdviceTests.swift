@@ -16,7 +16,7 @@ extension RealClusters {
         /// The redis-cli commands in which a person has nothing to fill in.
         private func commands(_ report: ScanReport) -> [String] {
             let placeholder =
-                /\b(BYTES|HOST|NEWHOST|PORT|PASSWORD|NAME|REPLICA|MASTER|SLOT|KEY1?|FIRST|ID[-_]OF\S*|MILLISECONDS|APPLICATION)\b|…/
+                /BYTES|HOST|PORT|PASSWORD|NAME|REPLICA\s|MASTER|\sSLOT\s|KEY1|FIRST|[-_]OF[-_]|MILLISECONDS|APPLICATION|…/
             return report.findings.compactMap(\.fix?.advice).flatMap { $0.split(separator: "\n") }
                 .filter { $0.hasPrefix("  redis-cli ") && !$0.split(separator: "#")[0].contains(placeholder) }.map(
                     String.init
@@ -43,9 +43,18 @@ extension RealClusters {
         func lab(fault: String) async throws {
             try await BrokenLab.with { lab in
                 try await lab.inject(fault)
-                let report = try await lab.scan(until: { !$0.findings.isEmpty })
+                let call = ["scan"] + lab.ports.map(lab.name) + ["--format", "json"]
+                var scan = try await lab.folder.doctor(call)
+                let password =
+                    scan.exit == 77 || scan.text.contains("requires a password") ? ["REDISCLI_AUTH": "tutorial"] : [:]
+                if !password.isEmpty { scan = try await lab.folder.doctor(call, environment: password) }
+                // Some faults stop all nodes, and show in their files.
+                if scan.exit == 69 {
+                    scan = try await lab.folder.doctor(["scan", lab.folder.file("lab"), "--format", "json"])
+                }
+                let report = try ScanReport(scan)
                 #expect(Self.faults.count > 1 || !commands(report).isEmpty, "\(report.overview)")
-                try await run(commands(report), lab.folder.environment)
+                try await run(commands(report), lab.folder.environment.merging(password) { $1 })
             }
         }
 
