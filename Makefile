@@ -142,9 +142,11 @@ repairs:
 pairs:
 	.ci/faults $(or $(PAIRS),--pairs 12)
 
-# The commands in the advice for every fault of the lab are run as printed.
+# The commands in the advice for the faults of the lab are run as printed; not for those that need machines (host-…) or a
+# newer server than Debian's (hot-slot).
 advice:
-	RCDOCTOR_TEST_FAULTS="$$("$$(swift build --show-bin-path)/rcdoctor" lab list | grep -o '^[a-z][a-z0-9-]*  ')" \
+	RCDOCTOR_TEST_FAULTS="$$("$$(swift build --show-bin-path)/rcdoctor" lab list | grep -o '^[a-z][a-z0-9-]*  ' | \
+		grep -v '^host-\|^hot-slot ')" \
 		SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH=6 $(SWIFT) test --skip-build --filter PrintedAdviceTests
 
 # Random histories of faults on real servers, then a repair, which must lose no data. HISTORIES="--seeds 1-200 --jobs 8".
