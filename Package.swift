@@ -189,7 +189,7 @@ let package = Package(
             "DiagnosisTests",
             [
                 "ClusterModel", "Facts", "Capture", "Collectors", "RuleFormat", "Rules", "StockRules", "Diagnosis",
-                "Examination", "SampleCluster", "TestSupport",
+                "Examination", "RuleCompiler", "SampleCluster", "TestSupport", grdb,
             ]
         ),
         tests(

@@ -32,7 +32,7 @@ struct RuleTimes: ParsableCommand {
     private static func time(_ rules: [Rule], _ store: FactStore) throws {
         let connection = try RuleConnection(store)
         let (prepared, preparing) = measure {
-            Result { try rules.map { try connection.prepare($0.sql, isChecked: true) } }
+            Result { try rules.map { try connection.prepare($0.statement, isChecked: true) } }
         }
         print("  prepare: \(milliseconds(preparing))")
         var slowest: [(String, Duration, Int)] = []

@@ -1,50 +1,65 @@
 import Facts
 import RuleFormat
 
-/// Links causes to their consequences where their subjects overlap.
-///
-/// A finding that names a contact step (rung) automatically follows from a failure at a lower step; for all others the
-/// rule of the cause lists what it `explains`.
+/// Links causes to their consequences where their subjects overlap; see docs/causes.md.
 enum Causes {
-    static func link(_ findings: inout [Finding], _ members: ShardMembers) {
-        let order = findings.indices.sorted { rank(findings[$0]) > rank(findings[$1]) }
-        let names = RuleNames(findings.map(\.rule))
-        // Most rules explain few others, so check only the possible causes.
-        var explainers: [String: [Int]] = [:]
-        for index in order {
-            for id in Set((findings[index].suspectedOf ?? findings[index].rule.explains).map(names.current)) {
-                explainers[id, default: []].append(index)
-            }
-        }
-        let ladder = order.filter { findings[$0].rung != nil }
-        var footing: [String: [Int]] = [:]
-        for index in ladder {
-            for place in findings[index].subjects.places { footing[place, default: []].append(index) }
-        }
+    /// - Parameter rules: all that were evaluated, with `breaks` completed by `Dependencies`.
+    static func link(_ findings: inout [Finding], _ rules: [Rule], _ members: ShardMembers) {
+        guard findings.count > 1 else { return }
+        // Thousands of findings are of a few kinds, so decide once for each pair of kinds.
+        let names = RuleNames(rules)
+        let listed = RuleGraph(rules).explains
+        let kinds = Dictionary(grouping: findings.indices) { Kind(findings[$0].rule, listed, names) }
         let places = Dictionary(findings.enumerated().map { ($1.id, $0) }) { first, _ in first }
-        for consequence in findings.indices {
-            func isCause(_ candidate: Int) -> Bool {
-                candidate != consequence && !(findings[candidate].isMuted && !findings[consequence].isMuted)
-                    && !(findings[consequence].isMuted && findings[candidate].suspectedOf != nil)
-                    && !isBelow(candidate, consequence, findings, places)
+        var candidates: [Int: [Int]] = [:]
+        for (kind, own) in kinds {
+            let ranked = kinds.flatMap { cause, indices in
+                cause.rank(asCauseOf: kind).map { rank in
+                    indices.map { (cause.isSuspect ? 0 : 1, -rank, findings[$0].severity, cause.breadth, -$0) }
+                } ?? []
             }
-            let finding = findings[consequence]
-            let lower = finding.subjects.places.flatMap { footing[$0] ?? [] }
-                .filter { findings[$0].carries(finding) && isCause($0) }
-                .min { (findings[$0].rung ?? .data, $0) < (findings[$1].rung ?? .data, $1) }
-            let cause =
-                lower
-                ?? explainers[finding.rule.id]?.first {
-                    isCause($0) && meets(findings[$0], finding, members)
-                }
+            let best = ranked.sorted(by: >).map { -$0.4 }
+            for index in own { candidates[index] = best }
+        }
+        for (index, finding) in findings.enumerated() {
+            let cause = candidates[index]?.first { candidate in
+                let cause = findings[candidate]
+                return !(cause.isMuted && !finding.isMuted) && !(finding.isMuted && cause.rule.isSuspect)
+                    && meets(cause, finding, members) && !isBelow(candidate, index, findings, places)
+            }
             guard let cause else { continue }
-            findings[consequence].causedBy = findings[cause].id
+            findings[index].causedBy = findings[cause].id
             findings[cause].causes.append(finding.id)
         }
     }
 
-    private static func rank(_ finding: Finding) -> (Int, Severity, Int) {
-        (finding.suspectedOf == nil ? 1 : 0, finding.severity, finding.rule.explains.count)
+    /// What a rule, or one of its cases, says about causes.
+    private struct Kind: Hashable {
+        let id: String
+        let breaks: Set<String>
+        let symptomOf: [String]
+        let isSuspect: Bool
+        /// What it lists, and what those list.
+        ///
+        /// A longer chain needs findings in between: without them it would link almost anything.
+        let explains: Set<String>
+
+        init(_ rule: Rule, _ listed: [String: [String]], _ names: RuleNames) {
+            (id, breaks, symptomOf, isSuspect) = (rule.id, Set(rule.breaks), rule.symptomOf, rule.isSuspect)
+            let direct = rule.explains.map(names.current)
+            explains = Set(direct + (isSuspect ? [] : direct.flatMap { listed[$0] ?? [] }))
+        }
+
+        var breadth: Int { breaks.count + explains.count }
+
+        /// 0 for the likeliest kind of cause; nil if this does not explain the other.
+        func rank(asCauseOf other: Kind) -> Int? {
+            guard id != other.id else { return nil }
+            if explains.contains(other.id) { return 0 }
+            // A listed exception overrides the dependencies, and two that break each other prove nothing.
+            if other.explains.contains(id) || symptomOf.contains(where: other.breaks.contains) { return nil }
+            return other.symptomOf.firstIndex(where: breaks.contains)
+        }
     }
 
     private static func meets(_ cause: Finding, _ consequence: Finding, _ members: ShardMembers) -> Bool {
@@ -71,18 +86,5 @@ enum Causes {
             steps += 1
         }
         return false
-    }
-}
-
-extension Finding {
-    /// Whether the other finding depends on this broken rung.
-    ///
-    /// An address or server failure affects everyone; from login onward, each purpose has its own rungs. A link affects
-    /// only itself.
-    fileprivate func carries(_ other: Finding) -> Bool {
-        guard let rung, let higher = other.rung, rung < higher else { return false }
-        let isCommon = (purpose ?? .client) == .client && rung <= .server
-        guard isCommon || purpose == other.purpose else { return false }
-        return subjects.pair == nil ? !subjects.nodes.isEmpty : subjects.pair == other.subjects.pair
     }
 }

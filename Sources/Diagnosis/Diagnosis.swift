@@ -27,7 +27,7 @@ package struct Diagnosis: Sendable {
             for index in outcomes.indices {
                 let outcome = outcomes[index]
                 do {
-                    let own = try outcome.rows.map { try Finding(outcome.rule, $0, quoter, topology) }
+                    let own = try outcome.rows.map { try Finding(outcome.rule.applying($0), $0, quoter, topology) }
                     findings += own.sorted { $0.nodes.first ?? "" < $1.nodes.first ?? "" }
                 } catch {
                     // A template that can't be filled breaks only its own rule.
@@ -45,8 +45,8 @@ package struct Diagnosis: Sendable {
             .map(\.element)
         Self.drop(Unexplained.known(in: findings), &findings, &outcomes)
         let mutes = policy.apply(to: &findings)
-        Causes.link(&findings, members)
-        Self.drop(findings.filter { $0.suspectedOf != nil && $0.causes.isEmpty }, &findings, &outcomes)
+        Causes.link(&findings, outcomes.map(\.rule), members)
+        Self.drop(findings.filter { $0.rule.isSuspect && $0.causes.isEmpty }, &findings, &outcomes)
         self.outcomes = outcomes
         problems = Problem.group(findings.filter { !$0.isMuted })
         // All reports use one order: each cause with its consequences, then muted findings.
@@ -97,7 +97,7 @@ extension Finding {
             impact: topology.fitting(impact),
             nodes: nodes,
             row: row,
-            evidence: try quoter.quote(rule.evidence, for: row).filter { topology.fits($0.source) },
+            evidence: try quoter.quote(rule.evidence, for: row.worded(rule)).filter { topology.fits($0.source) },
             subjects: Subjects(rule, row)
         )
     }

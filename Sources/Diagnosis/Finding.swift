@@ -26,20 +26,10 @@ package struct Finding: Sendable {
 
     package var isMuted: Bool { muted != nil }
 
-    /// The contact step that failed, if its rule returns a `rung` column.
-    package var rung: ContactRung? { row["rung"]?.text.flatMap(ContactRung.init) }
-    package var purpose: ContactPurpose? { row["purpose"]?.text.flatMap(ContactPurpose.init) }
     /// Seconds that it has lasted, if its rule reports that; otherwise it counts as new.
     package var sinceSeconds: Int64 { row["since_seconds"]?.integer ?? 0 }
     /// The frame of a capture in which it began.
     var frame: Int64? { row["first_frame"]?.integer ?? row["frame"]?.integer }
-
-    /// For a suspect, whose rule returns a `suspected_of` column: the rules whose findings it would explain.
-    ///
-    /// A suspect is reported only with a consequence that nothing else explains.
-    package var suspectedOf: [String]? {
-        row["suspected_of"]?.text?.split(whereSeparator: \.isWhitespace).map(String.init)
-    }
 
     package var key: [(column: String, value: FactValue)] {
         rule.key.map { ($0, row[$0] ?? .null) }
@@ -49,7 +39,7 @@ package struct Finding: Sendable {
     package func restricted(to columns: Set<String>) -> Finding {
         let cells = row.cells.filter { columns.contains($0.column) }
         var finding = self
-        finding.row = ResultRow(columns: cells.map(\.column), values: cells.map(\.value))
+        finding.row = ResultRow(columns: cells.map(\.column), values: cells.map(\.value), queryName: row.queryName)
         return finding
     }
 

@@ -8,7 +8,7 @@ package import Rules
 package enum Fingerprint {
     /// - Parameter name: an id to use instead of the rule's own.
     package static func of(_ rule: Rule, _ row: ResultRow, as name: String? = nil) -> String {
-        let parts = [name ?? rule.id] + rule.key.flatMap { [$0, (row[$0] ?? .null).description] }
+        let parts = [name ?? rule.id] + rule.applying(row).key.flatMap { [$0, (row[$0] ?? .null).description] }
         var hash: UInt64 = 0xCBF2_9CE4_8422_2325
         for byte in parts.joined(separator: "\u{1F}").utf8 {
             hash = (hash ^ UInt64(byte)) &* 0x100_0000_01B3

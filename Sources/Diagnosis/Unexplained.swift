@@ -4,12 +4,10 @@ import Rules
 
 /// Anomalies that no finding covers, listed last in a report so that nothing unusual goes unmentioned.
 enum Unexplained {
-    private static let rules: Set = ["operations/unexplained", "traffic/unexplained"]
-
     /// The anomalies that another finding quotes, and those on nodes with worse problems.
     static func known(in findings: [Finding]) -> [Finding] {
-        guard findings.contains(where: { rules.contains($0.rule.id) }) else { return [] }
-        let others = findings.filter { !rules.contains($0.rule.id) && $0.suspectedOf == nil }
+        guard findings.contains(where: \.rule.isFallback) else { return [] }
+        let others = findings.filter { !$0.rule.isFallback && !$0.rule.isSuspect }
         let troubled = Set(others.filter { $0.severity >= .error }.flatMap(\.nodes))
         let quoted = others.filter { $0.severity > .notice }.flatMap(\.evidence).map(\.text)
         func isKnown(_ row: ResultRow) -> Bool {
@@ -17,6 +15,6 @@ enum Unexplained {
             // A finding about many nodes quotes one of them.
             return troubled.contains(node) || quoted.contains { $0.contains(name) }
         }
-        return findings.filter { rules.contains($0.rule.id) && isKnown($0.row) }
+        return findings.filter { $0.rule.isFallback && isKnown($0.row) }
     }
 }

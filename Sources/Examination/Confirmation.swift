@@ -44,10 +44,8 @@ enum Confirmation {
     /// Drops transient rows of rules that require a recheck; other rules keep theirs.
     static func keep(_ outcomes: [RuleOutcome], where isLasting: (Rule, ResultRow) -> Bool) -> [RuleOutcome] {
         outcomes.map { outcome in
-            guard outcome.rule.confirmMilliseconds != nil, case .fired(let rows) = outcome.status else {
-                return outcome
-            }
-            let lasting = rows.filter { isLasting(outcome.rule, $0) }
+            guard case .fired(let rows) = outcome.status else { return outcome }
+            let lasting = rows.filter { outcome.rule.applying($0).confirmMilliseconds == nil || isLasting(outcome.rule, $0) }
             var kept = outcome
             kept.status = lasting.isEmpty ? .clean : .fired(lasting)
             return kept

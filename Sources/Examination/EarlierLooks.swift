@@ -58,8 +58,8 @@ package final class EarlierLooks: Sendable {
             var since: [String: Date] = [:]
             var lasting: Set<String> = []
             for outcome in outcomes {
-                guard let wait = outcome.rule.confirmMilliseconds else { continue }
                 for row in outcome.rows {
+                    guard let wait = outcome.rule.applying(row).confirmMilliseconds else { continue }
                     let id = Fingerprint.of(outcome.rule, row)
                     let first = state.since[id] ?? time
                     since[id] = first

@@ -85,11 +85,13 @@ package struct Examiner: Sendable {
     private func rules(for store: FactStore, _ sources: Sources) throws -> [Rule] {
         let hasTraffic = try store.holdsTraffic()
         let hasCluster = try store.run()?.kind != Examination.Kind.capture.rawValue
-        return rules.filter { rule in
-            // Custom rules always run; they report missing data themselves.
-            if rule.isUserMade { return true }
-            if rule.id.hasPrefix("traffic/") { return hasTraffic }
-            return hasCluster && (!rule.id.hasPrefix("upgrade/") || sources.upgrade != nil)
+        return rules.compactMap { rule in
+            rule.keepingQueries { query in
+                // Custom rules always run; they report missing data themselves.
+                guard let tables = query.reading?.tables else { return true }
+                if query.readsTraffic { return hasTraffic }
+                return hasCluster && (sources.upgrade != nil || !tables.contains(UpgradeFact.table.name))
+            }
         }
     }
 

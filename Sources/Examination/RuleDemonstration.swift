@@ -12,7 +12,7 @@ extension RuleExample {
         }
         let store = try FactStore()
         try store.add(given: given)
-        let rows = try RuleConnection(store).prepare(rule.sql).rows(rule.parameters, budget: .user)
+        let rows = try RuleConnection(store).rows(of: rule, budget: .user)
         return try Diagnosis(outcomes: [RuleOutcome(rule: rule, status: .fired(rows))], store: store).findings.first
     }
 }

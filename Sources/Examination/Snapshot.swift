@@ -37,7 +37,10 @@ package struct Snapshot: Sendable {
         self.init(store: try JoinedScans.join(scans.map(\.store)), findings: [], rules: [])
     }
 
-    init(store: FactStore, findings: Set<String>, rules: Set<String>) {
+    /// - Parameters:
+    ///   - findings: ids of the findings that the scan confirmed.
+    ///   - rules: ids of the rules whose other findings it dropped as transient.
+    package init(store: FactStore, findings: Set<String>, rules: Set<String>) {
         self.store = store
         self.findings = findings
         self.rules = rules

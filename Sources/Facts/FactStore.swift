@@ -123,6 +123,19 @@ extension FactStore {
         }
     }
 
+    /// Takes all rows of another store in place of its own; prepared statements stay valid.
+    package func replaceFacts(with other: FactStore) throws {
+        try other.read { source in
+            let empty = try FactCatalogue.emptyTables(in: source)
+            try database.write { target in
+                try target.execute(sql: FactCatalogue.tables.map { "DELETE FROM \($0.name)" }.joined(separator: ";"))
+                for table in FactCatalogue.tables where !empty.contains(table.name) {
+                    try Self.copy(table, from: source, to: target)
+                }
+            }
+        }
+    }
+
     private func copy(from source: Database) throws {
         let tables = try SnapshotFile.tables(source)
         try database.write { target in

@@ -40,7 +40,7 @@ package struct Report: Sendable {
 
     /// There are rules about traffic, or what a capture shows is left to the reader.
     var isUnjudgedCapture: Bool {
-        isCapture && !diagnosis.outcomes.contains { $0.rule.id.hasPrefix("traffic/") }
+        isCapture && !diagnosis.outcomes.contains { $0.rule.queries.contains(where: \.readsTraffic) }
     }
 
     package init(

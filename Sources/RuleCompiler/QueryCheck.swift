@@ -7,7 +7,8 @@ enum QueryCheck {
     static func problem(_ error: RuleSQLError, _ file: RuleFile) -> RuleProblem {
         let sql = file.rule.sql
         let message = hinted(error.message)
-        return at(error.offset ?? place(of: message, in: sql), file, message)
+        let tables = file.rule.statement.utf8.count - sql.utf8.count
+        return at(error.offset.map { max(0, $0 - tables) } ?? place(of: message, in: sql), file, message)
     }
 
     /// If SQLite reports no position, the first word of the query that the message names.
@@ -24,6 +25,9 @@ enum QueryCheck {
         }
         for (index, column) in statement.columns.enumerated() where statement.columns[..<index].contains(column) {
             problems.append(file.source.problem("sql", "two columns of the result are called '\(column)'"))
+        }
+        for (index, table) in file.rule.optionalTables.enumerated() where statement.reads[table] == nil {
+            problems.append(file.source.problem("optional.\(index)", "the query does not read '\(table)'"))
         }
         if statement.reads.isEmpty {
             problems.append(
@@ -45,7 +49,13 @@ enum QueryCheck {
                 problems.append(at(token.start, file, "':\(name)' is not declared under 'parameters'\(hint)"))
             }
         }
-        let used = tokens.parameters.map { $0.text.dropFirst() }
+        return problems
+    }
+
+    static func unusedParameters(_ file: RuleFile) -> [RuleProblem] {
+        let declared = file.rule.parameters.map(\.name)
+        var problems: [RuleProblem] = []
+        let used = file.rule.queries.flatMap { SQLTokens($0.sql).parameters }.map { $0.text.dropFirst() }
         for name in declared where !used.contains(Substring(name)) {
             problems.append(file.source.problem("parameters.\(name)", "the query does not use ':\(name)'"))
         }

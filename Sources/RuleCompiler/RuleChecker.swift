@@ -7,42 +7,59 @@ import Rules
 /// One checker checks many files: the facts of the tests and the generated cluster are built once.
 package final class RuleChecker {
     private let graph: RuleGraph
+    private let dependencies: Dependencies
     private let procedures: [String: [[String]]]
     private let bench: TestBench
     private let clock: TimeBudget?
 
     /// - Parameters:
     ///   - graph: all rules there are, for `explains`.
+    ///   - dependencies: the functions that `breaks` and `symptom_of` may name.
     ///   - procedures: names that `fix` may call, each with the lists of columns of which a rule must return one.
     ///   - clusterNodes: size of the generated cluster on which queries are timed; nil for no such check.
-    package init(graph: RuleGraph, procedures: [String: [[String]]], clusterNodes: Int? = 1000) throws {
+    package init(graph: RuleGraph, dependencies: Dependencies, procedures: [String: [[String]]], clusterNodes: Int? = 1000) throws {
         self.graph = graph
+        self.dependencies = dependencies
         self.procedures = procedures
         bench = try TestBench()
         clock = try clusterNodes.map { try TimeBudget(nodes: $0) }
     }
 
     /// Everything that is wrong with a rule file; empty if it is good.
-    package func problems(in file: RuleFile) throws -> [RuleProblem] {
-        var problems = GraphCheck.problems(file, graph)
-        problems += CommandCheck.problems(file, procedures.keys.sorted())
-        let statement: RuleStatement
-        do {
-            statement = try bench.connection.prepare(file.rule.sql)
-        } catch let error as RuleSQLError {
-            return problems + [QueryCheck.problem(error, file)]
+    ///
+    /// - Parameter further: the rule's tests in a file of their own.
+    package func problems(in file: RuleFile, further: RuleFile? = nil) throws -> [RuleProblem] {
+        var problems = GraphCheck.problems(file, graph, dependencies) + QueryCheck.unusedParameters(file)
+        var statements: [RuleStatement] = []
+        for query in file.queries {
+            problems += CommandCheck.problems(query, procedures.keys.sorted())
+            do {
+                statements.append(try bench.connection.prepare(query.rule.statement))
+            } catch let error as RuleSQLError {
+                return problems + [QueryCheck.problem(error, query)]
+            }
         }
-        problems += QueryCheck.problems(file, statement)
-        problems += CommandCheck.missingColumns(file, statement.columns, procedures)
-        problems += TemplateCheck.problems(file, statement)
-        problems += try TestCheck.problems(file, statement.columns, bench)
-        if problems.isEmpty, let clock { problems += try clock.problems(file) }
-        return problems.sorted { ($0.line, $0.column) < ($1.line, $1.column) }
-    }
+        let columns = statements.flatMap(\.columns) + (file.rule.cases.isEmpty ? [] : [Rule.caseColumn])
+        problems += try TestCheck.problems(file, columns, bench)
+        problems += try further.map { try TestCheck.failures($0, columns, bench) } ?? []
+        problems += TemplateCheck.problems(inWordsOf: file, statements)
 
-    /// Everything that is wrong with the tests in a file of their own, whose rule is good.
-    package func problems(inFurtherTests file: RuleFile) throws -> [RuleProblem] {
-        guard let columns = try? bench.connection.prepare(file.rule.sql).columns else { return [] }
-        return try TestCheck.failures(file, columns, bench)
+        // Only tests can show which query selects which case.
+        let tests = file.rule.cases.isEmpty ? [] : file.tests + (further?.tests ?? [])
+        let rows = tests.flatMap { test in (try? bench.with(test.given) { try bench.rows(test, of: file.rule) }) ?? [] }
+        for (query, statement) in zip(file.queries, statements) {
+            problems += QueryCheck.problems(query, statement)
+            var names = Set(rows.filter { $0.queryName == query.rule.queryName }.map { $0[Rule.caseColumn]?.text })
+            if !statement.columns.contains(Rule.caseColumn) { names = [nil] }
+            for name in names {
+                let variant = query.applying(name)
+                problems += CommandCheck.problems(variant, procedures.keys.sorted())
+                problems += CommandCheck.missingColumns(variant, statement.columns, procedures)
+                problems += TemplateCheck.problems(variant, statement)
+            }
+        }
+        problems += TestCheck.caseProblems(file, rows)
+        if problems.isEmpty, let clock { problems += try file.queries.flatMap(clock.problems) }
+        return Set(problems).sorted { ($0.file, $0.line, $0.column, $0.message) < ($1.file, $1.line, $1.column, $1.message) }
     }
 }

@@ -1,13 +1,17 @@
 package import RuleFormat
-import Rules
+package import Facts
+package import Rules
 
 /// Tests the tests: each condition of a query is taken out in turn, and some test of the rule must then fail.
 package final class RuleMutator {
     /// A condition whose removal fails no test.
-    package struct Survivor: Sendable {
-        package let rule: String
+    package struct Survivor {
+        /// The query that has it.
+        package let query: Rule
         package let condition: String
         package let problem: RuleProblem
+        /// The query without it.
+        fileprivate let mutant: RuleStatement
     }
 
     private let bench: TestBench
@@ -18,21 +22,39 @@ package final class RuleMutator {
 
     /// How many conditions the query has, and those that no test covers.
     package func survivors(in file: RuleFile) throws -> (conditions: Int, survivors: [Survivor]) {
+        let results = try file.queries.map { try survivors(in: $0, of: file.rule) }
+        return (results.map(\.conditions).reduce(0, +), results.flatMap(\.survivors))
+    }
+
+    /// Those survivors that the facts of a scan don't catch either.
+    ///
+    /// - Parameter isUnnoticed: whether these rows, in place of the query's own, would leave the findings as they are.
+    package func survivors(_ survivors: [Survivor], in store: FactStore, isUnnoticed: (_ query: Rule, [ResultRow]) -> Bool) throws -> [Survivor] {
+        try bench.store.replaceFacts(with: store)
+        defer { try? bench.store.replaceFacts(with: FactStore()) }
+        return survivors.filter { survivor in
+            (try? survivor.mutant.rows(of: survivor.query, budget: .stock)).map { isUnnoticed(survivor.query, $0) } ?? true
+        }
+    }
+
+    private func survivors(in file: RuleFile, of whole: Rule) throws -> (conditions: Int, survivors: [Survivor]) {
         let sql = Array(file.rule.sql.utf8)
         // `ON 1 = 1` is not a condition: it is how a cross join is written.
         let conditions = SQLTokens(file.rule.sql).conjuncts.filter { range in
             !["1", "1 = 1", "TRUE"].contains(String(decoding: sql[range], as: UTF8.self))
         }
         var alive: [(range: Range<Int>, statement: RuleStatement)] = conditions.compactMap { range in
-            let mutant = sql[..<range.lowerBound] + Array("1".utf8) + sql[range.upperBound...]
+            var mutant = file.rule
+            mutant.sql = String(decoding: sql[..<range.lowerBound] + Array("1".utf8) + sql[range.upperBound...], as: UTF8.self)
             // A mutant that fails to prepare counts as caught.
-            return (try? bench.connection.prepare(String(decoding: mutant, as: UTF8.self))).map { (range, $0) }
+            return (try? bench.connection.prepare(mutant.statement)).map { (range, $0) }
         }
         for test in file.tests where !alive.isEmpty {
             alive = try bench.with(test.given) {
-                alive.filter { mutant in
-                    let rows = try? mutant.statement.rows(file.rule.parameters(in: test), budget: .user)
-                    return rows?.agree(with: test.expect[...]) ?? false
+                let others = try bench.rows(test, of: whole).filter { $0.queryName != file.rule.queryName }
+                return alive.filter { mutant in
+                    let rows = try? mutant.statement.rows(of: file.rule.with(parametersOf: test), budget: .user)
+                    return rows.map { (others + $0).agree(with: test.expect[...]) } ?? false
                 }
             }
         }
@@ -41,9 +63,10 @@ package final class RuleMutator {
             let condition = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
             let message = "no test fails without the condition '\(condition)'"
             return Survivor(
-                rule: file.rule.id,
+                query: file.rule,
                 condition: condition,
-                problem: QueryCheck.at(mutant.range.lowerBound, file, message)
+                problem: QueryCheck.at(mutant.range.lowerBound, file, message),
+                mutant: mutant.statement
             )
         }
         return (conditions.count, survivors)

@@ -24,7 +24,8 @@ package enum RuleReference {
     }
 
     private static func section(_ rule: Rule) -> String {
-        var text = "\n### \(rule.id)\n\n**\(rule.title).** \(capital(generic(rule.impact))).\n\n"
+        var text = "\n### \(rule.id)\n\n**\(rule.title).**"
+        text += rule.impact.isEmpty ? "\n\n" : " \(capital(generic(rule.impact))).\n\n"
         text += rule.explain.split(separator: "\n").joined(separator: "\n") + "\n"
         if !rule.parameters.isEmpty {
             text += "\nParameters:\n\n"
@@ -36,6 +37,8 @@ package enum RuleReference {
         if !rule.falsePositives.isEmpty {
             text += "\nNot to be confused with:\n\n" + rule.falsePositives.map { "- \(line($0))\n" }.joined()
         }
+        let lists = [("Cases", rule.cases.map(\.name)), ("Breaks", rule.breaks), ("Symptom of", rule.symptomOf), ("Replaces", rule.replaces)]
+        for (label, names) in lists where !names.isEmpty { text += "\n\(label): \(names.joined(separator: ", "))\n" }
         if !rule.explains.isEmpty {
             text += "\nExplains: " + rule.explains.map { "[\($0)](#\(anchor($0)))" }.joined(separator: ", ") + "\n"
         }

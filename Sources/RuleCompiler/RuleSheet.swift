@@ -12,9 +12,9 @@ package struct RuleSheet: Sendable {
 
     package init(_ rule: Rule) throws {
         let store = try FactStore()
-        let statement = try RuleConnection(store).prepare(rule.sql)
+        let statement = try RuleConnection(store).prepare(rule.statement)
         reads = statement.reads.sorted { $0.key < $1.key }.map { ($0.key, $0.value.sorted()) }
-        needs = RuleNeeds(rule.sql, statement.reads).collectors.map { ($0.table, $0.collectors.map(\.rawValue)) }
+        needs = RuleNeeds(rule, statement.reads).collectors.map { ($0.table, $0.collectors.map(\.rawValue)) }
         columns = zip(statement.columns, statement.types).map { ($0, $1?.rawValue.lowercased()) }
     }
 }

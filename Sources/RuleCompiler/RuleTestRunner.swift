@@ -11,11 +11,13 @@ package final class RuleTestRunner {
 
     /// Each test by its name; nil for one that passes.
     package func run(_ file: RuleFile) throws -> [(name: String, problem: RuleProblem?)] {
-        let columns: [String]
-        do {
-            columns = try bench.connection.prepare(file.rule.sql).columns
-        } catch let error as RuleSQLError {
-            return [("the query", QueryCheck.problem(error, file))]
+        var columns = [Rule.caseColumn]
+        for query in file.queries {
+            do {
+                columns += try bench.connection.prepare(query.rule.statement).columns
+            } catch let error as RuleSQLError {
+                return [("the query", QueryCheck.problem(error, query))]
+            }
         }
         return try file.tests.indices.map { index in
             (file.tests[index].name, try TestCheck.problem(index, file, columns, bench))

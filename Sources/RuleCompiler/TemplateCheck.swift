@@ -9,15 +9,25 @@ struct TemplateCheck {
     private var problems: [RuleProblem] = []
 
     static func problems(_ file: RuleFile, _ statement: RuleStatement) -> [RuleProblem] {
-        let types = Dictionary(zip(statement.columns, statement.types)) { first, _ in first }
-        var check = TemplateCheck(file: file, types: types)
+        var check = TemplateCheck(file: file, [statement])
         check.run()
         return check.problems
     }
 
-    private init(file: RuleFile, types: [String: FactType?]) {
+    /// Words belong to the whole rule, so any of its queries may return their columns.
+    static func problems(inWordsOf file: RuleFile, _ statements: [RuleStatement]) -> [RuleProblem] {
+        var check = TemplateCheck(file: file, statements)
+        for (column, texts) in file.rule.words {
+            check.name(column, "words.\(column)")
+            for (code, text) in texts { check.template(text, "words.\(column).\(code)") }
+        }
+        return check.problems
+    }
+
+    private init(file: RuleFile, _ statements: [RuleStatement]) {
         self.file = file
-        self.types = types
+        let own: [(String, FactType?)] = file.rule.cases.isEmpty ? [] : [(Rule.caseColumn, .text)]
+        types = Dictionary(statements.flatMap { zip($0.columns, $0.types) } + own) { first, _ in first }
     }
 
     private mutating func run() {
@@ -25,6 +35,9 @@ struct TemplateCheck {
         for (index, column) in rule.key.enumerated() { name(column, "key.\(index)") }
         if file.rule.subjects.map(\.column) != rule.key || file.source.has("subjects") {
             for (index, subject) in rule.subjects.enumerated() { name(subject.column, "subjects.\(index)") }
+        }
+        if rule.message.isEmpty || rule.impact.isEmpty {
+            problems.append(file.source.problem("cases", "a row gets no message or no impact, from its case or the rule"))
         }
         template(rule.message, "message")
         template(rule.impact, "impact")

@@ -25,17 +25,17 @@ final class TestBench {
     }
 
     func rows(_ test: RuleTest, of rule: Rule) throws -> [ResultRow] {
-        try connection.prepare(rule.sql).rows(rule.parameters(in: test), budget: .user)
+        try connection.rows(of: rule.with(parametersOf: test), budget: .user)
     }
 }
 
 extension Rule {
-    /// The parameters with what a test sets.
-    func parameters(in test: RuleTest) -> [RuleParameter] {
-        parameters.map { parameter in
-            var result = parameter
-            result.value = test.parameters[parameter.name] ?? parameter.value
-            return result
+    /// The rule with the parameters that a test sets.
+    func with(parametersOf test: RuleTest) -> Rule {
+        var rule = self
+        for (index, parameter) in parameters.enumerated() {
+            rule.parameters[index].value = test.parameters[parameter.name] ?? parameter.value
         }
+        return rule
     }
 }

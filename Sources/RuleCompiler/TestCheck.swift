@@ -16,6 +16,14 @@ enum TestCheck {
         return try problems + failures(file, columns, bench)
     }
 
+    /// Cases that no test reaches, and cases that a test reaches but the rule lacks.
+    static func caseProblems(_ file: RuleFile, _ rows: [ResultRow]) -> [RuleProblem] {
+        let reached = Set(rows.flatMap { [$0.queryName, $0[Rule.caseColumn]?.text] }.compactMap(\.self))
+        let known = Set(file.rule.cases.map(\.name))
+        return known.subtracting(reached).map { file.source.problem("cases.\($0)", "no test in which '\($0)' fires") }
+            + reached.subtracting(known).map { file.source.problem("cases", "the query returns '\($0)', which is not a case") }
+    }
+
     /// What is wrong with each of the tests, however many there are.
     static func failures(_ file: RuleFile, _ columns: [String], _ bench: TestBench) throws -> [RuleProblem] {
         var problems: [RuleProblem] = []

@@ -36,19 +36,37 @@ package struct TextsCheck {
             let hint = didYouMean(name, among: rules.keys).map { ", did you mean '\($0)'?" } ?? ""
             return report(name, "there is no rule '\(name)' in this area\(hint)")
         }
-        if texts.title.allSatisfy(\.isWhitespace) { report("\(name).title", "the title is empty") }
-        compare(texts.message, rule.message, "\(name).message")
-        compare(texts.impact, rule.impact, "\(name).impact")
-        for word in texts.words.keys.sorted() where !rule.sql.contains("'\(word.replacing("'", with: "''"))'") {
-            report("\(name).words", "the rule's query has no text '\(word)'")
+        var own = RuleCase(name)
+        (own.title, own.fixes) = (rule.title, rule.fixes)
+        (own.message, own.impact) = (rule.message.isEmpty ? nil : rule.message, rule.impact.isEmpty ? nil : rule.impact)
+        compare(texts, own, name)
+        for original in rule.cases {
+            let none = RuleTexts(title: nil, message: nil, impact: nil, fixes: [])
+            compare(texts.cases[original.name] ?? none, original, "\(name).cases.\(original.name)")
         }
-        guard texts.fixes.count == rule.fixes.count else {
+        for unknown in Set(texts.cases.keys).subtracting(rule.cases.map(\.name)).sorted() {
+            report("\(name).cases.\(unknown)", "the rule has no case '\(unknown)'")
+        }
+        for column in Set(texts.words.keys).union(rule.words.keys).sorted() {
+            let (here, there) = (texts.words[column] ?? [:], rule.words[column] ?? [:])
+            for code in Set(here.keys).union(there.keys).sorted() {
+                compare(here[code], there[code], "\(name).words.\(column).\(code)")
+            }
+        }
+    }
+
+    private mutating func compare(_ texts: RuleTexts, _ original: RuleCase, _ name: String) {
+        compare(texts.title, original.title, "\(name).title")
+        compare(texts.message, original.message, "\(name).message")
+        compare(texts.impact, original.impact, "\(name).impact")
+        let fixes = original.fixes ?? []
+        guard texts.fixes.count == fixes.count else {
             return report(
                 "\(name).fix",
-                "'\(name)' has \(rule.fixes.count) items under fix, and \(texts.fixes.count) are translated"
+                "'\(name)' has \(fixes.count) items under fix, and \(texts.fixes.count) are translated"
             )
         }
-        for (index, fix) in rule.fixes.enumerated() {
+        for (index, fix) in fixes.enumerated() {
             let path = "\(name).fix.\(index)"
             let (marks, blocks) = (CommandBlocks.marks(in: texts.fixes[index]), CommandBlocks.of(fix.words).count)
             if marks != 0, marks != blocks {
@@ -59,8 +77,10 @@ package struct TextsCheck {
     }
 
     /// The same columns, and no formatter that the rule itself does not use; English plurals become plain numbers.
-    private mutating func compare(_ translation: String, _ original: String, _ path: String) {
-        if translation.allSatisfy(\.isWhitespace) { return report(path, "the text is empty") }
+    private mutating func compare(_ translation: String?, _ original: String?, _ path: String) {
+        guard let original else { return translation == nil ? () : report(path, "the rule has no text for '\(path)'") }
+        guard let translation else { return report(path, "'\(path)' is not translated") }
+        if translation.allSatisfy(\.isWhitespace), !original.allSatisfy(\.isWhitespace) { return report(path, "the text is empty") }
         let parsed: Template
         do throws(TemplateError) {
             parsed = try Template(translation)

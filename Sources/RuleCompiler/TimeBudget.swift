@@ -25,7 +25,7 @@ final class TimeBudget {
         budget.memory = .max
         let start = Self.processorSeconds
         do {
-            _ = try connection.prepare(file.rule.sql).rows(file.rule.parameters, budget: budget)
+            _ = try connection.prepare(file.rule.statement).rows(file.rule.parameters, budget: budget)
         } catch {
             return [file.source.problem("sql", "on \(nodes) generated nodes the query fails: \(error)")]
         }

@@ -16,6 +16,7 @@ struct RuleEmbedder {
                 .sorted()
             var problems: [RuleProblem] = []
             var rules: [Rule] = []
+            var dependencies = Dependencies(needs: [:])
             var examples: [String: RuleExample] = [:]
             var texts: [String: RuleTexts] = [:]
             for file in files {
@@ -24,6 +25,10 @@ struct RuleEmbedder {
                 let path = folder.appending(path: file)
                 let text = try String(contentsOf: path, encoding: .utf8)
                 do throws(RuleProblems) {
+                    if kind == .dependencies {
+                        dependencies = try Dependencies(text, file: path.path)
+                        continue
+                    }
                     if case .texts = kind {
                         let area = file.prefix { $0 != "/" }
                         for (name, words) in try TextsReader.read(text, file: path.path).texts {
@@ -40,7 +45,7 @@ struct RuleEmbedder {
             }
             guard problems.isEmpty else { fail(RuleProblems(problems: problems).description) }
             let source =
-                SwiftLiteral.source(of: rules) + SwiftLiteral.source(of: texts, in: .chinese)
+                SwiftLiteral.source(of: rules.map(dependencies.completing)) + SwiftLiteral.source(of: dependencies) + SwiftLiteral.source(of: texts, in: .chinese)
                 + SwiftLiteral.source(of: examples)
             try source.write(toFile: arguments[2], atomically: true, encoding: .utf8)
         } catch {

@@ -6,17 +6,16 @@ package enum Topology: String, Sendable, Hashable, CaseIterable {
     case replication
 }
 
-/// One rule: one file below `rules/`, one SQL query, whose rows are findings.
+/// One fault: one file below `rules/`, with an SQL query whose rows are findings.
 ///
-/// Rows carry data; all text is in templates with named placeholders such as `{replica:node}`.
+/// Rows carry data; all text is in templates with named placeholders such as `{replica:node}`. The format is described
+/// in docs/writing-rules.md.
 package struct Rule: Sendable, Hashable {
     /// `<area>/<name>`, the same as the file's path.
     package var id: String
     package var title: String
     package var severity: Severity
-    /// Server versions it applies to, e.g.
-    ///
-    /// `>=3.0`.
+    /// Server versions that it applies to, such as `>=3.0`.
     package var applies: String
     /// The topology that it applies to; nil for whatever its tables are filled for.
     package var topology: Topology?
@@ -28,11 +27,28 @@ package struct Rule: Sendable, Hashable {
     package var confirmMilliseconds: Int?
     /// Numbers and texts that its query uses as `:name`, and that the settings of an operator may change.
     package var parameters: [RuleParameter] = []
+    /// As written; empty if only its cases have queries.
     package var sql: String
+    /// Tables that the query can do without, besides those that it joins with LEFT JOIN.
+    package var optionalTables: [String] = []
+    package var tables: [RuleTable] = []
+    package var cases: [RuleCase] = []
+    /// The case whose query `sql` is; nil for the rule's own.
+    package var queryName: String?
     package var message: String
     package var impact: String
     package var explain: String
-    /// Ids of rules whose findings on the same subject are consequences of this one.
+    /// The functions (see `Dependencies`) that fail because of this fault.
+    package var breaks: [String] = []
+    /// The functions whose failure, whatever its cause, brings about this finding.
+    package var symptomOf: [String] = []
+    /// Something unusual that may be harmless: reported only with a consequence that nothing else explains.
+    package var isSuspect = false
+    /// Reported only if no other finding covers what it saw.
+    package var isFallback = false
+    /// While it is found, any repair could lose data, so none is planned.
+    package var stopsRepairs = false
+    /// Ids of rules whose findings on the same subject are consequences of this one, whatever `breaks` says.
     package var explains: [String]
     /// Ids of former rules that this one replaced: settings, mutes and baselines may still name them.
     package var replaces: [String] = []
@@ -51,8 +67,8 @@ package struct Rule: Sendable, Hashable {
     package var isUserMade = false
     /// The language of its texts.
     package var language = Language.english
-    /// Translations of the text values in its rows.
-    package var words: [String: String] = [:]
+    /// For a column that holds codes, the template that a placeholder prints for each code.
+    package var words: [String: [String: String]] = [:]
 
     package init(
         id: String,
@@ -100,5 +116,60 @@ package struct Rule: Sendable, Hashable {
         self.references = references
         self.fixes = fixes
         self.reading = reading
+    }
+}
+
+extension Rule {
+    /// The result column that selects a case.
+    package static let caseColumn = "case"
+
+    /// The rule once for each of its queries.
+    package var queries: [Rule] {
+        (sql.isEmpty ? [] : [self]) + cases.filter { $0.sql != nil }.map { applying($0.name) }
+    }
+
+    /// The rule with only some of its queries; nil if none is left.
+    package func keepingQueries(where isWanted: (Rule) -> Bool) -> Rule? {
+        var rule = self
+        if !sql.isEmpty, !isWanted(self) { rule.sql = "" }
+        rule.cases.removeAll { $0.sql != nil && !isWanted(applying($0.name)) }
+        return rule.sql.isEmpty && rule.cases.allSatisfy { $0.sql == nil } ? nil : rule
+    }
+
+    /// The rule with what one of its cases replaces; unchanged if it has no such case.
+    package func applying(_ name: String?) -> Rule {
+        guard let new = cases.first(where: { $0.name == name }) else { return self }
+        var rule = self
+        if let sql = new.sql {
+            (rule.sql, rule.queryName, rule.reading) = (sql, name, new.reading)
+            (rule.optionalTables, rule.confirmMilliseconds) = (new.optionalTables, nil)
+        }
+        rule.title = new.title ?? title
+        rule.severity = hasFixedSeverity ? severity : new.severity ?? severity
+        rule.harm = new.harm ?? harm
+        rule.topology = new.topology ?? topology
+        rule.key = new.key ?? key
+        rule.subjects = new.subjects ?? subjects
+        rule.confirmMilliseconds = new.confirmMilliseconds ?? rule.confirmMilliseconds
+        rule.message = new.message ?? message
+        rule.impact = new.impact ?? impact
+        rule.breaks = new.breaks ?? breaks
+        rule.symptomOf = new.symptomOf ?? symptomOf
+        rule.isSuspect = new.isSuspect ?? isSuspect
+        rule.explains = new.explains ?? explains
+        rule.topics = new.topics ?? topics
+        rule.evidence = new.evidence ?? evidence
+        rule.fixes = new.fixes ?? fixes
+        return rule
+    }
+
+    /// The query as SQLite gets it, with the rule's tables in front.
+    package var statement: String {
+        guard !tables.isEmpty else { return sql }
+        let definitions = "WITH " + tables.map(\.definition).joined(separator: ", ")
+        guard let first = SQLTokens(sql).all.first, first.isWord("WITH") else { return definitions + " " + sql }
+        // The comma takes the room of WITH, so that all offsets move by the same amount.
+        let bytes = Array(sql.utf8)
+        return definitions + String(decoding: bytes[..<first.start] + Array("   ,".utf8) + bytes[first.end...], as: UTF8.self)
     }
 }

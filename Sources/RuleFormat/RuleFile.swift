@@ -30,4 +30,16 @@ package struct RuleFile: Sendable, Hashable {
     package var rule: Rule
     package var tests: [RuleTest]
     package var source: RuleSource
+
+    /// The file once for each query of its rule.
+    package var queries: [RuleFile] { rule.queries.map { applying($0.queryName) } }
+
+    /// The file as if the parts of this case were the rule's own.
+    package func applying(_ name: String?) -> RuleFile {
+        guard let name else { return self }
+        var file = self
+        file.rule = rule.applying(name)
+        file.source.cases.insert(name, at: 0)
+        return file
+    }
 }

@@ -6,10 +6,14 @@ package enum RuleFileKind: Sendable, Hashable {
     case tests
     /// `<area>/texts.<language>.yaml`: the words of all rules of the area.
     case texts(Language)
+    /// `dependencies.yaml`: what depends on what.
+    case dependencies
 
     package init(_ path: String) {
         if path.hasSuffix(Self.testsSuffix) {
             self = .tests
+        } else if path.split(separator: "/").last?.elementsEqual(Dependencies.fileName) == true {
+            self = .dependencies
         } else if let language = Language.allCases.first(where: { path.hasSuffix(".\($0.rawValue).yaml") }) {
             self = .texts(language)
         } else {

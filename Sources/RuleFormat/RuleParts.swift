@@ -55,14 +55,21 @@ package struct RuleReading: Sendable, Hashable {
     package let needed: [String]
     /// Each of these must have a row, or else the query has none.
     package let decisive: [String]
+    /// Every table that it reads.
+    package let tables: [String]
 
-    package init(needed: [String], decisive: [String]) {
+    package init(needed: [String], decisive: [String], tables: [String]) {
         self.needed = needed
         self.decisive = decisive
+        self.tables = tables
     }
 
-    package init(_ sql: String) {
-        let tokens = SQLTokens(sql)
-        self.init(needed: tokens.requiredTables.sorted(), decisive: tokens.decisiveTables.sorted())
+    package init(_ query: Rule) {
+        let tokens = SQLTokens(query.statement)
+        self.init(
+            needed: tokens.requiredTables.subtracting(query.optionalTables).sorted(),
+            decisive: tokens.decisiveTables.sorted(),
+            tables: tokens.requiredTables.union(tokens.optionalTables).subtracting(tokens.ownQueries.keys).sorted()
+        )
     }
 }

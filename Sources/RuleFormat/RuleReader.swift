@@ -4,11 +4,16 @@ import Yams
 ///
 /// Every mistake is reported with line, column and caret; all of them at once.
 package enum RuleReader {
-    private static let keys = [
-        "title", "severity", "harm", "applies", "for", "key", "subjects", "confirm", "parameters", "sql", "message",
-        "impact",
-        "explain", "explains", "replaces", "topics", "evidence", "falsepositives", "references", "fix", "tests",
+    /// What both a rule and its cases may have.
+    static let caseKeys = [
+        "title", "severity", "harm", "for", "key", "subjects", "confirm", "optional", "sql", "message", "impact",
+        "breaks", "symptom_of", "suspect", "explains", "topics", "evidence", "fix",
     ]
+    private static let keys =
+        caseKeys + [
+            "applies", "parameters", "tables", "words", "cases", "explain", "replaces", "fallback", "stops_repairs", "falsepositives",
+            "references", "tests",
+        ]
 
     /// - Parameters:
     ///   - id: `<area>/<name>`, from the file's path.
@@ -19,31 +24,38 @@ package enum RuleReader {
         guard let root = compose(text, context), let top = YAMLMapping(root, context, known: keys) else {
             throw RuleProblems(problems: context.problems)
         }
-        let severity = top.choice("severity", Severity.self)
-        let key = top.strings("key")
-        let rule = Rule(
+        let own = parts(top, of: "")
+        let cases = cases(top)
+        for key in ["title", "severity"] + (cases.isEmpty ? ["message", "impact"] : []) { _ = top.required(key) }
+        if cases.allSatisfy({ $0.sql == nil }) { _ = top.required("sql") }
+        var rule = Rule(
             id: id,
-            title: top.string("title"),
-            severity: severity ?? .notice,
+            title: own.title ?? "",
+            severity: own.severity ?? .notice,
             applies: applies(top),
-            topology: top.node("for").flatMap { _ in top.choice("for", Topology.self) },
-            key: key,
-            subjects: top.node("subjects") == nil ? key.map { RuleSubject($0) } : subjects(top),
-            confirmMilliseconds: confirm(top),
+            topology: own.topology,
+            key: own.key ?? [],
+            subjects: own.subjects ?? [],
+            confirmMilliseconds: own.confirmMilliseconds,
             parameters: parameters(top),
-            sql: top.string("sql"),
-            message: top.string("message"),
-            impact: top.string("impact"),
+            sql: own.sql ?? "",
+            message: own.message ?? "",
+            impact: own.impact ?? "",
             explain: top.string("explain"),
-            explains: top.strings("explains"),
+            explains: own.explains ?? [],
             replaces: top.strings("replaces"),
-            topics: top.strings("topics"),
-            harm: top.node("harm").flatMap { _ in top.choice("harm", Harm.self) } ?? .now,
-            evidence: each("evidence", top, evidence),
+            topics: own.topics ?? [],
+            harm: own.harm ?? .now,
+            evidence: own.evidence ?? [],
             falsePositives: top.strings("falsepositives"),
             references: top.strings("references"),
-            fixes: each("fix", top, fix)
+            fixes: own.fixes ?? []
         )
+        (rule.breaks, rule.symptomOf) = (own.breaks ?? [], own.symptomOf ?? [])
+        (rule.isSuspect, rule.isFallback) = (own.isSuspect ?? false, top.flag("fallback") ?? false)
+        rule.stopsRepairs = top.flag("stops_repairs") ?? false
+        (rule.optionalTables, rule.tables) = (own.optionalTables, tables(top))
+        (rule.cases, rule.words) = (cases, words(top))
         _ = top.required("key")
         let tests = each("tests", top, test)
         guard context.problems.isEmpty else { throw RuleProblems(problems: context.problems) }
@@ -64,12 +76,12 @@ package enum RuleReader {
         return RuleFile(rule: rule, tests: tests, source: context.source)
     }
 
-    private static func each<Item>(
+    static func each<Item>(
         _ key: String,
         _ top: YAMLMapping,
         _ read: (Node, String, YAMLContext) -> Item?
     ) -> [Item] {
-        top.items(key).enumerated().compactMap { read($0.element, "\(key).\($0.offset)", top.context) }
+        top.items(key).enumerated().compactMap { read($0.element, top.path("\(key).\($0.offset)"), top.context) }
     }
 
     static func compose(_ text: String, _ context: YAMLContext) -> Node? {
@@ -126,7 +138,7 @@ extension RuleReader {
         for (key, value) in pairs {
             let column = top.context.string(key, "subjects")
             let word = top.context.string(value, "subjects")
-            top.context.remember("subjects.\(subjects.count)", key)
+            top.context.remember(top.path("subjects.\(subjects.count)"), key)
             let kind = RuleSubject.Kind(rawValue: word)
             if kind == nil {
                 let hint = didYouMean(word, among: names).map { ", did you mean '\($0)'?" } ?? ""
@@ -145,20 +157,10 @@ extension RuleReader {
     }
 
     static func parameters(_ top: YAMLMapping) -> [RuleParameter] {
-        guard let node = top.node("parameters") else { return [] }
-        guard let pairs = node.mapping else {
-            top.context.report("'parameters' must be a mapping of names to defaults", at: node)
-            return []
-        }
-        return pairs.compactMap { key, value in
-            let name = top.context.string(key, "parameters")
-            if name.wholeMatch(of: #/[a-z][a-z0-9_]*/#) == nil {
-                top.context.report("'\(name)' is not a valid parameter name; write lower_case", at: key)
-            }
+        top.named("parameters").compactMap { name, value in
             let path = top.path("parameters.\(name)")
             let known = ["default", "unit", "meaning"]
             guard let map = YAMLMapping(value, top.context, path: path, known: known) else { return nil }
-            top.context.remember(path, key)
             return RuleParameter(
                 name: name,
                 value: map.required("default").map { scalar($0, top.context) } ?? .null,

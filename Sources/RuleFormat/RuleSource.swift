@@ -21,6 +21,8 @@ package struct RuleSource: Sendable, Hashable {
     package let file: String
     let lines: [String]
     var places: [String: Place] = [:]
+    /// Cases whose parts stand in for those of the rule; the first that has a part wins.
+    var cases: [String] = []
 
     init(file: String, lines: [String]) {
         self.file = file
@@ -33,6 +35,8 @@ package struct RuleSource: Sendable, Hashable {
     ///   - offset: characters into the part's text, where the problem is inside of it.
     ///   - text: the part's text, needed with `offset`.
     package func problem(_ path: String, offset: Int = 0, in text: String = "", _ message: String) -> RuleProblem {
+        let part = path.prefix { $0 != "." }
+        let path = cases.first { has("cases.\($0).\(part)") }.map { "cases.\($0).\(path)" } ?? path
         var steps = path.split(separator: ".")
         while !steps.isEmpty {
             if let place = places[steps.joined(separator: ".")] {

@@ -7,7 +7,7 @@ package enum SwiftLiteral {
         text += rules.indices.map { "rule\($0)" }.joined(separator: ", ")
         text += "]\n"
         for (index, rule) in rules.enumerated() {
-            text += "\n    private static let rule\(index) = \(literal(rule))\n"
+            text += "\n    private static let rule\(index): Rule = \(literal(rule))\n"
         }
         return text + "}\n"
     }
@@ -23,16 +23,15 @@ package enum SwiftLiteral {
             ? ":" : entries.enumerated().map { "\(quote($1.key)): \(language)\($0)" }.joined(separator: ", ")
         text += "]\n"
         for (index, entry) in entries.enumerated() {
-            let texts = entry.value
-            text += """
-
-                    private static let \(language)\(index) = RuleTexts(
-                        title: \(quote(texts.title)), message: \(quote(texts.message)), impact: \(quote(texts.impact)),
-                        explain: \(texts.explain.map(quote) ?? "nil"), fixes: \(list(texts.fixes)), words: \(dictionary(texts.words)))
-
-                """
+            text += "\n    private static let \(language)\(index) = \(literal(entry.value))\n"
         }
         return text + "}\n"
+    }
+
+    /// Source of `StockRules.dependencies`.
+    package static func source(of dependencies: Dependencies) -> String {
+        let needs = dictionary(dependencies.needs, list)
+        return "\nextension StockRules {\n    package static let dependencies = Dependencies(needs: \(needs))\n}\n"
     }
 
     /// Source of the examples, by the rule's id.
@@ -44,20 +43,65 @@ package enum SwiftLiteral {
     }
 
     private static func literal(_ rule: Rule) -> String {
-        """
-        Rule(
-            id: \(quote(rule.id)), title: \(quote(rule.title)), severity: .\(rule.severity.rawValue),
-            applies: \(quote(rule.applies)), topology: \(rule.topology.map { ".\($0.rawValue)" } ?? "nil"), key: \(list(rule.key)), subjects: [\(rule.subjects.map(literal).joined(separator: ", "))],
-            confirmMilliseconds: \(optional(rule.confirmMilliseconds)),
-            parameters: [\(rule.parameters.map(literal).joined(separator: ", "))], sql: \(quote(rule.sql)),
-            message: \(quote(rule.message)), impact: \(quote(rule.impact)), explain: \(quote(rule.explain)),
-            explains: \(list(rule.explains)), replaces: \(list(rule.replaces)),
-            topics: \(list(rule.topics)), harm: .\(rule.harm),
-            evidence: [\(rule.evidence.map(literal).joined(separator: ", "))],
-            falsePositives: \(list(rule.falsePositives)), references: \(list(rule.references)),
-            fixes: [\(rule.fixes.map(literal).joined(separator: ", "))],
-            reading: \(literal(RuleReading(rule.sql))))
-        """
+        let value = """
+            Rule(
+                id: \(quote(rule.id)), title: \(quote(rule.title)), severity: .\(rule.severity),
+                applies: \(quote(rule.applies)), topology: \(rule.topology.map { ".\($0)" } ?? "nil"),
+                key: \(list(rule.key)), subjects: \(list(rule.subjects, literal)),
+                confirmMilliseconds: \(optional(rule.confirmMilliseconds)),
+                parameters: \(list(rule.parameters, literal)), sql: \(quote(rule.sql)),
+                message: \(quote(rule.message)), impact: \(quote(rule.impact)), explain: \(quote(rule.explain)),
+                explains: \(list(rule.explains)), replaces: \(list(rule.replaces)),
+                topics: \(list(rule.topics)), harm: .\(rule.harm), evidence: \(list(rule.evidence, literal)),
+                falsePositives: \(list(rule.falsePositives)), references: \(list(rule.references)),
+                fixes: \(list(rule.fixes, literal)), reading: \(literal(RuleReading(rule))))
+            """
+        return assigning(
+            [
+                "breaks": list(rule.breaks), "symptomOf": list(rule.symptomOf), "isSuspect": "\(rule.isSuspect)",
+                "isFallback": "\(rule.isFallback)", "stopsRepairs": "\(rule.stopsRepairs)", "optionalTables": list(rule.optionalTables),
+                "tables": list(rule.tables) { "RuleTable(definition: \(quote($0.definition)))" },
+                "cases": list(rule.cases) { literal($0, of: rule) }, "words": literal(rule.words),
+            ],
+            to: value, "Rule"
+        )
+    }
+
+    private static func literal(_ part: RuleCase, of rule: Rule) -> String {
+        assigning(
+            [
+                "sql": part.sql.map(quote), "optionalTables": list(part.optionalTables),
+                "reading": part.sql.map { _ in literal(RuleReading(rule.applying(part.name))) },
+                "title": part.title.map(quote), "severity": part.severity.map { ".\($0)" },
+                "harm": part.harm.map { ".\($0)" }, "topology": part.topology.map { ".\($0)" },
+                "key": part.key.map(list), "subjects": part.subjects.map { list($0, literal) },
+                "confirmMilliseconds": part.confirmMilliseconds.map(String.init),
+                "message": part.message.map(quote), "impact": part.impact.map(quote),
+                "breaks": part.breaks.map(list), "symptomOf": part.symptomOf.map(list),
+                "isSuspect": part.isSuspect.map(String.init), "explains": part.explains.map(list),
+                "topics": part.topics.map(list), "evidence": part.evidence.map { list($0, literal) },
+                "fixes": part.fixes.map { list($0, literal) },
+            ],
+            to: "RuleCase(\(quote(part.name)))", "RuleCase"
+        )
+    }
+
+    /// One statement for each property that has a value: the compiler checks those faster than one expression.
+    private static func assigning(_ properties: KeyValuePairs<String, String?>, to value: String, _ type: String) -> String {
+        let lines = properties.compactMap { name, text in text.map { "value.\(name) = \($0)\n" } }
+        return "{ () -> \(type) in\nvar value = \(value)\n\(lines.joined())return value\n}()"
+    }
+
+    private static func literal(_ texts: RuleTexts) -> String {
+        let words = [texts.title, texts.message, texts.impact, texts.explain].map { $0.map(quote) ?? "nil" }
+        return """
+            RuleTexts(title: \(words[0]), message: \(words[1]), impact: \(words[2]), explain: \(words[3]), \
+            fixes: \(list(texts.fixes)), words: \(literal(texts.words)), cases: \(dictionary(texts.cases, literal)))
+            """
+    }
+
+    private static func literal(_ words: [String: [String: String]]) -> String {
+        dictionary(words) { dictionary($0, quote) }
     }
 
     private static func literal(_ subject: RuleSubject) -> String {
@@ -65,7 +109,7 @@ package enum SwiftLiteral {
     }
 
     private static func literal(_ reading: RuleReading) -> String {
-        "RuleReading(needed: \(list(reading.needed)), decisive: \(list(reading.decisive)))"
+        "RuleReading(needed: \(list(reading.needed)), decisive: \(list(reading.decisive)), tables: \(list(reading.tables)))"
     }
 
     private static func literal(_ parameter: RuleParameter) -> String {
@@ -107,11 +151,14 @@ package enum SwiftLiteral {
 
     private static func optional(_ number: Int?) -> String { number.map(String.init) ?? "nil" }
 
-    private static func list(_ items: [String]) -> String { "[" + items.map(quote).joined(separator: ", ") + "]" }
+    private static func list(_ items: [String]) -> String { list(items, quote) }
 
-    private static func dictionary(_ items: [String: String]) -> String {
-        let pairs = items.sorted { $0.key < $1.key }.map { "\(quote($0.key)): \(quote($0.value))" }
-        return pairs.isEmpty ? "[:]" : "[" + pairs.joined(separator: ", ") + "]"
+    private static func list<Item>(_ items: [Item], _ literal: (Item) -> String) -> String {
+        "[" + items.map(literal).joined(separator: ", ") + "]"
+    }
+
+    private static func dictionary<Value>(_ items: [String: Value], _ literal: (Value) -> String) -> String {
+        items.isEmpty ? "[:]" : list(items.sorted { $0.key < $1.key }) { "\(quote($0.key)): \(literal($0.value))" }
     }
 
     private static func quote(_ text: String) -> String {

@@ -17,7 +17,7 @@ struct YAMLMapping {
         self.pairs = pairs
         self.context = context
         self.path = path
-        if !path.isEmpty { context.remember(path, node) }
+        if !path.isEmpty, !context.source.has(path) { context.remember(path, node) }
         var seen: Set<String> = []
         for (key, value) in pairs {
             // `on:` is a boolean in YAML 1.1 and is read by its text here.
@@ -71,6 +71,30 @@ struct YAMLMapping {
             return []
         }
         return Array(items)
+    }
+
+    func flag(_ key: String) -> Bool? {
+        guard let value = node(key) else { return nil }
+        if value.bool == nil { context.report("'\(key)' must be true or false", at: value) }
+        return value.bool
+    }
+
+    /// The entries of a mapping whose keys are names that the author chose.
+    func named(_ key: String) -> [(name: String, value: Node)] {
+        guard let value = node(key) else { return [] }
+        if value.mapping == nil { context.report("'\(key)' must be a mapping", at: value) }
+        return (value.mapping ?? [:]).map { entry, value in
+            let name = context.string(entry, key)
+            requireName(name, at: entry)
+            context.remember(path("\(key).\(name)"), entry)
+            return (name, value)
+        }
+    }
+
+    func requireName(_ name: String, at node: Node) {
+        if name.wholeMatch(of: #/[a-z][a-z0-9_]*/#) == nil {
+            context.report("'\(name)' is not a valid name; write lower_case", at: node)
+        }
     }
 
     func choice<Choice: RawRepresentable & CaseIterable>(_ key: String, _ type: Choice.Type) -> Choice?

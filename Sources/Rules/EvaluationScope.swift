@@ -95,6 +95,20 @@ struct EvaluationScope {
         machines.isEmpty ? nil : tables.compactMap { machines[$0] }.min { $0.seen < $1.seen }
     }
 
+    /// One outcome for each rule, from those of its queries: it is clean only if all that apply here are.
+    func outcomes(of rules: [Rule], from queries: [RuleOutcome]) -> [RuleOutcome] {
+        let byRule = Dictionary(grouping: queries, by: \.rule.id)
+        return rules.map { rule in
+            let all = byRule[rule.id] ?? []
+            let parts = all.count == 1 ? all : all.filter { topologyReason($0.rule) == nil }
+            let rows = parts.flatMap(\.rows)
+            let broken = parts.first { if case .broken = $0.status { true } else { false } }
+            let open = parts.first { if case .notEvaluated = $0.status { true } else { false } }
+            let status = broken?.status ?? (rows.isEmpty ? (open ?? parts.first ?? all.first)?.status : .fired(rows))
+            return RuleOutcome(rule: rule, status: status ?? .clean, machines: parts.lazy.compactMap(\.machines).first)
+        }
+    }
+
     func versionReason(_ rule: Rule) -> String? {
         guard let newestVersion, let least = VersionBound(rule.applies), newestVersion < least.number else {
             return nil
@@ -111,7 +125,7 @@ struct EvaluationScope {
             return topology == .cluster ? Self.noCluster : "it applies to servers outside of clusters"
         }
         guard !foreign.isEmpty else { return nil }
-        return (rule.reading ?? RuleReading(rule.sql)).decisive.lazy.compactMap { foreign[$0] }.first
+        return (rule.reading ?? RuleReading(rule)).decisive.lazy.compactMap { foreign[$0] }.first
     }
 
     /// - Parameter tables: those without which the query can give no row.

@@ -5,10 +5,13 @@ package import RuleFormat
 package struct ResultRow: Sendable, Hashable {
     package let columns: [String]
     package let values: [FactValue]
+    /// The case whose own query returned it.
+    package var queryName: String?
 
-    package init(columns: [String], values: [FactValue]) {
+    package init(columns: [String], values: [FactValue], queryName: String? = nil) {
         self.columns = columns
         self.values = values
+        self.queryName = queryName
     }
 
     package subscript(column: String) -> FactValue? {
@@ -18,18 +21,45 @@ package struct ResultRow: Sendable, Hashable {
     /// The columns with their values, in order.
     package var cells: [(column: String, value: FactValue)] { Array(zip(columns, values)) }
 
-    /// The row translated into the rule's language; for display only, the data is unchanged.
-    package func worded(_ rule: Rule) -> ResultRow {
-        rule.words.isEmpty ? self : mapTexts { rule.words[$1] ?? $1 }
+    /// The row with the rule's words in place of codes; for display only.
+    package func worded(_ rule: Rule) -> ResultRow { worded(rule.words, rule.language) }
+
+    /// A text may use the words of other columns.
+    private func worded(_ words: [String: [String: String]], _ language: Language) -> ResultRow {
+        guard !words.isEmpty else { return self }
+        let texts = cells.map { column, value -> FactValue in
+            guard !value.isNull, let text = words[column]?[value.description], let template = try? Template(text) else {
+                return value
+            }
+            let others = worded(words.filter { $0.key != column && template.columns.contains($0.key) }, language)
+            // As in advice and evidence, a text about an unknown value is unknown.
+            let isKnown = template.columns.allSatisfy { others[$0]?.isNull == false }
+            return isKnown ? .text(template.filled(with: others, in: language)) : .null
+        }
+        return ResultRow(columns: columns, values: texts, queryName: queryName)
     }
 
     /// The same row with its texts replaced.
     package func mapTexts(_ replace: (_ column: String, _ text: String) -> String) -> ResultRow {
-        ResultRow(
-            columns: columns,
-            values: zip(columns, values).map { column, value in
-                value.text.map { .text(replace(column, $0)) } ?? value
-            }
+        let texts = cells.map { column, value in value.text.map { .text(replace(column, $0)) } ?? value }
+        return ResultRow(columns: columns, values: texts, queryName: queryName)
+    }
+
+    /// The row of a case's own query; it names that case unless it selects another.
+    func returned(by query: Rule) -> ResultRow {
+        guard let name = query.queryName else { return self }
+        let others = cells.filter { $0.column != Rule.caseColumn }
+        return ResultRow(
+            columns: others.map(\.column) + [Rule.caseColumn],
+            values: others.map(\.value) + [.text(self[Rule.caseColumn]?.text ?? name)],
+            queryName: name
         )
+    }
+}
+
+extension Rule {
+    /// The rule with the parts of the case that this row selects.
+    package func applying(_ row: ResultRow) -> Rule {
+        cases.isEmpty ? self : applying(row.queryName).applying(row[Self.caseColumn]?.text)
     }
 }

@@ -17,7 +17,7 @@ package struct RuleEngine: Sendable {
     package func evaluate(_ rules: [Rule]) throws -> [RuleOutcome] {
         let scope = try store.read { try EvaluationScope($0) }
         let connection = try RuleConnection(store)
-        return rules.map { Self.outcome(of: $0, scope, connection) }
+        return scope.outcomes(of: rules, from: rules.flatMap(\.queries).map { Self.outcome(of: $0, scope, connection) })
     }
 
     /// The same on two threads, once `derive` has completed the store.
@@ -31,6 +31,7 @@ package struct RuleEngine: Sendable {
             try derive()
             return try evaluate(rules)
         }
+        let queries = rules.flatMap(\.queries)
         async let emptyTables = store.read(FactCatalogue.emptyTables)
         let connection = try RuleConnection(store)
         // Load the schema now: it is locked while `derive` writes.
@@ -43,26 +44,26 @@ package struct RuleEngine: Sendable {
             return try store.read(EvaluationScope.init)
         }
         async let derived = complete()
-        let prepared = rules.map { rule -> RuleStatement? in
+        let prepared = queries.map { rule -> RuleStatement? in
             guard !isDerived.load(ordering: .relaxed), let reading = rule.reading,
                 empty.isDisjoint(with: reading.decisive)
             else { return nil }
-            return try? connection.prepare(rule.sql, isChecked: true)
+            return try? connection.prepare(rule.statement, isChecked: true)
         }
         let scope = try await derived
 
-        let waiting = Mutex(rules.indices.filter { prepared[$0] == nil })
+        let waiting = Mutex(queries.indices.filter { prepared[$0] == nil })
         let work: @Sendable (RuleConnection) -> [(Int, RuleOutcome)] = { connection in
             AnyIterator { waiting.withLock { $0.popLast() } }.map {
-                ($0, Self.outcome(of: rules[$0], scope, connection))
+                ($0, Self.outcome(of: queries[$0], scope, connection))
             }
         }
         async let others = work(RuleConnection(store))
         let own =
-            rules.indices.compactMap { index in
-                prepared[index].map { (index, Self.outcome(of: rules[index], scope, connection, prepared: $0)) }
+            queries.indices.compactMap { index in
+                prepared[index].map { (index, Self.outcome(of: queries[index], scope, connection, prepared: $0)) }
             } + work(connection)
-        return try await (own + others).sorted { $0.0 < $1.0 }.map(\.1)
+        return try await scope.outcomes(of: rules, from: (own + others).sorted { $0.0 < $1.0 }.map(\.1))
     }
 
     private static func outcome(
@@ -73,7 +74,7 @@ package struct RuleEngine: Sendable {
     ) -> RuleOutcome {
         do {
             let status = try status(of: rule, scope) {
-                try prepared ?? connection.prepare(rule.sql, isChecked: rule.reading != nil)
+                try prepared ?? connection.prepare(rule.statement, isChecked: rule.reading != nil)
             }
             return RuleOutcome(rule: rule, status: status, machines: scope.machines(rule.reading?.needed ?? []))
         } catch {
@@ -103,11 +104,11 @@ package struct RuleEngine: Sendable {
         }
         let statement = try prepare()
         if rule.reading == nil,
-            let reason = scope.reasonNotToEvaluate(RuleNeeds(rule.sql, statement.reads).tables)
+            let reason = scope.reasonNotToEvaluate(RuleNeeds(rule, statement.reads).tables)
         {
             return .notEvaluated(reason)
         }
-        let rows = try statement.rows(rule.parameters, budget: rule.isUserMade ? .user : .stock)
+        let rows = try statement.rows(of: rule, budget: rule.isUserMade ? .user : .stock)
         return rows.isEmpty ? doubt.map { .notEvaluated($0) } ?? .clean : .fired(rows)
     }
 

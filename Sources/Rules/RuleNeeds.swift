@@ -1,14 +1,14 @@
 package import Facts
-import RuleFormat
+package import RuleFormat
 
 /// What must be collected for a rule's empty result to be meaningful.
 package struct RuleNeeds: Sendable, Hashable {
-    /// Tables that it reads, except those used only in a LEFT JOIN or a result column.
+    /// Tables that it reads, except those declared optional, or used only in a LEFT JOIN or a result column.
     package let tables: [String]
 
     /// - Parameter reads: columns by table, as SQLite's authorizer reported them.
-    package init(_ sql: String, _ reads: [String: Set<String>]) {
-        tables = Set(reads.keys).subtracting(SQLTokens(sql).optionalTables).sorted()
+    package init(_ query: Rule, _ reads: [String: Set<String>]) {
+        tables = Set(reads.keys).subtracting(SQLTokens(query.statement).optionalTables).subtracting(query.optionalTables).sorted()
     }
 
     /// For each required table, the collectors of which one must have succeeded somewhere.
@@ -18,4 +18,11 @@ package struct RuleNeeds: Sendable, Hashable {
             return (name, table.filledBy)
         }
     }
+}
+
+extension Rule {
+    private static let trafficTables = Set(FactCatalogue.tables.filter(\.isOfTraffic).map(\.name))
+
+    /// Whether this is a stock rule whose query is about a capture.
+    package var readsTraffic: Bool { reading?.tables.contains(where: Self.trafficTables.contains) ?? false }
 }

@@ -24,19 +24,9 @@ acl-users-drift:
         redis-cli -u redis://{other} ACL SAVE
         redis-cli -u redis://{other} CONFIG REWRITE
       如果根本不该有这个用户：在 {holder} 上执行 ACL DELUSER {user}
-  words:
-    "at another step of a password rotation": "处于密码轮换的不同阶段"
-    "extra": 存在，而多数节点上没有
-    "missing": 不存在
-    "different": 与其他节点不同
 auth-failure-burst:
   title: 某个客户端不断登录失败
   message: "{client_host} 以 {user} 登录 {node:node} 失败，最近一次在 {age_seconds:duration}前：{why}"
-  words:
-    "there is no such user; one that was not saved is lost in a restart": 没有这个用户；没有保存的用户在重启后会丢失
-    "there is no such user": 没有这个用户
-    "the user is disabled": 该用户已停用
-    "the password is wrong": 密码错误
   impact: "已失败 {failures:number} 次：在此期间该客户端无法工作；也可能是有人在试密码"
   explain: "ACL LOG 保存最近的拒绝记录，包括用户、地址和次数。同一台主机一小时内失败二十次，不会是输错密码：多半是修改密码后，应用有一个实例没有重启，用户只存在于部分节点，或者用 ACL SETUSER 创建后从未保存。如果没有人认识这台主机，就是有人在试密码。"
   fix:
@@ -58,9 +48,6 @@ dangerous-commands-open:
       如果是用户的权限，在每个节点上执行，然后 ACL SAVE 或 CONFIG REWRITE：
       >
       如果是配置项：从配置文件中删掉它并重启节点；运行中无法更改。
-  words:
-    "a setting": 配置项
-    "a user": 用户权限
 default-user-open-and-exposed:
   title: 网络上的任何人都可以执行命令
   message: "{node:node} 不需要密码就接受来自网络的命令"
@@ -82,8 +69,6 @@ known-cve-version:
     - |
       升级到 {flavour} {fixed} 或更高版本，步骤见 rcdoctor upgrade。服务器程序是 {executable}。如果它来自发行版，请更新软件包并重启服务器。检查软件包是否已修复：
       >
-  words:
-    "an attacker may be able to crash or take over the server": "攻击者可能使服务器崩溃或控制服务器"
 password-differs-between-nodes:
   title: 某个节点的密码与其他节点不同
   message: "{node:node} {difference}"
@@ -94,10 +79,6 @@ password-differs-between-nodes:
     - |
       如果这个节点拒绝 rcdoctor 所用的密码，请把它接受的密码告诉 rcdoctor：用 --node-password {node}=FILE 指明，FILE 里是密码，然后再次执行 fix。期间不要运行 redis-cli --cluster fix：它会把这个节点当作丢失，并可能把它的槽分给别人。
       如果没有人知道它的密码，就停掉节点，在配置文件中设置 requirepass 和 masterauth，再启动它。
-  words:
-    "has another password than the others: a user default line overrides its requirepass": "的密码与其他节点不同：user default 这一行覆盖了它的 requirepass"
-    "requires a password, and other nodes do not": 要求密码，而其他节点不要求
-    "does not accept the same password as the other nodes": 接受的密码与其他节点不同
 password-not-on-every-node:
   title: 其他节点都有密码，而某个节点没有
   message: "{node:node} 不需要密码就放行所有人，与其他节点不同"
@@ -115,10 +96,6 @@ password-not-persisted:
     - |
       如果正在使用的密码是对的（masterauth 和 requirepass 都是），在集群的每个节点上执行：
       >
-  words:
-    "the running server has none, the file has one": 运行中的服务器没有密码，而文件中有
-    "the running server and the file have different ones": 运行中的服务器与文件中的密码不同
-    "only the running server has it": 只有运行中的服务器有密码
 protected-mode-denied:
   title: 某个节点因保护模式而拒绝所有外部连接
   message: "{node:node} 处于保护模式，拒绝来自其他机器的连接"
@@ -157,9 +134,6 @@ tls-certificate-expiring:
       把新的证书和私钥放到原来的位置或其旁边，并让服务器读取：
       >
       （6.2 起；一次设置多项需 7.0 起。）查看它出示的证书：openssl s_client -connect {node}
-  words:
-    "has expired": 已过期
-    "expires soon": 即将到期
 tls-mismatch:
   title: 节点之间有的使用 TLS，有的不使用
   message: "{node:node} 的 {name} 为 {value}，{nodes:number} 个节点为 {usual}"
@@ -174,14 +148,6 @@ tls-refused:
   title: 与某个节点的 TLS 失败，与其他节点则正常
   message: "无法与 {node:node} 建立连接：{how}"
   impact: 校验证书的客户端连不上；启用 tls-cluster 或 tls-replication 时，其他节点也连不上
-  words:
-    "its certificate is from a CA that is not trusted here, or lacks its intermediate": "它的证书来自此处不信任的 CA，或缺少中间证书"
-    "its certificate has expired": 它的证书已过期
-    "its certificate is for another host": 它的证书属于另一台主机
-    "it does not trust the certificate that the others accept": 它不信任其他节点接受的证书
-    "the TLS handshake fails": TLS 握手失败
-    "it speaks TLS only, unlike the others": 与其他节点不同，它只使用 TLS
-    "it speaks plain text, and the others TLS": "它使用明文，而其他节点使用 TLS"
   explain: "同样的证书和选项在其他节点上有效，所以问题出在这个节点：证书已过期，换了由另一个机构签发的证书，或者旧的 tls-ca-cert-file 中没有新的签发机构。已经建立的连接会继续存在，所以这个节点会一条连接一条连接地脱离集群。手动查看：openssl s_client -connect HOST:PORT -CAfile CA 会显示证书以及问题所在。"
   fix:
     - |
@@ -212,15 +178,6 @@ clients-fail-tls:
     - |
       把节点的证书和协议与客户端的 TLS 设置做比较：
       >
-  words:
-    "they reject its certificate, usually because it does not name the address that they use": "它们拒绝它的证书，通常是因为证书中没有它们使用的地址"
-    "they do not trust its certificate: they lack the CA, or it sends no intermediate certificate": "它们不信任它的证书：它们缺少 CA，或它没有发送中间证书"
-    "by their clocks its certificate or CA has expired": "按它们的时钟，它的证书或 CA 已过期"
-    "it rejects their certificates, which are expired or from another CA": "它拒绝它们的证书：证书已过期或来自别的 CA"
-    "they have no client certificate, which tls-auth-clients requires": "它们没有 tls-auth-clients 所要求的客户端证书"
-    "they support none of its ciphers": "它们不支持它的任何密码套件"
-    "they support none of its tls-protocols": "它们不支持它的任何 tls-protocols"
-    "they do not use TLS": "它们没有使用 TLS"
 logins-refused:
   title: 服务器不断拒绝某个客户端或未列出的从节点登录
   message: "{who}无法登录 {node:node}：{why}"
@@ -232,10 +189,3 @@ logins-refused:
       >
       找出客户端的地址，并给它正确的密码：
       >
-  words:
-    "a replica": "一个从节点"
-    "its masterauth is probably wrong": "它的 masterauth 很可能不对"
-    "it has no masterauth": "它没有设置 masterauth"
-    "a client": "一个客户端"
-    "its password or user is wrong": "它的密码或用户名不对"
-    "it sends no password": "它没有发送密码"

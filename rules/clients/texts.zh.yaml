@@ -17,9 +17,6 @@ big-key:
       找出它们，如果该节点有从节点就在从节点上找：
       >
       把它们拆成多个键（例如按字段的哈希拆分），用 HSCAN 和区间命令读取，用 UNLINK 删除。
-  words:
-    "elements": 个元素
-    "bytes": 字节
 client-not-cluster-aware:
   title: 客户端一再访问错误的节点
   message: "{node:node} 的客户端{how}：它每秒用 MOVED 重定向 {per_second:number} 个请求"
@@ -30,9 +27,6 @@ client-not-cluster-aware:
       看看是谁；客户端库的名字在 lib-name 中（7.2 起）：
       >
       使用客户端库的集群类（RedisCluster、JedisCluster、NewClusterClient 等）或 redis-cli -c，并允许其用户查询槽映射：ACL SETUSER NAME +cluster|slots +cluster|shards +cluster|nodes
-  words:
-    "ignore the slot map": "不理会槽映射"
-    "use this replica without READONLY, or take it for a master": "没有发送 READONLY 就使用这个从节点，或把它当成了主节点"
 clients-evicted:
   title: 节点因客户端占用内存过多而断开它们
   message: "{node:node} 已断开 {evicted:number} 个客户端：它们合计超过了 maxmemory-clients 的限制"
@@ -52,9 +46,6 @@ clients-paused:
     - |
       结束暂停，6.2 及以后版本（7.0 之前，如果暂停了全部命令，CLIENT UNPAUSE 也会被挂起，那时只能等暂停结束）：
       >
-  words:
-    "writes are blocked": 写入被挂起
-    "all commands are blocked": 一切都被挂起
 clusterdown-errors:
   title: 客户端收到集群已下线的应答
   message: "{nodes:number} 个节点用 CLUSTERDOWN 应答客户端，例如 {node:node}（启动以来 {count:number} 次）"
@@ -68,35 +59,6 @@ commands-refused:
   title: 客户端不断收到错误应答
   message: "{node:node} 用 {error} 应答 {asked}：{meaning}"
   impact: 这些客户端想做的事没有发生，而许多程序只是把它记入日志
-  words:
-    "the function fails, or is not loaded there": "函数执行失败，或没有在那里加载"
-    "usually its arguments do not fit the command or the value": "通常是参数与命令或值不符"
-    "it is a replica": "它是从节点"
-    "the command needs appendonly yes": "这个命令需要 appendonly yes"
-    "a script calls a command that is rejected, usually for an undeclared key of another slot": "脚本调用的命令被拒绝，通常是因为使用了未声明的、属于其他槽的键"
-    "it lacks commands that other nodes have: its version is older, or a module is missing": "它缺少其他节点有的命令：版本较旧，或缺少模块"
-    "the keys of one command are in different slots": "同一条命令的键位于不同的槽"
-    "it can't start a background save": "它无法启动后台保存"
-    the key holds the wrong type for the command: 键的类型与命令不符
-    "a transaction was aborted because a command in it was refused": 事务中有命令被拒绝，整个事务被放弃
-    a stream or its consumer group does not exist (any more): 流或它的消费者组不存在（或已不存在）
-    the client requests a protocol version that the server does not support: 客户端要求的协议版本服务器不支持
-    a blocked client was forcibly unblocked: 被阻塞的客户端被强制释放
-    protected mode rejects clients from other machines: 保护模式拒绝来自其他机器的客户端
-    "it can't save its data and refuses writes": 它无法保存数据，因此拒绝写入
-    too few replicas are in sync for a write: 同步的从节点太少，不能写入
-    a replica without its master refuses reads: 失去主节点的从节点拒绝读取
-    its memory limit is reached: 已达到内存上限
-    the user lacks a permission: 用户缺少权限
-    clients: 客户端
-    "clients select a database that does not exist; a cluster has only database 0, unless set otherwise": 客户端要用的数据库不存在；除非另有设置，集群只有 0 号数据库
-    "clients send a password, and none is set": 客户端发送了密码，而这里没有设置密码
-    a script fails: 脚本执行失败
-    "the command does not exist here, or its arguments are wrong": 这里没有这个命令，或参数有误
-    "the function lacks the no-writes flag, fails, or is not loaded there": "函数缺少 no-writes 标志、执行失败，或没有在那里加载"
-    "it is rejected before it runs: it is not allowed on that connection, or has the wrong number of arguments, such as an option that is newer than the server": "它在执行前就被拒绝：该连接上不允许此命令，或者参数个数不对，例如选项比服务器新"
-    "the value is not a plain number, often because another client serializes it": "值不是纯数字，常见原因是另一个客户端把它序列化了"
-    "a cluster client talks to a server that is not in cluster mode": "集群客户端连到了一台不在集群模式下的服务器"
   explain: "每个错误的第一个词就是原因。服务器对它们计数（INFO errorstats），也对失败最多的命令计数（INFO commandstats）。rcdoctor 观察期间仍在增加，说明问题正在发生。"
   fix:
     - |
@@ -143,9 +105,6 @@ event-loop-blocked:
 expire-or-evict-spikes:
   title: 过期或淘汰使节点停顿
   message: "{node:node} 在清除键（{what}）时会停顿：{how}"
-  words:
-    many keys expire at the same time: 大量键同时到期
-    "it is full, and evicts keys to make room": 它已满，要淘汰键来腾出空间
   impact: 期间命令只能等待，延迟一阵一阵地升高
   explain: "服务器每秒查找十次过期的键，只要抽样中过期的键超过十分之一或四分之一，就继续查找。大量键同时设置相同的过期时间（批量导入、每日任务），就会同时到期，服务器会把四分之一的时间花在它们身上。达到 maxmemory 时，淘汰在执行命令的过程中进行，淘汰一个大键会使所有命令停顿。手动查看：LATENCY LATEST（需设置 latency-monitor-threshold），以及 INFO stats 中的 expire_cycle_cpu_milliseconds 和 expired_stale_perc。"
   fix:
@@ -218,9 +177,6 @@ library-fault:
   explain: "客户端库会告诉服务器自己的名称和版本（CLIENT SETINFO，2023 年起）。少数版本的缺陷看起来像是服务器的问题。go-redis 在握手超时的连接上会按错误的顺序读取应答；8.0 之前的 redis-py 会忘记已打开的连接。"
   fix:
     - 把 {host} 上应用使用的库升级到 {fixed} 或更高版本。
-  words:
-    "may return the reply to a different request": 可能把别的请求的应答交给某个请求
-    "leaks connections each time its asyncio cluster client refreshes the slot map": 的 asyncio 集群客户端每次刷新槽映射都会泄漏连接
 maxclients-below-cluster-need:
   title: maxclients 除集群自身的连接外几乎没有余量
   message: "{node:node} 允许 {max_clients:number} 个连接；集群总线需要其中 {bus_connections} 个，从节点需要 {replicas} 个"
@@ -243,11 +199,6 @@ maxclients-reached:
       如果大部分来自一台主机或一个程序，说明它泄漏连接，或连接池太大：重启并改正它。用一个进得去的连接断开空闲的，并查看客户端的名字：
       >
       只有当全部都需要时才调大上限：CONFIG SET maxclients 20000，然后 CONFIG REWRITE。如果服务器拒绝，说明它能打开的文件太少（ulimit -n）：在它的服务单元中设置 LimitNOFILE 并重启。
-  words:
-    "has refused clients": "已经拒绝过客户端"
-    ", which it lowered at startup because its open file limit (ulimit -n) is too low,": "（因打开文件数限制 ulimit -n 过低，启动时被调低）"
-    ", which is much lower here than on other nodes,": "（这里的值远小于其他节点）"
-    "refuses new connections, including this scan": 拒绝新连接，包括本次扫描
 modules-drift:
   title: 模块没有在所有节点上加载，或版本不同
   message: "模块 {module} {version} 存在于 {nodes} 个节点中的 {holders} 个；{lacking} 个没有，{different} 个是其他版本，例如 {node:node}"
@@ -278,10 +229,6 @@ readonly-writes:
 rights-missing:
   title: 客户端的用户缺少它反复请求的权限
   message: "{node:node} 拒绝了用户 {user} {refusals:number} 次，最近一次在 {age_seconds:duration} 前：它无权使用所用的{what}"
-  words:
-    channels: 频道
-    keys: 键
-    commands: 命令
   impact: 这些请求失败（NOPERM）；不能执行 CLUSTER SLOTS 的集群客户端甚至无法启动
   explain: "用户存在并已登录，但它的规则不允许这个命令、键或频道。从 7.0 起，新用户没有任何频道的权限，除非 acl-pubsub-default 另有规定：“+@all” 只涉及命令。集群客户端需要的权限比应用的命令更多：它们会查询槽（CLUSTER SLOTS 或 SHARDS），向从节点发送 READONLY，在 reshard 期间发送 ASKING。手动查看：ACL LOG 列出每次拒绝的命令、用户和客户端。"
   fix:
@@ -293,9 +240,6 @@ script-busy:
   title: 脚本运行过久，节点应答 BUSY
   message: "{node:node} 正忙于一个脚本，对其他一切应答 BUSY"
   impact: "没有人得到服务；由于进程还活着，没有从节点接管。{way_out} 可以结束脚本，除非它已经写入过数据（UNKILLABLE）；那时只能等它自己结束，或者{last_resort}"
-  words:
-    CLUSTER FAILOVER FORCE on a replica and then SHUTDOWN NOSAVE here: 在从节点上执行 CLUSTER FAILOVER FORCE，再在这里执行 SHUTDOWN NOSAVE
-    "SHUTDOWN NOSAVE, which loses what was written since the last save": 执行 SHUTDOWN NOSAVE，上次保存之后写入的数据会丢失
   explain: "脚本和函数在服务所有人的那个线程中运行。超过 busy-reply-threshold（7.0 之前是 lua-time-limit；5 秒）后，服务器会不时暂停脚本来应答总线的 ping，并对客户端应答 “BUSY Redis is busy running a script”。这时只有 SCRIPT KILL、FUNCTION KILL 和 SHUTDOWN NOSAVE 有效。已经写入过的脚本不能被杀死（UNKILLABLE），否则会留下一半的写入。"
   fix:
     - 停止脚本
@@ -316,8 +260,6 @@ script-not-loaded:
       从应用自己的源码在每个主节点上加载脚本，并让客户端在遇到 NOSCRIPT 时改用 EVAL：
       >
       函数（7.0 起）会被复制，重启后仍然存在。
-  words:
-    "; it evicts scripts, because clients send more than 500 different ones with EVAL": "；它在淘汰脚本，因为客户端用 EVAL 发送了超过 500 个不同的脚本"
 script-unkillable:
   title: 脚本因已写入数据而无法停止
   message: "{node:node} 在 {uptime_seconds:duration}内 {count} 次拒绝终止脚本，因为脚本已经写入过数据"
@@ -342,11 +284,6 @@ slow-readers-cut-off:
   message: "{node:node} 在十分钟内断开了 {times:number} 次{who}：{why}（client-output-buffer-limit）"
   impact: 订阅者会丢失尚未读取的消息，其他客户端会丢失应答
   explain: "客户端尚未取走的内容留在服务器的内存中。如果超过 client-output-buffer-limit，服务器就关闭连接：对订阅者，超过 32 MB 立即关闭，超过 8 MB 则在 60 秒后关闭。手动查看：日志中的 “overcoming of output buffer limits”；INFO stats 中的 client_output_buffer_limit_disconnections（7.0 起）。"
-  words:
-    "subscribers": 订阅者
-    they read too slowly: 它们读取太慢
-    "it sets a limit for normal clients, and their replies exceed it": 它对普通客户端设了上限，而它们的应答更大
-    "clients": 客户端
   fix:
     - |
       让客户端读得更快：两条消息之间不做耗时的工作，消息更少或更小，或者用 stream 代替 PUBLISH。对短暂的高峰，调高订阅者的上限：
@@ -367,8 +304,6 @@ slow-commands:
       查看这些调用的参数和发送者；让每次调用少做一些：较小的 COUNT 或区间、更小的键、用 SCAN 代替 KEYS：
       >
       对 {slow} 的读取，如果可以容忍稍旧的数据，可以交给从节点。
-  words:
-    "; each message is matched against thousands of PSUBSCRIBE patterns": "；每条消息都要与成千上万个 PSUBSCRIBE 模式匹配"
 slowlog-off:
   title: 慢日志已关闭
   message: "{node:node} 没有慢日志（{name} 为 {value}）"
@@ -393,9 +328,6 @@ wait-for-missing-replicas:
 writes-to-replica:
   title: 客户端向现在是从节点的服务器写入
   message: "客户端向 {node:node} 写入，而它是 {master:node} 的从节点，已拒绝 {count:number} 次写入：{how}"
-  words:
-    "they treat it as the master": 它们把它当作主节点
-    "it was promoted by hand, and the Sentinels reverted that": 有人手动把它变成主节点，而 Sentinel 撤销了这一改变
   impact: 在客户端得知谁是主节点之前，这些写入都会失败
   explain: "故障转移之后，旧的主节点回来时是从节点。如果客户端的设置中写死了它的地址，而不是向 Sentinel 查询，也不使用跟随主节点的域名，就会继续向它写入，并得到 READONLY。手动查看：INFO errorstats 中的 errorstat_READONLY 不断增加；ROLE 说明谁是主节点。"
   fix:
@@ -444,20 +376,6 @@ consumer-group-stuck:
       找到这个流和它的组：
       >
       {remedy}
-  words:
-    "an entry is delivered again and again, and never acknowledged": "有一个条目被反复投递，却从未得到确认"
-    "Move entries with many deliveries to a dead-letter stream, and acknowledge them.": "把多次投递的条目移到死信流并确认它们。"
-    "no consumer reads it": "没有消费者在读取"
-    "Start its consumers, or remove the group with XGROUP DESTROY.": "启动它的消费者，或用 XGROUP DESTROY 删除这个组。"
-    "the stream is trimmed faster than the group reads it": "流被裁剪的速度快于这个组的读取速度"
-    "Raise MAXLEN, or add consumers.": "调大 MAXLEN，或增加消费者。"
-    "a consumer took entries long ago without acknowledging them, and nobody claims them": "某个消费者很久以前取走了条目却没有确认，也没有谁认领它们"
-    "Make the live consumers run XAUTOCLAIM regularly.": "让存活的消费者定期执行 XAUTOCLAIM。"
-    "it collects consumers that are never removed": "它不断积累从未删除的消费者"
-    "Use stable consumer names, and remove old ones with XGROUP DELCONSUMER.": "使用固定的消费者名称，并用 XGROUP DELCONSUMER 删除旧的。"
-    "its position is in the future, and it skips all entries before that": "它的位置在未来，此前的条目都会被跳过"
-    "Check the clocks. If the group is beyond last-generated-id in XINFO STREAM, move it back with XGROUP SETID.": "检查时钟。如果组的位置超过了 XINFO STREAM 中的 last-generated-id，就用 XGROUP SETID 把它移回来。"
-    "the capped stream holds only unread entries, so each new one pushes one of them out": "这个有长度上限的流里全是未读条目，每个新条目都会挤掉一个"
 messages-not-delivered:
   title: 生产者和消费者用的不是同一个地方
   message: "{host} 在 {node:node} 上白白等待：{how}"
@@ -469,8 +387,3 @@ messages-not-delivered:
       >
       在 {silent} 上开启它需要的事件，并保存这项设置：
       >
-  words:
-    "workers wait in an empty database, while jobs are pushed to another": "worker 在一个空的数据库中等待，而任务被推入了另一个"
-    "sharded and plain pub/sub are mixed: SPUBLISH reaches only SSUBSCRIBE, PUBLISH only SUBSCRIBE": "混用了分片和普通的 pub/sub：SPUBLISH 只到达 SSUBSCRIBE，PUBLISH 只到达 SUBSCRIBE"
-    "a subscriber": "一个订阅者"
-    "it waits for keyspace notifications, and notify-keyspace-events is empty": "它在等待键空间通知，而 notify-keyspace-events 为空"

@@ -18,8 +18,6 @@ bus-port-collision:
       选择彼此相差小于 10000 且不超过 55535 的端口，例如 7000 到 7005：修改 {place} 处的那一行。Redis 7.0 起也可以在 {file} 中直接指定总线端口：
       >
       运行中的集群节点只能通过 CLUSTER MEET 127.0.0.1 PORT BUS_PORT 得知新的总线端口。
-  words:
-    "is above 65535, the highest valid port": 超过了 65535（最大的端口号）
 cluster-mode-off:
   title: 集群的配置文件中有一个没有打开集群模式
   message: "{file} 没有写 cluster-enabled yes，与旁边的 {enabled:number} 个文件不同"
@@ -81,9 +79,6 @@ directive-newer-than-server:
 keepalive-or-timeout-unsuited:
   title: 失效的客户端连接不会被发现，或者仍在用的连接会被切断
   message: "{node:node} 的 {name} 为 {value}：{how}"
-  words:
-    "it closes idle connections after that many seconds, pooled ones too": 空闲这么多秒的连接会被关闭，包括连接池中的
-    "connections from dead hosts stay open forever": 已消失的主机的连接会一直保留
   impact: 消失的主机留下的连接会一直堆到 maxclients，或者连接池发现备用连接被切断
   explain: "tcp-keepalive 让内核不时探测空闲的连接；设为 0 时，如果客户端所在的主机断电，它的连接会永远保留，并计入 maxclients。默认值是 300 秒。timeout 会关闭空闲超过这一时间的客户端。小于一分钟的值会切断所有连接池中的备用连接：下一条命令失败，连接池重新连接，如此反复。默认值 0 表示从不切断。"
   fix:
@@ -114,10 +109,6 @@ no-config-file:
       用一个属于它自己的文件启动服务器，它的用户要能写该文件及其目录：
       >
       如果 {file} 存在：用 ls -ld 查看它和它的目录，可以看到谁有写权限。
-  words:
-    "CONFIG REWRITE failed": CONFIG REWRITE 失败
-    "a config file": 配置文件
-    "it was started without a config file": 它启动时没有指定配置文件
 node-timeout-drift:
   title: 某个节点的 cluster-node-timeout 与其他节点不同
   message: "{node:node} 等待 {timeout_ms:number} 毫秒后才怀疑一个节点，而 {nodes:number} 个节点等待 {usual_ms:number} 毫秒"
@@ -160,10 +151,6 @@ passwords-differ-in-files:
 port-used-twice:
   title: 两个节点将监听同一个端口
   message: "{file} 和 {other_file} 都使用端口 {port}{how}"
-  words:
-    ", as an included file overrides their own": ，因为它们包含的一个文件覆盖了各自的端口
-    ", as an included file sets it": ，由它们包含的一个文件设置
-    ", and so do others": ，还有其他文件
   impact: 后启动的服务器会退出，集群的节点比计划少
   explain: "机器上的一个端口只能属于一个进程。第二个想使用它的服务器会报 “Could not create server TCP listening socket: Address already in use” 并退出。如果 daemonize 为 yes 又没有 logfile，就没有人看得到这条信息：shell 显示成功，CLUSTER NODES 却少了一个节点。通常是复制了目录，却忘了修改端口。没有 port 指令的文件使用 6379。"
   fix:
@@ -210,9 +197,6 @@ running-differs-from-file:
       如果运行中的值是对的（{why}）：
       >
       如果文件是对的，就逐项改回：CONFIG SET NAME VALUE。
-  words:
-    "they were changed at runtime and never saved": 它们是在运行中修改的，从未写入文件
-    "they were changed at runtime, or the file was edited since": 它们是在运行中修改的，或者文件后来被编辑过
 unknown-directive:
   title: 配置文件中有任何服务器都不认识的指令
   message: "{file}:{line}：没有服务器认识指令 {text}{hint}"
@@ -229,13 +213,6 @@ wrong-unit:
   message: "{nodes:number} 个节点（例如 {node:node}）以 {name} {value} 运行，它的单位是{unit}"
   impact: "{effect}"
   explain: "每个设置都有自己的单位，没有单位的数字按原样理解：cluster-node-timeout 是毫秒（15000），repl-timeout 是秒（60），maxmemory 是字节，除非以 kb、mb 或 gb 结尾。手动查看：CONFIG GET 显示原始数字。"
-  words:
-    "milliseconds, not seconds": 毫秒，不是秒
-    "bytes, as it has no unit such as mb": 字节，因为没有写 mb 之类的单位
-    "seconds, not milliseconds": 秒，不是毫秒
-    "every write is refused, or every key is evicted at once": 每次写入都被拒绝，或每个键都立即被淘汰
-    "a hung replication link is noticed hours later": 停住的复制连接要几小时后才会被发现
-    "healthy nodes are marked failed all the time, and masters are replaced for no reason": 健康的节点不断被标记为失败，主节点无故被取代
   fix:
     - |
       在这些节点上设置本来想要的值，并写入文件：
@@ -244,9 +221,6 @@ wrong-unit:
 started-without-file:
   title: 服务器启动时没有使用它的配置文件
   message: "{node:node} 在 {uptime_seconds:duration}前启动时没有配置文件，与 {other:node} 不同：{how}"
-  words:
-    it has no password and only default settings: 它没有密码，只有默认设置
-    it has only default settings: 它只有默认设置
   impact: 它的密码、上限和数据目录与同组的其他服务器不同；从节点可能会复制空的数据
   explain: "手动以 “redis-server --port 6379” 启动的服务器不读取任何文件，连 /etc 中的也不读。它监听正确的端口，其余都是默认值。手动查看：INFO server 中的 config_file 为空。"
   fix:
@@ -256,10 +230,6 @@ started-without-file:
 starts-another-server:
   title: 节点的配置文件现在启动的是另一个服务器
   message: "{node:node} 没有在 {machine} 上运行：{how}，{file} 启动的服务器使用端口 {port}{mode}"
-  words:
-    ", without cluster mode": ，而且不是集群模式
-    its config file was replaced or changed: 它的配置文件被替换或修改过
-    a drop-in makes its service start with another config file: 一个 drop-in 让它的服务用另一个配置文件启动
   impact: 无论启动多少次它的服务，集群都缺少这个节点
   explain: "升级软件包时，如果对配置文件的提问选择了“安装维护者的版本”，节点原来的文件就没有了；部署工具重新写入模板时也一样。服务在运行，在那台机器上看不出任何问题。"
   fix:
@@ -279,43 +249,3 @@ suspect-setting:
     - |
       查明这是否是有意的。试试别的值；如果问题消失，就保存下来：
       >
-  words:
-    "keys neither expire nor are evicted": "键既不会过期也不会被淘汰"
-    "larger values are refused": "更大的值会被拒绝"
-    "the other nodes evict keys": "其他节点会淘汰键"
-    "requirepass is ignored, and this file gives the default user no password": "requirepass 被忽略，而这个文件没有给 default 用户设置密码"
-    "clients that use TLS are sent to its plaintext port": "使用 TLS 的客户端被引到它的明文端口"
-    "the cluster was created on 127.0.0.1 and sends remote clients there": "集群是在 127.0.0.1 上创建的，会把远程客户端引到那里"
-    "large keys are searched from end to end": "大键要从头到尾查找"
-    "each eviction takes long": "每次淘汰都很耗时"
-    "background work takes much CPU time": "后台工作占用大量 CPU 时间"
-    "idle threads compete for the CPU": "空闲线程争抢 CPU"
-    "this log is kept in memory": "这份日志保存在内存中"
-    "small keys take several times the memory": "小键占用数倍的内存"
-    "the AOF keeps growing": "AOF 不断增长"
-    "a short break ends in a full sync": "短暂中断就会导致全量同步"
-    "it closes the idle connections of pools": "它会关闭连接池中的空闲连接"
-    "replicas acknowledge only once a second": "从节点每秒只确认一次"
-    "it logs every connection": "它记录每个连接"
-    "its replica waits that many seconds for a full sync": "它的从节点要等这么多秒才开始全量同步"
-    "each write copies the whole key": "每次写入都要复制整个键"
-    "a script that loops can't be killed": "陷入循环的脚本无法被终止"
-    "short scripts already cause BUSY errors": "很短的脚本就会导致 BUSY 错误"
-    "the table of tracked keys has no limit": "跟踪键的表没有上限"
-    "it evicts the wrong keys": "它淘汰了不该淘汰的键"
-    "this test setting delays each key": "这项测试用的设置会延迟每个键"
-    "a forgotten node stays banned for that many seconds": "被遗忘的节点要被禁止这么多秒"
-    "it gives up too early": "它放弃得太早"
-    "replicas leave their master without a copy": "从节点会迁走，使主节点没有副本"
-    "its outgoing connections take another path": "它发起的连接走了另一条路径"
-    "a restart loses all writes since the last save": "重启会丢失上次保存之后的所有写入"
-    "a full sync needs twice the memory": "全量同步需要两倍内存"
-    "the kernel prefers it when memory runs out": "内存耗尽时内核优先杀死它"
-    "it exits when a replicated command fails": "复制来的命令失败时它会退出"
-    "loading takes several times as long": "加载要花数倍的时间"
-    "its files are several times as large": "它的文件大好几倍"
-    "each save ends in one large write": "每次保存都以一次大量写盘结束"
-    "writes reach replicas up to 40 ms later": "写入最多晚 40 ms 到达从节点"
-    "it has more threads than CPUs, and they wait for each other": "它的线程比 CPU 多，彼此等待"
-    "it turns min-replicas-to-write off": "它使 min-replicas-to-write 失效"
-    "approximate trimming frees only whole nodes of a stream": "近似裁剪只能释放流的整个节点"

@@ -11,9 +11,6 @@ data-folder-unwritable:
   title: 服务器没有访问自己文件的权限
   message: "{node:node} 以用户 {user} 运行，不能{right} {path}"
   impact: 打不开日志、数据或 nodes.conf 的服务器会立即退出；正在运行的则无法保存，并在集群下次变化时退出
-  words:
-    read: 读取
-    write: 写入
   explain: "角色、地址或纪元变化时，集群节点都会写入 nodes.conf，写不了就退出。转储和 AOF 也在同一个目录。通常是因为服务器曾经以 root 启动，或目录是从备份恢复的，现在属于别的用户。"
   fix:
     - |
@@ -48,9 +45,6 @@ oom-killed-or-silent-restart:
     - |
       看看被杀死的是什么，然后把 maxmemory 降到内存的约 60%，或者增加内存：
       >
-  words:
-    "in its cgroup": 在它的控制组中
-    "on this machine, and the node was started later than its neighbours": 在这台机器上，而且该节点比其他节点启动得晚
 overcommit-off:
   title: fork 可能因并不真正需要的内存而被拒绝
   message: "{machine} 上最大的服务器占用 {largest_bytes:bytes}，可用内存 {available_bytes:bytes}，overcommit_memory 为 {overcommit}"
@@ -114,17 +108,10 @@ killed-for-memory:
     - |
       在 {machine} 上重新启动它，然后把 maxmemory 降到可用内存的 60% 左右，或者增加内存：
       >
-  words:
-    "its unit or container (cgroup) reached its memory limit": "它的 unit 或容器（cgroup）达到了内存上限"
-    "the machine ran out of memory": "机器内存不足"
 server-not-started:
   title: 服务器停止后没有人再启动它
   message: "{node:node} 没有在 {machine} 上运行（{what}），已有 {seconds:duration}没有恢复"
   impact: 该节点缺失，它应当接管的一切也随之缺失
-  words:
-    the machine was booted: 机器重启过
-    it was told to shut down: 它被要求关闭
-    "it was killed: its log ends abruptly": 它被杀死了，日志突然中断
   explain: "正常退出的服务器会在日志中写下 “Redis is now ready to exit, bye bye”；如果是机器重启过，机器的运行时间会比日志沉默的时间短。多半是服务没有设为开机自启（systemctl enable），或者有人为维护机器而停止了它，之后忘了启动。"
   fix:
     - 按原来的方式启动它
@@ -134,19 +121,6 @@ server-not-started:
 server-ends-at-start:
   title: 服务器一启动就退出
   message: "{node:node} 没有在 {machine} 上运行：{why}{holder}；最后的输出是：{text}"
-  words:
-    "it exited while running": "它在运行中退出了"
-    "an outgoing connection of another program uses its port:": 另一个程序的对外连接占用了它的端口：
-    "another program uses its port:": 另一个程序占用了它的端口：
-    a bind address was missing from the machine at startup: 启动时，bind 中的某个地址还不在这台机器上
-    "it can't create its unixsocket": 它无法创建 unixsocket
-    it exits on startup: 它一启动就退出
-    "Stop that program, or give it another port:": 结束那个程序，或让它改用其他端口：
-    "Read the end of its log, and fix what it reports:": 查看它的日志末尾，解决其中指出的问题：
-    "Restart that program, and keep the server's ports out of the range for outgoing connections (also in /etc/sysctl.d):": 重启那个程序，并把服务器的端口从对外连接的端口范围中排除（也写入 /etc/sysctl.d）：
-    "See whether the address exists now. To make the server wait for it at the next boot, add After= and Wants=network-online.target to its unit:": 看看这个地址现在是否存在。要让服务器下次开机时等待它，在单元文件中加入 After= 和 Wants=network-online.target：
-    "Create the folder that its config file names for unixsocket, for the server's user. Files in /run are lost at each boot: RuntimeDirectory= in its unit recreates it:": 为服务器的用户创建配置文件中 unixsocket 所在的目录。/run 中的内容每次开机后都会消失；在单元文件中设置 RuntimeDirectory= 会重新创建它：
-    "its data file has the wrong owner or mode": "它的数据文件的属主或权限不对"
   impact: 在问题解决之前，无论启动多少次，该节点都不可用
   explain: "服务器得不到所需的端口、文件或内存时，会在日志中写明原因，然后退出。由 systemd 启动时，它在打开日志之前输出的内容保存在该单元的 journal 中。"
   fix:
@@ -174,31 +148,10 @@ server-crashed:
     - |
       {remedy}
       >
-  words:
-    "The system refused it memory. Check LimitAS and LimitDATA in its unit (ulimit -v, -d) and vm.overcommit_memory, and set maxmemory below the limit.": "系统拒绝为它分配内存。检查其 unit 中的 LimitAS 和 LimitDATA（ulimit -v、-d）以及 vm.overcommit_memory，并把 maxmemory 设在该限制以下。"
-    "ACL LOAD crashes replicas of Valkey 8.0 before 8.0.3: upgrade.": "在 8.0.3 之前的 Valkey 8.0 中，ACL LOAD 会使从节点崩溃：请升级。"
-    "crashed and is down": "崩溃后未再运行"
-    "crashed": 崩溃了
-    "was restarted repeatedly": 反复被启动，已有
-    "something tells it to shut down each time (SIGTERM or SHUTDOWN)": 每次都有什么让它关闭（SIGTERM 或 SHUTDOWN）
-    "its log ends abruptly each time, so something kills it": 每次日志都突然中断，说明有东西杀死它
-    "Find out what stops it: a watchdog, a health check or a cron job, monit, keepalived or systemd with a timeout. Their logs show the same times:": 查出是谁在结束它：看门狗、健康检查、cron 任务、monit、keepalived，或带时间限制的 systemd。它们的日志里有相同的时间：
-    "A known bug in the slot statistics of a promoted replica. Set cluster-slot-stats-enabled no, or upgrade Valkey 8.0.": 把 cluster-slot-stats-enabled 设为 no，或升级 Valkey 8.0。
-    "A module writes while a failover pauses clients: ask its authors.": 有模块在故障转移暂停客户端时写入：请联系模块的作者。
-    "Search the project's issues for the message, upgrade to the newest release of this version, and report it if it is new.": 在项目的 issue 中查找这条信息，升级到这个版本的最新发行版；如果是新问题，请报告。
-    "A replica that can't save exits on purpose. Fix its disk or data folder; the log lines before the report name the error.": "无法保存的从节点会主动退出。请修复它的磁盘或数据目录；报告之前的日志行给出了错误。"
 process-stopped:
   title: 服务器的进程被停住，没有人让它继续
   message: "{node:node} 停住了：它在 {machine} 上的进程 {pid} {how}，之后没有人让它继续"
   impact: 客户端会一直等待；其他节点把它标记为失败，如果它是主节点并有合适的从节点，就会被取代
-  words:
-    "by a virus scanner that does not answer (fanotify)": "被没有响应的病毒扫描程序（fanotify）"
-    "by a frozen file system (fsfreeze)": "被冻结的文件系统（fsfreeze）停住"
-    "by its log, a pipe that nobody reads": "被无人读取的日志管道停住"
-    "by a syslog daemon that does not read": "被不再读取的 syslog 服务停住"
-    "by a network or FUSE file system that does not answer": "被没有响应的网络或 FUSE 文件系统停住"
-    by a signal or a debugger: 被信号或调试器停住
-    with its container or service: 随容器或服务一起被停住
   explain: "收到 SIGSTOP 的进程保留连接和端口，但什么也不做。为磁盘或机器做快照的脚本会有意这样做，如果在发送 SIGCONT 之前失败，进程就会一直停着。没有退出的调试器或 gcore，以及 docker pause，效果相同。"
   fix:
     - |
@@ -208,28 +161,6 @@ limit-reached:
   title: 系统的某项限制使服务器无法工作
   message: "{machine} 只允许 {node:node} 使用 {amount:number} {what}：{effect}"
   impact: "受影响的操作会一再失败或等待"
-  words:
-    "a client there leaks connections and has used them up (ss -tnp names it)": "那里有客户端泄漏连接，耗尽了这些端口（ss -tnp 可以找出它）"
-    "tasks in its cgroup (TasksMax, pids.max)": 个控制组任务（TasksMax、pids.max）
-    "processes of its user (ulimit -u)": 个该用户的进程（ulimit -u）
-    "it can't fork, so it can't save": 它无法 fork，所以无法保存
-    "Raise it: TasksMax=infinity in the service file, --pids-limit of the container.": 提高它：服务文件中的 TasksMax=infinity，或容器的 --pids-limit。
-    "Raise it: LimitNPROC=65535 in the service file, or nproc in /etc/security/limits.conf.": 提高它：服务文件中的 LimitNPROC=65535，或 /etc/security/limits.conf 中的 nproc。
-    "bytes in one file (ulimit -f)": 字节的单个文件（ulimit -f）
-    its saves fail at that size: 它的保存到此为止
-    "Raise it: LimitFSIZE=infinity in the service file, or fsize in /etc/security/limits.conf.": 提高它：服务文件中的 LimitFSIZE=infinity，或 /etc/security/limits.conf 中的 fsize。
-    "bytes of address space (ulimit -v)": 字节的地址空间（ulimit -v）
-    it can't allocate memory for a save: 它得不到保存所需的内存
-    "Raise it: LimitAS=infinity in the service file, or as in /etc/security/limits.conf.": 提高它：服务文件中的 LimitAS=infinity，或 /etc/security/limits.conf 中的 as。
-    "percent of one CPU (CPUQuota, cpu.max)": "% 的单个处理器时间（CPUQuota、cpu.max）"
-    it is repeatedly throttled until its next time slice: 它一再停住，直到得到下一份时间
-    "Raise it: CPUQuota= in the service file, --cpus of the container, limits.cpu of the pod.": 提高它：服务文件中的 CPUQuota=、容器的 --cpus，或 pod 的 limits.cpu。
-    "connections tracked by its firewall (nf_conntrack_max)": 条由防火墙跟踪的连接（nf_conntrack_max）
-    packets of new ones are dropped: 更多连接的数据包会被丢弃
-    "Raise it, and persist it in /etc/sysctl.d.": 提高它，并写进 /etc/sysctl.d。
-    "ports for outgoing connections (ip_local_port_range)": 个供它自己发起连接的端口（ip_local_port_range）
-    it can't connect to others: 它无法连接其他节点
-    "Widen the range, and persist it in /etc/sysctl.d.": 扩大范围，并写进 /etc/sysctl.d。
   explain: "服务器想要的超过允许的数量时，系统会返回错误；服务器只是把它写进日志，并不明白其中的含义：“fork: Resource temporarily unavailable” 是进程数的限制，“File too large” 是文件大小的限制。这些限制来自服务文件、/etc/security/limits.conf、容器和内核；进程实际的限制见 /proc/PID/limits。"
   fix:
     - |
@@ -241,11 +172,6 @@ disk-fails:
   title: 存放服务器数据的磁盘不在，或不能写入
   message: "存放 {node:node} 数据的磁盘（{machine} 上的 {path}）{what}"
   impact: 什么都保存不了；写不了 nodes.conf 的节点会在集群下次变化时退出，在空目录上启动的节点则丢失了数据和 ID
-  words:
-    is not mounted: 没有挂载
-    has errors: 有错误
-    is mounted read-only: 是以只读方式挂载的
-    is read-only for its service alone: 只对它的服务是只读的
   explain: "文件系统出错时，内核会把它改为只读，以免继续损坏。/etc/fstab 中缺少的磁盘，或开机时挂载失败的磁盘，会留下一个空目录，服务器在上面像新的一样启动。"
   fix:
     - |
@@ -259,19 +185,6 @@ kernel-complains:
   title: 某台机器的内核报告了问题
   message: "{machine} 的内核报告：{meaning}，最近一次在 {age_seconds:duration} 前"
   impact: 关于这台机器的其他问题都可能由此而来
-  words:
-    "its firewall drops packets, because it tracks too many connections": 防火墙跟踪的连接过多，因而丢弃数据包
-    "its neighbour table is full, and packets to others are lost": 邻居表已满，发往其他机器的数据包丢失
-    processes wait for a disk for minutes: 有进程等待磁盘长达数分钟
-    AppArmor or SELinux denies a server access: AppArmor 或 SELinux 禁止了服务器的某个操作
-    its CPUs stalled: 处理器曾经停住
-    it has too many open files: 打开的文件过多
-    Raise net.netfilter.nf_conntrack_max.: 提高 net.netfilter.nf_conntrack_max。
-    Raise net.ipv4.neigh.default.gc_thresh3.: 提高 net.ipv4.neigh.default.gc_thresh3。
-    Check the disk or the storage network.: 查看磁盘或存储网络。
-    "Allow it in the profile, or put the files where the profile expects them.": 在配置中允许它，或把文件放到配置允许的位置。
-    "Check the hypervisor: the machine gets no CPU time.": 查看虚拟机管理程序：这台机器得不到处理器时间。
-    Raise fs.file-max.: 提高 fs.file-max。
   explain: "内核的日志里有服务器无从知道的事：被丢弃的数据包、没有应答的磁盘、被安全模块禁止的文件。手动查看：dmesg -T 或 journalctl -k。"
   fix:
     - |
@@ -286,34 +199,6 @@ machine-differs:
     - |
       确认这是否是有意为之。如果不是，把 {node} 的机器改成与其他机器一致。查看全部比较内容：
       >
-  words:
-    "the server has a low CPU priority": "服务器的 CPU 优先级很低"
-    "a tracer is attached to the server": "有跟踪程序附加在服务器上"
-    "its firewall admits traffic on an interface that does not exist": "它的防火墙只在一个不存在的网卡上放行"
-    "its address is missing from the machine": "机器上没有它的地址"
-    "another machine has the same MAC address": "另一台机器有相同的 MAC 地址"
-    "its program can't be started": "它的程序无法启动"
-    "went down": "宕机了"
-    "it runs with a resource limit": "它运行时带有资源限制"
-    "an IPsec policy holds back its packets": "IPsec 策略拦住了它的数据包"
-    "a NAT or packet rule rewrites or diverts its traffic": "NAT 或数据包规则改写了它的流量"
-    "its netmask is different": "它的子网掩码不同"
-    "a routing rule diverts its packets": "路由规则改变了数据包的去向"
-    "a tc filter drops incoming packets": "tc 过滤器丢弃了收到的数据包"
-    "it asks another DNS server": "它使用了不同的 DNS 服务器"
-    "its disk I/O is throttled": "它的磁盘 I/O 被限速"
-    "its cgroup throttles it above a memory limit": "内存超限后它被 cgroup 限速"
-    "another program takes the CPU": "另一个程序占用了 CPU"
-    "the server waits for its disk": "服务器在等待磁盘"
-    "a kernel setting is different": "某个内核参数不同"
-    "is slow": "很慢"
-    "has connections that fail": "有连接失败"
-    "the server still runs, but in a network namespace that has lost its interface": "服务器还在运行，但所在的网络命名空间已失去网卡"
-    "a firewall rule drops some of its packets": "一条防火墙规则丢弃了它的部分数据包"
-    "it also has the address of another node": "它同时还有另一个节点的地址"
-    "its loopback interface is down": "它的回环网卡已关闭"
-    "packets arrive with wrong checksums": "收到的数据包校验和有误"
-    "its VLAN or tunnel has another id or port": "它的 VLAN 或隧道使用了不同的 id 或端口"
 main-thread-waits:
   title: 主线程大部分时间都在等待
   message: "{node:node} 的主线程大部分时间都在等待{what}"
@@ -323,9 +208,6 @@ main-thread-waits:
     - |
       查看它的机器缺什么（iostat -x 1、top、vmstat 1），或与其他机器比较：
       >
-  words:
-    "for a slow disk, with appendfsync always": "缓慢的磁盘（appendfsync always）"
-    "for a CPU that others use, for its disk, or for swap": "被其他程序占用的 CPU、磁盘或交换区"
 restart-loop:
   title: 有程序在不断重启服务器
   message: "{node:node} {how}后又被重启，十分钟内启动了 {times} 次：通常是健康检查或进程管理器所为{early}"
@@ -335,10 +217,6 @@ restart-loop:
     - |
       看看是谁结束了它。手动运行健康检查：它需要密码，并且必须接受 LOADING。
       >
-  words:
-    "; it is not given the time to load its data": "；它来不及加载数据"
-    "told to shut down": "被要求关闭"
-    "killed": "被杀死"
 system-refuses:
   title: 系统拒绝了文件操作或 fork
   message: "{node:node} 无法写入它的文件，可能是因为{why}"
@@ -347,22 +225,3 @@ system-refuses:
   fix:
     - |
       {remedy}
-  words:
-    "a system call filter (seccomp) forbids fork": "系统调用过滤器（seccomp）禁止了 fork"
-    "Allow clone in SystemCallFilter= of its unit, or in the seccomp profile of its container.": "在其 unit 的 SystemCallFilter= 或容器的 seccomp 配置中允许 clone。"
-    "a file or folder is immutable, or belongs to another user in a sticky folder": "文件或目录不可变，或在带粘滞位的目录中属于其他用户"
-    "Check with lsattr -a and ls -la; chattr -i removes the flag.": "用 lsattr -a 和 ls -la 检查；chattr -i 可去掉该标志。"
-    "the file itself is a mount point, so it can't be replaced": "这个文件本身是挂载点，因此无法被替换"
-    "Mount the folder instead of the single file.": "挂载目录，而不是单个文件。"
-    "the file and its temporary copy are on different file systems": "文件和它的临时副本在不同的文件系统上"
-    "Keep dir and its subfolders on one file system.": "让 dir 及其子目录位于同一个文件系统。"
-    "a folder has the name of the file": "有一个目录占用了这个文件名"
-    "Remove that folder. Docker creates one if the source of a mount is missing.": "删除那个目录。挂载源不存在时 Docker 会创建它。"
-    "its volume has lost the connection to its storage": "它的卷与存储断开了连接"
-    "Fail over, then mount the volume again and restart the server.": "先做故障转移，再重新挂载卷并重启服务器。"
-    "its file system lacks locks, fsync or rename": "它的文件系统不支持锁、fsync 或 rename"
-    "Move dir to a local file system.": "把 dir 移到本地文件系统。"
-    "its disk quota is used up": "它的磁盘配额已用完"
-    "Check with repquota -a, and raise the quota.": "用 repquota -a 检查并调高配额。"
-    "its child process is killed, usually by the kernel for lack of memory": "它的子进程被杀死，通常是内核因内存不足所为"
-    "Look at dmesg and at the memory limit of its container: a save needs room for the pages that change meanwhile.": "查看 dmesg 和容器的内存限制：保存期间被修改的页面需要额外的内存。"

@@ -1,13 +1,6 @@
 client-buffers-heavy:
   title: 客户端缓冲区占用了大量内存
   message: "{node:node} 总共使用 {used_bytes:bytes}，其中客户端缓冲区占 {buffer_bytes:bytes}：{how}"
-  words:
-    "one queues commands after MULTI and sends no EXEC": "其中一个在 MULTI 之后不断排入命令，却不发送 EXEC"
-    "one sends more than the server has executed": "其中一个发送的内容多于服务器已执行的"
-    "spread over many": 许多客户端合计
-    "one runs MONITOR and does not read": 其中一个在执行 MONITOR 却不读取
-    "one subscriber does not read": 其中一个订阅者不读取
-    "one does not read its replies": 其中一个不读取它的应答
   impact: 缓冲区计入 maxmemory：键会被淘汰或写入被拒绝
   explain: "客户端没有取走的应答留在服务器的内存中。普通客户端默认没有限制（client-output-buffer-limit normal 0 0 0），所以慢速线路上的一次 KEYS 或大列表的 LRANGE、一个 MONITOR，或一个停住的订阅者都可能占满节点。成千上万个查询缓冲区很大的连接也会这样。手动查看：CLIENT LIST 的 omem、tot-mem 和 qbuf 字段；INFO memory 中的 mem_clients_normal。"
   fix:
@@ -26,8 +19,6 @@ cow-oom-risk:
 evictions-running:
   title: 节点正在丢弃键以腾出内存
   message: "{node:node} 每秒淘汰 {rate:number} 个键（{policy}，启动以来共 {evicted:number} 个）{why}"
-  words:
-    ", since its maxmemory is lower than on the others": "，因为它的 maxmemory 比其他节点小"
   impact: 在 volatile 策略下，数据会提前消失；如果缓存的多数读取都不命中，说明它相对需求太小
   explain: "达到 maxmemory 时，服务器在执行命令之前淘汰键。缓存本来就是这样工作的。使用 volatile 策略时，只淘汰设置了过期时间的键，而许多人用它们保存会话和锁：它们会提前消失，没有人得到通知。手动查看：两次执行 INFO stats，看 evicted_keys，以及 keyspace_hits 与 keyspace_misses。"
   fix:
@@ -75,14 +66,6 @@ maxmemory-unset:
 oom-noeviction:
   title: 节点内存已满，拒绝写入
   message: "{node:node} 已使用 {limit_bytes:bytes} 中的 {used_bytes:bytes}，{evicts}（{policy}）：{how}"
-  words:
-    "has evicted everything: maxmemory is too small even for its buffers": "已淘汰全部键：maxmemory 连缓冲区都容不下"
-    "it refuses writes with OOM, and its TTLs are decades: a client passes a timestamp as a duration": "它以 OOM 拒绝写入，而键的 TTL 长达几十年：有客户端把时间戳当成了时长"
-    may not evict: 又不允许淘汰任何键
-    "may evict only keys with a TTL, and has none": 又只允许淘汰设置了过期时间的键，而它没有这样的键
-    "it refuses writes with OOM": 它以 OOM 拒绝写入
-    "it refuses writes with OOM, while a master without slots has room": 它以 OOM 拒绝写入，而一个没有槽的主节点还有空间
-    "without a unit such as mb, maxmemory counts bytes": 没有 mb 之类的单位时，maxmemory 以字节计
   impact: 所有需要内存的命令都会失败；启动以来已拒绝 {refused:number} 次写入。cluster_state 仍为 ok，没有从节点会接管
   explain: "超过 maxmemory 时，服务器先淘汰键。如果策略是 noeviction，或是 volatile 策略而没有设置了过期时间的键，就没有可淘汰的，它会对每个可能需要内存的命令应答 “OOM command not allowed when used memory > 'maxmemory'”。读取和 DEL 仍然有效。从节点的缓冲区不计入，客户端的计入。手动查看：INFO memory 中的 used_memory 和 maxmemory，INFO errorstats 中的 errorstat_OOM（6.2 起）。"
   fix:
@@ -96,10 +79,6 @@ oom-noeviction:
 one-key-takes-most:
   title: 一个键占了节点的大部分内存
   message: "{node:node} 使用了 {used_bytes:bytes}，其中一个 {kind} 占 {bytes:bytes}（{percent} %）{why}"
-  words:
-    ", although its entries are read and acknowledged: it is not trimmed": "，尽管它的条目已被读取并确认：它没有被裁剪"
-    ", and its consumers never send XACK: trimming does not free pending entries": "，而它的消费者从不发送 XACK：裁剪不会释放待处理的条目"
-    ", and no client removes anything from it: its consumer seems to be gone": ，而且没有客户端从中取出数据：它的消费者似乎不在了
   impact: 一个键只在一个节点上，无法分散：增加分片也没有用，凡是处理整个键的命令都会让节点停顿
   explain: "多半是一个不断写入却从不裁剪的列表、流或集合：没有消费者的队列、日志，或放在一个哈希里的全部会话。无论集群有多少分片，它都会占满自己的主节点，而且移动时要停顿很久。rcdoctor 在主节点快满时，或少量键中有很多数据时，查找这样的键。"
   fix:
@@ -118,13 +97,6 @@ overhead-eats-budget:
     - |
       看看开销是什么，然后减少那一部分（用哈希代替大量小键；repl-backlog-size；客户端的上限）：
       >
-  words:
-    "pub/sub channels that clients stay subscribed to": "客户端一直订阅着的 pub/sub 频道"
-    "the replication backlog (repl-backlog-size)": "复制积压缓冲区（repl-backlog-size）"
-    "client connections": "客户端连接"
-    "cluster bus links": "集群总线连接"
-    "overhead": "管理开销"
-    "the keys that it tracks for client-side caching (tracking-table-max-keys)": "为客户端缓存跟踪的键（tracking-table-max-keys）"
 queue-evicted:
   title: 作业队列会丢失作业，因为服务器可以丢弃任何键
   message: "{node:node} 上有作业队列（{command}），却会丢弃任何键来腾出内存（{policy}）：等待中的作业会丢失"
@@ -173,10 +145,3 @@ keys-pile-up:
       看看其中一些名字：
       >
       {remedy}
-  words:
-    "are probably left over from a benchmark": "可能是基准测试留下的"
-    "If nobody needs them, delete them with SCAN and UNLINK.": "如果没人需要，就用 SCAN 和 UNLINK 删除它们。"
-    "are jobs or results that their queue library keeps without a TTL": "是队列库保存的、没有 TTL 的任务或结果"
-    "Check that workers run, and limit finished jobs: removeOnComplete, result_expires or result_ttl.": "确认 worker 在运行，并限制已完成的任务：removeOnComplete、result_expires 或 result_ttl。"
-    "mostly lack the TTL that some of them have": "大多缺少其中一部分键所具有的 TTL"
-    "Find the write that sets no TTL, or removes it: a plain SET does.": "找出不设置或会去掉 TTL 的写入：不带选项的 SET 就会这样。"

@@ -6,25 +6,11 @@ address-balanced:
   fix:
     - |
       让这个地址只通向唯一的主节点：按角色选择它，或者让客户端询问 Sentinel。把多个主节点之一改为从节点之前，先保存它的数据：这些数据会被覆盖。
-  words:
-    "independent masters": 互不相关的多个主节点
-    "a master and its replicas": 一个主节点及其从节点
-    "what one connection writes, the next does not find": 一个连接写入的数据，下一个连接读不到
-    "a write fails with READONLY if its connection lands on a replica": 连接落到从节点上时，写入就会以 READONLY 失败
 address-lost:
   title: 一个活着的节点宣告了错误的地址，谁也找不到它
   message: "{observers:number} 个节点无法把人引到 {node}（{role}，{slot_count:number} 个槽）：它宣告的是 {address}，{how}"
   impact: 客户端和从节点被引向错误的地方，而 cluster_state 仍是 ok，也没有人进行故障转移
   explain: "节点在每条消息中都把自己的地址告诉其他节点，它们再转告客户端。错误的 cluster-announce-ip、复制来的配置文件，或容器下面变了的地址，会把所有人引错。节点自己与其他节点的连接仍在，所以它被视为存活。手动查看：其他节点的 CLUSTER NODES 显示它没有地址（noaddr）或已断开（disconnected）。"
-  words:
-    "where client and bus port both fail: it is bound to another address, announces a wrong one, or a firewall blocks both": "那里的客户端端口和总线端口都不通：它绑定了别的地址、通告了错误的地址，或防火墙挡住了两者"
-    where nothing listens; its machine has a server bound to another address: 那里没有人；它的机器上有一个服务器绑定在另一个地址上
-    an address that another node's machine also has: 另一个节点的机器也有这个地址
-    "where clients reach another node: its port is forwarded": 客户端在那里连到的是另一个节点：它的端口被转发了
-    where each node reaches itself: 每个节点在那里找到的是自己
-    "where another node answers, or two machines have that address": 那里应答的是另一个节点，或者两台机器有这个地址
-    another node's address: 另一个节点的地址
-    "where both ports refuse connections, though the node is alive: its bind setting lacks that address, or the address is wrong": "那里的两个端口都拒绝连接，而节点还活着：它的 bind 设置缺少这个地址，或者地址有误"
   fix:
     - |
       在该节点的机器上（它的 ID 是 {id}）查看它监听哪些地址（ss -ltnp）：缺少的地址应写入配置文件的 bind。然后查看它宣告的地址，并设置其他节点能连到的地址：
@@ -146,18 +132,10 @@ clock-skew:
     - |
       在它的主机上用 NTP 校准时钟：
         timedatectl set-ntp true          或          chronyc makestep
-  words:
-    "ahead of": 偏快
-    "behind": 偏慢
 hostname-leads-elsewhere:
   title: 节点的主机名指向另一台机器，或无人应答
   message: "{node:node} 宣告的主机名是 {name}，而{how}"
   impact: "{effect}"
-  words:
-    another node answers there: 那里应答的是另一个节点
-    nothing answers there: 那里无人应答
-    "clients are sent there, and fail or read from the wrong node": 客户端被引向那里，结果失败，或从错误的节点读取
-    "clients that use host names, as with TLS, end up there": 按主机名连接的客户端（例如使用 TLS 时）会到那里
   explain: "从 7.0 起，节点会宣告主机名，由客户端自己解析。服务器之间使用地址，所以名字写错、DNS 过时，或解析结果与这里不同，它们都察觉不到。手动查看：getent hosts NAME，再在得到的地址上执行 CLUSTER MYID。"
   fix:
     - |
@@ -189,9 +167,6 @@ link-flapping:
   explain: "总线连接的寿命本应与两端的进程一样长。如果一个节点的大部分连接都很新，说明有什么在不断切断它们：会断开空闲连接或长连接的防火墙、占满的缓冲区，或者该节点停顿的时间超过 cluster-node-timeout 的一半，其他节点便会重建连接。如果只有连到该节点的连接很新，问题就出在通往它总线端口的途中。手动查看：CLUSTER LINKS 显示每条连接的建立时间。"
   fix:
     - 查明是什么断开了 {node} 的连接：防火墙超时、它自己的停顿（LATENCY、慢日志）、丢包的网络。
-  words:
-    "from": 由它建立
-    "to": 通往它
 moved-empty-host:
   title: 节点在重定向中不告诉客户端地址
   message: "{node:node} 重定向时不带地址（cluster-preferred-endpoint-type unknown-endpoint）"
@@ -247,12 +222,6 @@ peer-link-broken:
   title: 某个节点连不到另一个正常节点的总线端口
   message: "{observer:node} 连不到 {node:node} 的总线端口，而后者在多数节点看来正常：{how}"
   impact: "{effect}"
-  words:
-    "they are master and replica, and the replica gets no data": 它们是主节点和从节点，从节点得不到数据
-    "no slot is down yet; if more links break like this, healthy nodes are replaced, and votes get lost": 还没有槽下线；如果更多链路这样断开，健康的节点会被取代，投票也会丢失
-    "its packets get no answer": 它发出的数据包没有应答
-    "it connects, and then packets get lost, at least the large ones": 能建立连接，但之后有数据包丢失，至少是较大的数据包
-    "its pings get no answer": 它的 ping 没有应答
   explain: "每个节点都通过集群总线向其他所有节点发送 ping，并且各用自己的连接。这两个节点之间的连接不通，但它们都能应答 rcdoctor，也能听到其余大多数节点。如果反方向正常，该节点甚至不会被怀疑，只有那个没有应答的 ping 的时间能说明问题。如果第一个数据包就没有应答，说明这两台机器之间有防火墙或路由问题。如果能建立连接，ping 却仍然没有应答，说明超过一定大小的数据包被丢弃（MTU）：一个 ping 超过 2000 字节。手动查看：第一个节点的 CLUSTER NODES 中，第五个字段就是那个没有应答的 ping 的时间。"
   fix:
     - |
@@ -278,11 +247,6 @@ unreachable-from-here:
   title: 节点在其他节点看来正常，但从这里无法到达
   message: "{node:node} 在其他 {observers:number} 个节点看来正常，但从这里无法到达：{how}"
   impact: 集群工作正常；与 rcdoctor 处于同一位置的客户端被重定向（MOVED）到那里时，连不上
-  words:
-    "its machine is up, but the client port is closed to this one": 它的机器在线，但客户端端口不对本机开放
-    "nothing listens on this address: it is bound to another one, or announces a wrong one": 这个地址上没有监听：它绑定了别的地址，或宣告了错误的地址
-    "no packet comes back: a firewall or a missing route between here and there": 没有数据包返回：途中有防火墙，或者缺少路由
-    "the nodes announce internal addresses (containers, NAT), and only the forwarded port works from outside": "节点宣告的是内部地址（容器、NAT），从外面只有转发的端口能用"
   explain: "其他节点能收到它的消息，所以它没有下线，不通的是从这里到它的路径。rcdoctor 会尝试两个端口。总线端口有应答而客户端端口没有，说明客户端端口前有过滤规则。两个都没有应答，说明数据包在途中被丢弃，或者那是内部地址，例如在容器中或 NAT 之后。两个都拒绝连接，说明机器在线，但服务器监听的是另一个地址（bind），或者宣告了不属于自己的地址。手动查看：分别从这里和另一个节点的机器连接这两个端口，然后比较。"
   fix:
     - |
@@ -294,12 +258,6 @@ unreachable-from-here:
 firewall-drops:
   title: 某台机器的防火墙丢弃集群或客户端的数据包
   message: "{machine} 的防火墙为 {node:node} 丢弃{what}"
-  words:
-    "traffic of the cluster bus (client port + 10000)": "集群总线（客户端端口 + 10000）的流量"
-    traffic between it and other nodes: 它与其他节点之间的数据包
-    "connections beyond a limit, including this one": 超过上限的连接，包括本机的
-    connections from here: 来自这里的连接
-    client connections beyond a limit: 客户端超过上限的连接
   impact: 互相听不到的节点会把正常的节点当作失败，被隔开的从节点得不到数据，客户端得不到连接
   explain: "每个节点都会主动连接其他所有节点的客户端端口和总线端口（客户端端口 + 10000），所以每台机器都必须放行进出两个方向。已经建立的连接往往还能维持一段时间，因此这样的规则要过几小时才会显出影响。"
   fix:
@@ -310,12 +268,6 @@ sent-elsewhere:
   title: 某台机器把发给其他节点的数据包送错了地方
   message: "{machine} 把发给其他 {peers:number} 个节点的数据包送错了地方：{how}"
   impact: "{machine} 与这些节点互相听不到，两个方向都不行：应答走的也是这条错误的路"
-  words:
-    a route makes it drop them: 一条路由让它丢弃这些数据包
-    its routing table has no route to them: 它的路由表里没有通往它们的路
-    a route sends them to another interface: 一条路由把它们引向另一个网络接口
-    "a route sends them to a router, though both are on the same network": 一条路由把它们引向路由器，而双方本在同一网络
-    it has another machine's MAC address for them: 它记录的是另一台机器的硬件地址
   explain: "VPN 客户端、容器引擎或虚拟交换机会带来自己的网络。如果其中一个与集群的网络重叠，它的路由更精确，就会被采用：发给部分节点的数据包消失在隧道或网桥里，而其他节点都能连到。邻居表中过时的条目，或两台机器用了同一个地址，效果相同。手动查看：在那台机器上执行 ip route get ADDRESS、ip neigh。"
   fix:
     - |
@@ -327,10 +279,6 @@ large-packets-lost:
   title: 两台机器之间丢失大数据包
   message: "{node:node} 与 {peer:node} 之间的大数据包丢失（MTU）：{why}"
   impact: 它们能连上，然后就停住：总线的 ping、从节点的全量复制和大的值永远到不了
-  words:
-    "this machine": "本机"
-    their interfaces send larger ones than those of the other machines: 它们的网络接口发送的数据包比其他机器的大
-    something between them lets only smaller ones through: 中间有什么只放行较小的数据包
   explain: "网络接口发送的数据包最大为它的 MTU。如果交换机、隧道或对方机器只接受更小的，大的就会被悄悄丢弃。小的仍能通过，所以能建立连接，PING 也有应答。常见的原因是只在部分机器上设置了巨型帧（MTU 9000），或者 VPN、叠加网络需要为自己的包头留出空间。手动查看：ping -s 100 成功，而 ping -M do -s 1472 失败。"
   fix:
     - |

@@ -25,9 +25,6 @@ known-cluster-bug-version:
     - |
       把 {flavour} 升级到 {fixed} 或更高版本，先升从节点。第一次重启之前备份所有的 nodes.conf：
       >
-  words:
-    "a slot map that differs on one node does not correct itself": 某个节点上不同的槽映射不会自行修复
-    "shard ids of a replica and its master may differ, and the next restart fails": 从节点与主节点的分片 ID 可能不同，下次重启会失败
 libc-malloc-or-32bit:
   title: 没有使用 jemalloc 或者是 32 位的服务器存放着大量数据
   message: "{node:node} {what}，存放着 {used_bytes:bytes}"
@@ -35,9 +32,6 @@ libc-malloc-or-32bit:
   explain: "服务器是为 jemalloc 编写的：它会归还内存，报告碎片浪费了多少，并让服务器整理数据。用 MALLOC=libc 编译的版本（许多 Python 和 Alpine 软件包）没有这些功能。32 位程序只有 4 GB 地址空间，其中一部分属于系统。"
   fix:
     - 安装使用 jemalloc 的 64 位版本（各发行版的软件包都是，或者 make MALLOC=jemalloc）并重启，先重启从节点。
-  words:
-    "is a 32-bit build": 是 32 位程序
-    "uses the libc allocator": 使用 libc 的内存分配器
 manual-slot-edit-in-history:
   title: 有人手动修改过槽或成员，而现在各节点并不一致
   message: "有人执行过 {commands}，例如在 {node:node} 上"
@@ -71,11 +65,6 @@ tool-too-old:
     - |
       安装与服务器版本一致的工具，在 Debian 和 Ubuntu 上：
         apt-get install redis-tools          或          apt-get install valkey-tools
-  words:
-    "redis-cli --cluster, which replaces redis-trib.rb, came with 5.0": 取代 redis-trib.rb 的 redis-cli --cluster 从 5.0 开始才有
-    "users other than default need the option --user, which came with 6.0": default 以外的用户需要 --user 选项，从 6.0 开始才有
-    "its --cluster commands wait forever for a node that does not answer; the option -t came with 7.4": 它的 --cluster 命令会无限等待不应答的节点；-t 选项从 7.4 开始才有
-    "it refuses servers from 5.0 on, and has no password support": 它拒绝 5.0 及以后的服务器，也不支持密码
 toolchain:
   title: 这里缺少这个集群需要的工具，或者工具不能用
   message: "在 {machine} 上：{what}"
@@ -83,14 +72,6 @@ toolchain:
   explain: "建立集群有两种方法。5.0 之前的服务器由 redis-trib.rb 管理，它是随源代码提供的 Ruby 脚本：需要 Ruby 2.2.2 或更高版本和 redis gem，而 Ruby 需要 OpenSSL 和 zlib 才能获取 gem。从 5.0 起，redis-cli --cluster 不用 Ruby 就能完成同样的工作。redis gem 4.0 及以后去掉了 redis-trib 使用的一个调用：create 仍然有效，reshard 和 fix 却会在槽移动到一半时停止。rcdoctor 只查询搜索路径中程序的版本，不会启动被检查的目录中的任何程序。"
   fix:
     - "{command}"
-  words:
-    "redis-trib.rb needs Ruby, which is missing": redis-trib.rb 需要 Ruby，而这里没有安装
-    "Ruby was built without OpenSSL, so gem can't fetch anything: \"Unable to require openssl\"": "编译 Ruby 时没有包含 OpenSSL，所以 gem 无法下载：\"Unable to require openssl\""
-    "Ruby was built without zlib, so gem can't unpack anything": 编译 Ruby 时没有包含 zlib，所以 gem 无法解压
-    "redis-trib.rb needs the redis gem: \"cannot load such file -- redis\"": "redis-trib.rb 需要 redis gem：\"cannot load such file -- redis\""
-    "neither redis-cli nor valkey-cli is in the search path": 搜索路径中既没有 redis-cli，也没有 valkey-cli
-    "redis-cli here is older than 5.0 and has no --cluster, which servers of 5.0 or later need": 这里的 redis-cli 早于 5.0，没有 --cluster，而 5.0 及以后的服务器需要它
-    "neither redis-server nor valkey-server is in the search path or the folder": 搜索路径和该目录中既没有 redis-server，也没有 valkey-server
 unexplained:
   title: 有其他发现未能解释的异常
   message: "{node:node} 的情况与健康的服务器不同：{text}"

@@ -8,10 +8,6 @@ aof-corrupt:
       在集群中，已接管的从节点有完整数据：那就清空本节点的数据目录（保留 nodes.conf），让它作为从节点同步。如果这是最后一份数据，先把文件复制到别处，然后：
       >
       它会把损坏处之后的内容全部截掉。
-  words:
-    "the server could not load it": 服务器无法加载它
-    "it will not restart with it": 带着它将无法再次启动
-    "the server does not start with it": 服务器带着它无法启动
 aof-fsync-stall:
   title: 写入在等待磁盘
   message: "{node:node} 在 {uptime_seconds:duration}内因磁盘跟不上 AOF 而停顿了 {delayed} 次"
@@ -40,9 +36,6 @@ aof-write-failing:
       在 AOF 所在之处腾出空间，或提高配额或文件大小上限；下一次追加写入成功即恢复：
       >
       如果需要很久，而这是一个主节点，且有从节点在另一块磁盘上，就让从节点接管，用 redis-cli 在从节点上执行：CLUSTER FAILOVER
-  words:
-    "refuses every write with MISCONF": 以 MISCONF 拒绝所有写入
-    "cannot persist what its master sends": 保存不了主节点发来的数据
 appendfsync-always:
   title: 每次写入都要等磁盘
   message: "{node:node} 的 appendfsync 为 always：每次写入都要先 fsync 再应答"
@@ -67,11 +60,6 @@ data-lost:
   title: 一个主节点丢失了数据
   message: "{node:node} 丢失了数据，只剩 {keys:number} 个键：{how}"
   impact: 一部分键已经丢失，它的从节点也复制了这个状态；客户端只看到未命中，看不到错误
-  words:
-    "it was restarted from an old RDB, and has no AOF": "它从旧的 RDB 重启，又没有 AOF"
-    somebody emptied it with FLUSHALL or FLUSHDB: 有人用 FLUSHALL 或 FLUSHDB 清空了它
-    "it was restarted and keeps nothing on disk, and its replicas have copied the empty master": 它被重启过，而磁盘上什么也不保存，从节点又复制了空的主节点
-    it was restarted without its data files: 它在没有数据文件的情况下被重启
   explain: "键按哈希分散到各个槽，所以每个主节点都有自己的一份。一个键也没有的主节点丢失了数据：因为 FLUSHALL，或因为在没有持久化的情况下重启，之后从节点又复制了空的主节点。手动查看：每个主节点上的 DBSIZE；INFO commandstats 中的 flushall；uptime_in_seconds。"
   fix:
     - |
@@ -83,12 +71,6 @@ data-lost:
 disk-full:
   title: 磁盘已满，服务器无法保存
   message: "{folder} 所在的磁盘{what}{hog}，{node:node} 无法保存"
-  words:
-    ", used by old temp-* files of aborted saves": "，被中断的保存留下的 temp-* 旧文件占用"
-    "has room, but the storage below it (a thin pool) is full": "还有空间，但它下层的存储（精简池）已满"
-    "has no inodes left: there are too many files on it": 没有剩余的 inode：上面的文件太多
-    "has reached its quota": 的配额已用完
-    is full: 已满
   impact: 主节点在保存成功之前拒绝写入，上次保存之后写入的内容只在内存中
   explain: "保存时新文件写在旧文件旁边，所以必须放得下两份。失败后新文件会被删除：df 又显示有空间，但少于所需。手动查看：服务器日志中的“No space left on device”。"
   fix:
@@ -119,10 +101,6 @@ loading-long:
   title: 节点仍在加载数据
   message: "{node:node} 正在从磁盘加载数据，完成之前一直应答 LOADING"
   impact: "{effect}"
-  words:
-    "this replica serves no reads meanwhile; that is normal after a full sync": "在此期间这个从节点不提供读取；全量同步之后这是正常的"
-    "nobody is served meanwhile, unless a replica has taken over": 在此期间没有人得到服务，除非已有从节点接管
-    "nobody is served meanwhile, and the Sentinels don't replace it: a LOADING reply counts as alive": 在此期间没有人得到服务，而 Sentinel 不会替换它：应答 LOADING 的服务器算作存活
   explain: "服务器启动后读取 RDB 或 AOF，得到全量副本的从节点也要读取它；每 GB 需要几秒。期间它只应答少数命令，集群总线也很少应答。如果加载时间超过 cluster-node-timeout，其他节点会把它标记为 FAIL，由从节点接替，这是正常的。手动查看：INFO persistence 中的 loading_loaded_perc 和 loading_eta_seconds。"
   fix:
     - |
@@ -162,11 +140,6 @@ rdb-corrupt:
       >
       如果这是最后一份数据，先看看还有多少可以读出：
       >
-  words:
-    "the server could not load it": 服务器无法加载它
-    "it will not restart with it": 带着它将无法再次启动
-    "the server does not start with it": 服务器带着它无法启动
-    "it is empty": 它是空文件
 rdb-save-failing:
   title: 节点无法写入 RDB
   message: "{node:node} 无法保存 RDB（{why}）：{effect}"
@@ -187,15 +160,6 @@ rdb-save-failing:
       然后保存一次；第一次成功后会重新接受写入：
       >
       如果排除原因需要很久，而这是一个主节点，就让它的从节点接管，用 redis-cli 在从节点上执行：CLUSTER FAILOVER
-  words:
-    "the saving process was killed, usually for lack of memory": "保存进程被杀死，通常是因为内存不足"
-    "it refuses every write with MISCONF until a save succeeds": 在保存成功之前，它以 MISCONF 拒绝所有写入
-    "its changes are kept in memory only": 它的变更只在内存中
-    "the disk is full": 磁盘已满
-    "the system refuses to fork": 系统拒绝 fork
-    "its folder is not writable": 目录不可写
-    "its folder was deleted": 目录已被删除
-    "its log says why": 原因见日志
 save-hangs:
   title: 后台保存一直没有结束
   message: "{node:node} 的{work}已进行 {seconds:duration}，对 {bytes:bytes} 来说太久了：它的子进程卡住了或极慢"
@@ -206,9 +170,6 @@ save-hangs:
       在它的机器上查看子进程在等什么：T 表示被暂停，D 表示在等待磁盘。
       >
       用 kill -CONT 恢复被暂停的子进程。不要用 kill -9：服务器会把它算作保存失败，并可能拒绝写入。
-  words:
-    "RDB save": " RDB 保存"
-    "AOF rewrite": " AOF 重写"
 saves-coincide:
   title: 一台机器上的节点同时保存
   message: "{machine} 上的 {nodes:number} 个节点同时保存（数据 {used_bytes:bytes}，内存 {host_bytes:bytes}）"
@@ -223,12 +184,6 @@ dump-not-loaded:
   message: "{node:node} 没有加载 {path}（{bytes:bytes}）：{why}"
   impact: 该文件中的数据没有提供服务，而且可能被覆盖
   explain: "服务器启动时只读取一个文件：appendonly yes 时是 AOF，否则是 dir 目录中 dbfilename 指定的 RDB。如果后者不存在，它就以空数据启动，不作任何提示。appendonly yes 时，服务器从不读取 RDB：把 dump.rdb 复制到目录中来恢复备份，得到的是空的服务器，第一次保存之后 dump.rdb 也会变空。如果用 CONFIG SET 打开 AOF 而没有写入配置文件，下次启动得到的是旧的 RDB。手动查看：比较 DBSIZE 与文件的大小；启动日志中没有 “DB loaded from disk”。"
-  words:
-    "with appendonly yes it reads only its AOF, and the AOF or its manifest is missing": "appendonly yes 时它只读取 AOF，而 AOF 或它的清单文件不存在"
-    "dbfilename names another file": dbfilename 指定的是另一个文件
-    "dir is a relative path, and it was started in another folder": dir 是相对路径，而它是在另一个目录中启动的
-    "with appendonly yes it reads only its AOF, and that was empty": appendonly yes 时它只读取 AOF，而 AOF 是空的
-    "with appendonly no it reads only its RDB, which is older or missing": appendonly no 时它只读取 RDB，而 RDB 更旧或不存在
   fix:
     - |
       先复制该文件：

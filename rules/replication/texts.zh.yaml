@@ -2,11 +2,6 @@ copy-differs:
   title: 从节点的数据与主节点不同，而链路正常
   message: "{replica:node} 有 {keys:number} 个键，它的主节点 {master:node} 有 {master_keys} 个，而链路正常：{how}"
   impact: 故障转移之后以另一份数据为准：已删除的键会回来，或者有键缺失
-  words:
-    it does not know all commands that its master sends (renamed or disabled): 它不认识主节点发来的全部命令（被改名或去掉）
-    it accepts direct writes (replica-read-only no): 它接受自己的写入（replica-read-only no）
-    it evicts keys at its own maxmemory (replica-ignore-maxmemory no): 它按自己的 maxmemory 丢弃键（replica-ignore-maxmemory no）
-    a command from its master had no effect there: 主节点的某条命令在那里没有生效
   explain: "从节点执行主节点发来的命令。它不认识的命令（只在从节点上设置了 rename-command）、不允许执行的命令，或它自己的写入，会让两份数据逐渐不同，直到下一次全量复制才会纠正。手动查看：两边的 DBSIZE；从节点日志中的“This replica is sending an error to its master”。"
   fix:
     - 让它只丢弃主节点丢弃的键，并重新复制全部数据
@@ -26,9 +21,6 @@ cross-shard-stale-history:
 full-sync-loop:
   title: 从节点的全量同步一再重新开始
   message: "{replica:node} 无法完成同步：{master:node} 在 {uptime_seconds:duration} 内开始了 {full_syncs:number} 次全量同步，{how}"
-  words:
-    and none lasts: 没有一次成功
-    and disconnects it midway because client-output-buffer-limit is too small for writes during the sync: 并中途断开它，因为 client-output-buffer-limit 容不下期间写入的内容
   impact: 每一轮都要主节点 fork 一次、网络传输全部数据，而该从节点没有可用的数据
   explain: "全量同步期间，主节点把新的写入都存放在该从节点的输出缓冲区里。一旦超过 client-output-buffer-limit 为从节点规定的上限，主节点就断开它，同步只能从头再来。写入量足够大时，这会没完没了。复制积压缓冲区太小，同步完成之后也会出现同样的情况。手动查看：主节点 INFO stats 中的 sync_full 不断增加，日志里有 “overcoming of output buffer limits”。"
   fix:
@@ -51,11 +43,6 @@ link-flapping:
 master-down:
   title: 主节点宕机
   message: "{node:node} {how}，它是 {replicas:number} 个从节点的主节点"
-  words:
-    "is down": 宕机
-    "has a name that does not resolve": 的名称无法解析
-    "does not answer: its machine is down or cut off, or it has a new address": "没有回应：它的机器宕机或断网，或者它换了地址"
-    "has never answered since somebody sent REPLICAOF with this address: a mistake or an attack": "自从有人用这个地址执行 REPLICAOF 以来从未应答：可能是操作失误，也可能是攻击"
   impact: 无法写入任何数据；{living:number} 个从节点可以接管
   explain: "从节点不会自行接管。要由 Sentinel 在 down-after-milliseconds 之后提升其中一个，前提是有足够多的 Sentinel 同意，并且有可以提升的从节点。没有 Sentinel 时，只能人工处理。“Connection refused” 说明没有进程监听该端口；如果只是没有回应，则要多数本该收到它消息的节点也收不到，才算宕机。手动查看：从节点 INFO replication 中的 master_link_status:down。"
   fix:
@@ -137,16 +124,9 @@ masterauth-wrong:
       把主节点的密码交给 {replica}。配置文件（包括 include 的文件）中以最后一行 masterauth 为准：
       >
       没有用配置文件启动的节点无法保存它，重启后就会丢失。
-  words:
-    "has no requirepass, and refuses a replica that sends a password": "没有 requirepass，会拒绝发送密码的从节点"
-    "refuses its login, as it lacks the masteruser that the other nodes have": "拒绝它的登录，因为它缺少其他节点都有的 masteruser"
-    "refuses the password in its masterauth": "拒绝它 masterauth 中的密码"
 masters-follow-each-other:
   title: 两个服务器互相跟随，都不是主节点
   message: "{one:node} 是 {whom} 的从节点{back}：没有主节点"
-  words:
-    itself: 它自己
-    ", which follows it in turn": "，而后者又跟随它"
   impact: 没有节点接受写入，写入都得到 READONLY
   explain: "REPLICAOF 不检查新的主节点是否正在跟随本服务器。手动故障转移时步骤颠倒，或者两个脚本各自把“对方”设为主节点，就会出现这种情况。手动查看：两边 INFO replication 中的 role 和 master_host。"
   fix:
@@ -255,10 +235,6 @@ replica-older-rdb-version:
   title: 从节点读不了较新的主节点发来的数据
   message: "{replica:node}（{replica_version}）无法完整读取 {master:node}（{master_version}）发来的数据：{how}"
   impact: 从节点无法保持完整的副本，故障转移到它会丢失它缺少的数据
-  words:
-    it cannot load the snapshot, and keeps requesting a full sync: 它无法加载快照，并且一再请求全量同步
-    it has rejected writes, and acknowledged them anyway: 它拒绝了一些写入，却仍然确认了它们
-    the link is up, but the next full sync will fail: 链路正常，但下一次全量同步会失败
   explain: "全量同步传输的是 RDB，而 RDB 有版本号：Redis 4.0 为 8，5 和 6 为 9，7.0 为 10，7.2 和 Valkey 8 及以前为 11，7.4 到 8.4 为 12，8.6 为 13，8.8 为 14，Valkey 9 为 80。服务器能读取更旧的版本，却读不了更新的：“Can't handle RDB format version”。Valkey 读不了 12 到 79。Valkey 9.1 会为较旧的从节点写出版本 11，直到某个哈希字段带有 TTL。链路正常并不能说明问题：故障转移之后不需要快照，而从节点遇到不认识的命令或选项时会跳过它，偏移量照样前进。手动查看：从节点 INFO stats 中的 unexpected_error_replies。升级时先升级了主节点，或者故障转移到新节点时仍有旧的从节点，就会出现这种情况。"
   fix:
     - |
@@ -311,14 +287,6 @@ replicas-share-address:
 replication-link-down:
   title: 从节点失去了主节点
   message: "{replica:node} 没有连上它的主节点 {master:node}：{how}"
-  words:
-    "nothing passes between them, as when a firewall or the network drops the packets": "两者之间没有任何数据通过，像是防火墙或网络丢弃了数据包"
-    "its packets get no answer": 它发出的数据包没有应答
-    "the connection is refused": 连接被拒绝
-    "the master accepts the connection but does not reply": 主节点接受连接却不应答
-    "their TLS settings differ": 双方的 TLS 不一致
-    "the master does not know the replication commands (rename-command)": 主节点不认识复制所用的命令（rename-command）
-    "the link is down": 连接已断开
   impact: 它的副本越来越旧；一旦超过 cluster-node-timeout × cluster-replica-validity-factor 所允许的时间，就不能接管
   explain: "从节点与主节点之间有一条长连接，所有写入都通过它传来。现在这条连接已断开，而从节点并不在全量同步途中。它会自行重试，大约每秒一次或更频繁；如果一直连不上，说明原因不会自行消失。常见原因：主节点宕机或僵住、防火墙、宣告的地址错误、全量同步一再中断，或者密码问题。如果 rcdoctor 找到了其中之一，本发现会列在它的下面。手动查看：从节点的 INFO replication 显示 master_link_status:down，主节点的 INFO replication 中没有这个从节点，从节点的日志会写明每次尝试失败的原因。CLUSTER NODES 看不出这个问题：它反映的是集群总线，不是复制。"
   fix:
@@ -340,17 +308,10 @@ replication-user-latent:
       在 {target} 上，用其他节点 masterauth 中的密码：
         redis-cli -u redis://{target} ACL SETUSER {user} on +psync +replconf +ping
         redis-cli -u redis://{target} ACL SAVE         没有 aclfile 时用 CONFIG REWRITE
-  words:
-    "unknown_user": 没有这个用户
-    "no_permission": 它无权复制
 replication-user-noperm:
   title: 从节点登录所用的用户不存在、被停用或无权复制
   message: "{replica:node} 以用户 {account} 登录 {master:node}，而该用户在那里{how}"
   impact: 复制已停止；副本越来越旧，不能安全地接管
-  words:
-    "does not exist": 不存在
-    "may not log in": 被停用
-    "may not replicate": 无权复制
   explain: "从节点以 masteruser 指定的 ACL 用户登录；没有设置时，使用 default。该用户在主节点上必须存在并已启用，还要有 psync、replconf 和 ping 的权限。停用 default 用户的人，必须给从节点另外准备一个用户。对于从节点，主节点在这些情况下一律返回 WRONGPASS，看起来像是密码错误；主节点的 ACL LOG 才能区分。手动查看：主节点上的 ACL LOG 和 ACL GETUSER。"
   fix:
     - 让该用户在每个节点上都能复制
@@ -373,18 +334,9 @@ sync-breaks-off:
   explain: "全量同步一旦中断就要从头开始。原因写在主节点或从节点的日志里。"
   fix:
     - "{remedy}"
-  words:
-    "it has data (expiring hash fields, for example) that does not fit the format that this replica asks for": 主节点有这个从节点所要求的格式无法容纳的数据（例如会过期的哈希字段）
-    "the replica's disk is full": 从节点的磁盘已满
-    "the master's disk is full": 主节点的磁盘已满
-    "the master cannot fork": 主节点无法 fork
-    "writes during the sync overflow the replica output buffer": 期间写入的数据超过了从节点输出缓冲区的上限
-    "it takes longer than repl-timeout allows": 耗时超过了 repl-timeout
 two-masters:
   title: 同一组中有两个服务器接受写入
   message: "{other:node} 原来是 {master:node} 的从节点，现在自己也是主节点，而 {master:node} 仍在接受写入{how}"
-  words:
-    ", and they have diverged": ，两者的数据已经分叉
   impact: 两边都有写入；当其中一个重新成为另一个的从节点时，它自己的写入会被丢弃
   explain: "两者中有一个原来是另一个的从节点，现在以主节点的身份延续着同一段复制历史。执行 REPLICAOF NO ONE，重启时缺少 replicaof 一行，或者在联系不上旧主节点时做了故障转移，都会造成这种情况。Sentinel 一旦能连上旧主节点，就会把它变成从节点。手动查看：其中一个的 INFO replication 中的 master_replid2，等于另一个的 master_replid。"
   fix:
@@ -411,7 +363,3 @@ only-copy:
     - |
       先不要修复复制连接。先保存从节点的数据，并把它的 RDB 文件复制到别的目录：
       >
-  words:
-    may hold data that: 可能持有某些数据
-    holds the only copy of data that: 持有某些数据的唯一副本
-    "has diverged from its master: it holds data that": 与主节点各有对方没有的写入

@@ -19,9 +19,6 @@ commands-refused:
       从 {renamed_on} 的配置文件中删除 rename-command 行并重启，从节点先行。如果 {renamed_on} 的主节点现在已宕机，只删除一个从节点的 replicaof 行，不要删除更多：它会作为主节点启动。
       如果这些命令有新名称，也可以把新名称告诉每个 Sentinel：
       >
-  words:
-    "they can't discover each other or agree on a failover": 它们互不相识，无法就故障转移达成一致
-    "they can't promote a replica: every failover is aborted": 它们无法把从节点变成主节点：每次故障转移都会中止
 config-not-saved:
   title: 服务器无法写入配置文件
   message: "{node:node} 无法写入它的配置文件，而它在其中记录谁是主节点"
@@ -33,9 +30,6 @@ config-not-saved:
       >
       然后让它写入：
       >
-  words:
-    "a restart restores its old role: a former master comes back as a master, or a new one as a replica": 重启之后以文件为准：旧的主节点又成为主节点，或者新的主节点成为从节点
-    "after a restart it sends clients to an old master, and has forgotten its votes": 重启之后，它会把客户端引向旧的主节点，也忘记了自己投过的票
 down-after-too-short:
   title: Sentinel 把繁忙的主节点当作已宕机
   message: "Sentinel 在 {down_after_ms:number} 毫秒后就认为 {name} 的主节点已宕机，而 {command} 会让 {server:node} 忙上 {pause_ms:number} 毫秒"
@@ -47,8 +41,6 @@ down-after-too-short:
       >
       然后把耗时的命令拆成较短的命令。查看是谁发送的：
       >
-  words:
-    "each such command may cause an unnecessary failover, which loses writes": 每个这样的命令都可能引起不必要的故障转移，并丢失写入
 failover-failing:
   title: Sentinel 没有替换已宕机的主节点
   message: "{seconds:duration}以来，Sentinel 一致认为 {master:node} 已下线，却没有替换它：{why}；要等 {pause_seconds:duration}才会再次尝试"
@@ -62,11 +54,6 @@ failover-failing:
       >
       如果仍然失败，手动提升一个从节点；Sentinel 会察觉到：
       >
-  words:
-    "no replica can be promoted": 没有可以提升的从节点
-    "the replica did not become a master when it was told to": 从节点没有按要求成为主节点
-    "no Sentinel got the votes of a majority": 没有 Sentinel 得到多数票
-    "their logs say why": 原因见它们的日志
 failovers-often:
   title: Sentinel 一再更换主节点
   message: "{name} 的主节点在十分钟内更换了 {times} 次"
@@ -95,11 +82,6 @@ login-refused:
       如果 {teach} 的 default 用户无权登录，用同样的方法设置 auth-user。
       Sentinel 对主节点及其从节点使用同一个密码，所以让 {odd} 的密码与主节点相同：
       >
-  words:
-    "master": 主节点
-    "replica": 从节点
-    "the password is wrong, or permissions are missing": 密码错误，或者缺少权限
-    "their user does not exist there": 它们的用户在那里不存在
 loopback-address:
   title: Sentinel 把客户端引向它们自己的机器
   message: "{node:node} 告诉客户端 {name} 的主节点是 {host}:{port}，而那是每个客户端自己的机器"
@@ -135,19 +117,6 @@ no-replica-to-promote:
       如果主节点再也回不来，就手动提升一个从节点，使用它的旧数据：
       >
       没有从节点的主节点，可以在空的服务器上执行 REPLICAOF 来增加一个。
-  words:
-    "it has none": 它没有从节点
-    "the connected ones are not announced (replica-announced no)": 已连接的从节点没有宣告自己（replica-announced no）
-    "replica-priority is 0 on all of them": 所有从节点的 replica-priority 都为 0
-    "the running ones have replica-priority 0": 正在运行的从节点 replica-priority 都是 0
-    "all of them lost their link long before, and their data is stale": 所有从节点早就失去了它，副本太旧
-    "their data is stale: it refused the password in their masterauth": 它们的副本太旧：主节点拒绝了 masterauth 中的密码
-    "their data is stale: it had no password, and they sent one": 它们的副本太旧：主节点没有密码，而它们发送了密码
-    "their data is stale: it required a password, and they have no masterauth": 它们的副本太旧：主节点要求密码，而它们没有设置 masterauth
-    "their data is stale: their user had no permission to replicate": 它们的副本太旧：它们的用户没有复制的权限
-    "their data is stale: its protected mode blocked them": 它们的副本太旧：主节点的保护模式把它们挡在外面
-    "their data is stale: they can't read the data of its newer version": 它们的副本太旧：它们读不了更新版本的数据
-    "each is down, without its data, or has replica-priority 0": 每个从节点要么已宕机，要么没有数据，要么 replica-priority 为 0
 notices-late:
   title: Sentinel 很晚才发现主节点宕机
   message: "{name} 的 Sentinel 要在 {seconds:duration}没有应答之后，才认为 {master:node} 已宕机"
@@ -157,9 +126,6 @@ notices-late:
     - |
       在每个 Sentinel 上设置；如果主节点现在已宕机，它们会立即开始：
       >
-  words:
-    "it is down now, and they are still waiting": 它现在已宕机，而它们仍在等待
-    "nothing can be written for that long": 在此期间无法写入
 on-masters-machine:
   title: 主节点的机器失效时，多数 Sentinel 也会一起失效
   message: "{name} 的 {sentinels:number} 个 Sentinel 中，有 {here} 个与主节点一样运行在 {machine} 上"
@@ -179,9 +145,6 @@ peer-refused:
       在所有 Sentinel 的机器之间放行端口 {blocked}，并检查这个 Sentinel 通告的地址。
       给所有 Sentinel 设置相同的 requirepass，或者把密码告诉其他 Sentinel，例如 {refused}（Redis 6.2 起）：
       >
-  words:
-    "runs, but a firewall blocks its port, or it announces a wrong address": "在运行，但端口被防火墙阻断，或者它通告了错误的地址"
-    "requires another password": "要求另一个密码"
 quorum-too-high:
   title: quorum 大于 Sentinel 的数量
   message: "{name} 的 quorum 为 {quorum}，而 Sentinel 只有 {sentinels:number} 个"
@@ -207,21 +170,11 @@ quorum-unreachable:
       >
       如果它们永远不会回来，趁主节点还在，让其他 Sentinel 忘掉它们，逐个执行，间隔 30 秒：
       >
-  words:
-    "the master is down, and is not being replaced": 主节点已宕机，没有从节点接替
-    "with two Sentinels, both are needed": 两个 Sentinel 缺一不可
-    "those that are down or unreachable still count": 已不在的 Sentinel 仍然计算在内
-    "too few know each other": 设置的 Sentinel 太少
-    "a majority would do, but the quorum is higher": 多数已经足够，但 quorum 更高
-    "if the master dies, it stays down until somebody promotes a replica by hand": 如果主节点宕机，在有人手动提升从节点之前会一直不可用
 reaches-nobody:
   title: 一个 Sentinel 连不上它所知道的任何服务器
   message: "{node:node} 连不上 {name} 的 {others} 个服务器和 Sentinel 中的任何一个：{how}"
   impact: 它无法自己找到主节点，向它查询的客户端得到的是没有应答的地址
   explain: "Sentinel 只能通过它监视的服务器得知彼此和新的地址。如果所有服务器同时更换地址（例如容器重新启动），每个 Sentinel 就只剩下旧地址。手动查看：SENTINEL MASTER、REPLICAS 和 SENTINELS NAME 全部显示 s_down。"
-  words:
-    "they answer rcdoctor, so its own network is cut off": 它们对 rcdoctor 有应答，所以是它自己的网络不通
-    "they are all down, or have moved to other addresses": 它们全部宕机，或者换了地址
   fix:
     - |
       如果服务器有了新地址，把主节点的新地址告诉每个 Sentinel（如果设置过 auth-pass，请重新设置）：
@@ -230,9 +183,6 @@ reaches-nobody:
 replica-address-wrong:
   title: 从节点宣告的地址上没有应答
   message: "{master:node} 的一个从节点自称 {address}，{how}"
-  words:
-    "which is the address of its master": 而这是它的主节点的地址
-    "where no Sentinel has ever reached it": 而没有 Sentinel 连上过这个地址
   impact: 它永远不会被提升，从从节点读取的客户端也找不到它
   explain: "Sentinel 从主节点的 INFO replication 中得知从节点的地址：那是从节点宣告的地址，或者是它的连接的来源地址。在 NAT 之后或容器中，两者都可能无法访问。手动查看：主节点 INFO replication 中的 slave0 一行。"
   fix:
@@ -262,8 +212,6 @@ scripts-failing:
     - |
       看看是哪个调用在等待，并以运行 Sentinel 的用户手动执行它：
       >
-  words:
-    "a script": 脚本
 sentinel-address-wrong:
   title: Sentinel 宣告的地址上没有应答
   message: "其他 Sentinel 记录的 {node:node} 的地址是 {address}，而它们连不上那里"
@@ -301,8 +249,6 @@ sentinels-unaware:
     - |
       在所有 Sentinel 上使用同一个名称（sentinel monitor NAME …），并允许它们的用户发布和订阅：
       >
-  words:
-    "no hello message gets through": hello 消息没有送达
 server-out-of-reach:
   title: Sentinel 连不上正在运行的服务器
   message: "{server:node} 正在运行，但 {sentinels:number} 个 Sentinel 连不上它：{how}{split}"
@@ -317,13 +263,6 @@ server-out-of-reach:
       >
       查看服务器监听哪些地址，以及是否要求 TLS：
       >
-  words:
-    "; they have replaced it, and now two masters accept writes": "；它已被替换，现在有两个主节点在接受写入"
-    "their packets get no answer": 它们的数据包没有应答
-    "it speaks TLS only, and they do not": 它只使用 TLS，而它们不用
-    "it is in protected mode": 它处于保护模式
-    "it answers them with errors": 它对它们应答错误
-    "they get no answer at this loopback address, which in a container is the Sentinel itself": "它们在这个回环地址上得不到应答；在容器里，这个地址就是 Sentinel 自己"
 settings-differ:
   title: 各个 Sentinel 对同一个主节点的设置不同
   message: "{name} 的 {setting} 在 {node:node} 上为 {value}，在 {other:node} 上为 {usual}"
@@ -365,9 +304,6 @@ two-groups:
 watches-replica:
   title: Sentinel 监视的是从节点
   message: "{node:node} 把 {server:node} 当作主节点 {name} 监视，而它是 {master:node} 的从节点：{how}"
-  words:
-    "it has an old or wrong address": 它的地址已过时或有误
-    "a client made it one, not a Sentinel": 是某个客户端而不是 Sentinel 让它变成从节点的
   impact: 向它查询主节点的客户端会得到一个拒绝写入的从节点
   explain: "SENTINEL MONITOR 需要主节点的地址，从节点由它自己查找。如果 Sentinel 以最初的配置文件启动（例如没有卷的容器），它知道的是历次故障转移之前的主节点。也可能是有人绕过 Sentinel 把主节点变成了从节点：某个脚本，或一再设置 replicaof 的配置管理工具。手动查看：SENTINEL MASTER NAME 中的 role-reported。"
   fix:

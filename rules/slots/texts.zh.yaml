@@ -75,31 +75,6 @@ migration-failed:
     - |
       {remedy}{sequel}要停止重试：
       >
-  words:
-    "the slots stay where they are, with all their keys; a reshard does not continue": 这些槽和其中的所有键留在原处；重新分片无法继续
-    "the target keeps retrying, so the slots may still move at any time; until then their keys stay at the source": 目标节点会不断重试，因此这些槽随时可能迁移；在此之前键留在源节点
-    "Then move the slots again.": 然后再次迁移这些槽。
-    "The target retries by itself.": 目标节点会自行重试。
-    "the source does not support CLUSTER MIGRATION": 源节点不支持 CLUSTER MIGRATION
-    "Upgrade the source to Redis 8.4 or later, or cancel the import and use redis-cli --cluster reshard. No password is wrong.": 把源节点升级到 Redis 8.4 或更高版本，或者取消导入并使用 redis-cli --cluster reshard。密码没有问题。
-    "the two have different internal secrets": "两者的内部密钥不同"
-    "one of them does not know CLUSTER SYNCSLOTS": "其中一个不认识 CLUSTER SYNCSLOTS"
-    "Repair the cluster bus between them, over which they share the secret.": "修复两者之间的集群总线，密钥是通过总线共享的。"
-    "Upgrade the older one, or remove rename-command for CLUSTER.": "升级较旧的节点，或删除针对 CLUSTER 的 rename-command。"
-    "one cannot connect to the other": 那里没有程序接受连接
-    "it did not answer in time": 它没有及时应答
-    "the target refuses the login of the source": 它拒绝另一个节点登录
-    "the other node's user lacks a permission there": 另一个节点的用户在那里缺少权限
-    "it ran out of memory": 它的内存不足
-    "the target received a malformed stream": 它无法读取收到的数据
-    "slots or roles changed meanwhile": 槽或角色在此期间发生了变化
-    "the connection was lost": 连接断开了
-    "Set the same masterauth (and masteruser) on all nodes: servers log in with it.": 在所有节点上设置相同的 masterauth（和 masteruser）：服务器用它登录。
-    "Let the user of masteruser run CLUSTER SYNCSLOTS, and what ACL LOG of the target names, on every node.": 允许 masteruser 的用户在每个节点上执行 CLUSTER SYNCSLOTS，以及目标节点 ACL LOG 中列出的命令。
-    "Raise maxmemory there, or move fewer slots.": 提高那里的 maxmemory，或减少一次迁移的槽。
-    "Write less to these slots meanwhile, or set io-threads to 1 on the source: Valkey up to 9.1.1 garbles the stream otherwise.": 迁移期间减少对这些槽的写入，或在源节点上把 io-threads 设为 1：否则 9.1.1 及以前的 Valkey 会破坏数据流。
-    "Look at CLUSTER NODES, and move the slots from their current owner.": 查看 CLUSTER NODES，从现在的所有者迁移这些槽。
-    "Check that the node is running and that the other node can reach its client port.": 确认该节点在运行，并且另一个节点能连接到它的客户端端口。
 one-slot-holds-most:
   title: 一个槽占了主节点的大部分键
   message: "槽 {slot} 中有 {node:node} 全部键的 {percent} %（{slot_keys:number} 个）：它们的名字有相同的哈希标签"
@@ -148,8 +123,6 @@ slot-migration-interrupted:
       >
       或者撤回；目标节点上有 {target_keys} 个键，要先迁回来：
       >
-  words:
-    ": MIGRATE is disabled there (rename-command)": "：那里禁用了 MIGRATE（rename-command）"
 slot-multiple-owners:
   title: 两个主节点声称拥有相同的槽
   message: "{node:node} 和 {other:node} 都声称拥有 {slot_count:number} 个槽：{slots:slots}"
@@ -264,10 +237,6 @@ wrong-data-file:
   title: 主节点启动时用了另一个节点的数据
   message: "{node:node} 的数据中有属于其他主节点的 {slots:number} 个槽中的键：{how}"
   impact: 客户端在别处查找这些键而找不到，但没有键丢失
-  words:
-    "it was started with the data file of another server": "它启动时用的是另一个服务器的数据文件"
-    "each has the data file of the other: they were swapped": 两者各有对方的数据文件：它们被对调了
-    it deleted them at startup: 它在启动时删除了它们
   explain: "节点的槽记在 nodes.conf 中，键在旁边的 RDB 或 AOF 中。如果恢复或复制时把一个主节点的文件放进了另一个的目录，它启动后持有的键就没有客户端会去那里找。5.0 到 7.0 的服务器随后会把数千个槽标记为 importing。手动查看：在它上面对另一方的槽执行 CLUSTER COUNTKEYSINSLOT。"
   fix:
     - |

@@ -8,8 +8,6 @@ cloned-node:
       先确认确实有两个服务器使用这个 ID；两台机器使用同一地址时现象相似。然后停止副本：
       >
       如果要让它成为独立的节点，就在再次启动之前把 nodes.conf、AOF 和 RDB 移出其目录，然后用 redis-cli --cluster add-node 把它加入集群。
-  words:
-    "another server": "另一个服务器"
 cluster-not-formed:
   title: 节点以集群模式运行，但还没有组成集群
   message: "还没有集群：{nodes:number} 个节点处于集群模式，互不相识，也没有槽{alone}"
@@ -23,8 +21,6 @@ cluster-not-formed:
       手动做法，每个主节点一个从节点（六个或更多节点；更少时去掉最后一个选项）：
       >
       有键的节点会被拒绝（"is not empty"）。如果没人需要它的键，先在它上面执行 FLUSHALL。
-  words:
-    "; if it belongs to a running cluster, it has lost its nodes.conf: name another member, too": "；如果它属于一个正在运行的集群，那就是丢失了 nodes.conf：请同时写出另一个成员"
 clusters-merged:
   title: 两个集群合并成了一个
   message: "两个集群被合并：{one:node} 和 {two:node} 等节点曾各自是相同槽的主节点"
@@ -144,15 +140,6 @@ failover-disabled:
 failover-stuck:
   title: 主节点下线，而它活着的从节点都不能接管
   message: "{master:node} 已下线，它没有从节点能够接管：{why}"
-  words:
-    "other nodes have forgotten it (CLUSTER FORGET), and so do not vote": "其他节点已将它遗忘（CLUSTER FORGET），因此不会投票"
-    cluster-replica-no-failover forbids it: cluster-replica-no-failover 禁止接管
-    its link was down for too long: 它的复制连接断开太久
-    "its data is stale, since its master refused its login for a long time": 它的数据太旧，因为主节点早已拒绝它登录
-    it has never synced: 它从未有过数据副本
-    too few masters are left to vote: 剩下的主节点太少，无法投票
-    the others consider it failed: 其他节点认为它已失效
-    no election starts: 选举没有进行
   impact: "{slot_count:number} 个槽（{slots:slots}）会一直下线，直到有人处理"
   explain: "这个主节点的从节点都在线，但各有障碍，所以本该进行的选举没有发生：failover-disabled（设置了 cluster-replica-no-failover）、too-old（复制连接断开太久）、no-data（从未同步过）、no-majority（剩下的主节点太少，无法投票）、failed-in-view（其他节点看不到它）。手动查看：从节点的日志会说明它为什么不发起选举。"
   fix:
@@ -200,9 +187,6 @@ handshake-stuck:
 isolated-node:
   title: 节点处于集群模式，却不属于任何集群
   message: "{node:node} 不认识任何其他节点，而旁边的集群在正常工作：{how}"
-  words:
-    it has never met them: 它从未与它们相遇
-    "they still list it, so it was reset (CLUSTER RESET)": 它们仍列有它，所以它被重置过（CLUSTER RESET）
   impact: 它什么都不提供，也什么都不保障；被引到它那里的客户端会得到 CLUSTERDOWN
   explain: "CLUSTER RESET 使节点忘记所有其他节点，从节点会变成空的主节点。其他节点仍记得它，但它不再回应它们。否则，这个节点与一个正常集群的节点一起被指定为目标，但它从未与它们相遇。它要么是备用节点，要么本该加入，而介绍被遗漏了或没有成功：CLUSTER MEET 会立即应答 OK，之后才尝试连接对方的总线端口。手动查看：CLUSTER INFO 在这里显示 cluster_known_nodes:1，在其他节点上则更大。"
   fix:
@@ -229,10 +213,6 @@ machine-unreachable:
   explain: "如果机器在线而服务器没有运行，连接会立即被拒绝。这台机器却毫无回应：它已关机，与网络断开，或者在丢弃数据包的防火墙后面。它的服务器可能还在运行，甚至还在为仍能连上它的客户端服务。手动查看：ping 这台机器，并从另一个节点的机器上测试端口。"
   message: "无法到达 {node:node}（{role}）的机器：没有数据包返回，{observers:number} 个节点中的 {votes} 个也失去了它{alive}"
   impact: "{effect}"
-  words:
-    "its shard has one fewer copy until it is back": "在它恢复之前，它的分片少一个副本"
-    its slots are not served until a replica takes over: 在从节点接管之前，它的槽无人服务
-    "; its shell answers and the server runs, so the fault is on the path to its address": "；它的 shell 有回应，服务器也在运行，所以故障在通往它地址的路径上"
   fix:
     - |
       检查机器本身：电源、控制台、网络、防火墙、它所在的交换机或可用区。
@@ -305,8 +285,6 @@ member-not-in-cluster-mode:
 membership-asymmetric:
   title: 有些节点不认识集群的某个成员
   message: "{known_by:number} 个节点把 {node:node} 当作成员，但 {lacking:number} 个节点不认识它，例如 {observer:node}{effect}"
-  words:
-    "; they see its slots as unserved, as after a CLUSTER FORGET of the wrong node": "；对它们来说，它的槽没有节点提供服务，例如误对它执行了 CLUSTER FORGET 之后"
   impact: 涉及它的故障转移、重定向和槽迁移在不认识它的节点上会失败，而 cluster_state 仍为 ok
   explain: "成员信息通过 gossip 传播：只要一个受信任的节点认识某个节点，几秒之后所有节点就都认识它。CLUSTER FORGET 只把节点从一个视图中删除，并在那里封禁它的 ID 一分钟，以便有时间通知其他所有节点。如果一分钟内没有通知完，它就会回来；而在不再得知新成员的节点上，它会一直缺失。如果要让它离开，所有节点必须在同一时间段内忘掉它。如果要让它留下，不认识它的节点必须与它重新 MEET。已被移除却仍在运行的节点会自己不断回来，所以要先停止或重置它。redis-cli --cluster check 只看一个视图，退出码为 0。手动查看：比较所有节点的 cluster_known_nodes。"
   fix:
@@ -331,9 +309,6 @@ minority-side:
       如果节点都换了地址，它们自己永远找不到彼此。请写出全部节点：
       >
       如果它们在那里正常服务，就恢复两侧之间的网络，这里的节点会自行重新加入。在此期间绝不要在这里使用 CLUSTER FAILOVER TAKEOVER。
-  words:
-    "no node has been heard since the restart, so all probably have new addresses; otherwise this is a partition": "重启以来没有收到任何节点的消息，所以很可能所有节点都换了地址；否则就是网络分裂"
-    "they may serve clients on the other side of a partition": "它们可能正在网络分裂的另一侧服务客户端"
 no-replica-can-take-over:
   title: 一个分片现在没有从节点能够接管
   message: "{master:node} 的 {replicas:number} 个从节点都不能接管它"
@@ -345,9 +320,6 @@ node-comes-and-goes:
   title: 一个节点反复丢失又出现
   message: "其他节点不断丢失 {node:node}，又重新找到它：{how}"
   impact: 每次它的客户端都要等几秒，而且每次丢失都可能导致故障转移
-  words:
-    it is restarted each time: 它每次都被重启
-    "its process keeps running, so it or its network stalls for seconds": 它的进程没有重启，所以是进程或它的网络停顿了几秒
   explain: "进程停顿超过 cluster-node-timeout 的一半，就会失去总线连接；超过整个超时，就会被标记为失败。如果反复发生，就找出让它停下的原因：被暂停或迁移的虚拟机、被别人占满的处理器或磁盘、交换、耗时的命令、备份脚本中的 kill -STOP。手动查看：其他节点的 CLUSTER LINKS（create-time），以及它们日志中的“Marking node … as failing”。"
   fix:
     - |
@@ -359,13 +331,6 @@ node-down:
   explain: "主节点在总线上停止应答后，其他节点先怀疑它（fail?），过了 cluster-node-timeout，多数主节点就把它标记为 FAIL。随后它的从节点进行选举，胜出者在几秒之内接管它的槽。没有槽的失效主节点已经走完了这个过程：它是某个分片的前任主节点，该分片已恢复工作，它回来后会成为从节点。仍然拥有槽的失效主节点，则在等待一次没有发生的选举。这时要看它的从节点：没有一个在线，禁止了故障转移，复制连接断开，或者剩下的主节点不够多数。“Connection refused” 说明没有进程监听该端口。手动查看：任意在线节点的 CLUSTER NODES 都会显示 “master,fail”，以及它仍然拥有的槽。"
   message: "主节点 {node:node} 已下线：{fate}{thief}"
   impact: "{effect}"
-  words:
-    "its shard has one fewer copy until it is back": "在它恢复之前，它的分片少一个副本"
-    "; ssh is refused there too: the machine is booting, or another one has taken its IP address": "；ssh 也被拒绝：机器正在启动，或者它的 IP 地址被另一台机器占用"
-    "; another program answers at its port": ；另一个程序在它的端口上应答
-    its slots are not served until a replica takes over: 在从节点接管之前，它的槽无人服务
-    that has been replaced: 它已被取代
-    whose slots are not served: 它的槽无人服务
   fix:
     - |
       在它的主机上，用存放 nodes.conf 的目录启动它：
@@ -380,10 +345,6 @@ node-identity-lost:
   message: "{node:node} {how}；集群还在等待 {old_id}（{role}，{slot_count:number} 个槽）"
   impact: 它的分片少了一个副本；如果它是主节点，它的槽已下线
   explain: "节点把自己的 ID、槽和成员列表保存在工作目录的 nodes.conf 中。如果启动时找不到这个文件（目录不同、卷没有挂载、被重置），节点就会生成新的 ID，独自启动。如果它原来是从节点，把它作为新的从节点加入即可。如果它是主节点，而且没有节点接管它的槽，就不要让它空着加入：停止它，恢复 nodes.conf 和数据文件，再在正确的目录中启动。从另一个节点执行 redis-cli --cluster check 不会报告问题。手动查看：这里的 CLUSTER INFO 显示 cluster_known_nodes:1。"
-  words:
-    runs under a new id and knows no other node: 以新的 ID 运行，不认识任何节点
-    has the nodes.conf of another cluster and knows none of these nodes: 带着另一个集群的 nodes.conf，不认识这里的任何节点
-    "has lost its place: a server with another id answers at its address": 失去了位置：在它的地址上应答的是另一个 ID 的服务器
   fix:
     - 在所有节点上忘掉旧 ID，让该节点加入集群，并成为原主节点的从节点
     - |
@@ -415,9 +376,6 @@ node-unresponsive:
       状态 S，而其他节点仍能收到它的消息：它的客户端被暂停（CLIENT PAUSE）；到时会自行结束。
       状态 R：一条很长的命令；它会自行结束。之后 SLOWLOG GET 10 会显示是哪条。
       如果它曾是主节点并已被取代，醒来后会变成从节点，并丢弃只有它才有的写入。
-  words:
-    "it is frozen": 它已僵住
-    "it is frozen, or its clients are paused": 它已僵住，或者它的客户端被暂停
 nodes-conf-corrupt:
   title: nodes.conf 已损坏
   message: "{node:node} 的 {file} 已损坏：{problem}"
@@ -459,12 +417,6 @@ nodes-conf-stale:
       让节点现在就写这个文件，不会改变其他任何东西：
       >
       如果报错，在重启节点之前先检查磁盘，以及谁能在 {file} 的目录中写入。
-  words:
-    "the file is gone": 文件不见了
-    "the file is empty": 文件是空的
-    "it was written by another node": 它是另一个节点写的
-    "it names another master": 它写的是另一个主节点
-    "it has different slots": 它的槽不同
 nodes-conf-unwritable:
   title: 节点无法写入 nodes.conf
   message: "{node:node} 无法写入 {file}：{why}"
@@ -476,9 +428,6 @@ nodes-conf-unwritable:
       >
       把两者交给服务器的用户（chown），或者移走占着位置的东西。然后执行下面的命令，它会立即写入：
       >
-  words:
-    "the server's user lacks write permission": 服务器的用户不能写它
-    "the last attempt failed": 上次尝试写入时失败
 orphaned-master:
   title: 主节点没有活着的从节点
   message: "{master:node} 没有活着的从节点来保障它的 {slot_count:number} 个槽"
@@ -505,8 +454,6 @@ replica-follows-dead-or-replica:
 replica-node-down:
   title: 从节点已下线
   message: "{node:node} 已下线，它是从节点{thief}"
-  words:
-    "; another program answers at its port": ；另一个程序在它的端口上应答
   impact: 它的分片少了一个副本；如果它是最后一个从节点，主节点下次失效时槽就会下线
   explain: "从节点宕机后，集群照常工作，仿佛什么也没有发生：槽属于主节点，所以 cluster_state 仍为 ok，redis-cli --cluster check 的退出码也是 0。因此宕机的从节点很容易被忽略，直到有一天主节点失效，却没有节点来接管。“Connection refused” 说明没有进程监听该端口；没有回应则不能说明，那时也可能只是网络不通。手动查看：任意在线节点的 CLUSTER NODES 都会把它显示为 “slave,fail” 和 “disconnected”。"
   fix:
@@ -548,9 +495,6 @@ replica-too-stale-to-fail-over:
 shard-down:
   title: 一个分片已下线，主节点和全部从节点都不在
   message: "{master:node} 所在分片已下线{together}：它的 {slot_count:number} 个槽不可用（{slots:slots}）"
-  words:
-    ", and had no replica, while another node idles as an empty master": "，它没有从节点，而另一个节点却作为空的主节点闲置"
-    ", since its master and its replicas were on one machine": "，因为它的主节点和从节点都在同一台机器上"
   impact: 这些槽的键访问不到；除非 cluster-require-full-coverage 为 no，否则整个集群都应答 CLUSTERDOWN
   explain: "分片的槽由它的主节点提供服务。主节点失效时，可以由它的一个从节点当选接替。这里主节点和它的所有从节点都不在了，没有节点能够接管，别处也没有这些数据。集群仍把这些槽记在失效的主节点名下，这是对的：它的数据可能还在磁盘上。只要其中一个节点带着数据和 nodes.conf 重新启动，分片就会自行恢复。有些工具看到这些槽 “not covered”，会建议把它们交给其他主节点。那些主节点没有这些槽的数据，客户端就再也找不到原来的键，而之后回来的主节点只能丢弃自己的数据。手动查看：任意在线节点的 CLUSTER NODES 都把主节点标记为 “fail”，CLUSTER INFO 中的 cluster_slots_fail 大于 0。"
   fix:
@@ -601,8 +545,6 @@ votes-denied:
     - |
       重新启动 {master}：这样就不需要选举。否则让从节点不经投票接管这些槽；它没有收到的数据会丢失：
       >
-  words:
-    ", because it missed the latest config epoch of its master": "，因为它错过了主节点最新的配置纪元"
 one-zone-decides:
   title: 失去一个可用区就会使集群或某个分片停止服务
   message: "可用区 {zone} 中有 {masters} 个主节点里的 {here} 个，以及 {shards:number} 个分片的全部节点"
@@ -626,8 +568,6 @@ redis-and-valkey-mixed:
   title: 同一个集群中既有 Redis 8 节点又有 Valkey 节点
   message: "Valkey 节点误读了 {who} 的地址：Redis 8 和 Valkey 不能组成同一个集群"
   impact: 集群状态为 ok，但被 Valkey 节点重定向到该节点的客户端无法连接
-  words:
-    a Redis node: 某个 Redis 节点
   explain: "自 7.2 起，Redis 和 Valkey 各自扩展了集群总线，同一个扩展类型在两者中含义不同。Valkey 节点会把 Redis 8 节点的其他数据当作客户端应使用的地址，并写入 MOVED 和 CLUSTER SLOTS。任何 DNS 记录或设置都无法纠正。rcdoctor 用 not-an-address.invalid 代替这些数据显示。手动查看：在 Valkey 节点上执行 CLUSTER NODES，Redis 节点的主机是 40 位十六进制数。"
   fix:
     - |

@@ -16,23 +16,6 @@ admin-command:
     - |
       在 {client} 上询问这条命令的目的，如果影响仍在，就撤销这一条命令。被删除的键只存在于备份中：在下一次保存之前把 RDB 和 AOF 文件复制出来。
       >
-  words:
-    "keys that had moved there are unreachable": "已迁到那里的键无法访问"
-    it refuses writes: 它拒绝写入
-    it refuses reads: 它拒绝读取
-    reads find nothing: 读取找不到任何数据
-    its memory counts as full: 它的内存被视为已满
-    it has too few replicas to write: 它的从节点太少，不能写入
-    it can't save: 它无法保存数据
-    it rejects clients: 它拒绝新的客户端
-    nobody can connect: 谁也连不上
-    clients can't log in: 客户端无法登录
-    the cluster refuses requests: 集群拒绝请求
-    clients lack permissions: 客户端缺少权限
-    scripts are missing: 脚本不存在
-    its clients wait: 它的客户端在等待
-    its client connections drop: 它的客户端连接中断
-    clients are redirected in a loop: 客户端被来回重定向
 announced-address-wrong:
   title: 节点宣告的地址无法到达
   message: "{node:node} 宣告 {announced}，{client} 在那里连接不上；节点本身在 {real}：{count:number} 次尝试，首次在第 {first_frame} 帧"
@@ -104,11 +87,6 @@ blocked-by-command:
       如果它又在运行，就结束它，并查出是谁发送的；SLOWLOG 有它的参数：
       >
       对大的集合分批处理（SCAN、范围、UNLINK），或者在从节点上处理。
-  words:
-    "a replica has taken over": 从节点已经接管
-    Sentinel has made another node the master: Sentinel 已把另一个节点设为主节点
-    "it was declared failed": 它被宣布为 FAIL
-    "other nodes suspected it": 其他节点怀疑了它
 bus-mixed-versions:
   title: 新旧软件的节点共用集群总线
   message: "{with_extensions:number} 个节点在总线上发送扩展，{without_extensions} 个不发送，其中有 {node:node}"
@@ -125,9 +103,6 @@ bus-port-blocked:
   fix:
     - |
       在所有节点之间双向开放总线端口（客户端端口加 10000，或 cluster-port）；从 {client} 上测试：nc -vz HOST PORT
-  words:
-    "though the node itself is sending": 而它自己仍在发送消息
-    "and the node itself is silent": 它自己也没有发出消息
 bus-port-refused:
   title: 节点的总线端口上没有程序监听
   message: "{node:node} 拒绝到其总线端口 {server:node} 的连接：{count:number} 个 SYN，每秒 {per_second} 个，首次在第 {first_frame} 帧"
@@ -279,18 +254,9 @@ commands-fail:
   fix:
     - |
       在 Wireshark 中查看完整的文字（第 {first_frame} 帧），并查明当时 {client} 上的应用有什么变化。
-  words:
-    "; that connection is still subscribed": "；那个连接仍处于订阅状态"
-    "; the server may be too old for an option, or an argument list is empty": "；可能是服务器版本太旧，不支持某个选项，或者参数列表为空"
-    "; the server may be too old for an option": "；可能是服务器版本太旧，不支持某个选项"
 connect-refused:
   title: 客户端连接的端口上没有程序监听
   message: "{server:node} 拒绝连接：{clients:number} 台主机共尝试 {count:number} 次，首次在第 {first_frame} 帧；{what}"
-  words:
-    "it serves other connections meanwhile, so a firewall rejects these, or it has stopped listening on this address": "它同时在为其他连接提供服务，可见是防火墙拒绝了这些连接，或者它不再监听该地址"
-    "it is not a node of the cluster, so the clients' node list is out of date": 它不是集群的节点，所以客户端的节点列表已过时
-    "its machine has a cluster node on another port, so the clients have the wrong port": 它的机器在另一个端口上有集群的节点，所以客户端的端口不对
-    nothing listens there: 那里没有程序监听
   impact: 那里无法处理任何请求；它的机器还在，因为每个 SYN 都得到 RST
   explain: "机器在线，但这个端口上没有程序监听：节点没有运行，监听的是别的地址（bind）或端口，或者防火墙以 RST 拒绝。如果该节点仍在集群总线上通信，就只是客户端端口不对。"
   fix:
@@ -304,10 +270,6 @@ connect-unanswered:
   fix:
     - |
       在 {client} 上：先 ping 该主机，再执行 nc -vz HOST PORT，并检查两者之间的防火墙规则（iptables -L -n、安全组）。
-  words:
-    "others reach it, so something between the two drops the packets": 其他主机能到达它，所以是两者之间的某处丢弃了数据包
-    no client was seen to reach it: 没有看到谁能到达它
-    "it is not a node of the cluster, so the clients' node list is out of date": 它不是集群的节点，所以客户端的节点列表已过时
 connection-churn:
   title: 客户端几乎每条命令都新建连接
   message: "{client} 每秒向 {node:node} 新建 {per_second:number} 个连接；{connections} 个连接中有 {short_lived} 个执行不超过两条命令就结束"
@@ -351,8 +313,6 @@ dead-peer:
     - |
       看看另一台机器是否还在运行；如果防火墙或 NAT 会忘记空闲连接，就更频繁地探测：
       >
-  words:
-    "; newer connections work, so a firewall or NAT has forgotten these": "；较新的连接正常，可见是防火墙或 NAT 遗忘了这些连接"
 election-failed:
   title: 从节点请求投票，却没有成为主节点
   message: "{node:node} 请求投票 {elections:number} 次都没有成功，最后一次为纪元 {epoch}：看到 {votes:number} 票，第一次请求在第 {first_frame} 帧"
@@ -406,10 +366,6 @@ failover:
   fix:
     - |
       如果不是计划中的，就查明旧主节点为何失效。要让它恢复原来的角色：在它上面执行 CLUSTER FAILOVER。
-  words:
-    "requested by CLUSTER FAILOVER": 由 CLUSTER FAILOVER 发起
-    "automatically, after its master had failed": 主节点失效后自动进行
-    "without votes, by CLUSTER FAILOVER TAKEOVER": 未经投票，由 CLUSTER FAILOVER TAKEOVER 发起
 flapping:
   title: 某个节点一再被怀疑，又一再恢复
   message: "{subject:node} 在 {seconds:duration}内掉线又回来 {times:number} 次：第 {first_frame} 帧至第 {last_frame} 帧"
@@ -444,8 +400,6 @@ full-resync-loop:
     - |
       让主节点为从节点错过的内容和全量同步本身留出更多余地：
       >
-  words:
-    ", and drops each one: it can't load the file, because its version is older than the master or its disk is full": "，每次都被它丢弃：它无法加载该文件，因为版本比主节点旧或磁盘已满"
 half-open-link:
   title: 两个节点之间的总线只有一个方向是通的
   message: "{host} 连不上 {node:node} 的总线端口，反方向却是通的：{count:number} 次尝试（{outcome}），首次在第 {first_frame} 帧"
@@ -551,8 +505,6 @@ majority-lost:
       让失去的主节点恢复，问题就解决了。如果它们的机器已无法恢复，它们的从节点可以不经投票接管，但可能丢失写入：
       >
       然后不要把两个主节点放在同一台机器上。
-  words:
-    not heard at all: 完全没有听到
 masterauth-missing:
   title: 从节点不带密码连接主节点
   message: "{replica:node} 不带密码向 {master:node} 请求数据：{attempts:number} 次尝试，首次在第 {first_frame} 帧"
@@ -633,9 +585,6 @@ moved-loop:
     - |
       两个节点上可能都有该槽的键，只执行 SETSLOT NODE 会使一部分键无法访问。先统计键数，再让 rcdoctor 迁移：
       >
-  words:
-    "the first is migrating it, but the second is not importing it": "前者正在迁出该槽，后者却没有导入"
-    "each considers the other its owner": "双方都认为对方是该槽的所有者"
 moved-no-refresh:
   title: 客户端一再被重定向，却从不查询槽映射
   message: "{client} 收到 {count:number} 次 MOVED，却从未查询槽映射，首次在第 {first_frame} 帧"
@@ -671,19 +620,11 @@ no-candidate:
     - |
       仅当 {subject} 的数据文件是最新的才重启它：从节点会复制它加载的任何内容。否则先让某个从节点接管（写入可能丢失）：
       >
-  words:
-    "it has no live replica": "它没有存活的从节点"
-    "its replicas have cluster-replica-no-failover yes": "它的从节点设置了 cluster-replica-no-failover yes"
-    "its replicas have never synced": "它的从节点从未完成同步"
-    "its replicas probably consider their data too old (cluster-replica-validity-factor)": "它的从节点很可能认为自己的数据过旧（cluster-replica-validity-factor）"
 noauth:
   title: 客户端没有发送密码
   message: "{client} 不带密码向 {node:node} 发送命令{difference}：{connections:number} 个连接，首次在第 {first_frame} 帧"
   impact: 这些连接上的每条命令都以 NOAUTH 失败
   explain: "节点要求密码（设置了 requirepass，或者 ACL 中没有免密的 default 用户），而这些连接上从未发送过密码，第一次被拒绝之后也没有。多半是应用没有得到密码，或者某个实例还在使用旧配置。只有 PING 的不计算在内，因为健康检查把拒绝也当作存活的标志。"
-  words:
-    " after reconnecting, though it logged in before": "（重连之后；它之前登录过）"
-    ", but this node requires one, unlike others in the cluster": "，而它要求密码，与集群的其他节点不同"
   fix:
     - |
       如果只有这个节点设置了密码，就在所有节点上设置（先设 masterauth，再设 requirepass）。然后把密码给 {client} 上的应用；在 URL 中写作 redis://:PASSWORD@HOST:PORT，redis-cli 用 REDISCLI_AUTH。
@@ -696,9 +637,6 @@ node-failed:
     - |
       查看它在 {at} 前后的日志和机器状况（内存耗尽、长时间停顿、重启），如果进程已经不在就重新启动：
       >
-  words:
-    "it came back": 之后它回来了
-    "it did not come back in this capture": 在这次抓包中它没有回来
 noreplicas:
   title: 从节点太少，主节点拒绝写入
   message: "{node:node} 的正常从节点太少，拒绝写入{why}：{count:number} 次 NOREPLICAS，首次在第 {first_frame} 帧"
@@ -708,8 +646,6 @@ noreplicas:
     - |
       在 {replica} 上查看它的服务器为什么不在了，并重新启动。如果在此期间没有从节点也要写入：
       >
-  words:
-    ", since a replica has left it and not come back": "，因为一个从节点已离开且没有回来"
 noscript:
   title: 客户端调用节点没有的脚本，又从不加载
   message: "{client} 调用 {node:node} 没有的脚本：{count:number} 次 NOSCRIPT，首次在第 {first_frame} 帧"
@@ -726,9 +662,6 @@ old-master-address:
   fix:
     - |
       让 {client} 上的客户端询问 Sentinel（使用其库中的 Sentinel 类），而不是固定的地址；在此之前把 {master} 告诉它。
-  words:
-    is down: 已下线
-    is a replica now: 现在是从节点
 out-of-memory:
   title: 节点因内存已满而拒绝写入
   message: "{node:node} 达到 maxmemory，拒绝写入：{count:number} 次 OOM，首次在第 {first_frame} 帧"
@@ -747,16 +680,9 @@ output-buffer-limit:
     - |
       让客户端读得更快；在合理的情况下放宽上限：
       >
-  words:
-    "replica": 从节点
-    "client": 客户端
 partial-resync-loop:
   title: 从节点一再失去复制连接
   message: "{replica:node} 接续 {master:node} 的复制流 {count:number} 次，又一再断开：{why}"
-  words:
-    the master disconnects: 主节点断开连接
-    "it disconnects while the master is silent, so its repl-timeout is too short for the master's repl-ping-replica-period": 主节点没有数据可发时从节点就断开，因为它的 repl-timeout 短于主节点的 repl-ping-replica-period
-    the connection breaks: 连接中断
   impact: 从节点每次都落后；如果是主节点因输出缓冲区上限而断开，它就永远追不上
   explain: "+CONTINUE 让从节点从中断的地方继续。如果之后复制连接又一再断开，说明有什么在切断它：主节点对从节点的输出缓冲区上限（单个值就可能超过它，见 redis 11667）、repl-timeout，或者网络。主节点没有数据可发时，每隔 repl-ping-replica-period 秒（10）向从节点发送一次 ping。如果从节点的 repl-timeout（60）更短，它就会把这段停顿当作连接已断。"
   fix:
@@ -807,10 +733,6 @@ protocol-error:
       值很大时：分成几部分存储，或者调高上限（默认 512 MB）：
       >
       否则在 Wireshark 中查看这条连接（tcp.stream eq {stream}）。升级客户端库；让每个线程使用自己的连接。
-  words:
-    a value is larger than its proto-max-bulk-len: 有一个值超过了它的 proto-max-bulk-len
-    a large request comes before the login: 登录之前就有很大的请求
-    what it sends is not a request: 它发送的不是请求
 readonly-writes:
   title: 客户端向从节点写入
   message: "{client} 向从节点 {node:node} 写入（{commands}）：以 READONLY 拒绝 {count:number} 次，首次在第 {first_frame} 帧{why}"
@@ -821,8 +743,6 @@ readonly-writes:
       如果 {node} 本应是主节点，看看它的配置文件中是否有旧的 replicaof 行。否则，以下命令输出的第二行是客户端应当写入的主节点：
       >
       不要让客户端长期使用这个固定地址。有 Sentinel 监视这些服务器时，让客户端向 Sentinel 询问主节点（使用其库中的 Sentinel 类）；在集群中，使用集群客户端。
-  words:
-    "; they worked before, so it was demoted, and the client keeps its old connection or slot map": "；此前这些写入是成功的，所以它被降级了，而客户端还在使用旧的连接或槽映射"
 replica-buffer-full:
   title: 全量同步期间写入太多，从节点始终得不到完整的数据
   message: "{master:node} 每次都在向 {replica:node} 的全量同步完成之前中断它（{count:number} 次）：期间写入了 {written:bytes}，超过 client-output-buffer-limit 对从节点的限制"
@@ -919,10 +839,6 @@ sentinel-no-failover:
       重新启动 {master} 以及所有已宕机的 Sentinel。如果做不到，就手动把一个从节点变为主节点，并告诉 Sentinel：
       >
       故障转移需要多数 Sentinel，以及 SENTINEL REPLICAS 中的一个从节点；通告主机名的从节点只有在 resolve-hostnames yes 时才会列出。
-  words:
-    "the election got no majority, or no replica may be promoted (replica-priority 0, stale data)": "选举没有获得多数票，或者没有可以提升的从节点（replica-priority 0、数据过旧）"
-    "most Sentinels are gone, too, so there is no majority": 大多数 Sentinel 也已消失，所以没有多数
-    "too few agree that it is down, so the quorum is not reached": 认为它已下线的 Sentinel 太少，达不到 quorum
 server-gone:
   title: 节点的进程曾经消失
   message: "{node:node} 消失了 {times:number} 次，从 {at:time} 起，最长 {seconds} 秒：{afterwards}{suspect}"
@@ -931,10 +847,6 @@ server-gone:
   fix:
     - |
       看看它为什么结束：它的日志的最后几行、其服务单元的 journalctl -u，以及 dmesg 中的 "Out of memory: Killed process"。
-  words:
-    "it came back without its cluster bus, so probably without cluster-enabled yes": "它恢复后没有集群总线，很可能没有设置 cluster-enabled yes"
-    "it came back": 之后它回来了
-    "it did not come back in this capture": 在这次抓包中它没有回来
 server-not-reading:
   title: 节点不读取客户端发送的内容
   message: "{server:node} 不再从 {connections:number} 个连接接收：{count:number} 次零窗口，流 {stream}"
@@ -952,9 +864,6 @@ server-stall:
     - |
       看看节点当时在做什么：
       >
-  words:
-    "all were answered together": 又一起得到应答
-    "not all were answered": 并非都得到了应答
 slot-claimed-twice:
   title: 两个主节点声称拥有相同的槽
   message: "{node:node}（纪元 {epoch}）和 {other:node}（纪元 {other_epoch}）都声称拥有 {slot_count:number} 个槽：{slots:slots}，第 {frame} 帧"
@@ -1053,10 +962,6 @@ transfer-cut:
       查看双方当时的日志；给更多余地和更多时间：
         redis-cli -u redis://{master} CONFIG SET client-output-buffer-limit "replica 512mb 128mb 120"
         CONFIG SET repl-timeout 120    在两者上执行
-  words:
-    ", before any data: the master can't write the RDB file or can't fork": "，且尚未发送任何数据：主节点无法写入 RDB 文件或无法 fork"
-    ", closed by the master": "，由主节点断开"
-    ", since the replica waits no longer than its repl-timeout for the first data": "，因为从节点等待第一批数据的时间不超过它的 repl-timeout"
 tryagain:
   title: 槽迁移期间多键命令失败
   message: "{node:node} 的一个槽处于半迁移状态已有 {seconds:duration}，因此使用多个键的 {commands} 以 TRYAGAIN 失败：{count:number} 次，首次在第 {first_frame} 帧"
@@ -1075,9 +980,6 @@ two-masters:
     - |
       决定哪一个是主节点。把它的地址告诉所有客户端，保存只在另一个上有的数据，并把那一个变为从节点：
       >
-  words:
-    REPLICAOF NO ONE was sent to it: 有人向它发送了 REPLICAOF NO ONE
-    Sentinel made it the master: Sentinel 把它设为主节点
 unknown-command:
   title: 客户端发送节点不认识的命令
   message: "{node:node} 不认识 {client} 请求的命令（{commands}）{why}：拒绝 {count:number} 次，首次在第 {first_frame} 帧"
@@ -1086,10 +988,6 @@ unknown-command:
   fix:
     - |
       查看第 {first_frame} 帧中的请求。如果它是真实的命令，就把 {node} 的版本（INFO server）和模块与其他节点比较。对 Sentinel 只能询问主节点在哪里，请使用客户端库的 Sentinel 类。
-  words:
-    ", since rename-command or the provider has disabled it": "，因为 rename-command 或服务商禁用了它"
-    ", since a load balancer sends it the PROXY protocol header (send-proxy)": "，因为负载均衡器向它发送了 PROXY 协议头（send-proxy）"
-    ", since it is a Sentinel and has no data": "，因为它是 Sentinel，没有数据"
 wrong-node:
   title: 客户端一再向某个节点请求别的节点的槽
   message: "{client} 发给 {node:node} 的请求有 {percent}% 属于其他节点：{count:number} 次 MOVED，首次在第 {first_frame} 帧{why}"
@@ -1098,8 +996,6 @@ wrong-node:
   fix:
     - |
       检查客户端库是否保留槽映射，是否只对键名中花括号内的部分求哈希，以及它与节点之间是否有负载均衡器。
-  words:
-    "; it fetches the slot map each time, so it computes slots wrongly (hash tags) or discards the map": "；它每次都重新获取槽映射，所以是槽计算有误（哈希标签）或丢弃了映射"
 wrong-password:
   title: 客户端一再使用错误的密码
   message: "{client} 用错误的密码{difference}登录 {node:node}：{connections:number} 个连接，首次在第 {first_frame} 帧"
@@ -1109,9 +1005,6 @@ wrong-password:
     - |
       每个节点都有自己的用户和密码。如果其他节点接受它，就比较两边的 ACL LIST，并在这里把该用户设置得与那里相同。否则把正确的密码给 {client} 上的客户端。如果没有人认识它，就对它关闭端口，并查看：
       >
-  words:
-    ", or just without the user name that other clients send": "，或者只是没有像其他客户端那样发送用户名"
-    " or user, though other nodes of the cluster accept both": "或用户（集群的其他节点接受两者）"
 wrongtype:
   title: 客户端把键当作别的类型使用
   message: "{client} 的 {command} 在 {node:node} 上遇到其他类型的键：{count:number} 次 WRONGTYPE，首次在第 {first_frame} 帧"
@@ -1129,9 +1022,6 @@ tls-refused:
     - |
       比较双方的 tls-protocols 和加密套件，并对照另一方的 CA 文件检查证书的有效期和签发者。tls-auth-clients yes（默认值）时客户端也需要证书。在 {client} 上执行：
       >
-  words:
-    "the client rejects the server": "客户端拒绝了服务器"
-    "the server rejects the client": "服务器拒绝了客户端"
 closed-without-reply:
   title: 连接被关闭而没有得到应答
   message: "{node:node} 没有应答就关闭了 {client} 的 {connections:number} 个连接：{why}"
@@ -1141,12 +1031,6 @@ closed-without-reply:
     - |
       服务器日志会指出是哪项限制。请提高该限制，或减少一次发送和读取的数据量：
       >
-  words:
-    "it closes idle connections (timeout), and the client uses them afterwards": "它会关闭空闲连接（timeout），而客户端之后还在使用这些连接"
-    "the requests are larger than client-query-buffer-limit": "请求大于 client-query-buffer-limit"
-    "they are reset, by a firewall or proxy on the path or by a client memory limit": "连接被路径上的防火墙、代理或客户端内存限制重置"
-    "the replies probably exceed client-output-buffer-limit or maxmemory-clients": "应答很可能超过了 client-output-buffer-limit 或 maxmemory-clients"
-    "they were idle and are reset at their next request: a firewall, NAT or load balancer has forgotten them": "它们空闲之后在下一个请求时被重置：防火墙、NAT 或负载均衡器已经忘记了它们"
 unexplained:
   title: 其他发现无法解释的错误
   message: "直到抓包结束，{node:node} 都以 {name} 应答 {command}：{count:number} 次，首次在第 {first_frame} 帧"
@@ -1165,12 +1049,6 @@ migration-fails:
     - |
       先排除障碍，再完成迁移。下面的命令会比较两个节点都有的键，并显示计划：
       >
-  words:
-    "the target already has the key": "目标节点已有该键"
-    "the target has reached maxmemory": "目标节点已达到 maxmemory"
-    "the target requires a password": "目标节点要求密码"
-    "the target is unreachable, or a key is too large for the timeout": "目标节点不可达，或某个键太大而超时"
-    "the target refuses the keys": "目标节点拒绝接收这些键"
 wait-times-out:
   title: WAIT 一直等到超时
   message: "{client} 的 WAIT 在 {node:node} 上耗时 {ms} 毫秒：它要求的从节点多于已同步的从节点，共 {count:number} 次"
@@ -1188,37 +1066,6 @@ client-misuse:
   fix:
     - |
       修改 {client} 上的应用。{remedy}
-  words:
-    "shares one connection between blocking and other commands": "让阻塞命令和其他命令共用一个连接"
-    "the other commands wait until the blocking one returns": "其他命令要等到阻塞命令返回"
-    "Give blocking commands a connection of their own.": "让阻塞命令使用单独的连接。"
-    "keeps hanging up on blocking commands: its socket timeout is shorter than theirs": "不断在阻塞命令返回前断开：它的套接字超时比命令的超时短"
-    "it reconnects all the time, and an element that is popped meanwhile is lost": "它不断重连，其间弹出的元素会丢失"
-    "Make the socket timeout longer than that of the command.": "让套接字超时长于命令的超时。"
-    "has left a connection inside MULTI": "让一个连接停留在 MULTI 中"
-    "its commands get QUEUED and do not run": "它的命令得到 QUEUED，却不会执行"
-    "Send EXEC or DISCARD on every path before the connection returns to its pool.": "在连接归还连接池之前，确保每条路径都发送 EXEC 或 DISCARD。"
-    "writes requests in pieces without TCP_NODELAY": "没有设置 TCP_NODELAY，又分段写入请求"
-    "each request waits 40 ms for a delayed ACK": "每个请求都要为延迟 ACK 等待 40 ms"
-    "Set TCP_NODELAY, or write each request at once.": "设置 TCP_NODELAY，或一次写完每个请求。"
-    "sets expiry times in the past: its clock, time zone or unit is wrong": "设置的过期时间已经过去：它的时钟、时区或单位有误"
-    "these keys are deleted at once": "这些键会立即被删除"
-    "Check its clock, or use EXPIRE with a duration.": "检查它的时钟，或改用带时长的 EXPIRE。"
-    "sets expiry times in a unit that is 1000 times too small": "设置过期时间所用的单位小了 1000 倍"
-    "these keys never expire": "这些键永远不会过期"
-    "EXPIREAT takes seconds, PEXPIREAT milliseconds.": "EXPIREAT 的单位是秒，PEXPIREAT 是毫秒。"
-    "closes connections without reading the replies to its pipelines": "没有读取流水线的回复就关闭连接"
-    "the server drops the requests that it has not read yet": "服务器会丢弃尚未读取的请求"
-    "Read all replies before closing.": "关闭之前读完所有回复。"
-    "reads keys on a connection that was left with CLIENT REPLY OFF": "在仍处于 CLIENT REPLY OFF 的连接上读取键"
-    "these requests never get a reply": "这些请求永远得不到回复"
-    "Send CLIENT REPLY ON before the connection returns to its pool.": "连接放回连接池之前发送 CLIENT REPLY ON。"
-    "sends requests whose lengths do not match their data": "发送的请求中长度与数据不符"
-    "values are stored truncated, or the connection is closed": "值被截断后存入，或者连接被关闭"
-    "Count bytes, not characters, and give each thread its own connection.": "按字节而不是字符计算长度，并让每个线程使用自己的连接。"
-    "passes $ to every XREAD instead of the last id that it has read": "每次 XREAD 都传入 $，而不是上次读到的 id"
-    "entries that arrive between two calls are skipped": "两次调用之间到达的条目会被跳过"
-    "Use $ for the first call only.": "只在第一次调用时使用 $。"
 failover-harmful:
   title: 手动故障转移丢失写入或互相抵消
   message: "{client} 向 {node:node} 发送了 {typed}，{how}"
@@ -1227,10 +1074,6 @@ failover-harmful:
   fix:
     - |
       只让一个程序管理角色；主节点还活着且从节点已同步时，让 {client} 使用普通的 CLUSTER FAILOVER。
-  words:
-    "while it lagged behind: its master paused all writes for 5 s, and the failover timed out": "而它当时落后：主节点暂停了所有写入 5 秒，故障转移超时"
-    "again and again, and each time another failover undoes it": "而且一再发送，每次角色又被夺回"
-    "while it lagged behind its master: acknowledged writes are lost": "而它当时落后于主节点：已确认的写入丢失了"
 accept-queue-full:
   title: 新连接卡住，而已建立的连接正常
   message: "到 {node:node} 的 {connections} 个新连接中有 {late} 个等待了一秒以上，而已建立的连接正常：它的连接队列溢出"
@@ -1249,46 +1092,6 @@ key-misuse:
     - |
       回复在第 {first_frame} 帧；它之前的请求中有键名或频道名。
       {remedy}
-  words:
-    "waits for a lock that has no TTL, and whose holder has disconnected": "在等待一把没有 TTL 的锁，而锁的持有者已断开"
-    "nobody gets this lock until it is deleted": "在这把锁被删除之前，谁也得不到它"
-    "Make sure that the holder is dead, then delete the lock. Take locks with SET NX PX.": "确认持有者已退出，再删除这把锁。用 SET NX PX 加锁。"
-    "works longer than the TTL of its lock, which another client then takes": "的工作时间超过了锁的 TTL，锁随后被别的客户端取得"
-    "two clients hold the lock at once": "两个客户端同时持有这把锁"
-    "Use a longer TTL, or renew the lock during the work.": "使用更长的 TTL，或在工作期间续期。"
-    "deletes a lock that it has failed to take": "删除了自己没有取得的锁"
-    "Release a lock only if it still holds your token.": "只有锁中仍是自己的令牌时才释放它。"
-    "rebuilds an expired key many times at once (cache stampede)": "同时多次重建一个过期的键（缓存击穿）"
-    "each expiry causes a burst of identical work": "每次过期都引发一阵重复的工作"
-    "Let one client rebuild the key under a lock, or refresh it before it expires.": "让一个客户端加锁重建这个键，或在过期前刷新它。"
-    "updates a key with GET and SET while another connection does the same": "用 GET 和 SET 更新一个键，而另一个连接同时也在这样做"
-    "the later write overwrites the earlier one": "后一次写入会覆盖前一次"
-    "Use an atomic command such as INCR, a script, or WATCH.": "使用 INCR 之类的原子命令、脚本或 WATCH。"
-    "removes the TTL of keys by overwriting them with a plain SET": "用不带选项的 SET 覆盖键，去掉了它们的 TTL"
-    "these keys never expire": "这些键永远不会过期"
-    "Add EX or KEEPTTL to the SET.": "给 SET 加上 EX 或 KEEPTTL。"
-    "reads keys only after they have expired: their TTL is too short, or in the wrong unit": "总在键过期之后才读取：TTL 太短，或单位有误"
-    "what is written is gone before it is needed": "写入的数据在用到之前就消失了"
-    "Check the TTL in the writer: EX takes seconds, PX milliseconds.": "检查写入方的 TTL：EX 的单位是秒，PX 是毫秒。"
-    "publishes to a channel whose subscriber dropped off and did not subscribe again": "向一个频道发布消息，而它的订阅者已掉线且没有重新订阅"
-    "these messages are lost": "这些消息会丢失"
-    "Make the subscriber subscribe again after each reconnect, and after a slot has moved.": "让订阅者在每次重连以及槽迁移之后重新订阅。"
-    "subscribes to keyspace notifications on only one node of the cluster": "只在集群的一个节点上订阅键空间通知"
-    "it misses the events of all other shards": "它收不到其他分片的事件"
-    "Subscribe on every master.": "在每个主节点上订阅。"
-    "reads keys that were written with another prefix, case or serializer": "读取的键是用另一种前缀、大小写或序列化方式写入的"
-    "it never finds them": "它永远找不到这些键"
-    "Build key names in the same way in writer and reader.": "写入方和读取方用同样的方式构造键名。"
-    "reads keys that were written to another database": "读取的键被写入了另一个数据库"
-    "Select the same database in writer and reader.": "写入方和读取方选择同一个数据库。"
-    "publishes to a channel whose subscribers use another prefix or case, or mix plain and sharded channels": "发布到的频道与订阅方的前缀或大小写不同，或者混用了普通和分片发布订阅"
-    "Use the same name on both sides: PUBLISH reaches SUBSCRIBE, SPUBLISH reaches SSUBSCRIBE.": "两边使用同样的名字：PUBLISH 对应 SUBSCRIBE，SPUBLISH 对应 SSUBSCRIBE。"
-    "passes a pattern to SUBSCRIBE, which takes it literally": "把模式传给了 SUBSCRIBE，而它只按字面匹配"
-    "it gets no messages": "它收不到任何消息"
-    "Use PSUBSCRIBE.": "使用 PSUBSCRIBE。"
-    "passes a pattern to DEL, which takes it literally": "把模式传给了 DEL，而它只按字面匹配"
-    "nothing is deleted": "什么也没有删除"
-    "Find the keys with SCAN first.": "先用 SCAN 找出这些键。"
 keys-missing:
   title: 键在一个节点上，却从没有它们的另一个节点读取
   message: "{client} 在 {node:node} 上找不到另一个节点曾有的键（{count:number} 次）：{why}"
@@ -1297,15 +1100,6 @@ keys-missing:
   fix:
     - |
       {remedy}
-  words:
-    "their slot was given to it by CLUSTER SETSLOT NODE, without MIGRATE": "它们的槽通过 CLUSTER SETSLOT NODE 交给了它，却没有执行 MIGRATE"
-    "The old owner deletes such keys: restore them from a backup. Move slots with redis-cli --cluster reshard.": "原来的所有者会删除这些键：请从备份恢复。用 redis-cli --cluster reshard 迁移槽。"
-    "it became master without these writes": "它成为主节点时没有这些写入"
-    "Write them again. Use WAIT for writes that must survive a failover.": "重新写入。必须经得起故障转移的写入应使用 WAIT。"
-    "it is a replica, and has not received these writes yet": "它是从节点，还没有收到这些写入"
-    "Read from the master after a write, or use WAIT.": "写入之后从主节点读取，或使用 WAIT。"
-    "both are independent masters, and requests for one key go now to one, now to the other": "两者是互不相关的主节点，同一个键的请求时而发往这个，时而发往那个"
-    "Send each key to one server: do not balance over independent masters, and shard in the same way in all clients.": "每个键只发往一台服务器：不要在互不相关的主节点之间做负载均衡，所有客户端要用同样的方式分片。"
 noisy-client:
   title: 一个客户端压垮节点，其他客户端只能等待
   message: "{client} 向 {node:node} 大量发送 {command}（占其请求的 {percent} %），{victim} 最多要等 {ms} ms"
@@ -1322,8 +1116,3 @@ client-never-starts:
   fix:
     - |
       检查 {client} 上的连接设置：主节点名称、协议版本和密码。
-  words:
-    "the Sentinels do not know the master name that it asks for": "Sentinel 不知道它询问的主节点名称"
-    "it sends HELLO before its password, and gives up": "它在发送密码之前发送 HELLO，然后放弃"
-    "its HELLO is refused, and it does not fall back to RESP2": "它的 HELLO 被拒绝，而它不会退回 RESP2"
-    "it gives up when a CLIENT command is refused, which is newer than the server or disabled": "一条 CLIENT 命令被拒绝（比服务器新，或已被禁用），它就放弃了"

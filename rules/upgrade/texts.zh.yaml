@@ -21,17 +21,6 @@ known-bug:
   explain: "有些发行版的缺陷只在升级时出现。这里按版本列出，以及出现缺陷所需的设置。"
   fix:
     - 使用 {instead}。
-  words:
-    "replicas crash on ACL LOAD": "从节点执行 ACL LOAD 时崩溃"
-    "Valkey 8.0.3 or later": "Valkey 8.0.3 或更高版本"
-    "a node may refuse its nodes.conf at its next restart, as long as older ones are in the cluster": 只要集群中还有旧版本的节点，节点下次重启时可能拒绝自己的 nodes.conf
-    "it refuses to start with a host name in cluster-announce-ip": cluster-announce-ip 是主机名时拒绝启动
-    "ACL SAVE writes alldbs into the aclfile, which older servers refuse, so you can't downgrade with that file": ACL SAVE 会在 aclfile 中写入 alldbs，旧服务器拒绝这样的文件，因此无法带着该文件回退
-    "replicas never finish their sync once hash fields expire": 一旦有会过期的哈希字段，从节点就永远无法完成同步
-    "the release after it": 它之后的发行版
-    "Redis 7.4.3 or later": Redis 7.4.3 或更高版本
-    "Valkey 8.1.3 or later": Valkey 8.1.3 或更高版本
-    "Valkey 9.1.1 or later": Valkey 9.1.1 或更高版本
 setting-perhaps-unknown:
   title: 未能读取的配置文件中可能有新版本不认识的设置
   message: "{target} 不认识 {nodes:number} 个节点现在的设置：{names}"

@@ -10,8 +10,6 @@ import Rules
 ///
 /// Causes come first; a step that two findings ask for appears once. `RepairPlan.chosen` selects the steps to run.
 package struct RepairPlanner: Sendable {
-    private static let mergedClusters = "topology/clusters-merged"
-
     package static func plan(_ examination: Examination) -> RepairPlan {
         var plan = RepairPlan()
         var handled: Set<String> = []
@@ -34,10 +32,10 @@ package struct RepairPlanner: Sendable {
         plan.steps = RepairStage.allCases.flatMap { stage in
             steps.filter { $0.stage == stage }.flatMap(\.steps)
         }
-        if let danger = examination.diagnosis.findings.first(where: { $0.rule.id == mergedClusters && !$0.isMuted }) {
+        if let danger = examination.diagnosis.findings.first(where: { $0.rule.stopsRepairs && !$0.isMuted }) {
             // Any change of roles or owners now may drop the only copy of what the losing side had.
             plan.steps = []
-            plan.advise(danger, "While two clusters are mixed up, nothing here is repaired automatically.")
+            plan.advise(danger, "Until this is resolved, nothing here is repaired automatically.")
         }
         leaveTopology(&plan, examination)
         shareReplicas(&plan, examination)

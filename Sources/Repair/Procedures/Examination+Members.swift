@@ -150,7 +150,7 @@ extension Examination {
 
     /// Whether a master is gone and one of its replicas is about to take over, which changes who owns what.
     package var awaitsElection: Bool {
-        !diagnosis.findings.contains { $0.rule.id == "topology/failover-stuck" }
+        !diagnosis.findings.contains { $0.rule.symptomOf.contains("election") }
             && slotOwners.contains { sample.name(of: $0.id) == nil && !liveReplicas(of: $0.id).isEmpty }
     }
 

@@ -23,8 +23,11 @@ package struct RuleText {
         text += "\(TerminalText.clean(style.say(.ended(rule.title))))\n\n"
         text += paragraph(rule.explain)
         text += finding
-        text += section(say("What to do", "怎么办"), rule.fixes.map(words))
+        text += section(say("What to do", "怎么办"), (example?.rule ?? rule).fixes.map(words))
         text += section(say("Not to be confused with", "不要混淆"), rule.falsePositives)
+        text += section(say("Its cases", "各种情形"), rule.cases.map(words))
+        text += section(say("It breaks", "它会破坏"), rule.breaks.isEmpty ? [] : [rule.breaks.joined(separator: ", ")])
+        text += section(say("It can follow from a failure of", "它可能源于以下故障"), rule.symptomOf.isEmpty ? [] : [rule.symptomOf.joined(separator: ", ")])
         text += section(say("It also explains", "它也会引起"), rule.explains)
         text += section(say("References", "参考"), rule.references)
         guard verbose else { return text }
@@ -33,7 +36,7 @@ package struct RuleText {
             rule.parameters.map(Self.words)
         )
         let found = say("The query (rcdoctor facts lists the tables)", "查询（rcdoctor facts 列出各表）")
-        return text + "\n\(style.bold(found))\n" + indented(rule.sql)
+        return text + "\n\(style.bold(found))\n" + rule.queries.map { indented($0.sql) }.joined(separator: "\n")
     }
 
     private func say(_ english: String, _ chinese: String) -> String { style.language.either(english, chinese) }
@@ -61,6 +64,11 @@ package struct RuleText {
         guard let example else { return template.generic }
         return template.filled(with: example.row.worded(rule), in: rule.language)
             .trimmingCharacters(in: .whitespacesAndNewlines)
+    }
+
+    private func words(_ part: RuleCase) -> String {
+        let variant = rule.applying(part.name)
+        return "\(part.name): \(part.title ?? (try? Template(variant.message))?.generic ?? variant.message)"
     }
 
     private func words(_ fix: RuleFix) -> String {

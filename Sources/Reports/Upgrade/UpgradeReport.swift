@@ -44,7 +44,7 @@ package struct UpgradeReport {
 
     /// An upgrade is also the time to update the clients.
     private static func isAboutUpgrades(_ problem: Problem) -> Bool {
-        problem.rule.id.hasPrefix("upgrade/") || problem.rule.id == "clients/library-fault"
+        problem.rule.topics.contains("upgrade")
     }
 
     private var old: String { plan.from.map(\.description).joined(separator: ", ") }

@@ -1,22 +1,23 @@
-/// One rule's translated texts; query results and commands are not translated.
+/// The translated texts of one rule or case, nil where it has none; query results and commands are not translated.
 package struct RuleTexts: Sendable, Hashable {
-    package var title: String
-    package var message: String
-    package var impact: String
-    /// Nil if not translated yet.
+    package var title: String?
+    package var message: String?
+    package var impact: String?
     package var explain: String?
-    /// A text for each item of the rule's `fix`, in their order: its title, or its advice.
+    /// A text for each item of `fix`, in their order: its title, or its advice.
     package var fixes: [String]
-    /// Translations of the query's text values, keyed by the English text.
-    package var words: [String: String]
+    /// By column and code, as in `Rule.words`.
+    package var words: [String: [String: String]]
+    package var cases: [String: RuleTexts]
 
     package init(
-        title: String,
-        message: String,
-        impact: String,
+        title: String?,
+        message: String?,
+        impact: String?,
         explain: String? = nil,
         fixes: [String],
-        words: [String: String] = [:]
+        words: [String: [String: String]] = [:],
+        cases: [String: RuleTexts] = [:]
     ) {
         self.title = title
         self.message = message
@@ -24,6 +25,11 @@ package struct RuleTexts: Sendable, Hashable {
         self.explain = explain
         self.fixes = fixes
         self.words = words
+        self.cases = cases
+    }
+
+    fileprivate func translate(_ originals: [RuleFix]) -> [RuleFix] {
+        originals.enumerated().map { fixes.indices.contains($0) ? $1.translated(fixes[$0]) : $1 }
     }
 }
 
@@ -40,13 +46,18 @@ extension Rule {
     package func translated(by texts: RuleTexts, into language: Language) -> Rule {
         var rule = self
         rule.language = language
-        rule.title = texts.title
-        rule.message = texts.message
-        rule.impact = texts.impact
+        rule.title = texts.title ?? title
+        rule.message = texts.message ?? message
+        rule.impact = texts.impact ?? impact
         rule.explain = texts.explain ?? explain
-        rule.words = texts.words
-        for (index, words) in texts.fixes.enumerated() where rule.fixes.indices.contains(index) {
-            rule.fixes[index] = rule.fixes[index].translated(words)
+        rule.words.merge(texts.words) { $0.merging($1) { $1 } }
+        rule.fixes = texts.translate(fixes)
+        for (index, original) in cases.enumerated() {
+            guard let texts = texts.cases[original.name] else { continue }
+            rule.cases[index].title = texts.title ?? original.title
+            rule.cases[index].message = texts.message ?? original.message
+            rule.cases[index].impact = texts.impact ?? original.impact
+            rule.cases[index].fixes = original.fixes.map(texts.translate)
         }
         return rule
     }

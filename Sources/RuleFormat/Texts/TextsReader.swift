@@ -2,7 +2,8 @@ import Yams
 
 /// Reads a file of texts: a mapping of rule names to title, message, impact, explain and fix.
 package enum TextsReader {
-    private static let keys = ["title", "message", "impact", "explain", "fix", "words"]
+    private static let caseKeys = ["title", "message", "impact", "fix"]
+    private static let keys = caseKeys + ["explain", "words", "cases"]
 
     /// - Parameter file: the file name used in messages; it determines the language.
     /// - Throws: `RuleProblems`, all of them at once.
@@ -19,27 +20,25 @@ package enum TextsReader {
             guard let map = YAMLMapping(value, context, path: name, known: keys) else { continue }
             context.remember(name, key)
             if texts[name] != nil { context.report("the rule '\(name)' appears twice", at: key) }
-            texts[name] = RuleTexts(
-                title: map.string("title"),
-                message: map.string("message"),
-                impact: map.string("impact"),
-                explain: map.optionalString("explain"),
-                fixes: map.strings("fix"),
-                words: words(map)
-            )
+            texts[name] = self.texts(map)
         }
         guard context.problems.isEmpty else { throw RuleProblems(problems: context.problems) }
         return RuleTextsFile(language: language, texts: texts, source: context.source)
     }
 
-    private static func words(_ map: YAMLMapping) -> [String: String] {
-        guard let node = map.node("words") else { return [:] }
-        guard let pairs = node.mapping else {
-            map.context.report("'words' must be a mapping of English words to their translation", at: node)
-            return [:]
+    private static func texts(_ map: YAMLMapping) -> RuleTexts {
+        var cases: [String: RuleTexts] = [:]
+        for (name, value) in map.named("cases") {
+            cases[name] = YAMLMapping(value, map.context, path: map.path("cases.\(name)"), known: caseKeys).map(texts)
         }
-        var words: [String: String] = [:]
-        for (key, value) in pairs { words[map.context.string(key, "words")] = map.context.string(value, "words") }
-        return words
+        return RuleTexts(
+            title: map.optionalString("title"),
+            message: map.optionalString("message"),
+            impact: map.optionalString("impact"),
+            explain: map.optionalString("explain"),
+            fixes: map.strings("fix"),
+            words: RuleReader.words(map),
+            cases: cases
+        )
     }
 }

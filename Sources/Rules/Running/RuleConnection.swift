@@ -1,5 +1,6 @@
 package import Facts
 import GRDBSQLite
+package import RuleFormat
 
 /// A dedicated connection to the facts, on which rules are prepared and run.
 ///
@@ -73,6 +74,11 @@ package final class RuleConnection {
         (SQLITE_LIMIT_VDBE_OP, 100_000), (SQLITE_LIMIT_FUNCTION_ARG, 64), (SQLITE_LIMIT_VARIABLE_NUMBER, 100),
         (SQLITE_LIMIT_TRIGGER_DEPTH, 0), (SQLITE_LIMIT_WORKER_THREADS, 0),
     ]
+
+    /// The rows of all queries of a rule.
+    package func rows(of rule: Rule, budget: RuleBudget) throws -> [ResultRow] {
+        try rule.queries.flatMap { try prepare($0.statement).rows(of: $0, budget: budget) }
+    }
 
     /// Prepares exactly one statement.
     ///

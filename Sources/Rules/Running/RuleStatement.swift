@@ -36,6 +36,11 @@ package final class RuleStatement {
         }
     }
 
+    /// The findings of one of a rule's queries, for which this statement was prepared.
+    package func rows(of query: Rule, budget: RuleBudget) throws -> [ResultRow] {
+        try rows(query.parameters, budget: budget).map { $0.returned(by: query) }
+    }
+
     /// Runs it from the start.
     ///
     /// Rows beyond the budget are dropped or cause an error, as the budget says.

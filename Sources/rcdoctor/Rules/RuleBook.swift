@@ -59,10 +59,11 @@ struct RuleBook {
         for file in try RuleFolder(folder).files() {
             do {
                 let read = try RuleReader.read(file.text(), id: file.id, file: file.path)
-                var rule = read.rule
+                var rule = StockRules.dependencies.completing(read.rule)
                 examples[rule.id] = RuleExample(read.tests)
                 rule.isUserMade = true
                 rule.fixes = rule.fixes.map(\.withOwnRisk)
+                for index in rule.cases.indices { rule.cases[index].fixes = rule.cases[index].fixes?.map(\.withOwnRisk) }
                 rules.removeAll { $0.id == rule.id }
                 rules.append(rule)
             } catch let error as RuleProblems {

@@ -40,18 +40,14 @@ struct RulesCheck: ParsableCommand {
         for id in sources.brokenIDs where graph.explains[id] == nil { graph.explains[id] = [] }
         let checker = try RuleChecker(
             graph: graph,
+            dependencies: StockRules.dependencies,
             procedures: Procedures.columns,
             clusterNodes: nodes > 0 ? nodes : nil
         )
         var broken = sources.brokenIDs.count
         for problem in sources.problems { Output.result("\(problem)\n") }
         for file in sources.files {
-            let problems = try checker.problems(in: file)
-            if !problems.isEmpty { broken += 1 }
-            for problem in problems { Output.result("\(problem)\n") }
-        }
-        for file in sources.furtherTests {
-            let problems = try checker.problems(inFurtherTests: file)
+            let problems = try checker.problems(in: file, further: sources.furtherTests.first { $0.rule.id == file.rule.id })
             if !problems.isEmpty { broken += 1 }
             for problem in problems { Output.result("\(problem)\n") }
         }

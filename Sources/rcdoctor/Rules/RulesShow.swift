@@ -21,14 +21,18 @@ struct RulesShow: ParsableCommand {
     var id: String
 
     func run() throws {
-        let rule = try RuleBook(flags).rule(id)
+        let queries = try RuleBook(flags).rule(id).queries
+        Output.result(TerminalText.clean(try queries.map(text).joined(separator: "\n")))
+    }
+
+    private func text(of rule: Rule) throws -> String {
         let sheet: RuleSheet
         do {
             sheet = try RuleSheet(rule)
         } catch {
             throw Failure(.findings, "the query of \(rule.id) does not prepare: \(error)")
         }
-        var text = "\(rule.id)\n  \(rule.title)\n\n"
+        var text = "\(rule.id)\(rule.queryName.map { ", case \($0)" } ?? "")\n  \(rule.title)\n\n"
         text += "severity   \(rule.severity.rawValue)\napplies    \(rule.applies)\n"
         text +=
             "key        \(rule.key.isEmpty ? "none: one finding for the cluster" : rule.key.joined(separator: ", "))\n"
@@ -45,8 +49,7 @@ struct RulesShow: ParsableCommand {
         for need in sheet.needs { text += "  \(need.table), from \(need.questions.joined(separator: " or "))\n" }
         text += "\ngives\n  "
         text += sheet.columns.map { $0.name + ($0.type.map { " \($0)" } ?? "") }.joined(separator: ", ") + "\n"
-        text += "\nquery\n" + rule.sql.split(separator: "\n").map { "  \($0)\n" }.joined()
-        Output.result(TerminalText.clean(text))
+        return text + "\nquery\n" + rule.sql.split(separator: "\n").map { "  \($0)\n" }.joined()
     }
 }
 

@@ -64,7 +64,7 @@ struct KeepRunning: Procedure {
     private func mayBeHarmful(_ finding: Finding, _ examination: Examination) -> Bool {
         guard finding.severity == .notice else { return false }
         return examination.diagnosis.open.contains {
-            $0.nodes.first == finding.nodes.first && ($0.severity >= .error || $0.suspectedOf != nil)
+            $0.nodes.first == finding.nodes.first && ($0.severity >= .error || $0.rule.isSuspect)
         }
     }
 
@@ -93,7 +93,7 @@ struct KeepUsers: Procedure {
         }
         // A person must decide whether to keep a user that exists only on this node.
         let isExtra = examination.diagnosis.findings.contains {
-            $0.rule.id == "auth/acl-users-drift" && $0.row["node"]?.text == node.name && $0.row["how"]?.text == "extra"
+            $0.row["node"]?.text == node.name && $0.row["how"]?.text == "extra"
         }
         if isExtra { return ProcedureResult() }
         var step = PersistUsers.step(finding, node)

@@ -1,0 +1,68 @@
+import Diagnosis
+import Examination
+import Foundation
+import RuleCompiler
+import RuleFormat
+import Rules
+import StockRules
+import TestSupport
+import Testing
+
+@Suite struct RecordedCaseGoldenTests {
+    @Test("the facts of a real scan give the same findings and causes", arguments: RecordedCase.names)
+    func findings(_ name: String) async throws {
+        let recorded = try await #require(RecordedCase.all[name]).value
+        if ProcessInfo.processInfo.environment["RCDOCTOR_UPDATE_GOLDEN"] != nil { return try recorded.update() }
+        #expect(recorded.findings == recorded.expected, "fixtures/cases/\(name).txt; make golden updates it")
+    }
+}
+
+@Suite struct MutationTests {
+    /// Lower it when tests cover more; never raise it.
+    private static let maxUntested = 400
+
+    @Test("each condition of a query is taken out in turn, and few go unnoticed by tests and recorded cases")
+    func untestedConditions() async throws {
+        var cases: [RecordedCase] = []
+        for name in RecordedCase.names { cases.append(try await #require(RecordedCase.all[name]).value) }
+        let mutator = try RuleMutator()
+        var alive = try StockRules.all.flatMap { try mutator.survivors(in: Self.file(of: $0.id)).survivors }
+        for recorded in cases {
+            let outcomes = recorded.examination.diagnosis.outcomes.filter {
+                if case .notEvaluated = $0.status { false } else { true }
+            }
+            let shown = Dictionary(outcomes.map { ($0.rule.id, $0) }) { first, _ in first }
+            func hasRun(_ survivor: RuleMutator.Survivor) -> Bool {
+                shown[survivor.query.id]?.rule.queries.contains { $0.queryName == survivor.query.queryName } ?? false
+            }
+            let run = alive.filter(hasRun)
+            alive.removeAll(where: hasRun)
+            alive += try mutator.survivors(run, in: recorded.examination.store) { query, rows in
+                guard let outcome = shown[query.id] else { return true }
+                let rule = outcome.rule
+                let all = Set(outcome.rows.map { Fingerprint.of(rule, $0) })
+                let own = outcome.rows.filter { $0.queryName == query.queryName }.map { Fingerprint.of(rule, $0) }
+                let isNoneLost = Set(rows.map { Fingerprint.of(rule, $0) }).isSuperset(of: own)
+                // Further rows of these kinds might not be reported.
+                return isNoneLost
+                    && rows.allSatisfy { row in
+                        all.contains(Fingerprint.of(rule, row)) || rule.applying(row).isSuspect || rule.isFallback
+                            || recorded.transient.contains(rule.id)
+                    }
+            }
+        }
+        let list = alive.map { "\($0.problem.file):\($0.problem.line): \($0.condition)" }.sorted().joined(separator: "\n")
+        #expect(alive.count <= Self.maxUntested, "\(list)")
+        // Versions of SQLite may differ in a few.
+        #expect(alive.count > Self.maxUntested - 10, "lower maxUntested to \(alive.count)")
+    }
+
+    private static func file(of id: String) throws -> RuleFile {
+        let path = "rules/\(id).yaml"
+        var file = try RuleReader.read(ProjectFolder.text(path), id: id, file: path)
+        if let text = try? ProjectFolder.text("rules/\(id)\(RuleFileKind.testsSuffix)") {
+            file.tests += try RuleReader.readTests(text, of: file.rule, file: path).tests
+        }
+        return file
+    }
+}

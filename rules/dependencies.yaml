@@ -1,0 +1,95 @@
+# What depends on what. This page decides which finding is a cause, and which is its consequence.
+#
+# Each entry is something that has to work, with what it cannot work without. A rule says what its fault `breaks`, and
+# of which failures its finding is a `symptom_of`. One finding explains another if it breaks what the other is a symptom
+# of, or anything that this needs, however indirectly, and if both are about the same node, link, shard or slots.
+#
+# So a full disk explains a failed save on that machine, and a missing password explains the broken replication link,
+# the stale replica, and the failover that can't happen. Neither rule has to know the other. See docs/causes.md.
+
+# One server
+startup:
+  meaning: the server accepts its config and data files, and starts
+process:
+  meaning: the server is running
+  needs: [startup]
+speed:
+  meaning: the server answers without delay
+responses:
+  meaning: the server answers at all
+  needs: [process]
+memory:
+  meaning: there is room for new data
+disk:
+  meaning: the server can write its files
+saved_settings:
+  meaning: the running settings are those of the config file
+equal_settings:
+  meaning: the node has the same settings as the others
+saved_passwords:
+  meaning: the config files have passwords that fit each other and the running nodes
+
+# The network
+address:
+  meaning: a node is at the address that the others know
+network:
+  meaning: packets pass between the machines, without loss
+connections:
+  meaning: others can connect to the node
+  needs: [address, network]
+
+# Replication
+replication_login:
+  meaning: a replica may log in to its master and replicate
+full_sync:
+  meaning: a replica can fetch its master's data
+replication:
+  meaning: the link between a replica and its master stays up
+  needs: [connections, responses, replication_login, full_sync]
+redundancy:
+  meaning: a master has a replica with its current data
+  needs: [replication]
+
+# The cluster
+bus:
+  meaning: nodes exchange messages over the cluster bus
+  needs: [connections, responses]
+agreement:
+  meaning: all nodes agree on members, owners and config epochs
+  needs: [bus]
+failover:
+  meaning: a replica could take over if its master failed
+  needs: [redundancy, bus]
+election:
+  # Not `process`: that the master is down is why an election is needed, not why it fails.
+  meaning: a replica does take over from a master that is down
+  needs: [connections, replication_login]
+slot_owners:
+  meaning: every slot has a master that is running
+  needs: [process]
+service:
+  meaning: the cluster serves requests
+  needs: [slot_owners, bus]
+migration:
+  meaning: keys move from one master to another
+  needs: [responses]
+
+# Sentinel
+sentinel_discovery:
+  meaning: the Sentinels of a master know each other and its replicas
+sentinel_quorum:
+  meaning: enough Sentinels can vote
+  needs: [sentinel_discovery]
+sentinel_failover:
+  meaning: the Sentinels replace a master that is down
+  needs: [sentinel_quorum]
+
+# Clients
+routing:
+  meaning: clients send each command to the master that owns its key
+balance:
+  meaning: load is spread over the masters
+sessions:
+  meaning: clients keep their connections
+commands:
+  meaning: commands succeed
