@@ -1,21 +1,23 @@
-title: Other clients keep failing the TLS handshake
+title: Clients keep failing the TLS handshake
 severity: warning
 applies: ">=3.0"
+replaces: [traffic/tls-refused, traffic/plain-to-tls, traffic/tls-to-plain]
 key: [node]
 subjects: [node]
+tables:
+  known:
+    columns: [pattern, why]
+    rows:
+      - ["%alert bad certificate%", wrong_name]
+      - ["%alert certificate unknown%", untrusted]
+      - ["%alert unknown ca%", untrusted]
+      - ["%alert certificate expired%", expired]
+      - ["%certificate verify failed%", client_untrusted]
+      - ["%did not return a certificate%", no_certificate]
+      - ["%no shared cipher%", no_cipher]
+      - ["%unsupported protocol%", no_protocol]
+      - ["%wrong version number%", plain_text]
 sql: |
-  WITH known(pattern, why) AS (
-    VALUES
-      ('%alert bad certificate%', 'they reject its certificate, usually because it does not name the address that they use'),
-      ('%alert certificate unknown%', 'they do not trust its certificate: they lack the CA, or it sends no intermediate certificate'),
-      ('%alert unknown ca%', 'they do not trust its certificate: they lack the CA, or it sends no intermediate certificate'),
-      ('%alert certificate expired%', 'by their clocks its certificate or CA has expired'),
-      ('%certificate verify failed%', 'it rejects their certificates, which are expired or from another CA'),
-      ('%did not return a certificate%', 'they have no client certificate, which tls-auth-clients requires'),
-      ('%no shared cipher%', 'they support none of its ciphers'),
-      ('%unsupported protocol%', 'they support none of its tls-protocols'),
-      ('%wrong version number%', 'they do not use TLS')
-  )
   SELECT e.node AS node, e.file AS file, e.text AS text, e.recent_count AS times, k.why AS why,
     IIF(e.age_seconds < 3, 'error', NULL) AS severity
   FROM log_event AS e
@@ -24,28 +26,186 @@ sql: |
   WHERE e.kind = 'accept-failed' AND e.text LIKE '%client connection%' AND e.recent_count >= 10 AND e.age_seconds < 60
 message: "clients of {node:node} fail the TLS handshake: {why}"
 impact: "these clients can't connect; {times:plural(attempt)} failed in ten minutes"
+words:
+  why:
+    wrong_name: they reject its certificate, usually because it does not name the address that they use
+    untrusted: "they do not trust its certificate: they lack the CA, or it sends no intermediate certificate"
+    expired: by their clocks its certificate or CA has expired
+    client_untrusted: it rejects their certificates, which are expired or from another CA
+    no_certificate: they have no client certificate, which tls-auth-clients requires
+    no_cipher: they support none of its ciphers
+    no_protocol: they support none of its tls-protocols
+    plain_text: they do not use TLS
+  who:
+    client: the client rejects the server
+    server: the server rejects the client
 explain: |
-  This scan got through, but other clients may check more, or have other certificates. The server logs the reason of each
-  failed handshake; the last one is shown.
+  A scan may get through while other clients check more, or have other certificates. The side that rejects a
+  certificate, a version or a cipher ends the handshake with an alert. TLS 1.3 usually encrypts it; then a capture shows
+  only its sender. The server logs the reason of each failure, and the last one is shown. A TLS port closes a connection
+  that starts in plain text; what was sent, maybe a password, crossed the network unencrypted. A plain-text port takes a
+  ClientHello for an inline command, and waits for its end.
 explains: [clients/connection-churn]
-evidence:
-  - { source: "{file}", text: "{text}" }
+evidence: [{ source: "{file}", text: "{text}" }]
 falsepositives:
-  - "A port scanner, or a health check that does not speak TLS."
+  - "A scanner that tries versions and ciphers, or a health check that does not speak TLS."
+  - "A capture that has the client's direction only."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"
+  - "https://www.rfc-editor.org/rfc/rfc8446#section-6"
 fix:
   - advice: |
       Compare the node's certificates and protocol with the TLS settings of the client:
         openssl s_client -connect {node} -showcerts
+cases:
+  alert:
+    title: TLS handshakes fail
+    severity: error
+    key: [client, node]
+    subjects: { node: node, client: about }
+    sql: |
+      SELECT f.client_host AS client, f.server AS node, f.tls_alert AS alert, COUNT(*) AS connections,
+        MIN(f.first_frame) AS first_frame, IIF(f.tls_refused_by = 'client', 'client', 'server') AS who
+      FROM flow AS f
+      WHERE f.tls_alert IS NOT NULL
+      GROUP BY f.client_host, f.server
+      HAVING COUNT(*) >= 2
+    message: >-
+      TLS from {client} to {node:node} fails, {who} ({alert}): {connections:plural(connection)}, first in frame
+      {first_frame}
+    impact: "no command gets through; between nodes, replication and the cluster bus stop too"
+    explains: [traffic/connection-churn]
+    evidence: [{ source: "{client} and {node:node}", text: "fatal TLS alert: connections from frame {first_frame} on" }]
+    fix:
+      - advice: |
+          Compare tls-protocols and the ciphers of both sides, and check each certificate's dates and issuer against the
+          CA file of the other. With tls-auth-clients yes, the default, clients need a certificate too. From {client}:
+            openssl s_client -connect {node} -CAfile CA -cert CERTIFICATE -key KEY
+  plain_to_tls:
+    title: A client connects to a TLS port without TLS
+    severity: error
+    key: [client, node]
+    subjects: { node: node, client: about }
+    sql: |
+      SELECT f.client_host AS client, f.server AS node, COUNT(*) AS connections, MIN(f.first_frame) AS first_frame,
+        MIN(f.stream) AS stream
+      FROM flow AS f
+      WHERE f.kind = 'resp'
+        AND (
+          f.answered_tls = 1
+          -- Newer servers close silently; other clients show that the port speaks TLS.
+          OR f.commands > 0 AND f.server_bytes = 0 AND f.closed_by = 'server' AND f.one_sided = 0 AND f.holes = 0
+            AND EXISTS (SELECT 1 FROM flow AS t WHERE t.server = f.server AND t.kind = 'tls' AND t.server_bytes > 0)
+        )
+      GROUP BY f.client_host, f.server
+    message: >-
+      {client} sends plain text to {node:node}, which requires TLS: {connections:plural(connection)}, first in frame
+      {first_frame}
+    impact: "no command gets through"
+    explains: [traffic/connection-churn]
+    evidence:
+      - source: "{client} to {node:node}"
+        text: >-
+          a command in plain text answered with a TLS alert, or not at all: frame {first_frame}, tcp.stream eq {stream}
+    fix:
+      - advice: |
+          Turn TLS on in the client (rediss:// instead of redis://, redis-cli --tls --cacert FILE), or point it at the
+          plain port.
+  tls_to_plain:
+    title: A client speaks TLS to a plain-text port
+    severity: error
+    key: [client, node]
+    subjects: { node: node, client: about }
+    sql: |
+      SELECT f.client_host AS client, f.server AS node, COUNT(*) AS connections, MIN(f.first_frame) AS first_frame,
+        MIN(f.stream) AS stream
+      FROM flow AS f
+      WHERE f.kind = 'tls' AND f.handshake = 'answered' AND f.client_bytes > 0 AND f.server_bytes = 0
+        AND f.one_sided = 0 AND f.holes = 0
+      GROUP BY f.client_host, f.server
+    message: >-
+      {client} sends {node:node} a TLS hello and gets no answer: {connections:plural(connection)}, first in frame
+      {first_frame}
+    impact: "the client waits until its own timeout; the server waits for the end of a line that never comes"
+    explains: [traffic/idle-closed, traffic/connection-churn]
+    evidence:
+      - { source: "{client} to {node:node}",
+          text: "ClientHello without an answer: frame {first_frame}, tcp.stream eq {stream}" }
+    fix:
+      - advice: |
+          Point the client at the TLS port (tls-port), or turn TLS off in it (redis:// instead of rediss://).
 tests:
   - name: a certificate without its address
     given:
       node: [{ node: "h:1", state: answered }]
-      log_event: [{ node: "h:1", kind: accept-failed, recent_count: 21, age_seconds: 1, text: "Error accepting a client connection: alert bad certificate" }]
+      log_event:
+        - { node: "h:1", kind: accept-failed, recent_count: 21, age_seconds: 1,
+            text: "Error accepting a client connection: alert bad certificate" }
     expect: [{ node: "h:1" }]
   - name: somebody tried twice
     given:
       node: [{ node: "h:1", state: answered }]
-      log_event: [{ node: "h:1", kind: accept-failed, recent_count: 2, age_seconds: 1, text: "Error accepting a client connection: alert bad certificate" }]
+      log_event:
+        - { node: "h:1", kind: accept-failed, recent_count: 2, age_seconds: 1,
+            text: "Error accepting a client connection: alert bad certificate" }
+    expect: []
+  - name: an expired certificate
+    given:
+      flow:
+        - { client_host: c, server: "h:1", tls_alert: certificate expired, tls_refused_by: client, first_frame: 1 }
+        - { client_host: c, server: "h:1", tls_alert: certificate expired, tls_refused_by: client, first_frame: 1 }
+    expect: [{ case: alert, node: "h:1", who: client }]
+  - name: one failure beside a working connection
+    given:
+      flow:
+        - { client_host: c, server: "h:1", tls_alert: certificate expired, tls_refused_by: client }
+        - { client_host: c, server: "h:1" }
+    expect: []
+  - name: redis-cli without --tls
+    given:
+      flow:
+        - { kind: resp, client_host: 10.0.0.9, server: "10.0.0.1:7001", answered_tls: 1, first_frame: 4 }
+        - { kind: resp, client_host: 10.0.0.9, server: "10.0.0.1:7001", answered_tls: 1, first_frame: 2 }
+    expect: [{ client: 10.0.0.9, node: "10.0.0.1:7001", connections: 2, first_frame: 2, case: plain_to_tls }]
+  - name: closed silently, where others speak TLS
+    given:
+      flow:
+        - { kind: resp, client_host: 10.0.0.9, server: "10.0.0.1:7001", commands: 1, server_bytes: 0, closed_by: server,
+            one_sided: 0, holes: 0, answered_tls: 0, first_frame: 2 }
+        - { kind: tls, client_host: 10.0.0.8, server: "10.0.0.1:7001", server_bytes: 2000, answered_tls: 0,
+            first_frame: 2 }
+    expect: [{ client: 10.0.0.9, node: "10.0.0.1:7001", connections: 1, case: plain_to_tls }]
+  - name: answered, closed by the client, one direction, a hole, nobody speaks TLS, no command
+    given:
+      flow:
+        - { kind: resp, server: "h:1", commands: 1, server_bytes: 9, closed_by: server, one_sided: 0, holes: 0 }
+        - { kind: resp, server: "h:1", commands: 1, server_bytes: 0, closed_by: client, one_sided: 0, holes: 0 }
+        - { kind: resp, server: "h:1", commands: 1, server_bytes: 0, closed_by: server, one_sided: 1, holes: 0 }
+        - { kind: resp, server: "h:1", commands: 1, server_bytes: 0, closed_by: server, one_sided: 0, holes: 1 }
+        - { kind: resp, server: "h:1", commands: 0, server_bytes: 0, closed_by: server, one_sided: 0, holes: 0 }
+        - { kind: resp, server: "h:2", commands: 1, server_bytes: 0, closed_by: server, one_sided: 0, holes: 0 }
+        - { kind: tls, server: "h:1", server_bytes: 2000 }
+        - { kind: tls, server: "h:2", server_bytes: 0 }
+    expect: []
+  - name: a plain port, and TLS on both sides
+    given:
+      flow:
+        - { kind: resp, client_host: 10.0.0.9, server: "10.0.0.1:7001", answered_tls: 0 }
+        - { kind: tls, client_host: 10.0.0.9, server: "10.0.0.1:7001", answered_tls: 1 }
+    expect: []
+  - name: a ClientHello without an answer
+    given:
+      flow:
+        - { kind: tls, client_host: 10.0.0.9, server: "10.0.0.1:7001", handshake: answered, client_bytes: 517,
+            server_bytes: 0, one_sided: 0, holes: 0, first_frame: 1 }
+    expect: [{ client: 10.0.0.9, node: "10.0.0.1:7001", connections: 1, case: tls_to_plain }]
+  - name: a TLS port, one direction only, a hole, in plain text, without its start
+    given:
+      flow:
+        - { kind: tls, handshake: answered, client_bytes: 517, server_bytes: 2000, one_sided: 0, holes: 0 }
+        - { kind: tls, handshake: answered, client_bytes: 517, server_bytes: 0, one_sided: 1, holes: 0 }
+        - { kind: tls, handshake: answered, client_bytes: 517, server_bytes: 0, one_sided: 0, holes: 1 }
+        - { kind: resp, handshake: answered, client_bytes: 517, server_bytes: 0, one_sided: 0, holes: 0 }
+        - { kind: tls, handshake: missed, client_bytes: 517, server_bytes: 0, one_sided: 0, holes: 0 }
+        - { kind: tls, handshake: answered, client_bytes: 0, server_bytes: 0, one_sided: 0, holes: 0 }
     expect: []

@@ -6,11 +6,11 @@ key: [node, what]
 subjects: [node]
 topics: [enable-debug-command, enable-module-command, enable-protected-configs]
 sql: |
-  SELECT c.node AS node, c.name AS what, c.value AS value, 'a setting' AS kind, 'USER' AS login
+  SELECT c.node AS node, c.name AS what, c.value AS value, 'setting' AS kind, 'USER' AS login
   FROM config AS c
   WHERE c.origin = 'live' AND c.value = 'yes' AND c.name IN ('enable-debug-command', 'enable-module-command')
   UNION ALL
-  SELECT u.node, u.user, COUNT(*), 'a user', u.user
+  SELECT u.node, u.user, COUNT(*), 'user', u.user
   FROM acl_user AS u
   JOIN client AS k ON k.node = u.node AND k.user = u.user AND k.kind IN ('normal', 'pubsub') AND k.own IS NOT 1
     -- Sentinels need these commands.
@@ -21,20 +21,21 @@ sql: |
   HAVING COUNT(*) >= 3
 message: "{node:node}: {kind} exposes dangerous commands to clients: {what}"
 impact: "a compromised or buggy client can crash the server, load code into it, or delete all data"
+words:
+  kind:
+    setting: a setting
+    user: a user
 explain: |
   The category @dangerous holds what no application needs: CONFIG, DEBUG, FLUSHALL, KEYS, MODULE, SHUTDOWN and the
-  like. enable-debug-command and enable-module-command open the two worst of them to all clients (from 7.0 on they are off
-  unless somebody sets them), and a user with +@all has the rest.
-  An application's user should have what the application calls, and -@dangerous.
-explains:
-  - config/critical-config-drift
-evidence:
-  - { source: "{node:node}", text: "{what} ({kind}): {value}" }
+  like. enable-debug-command and enable-module-command open the two worst of them to all clients (from 7.0 on they are
+  off unless somebody sets them), and a user with +@all has the rest. An application's user should have what the
+  application calls, and -@dangerous.
+explains: [config/critical-config-drift]
+evidence: [{ source: "{node:node}", text: "{what} ({kind}): {value}" }]
 falsepositives:
   - "An operator or a tool is connected, with one or two connections."
   - "A test environment in which DEBUG is wanted."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
   - advice: |
       For a user, on every node, then ACL SAVE or CONFIG REWRITE:
@@ -42,50 +43,50 @@ fix:
       For a setting: remove it from the config file and restart the node; it can't be changed at runtime.
 tests:
   - name: DEBUG is open to all
-    given: { config: [{ node: "h:9001", name: enable-debug-command, value: "yes", origin: live }] }
-    expect: [{ node: "h:9001", what: enable-debug-command, kind: a setting, login: USER }]
-  - name: an application runs as a user with all rights
+    given: { config: [{ node: "h:1", name: enable-debug-command, value: "yes", origin: live }] }
+    expect: [{ node: "h:1", what: enable-debug-command, kind: setting, login: USER }]
+  - name: an application runs as a user with all permissions
     given:
-      acl_user: [{ node: "h:9001", origin: live, user: app, is_on: 1, dangerous: 1 }]
+      acl_user: [{ node: "h:1", origin: live, user: app, is_on: 1, dangerous: 1 }]
       client:
-        - { node: "h:9001", user: app, kind: normal, own: 0 }
-        - { node: "h:9001", user: app, kind: normal, own: 0 }
-        - { node: "h:9001", user: app, kind: pubsub, own: 0 }
-    expect: [{ node: "h:9001", what: app, kind: a user, value: 3 }]
+        - { node: "h:1", user: app, kind: normal, own: 0 }
+        - { node: "h:1", user: app, kind: normal, own: 0 }
+        - { node: "h:1", user: app, kind: pubsub, own: 0 }
+    expect: [{ node: "h:1", what: app, kind: user, value: 3 }]
   - name: local debugging only, and the default
     given:
       config:
-        - { node: "h:9001", name: enable-debug-command, value: local, origin: live }
-        - { node: "h:9002", name: enable-debug-command, value: "yes", origin: /c/redis.conf }
-        - { node: "h:9002", name: appendonly, value: "yes", origin: live }
+        - { node: "h:1", name: enable-debug-command, value: local, origin: live }
+        - { node: "h:2", name: enable-debug-command, value: "yes", origin: /c/redis.conf }
+        - { node: "h:2", name: appendonly, value: "yes", origin: live }
     expect: []
   - name: an operator, this scan, replicas, the default user, a user that is off, and one in a file
     given:
       acl_user:
-        - { node: "h:9001", origin: live, user: admin, is_on: 1, dangerous: 1 }
-        - { node: "h:9001", origin: live, user: doctor, is_on: 1, dangerous: 1 }
-        - { node: "h:9001", origin: live, user: repl, is_on: 1, dangerous: 1 }
-        - { node: "h:9001", origin: live, user: default, is_on: 1, dangerous: 1 }
-        - { node: "h:9001", origin: live, user: "off", is_on: 0, dangerous: 1 }
-        - { node: "h:9001", origin: live, user: app, is_on: 1, dangerous: 0 }
-        - { node: "h:9001", origin: /u.acl, user: app, is_on: 1, dangerous: 1 }
+        - { node: "h:1", origin: live, user: admin, is_on: 1, dangerous: 1 }
+        - { node: "h:1", origin: live, user: doctor, is_on: 1, dangerous: 1 }
+        - { node: "h:1", origin: live, user: repl, is_on: 1, dangerous: 1 }
+        - { node: "h:1", origin: live, user: default, is_on: 1, dangerous: 1 }
+        - { node: "h:1", origin: live, user: "off", is_on: 0, dangerous: 1 }
+        - { node: "h:1", origin: live, user: app, is_on: 1, dangerous: 0 }
+        - { node: "h:1", origin: /u.acl, user: app, is_on: 1, dangerous: 1 }
       client:
-        - { node: "h:9001", user: admin, kind: normal, own: 0 }
-        - { node: "h:9001", user: doctor, kind: normal, own: 1 }
-        - { node: "h:9001", user: doctor, kind: normal, own: 1 }
-        - { node: "h:9001", user: doctor, kind: normal, own: 1 }
-        - { node: "h:9001", user: repl, kind: replica, own: 0 }
-        - { node: "h:9001", user: repl, kind: replica, own: 0 }
-        - { node: "h:9001", user: repl, kind: replica, own: 0 }
-        - { node: "h:9001", user: default, kind: normal, own: 0 }
-        - { node: "h:9001", user: default, kind: normal, own: 0 }
-        - { node: "h:9001", user: default, kind: normal, own: 0 }
-        - { node: "h:9001", user: "off", kind: normal, own: 0 }
-        - { node: "h:9001", user: "off", kind: normal, own: 0 }
-        - { node: "h:9001", user: "off", kind: normal, own: 0 }
-        - { node: "h:9001", user: app, kind: normal, own: 0 }
-        - { node: "h:9001", user: app, kind: normal, own: 0 }
-        - { node: "h:9001", user: app, kind: normal, own: 0 }
-        - { node: "h:9002", user: admin, kind: normal, own: 0 }
-        - { node: "h:9002", user: admin, kind: normal, own: 0 }
+        - { node: "h:1", user: admin, kind: normal, own: 0 }
+        - { node: "h:1", user: doctor, kind: normal, own: 1 }
+        - { node: "h:1", user: doctor, kind: normal, own: 1 }
+        - { node: "h:1", user: doctor, kind: normal, own: 1 }
+        - { node: "h:1", user: repl, kind: replica, own: 0 }
+        - { node: "h:1", user: repl, kind: replica, own: 0 }
+        - { node: "h:1", user: repl, kind: replica, own: 0 }
+        - { node: "h:1", user: default, kind: normal, own: 0 }
+        - { node: "h:1", user: default, kind: normal, own: 0 }
+        - { node: "h:1", user: default, kind: normal, own: 0 }
+        - { node: "h:1", user: "off", kind: normal, own: 0 }
+        - { node: "h:1", user: "off", kind: normal, own: 0 }
+        - { node: "h:1", user: "off", kind: normal, own: 0 }
+        - { node: "h:1", user: app, kind: normal, own: 0 }
+        - { node: "h:1", user: app, kind: normal, own: 0 }
+        - { node: "h:1", user: app, kind: normal, own: 0 }
+        - { node: "h:2", user: admin, kind: normal, own: 0 }
+        - { node: "h:2", user: admin, kind: normal, own: 0 }
     expect: []

@@ -2,33 +2,32 @@ title: Anybody on the network can run commands
 severity: warning
 harm: later
 applies: ">=3.0"
+replaces: [auth/protected-mode-off-no-auth]
 key: [node]
 subjects: [node]
 sql: |
-  SELECT n.node AS node, n.host AS host, m.value AS protected_mode
+  SELECT n.node AS node, n.host AS host
   FROM node AS n
   JOIN placement AS p ON p.node = n.node AND p.loopback = 0
-  LEFT JOIN config AS m ON m.node = n.node AND m.name = 'protected-mode' AND m.origin = 'live'
   WHERE n.state = 'answered' AND n.auth_required = 0
 message: "{node:node} accepts commands from the network without a password"
-impact: "anyone who reaches that address can read and delete everything, change the configuration and write files as the server's user"
+impact: >-
+  anyone who reaches that address can read and delete everything, change the configuration and write files as the
+  server's user
 explain: |
-  The default user has no password, and the node answered on an address that other machines can reach. Attackers scan whole
-  networks for this: with CONFIG SET dir and SAVE, or a module, such a server becomes a shell on the machine.
-  protected-mode guards only a server without any bind address and without a password; a cluster has to listen on
-  its network, so it needs passwords.
-  The order matters: give every node a masterauth first, then requirepass, then CONFIG REWRITE. The other way round the
-  replicas lose their masters.
-explains: [auth/protected-mode-off-no-auth]
+  The default user has no password, and the node listens on an address that other machines can reach. Attackers scan
+  whole networks for this: with CONFIG SET dir and SAVE, or a module, such a server becomes a shell on the machine.
+  protected-mode guards only a server without a bind address and without a password. It is often switched off to get a
+  replica or a container to connect; with a password it has no effect, and can stay on. The order matters: masterauth on
+  every node first, then requirepass. Otherwise the replicas lose their masters.
 evidence:
   - { source: "{node:node}", text: "answered without AUTH" }
   - { node: node, config: requirepass }
   - { node: node, config: bind }
 falsepositives:
   - "A lab on loopback addresses."
-  - "A deliberately isolated network: mute it with that reason."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/"
+  - "A deliberately isolated network, such as that of a container: mute it with that reason."
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/"]
 fix:
   - advice: |
       On every node, in this order, with one password for all:
@@ -37,13 +36,36 @@ fix:
         3. on all nodes:  CONFIG REWRITE
       Clients need the password from step 2 on. "rcdoctor scan" then shows whether every replica can log in to
       every node that may become its master.
+cases:
+  protected_mode_off:
+    title: Protected mode is off and there is no password
+    sql: |
+      SELECT n.node AS node, IIF(b.value = '', '*', b.value) AS bind
+      FROM node AS n
+      JOIN config AS m ON m.node = n.node AND m.name = 'protected-mode' AND m.origin = 'live' AND m.value = 'no'
+      JOIN config AS b ON b.node = n.node AND b.name = 'bind' AND b.origin = 'live'
+      JOIN secret AS s ON s.node = n.node AND s.name = 'requirepass' AND s.origin IS NULL AND s.is_set = 0
+      WHERE n.state = 'answered' AND n.auth_required = 0
+        -- What listens on loopback only can't be reached from elsewhere.
+        AND b.value NOT IN ('127.0.0.1 ::1', '127.0.0.1 -::1', '::1', 'localhost')
+        AND NOT (b.value LIKE '127.%' AND b.value NOT LIKE '% %')
+    message: "{node:node} has protected-mode no, no password, and listens on {bind}"
+    evidence:
+      - { node: node, config: protected-mode }
+      - { node: node, config: bind }
+      - { node: node, config: requirepass }
+    fix:
+      - advice: |
+          Set a password on all nodes (masterauth everywhere first, then requirepass, then CONFIG REWRITE), and then
+            redis-cli -u redis://{node} CONFIG SET protected-mode yes
+            redis-cli -u redis://{node} CONFIG REWRITE
 tests:
   - name: an open node on the network
     given:
       node: [{ node: "10.0.0.1:7000", host: 10.0.0.1, state: answered, auth_required: 0 }]
       placement: [{ node: "10.0.0.1:7000", loopback: 0 }]
     expect: [{ node: "10.0.0.1:7000" }]
-  - name: a laboratory on loopback
+  - name: a lab on loopback
     given:
       node: [{ node: "127.0.0.1:9001", host: 127.0.0.1, state: answered, auth_required: 0 }]
       placement: [{ node: "127.0.0.1:9001", loopback: 1 }]
@@ -58,4 +80,62 @@ tests:
         - { node: "10.0.0.1:7000", loopback: 0 }
         - { node: "10.0.0.2:7000", loopback: 0 }
         - { node: "10.0.0.3:7000", loopback: 0 }
+    expect: []
+  - name: open to all addresses
+    given:
+      node: [{ node: "h:1", state: answered, auth_required: 0 }]
+      config:
+        - { node: "h:1", name: protected-mode, value: "no", origin: live }
+        - { node: "h:1", name: bind, value: "* -::*", origin: live }
+      secret: [{ node: "h:1", name: requirepass, is_set: 0 }]
+    expect: [{ node: "h:1", bind: "* -::*", case: protected_mode_off }]
+  - name: protected mode is off on loopback
+    given:
+      node: [{ node: "h:1", state: answered, auth_required: 0 }]
+      config:
+        - { node: "h:1", name: protected-mode, value: "no", origin: live }
+        - { node: "h:1", name: bind, value: "127.0.0.1", origin: live }
+      secret: [{ node: "h:1", name: requirepass, is_set: 0 }]
+    expect: []
+  - name: a password guards it
+    given:
+      node: [{ node: "h:1", state: answered, auth_required: 1 }, { node: "h:2", state: answered, auth_required: 0 }]
+      config:
+        - { node: "h:1", name: protected-mode, value: "no", origin: live }
+        - { node: "h:1", name: bind, value: "", origin: live }
+        - { node: "h:2", name: protected-mode, value: "no", origin: live }
+        - { node: "h:2", name: bind, value: "", origin: live }
+      secret:
+        - { node: "h:1", name: requirepass, is_set: 0 }
+        - { node: "h:1", name: masterauth, is_set: 0 }
+        - { node: "h:2", name: requirepass, is_set: 1 }
+        - { node: "h:2", name: requirepass, is_set: 0, origin: /c/redis.conf }
+    expect: []
+  - name: protected mode is on
+    given:
+      node: [{ node: "h:1", state: answered, auth_required: 0 }]
+      config:
+        - { node: "h:1", name: protected-mode, value: "yes", origin: live }
+        - { node: "h:1", name: protected-mode, value: "no", origin: /c/redis.conf }
+        - { node: "h:1", name: lazyfree-lazy-expire, value: "no", origin: live }
+        - { node: "h:1", name: bind, value: "", origin: live }
+      secret: [{ node: "h:1", name: requirepass, is_set: 0 }]
+    expect: []
+  - name: the file binds another address than the running server
+    given:
+      node: [{ node: "h:1", state: answered, auth_required: 0 }]
+      config:
+        - { node: "h:1", name: protected-mode, value: "no", origin: live }
+        - { node: "h:1", name: bind, value: "127.0.0.1", origin: live }
+        - { node: "h:1", name: bind, value: "", origin: /c/redis.conf }
+        - { node: "h:1", name: bind-source-addr, value: "", origin: live }
+      secret: [{ node: "h:1", name: requirepass, is_set: 0 }]
+    expect: []
+  - name: a busy node did not answer
+    given:
+      node: [{ node: "h:1", state: busy, auth_required: 0 }]
+      config:
+        - { node: "h:1", name: protected-mode, value: "no", origin: live }
+        - { node: "h:1", name: bind, value: "", origin: live }
+      secret: [{ node: "h:1", name: requirepass, is_set: 0 }]
     expect: []

@@ -1,58 +1,216 @@
-title: A server keeps refusing a client or an unlisted replica
+title: A client or an unlisted replica keeps failing to log in
 severity: error
 applies: ">=3.0"
-key: [node, who]
+replaces: [auth/auth-failure-burst, traffic/wrong-password, traffic/noauth]
+key: [node, why]
 subjects: [node]
 confirm: 2s
+optional: [replica_link]
 sql: |
   WITH refused AS (
     SELECT r.node AS node,
-      TOTAL(r.difference * (r.name = 'errorstat_NOAUTH')) AS without, TOTAL(r.difference * (r.name = 'errorstat_WRONGPASS')) AS wrong,
-      TOTAL(r.difference * (r.name = 'cmdrejected_replconf')) AS handshakes, TOTAL(r.difference * (r.name GLOB 'cmdrejected_*')) AS rejected,
+      TOTAL(r.difference * (r.name = 'errorstat_NOAUTH')) AS without,
+      TOTAL(r.difference * (r.name = 'errorstat_WRONGPASS')) AS wrong,
+      TOTAL(r.difference * (r.name = 'cmdrejected_replconf')) AS handshakes,
+      TOTAL(r.difference * (r.name GLOB 'cmdrejected_*')) AS rejected,
       -- What replicas, Sentinels, health checks and other scans send.
-      TOTAL(r.difference * (r.name GLOB 'cmdrejected_*' AND SUBSTR(r.name, 13) IN ('ping', 'info', 'role', 'replconf', 'psync', 'sync', 'publish',
-        'subscribe', 'cluster|nodes', 'cluster|info', 'cluster|myid', 'cluster', 'config|get', 'config', 'time'))) AS others
+      TOTAL(r.difference * (r.name GLOB 'cmdrejected_*' AND SUBSTR(r.name, 13) IN (
+        'ping', 'info', 'role', 'replconf', 'psync', 'sync', 'publish', 'subscribe', 'cluster|nodes', 'cluster|info',
+        'cluster|myid', 'cluster', 'config|get', 'config', 'time'))) AS others
     FROM rate AS r
-    WHERE r.window_ms >= 1000 AND (r.name IN ('errorstat_NOAUTH', 'errorstat_WRONGPASS') OR r.name GLOB 'cmd*')
+    WHERE r.window_ms >= 1000
     GROUP BY r.node
     HAVING MAX(r.name GLOB 'cmd*')
-  ),
-  found AS (
-    -- A replica that never gets in is listed nowhere, except in a cluster.
-    SELECT f.node AS node, 'a replica' AS who, f.node AS master, NULL AS server,
-      IIF(f.wrong > 0, 'its masterauth is probably wrong', 'it has no masterauth') AS why
-    FROM refused AS f
-    WHERE f.handshakes > 0 AND f.without >= f.handshakes
-      AND NOT EXISTS (SELECT 1 FROM node AS n LEFT JOIN replica_link AS l ON l.master = n.node WHERE n.node = f.node AND l.status = 'down')
-    UNION ALL
-    SELECT f.node, 'a client', NULL, f.node,
-      IIF(f.wrong - f.handshakes / 2 >= 2, 'its password or user is wrong', 'it sends no password')
-    FROM refused AS f
-    -- Errors and commands are not read at the same moment, so both must show it.
-    WHERE MAX(f.wrong - f.handshakes / 2, MIN(f.without, f.rejected) - f.others) >= 3 + f.handshakes / 4
   )
-  SELECT f.node AS node, f.who AS who, f.why AS why, f.master AS master, f.server AS server FROM found AS f
-message: "{who} can't log in to {node:node}: {why}"
-impact: "all its requests fail; a replica that is locked out copies nothing"
+  -- A replica that never gets in is listed nowhere, except in a cluster.
+  SELECT f.node AS node, 'replica' AS "case", IIF(f.wrong > 0, 'wrong_masterauth', 'no_masterauth') AS why
+  FROM refused AS f
+  WHERE f.handshakes > 0 AND f.without >= f.handshakes
+    AND NOT EXISTS (SELECT 1 FROM replica_link AS l WHERE l.master = f.node AND l.status = 'down')
+  UNION ALL
+  SELECT f.node, NULL, IIF(f.wrong - f.handshakes / 2 >= 2, 'wrong_login', 'no_password')
+  FROM refused AS f
+  -- Errors and commands are not read at the same moment, so both must show it.
+  WHERE MAX(f.wrong - f.handshakes / 2, MIN(f.without, f.rejected) - f.others) >= 3 + f.handshakes / 4
+message: "a client can't log in to {node:node}: {why}"
+impact: "its commands fail with NOAUTH; if the client is unknown, somebody may be guessing passwords"
+words:
+  why:
+    wrong_masterauth: its masterauth is probably wrong
+    no_masterauth: it has no masterauth
+    wrong_login: its password or user is wrong
+    no_password: it sends no password
+    lost_user: there is no such user; one that was not saved is lost in a restart
+    no_user: there is no such user
+    disabled_user: the user is disabled
+    wrong_password: the password is wrong
+  difference:
+    none: ""
+    reconnected: " after reconnecting, though it logged in before"
+    required_only_here: ", but this node requires one, unlike others in the cluster"
+    accepted_elsewhere: " or user, though other nodes of the cluster accept both"
+    no_user_name: ", or just without the user name that other clients send"
 explain: |
-  The server's error counters rise while the scan watches. They need neither its log nor ACL LOG, and they also count clients
-  that send no password at all. Only replicas send REPLCONF, so rejected calls of it reveal a replica that INFO replication
-  does not list. By hand: compare two readings of INFO errorstats and INFO commandstats.
+  Usually one instance of an application missed a password change, or its user exists on some nodes only, or was created
+  with ACL SETUSER and never saved. If nobody knows the host, somebody is guessing passwords. The error counters also
+  count clients that send no password. Only replicas send REPLCONF, so rejected calls of it reveal a replica that INFO
+  replication does not list. ACL LOG (6.0+) and a capture name the client.
+  By hand: compare two readings of INFO errorstats and INFO commandstats, and read ACL LOG.
 explains: [clients/connection-churn, replication/min-replicas-blocks-writes]
-evidence:
-  - { node: node, info: errorstat_NOAUTH }
-  - { node: node, info: errorstat_WRONGPASS }
-  - { node: master, info: cmdstat_replconf }
+evidence: [{ node: node, info: errorstat_NOAUTH }, { node: node, info: errorstat_WRONGPASS }]
 falsepositives:
   - "A scanner that tries passwords on an exposed port."
+  - "A few typos, or failures that are more than an hour old."
+  - "A health check that only sends PING, or a client whose first command comes before its AUTH."
+  - "A listed replica with a wrong masterauth: that is replication/masterauth-wrong."
 references:
   - "https://redis.io/docs/latest/commands/auth/"
+  - "https://redis.io/docs/latest/commands/acl-log/"
+  - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/"
 fix:
   - advice: |
-      Name the missing replica as a second target; rcdoctor can then compare the passwords:
-        rcdoctor scan {master} REPLICA
       Find the client's address, and give it the right password:
-        rcdoctor scan {server} --capture 5s
+        rcdoctor scan {node} --capture 5s
+cases:
+  acl_log:
+    title: A client keeps failing to log in
+    severity: warning
+    key: [node, client]
+    sql: |
+      WITH logged_in AS (
+        SELECT c.node AS node, c.host AS host, c.user AS user, MIN(c.age_seconds) AS age_seconds FROM client AS c
+        WHERE c.own IS NOT 1 AND c.command NOT IN ('auth', 'hello', 'NULL') GROUP BY 1, 2, 3
+      ),
+      failed AS (
+        SELECT l.node AS node, l.client_host AS client, SUM(l.count) AS failures, MIN(l.user) AS user,
+          MIN(l.age_seconds) AS age, MIN(i.age_seconds) AS login_age, MAX(u.is_on) AS is_on,
+          MIN(a.node) IS NOT NULL AND MAX(u.user) IS NULL AS is_missing
+        FROM acl_log AS l
+        LEFT JOIN collection AS a ON a.node = l.node AND a.collector = 'ACL LIST' AND a.status = 'ok'
+        LEFT JOIN acl_user AS u ON u.node = l.node AND u.user = l.user AND u.origin = 'live'
+        LEFT JOIN logged_in AS i ON i.node = l.node AND i.host = l.client_host AND i.user = l.user
+        -- A replica that connected right after the last failure was the one that failed, and has been repaired.
+        LEFT JOIN client AS r ON r.node = l.node AND r.kind = 'replica' AND r.host = l.client_host
+          AND r.user = l.user AND l.age_seconds - r.age_seconds BETWEEN -1 AND 3
+        WHERE r.node IS NULL AND l.reason = 'auth' AND l.age_seconds < 3600
+          AND NOT EXISTS (
+            SELECT 1 FROM replica_link AS k JOIN node AS n ON n.node = k.node
+            WHERE k.status = 'down' AND k.master = l.node AND n.host = l.client_host
+          )
+        GROUP BY l.node, l.client_host
+        -- A person mistypes a password a few times; a program with an old one fails at every connect.
+        HAVING SUM(l.count) >= CASE MAX(u.is_on) WHEN 0 THEN 10 ELSE 20 END
+      )
+      SELECT f.node AS node, f.client AS client, f.failures AS failures, f.user AS user,
+        CAST(f.age AS INTEGER) AS age_seconds,
+        -- It is over if the same user has logged in from there since, or nobody has tried for minutes.
+        CASE WHEN f.age > 300 OR f.age > MAX(5, f.login_age) THEN 'notice' WHEN f.age < 3 THEN 'error' END AS severity,
+        CASE WHEN f.is_missing THEN IIF(n.uptime_seconds < 86400, 'lost_user', 'no_user')
+          WHEN f.is_on = 0 THEN 'disabled_user' ELSE 'wrong_password' END AS why,
+        IIF(f.is_missing, f.node, NULL) AS without, IIF(f.is_missing, n.uptime_seconds, NULL) AS uptime_seconds,
+        IIF(f.is_on = 0, f.node, NULL) AS off_on, IIF(f.is_missing OR f.is_on = 0, NULL, f.node) AS strict
+      FROM failed AS f
+      LEFT JOIN node AS n ON n.node = f.node
+    message: "{client} failed to log in to {node:node} as {user}, last {age_seconds:duration} ago: {why}"
+    impact: >-
+      {failures:number} attempts failed: a client is locked out while this lasts, or someone is guessing passwords
+    explains: []
+    evidence:
+      - { source: "{node:node} ACL LOG", text: "reason=auth, user {user}, {failures:number} times from {client}" }
+      - { source: "{without:node} ACL LIST", text: "without {user}" }
+      - { source: "{without:node} INFO server", text: "started {uptime_seconds:duration} ago" }
+    fix:
+      - advice: |
+          Recreate the user with its old permissions, and persist it:
+            redis-cli -u redis://{without} ACL SETUSER {user} on '>PASSWORD' '~KEYS*' '&*' +@all -@dangerous
+            redis-cli -u redis://{without} ACL SAVE         or CONFIG REWRITE
+          If the user is still needed, enable it:
+            redis-cli -u redis://{off_on} ACL SETUSER {user} on
+          Identify the client and give it the right password:
+            redis-cli -u redis://{strict} ACL LOG 20
+          If nobody knows {client}, block it in the firewall.
+  wrong_password:
+    title: A client keeps trying a wrong password
+    key: [node, client]
+    subjects: { node: node, client: about }
+    optional: [traffic_habit, flow, bus_node]
+    sql: |
+      -- Clients that a node of the cluster lets in.
+      WITH accepted AS MATERIALIZED (
+        SELECT DISTINCT f.client_host AS client FROM flow AS f JOIN bus_node AS o ON o.node = f.server
+        WHERE f.kind = 'resp' AND f.sent_password = 1 AND f.replies > f.errors + 1
+          AND NOT EXISTS (
+            SELECT 1 FROM traffic_login AS w
+            WHERE w.client = f.client_host AND w.node = f.server AND w.outcome = 'wrong_password'
+          )
+      )
+      SELECT l.client AS client, l.node AS node, l.count AS connections, CAST(l.seconds AS INTEGER) AS seconds,
+        l.first_frame AS first_frame, l.first_at AS first_at, l.stream AS stream,
+        CASE WHEN l.node IN (SELECT b.node FROM bus_node AS b) AND l.client IN (SELECT a.client FROM accepted AS a)
+          THEN 'accepted_elsewhere'
+          WHEN (
+            SELECT MIN(h.client <> l.client) FROM traffic_habit AS h WHERE h.habit = 'names_user' AND h.node = l.node
+          ) THEN 'no_user_name' ELSE 'none' END AS difference
+      FROM traffic_login AS l
+      WHERE l.is_replica = 0 AND l.outcome = 'wrong_password' AND l.count >= 3
+    message: >-
+      {client} logs in to {node:node} with a wrong password{difference}: {connections:plural(connection)}, first in
+      frame {first_frame}
+    explains: [traffic/connection-churn]
+    evidence:
+      - { source: "{client} to {node:node}, {first_at}",
+          text: "AUTH refused on the connection that starts in frame {first_frame}, tcp.stream eq {stream}" }
+      - { source: "{client} to {node:node}", text: "{connections:plural(connection)} in {seconds:duration}" }
+    fix:
+      - advice: |
+          Each node has its own users and passwords. If other nodes accept this one, compare ACL LIST there and here,
+          and set the user here as it is there. Otherwise give the client on {client} the right password. If the client
+          is unknown, close the port to it and look at:
+            redis-cli -u redis://{node} ACL LOG
+  no_password:
+    title: A client sends no password
+    key: [node, client]
+    subjects: { node: node, client: about }
+    optional: [flow, bus_node]
+    sql: |
+      -- Clients that a node of the cluster serves without a password.
+      WITH served AS MATERIALIZED (
+        SELECT DISTINCT f.client_host AS client FROM flow AS f JOIN bus_node AS o ON o.node = f.server
+        WHERE f.kind = 'resp' AND f.sent_password = 0 AND f.replies > f.errors
+      )
+      SELECT l.client AS client, l.node AS node, l.count AS connections, l.first_frame AS first_frame,
+        l.first_at AS first_at, l.stream AS stream,
+        CASE WHEN EXISTS (
+            SELECT 1 FROM flow AS p WHERE p.client_host = l.client AND p.server = l.node AND p.sent_password = 1
+              AND p.replies > p.errors AND p.first_frame < l.first_frame AND p.closed_by IS NOT NULL
+          ) THEN 'reconnected'
+          WHEN l.node IN (SELECT b.node FROM bus_node AS b) AND l.client IN (SELECT s.client FROM served AS s)
+          THEN 'required_only_here' ELSE 'none' END AS difference
+      FROM traffic_login AS l
+      WHERE l.is_replica = 0 AND l.outcome = 'no_password'
+    message: >-
+      {client} sends {node:node} commands without a password{difference}: {connections:plural(connection)}, first in
+      frame {first_frame}
+    impact: "every command on these connections fails with NOAUTH"
+    explains: [traffic/connection-churn]
+    evidence:
+      - { source: "{client} to {node:node}, {first_at}",
+          text: "a command answered -NOAUTH: frame {first_frame}, tcp.stream eq {stream}" }
+    fix:
+      - advice: |
+          If it was set on this node only, set it on all (masterauth everywhere first, then requirepass). Then give the
+          application on {client} the password; in a URL it is redis://:PASSWORD@HOST:PORT, in redis-cli REDISCLI_AUTH.
+  replica:
+    message: "a replica can't log in to {node:node}: {why}"
+    impact: "a replica that is locked out copies nothing"
+    evidence:
+      - { node: node, info: errorstat_NOAUTH }
+      - { node: node, info: errorstat_WRONGPASS }
+      - { node: node, info: cmdstat_replconf }
+    fix:
+      - advice: |
+          Name the missing replica as a second target; rcdoctor can then compare the passwords:
+            rcdoctor scan {node} REPLICA
 tests:
   - name: a replica without masterauth
     given:
@@ -61,19 +219,19 @@ tests:
         - { node: "h:1", name: cmdrejected_replconf, difference: 4, window_ms: 2000 }
         - { node: "h:1", name: cmdrejected_ping, difference: 2, window_ms: 2000 }
         - { node: "h:1", name: cmdrejected_psync, difference: 2, window_ms: 2000 }
-    expect: [{ who: a replica, why: it has no masterauth }]
+    expect: [{ case: replica, why: no_masterauth }]
   - name: a worker with the old password
     given:
       rate:
         - { node: "h:1", name: errorstat_WRONGPASS, difference: 10, window_ms: 2000 }
         - { node: "h:1", name: cmdfailed_auth, difference: 10, window_ms: 2000 }
-    expect: [{ who: a client, why: its password or user is wrong }]
+    expect: [{ why: wrong_login }]
   - name: a worker without a password
     given:
       rate:
         - { node: "h:1", name: errorstat_NOAUTH, difference: 10, window_ms: 2000 }
         - { node: "h:1", name: cmdrejected_get, difference: 10, window_ms: 2000 }
-    expect: [{ why: it sends no password }]
+    expect: [{ why: no_password }]
   - name: health checks without a password
     given:
       rate:
@@ -83,12 +241,12 @@ tests:
   - name: another scan that has no password
     given:
       rate:
-        - { node: "h:1", name: "errorstat_NOAUTH", difference: 5, window_ms: 2000 }
+        - { node: "h:1", name: errorstat_NOAUTH, difference: 5, window_ms: 2000 }
         - { node: "h:1", name: "cmdrejected_cluster|nodes", difference: 1, window_ms: 2000 }
         - { node: "h:1", name: "cmdrejected_cluster|info", difference: 1, window_ms: 2000 }
-        - { node: "h:1", name: "cmdrejected_info", difference: 1, window_ms: 2000 }
+        - { node: "h:1", name: cmdrejected_info, difference: 1, window_ms: 2000 }
         - { node: "h:1", name: "cmdrejected_config|get", difference: 1, window_ms: 2000 }
-        - { node: "h:1", name: "cmdrejected_time", difference: 1, window_ms: 2000 }
+        - { node: "h:1", name: cmdrejected_time, difference: 1, window_ms: 2000 }
     expect: []
   - name: a listed replica retries so fast that the two readings differ
     given:
@@ -110,3 +268,91 @@ tests:
       node: [{ node: "h:1" }]
       replica_link: [{ node: "h:2", master: "h:1", status: down }]
     expect: []
+  - name: a replica that has the right password now
+    given:
+      acl_log: [{ node: "h:1", reason: auth, user: default, client_host: h, count: 50, age_seconds: 8.5 }]
+      client: [{ node: "h:1", kind: replica, user: default, host: h, age_seconds: 7 }]
+    expect: []
+  - name: an application with an old password
+    given:
+      acl_log:
+        - { node: "h:1", reason: auth, user: app, client_host: 10.0.0.7, count: 15, age_seconds: 12.5 }
+        - { node: "h:1", reason: auth, user: app, client_host: 10.0.0.7, count: 15, age_seconds: 80.0 }
+    expect: [{ case: acl_log, client: 10.0.0.7, failures: 30, age_seconds: 12, why: wrong_password }]
+  - name: a user that was never saved, after a restart
+    given:
+      acl_log: [{ node: "h:1", reason: auth, user: shop, client_host: 10.0.0.7, count: 22, age_seconds: 1.0 }]
+      collection: [{ node: "h:1", collector: ACL LIST, status: ok }]
+      acl_user: [{ node: "h:1", origin: live, user: default, is_on: 1 }]
+      node: [{ node: "h:1", uptime_seconds: 30 }]
+    expect: [{ case: acl_log, without: "h:1", strict: null, why: lost_user }]
+  - name: a user that was switched off
+    given:
+      acl_log: [{ node: "h:1", reason: auth, user: shop, client_host: 10.0.0.7, count: 22, age_seconds: 1.0 }]
+      collection: [{ node: "h:1", collector: ACL LIST, status: ok }]
+      acl_user: [{ node: "h:1", origin: live, user: shop, is_on: 0 }]
+    expect: [{ case: acl_log, off_on: "h:1", why: disabled_user }]
+  - name: somebody mistyped it, another ran a forbidden command, a third did so yesterday
+    given:
+      acl_log:
+        - { node: "h:1", reason: auth, user: app, client_host: 10.0.0.7, count: 3, age_seconds: 12.5 }
+        - { node: "h:1", reason: command, user: app, client_host: 10.0.0.8, count: 300, age_seconds: 12.5 }
+        - { node: "h:1", reason: auth, user: app, client_host: 10.0.0.9, count: 300, age_seconds: 86400.0 }
+    expect: []
+  - name: a replica with a wrong masterauth
+    given:
+      acl_log: [{ node: "h:1", reason: auth, user: default, client_host: h, count: 3000, age_seconds: 1.0 }]
+      node: [{ node: "h:4", host: h }]
+      replica_link: [{ node: "h:4", master: "h:1", status: down }]
+    expect: []
+  - name: the replicas there are fine, or belong to another master
+    given:
+      acl_log: [{ node: "h:1", reason: auth, user: default, client_host: h, count: 3000, age_seconds: 1.0 }]
+      node: [{ node: "h:4", host: h }, { node: "h:5", host: h }, { node: "g:9006", host: g }]
+      replica_link:
+        - { node: "h:4", master: "h:1", status: up }
+        - { node: "h:5", master: "h:2", status: down }
+        - { node: "g:9006", master: "h:1", status: down }
+    expect: [{ node: "h:1", failures: 3000, case: acl_log }]
+  - name: a client that is locked out now is an error
+    given: { acl_log: [{ node: "h:1", reason: auth, user: app, client_host: c, count: 90, age_seconds: 0.2 }] }
+    expect: [{ severity: error, case: acl_log }]
+  - name: it has logged in since
+    given:
+      acl_log: [{ node: "h:1", reason: auth, user: app, client_host: c, count: 90, age_seconds: 40 }]
+      client: [{ node: "h:1", host: c, user: app, kind: normal, command: get, age_seconds: 30 }]
+    expect: [{ severity: notice, case: acl_log }]
+  - name: the user is missing on one node, and the others let it in
+    given:
+      traffic_login:
+        - { client: 10.0.0.9, node: "10.0.0.2:7001", is_replica: 0, outcome: wrong_password, count: 9, seconds: 8.0,
+            first_frame: 5 }
+      bus_node: [{ node: "10.0.0.1:7001" }, { node: "10.0.0.2:7001" }]
+      flow: [{ client_host: 10.0.0.9, server: "10.0.0.1:7001", kind: resp, sent_password: 1, replies: 50, errors: 0 }]
+    expect: [{ case: wrong_password, client: 10.0.0.9, difference: accepted_elsewhere }]
+  - name: three attempts with a wrong password
+    given:
+      traffic_login:
+        - { client: 10.0.0.9, node: "10.0.0.1:7001", is_replica: 0, outcome: wrong_password, count: 3, seconds: 1.5,
+            first_frame: 4 }
+    expect: [{ client: 10.0.0.9, node: "10.0.0.1:7001", connections: 3, seconds: 1, case: wrong_password }]
+  - name: a typo, a password after the first refusal, and replicas
+    given:
+      traffic_login:
+        - { client: a, node: "h:1", is_replica: 0, outcome: wrong_password, count: 2 }
+        - { client: b, node: "h:1", is_replica: 0, outcome: late, count: 5 }
+        - { client: c, node: "h:1", is_replica: 1, outcome: wrong_password, count: 9 }
+        - { client: d, node: "h:1", is_replica: 1, outcome: no_password, count: 5 }
+    expect: []
+  - name: one node of a cluster requires a password, and the others take commands without one
+    given:
+      traffic_login:
+        - { client: 10.0.0.9, node: "10.0.0.2:7001", is_replica: 0, outcome: no_password, count: 1, first_frame: 5 }
+      bus_node: [{ node: "10.0.0.1:7001" }, { node: "10.0.0.2:7001" }]
+      flow: [{ client_host: 10.0.0.9, server: "10.0.0.1:7001", kind: resp, sent_password: 0, replies: 50, errors: 3 }]
+    expect: [{ case: no_password, client: 10.0.0.9, difference: required_only_here }]
+  - name: an application that was not given the password
+    given:
+      traffic_login:
+        - { client: 10.0.0.9, node: "10.0.0.1:7001", is_replica: 0, outcome: no_password, count: 5, first_frame: 4 }
+    expect: [{ client: 10.0.0.9, node: "10.0.0.1:7001", connections: 5, case: no_password }]

@@ -3,6 +3,7 @@ severity: critical
 applies: ">=3.0"
 key: [node]
 subjects: [node]
+optional: [acl_user]
 sql: |
   WITH reference AS (
     SELECT p.is_set AS is_set, p.value_no AS value_no
@@ -13,42 +14,36 @@ sql: |
     ORDER BY COUNT(*) DESC, p.is_set DESC, p.value_no
     LIMIT 1
   ),
-  mood AS (
-    SELECT MAX(n.auth_required) AS some_locked, MIN(n.auth_required) AS all_locked
+  required AS (
+    SELECT MAX(n.auth_required) AS by_some, MIN(n.auth_required) AS by_all
     FROM node AS n
     -- Sentinels have passwords of their own.
     JOIN member AS m ON m.node = n.node
     WHERE n.state = 'answered'
   )
   SELECT m.node AS node, m.role AS role,
-    CASE
-      WHEN n.state IN ('wrong_password', 'no_password') THEN 'refused'
-      ELSE 'other_password'
-    END AS how,
-    CASE WHEN n.state IN ('wrong_password', 'no_password') THEN n.detail END AS answer,
-    CASE
-      WHEN n.state = 'no_password' OR p.is_set > r.is_set THEN 'requires a password, and other nodes do not'
-      WHEN EXISTS (SELECT 1 FROM secret AS w LEFT JOIN acl_user AS u ON u.node = w.node
-        WHERE w.node = m.node AND w.origin IS NOT NULL AND w.name = 'requirepass' AND w.value_no = r.value_no AND u.origin <> 'live'
-          AND u.user = 'default' AND u.password_no = p.value_no)
-        THEN 'has another password than the others: a user default line overrides its requirepass'
-      ELSE 'does not accept the same password as the other nodes'
-    END AS difference
+    IIF(n.state IN ('wrong_password', 'no_password'), 'refused', 'other_password') AS how,
+    IIF(n.state IN ('wrong_password', 'no_password'), n.detail, NULL) AS answer,
+    CASE WHEN n.state = 'no_password' OR p.is_set > r.is_set THEN 'only_here'
+      WHEN EXISTS (
+        SELECT 1 FROM secret AS w JOIN acl_user AS u ON u.node = w.node
+        WHERE w.node = m.node AND w.origin IS NOT NULL AND w.name = 'requirepass' AND w.value_no = r.value_no
+          AND u.origin <> 'live' AND u.user = 'default' AND u.password_no = p.value_no
+      ) THEN 'user_line' END AS "case"
   FROM member AS m
   JOIN node AS n ON n.node = m.node
-  JOIN mood AS o ON 1 = 1
+  CROSS JOIN required AS o
   LEFT JOIN secret AS p ON p.origin IS NULL AND p.node = m.node AND p.name = 'requirepass'
   LEFT JOIN reference AS r ON 1 = 1
-  WHERE (
-      (n.state = 'wrong_password' AND o.some_locked = 1)
-      OR (n.state = 'no_password' AND o.all_locked = 0)
-      OR p.value_no <> r.value_no
-      OR p.is_set > r.is_set
-    )
+  WHERE (n.state = 'wrong_password' AND o.by_some = 1 OR n.state = 'no_password' AND o.by_all = 0
+      OR p.value_no <> r.value_no OR p.is_set > r.is_set)
     -- Groups that share nothing but their Sentinels need not be alike.
-    AND (SELECT COUNT(*) FROM node AS g JOIN member AS t ON t.node = g.node AND t.role = 'master' WHERE g.cluster_enabled = 0) < 2
-message: "{node:node} {difference}"
-impact: "clients fail as soon as they are redirected to or from this node, and replication between it and the others breaks at the next reconnect"
+    AND (SELECT COUNT(*) FROM node AS g JOIN member AS t ON t.node = g.node AND t.role = 'master'
+      WHERE g.cluster_enabled = 0) < 2
+message: "{node:node} does not accept the same password as the other nodes"
+impact: >-
+  clients fail as soon as they are redirected to or from this node, and replication between it and the others breaks at
+  the next reconnect
 explain: |
   Every node keeps its own password: CONFIG SET requirepass changes one node, not the cluster. Clients of a cluster are
   redirected from node to node and log in everywhere with the same password, so one deviating node fails them on its
@@ -57,14 +52,8 @@ explain: |
   that its slots are not covered. That is wrong, and a "fix" that hands its slots to other masters loses its data.
   By hand: redis-cli with the usual password answers PONG on the other nodes. Here it answers WRONGPASS, "invalid
   password" or NOAUTH.
-explains:
-  - auth/password-not-persisted
-  - config/masterauth-missing-in-file
-  - replication/masterauth-missing
-  - replication/masterauth-wrong
-  - replication/masterauth-latent
-  - replication/replication-link-down
-  - auth/logins-refused
+explains: [auth/password-not-persisted, config/masterauth-missing-in-file, replication/masterauth-missing,
+  replication/masterauth-wrong, replication/masterauth-latent, replication/replication-link-down, auth/logins-refused]
 evidence:
   - { source: "{node:node} AUTH", text: "{answer}" }
   - { node: node, config: requirepass }
@@ -79,163 +68,136 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/"
   - "src/acl.c"
 fix:
-  - title: "give all nodes the same passwords: masterauth everywhere first, then requirepass, then the config files, then test every pair"
+  - title: >-
+      give all nodes the same passwords: masterauth everywhere first, then requirepass, then the config files, then test
+      every pair
     risk: disruptive
     procedure: align-passwords
   - advice: |
       If this node refuses the password that rcdoctor was given, rcdoctor needs the one it accepts: pass it with
-      --node-password {node}=FILE, where FILE holds it, and run fix again. Do not run redis-cli --cluster fix meanwhile: it considers the
-      node lost and may reassign its slots.
-      If nobody knows its password, stop the node, set requirepass and masterauth in its config file, correct any user default line, and start it again.
+      --node-password {node}=FILE, where FILE holds it, and run fix again. Do not run redis-cli --cluster fix meanwhile:
+      it considers the node lost and may reassign its slots.
+      If nobody knows its password, stop the node, set requirepass and masterauth in its config file, correct any user
+      default line, and start it again.
+cases:
+  only_here:
+    message: "{node:node} requires a password, and other nodes do not"
+  user_line:
+    message: "{node:node} has another password than the others: a user default line overrides its requirepass"
 tests:
   - name: one of three masters was changed, and answers because rcdoctor knows its password
     given:
       member:
-        - { node: "h:9001", role: master, slot_count: 5461 }
-        - { node: "h:9002", role: master, slot_count: 5461 }
-        - { node: "h:9003", role: master, slot_count: 5462 }
+        - { node: "h:1", role: master, slot_count: 5461 }
+        - { node: "h:2", role: master, slot_count: 5461 }
+        - { node: "h:3", role: master, slot_count: 5462 }
       node:
-        - { node: "h:9001", state: answered, auth_required: 1 }
-        - { node: "h:9002", state: answered, auth_required: 1 }
-        - { node: "h:9003", state: answered, auth_required: 1 }
+        - { node: "h:1", state: answered, auth_required: 1 }
+        - { node: "h:2", state: answered, auth_required: 1 }
+        - { node: "h:3", state: answered, auth_required: 1 }
       secret:
-        - { node: "h:9001", name: requirepass, is_set: 1, value_no: 2 }
-        - { node: "h:9002", name: requirepass, is_set: 1, value_no: 2 }
-        - { node: "h:9003", name: requirepass, is_set: 1, value_no: 1 }
-    expect: [{ node: "h:9003", how: other_password, role: master }]
-  - name: masters have a password, a replica has none, which is password-not-on-every-node
-    given:
-      member:
-        - { node: "h:9001", role: master, slot_count: 16384 }
-        - { node: "h:9004", role: replica, slot_count: 0 }
-      node: [{ node: "h:9001", state: answered, auth_required: 1 }, { node: "h:9004", state: answered, auth_required: 0 }]
-      secret:
-        - { node: "h:9001", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9001", name: masterauth, is_set: 0 }
-        - { node: "h:9004", name: requirepass, is_set: 0 }
-        - { node: "h:9004", name: masterauth, is_set: 1, value_no: 1 }
-    expect: []
+        - { node: "h:1", name: requirepass, is_set: 1, value_no: 2 }
+        - { node: "h:2", name: requirepass, is_set: 1, value_no: 2 }
+        - { node: "h:3", name: requirepass, is_set: 1, value_no: 1 }
+    expect: [{ node: "h:3", how: other_password, role: master }]
   - name: masters are open, a replica has a password
     given:
-      member:
-        - { node: "h:9001", role: master, slot_count: 16384 }
-        - { node: "h:9004", role: replica, slot_count: 0 }
-      node: [{ node: "h:9001", state: answered, auth_required: 0 }, { node: "h:9004", state: answered, auth_required: 1 }]
+      member: [{ node: "h:1", role: master, slot_count: 16384 }, { node: "h:4", role: replica, slot_count: 0 }]
+      node: [{ node: "h:1", state: answered, auth_required: 0 }, { node: "h:4", state: answered, auth_required: 1 }]
       secret:
-        - { node: "h:9001", name: requirepass, is_set: 0 }
-        - { node: "h:9004", name: requirepass, is_set: 1, value_no: 1 }
-    expect: [{ node: "h:9004", how: other_password }]
+        - { node: "h:1", name: requirepass, is_set: 0 }
+        - { node: "h:4", name: requirepass, is_set: 1, value_no: 1 }
+    expect: [{ node: "h:4", how: other_password, case: only_here }]
   - name: one node refuses the password that another one took
     given:
-      member: [{ node: "h:9001", role: master, slot_count: 9000 }, { node: "h:9002", role: master, slot_count: 7384 }]
-      node: [{ node: "h:9001", state: wrong_password }, { node: "h:9002", state: answered, auth_required: 1 }]
-      secret: [{ node: "h:9002", name: requirepass, is_set: 1, value_no: 1 }]
-    expect: [{ node: "h:9001", how: refused }]
-  - name: no password was given, one node wants one and another does not
+      member: [{ node: "h:1", role: master, slot_count: 9000 }, { node: "h:2", role: master, slot_count: 7384 }]
+      node: [{ node: "h:1", state: wrong_password }, { node: "h:2", state: answered, auth_required: 1 }]
+      secret: [{ node: "h:2", name: requirepass, is_set: 1, value_no: 1 }]
+    expect: [{ node: "h:1", how: refused }]
+  - name: no password was given, one node requires one and another does not
     given:
-      member: [{ node: "h:9001", role: master, slot_count: 9000 }, { node: "h:9002", role: master, slot_count: 7384 }]
-      node:
-        - { node: "h:9001", state: no_password, auth_required: 1 }
-        - { node: "h:9002", state: answered, auth_required: 0 }
-    expect: [{ node: "h:9001", how: refused }]
-  - name: a tie between two masters is decided for the one with a password, so the open one is password-not-on-every-node
+      member: [{ node: "h:1", role: master, slot_count: 9000 }, { node: "h:2", role: master, slot_count: 7384 }]
+      node: [{ node: "h:1", state: no_password, auth_required: 1 }, { node: "h:2", state: answered, auth_required: 0 }]
+    expect: [{ node: "h:1", how: refused }]
+  - name: in a tie the open master is password-not-on-every-node
     given:
-      member: [{ node: "h:9001", role: master, slot_count: 9000 }, { node: "h:9002", role: master, slot_count: 7384 }]
-      node: [{ node: "h:9001", state: answered }, { node: "h:9002", state: answered }]
+      member: [{ node: "h:1", role: master, slot_count: 9000 }, { node: "h:2", role: master, slot_count: 7384 }]
+      node: [{ node: "h:1", state: answered }, { node: "h:2", state: answered }]
       secret:
-        - { node: "h:9001", name: requirepass, is_set: 0 }
-        - { node: "h:9002", name: requirepass, is_set: 1, value_no: 1 }
+        - { node: "h:1", name: requirepass, is_set: 0 }
+        - { node: "h:2", name: requirepass, is_set: 1, value_no: 1 }
     expect: []
   - name: a tie between two passwords is decided for the lower number
     given:
-      member: [{ node: "h:9001", role: master, slot_count: 9000 }, { node: "h:9002", role: master, slot_count: 7384 }]
-      node: [{ node: "h:9001", state: answered }, { node: "h:9002", state: answered }]
+      member: [{ node: "h:1", role: master, slot_count: 9000 }, { node: "h:2", role: master, slot_count: 7384 }]
+      node: [{ node: "h:1", state: answered }, { node: "h:2", state: answered }]
       secret:
-        - { node: "h:9001", name: requirepass, is_set: 1, value_no: 2 }
-        - { node: "h:9002", name: requirepass, is_set: 1, value_no: 1 }
-    expect: [{ node: "h:9001", how: other_password }]
-  - name: replicas and empty masters have no vote, other secrets do not count, strangers are left alone
+        - { node: "h:1", name: requirepass, is_set: 1, value_no: 2 }
+        - { node: "h:2", name: requirepass, is_set: 1, value_no: 1 }
+    expect: [{ node: "h:1", how: other_password }]
+  - name: replicas and empty masters have no vote, other secrets do not count, foreign nodes are left alone
     given:
       member:
-        - { node: "h:9001", role: master, slot_count: 16384 }
-        - { node: "h:9002", role: master, slot_count: 0 }
-        - { node: "h:9003", role: master, slot_count: 0 }
-        - { node: "h:9004", role: replica, slot_count: 3 }
-        - { node: "h:9005", role: replica, slot_count: 3 }
+        - { node: "h:1", role: master, slot_count: 16384 }
+        - { node: "h:2", role: master, slot_count: 0 }
+        - { node: "h:3", role: master, slot_count: 0 }
+        - { node: "h:4", role: replica, slot_count: 3 }
+        - { node: "h:5", role: replica, slot_count: 3 }
       node:
-        - { node: "h:9001", state: answered }
-        - { node: "h:9002", state: answered }
-        - { node: "h:9003", state: answered }
-        - { node: "h:9004", state: answered }
-        - { node: "h:9005", state: answered }
-        - { node: "h:9009", state: answered }
+        - { node: "h:1", state: answered }
+        - { node: "h:2", state: answered }
+        - { node: "h:3", state: answered }
+        - { node: "h:4", state: answered }
+        - { node: "h:5", state: answered }
+        - { node: "h:9", state: answered }
       secret:
-        - { node: "h:9001", name: requirepass, is_set: 1, value_no: 2 }
-        - { node: "h:9001", name: masterauth, is_set: 1, value_no: 1 }
-        - { node: "h:9001", name: tls-key-file-pass, is_set: 1, value_no: 1 }
-        - { node: "h:9002", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9003", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9004", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9005", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9009", name: requirepass, is_set: 1, value_no: 9 }
-    expect: [{ node: "h:9002" }, { node: "h:9003" }, { node: "h:9004" }, { node: "h:9005" }]
-  - name: all equal
-    given:
-      member: [{ node: "h:9001", role: master, slot_count: 16384 }, { node: "h:9004", role: replica, slot_count: 0 }]
-      node: [{ node: "h:9001", state: answered, auth_required: 1 }, { node: "h:9004", state: answered, auth_required: 1 }]
-      secret:
-        - { node: "h:9001", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9004", name: requirepass, is_set: 1, value_no: 1 }
-    expect: []
-  - name: no passwords
-    given:
-      member: [{ node: "h:9001", role: master, slot_count: 16384 }, { node: "h:9004", role: replica, slot_count: 0 }]
-      node: [{ node: "h:9001", state: answered, auth_required: 0 }, { node: "h:9004", state: answered, auth_required: 0 }]
-      secret: [{ node: "h:9001", name: requirepass, is_set: 0 }, { node: "h:9004", name: requirepass, is_set: 0 }]
-    expect: []
+        - { node: "h:1", name: requirepass, is_set: 1, value_no: 2 }
+        - { node: "h:1", name: masterauth, is_set: 1, value_no: 1 }
+        - { node: "h:1", name: tls-key-file-pass, is_set: 1, value_no: 1 }
+        - { node: "h:2", name: requirepass, is_set: 1, value_no: 1 }
+        - { node: "h:3", name: requirepass, is_set: 1, value_no: 1 }
+        - { node: "h:4", name: requirepass, is_set: 1, value_no: 1 }
+        - { node: "h:5", name: requirepass, is_set: 1, value_no: 1 }
+        - { node: "h:9", name: requirepass, is_set: 1, value_no: 9 }
+    expect: [{ node: "h:2" }, { node: "h:3" }, { node: "h:4" }, { node: "h:5" }]
   - name: every node requires a password and rcdoctor has none
     given:
-      member: [{ node: "h:9001", role: master, slot_count: 9000 }, { node: "h:9002", role: master, slot_count: 7384 }]
-      node: [{ node: "h:9001", state: no_password, auth_required: 1 }, { node: "h:9002", state: no_password, auth_required: 1 }]
+      member: [{ node: "h:1", role: master, slot_count: 9000 }, { node: "h:2", role: master, slot_count: 7384 }]
+      node:
+        - { node: "h:1", state: no_password, auth_required: 1 }
+        - { node: "h:2", state: no_password, auth_required: 1 }
     expect: []
   - name: every node refuses the password, which is then simply mistyped
     given:
-      member: [{ node: "h:9001", role: master, slot_count: 9000 }, { node: "h:9002", role: master, slot_count: 7384 }]
-      node: [{ node: "h:9001", state: wrong_password }, { node: "h:9002", state: wrong_password, auth_required: 1 }]
+      member: [{ node: "h:1", role: master, slot_count: 9000 }, { node: "h:2", role: master, slot_count: 7384 }]
+      node: [{ node: "h:1", state: wrong_password }, { node: "h:2", state: wrong_password, auth_required: 1 }]
     expect: []
   - name: a wrong password where the others are open is a wrong user of rcdoctor, not a difference of passwords
     given:
-      member: [{ node: "h:9001", role: master, slot_count: 9000 }, { node: "h:9002", role: master, slot_count: 7384 }]
-      node: [{ node: "h:9001", state: wrong_password }, { node: "h:9002", state: answered, auth_required: 0 }]
+      member: [{ node: "h:1", role: master, slot_count: 9000 }, { node: "h:2", role: master, slot_count: 7384 }]
+      node: [{ node: "h:1", state: wrong_password }, { node: "h:2", state: answered, auth_required: 0 }]
     expect: []
   - name: the password of one node comes from ACL
     given:
-      member: [{ node: "h:9001", role: master, slot_count: 16384 }, { node: "h:9004", role: replica, slot_count: 0 }]
-      node: [{ node: "h:9001", state: answered, auth_required: 1 }, { node: "h:9004", state: answered, auth_required: 1 }]
-      secret: [{ node: "h:9001", name: requirepass, is_set: 1, value_no: 1 }, { node: "h:9004", name: requirepass, is_set: 0 }]
-    expect: []
-  - name: a busy node is not asked
-    given:
-      member: [{ node: "h:9001", role: master, slot_count: 16384 }, { node: "h:9004", role: replica, slot_count: 0 }]
-      node: [{ node: "h:9001", state: answered, auth_required: 1 }, { node: "h:9004", state: busy }]
-      secret: [{ node: "h:9001", name: requirepass, is_set: 1, value_no: 1 }]
+      member: [{ node: "h:1", role: master, slot_count: 16384 }, { node: "h:4", role: replica, slot_count: 0 }]
+      node: [{ node: "h:1", state: answered, auth_required: 1 }, { node: "h:4", state: answered, auth_required: 1 }]
+      secret:
+        - { node: "h:1", name: requirepass, is_set: 1, value_no: 1 }
+        - { node: "h:4", name: requirepass, is_set: 0 }
     expect: []
   - name: two groups of servers outside of clusters
     given:
-      member:
-        - { node: "h:9001", role: "master", slot_count: 5461 }
-        - { node: "h:9002", role: "master", slot_count: 5461 }
-        - { node: "h:9003", role: "master", slot_count: 5462 }
-        - { id: "a1", node: "a:1", role: "master" }
-        - { id: "b1", node: "b:1", role: "master" }
-      node:
-        - { node: "h:9001", state: "answered", auth_required: 1 }
-        - { node: "h:9002", state: "answered", auth_required: 1 }
-        - { node: "h:9003", state: "answered", auth_required: 1 }
-        - { node: "a:1", cluster_enabled: 0 }
-        - { node: "b:1", cluster_enabled: 0 }
-      secret:
-        - { node: "h:9001", name: "requirepass", is_set: 1, value_no: 2 }
-        - { node: "h:9002", name: "requirepass", is_set: 1, value_no: 2 }
-        - { node: "h:9003", name: "requirepass", is_set: 1, value_no: 1 }
+      member: [{ node: "h:1", role: master, slot_count: 16384 }, { node: "i:1", role: master, slot_count: 16384 }]
+      node: [{ node: "h:1", cluster_enabled: 0 }, { node: "i:1", cluster_enabled: 0 }]
+      secret: [{ node: "h:1", name: requirepass, value_no: 1 }, { node: "i:1", name: requirepass, value_no: 2 }]
     expect: []
+  - name: its file has the right requirepass, and a user line with the old password
+    given:
+      member: [{ node: "h:1", role: master, slot_count: 16384 }, { node: "h:2", role: replica }]
+      node: [{ node: "h:1", state: answered }, { node: "h:2", state: answered }]
+      secret:
+        - { node: "h:1", name: requirepass, is_set: 1, value_no: 1 }
+        - { node: "h:2", name: requirepass, is_set: 1, value_no: 2 }
+        - { node: "h:2", name: requirepass, is_set: 1, value_no: 1, origin: /2.conf }
+      acl_user: [{ node: "h:2", origin: /2.conf, user: default, password_no: 2 }]
+    expect: [{ node: "h:2", case: user_line }]

@@ -1,33 +1,17 @@
 tests:
-  - name: a tie between two masters is decided for the one with a password, but secret.name is masterauth
+  - name: a replica outside of a cluster is open, and has neither password, also in its file
     given:
-      member:
-        - { node: "h:9001", role: master, slot_count: 9000 }
-        - { node: "h:9002", role: master, slot_count: 7384 }
-      node:
-        - { node: "h:9001", state: answered }
-        - { node: "h:9002", state: answered }
+      member: [{ node: "h:1", role: master, slot_count: 16384 }, { node: "h:2", role: replica }]
+      node: [{ node: "h:1", cluster_enabled: 0 }, { node: "h:2", cluster_enabled: 0 }]
       secret:
-        - { node: "h:9001", name: masterauth, is_set: 0 }
-        - { node: "h:9002", name: requirepass, is_set: 1, value_no: 1 }
-    expect: []
-  - name: "needs p.origin IS NULL"
+        - { node: "h:1", name: requirepass, is_set: 1 }
+        - { node: "h:2", name: requirepass, is_set: 0 }
+        - { node: "h:2", name: masterauth, is_set: 0 }
+        - { node: "h:2", name: requirepass, is_set: 0, origin: /2.conf }
+    expect: [{ node: "h:2" }]
+  - name: a password was written into the file, and is not in effect yet
     given:
-      member:
-        - { node: "h:9001", role: "master", slot_count: 9000 }
-        - { node: "h:9002", role: "master", slot_count: 7384 }
-      node: [{ node: "h:9001", state: "answered" }, { node: "h:9002", state: "answered" }]
-      secret:
-        - { node: "h:9001", name: "requirepass", is_set: 0 }
-        - { node: "h:9002", name: "requirepass", is_set: 1, value_no: 1, origin: "other" }
-    expect: []
-  - name: "needs p.origin IS NULL, in another place"
-    given:
-      member:
-        - { node: "h:9001", role: "master", slot_count: 9000 }
-        - { node: "h:9002", role: "master", slot_count: 7384 }
-      node: [{ node: "h:9001", state: "answered" }, { node: "h:9002", state: "answered" }]
-      secret:
-        - { node: "h:9001", name: "requirepass", is_set: 0, origin: "other" }
-        - { node: "h:9002", name: "requirepass", is_set: 1, value_no: 1 }
+      member: [{ node: "h:1", role: master, slot_count: 16384 }]
+      node: [{ node: "h:1", auth_required: 0 }]
+      secret: [{ node: "h:1", name: requirepass, is_set: 0 }, { node: "h:1", name: requirepass, is_set: 1, origin: /c }]
     expect: []

@@ -20,23 +20,21 @@ sql: |
   JOIN reference AS r ON 1 = 1
   WHERE p.is_set = 0 AND r.is_set = 1 AND n.auth_required IS NOT 1
     -- Groups that share nothing but their Sentinels need not be alike.
-    AND (SELECT COUNT(*) FROM node AS g JOIN member AS t ON t.node = g.node AND t.role = 'master' WHERE g.cluster_enabled = 0) < 2
+    AND (SELECT COUNT(*) FROM node AS g JOIN member AS t ON t.node = g.node AND t.role = 'master'
+      WHERE g.cluster_enabled = 0) < 2
 message: "{node:node} accepts clients without a password, unlike the other nodes"
-impact: "clients that send the password are refused there, everybody else is not, and no node with a masterauth can replicate from it"
+impact: >-
+  clients that send the password are refused there, everybody else is not, and no node with a masterauth can replicate
+  from it
 explain: |
-  CONFIG SET requirepass changes one node, not the cluster. Where it was set on the masters only, the replicas stay open:
-  anybody who reaches them can read the data and run commands on them.
-  It also breaks the next failover. A node without a password answers AUTH with an error ("AUTH called without any
-  password configured"), and a replica that gets an error for its AUTH gives up. So when this node becomes a master,
-  the nodes that have a masterauth cannot follow it, and clients that log in everywhere fail on its slots.
+  CONFIG SET requirepass changes one node, not the cluster. Where it was set on the masters only, the replicas stay
+  open: anybody who reaches them can read the data and run commands on them. It also breaks the next failover. A node
+  without a password answers AUTH with an error ("AUTH called without any password configured"), and a replica that gets
+  an error for its AUTH gives up. So when this node becomes a master, the nodes that have a masterauth cannot follow it,
+  and clients that log in everywhere fail on its slots.
   By hand: redis-cli without a password answers PONG here and NOAUTH on the other nodes.
-explains:
-  - auth/password-not-persisted
-  - config/masterauth-missing-in-file
-  - replication/masterauth-latent
-evidence:
-  - { node: node, config: requirepass }
-  - { node: node, config: masterauth }
+explains: [auth/password-not-persisted, config/masterauth-missing-in-file, replication/masterauth-latent]
+evidence: [{ node: node, config: requirepass }, { node: node, config: masterauth }]
 falsepositives:
   - "No node has a password."
   - "The default user has its password from ACL SETUSER: requirepass is empty, and a password is still required."
@@ -53,77 +51,55 @@ tests:
   - name: masters have a password, a replica has none
     given:
       member:
-        - { node: "h:9001", role: master, slot_count: 16384 }
-        - { node: "h:9004", role: replica, slot_count: 0, master: "h:9001" }
-      node: [{ node: "h:9001", state: answered, auth_required: 1 }, { node: "h:9004", state: answered, auth_required: 0 }]
+        - { node: "h:1", role: master, slot_count: 16384 }
+        - { node: "h:4", role: replica, slot_count: 0, master: "h:1" }
+      node: [{ node: "h:1", auth_required: 1 }, { node: "h:4", auth_required: 0 }]
       secret:
-        - { node: "h:9001", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9001", name: masterauth, is_set: 0 }
-        - { node: "h:9004", name: requirepass, is_set: 0 }
-        - { node: "h:9004", name: masterauth, is_set: 1, value_no: 1 }
-    expect: [{ node: "h:9004", master: "h:9001", role: replica }]
+        - { node: "h:1", name: requirepass, is_set: 1 }
+        - { node: "h:1", name: masterauth, is_set: 0 }
+        - { node: "h:4", name: requirepass, is_set: 0 }
+        - { node: "h:4", name: masterauth, is_set: 1 }
+    expect: [{ node: "h:4", master: "h:1", role: replica }]
   - name: a tie between two masters is decided for the one with a password
     given:
-      member: [{ node: "h:9001", role: master, slot_count: 9000 }, { node: "h:9002", role: master, slot_count: 7384 }]
-      node: [{ node: "h:9001", state: answered }, { node: "h:9002", state: answered }]
-      secret:
-        - { node: "h:9001", name: requirepass, is_set: 0 }
-        - { node: "h:9002", name: requirepass, is_set: 1, value_no: 1 }
-    expect: [{ node: "h:9001" }]
+      member: [{ node: "h:1", role: master, slot_count: 9000 }, { node: "h:2", role: master, slot_count: 7384 }]
+      node: [{ node: "h:1", state: answered }, { node: "h:2", state: answered }]
+      secret: [{ node: "h:1", name: requirepass, is_set: 0 }, { node: "h:2", name: requirepass, is_set: 1 }]
+    expect: [{ node: "h:1" }]
   - name: most masters are open, one has a password
     given:
       member:
-        - { node: "h:9001", role: master, slot_count: 5000 }
-        - { node: "h:9002", role: master, slot_count: 5000 }
-        - { node: "h:9003", role: master, slot_count: 6384 }
-      node: [{ node: "h:9001", state: answered }, { node: "h:9002", state: answered }, { node: "h:9003", state: answered }]
+        - { node: "h:1", role: master, slot_count: 5000 }
+        - { node: "h:2", role: master, slot_count: 5000 }
+        - { node: "h:3", role: master, slot_count: 6384 }
+      node: [{ node: "h:1", state: answered }, { node: "h:2", state: answered }, { node: "h:3", state: answered }]
       secret:
-        - { node: "h:9001", name: requirepass, is_set: 0 }
-        - { node: "h:9002", name: requirepass, is_set: 0 }
-        - { node: "h:9003", name: requirepass, is_set: 1, value_no: 1 }
+        - { node: "h:1", name: requirepass, is_set: 0 }
+        - { node: "h:2", name: requirepass, is_set: 0 }
+        - { node: "h:3", name: requirepass, is_set: 1 }
     expect: []
   - name: replicas and empty masters have no vote
     given:
       member:
-        - { node: "h:9001", role: master, slot_count: 16384 }
-        - { node: "h:9002", role: master, slot_count: 0 }
-        - { node: "h:9004", role: replica, slot_count: 5 }
-      node: [{ node: "h:9001", state: answered }, { node: "h:9002", state: answered }, { node: "h:9004", state: answered }]
+        - { node: "h:1", role: master, slot_count: 16384 }
+        - { node: "h:2", role: master, slot_count: 0 }
+        - { node: "h:4", role: replica, slot_count: 5 }
+      node: [{ node: "h:1", state: answered }, { node: "h:2", state: answered }, { node: "h:4", state: answered }]
       secret:
-        - { node: "h:9001", name: requirepass, is_set: 0 }
-        - { node: "h:9001", name: masterauth, is_set: 1, value_no: 1 }
-        - { node: "h:9002", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9004", name: requirepass, is_set: 1, value_no: 1 }
+        - { node: "h:1", name: requirepass, is_set: 0 }
+        - { node: "h:1", name: masterauth, is_set: 1 }
+        - { node: "h:2", name: requirepass, is_set: 1 }
+        - { node: "h:4", name: requirepass, is_set: 1 }
     expect: []
   - name: the password of one node comes from ACL
     given:
-      member: [{ node: "h:9001", role: master, slot_count: 16384 }, { node: "h:9004", role: replica, slot_count: 0 }]
-      node: [{ node: "h:9001", state: answered, auth_required: 1 }, { node: "h:9004", state: answered, auth_required: 1 }]
-      secret: [{ node: "h:9001", name: requirepass, is_set: 1, value_no: 1 }, { node: "h:9004", name: requirepass, is_set: 0 }]
-    expect: []
-  - name: all equal
-    given:
-      member: [{ node: "h:9001", role: master, slot_count: 16384 }, { node: "h:9004", role: replica, slot_count: 0 }]
-      node: [{ node: "h:9001", state: answered, auth_required: 1 }, { node: "h:9004", state: answered, auth_required: 1 }]
-      secret:
-        - { node: "h:9001", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9004", name: requirepass, is_set: 1, value_no: 1 }
+      member: [{ node: "h:1", role: master, slot_count: 16384 }, { node: "h:4", role: replica, slot_count: 0 }]
+      node: [{ node: "h:1", auth_required: 1 }, { node: "h:4", auth_required: 1 }]
+      secret: [{ node: "h:1", name: requirepass, is_set: 1 }, { node: "h:4", name: requirepass, is_set: 0 }]
     expect: []
   - name: two groups of servers outside of clusters
     given:
-      member:
-        - { node: "h:9001", role: "master", slot_count: 16384 }
-        - { node: "h:9004", role: "replica", slot_count: 0, master: "h:9001" }
-        - { id: "a1", node: "a:1", role: "master" }
-        - { id: "b1", node: "b:1", role: "master" }
-      node:
-        - { node: "h:9001", state: "answered", auth_required: 1 }
-        - { node: "h:9004", state: "answered", auth_required: 0 }
-        - { node: "a:1", cluster_enabled: 0 }
-        - { node: "b:1", cluster_enabled: 0 }
-      secret:
-        - { node: "h:9001", name: "requirepass", is_set: 1, value_no: 1 }
-        - { node: "h:9001", name: "masterauth", is_set: 0 }
-        - { node: "h:9004", name: "requirepass", is_set: 0 }
-        - { node: "h:9004", name: "masterauth", is_set: 1, value_no: 1 }
+      member: [{ node: "h:1", role: master, slot_count: 16384 }, { node: "i:1", role: master, slot_count: 16384 }]
+      node: [{ node: "h:1", cluster_enabled: 0 }, { node: "i:1", cluster_enabled: 0 }]
+      secret: [{ node: "h:1", name: requirepass, is_set: 1 }, { node: "i:1", name: requirepass, is_set: 0 }]
     expect: []

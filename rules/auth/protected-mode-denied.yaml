@@ -1,16 +1,18 @@
 title: A node in protected mode refuses remote connections
 severity: error
 applies: ">=3.2"
+replaces: [traffic/protected-mode]
 key: [node]
 subjects: [node]
 sql: |
-  SELECT n.node AS node, COALESCE(m.role, 'node') AS role, m.master AS master, MIN(c.origin) AS refused, MIN(c.source) AS source,
-    CASE WHEN n.state = 'protected' THEN n.node END AS refuses_us, MIN(i.rejected_connections) AS rejected
+  SELECT n.node AS node, COALESCE(m.role, 'node') AS role, m.master AS master, MIN(c.origin) AS refused,
+    MIN(c.source) AS source, IIF(n.state = 'protected', n.node, NULL) AS refuses_us,
+    MIN(i.rejected_connections) AS rejected
   FROM node AS n
   LEFT JOIN member AS m ON m.node = n.node
   -- It may answer rcdoctor, which runs on its machine, and refuse its replicas.
   LEFT JOIN broken_contact AS c ON c.target = n.node AND c.purpose = 'replication' AND c.result = 'protected'
-  -- Nor does anybody say so where only the master is asked: it goes on counting, with room for many more clients.
+  -- If only the master is scanned: it keeps rejecting connections, with room for many more clients.
   LEFT JOIN config AS p ON p.node = n.node AND p.name = 'protected-mode' AND p.value = 'yes' AND p.origin = 'live'
   LEFT JOIN client_load AS l ON l.node = n.node AND l.connected * 2 < l.limit_clients
   LEFT JOIN activity AS i ON i.node = p.node AND i.node = l.node
@@ -24,18 +26,13 @@ explain: |
   answers only connections from its own machine, with -DENIED for all others. The cluster bus is not
   protected, so CLUSTER MEET works and CLUSTER NODES says "connected" on both sides, which makes this hard to see.
   The remedy is a password (and a bind address), not switching the protection off.
-explains:
-  - clients/commands-refused
-  - traffic/protected-mode
-  - replication/replication-link-down
+explains: [clients/commands-refused, replication/replication-link-down]
 evidence:
   - { source: "{refuses_us:node}", text: "DENIED: running in protected mode" }
   - { source: "{source}", text: "{refused} gets DENIED: running in protected mode" }
   - { source: "{node:node} INFO stats, far from maxclients", text: "rejected_connections:{rejected}" }
-falsepositives:
-  - "The node is for clients on its own machine only."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/"
+falsepositives: ["The node is for clients on its own machine only."]
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/"]
 fix:
   - advice: |
       On the machine of {node} itself, where the server answers, set passwords and persist them:
@@ -43,6 +40,22 @@ fix:
         redis-cli -p PORT CONFIG SET requirepass PASSWORD
         redis-cli -p PORT CONFIG REWRITE
       Set the same two on all other nodes of the cluster.
+cases:
+  capture:
+    subjects: { node: node, client: about }
+    sql: |
+      SELECT l.client AS client, l.node AS node, SUM(l.count) AS connections, MIN(l.first_frame) AS first_frame,
+        l.stream AS stream
+      FROM traffic_login AS l
+      WHERE l.outcome = 'protected'
+      GROUP BY l.node
+    message: >-
+      {node:node} runs in protected mode and refuses {connections:plural(connection)}, first from {client} in frame
+      {first_frame}
+    explains: [traffic/masterdown, traffic/connection-churn]
+    evidence:
+      - { source: "{client} to {node:node}",
+          text: "-DENIED before any request: frame {first_frame}, tcp.stream eq {stream}" }
 tests:
   - name: a member answers DENIED
     given:
@@ -52,7 +65,9 @@ tests:
   - name: its replica on another machine is refused, and rcdoctor is not
     given:
       node: [{ node: "10.0.0.1:7000", state: answered }]
-      broken_contact: [{ origin: "10.0.0.2:7000", target: "10.0.0.1:7000", purpose: replication, rung: server, result: protected, source: 10.0.0.2:7000 log }]
+      broken_contact:
+        - { origin: "10.0.0.2:7000", target: "10.0.0.1:7000", purpose: replication, result: protected,
+            source: 10.0.0.2:7000 log }
     expect: [{ node: "10.0.0.1:7000", refused: "10.0.0.2:7000", refuses_us: null }]
   - name: only the master is asked, and turns its replica away each second
     given:
@@ -70,4 +85,14 @@ tests:
     expect: []
   - name: other refusals are other findings
     given: { node: [{ node: "10.0.0.1:7000", state: no_password }, { node: "10.0.0.2:7000", state: answered }] }
+    expect: []
+  - name: from another machine
+    given:
+      traffic_login: [{ client: 10.0.0.9, node: "10.0.0.1:7001", outcome: protected, count: 2, first_frame: 4 }]
+    expect: [{ client: 10.0.0.9, node: "10.0.0.1:7001", connections: 2, case: capture }]
+  - name: other refusals
+    given:
+      traffic_login:
+        - { client: 10.0.0.9, node: "10.0.0.1:7001", outcome: no_password, count: 2 }
+        - { client: 10.0.0.9, node: "10.0.0.1:7001", outcome: too_many_clients, count: 2 }
     expect: []

@@ -20,15 +20,11 @@ explain: |
   the cluster: redis-cli --cluster check calls such a node "not available" and its slots "not covered".
   With ACL the same protection needs no renaming: the application's user gets -@dangerous, and the tools keep a user
   that may do what they need.
-explains: []
-evidence:
-  - { source: "{node:node} {what}", text: "{detail}" }
+evidence: [{ source: "{node:node} {what}", text: "{detail}" }]
 falsepositives:
   - "A server older than the command, which never had it."
   - "A user who lacks the permission: the refusal is then NOPERM."
-references:
-  - "redis/redis#14514"
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"
+references: ["redis/redis#14514", "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
   - advice: |
       Remove the rename-command line from the config file of {node} and restart it, replicas first; it can't be changed
@@ -38,25 +34,24 @@ tests:
   - name: CONFIG was taken away
     given:
       collection:
-        - { node: "h:9001", collector: CONFIG GET, status: renamed, detail: "ERR unknown command 'CONFIG'" }
-        - { node: "h:9001", collector: INFO, status: ok }
-    expect: [{ node: "h:9001", what: CONFIG GET }]
-  - name: an old server, a refusal for lack of rights
+        - { node: "h:1", collector: CONFIG GET, status: renamed, detail: "ERR unknown command 'CONFIG'" }
+        - { node: "h:1", collector: INFO, status: ok }
+    expect: [{ node: "h:1", what: CONFIG GET }]
+  - name: an old server, a refusal for lack of permissions
     given:
       collection:
-        - { node: "h:9001", collector: FUNCTION LIST, status: unsupported, detail: this version has no such command }
-        - { node: "h:9002", collector: CONFIG GET, status: denied, detail: NOPERM }
+        - { node: "h:1", collector: FUNCTION LIST, status: unsupported, detail: this version has no such command }
+        - { node: "h:2", collector: CONFIG GET, status: denied, detail: NOPERM }
     expect: []
   - name: a cloud service keeps CONFIG to itself
     given:
-      node: [{ node: "h:9001", service: Upstash }, { node: "h:9002" }]
-      collection: [{ node: "h:9001", collector: CONFIG GET, status: renamed, detail: "ERR unknown command 'CONFIG'" }]
+      node: [{ node: "h:1", service: Upstash }, { node: "h:2" }]
+      collection: [{ node: "h:1", collector: CONFIG GET, status: renamed, detail: "ERR unknown command 'CONFIG'" }]
     expect: []
   - name: a server outside of clusters
     given:
       collection:
-        - { node: "h:9001", collector: "CONFIG GET", status: "renamed", detail: "ERR unknown command 'CONFIG'" }
-        - { node: "h:9001", collector: "INFO", status: "ok" }
-      node:
-        - { node: "h:9001", cluster_enabled: 0 }
+        - { node: "h:1", collector: "CONFIG GET", status: renamed, detail: "ERR unknown command 'CONFIG'" }
+        - { node: "h:1", collector: "INFO", status: "ok" }
+      node: [{ node: "h:1", cluster_enabled: 0 }]
     expect: []

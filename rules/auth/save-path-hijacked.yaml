@@ -12,33 +12,28 @@ sql: |
 message: "{node:node} saves its RDB as {path}: somebody is trying to take over its machine"
 impact: "the next successful save installs their cron job, SSH key, module or script"
 explain: |
-  Whoever may run CONFIG SET can point dir and dbfilename at any file that the server may write, and choose its content through
-  keys. Worms do this to servers that are open to the internet.
-explains:
-  - host/disk-fails
-  - host/data-folder-unwritable
-  - persistence/rdb-save-failing
-  - persistence/data-lost
-  - persistence/data-file-gone
-  - topology/nodes-conf-stale
-  - topology/nodes-conf-unwritable
-evidence:
-  - { node: node, config: dir }
-  - { node: node, config: dbfilename }
-falsepositives:
-  - "A penetration test that you ordered."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/"
+  Whoever may run CONFIG SET can point dir and dbfilename at any file that the server may write, and choose its content
+  through keys. Worms do this to servers that are open to the internet.
+explains: [host/disk-fails, host/data-folder-unwritable, persistence/rdb-save-failing, persistence/data-lost,
+  persistence/data-file-gone, topology/nodes-conf-stale, topology/nodes-conf-unwritable]
+evidence: [{ node: node, config: dir }, { node: node, config: dbfilename }]
+falsepositives: ["A penetration test that you ordered."]
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/"]
 fix:
   - advice: |
-      Don't make that folder writable. Close the port to strangers, restore dir and dbfilename, and change all passwords.
+      Don't make that folder writable. Close the port to untrusted hosts, restore dir and dbfilename, and change all
+      passwords.
       If {path} exists, treat the machine as compromised.
 tests:
   - name: a crontab
     given:
-      config: [{ node: "h:1", name: dir, value: /var/spool/cron, origin: live }, { node: "h:1", name: dbfilename, value: root, origin: live }]
+      config:
+        - { node: "h:1", name: dir, value: /var/spool/cron, origin: live }
+        - { node: "h:1", name: dbfilename, value: root, origin: live }
     expect: [{ path: /var/spool/cron/root }]
   - name: a data folder
     given:
-      config: [{ node: "h:1", name: dir, value: /data, origin: live }, { node: "h:1", name: dbfilename, value: dump.rdb, origin: live }]
+      config:
+        - { node: "h:1", name: dir, value: /data, origin: live }
+        - { node: "h:1", name: dbfilename, value: dump.rdb, origin: live }
     expect: []

@@ -5,24 +5,27 @@ key: [node]
 subjects: [node]
 sql: |
   SELECT c.node AS node, c.days_left AS days_left, c.valid_until AS valid_until,
-    CASE WHEN c.days_left < 0 THEN 'has expired' ELSE 'expires soon' END AS how
+    IIF(c.days_left < 0, 'expired', 'expiring') AS how
   FROM certificate AS c
   -- A month is what it takes where certificates are ordered by hand; automatic renewal happens earlier.
   WHERE c.days_left < 30
 message: "the certificate of {node:node} {how}: it is valid until {valid_until}"
-impact: "from that moment clients that verify it can't connect, and with tls-cluster or tls-replication neither can the other nodes"
+impact: >-
+  from that moment clients that verify it can't connect, and with tls-cluster or tls-replication neither can the other
+  nodes
+words:
+  how:
+    expired: has expired
+    expiring: expires soon
 explain: |
   A certificate expires, and nothing in the cluster warns about it. Links that are open stay open, so on the day itself
   little happens: the trouble comes with each reconnect, restart and failover, node by node.
   A new certificate needs no restart from 6.2 on: put the files in place and set the directive again, then new
   connections use it.
-explains: []
 evidence:
   - { source: "TLS handshake with {node:node}", text: "valid until {valid_until}, {days_left:plural(day)} left" }
-falsepositives:
-  - "The certificate is renewed automatically a few days before it expires."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"
+falsepositives: ["The certificate is renewed automatically a few days before it expires."]
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"]
 fix:
   - advice: |
       Put the new certificate and key where the old ones are, or next to them, and have the server load them:
@@ -31,11 +34,11 @@ fix:
       (6.2+; several settings at once from 7.0 on.) Check what it serves: openssl s_client -connect {node}
 tests:
   - name: ten days left
-    given: { certificate: [{ node: "h:9001", valid_until: "2026-12-03T00:00:00Z", days_left: 10 }] }
-    expect: [{ node: "h:9001", days_left: 10, how: expires soon }]
-  - name: it has expired, and we came in with --insecure
-    given: { certificate: [{ node: "h:9001", valid_until: "2026-11-21T00:00:00Z", days_left: -2 }] }
-    expect: [{ how: has expired }]
+    given: { certificate: [{ node: "h:1", valid_until: "2026-12-03T00:00:00Z", days_left: 10 }] }
+    expect: [{ node: "h:1", days_left: 10, how: expiring }]
+  - name: "it has expired, and the scan ran with --insecure"
+    given: { certificate: [{ node: "h:1", valid_until: "2026-11-21T00:00:00Z", days_left: -2 }] }
+    expect: [{ how: expired }]
   - name: three months left
-    given: { certificate: [{ node: "h:9001", valid_until: "2027-02-21T00:00:00Z", days_left: 90 }] }
+    given: { certificate: [{ node: "h:1", valid_until: "2027-02-21T00:00:00Z", days_left: 90 }] }
     expect: []

@@ -1,6 +1,7 @@
 title: Some nodes use TLS with each other and some do not
 severity: critical
 applies: ">=6.0"
+replaces: [traffic/bus-tls-mismatch]
 key: [node, name]
 subjects: [node]
 sql: |
@@ -23,16 +24,14 @@ sql: |
 message: "{node:node} has {name} {value}, {nodes:plural(node has|nodes have)} {usual}"
 impact: "this node can't talk to the others on that channel: its links break at the next reconnect and stay broken"
 explain: |
-  tls-cluster decides whether the cluster bus uses TLS, tls-replication whether replicas speak TLS to their masters. There is
-  no negotiation: a node that speaks TLS and one that does not cannot understand each other on that channel. Links that were
-  made before the change stay up, so the break shows up with the next restart or network hiccup.
-  CLUSTER SLOTS also gives clients the port that fits this setting: a node in the wrong mode announces port 0 or the plain
-  port, and clients with TLS can't connect.
+  tls-cluster decides whether the cluster bus uses TLS, tls-replication whether replicas speak TLS to their masters.
+  There is no negotiation: a node that speaks TLS and one that does not cannot understand each other on that channel.
+  Links that were made before the change stay up, so the break shows up with the next restart or network hiccup. CLUSTER
+  SLOTS also gives clients the port that fits this setting: a node in the wrong mode announces port 0 or the plain port,
+  and clients with TLS can't connect.
 explains: [replication/replication-link-down, network/bus-port-blocked, auth/clients-fail-tls]
-evidence:
-  - { node: node, config: "{name}" }
-falsepositives:
-  - "The cluster is being moved to TLS node by node, with links kept up on purpose."
+evidence: [{ node: node, config: "{name}" }]
+falsepositives: ["The cluster is being moved to TLS node by node, with links kept up on purpose."]
 references:
   - "redis/redis#8134"
   - "redis/redis#12006"
@@ -43,32 +42,78 @@ fix:
         redis-cli -u redis://{node} CONFIG SET {name} {usual}
         redis-cli -u redis://{node} CONFIG REWRITE
       Both settings need tls-port (or, for outgoing links, at least the certificates) on that node.
+cases:
+  capture:
+    severity: error
+    key: [client, server]
+    subjects: { server: about, client: about }
+    sql: |
+      SELECT s.client AS client, COALESCE(s.node, s.server) AS server, s.server AS port, s.count AS count,
+        s.first_frame AS first_frame, s.stream AS stream
+      FROM traffic_stranger AS s
+      WHERE s.bus = 1 AND s.kind = 'tls' AND s.count >= 3
+        -- Its own messages can't be read, but the others gossip about it.
+        AND (EXISTS (SELECT 1 FROM bus_node AS b WHERE b.host = s.client)
+          OR EXISTS (SELECT 1 FROM bus_gossip AS g WHERE g.subject LIKE s.client || ':%'))
+    message: >-
+      a node on {client} speaks TLS to the bus port {port}, which uses plain text: {count:plural(connection)}, first in
+      frame {first_frame}
+    impact: "the two can't communicate and consider each other failed"
+    explains: [traffic/pfail, traffic/lonely-suspicion, traffic/bus-port-refused, traffic/half-open-link,
+      traffic/node-failed, traffic/tls-to-plain, traffic/bus-stranger]
+    evidence:
+      - { source: "{client} to {port}",
+          text: "TLS on a port of the bus in plain text: frame {first_frame}, tcp.stream eq {stream}" }
+    fix:
+      - advice: |
+          Set tls-cluster to the same value on all nodes.
 tests:
-  - name: one node's bus is in the clear
+  - name: one node's bus uses plain text
     given:
       node:
-        - { node: "h:9001", state: answered, known_nodes: 3 }
-        - { node: "h:9002", state: answered, known_nodes: 3 }
-        - { node: "h:9003", state: answered, known_nodes: 3 }
+        - { node: "h:1", state: answered, known_nodes: 3 }
+        - { node: "h:2", state: answered, known_nodes: 3 }
+        - { node: "h:3", state: answered, known_nodes: 3 }
       config:
-        - { node: "h:9001", name: tls-cluster, value: "yes", origin: live }
-        - { node: "h:9002", name: tls-cluster, value: "yes", origin: live }
-        - { node: "h:9003", name: tls-cluster, value: "no", origin: live }
-        - { node: "h:9003", name: tls-replication, value: "no", origin: live }
-    expect: [{ node: "h:9003", name: tls-cluster, value: "no", usual: "yes", nodes: 2 }]
+        - { node: "h:1", name: tls-cluster, value: "yes", origin: live }
+        - { node: "h:2", name: tls-cluster, value: "yes", origin: live }
+        - { node: "h:3", name: tls-cluster, value: "no", origin: live }
+        - { node: "h:3", name: tls-replication, value: "no", origin: live }
+    expect: [{ node: "h:3", name: tls-cluster, value: "no", usual: "yes", nodes: 2 }]
   - name: all alike, other settings, files, a node that is gone, one that is not a member
     given:
       node:
-        - { node: "h:9001", state: answered, known_nodes: 2 }
-        - { node: "h:9002", state: answered, known_nodes: 2 }
-        - { node: "h:9003", state: refused, known_nodes: 2 }
-        - { node: "h:9004", state: answered, known_nodes: 1 }
+        - { node: "h:1", state: answered, known_nodes: 2 }
+        - { node: "h:2", state: answered, known_nodes: 2 }
+        - { node: "h:3", state: refused, known_nodes: 2 }
+        - { node: "h:4", state: answered, known_nodes: 1 }
       config:
-        - { node: "h:9001", name: tls-cluster, value: "yes", origin: live }
-        - { node: "h:9002", name: tls-cluster, value: "yes", origin: live }
-        - { node: "h:9002", name: tls-cluster, value: "no", origin: /c/redis.conf }
-        - { node: "h:9001", name: tls-auth-clients, value: "yes", origin: live }
-        - { node: "h:9002", name: tls-auth-clients, value: "no", origin: live }
-        - { node: "h:9003", name: tls-cluster, value: "no", origin: live }
-        - { node: "h:9004", name: tls-cluster, value: "no", origin: live }
+        - { node: "h:1", name: tls-cluster, value: "yes", origin: live }
+        - { node: "h:2", name: tls-cluster, value: "yes", origin: live }
+        - { node: "h:2", name: tls-cluster, value: "no", origin: /c/redis.conf }
+        - { node: "h:1", name: tls-auth-clients, value: "yes", origin: live }
+        - { node: "h:2", name: tls-auth-clients, value: "no", origin: live }
+        - { node: "h:3", name: tls-cluster, value: "no", origin: live }
+        - { node: "h:4", name: tls-cluster, value: "no", origin: live }
+    expect: []
+  - name: one node with TLS
+    given:
+      traffic_stranger:
+        - { client: 10.0.0.2, server: "10.0.0.1:17001", node: "10.0.0.1:7001", kind: tls, bus: 1, count: 3,
+            first_frame: 5 }
+      bus_node: [{ node: "10.0.0.2:7001", host: 10.0.0.2 }]
+    expect: [{ client: 10.0.0.2, server: "10.0.0.1:7001", count: 3, case: capture }]
+  - name: a scanner with TLS, a node's text, a client port
+    given:
+      traffic_stranger:
+        - { client: 10.0.0.9, server: "10.0.0.1:17001", node: "10.0.0.1:7001", kind: tls, bus: 1, count: 3 }
+        - { client: 10.0.0.2, server: "10.0.0.1:17001", node: "10.0.0.1:7001", kind: text, bus: 1, count: 3 }
+        - { client: 10.0.0.2, server: "10.0.0.1:7001", kind: tls, bus: 0, count: 3 }
+      bus_node: [{ node: "10.0.0.2:7001", host: 10.0.0.2 }]
+    expect: []
+  - name: somebody on the machine of a node tries TLS twice; a node would go on
+    given:
+      traffic_stranger:
+        - { client: 10.0.0.2, server: "10.0.0.1:17001", node: "10.0.0.1:7001", kind: tls, bus: 1, count: 2 }
+      bus_node: [{ node: "10.0.0.2:7001", host: 10.0.0.2 }]
     expect: []

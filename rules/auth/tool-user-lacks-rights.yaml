@@ -12,31 +12,27 @@ sql: |
 message: "{what} was refused on {nodes:plural(node)}: rules that need it could not run"
 impact: "what these commands would have shown stays unknown; the affected rules are listed as not evaluated"
 explain: |
-  The user that rcdoctor logged in as lacks a permission. That is not a fault of the cluster, but a clean report then means less
-  than it seems. The permissions that rcdoctor needs are all read-only; the end of the report prints the one ACL line that
-  grants them.
-explains: []
-evidence:
-  - { source: "{node:node} {what}", text: "{detail}" }
-falsepositives:
-  - "The user is restricted on purpose, and the rest is examined with another one."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"
+  The user that rcdoctor logged in as lacks a permission. That is not a fault of the cluster, but a clean report then
+  means less than it seems. The permissions that rcdoctor needs are all read-only; the end of the report prints the one
+  ACL line that grants them.
+evidence: [{ source: "{node:node} {what}", text: "{detail}" }]
+falsepositives: ["The user is restricted on purpose, and the rest is examined with another one."]
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
   - advice: "Give the user the ACL line at the end of the report, on every node, then ACL SAVE or CONFIG REWRITE."
 tests:
   - name: CONFIG GET is refused on two nodes
     given:
-      node: [{ node: "h:9001", state: answered }, { node: "h:9002", state: answered }]
+      node: [{ node: "h:1", state: answered }, { node: "h:2", state: answered }]
       collection:
-        - { node: "h:9001", collector: CONFIG GET, status: denied, detail: NOPERM a }
-        - { node: "h:9002", collector: CONFIG GET, status: denied, detail: NOPERM b }
-        - { node: "h:9002", collector: INFO, status: ok }
-    expect: [{ what: CONFIG GET, nodes: 2, node: "h:9001", detail: NOPERM a }]
+        - { node: "h:1", collector: CONFIG GET, status: denied, detail: NOPERM a }
+        - { node: "h:2", collector: CONFIG GET, status: denied, detail: NOPERM b }
+        - { node: "h:2", collector: INFO, status: ok }
+    expect: [{ what: CONFIG GET, nodes: 2, node: "h:1", detail: NOPERM a }]
   - name: a wrong password is another finding, an old version is not a finding
     given:
-      node: [{ node: "h:9001", state: wrong_password }, { node: "h:9002", state: answered }]
+      node: [{ node: "h:1", state: wrong_password }, { node: "h:2", state: answered }]
       collection:
-        - { node: "h:9001", collector: INFO, status: denied, detail: WRONGPASS }
-        - { node: "h:9002", collector: FUNCTION LIST, status: unsupported, detail: ERR unknown command }
+        - { node: "h:1", collector: INFO, status: denied, detail: WRONGPASS }
+        - { node: "h:2", collector: FUNCTION LIST, status: unsupported, detail: ERR unknown command }
     expect: []

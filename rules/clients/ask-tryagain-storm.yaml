@@ -2,25 +2,34 @@ title: Clients bounce between the two nodes of an open slot
 severity: warning
 applies: ">=6.2"
 for: cluster
+replaces: [traffic/tryagain]
 key: [node]
 subjects: [node]
 confirm: 2s
+parameters:
+  seconds: { default: 5, unit: s, meaning: time for which TRYAGAIN belongs to a reshard }
 sql: |
-  SELECT e.node AS node, SUM(e.count) AS count, CAST(SUM(COALESCE(r.per_second, e.per_second)) AS INTEGER) AS per_second,
+  SELECT e.node AS node, SUM(e.count) AS count,
+    CAST(SUM(COALESCE(r.per_second, e.per_second)) AS INTEGER) AS per_second,
     (SELECT COUNT(*) FROM open_slot AS o WHERE o.node = e.node) AS open_slots
   FROM error_stat AS e
   LEFT JOIN rate AS r ON r.node = e.node AND r.name = 'errorstat_' || e.error
   WHERE e.error IN ('ASK', 'TRYAGAIN')
   GROUP BY e.node
   HAVING SUM(COALESCE(r.per_second, e.per_second)) > 10
-message: "{node:node} answers {per_second:plural(request)} per second with ASK or TRYAGAIN ({open_slots:plural(slot)} open)"
-impact: "each takes another round trip; TRYAGAIN fails until the slot is closed, since the keys of one command are split across both nodes"
+message: >-
+  {node:node} answers {per_second:plural(request)} per second with ASK or TRYAGAIN ({open_slots:plural(slot)} open)
+impact: >-
+  each takes another round trip; TRYAGAIN fails until the slot is closed, since the keys of one command are split across
+  both nodes
+words:
+  commands: { unnamed: commands }
 explain: |
-  While a slot moves, its keys are split between two nodes. A key that has already moved is answered with ASK: try there, this once. A command
-  with several keys of which some have moved gets TRYAGAIN. In a running reshard this lasts moments for each slot. If
-  it lasts for minutes, the migrating tool is gone and the slot is left open.
+  While a slot moves, its keys are split between two nodes. A key that has already moved is answered with ASK: try
+  there, this once. A command with several keys of which some have moved gets TRYAGAIN. In a running reshard this lasts
+  moments for each slot. If it lasts for minutes, the migrating tool is gone and the slot is left open, or a huge key is
+  being moved.
   By hand: errorstat_ASK and errorstat_TRYAGAIN in INFO errorstats twice, CLUSTER NODES shows the open slot in brackets.
-explains: []
 evidence:
   - { node: node, info: errorstat_ASK }
   - { node: node, info: errorstat_TRYAGAIN }
@@ -33,20 +42,51 @@ fix:
   - advice: |
       Finish the migration or undo it; rcdoctor fix does so where it finds an interrupted one:
         redis-cli --cluster fix {node}
+cases:
+  capture:
+    severity: error
+    sql: |
+      SELECT e.node AS node, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
+        CAST(MAX(e.seconds) AS INTEGER) AS seconds, MIN(e.first_frame) AS first_frame,
+        COALESCE(GROUP_CONCAT(DISTINCT NULLIF(e.command, '(unknown)')), 'unnamed') AS commands
+      FROM traffic_error AS e
+      WHERE e.code = 'TRYAGAIN'
+      GROUP BY e.node
+      HAVING MAX(e.seconds) >= :seconds
+    message: >-
+      a slot of {node:node} has been half moved for {seconds:duration}, so {commands} with several keys fail with
+      TRYAGAIN: {count:plural(time)}, first in frame {first_frame}
+    impact: "these commands fail until the slot has moved"
+    evidence:
+      - source: "{node:node}"
+        text: "{commands} answered -TRYAGAIN, {clients:plural(client)}: first in frame {first_frame}"
 tests:
   - name: a slot that stands open
     given:
-      error_stat: [{ node: "h:9001", error: ASK, count: 90000, per_second: 50.0 }, { node: "h:9001", error: TRYAGAIN, count: 9, per_second: 0.1 }]
+      error_stat:
+        - { node: "h:9001", error: ASK, count: 90000, per_second: 50.0 }
+        - { node: "h:9001", error: TRYAGAIN, count: 9, per_second: 0.1 }
       open_slot: [{ node: "h:9001", slot: 5, direction: migrating }]
       rate:
         - { node: "h:9001", name: errorstat_ASK, difference: 80.0, per_second: 40.0, window_ms: 2000 }
         - { node: "h:9001", name: errorstat_TRYAGAIN, difference: 0.0, per_second: 0.0, window_ms: 2000 }
     expect: [{ node: "h:9001", per_second: 40, open_slots: 1 }]
-  - name: an old story, few, or other errors
+  - name: past errors, few, or other errors
     given:
       error_stat:
         - { node: "h:9001", error: ASK, count: 90000, per_second: 50.0 }
         - { node: "h:9002", error: TRYAGAIN, count: 90, per_second: 1.0 }
         - { node: "h:9003", error: MOVED, count: 90000, per_second: 50.0 }
       rate: [{ node: "h:9001", name: errorstat_ASK, difference: 0.0, per_second: 0.0, window_ms: 2000 }]
+    expect: []
+  - name: seven seconds
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "h:1", command: MGET, code: TRYAGAIN, count: 14, seconds: 6.5, first_frame: 5 }
+    expect: [{ case: capture, node: "h:1", count: 14, clients: 1, seconds: 6, commands: MGET }]
+  - name: a short spell, another error
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "h:1", command: MGET, code: TRYAGAIN, count: 14, seconds: 4.5, first_frame: 5 }
+        - { client: 10.0.0.9, node: "h:1", command: MGET, code: CROSSSLOT, count: 14, seconds: 6.5, first_frame: 5 }
     expect: []

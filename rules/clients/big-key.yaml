@@ -4,31 +4,26 @@ applies: ">=3.0"
 key: [node, what]
 subjects: [node]
 sql: |
-  SELECT k.node AS node, k.kind AS what, SUM(k.keys) AS keys, MAX(k.at_least) AS size,
-    CASE k.unit WHEN 'bytes' THEN 'bytes' ELSE 'elements' END AS unit
+  SELECT k.node AS node, k.kind AS what, SUM(k.keys) AS keys, MAX(k.at_least) AS size, k.unit AS unit
   FROM key_size AS k
   JOIN node AS n ON n.node = k.node AND n.role = 'master'
   WHERE k.keys > 0 AND ((k.unit = 'bytes' AND k.at_least >= 8388608) OR (k.unit = 'items' AND k.at_least >= 524288))
   GROUP BY k.node, k.kind, k.unit
-  UNION ALL
-  SELECT s.node, s.kind || ' of ' || s.command, COUNT(*), MAX(s.bytes), 'bytes'
-  FROM slow_entry AS s
-  WHERE s.kind IN ('large-request', 'large-reply') AND s.bytes >= 8388608 AND s.age_seconds <= 86400
-    -- Whole scans of the key space are large without a large key.
-    AND s.command NOT IN ('keys', 'scan', 'eval', 'evalsha', 'fcall', 'cluster|nodes', 'cluster|slots', 'cluster|shards', 'monitor')
-  GROUP BY s.node, s.kind, s.command
 message: "{node:node} has very large keys: {what}, {keys} of them, the largest with {size:number} {unit} or more"
-impact: "reading, deleting, expiring or moving such a key blocks the node; a reshard that reaches it times out, and one slot can't be split"
+impact: >-
+  reading, deleting, expiring or moving such a key blocks the node; a reshard that reaches it times out, and one slot
+  can't be split
+words:
+  unit: { items: elements, bytes: bytes }
+  direction: { reply: reply, request: request }
 explain: |
-  A key lives in one slot of one node, however large it grows, and most commands touch all of it. DEL frees element by element,
-  MIGRATE sends it in one piece while both nodes are blocked, a replica's buffer must hold it whole.
-  Redis 8.0+ counts keys by size (INFO keysizes), Valkey 8.1+ logs large requests and replies (COMMANDLOG). For other versions
+  A key lives in one slot of one node, however large it grows, and most commands touch all of it. DEL frees element by
+  element, MIGRATE sends it in one piece while both nodes are blocked, a replica's buffer must hold it whole. Redis 8.0+
+  counts keys by size (INFO keysizes), Valkey 8.1+ logs large requests and replies (COMMANDLOG). For other versions
   redis-cli --bigkeys and --memkeys look at all keys, ideally on a replica.
-explains:
-  - clients/slow-commands
-  - slots/migrate-big-key-stall
+explains: [clients/slow-commands, slots/migrate-big-key-stall]
 evidence:
-  - { source: "{node:node} INFO keysizes or COMMANDLOG GET", text: "{what}: {keys}, up to {size} {unit}" }
+  - { source: "{node:node} INFO keysizes", text: "{what}: {keys}, up to {size} {unit}" }
 falsepositives:
   - "Large strings that are written once and rarely read do little harm."
 references:
@@ -39,7 +34,23 @@ fix:
       Find them, on a replica of this node if there is one:
         redis-cli -u redis://{node} --bigkeys -i 0.01
         redis-cli -u redis://{node} --memkeys -i 0.01
-      Split them over several keys (for example by a hash of the field), fetch them with HSCAN and ranges, delete them with UNLINK.
+      Split them over several keys (for example by a hash of the field), fetch them with HSCAN and ranges, delete them
+      with UNLINK.
+cases:
+  logged:
+    key: [node, direction, command]
+    sql: |
+      SELECT s.node AS node, IIF(s.kind = 'large-reply', 'reply', 'request') AS direction, s.command AS command,
+        COUNT(*) AS times, MAX(s.bytes) AS size
+      FROM slow_entry AS s
+      WHERE s.bytes >= 8388608 AND s.age_seconds <= 86400
+        -- Whole scans of the key space are large without a large key.
+        AND s.command NOT IN ('keys', 'scan', 'eval', 'evalsha', 'fcall', 'cluster|nodes', 'cluster|slots',
+          'cluster|shards', 'monitor')
+      GROUP BY s.node, s.kind, s.command
+    message: "{node:node} has very large keys: a {direction} of {command} had up to {size:bytes}, {times:plural(time)}"
+    evidence:
+      - { source: "{node:node} COMMANDLOG GET", text: "{command}: {times}, up to {size} bytes" }
 tests:
   - name: a hash with a million fields
     given:
@@ -47,10 +58,10 @@ tests:
         - { node: "h:9001", database: 0, kind: hashes, unit: items, at_least: 1048576, keys: 1 }
         - { node: "h:9001", database: 0, kind: hashes, unit: items, at_least: 16, keys: 100 }
       node: [{ node: "h:9001", role: master }]
-    expect: [{ node: "h:9001", what: hashes, keys: 1, size: 1048576, unit: elements }]
+    expect: [{ node: "h:9001", what: hashes, keys: 1, size: 1048576, unit: items }]
   - name: a reply of 20 MB
     given: { slow_entry: [{ node: "h:9001", kind: large-reply, command: hgetall, bytes: 20000000, age_seconds: 60 }] }
-    expect: [{ node: "h:9001", what: large-reply of hgetall, size: 20000000 }]
+    expect: [{ case: logged, direction: reply, command: hgetall, size: 20000000 }]
   - name: small keys, a replica's copy, a list of all keys
     given:
       key_size:

@@ -1,15 +1,11 @@
 tests:
-  - name: "needs a.node = e.node"
+  - name: clients read from a quiet replica without READONLY, beside a busy master
     given:
-      error_stat: [{ node: "h:9002", error: "MOVED", count: 60000, per_second: 100.0 }]
-      activity: [{ node: "h:9001", commands: 90000 }]
-    expect: []
-  - name: "needs c.node = e.node (one finding)"
-    given:
-      error_stat: [{ node: "h:9001", error: "MOVED", count: 60000, per_second: 1.0 }]
-      activity: [{ node: "h:9001", commands: 90000 }]
+      error_stat: [{ node: "h:4", error: MOVED, count: 900 }]
+      activity: [{ node: "h:1", commands: 900000 }, { node: "h:4", commands: 90 }]
+      node: [{ node: "h:1", role: master }, { node: "h:4", role: replica }]
       rate:
-        - { node: "h:9001", name: "errorstat_MOVED", difference: 4000.0, per_second: 2000.0, window_ms: 2000 }
-        - { node: "h:9001", name: "total_commands_processed", difference: 2000.0, per_second: 1000.0, window_ms: 2000 }
-        - { node: "h:9002", name: "total_commands_processed", difference: 2000.0, per_second: 1000.0, window_ms: 2000 }
-    expect: [{ node: "h:9001" }]
+        - { node: "h:4", name: errorstat_MOVED, difference: 80, per_second: 40 }
+        - { node: "h:4", name: total_commands_processed, difference: 9 }
+        - { node: "h:1", name: total_commands_processed, difference: 900 }
+    expect: [{ node: "h:4", how: replica }]

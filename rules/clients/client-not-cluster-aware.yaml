@@ -2,13 +2,18 @@ title: A client keeps asking the wrong node
 severity: error
 applies: ">=6.2"
 for: cluster
+replaces: [traffic/moved-no-refresh, traffic/wrong-node]
 key: [node]
 subjects: [node]
 confirm: 2s
+parameters:
+  minimum:
+    default: 20
+    unit: redirections
+    meaning: fewer of them are the start of a client or the end of a failover
 sql: |
   SELECT e.node AS node, e.count AS count, CAST(COALESCE(r.per_second, e.per_second) AS INTEGER) AS per_second,
-    a.commands AS commands,
-    CASE WHEN n.role = 'replica' THEN 'use this replica without READONLY, or take it for a master' ELSE 'ignore the slot map' END AS how
+    a.commands AS commands, IIF(n.role = 'replica', 'replica', 'master') AS how
   FROM error_stat AS e
   JOIN activity AS a ON a.node = e.node
   LEFT JOIN node AS n ON n.node = e.node
@@ -16,18 +21,24 @@ sql: |
   LEFT JOIN rate AS c ON c.node = e.node AND c.name = 'total_commands_processed'
   WHERE e.error = 'MOVED'
     AND CASE
-      -- Redirections are no commands that ran, so both together are what was asked.
+      -- Redirected requests do not count as processed commands.
       WHEN r.node IS NOT NULL THEN r.per_second > 5 AND r.difference * 20 > COALESCE(c.difference, 0)
       ELSE e.per_second > 10 AND e.count * 20 > a.commands
     END
 message: "clients of {node:node} {how}: it redirects {per_second:plural(request)} per second with MOVED"
-impact: "each such request takes two round trips and a new connection, or fails if the client does not handle MOVED at all"
+impact: >-
+  each such request takes two round trips and a new connection, or fails if the client does not handle MOVED at all
+words:
+  how: { replica: "use this replica without READONLY, or take it for a master", master: ignore the slot map }
+  why:
+    discards_map: "; it fetches the slot map each time, so it computes slots wrongly (hash tags) or discards the map"
 explain: |
-  A cluster client keeps a map of slots and asks the right node at once; MOVED tells it that the map is old, and it fetches a new one. So
-  after a reshard or failover there is a handful of MOVED and then silence. A steady stream means a client without cluster support,
-  one that follows redirections without remembering them, or one that can't fetch the map (a proxy, a user without CLUSTER SLOTS).
+  A cluster client keeps a map of slots and asks the right node at once; MOVED tells it that the map is old, and it
+  fetches a new one. So after a reshard or failover there is a handful of MOVED and then silence. A steady stream means
+  a client without cluster support, one that follows redirections without remembering them, or one that can't fetch the
+  map (a proxy, a user without CLUSTER SLOTS). A load balancer in front of the cluster, or a client that computes slots
+  differently, has the same effect.
   By hand: errorstat_MOVED in INFO errorstats twice, some seconds apart; CLIENT LIST shows who it is.
-explains: []
 evidence:
   - { node: node, info: errorstat_MOVED }
   - { node: node, info: total_commands_processed }
@@ -42,8 +53,59 @@ fix:
   - advice: |
       Identify the client; the library name is in lib-name (7.2+):
         redis-cli -u redis://{node} CLIENT LIST TYPE normal
-      Use the cluster class of the library (RedisCluster, JedisCluster, NewClusterClient, …), redis-cli -c, and allow its user to fetch the
-      slot map: ACL SETUSER NAME +cluster|slots +cluster|shards +cluster|nodes
+      Use the cluster class of the library (RedisCluster, JedisCluster, NewClusterClient, …), redis-cli -c, and allow
+      its user to fetch the slot map: ACL SETUSER NAME +cluster|slots +cluster|shards +cluster|nodes
+cases:
+  never_asks:
+    key: [client]
+    subjects: { node: about, client: about }
+    sql: |
+      SELECT r.client AS client, MIN(r.node) AS node, SUM(r.count) AS count, COUNT(DISTINCT r.node) AS nodes,
+        MIN(r.first_frame) AS first_frame, MIN(r.stream) AS stream
+      FROM redirect AS r
+      WHERE r.kind = 'moved'
+        AND NOT EXISTS (SELECT 1 FROM traffic_peer AS p WHERE p.client = r.client AND p.map_reads > 0)
+        -- That nobody asked can be told only if nothing of what this host sent is missing.
+        AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.client_host = r.client AND (f.holes > 0 OR f.one_sided = 1))
+      GROUP BY r.client
+      HAVING SUM(r.count) >= :minimum
+    message: "{client} got MOVED {count:plural(time)} and never asked for the slot map, first in frame {first_frame}"
+    explains: []
+    evidence:
+      - source: "{client} to {node:node}"
+        text: "MOVED {count:plural(time)}: first in frame {first_frame}, tcp.stream eq {stream}"
+    fix:
+      - advice: |
+          Use the cluster class of the client library (RedisCluster, JedisCluster, NewClusterClient, …), redis-cli -c,
+          and give its user permission to ask: ACL SETUSER NAME +cluster|slots +cluster|shards +cluster|nodes
+  capture:
+    severity: warning
+    key: [client, node]
+    subjects: { node: about, client: about }
+    topics: ["{client}"]
+    sql: |
+      SELECT r.client AS client, r.node AS node, r.moved AS count, p.commands AS commands,
+        r.moved * 100 / MAX(p.commands, 1) AS percent, r.first_frame AS first_frame, r.stream AS stream,
+        IIF((SELECT TOTAL(o.map_reads) FROM traffic_peer AS o WHERE o.client = r.client) * 2 >= r.moved,
+          'discards_map', '') AS why
+      FROM (
+        SELECT client, node, SUM(count) AS moved, MIN(first_frame) AS first_frame, MIN(stream) AS stream
+        FROM redirect WHERE kind = 'moved' GROUP BY client, node
+      ) AS r
+      JOIN traffic_peer AS p ON p.client = r.client AND p.node = r.node
+      WHERE r.moved >= :minimum AND r.moved * 10 > p.commands
+    message: >-
+      {percent} % of what {client} asks {node:node} is for other nodes: {count:plural(MOVED)}, first in frame
+      {first_frame}{why}
+    explains: [traffic/map-asked-always]
+    evidence:
+      - source: "{client} to {node:node}"
+        text: >-
+          {count} of {commands:plural(request)} answered MOVED: first in frame {first_frame}, tcp.stream eq {stream}
+    fix:
+      - advice: |
+          Check that the client library keeps the slot map, that it hashes only the part of a key in braces, and that no
+          load balancer stands between it and the nodes.
 tests:
   - name: a benchmark without cluster mode
     given:
@@ -53,7 +115,7 @@ tests:
         - { node: "h:9001", name: errorstat_MOVED, difference: 4000.0, per_second: 2000.0, window_ms: 2000 }
         - { node: "h:9001", name: total_commands_processed, difference: 2000.0, per_second: 1000.0, window_ms: 2000 }
     expect: [{ node: "h:9001", per_second: 2000 }]
-  - name: no second look at the counters
+  - name: the counters were read only once
     given:
       error_stat: [{ node: "h:9001", error: MOVED, count: 60000, per_second: 100.0 }]
       activity: [{ node: "h:9001", commands: 90000 }]
@@ -64,9 +126,51 @@ tests:
         - { node: "h:9001", error: MOVED, count: 60000, per_second: 100.0 }
         - { node: "h:9002", error: MOVED, count: 60000, per_second: 100.0 }
         - { node: "h:9003", error: ASK, count: 60000, per_second: 100.0 }
-      activity: [{ node: "h:9001", commands: 90000 }, { node: "h:9002", commands: 90000 }, { node: "h:9003", commands: 9 }]
+      activity: [{ node: "h:9001", commands: 90000 }, { node: "h:9002", commands: 90000 },
+        { node: "h:9003", commands: 9 }]
       rate:
         - { node: "h:9001", name: errorstat_MOVED, difference: 0.0, per_second: 0.0, window_ms: 2000 }
         - { node: "h:9002", name: errorstat_MOVED, difference: 30.0, per_second: 15.0, window_ms: 2000 }
         - { node: "h:9002", name: total_commands_processed, difference: 90000.0, per_second: 45000.0, window_ms: 2000 }
+    expect: []
+  - name: sixty MOVED and no question
+    given:
+      redirect:
+        - { client: 10.0.0.9, node: "h:1", kind: moved, slot: 5, target: "h:2", count: 12, first_frame: 5, stream: 0 }
+        - { client: 10.0.0.9, node: "h:1", kind: moved, slot: 6, target: "h:2", count: 8, first_frame: 9, stream: 0 }
+      traffic_peer: [{ client: 10.0.0.9, node: "h:1", map_reads: 0 }, { client: 10.0.0.8, node: "h:1", map_reads: 3 }]
+      flow: [{ client_host: 10.0.0.9, holes: 0, one_sided: 0 }, { client_host: 10.0.0.8, holes: 3, one_sided: 1 }]
+    expect: [{ case: never_asks, client: 10.0.0.9, count: 20, nodes: 1, first_frame: 5 }]
+  - name: one that asked another node, few, ASK, and what can't be told
+    given:
+      redirect:
+        - { client: 10.0.0.9, node: "h:1", kind: moved, slot: 5, target: "h:2", count: 50, first_frame: 5, stream: 0 }
+        - { client: 10.0.0.8, node: "h:1", kind: moved, slot: 5, target: "h:2", count: 19, first_frame: 5, stream: 0 }
+        - { client: 10.0.0.7, node: "h:1", kind: ask, slot: 5, target: "h:2", count: 50, first_frame: 5, stream: 0 }
+        - { client: 10.0.0.6, node: "h:1", kind: moved, slot: 5, target: "h:2", count: 50, first_frame: 5, stream: 0 }
+        - { client: 10.0.0.5, node: "h:1", kind: moved, slot: 5, target: "h:2", count: 50, first_frame: 5, stream: 0 }
+      traffic_peer: [{ client: 10.0.0.9, node: "h:3", map_reads: 1 }]
+      flow: [{ client_host: 10.0.0.6, holes: 1, one_sided: 0 }, { client_host: 10.0.0.5, holes: 0, one_sided: 1 }]
+    expect: []
+  - name: most requests are redirected
+    given:
+      redirect:
+        - { client: 10.0.0.9, node: "h:1", kind: moved, slot: 5, target: "h:2", count: 10, first_frame: 5, stream: 0 }
+        - { client: 10.0.0.9, node: "h:1", kind: moved, slot: 6, target: "h:2", count: 10, first_frame: 6, stream: 0 }
+      traffic_peer: [{ client: 10.0.0.9, node: "h:1", commands: 199, map_reads: 3 }]
+    expect: [{ case: capture, client: 10.0.0.9, node: "h:1", count: 20, percent: 10 }]
+  - name: few, a small share, ASK, another node of the same client
+    given:
+      redirect:
+        - { client: 10.0.0.9, node: "h:1", kind: moved, slot: 5, target: "h:2", count: 19, first_frame: 5, stream: 0 }
+        - { client: 10.0.0.8, node: "h:1", kind: moved, slot: 5, target: "h:2", count: 20, first_frame: 5, stream: 0 }
+        - { client: 10.0.0.7, node: "h:1", kind: ask, slot: 5, target: "h:2", count: 90, first_frame: 5, stream: 0 }
+        - { client: 10.0.0.6, node: "h:1", kind: moved, slot: 5, target: "h:2", count: 90, first_frame: 5, stream: 0 }
+      traffic_peer:
+        - { client: 10.0.0.9, node: "h:1", commands: 19, map_reads: 1 }
+        - { client: 10.0.0.8, node: "h:1", commands: 200, map_reads: 1 }
+        - { client: 10.0.0.7, node: "h:1", commands: 90, map_reads: 1 }
+        - { client: 10.0.0.6, node: "h:1", commands: 9000, map_reads: 1 }
+        - { client: 10.0.0.6, node: "h:2", commands: 90, map_reads: 1 }
+        - { client: 10.0.0.5, node: "h:1", commands: 90, map_reads: 1 }
     expect: []

@@ -10,18 +10,17 @@ sql: |
   JOIN node AS n ON n.node = i.node
   JOIN config AS c ON c.name = 'maxmemory-clients' AND c.node = i.node AND c.origin = 'live' AND c.value <> '0'
   LEFT JOIN rate AS r ON r.node = i.node AND r.name = 'evicted_clients'
-  WHERE i.field = 'evicted_clients' AND i.value <> '0'
+  WHERE i.field = 'evicted_clients'
     -- Now, or more than one a minute since the start.
     AND (r.difference > 0 OR CAST(i.value AS INTEGER) * 60 > n.uptime_seconds)
 message: "{node:node} has disconnected {evicted:plural(client)}: together they use more than maxmemory-clients allows"
 impact: "these clients lose their connection mid-operation, reconnect and are disconnected again"
 explain: |
-  maxmemory-clients limits the memory of all connections together: unread answers, unfinished requests, tracking tables. Above it the
-  server closes those that use most. That protects the data from a few greedy clients; set too low it hits everybody.
+  maxmemory-clients limits the memory of all connections together: unread answers, unfinished requests, tracking tables.
+  Above it the server closes those that use most. That protects the data from a few greedy clients; set too low it hits
+  everybody.
   By hand: evicted_clients in INFO stats rises; CLIENT LIST shows tot-mem of each.
-explains:
-  - clients/connection-churn
-  - config/critical-config-drift
+explains: [clients/connection-churn, config/critical-config-drift]
 evidence:
   - { node: node, info: evicted_clients }
   - { node: node, config: maxmemory-clients }

@@ -4,27 +4,28 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 confirm: 2s
+tables:
+  never_blocks:
+    columns: [command]
+    rows: [[set], [setex], [setnx], [psetex], [del], [unlink], [incr], [incrby], [decr], [expire], [hset], [hmset],
+      [hdel], [hincrby], [lpush], [rpush], [lpop], [rpop], [sadd], [srem], [zadd], [zrem], [mset], [append], [publish],
+      [eval], [evalsha], [fcall], [exec], [xadd]]
 sql: |
-  WITH told AS (
+  WITH reported AS (
     SELECT l.node AS node, l.paused_actions AS actions, l.paused_ms / 1000 AS seconds, 0 AS waiting
     FROM client_load AS l
     -- A failover pauses the old master for a moment, and says so.
-    WHERE l.paused_actions <> 'none' AND l.paused_reason = 'client_pause'
+    WHERE l.paused_reason = 'client_pause'
   ),
   -- A client that is blocked in a command that never blocks is one that waits for the end of a pause.
-  seen AS (
+  blocked AS (
     SELECT c.node AS node, 'write' AS actions, NULL AS seconds, COUNT(*) AS waiting
     FROM client AS c
-    WHERE c.flags GLOB '*b*' AND c.kind = 'normal'
-      AND c.command IN (
-        'set', 'setex', 'setnx', 'psetex', 'del', 'unlink', 'incr', 'incrby', 'decr', 'expire', 'hset', 'hmset', 'hdel',
-        'hincrby', 'lpush', 'rpush', 'lpop', 'rpop', 'sadd', 'srem', 'zadd', 'zrem', 'mset', 'append', 'publish', 'eval',
-        'evalsha', 'fcall', 'exec', 'xadd'
-      )
+    WHERE c.flags GLOB '*b*' AND c.kind = 'normal' AND c.command IN (SELECT b.command FROM never_blocks AS b)
     GROUP BY c.node
   ),
-  -- Before that, a trial: PFCOUNT waits for the end of the pause, although it only reads.
-  tried AS (
+  -- Before any client writes, a probe shows it: PFCOUNT waits for the end of the pause, although it only reads.
+  probed AS (
     SELECT p.node AS node, p.result AS actions, NULL AS seconds, 0 AS waiting FROM probe AS p WHERE p.kind = 'pause'
   ),
   -- Nothing at all is answered, yet the bus is: the others would have missed a pong by now.
@@ -38,24 +39,30 @@ sql: |
       AND r.timeout_ms > (SELECT MAX(o.node_timeout_ms) FROM node AS o WHERE o.state = 'answered') / 2 + 1500
   )
   SELECT t.node AS node, t.actions AS actions, t.seconds AS seconds, SUM(t.waiting) AS waiting,
-    CASE t.actions WHEN 'write' THEN 'writes are blocked' ELSE 'all commands are blocked' END AS effect
-  FROM (SELECT * FROM told UNION ALL SELECT * FROM seen UNION ALL SELECT * FROM tried UNION ALL SELECT * FROM silent) AS t
+    IIF(t.actions = 'write', 'writes', 'all') AS effect
+  FROM (
+    SELECT * FROM reported UNION ALL SELECT * FROM blocked
+    UNION ALL SELECT * FROM probed UNION ALL SELECT * FROM silent
+  ) AS t
   GROUP BY t.node
 message: "clients of {node:node} are paused: {effect}"
-impact: "requests hang until the pause ends or the client gives up; the cluster bus still works, so there is no failover"
+impact: >-
+  requests hang until the pause ends or the client gives up; the cluster bus still works, so there is no failover
+words:
+  effect: { writes: writes are blocked, all: all commands are blocked }
 explain: |
-  CLIENT PAUSE makes the server hold requests: all of them, or writes only (6.2+). Tools for failovers and migrations use it and may
-  die before they lift it; a pause with a long timeout then stays. Valkey 8.1 says so in INFO clients; elsewhere it shows as clients that
-  are blocked in a command which never blocks, or as a node that answers its peers and nobody else.
+  CLIENT PAUSE makes the server hold requests: all of them, or writes only (6.2+). Tools for failovers and migrations
+  use it and may die before they lift it; a pause with a long timeout then stays. Valkey 8.1 says so in INFO clients;
+  elsewhere it shows as clients that are blocked in a command which never blocks, or as a node that answers its peers
+  and nobody else.
   By hand: paused_reason in INFO clients, CLIENT LIST with flag b and cmd=set.
-explains:
-  - topology/node-unresponsive
-  - replication/replica-lagging
+explains: [topology/node-unresponsive, replication/replica-lagging]
 evidence:
   - { node: node, info: paused_reason }
   - { node: node, info: paused_actions }
   - { node: node, info: paused_timeout_milliseconds }
-  - { source: "{node:node} CLIENT LIST", text: "{waiting:plural(client)} blocked in a command that does not block by itself" }
+  - source: "{node:node} CLIENT LIST"
+    text: "{waiting:plural(client)} blocked in a command that does not block by itself"
 falsepositives:
   - "A manual failover pauses the master for some milliseconds."
   - "BLPOP, XREAD, WAIT and the like block by themselves."
@@ -63,17 +70,14 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/commands/client-pause/"
 fix:
-  - title: "end the pause"
-    risk: safe
-    procedure: end-pause
+  - { title: end the pause, risk: safe, procedure: end-pause }
   - advice: |
       End the pause, on 6.2 and later (before 7.0 a full pause also blocks CLIENT UNPAUSE, so you must wait it out):
         redis-cli -u redis://{node} CLIENT UNPAUSE
 tests:
   - name: writes are paused, and nobody has tried one yet
-    given:
-      probe: [{ kind: pause, node: "h:9001", result: write }]
-    expect: [{ node: "h:9001", effect: writes are blocked, waiting: 0 }]
+    given: { probe: [{ kind: pause, node: "h:9001", result: write }] }
+    expect: [{ node: "h:9001", effect: writes, waiting: 0 }]
   - name: it says so itself
     given: { client_load: [{ node: "h:9001", paused_reason: client_pause, paused_actions: write, paused_ms: 90000 }] }
     expect: [{ node: "h:9001", actions: write, seconds: 90 }]
@@ -82,13 +86,13 @@ tests:
       client:
         - { node: "h:9001", kind: normal, flags: b, command: set }
         - { node: "h:9001", kind: normal, flags: b, command: set }
-    expect: [{ node: "h:9001", waiting: 2, effect: writes are blocked }]
+    expect: [{ node: "h:9001", waiting: 2, effect: writes }]
   - name: it answers its peers and not us
     given:
       node: [{ node: "h:9001", state: unresponsive }, { node: "h:9002", state: answered, node_timeout_ms: 2000 }]
       member: [{ node: "h:9001", fail_votes: 0, pfail_votes: 0, disconnected_votes: 0, observers: 5 }]
       run: [{ kind: live, timeout_ms: 5000 }]
-    expect: [{ node: "h:9001", effect: all commands are blocked }]
+    expect: [{ node: "h:9001", effect: all }]
   - name: a manual failover, clients that wait by themselves, no pause
     given:
       client_load:

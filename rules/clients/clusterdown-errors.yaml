@@ -2,38 +2,77 @@ title: Clients are told that the cluster is down
 severity: critical
 applies: ">=6.2"
 for: cluster
+replaces: [traffic/clusterdown]
 key: []
 subjects: []
+parameters:
+  seconds: { default: 5, unit: s, meaning: time that a node may need after its start }
 sql: |
   WITH refusing AS (
     SELECT e.node AS node, e.count AS count, i.state AS state
     FROM error_stat AS e
     LEFT JOIN cluster_info AS i ON i.node = e.node
     LEFT JOIN rate AS r ON r.node = e.node AND r.name = 'errorstat_CLUSTERDOWN'
-    WHERE e.error = 'CLUSTERDOWN' AND e.count > 0 AND (i.state = 'fail' OR r.difference > 0)
+    WHERE e.error = 'CLUSTERDOWN' AND (i.state = 'fail' OR r.difference > 0)
   )
   SELECT COUNT(*) AS nodes, SUM(r.count) AS count, MIN(r.node) AS node, SUM(r.state = 'fail') AS failed
   FROM refusing AS r
   HAVING COUNT(*) > 0
-message: "{nodes:plural(node answers|nodes answer)} clients with CLUSTERDOWN, for example {node:node} ({count:number} times since startup)"
+message: >-
+  {nodes:plural(node answers|nodes answer)} clients with CLUSTERDOWN, for example {node:node} ({count:number} times
+  since startup)
 impact: "requests fail; with cluster-require-full-coverage yes, the default, one unserved slot stops all of them"
 explain: |
-  A node answers CLUSTERDOWN when its own view says that the cluster is down: a slot has no owner, the owner of a slot is marked fail
-  and not replaced (with full coverage required), or it sees less than half of the masters. Right after a start a node says so
-  for two seconds too. The counter proves that clients got it.
+  A node answers CLUSTERDOWN when its own view says that the cluster is down: a slot has no owner, the owner of a slot
+  is marked fail and not replaced (with full coverage required), or it sees less than half of the masters. Right after a
+  start a node says so for two seconds too. The counter proves that clients got it. After a master dies it lasts until a
+  replica has taken over; without a replica it persists.
   By hand: errorstat_CLUSTERDOWN in INFO errorstats, cluster_state in CLUSTER INFO.
-explains: []
 evidence:
   - { node: node, info: errorstat_CLUSTERDOWN }
-  - { source: "CLUSTER INFO", text: "cluster_state:fail on {failed} of these nodes" }
+  - { source: CLUSTER INFO, text: "cluster_state:fail on {failed} of these nodes" }
 falsepositives:
   - "In the past: the cluster is up and nobody is refused any more (the counter runs from startup)."
+  - "The first seconds after a node has started."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
       Repair the other findings about slots and masters; this one then clears. See each node's view:
         redis-cli --cluster call {node} CLUSTER INFO
+cases:
+  capture:
+    key: [node]
+    subjects: { node: about }
+    sql: |
+      SELECT e.node AS node, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
+        MIN(e.first_frame) AS first_frame, MIN(e.first_at) AS first_at
+      FROM traffic_error AS e
+      WHERE e.code = 'CLUSTERDOWN' AND COALESCE(e.reason, '') <> 'Hash slot not served'
+        -- A node that was just started waits until it has heard the others: it refused connections before, and answers
+        -- after.
+        AND NOT (
+          e.seconds < :seconds
+          AND EXISTS (SELECT 1 FROM connect_failure AS f
+            WHERE f.server = e.node AND f.outcome = 'refused' AND f.first_frame < e.first_frame)
+          AND EXISTS (
+            SELECT 1 FROM traffic_command AS c
+            WHERE c.client = e.client AND c.node = e.node AND c.command = e.command AND c.last_frame > e.last_frame
+              AND c.replies > 0
+          )
+        )
+      GROUP BY e.node
+    message: >-
+      {node:node} says that the cluster is down: {count:plural(refusal)} for {clients:plural(client)}, first in frame
+      {first_frame}
+    explains: [traffic/slot-not-served]
+    evidence:
+      - { source: "{node:node}", text: "-CLUSTERDOWN: first in frame {first_frame}, {first_at}" }
+    fix:
+      - advice: |
+          See which node or slot is missing; cluster-require-full-coverage no keeps the other slots available:
+            redis-cli -u redis://{node} CLUSTER INFO
+            rcdoctor scan {node}
 tests:
   - name: two nodes are down in their own view and were asked
     given:
@@ -51,3 +90,11 @@ tests:
       error_stat: [{ node: "h:9001", error: CLUSTERDOWN, count: 7 }, { node: "h:9002", error: MOVED, count: 7 }]
       cluster_info: [{ node: "h:9001", state: ok }, { node: "h:9002", state: fail }]
     expect: []
+  - name: a slot owner is gone
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "h:1", command: GET, code: CLUSTERDOWN, reason: The cluster is down, count: 2,
+            first_frame: 5 }
+        - { client: 10.0.0.8, node: "h:1", command: SET, code: CLUSTERDOWN,
+            reason: The cluster is down and only accepts read commands, count: 1, first_frame: 4 }
+    expect: [{ case: capture, node: "h:1", count: 3, clients: 2, first_frame: 4 }]

@@ -1,112 +1,284 @@
 title: Clients keep getting error replies
 severity: error
 applies: ">=6.2"
+replaces: [traffic/commands-fail, traffic/wrongtype, traffic/unknown-command]
 key: [node, error]
 subjects: [node]
 topics: ["{error}"]
 confirm: 2s
+parameters:
+  failures: { default: 10, unit: errors, meaning: fewer failures of a command may be typing errors or probes }
+  minimum: { default: 3, unit: refusals, meaning: fewer may be typing errors }
+optional: [command_stat, config_drift]
+tables:
+  # ran: the command was executed, not rejected. by_monitoring: this scan and other monitoring get the error, too.
+  error_code:
+    columns: [error, ran, by_monitoring]
+    rows:
+      - [ERR, 1, 1]
+      - [WRONGTYPE, 1, 0]
+      - [EXECABORT, 1, 0]
+      - [NOGROUP, 1, 0]
+      - [NOPERM, 0, 1]
+      - [CROSSSLOT, 0, 0]
+      - [NOPROTO, 0, 0]
+      - [UNBLOCKED, 0, 0]
+      - [DENIED, 0, 0]
+      - [MISCONF, 0, 0]
+      - [NOREPLICAS, 0, 0]
+      - [MASTERDOWN, 0, 0]
+      - [OOM, 0, 0]
+  # What ERR means for a command: the matching row with the lowest rank.
+  hint:
+    columns: [rank, command, ran, role, meaning]
+    rows:
+      - [1, select, null, null, no_database]
+      - [1, move, null, null, no_database]
+      - [1, swapdb, null, null, no_database]
+      - [1, "cluster|*", null, null, no_cluster]
+      - [1, fcall_ro, null, null, read_only_function]
+      - [2, "fcall*", null, null, function_fails]
+      - [1, auth, null, null, no_password]
+      - [1, hello, null, null, no_password]
+      - [1, psync, null, null, no_save]
+      - [1, sync, null, null, no_save]
+      - [1, "bg*", null, null, no_save]
+      - [1, "wait*", null, replica, replica]
+      - [2, waitaof, null, null, no_aof]
+      - [1, "eval*", null, null, script_fails]
+      - [3, "*", 0, null, rejected]
+      - [4, "*incr*", null, null, no_number]
+      - [4, "decr*", null, null, no_number]
+      - [5, "*", null, null, arguments]
+  monitoring:
+    columns: [command]
+    rows: [[cluster], [acl], [config], [client], [command], [commandlog], [slowlog], [latency], [memory], [module],
+      [function], [time]]
+  # Errors in a capture that other rules or cases report. BUSYGROUP is expected at each start of a consumer.
+  other_code:
+    columns: [code]
+    rows: [["(null)"], [NOAUTH], [WRONGPASS], [NOPERM], [DENIED], [CLUSTERDOWN], [TRYAGAIN], [CROSSSLOT], [LOADING],
+      [BUSY], [MISCONF], [OOM], [READONLY], [MASTERDOWN], [NOREPLICAS], [NOMASTERLINK], [EXECABORT], [NOSCRIPT],
+      [WRONGTYPE], [BUSYGROUP], [NOPROTO]]
+  other_reason:
+    columns: [reason]
+    rows: [[unknown command], [unknown subcommand], [max number of clients reached],
+      [max number of clients + cluster connections reached], [invalid password],
+      ["Client sent AUTH, but no password is set"], ["AUTH <password> called without any password configured"],
+      [Protocol error]]
+# An error belongs to the command that fails about as often; without rates per command, the shares since startup are
+# used. A cluster client that fails at its first request is named even so, and gets only a notice where the server has
+# keys: some clients ask just to detect the mode.
+# Libraries try up to three optional commands on each new connection, such as CLIENT SETINFO, and ignore the errors.
 sql: |
-  WITH known(error, meaning) AS (
-    VALUES
-      ('WRONGTYPE', 'the key holds the wrong type for the command'),
-      ('EXECABORT', 'a transaction was aborted because a command in it was refused'),
-      ('CROSSSLOT', 'the keys of one command are in different slots'),
-      ('NOGROUP', 'a stream or its consumer group does not exist (any more)'),
-      ('NOPROTO', 'the client requests a protocol version that the server does not support'),
-      ('UNBLOCKED', 'a blocked client was forcibly unblocked'),
-      ('DENIED', 'protected mode rejects clients from other machines'),
-      ('MISCONF', 'it can''t save its data and refuses writes'),
-      ('NOREPLICAS', 'too few replicas are in sync for a write'),
-      ('MASTERDOWN', 'a replica without its master refuses reads'),
-      ('OOM', 'its memory limit is reached'),
-      ('NOPERM', 'the user lacks a permission'),
-      ('ERR', 'the command does not exist here, or its arguments are wrong')
-  ),
-  -- A command is rejected before it runs, or fails while it runs.
-  measured AS MATERIALIZED (
-    SELECT r.node AS node, SUBSTR(r.name, INSTR(r.name, '_') + 1) AS command, r.name GLOB 'cmdfailed_*' AS ran, r.difference AS times
-    FROM rate AS r WHERE r.name GLOB 'cmd*'
+  WITH measured AS MATERIALIZED (
+    SELECT r.node AS node, SUBSTR(r.name, INSTR(r.name, '_') + 1) AS command, r.name GLOB 'cmdfailed_*' AS ran,
+      r.difference AS times FROM rate AS r WHERE r.name GLOB 'cmd*'
     UNION ALL
-    -- After a single look, the shares since startup have to do.
-    SELECT c.node, c.command, c.failed > c.rejected, r.difference * (c.failed + c.rejected) / (SELECT TOTAL(e.count) FROM error_stat AS e WHERE e.node = c.node)
-    FROM rate AS r LEFT JOIN command_stat AS c ON c.node = r.node
-    WHERE r.name = 'total_error_replies' AND r.difference > 0 AND r.node NOT IN (SELECT m.node FROM rate AS m WHERE m.name GLOB 'cmd*')
+    SELECT c.node, c.command, c.failed > c.rejected,
+      r.difference * (c.failed + c.rejected) / (SELECT TOTAL(e.count) FROM error_stat AS e WHERE e.node = c.node)
+    FROM rate AS r JOIN command_stat AS c ON c.node = r.node
+    WHERE r.name = 'total_error_replies' AND r.node NOT IN (SELECT m.node FROM rate AS m WHERE m.name GLOB 'cmd*')
   ),
   failing AS (
-    SELECT m.node AS node, m.command AS command, m.ran AS ran, m.times AS times, SUBSTR(m.command, 1, INSTR(m.command || '|', '|') - 1)
-      IN ('cluster', 'acl', 'config', 'client', 'command', 'commandlog', 'slowlog', 'latency', 'memory', 'module', 'function', 'time')
-      AND m.command NOT IN ('cluster|slots', 'cluster|shards') AS monitors
-    FROM measured AS m
+    SELECT m.*, SUBSTR(m.command, 1, INSTR(m.command || '|', '|') - 1) IN (SELECT o.command FROM monitoring AS o)
+      AND m.command NOT IN ('cluster|slots', 'cluster|shards') AS monitors FROM measured AS m
   )
-  SELECT r.node AS node, k.error AS error, CASE
-      WHEN k.error <> 'ERR' THEN k.meaning
-      WHEN f.command IN ('select', 'move', 'swapdb') THEN 'clients select a database that does not exist; a cluster has only database 0, unless set otherwise'
-      -- Inside a script, a command that is rejected rather than failed never reached its key.
-      WHEN EXISTS (SELECT 1 FROM command_stat AS s JOIN command_stat AS i ON i.node = s.node AND i.rejected * 2 >= e.count
-        WHERE s.node = r.node AND (s.command LIKE 'eval%' OR s.command LIKE 'fcall%') AND s.failed * 2 >= e.count)
-        THEN 'a script calls a command that is rejected, usually for an undeclared key of another slot'
-      WHEN f.command LIKE 'cluster|%' THEN 'a cluster client talks to a server that is not in cluster mode'
-      WHEN f.command = 'fcall_ro' THEN 'the function lacks the no-writes flag, fails, or is not loaded there'
-      WHEN f.command LIKE 'fcall%' THEN 'the function fails, or is not loaded there'
-      WHEN f.command IN ('auth', 'hello') THEN 'clients send a password, and none is set'
-      WHEN f.command IN ('psync', 'sync', 'bgsave', 'bgrewriteaof') THEN 'it can''t start a background save'
-      WHEN f.command IN ('wait', 'waitaof') AND EXISTS (SELECT 1 FROM node AS n WHERE n.node = r.node AND n.role = 'replica') THEN 'it is a replica'
-      WHEN f.command = 'waitaof' THEN 'the command needs appendonly yes'
-      WHEN f.command LIKE 'eval%' THEN 'a script fails'
-      WHEN f.command IS NOT NULL AND NOT f.ran THEN 'it is rejected before it runs: it is not allowed on that connection, or has the wrong number of arguments, such as an option that is newer than the server'
-      WHEN f.command LIKE '%incr%' OR f.command LIKE 'decr%' THEN 'the value is not a plain number, often because another client serializes it'
-      WHEN f.command IS NOT NULL THEN 'usually its arguments do not fit the command or the value'
-      WHEN (SELECT n.command_count FROM node AS n WHERE n.node = r.node) < (SELECT MAX(n.command_count) FROM node AS n)
-        THEN 'it lacks commands that other nodes have: its version is older, or a module is missing'
-      ELSE k.meaning END AS meaning,
-    COALESCE(UPPER(REPLACE(f.command, '|', ' ')), 'clients') AS asked, CAST(r.difference AS INTEGER) AS now, r.window_ms AS window_ms, e.count AS count,
-    f.command AS command,
-    -- Some clients ask only to detect the mode, and then go on.
-    IIF(f.command LIKE 'cluster|%' AND COALESCE((SELECT n.keys FROM node AS n WHERE n.node = r.node), 0) > 0, 'notice', NULL) AS severity
+  SELECT r.node AS node, k.error AS error, e.count AS count, CAST(r.difference AS INTEGER) AS now, f.command AS command,
+    r.window_ms AS window_ms, COALESCE(UPPER(REPLACE(f.command, '|', ' ')), 'clients') AS asked,
+    IIF(f.command LIKE 'cluster|%' AND n.keys > 0, 'notice', NULL) AS severity,
+    CASE WHEN k.error <> 'ERR' THEN LOWER(k.error)
+      WHEN f.command IS NOT 'select' AND EXISTS (SELECT 1 FROM command_stat AS s JOIN command_stat AS i
+        WHERE s.node = r.node AND (s.command LIKE 'eval%' OR s.command LIKE 'fcall%') AND s.failed * 2 >= e.count
+          AND i.node = r.node AND i.rejected * 2 >= e.count) THEN 'script_rejected'
+      WHEN f.command IS NOT NULL THEN (SELECT h.meaning FROM hint AS h WHERE f.command GLOB h.command
+        AND (h.ran IS NULL OR h.ran = f.ran) AND (h.role IS NULL OR h.role = n.role) ORDER BY h.rank LIMIT 1)
+      ELSE IIF(n.command_count < (SELECT MAX(o.command_count) FROM node AS o), 'lacks_commands', 'err') END AS meaning
   FROM rate AS r
-  JOIN known AS k ON r.name = 'errorstat_' || k.error
+  JOIN error_code AS k ON r.name = 'errorstat_' || k.error
   JOIN error_stat AS e ON e.node = r.node AND e.error = k.error
-  -- The command whose failures are about as many is the one that gets this error.
+  LEFT JOIN node AS n ON n.node = r.node
   LEFT JOIN failing AS f ON f.node = r.node AND f.command = (
-    SELECT c.command FROM failing AS c
-    WHERE c.node = r.node AND NOT c.monitors
-      -- A client that fails at its first question also sends the optional commands of each new connection.
+    SELECT c.command FROM failing AS c WHERE c.node = r.node AND NOT c.monitors
       AND (c.times * 2 >= r.difference OR k.error = 'ERR' AND c.times >= 3 AND c.command LIKE 'cluster|%')
-      -- Where other errors occur as well, an execution error belongs to a command that ran.
-      AND (c.ran OR k.error NOT IN ('ERR', 'WRONGTYPE', 'NOGROUP', 'EXECABORT')
-        OR (SELECT TOTAL(o.difference) FROM rate AS o WHERE o.node = r.node AND o.name GLOB 'errorstat_*' AND o.name <> r.name) * 2 < c.times)
-    ORDER BY c.times LIMIT 1
-  )
+      AND (c.ran OR NOT k.ran OR c.times > 2 * (SELECT TOTAL(o.difference) FROM rate AS o
+        WHERE o.node = r.node AND o.name GLOB 'errorstat_*' AND o.name <> r.name))
+    ORDER BY c.times LIMIT 1)
   WHERE e.count >= 20 AND r.difference >= IIF(r.window_ms < 2000, 3, 5)
-    -- Some are answers to this scan, or to other monitoring.
-    AND (k.error NOT IN ('ERR', 'NOPERM')
-      OR r.difference - (SELECT TOTAL(c.times) FROM failing AS c WHERE c.node = r.node AND c.monitors) >= IIF(r.window_ms < 2000, 6, 10))
-    -- Libraries try up to three optional commands on each new connection, such as CLIENT SETINFO, and ignore the errors.
+    AND (NOT k.by_monitoring OR r.difference >= IIF(r.window_ms < 2000, 6, 10)
+      + (SELECT TOTAL(c.times) FROM failing AS c WHERE c.node = r.node AND c.monitors))
     AND NOT (k.error = 'ERR' AND f.command IS NULL
-      AND NOT EXISTS (SELECT 1 FROM node AS n LEFT JOIN config_drift AS d ON d.node = n.node WHERE n.node = r.node AND d.name = 'proto-max-bulk-len')
-      AND r.difference <= 5 + 3 * (SELECT TOTAL(o.difference) FROM rate AS o WHERE o.node = r.node AND o.name = 'total_connections_received'))
+      AND NOT EXISTS (SELECT 1 FROM config_drift AS d WHERE d.node = r.node AND d.name = 'proto-max-bulk-len')
+      AND r.difference <= 5 + 3 * (SELECT TOTAL(o.difference) FROM rate AS o
+        WHERE o.node = r.node AND o.name = 'total_connections_received'))
 message: "{node:node} answers {asked} with {error}: {meaning}"
 impact: "these requests fail, and many applications only log it"
+words:
+  asked: { clients: clients }
+  meaning:
+    wrongtype: the key holds the wrong type for the command
+    execabort: a transaction was aborted because a command in it was refused
+    crossslot: the keys of one command are in different slots
+    nogroup: a stream or its consumer group does not exist (any more)
+    noproto: the client requests a protocol version that the server does not support
+    unblocked: a blocked client was forcibly unblocked
+    denied: protected mode rejects clients from other machines
+    misconf: it can't save its data and refuses writes
+    noreplicas: too few replicas are in sync for a write
+    masterdown: a replica without its master refuses reads
+    oom: its memory limit is reached
+    noperm: the user lacks a permission
+    err: the command does not exist here, or its arguments are wrong
+    no_database: clients select a database that does not exist; a cluster has only database 0, unless set otherwise
+    script_rejected: a script calls a command that is rejected, usually for an undeclared key of another slot
+    no_cluster: a cluster client talks to a server that is not in cluster mode
+    read_only_function: the function lacks the no-writes flag, fails, or is not loaded there
+    function_fails: the function fails, or is not loaded there
+    no_password: clients send a password, and none is set
+    no_save: it can't start a background save
+    replica: it is a replica
+    no_aof: the command needs appendonly yes
+    script_fails: a script fails
+    rejected: >-
+      it is rejected before it runs: it is not allowed on that connection, or has the wrong number of arguments, such as
+      an option that is newer than the server
+    no_number: the value is not a plain number, often because another client serializes it
+    arguments: usually its arguments do not fit the command or the value
+    lacks_commands: "it lacks commands that other nodes have: its version is older, or a module is missing"
+  lead_up:
+    written: "; just before, {writer} sent {write}"
+    subscribed: "; that connection is still subscribed"
+    arity: "; the server may be too old for an option, or an argument list is empty"
+    syntax: "; the server may be too old for an option"
+  why:
+    sentinel: ", since it is a Sentinel and has no data"
+    proxy: ", since a load balancer sends it the PROXY protocol header (send-proxy)"
+    disabled: ", since rename-command or the provider has disabled it"
 explain: |
   Each error names its reason in its first word. Servers count them (INFO errorstats), and which commands fail most
-  (INFO commandstats). A rise during the scan means it is still happening.
-explains: []
+  (INFO commandstats); a rise during the scan means it is still happening. A capture also shows the client. WRONGTYPE:
+  two parts or versions of an application use one key name for different things. An unknown command is newer than the
+  server, belongs to a module that is not loaded, or was renamed. Other errors usually come with a new version of the
+  application, or one that was written for another kind of server. Keys, values and words that are not known commands
+  are never shown.
 evidence:
-  - { source: "{node:node} INFO errorstats", text: "errorstat_{error}:count={count}, {now:number} of them within {window_ms:number} ms" }
+  - source: "{node:node} INFO errorstats"
+    text: "errorstat_{error}:count={count}, {now:number} of them within {window_ms:number} ms"
   - { source: "{node:node} INFO commandstats", text: "fails most: {command}" }
 falsepositives:
   - "A program that tests whether something exists, and expects the error."
+  - "Client probes of older servers: HELLO, CLIENT SETINFO, COMMAND DOCS."
+  - "A typo."
 references:
   - "https://redis.io/docs/latest/commands/info/"
+  - "https://redis.io/docs/latest/commands/"
+  - "https://redis.io/docs/latest/develop/data-types/"
 fix:
   - advice: |
       See which client sends what; MONITOR does not show rejected commands:
         rcdoctor scan {node} --capture 5s
         redis-cli -u redis://{node} CLIENT LIST
+cases:
+  capture:
+    key: [client, node, command, code]
+    subjects: { node: about, client: about }
+    topics: ["{code}"]
+    sql: |
+      WITH failed AS (
+        SELECT e.client AS client, e.node AS node, e.command AS command, e.code AS error, MIN(e.reason) AS text,
+          SUM(e.count) AS count, c.calls AS calls, MIN(e.first_frame) AS first_frame, MIN(e.stream) AS stream,
+          c.first_frame AS first_call
+        FROM traffic_error AS e
+        JOIN traffic_command AS c ON c.client = e.client AND c.node = e.node AND c.command = e.command
+        WHERE e.code NOT IN (SELECT o.code FROM other_code AS o)
+          AND NOT (e.code = 'ERR' AND COALESCE(e.reason, '') IN (SELECT o.reason FROM other_reason AS o))
+          AND e.command NOT IN ('(unknown)', 'HELLO', 'CLIENT', 'CLIENT SETINFO', 'COMMAND DOCS', 'PSYNC', 'SYNC',
+            'REPLCONF')
+        GROUP BY e.client, e.node, e.command, e.code
+        HAVING SUM(e.count) >= :failures AND (SUM(e.count) * 2 >= c.calls
+          -- One bad connection of a pool.
+          OR e.reason IN ('Can''t execute', 'MULTI calls can not be nested'))
+      )
+      SELECT f.client AS client, f.node AS node, f.command AS command, f.error AS code, f.count AS count,
+        f.calls AS calls, f.first_frame AS first_frame, f.stream AS stream,
+        f.error || COALESCE(' ' || f.text, '') AS reason, MIN(w.client) AS writer, w.command AS write,
+        CASE WHEN w.client IS NOT NULL THEN 'written' WHEN f.text = 'Can''t execute' THEN 'subscribed'
+          WHEN f.text = 'wrong number of arguments' THEN 'arity' WHEN f.text = 'syntax error' THEN 'syntax'
+          ELSE '' END AS lead_up
+      FROM failed AS f
+      -- The command worked until another client wrote.
+      LEFT JOIN traffic_command AS w ON w.node = f.node AND w.client <> f.client AND w.writes = 1
+        AND w.first_frame > f.first_call AND f.first_frame - w.first_frame BETWEEN 1 AND 100
+      GROUP BY f.client, f.node, f.command, f.error
+    message: >-
+      {command} from {client} fails on {node:node} with "{reason}": {count} of {calls:plural(call)}, first in frame
+      {first_frame}{lead_up}
+    evidence:
+      - source: "{client} to {node:node}"
+        text: "{command} answered -{reason}: first in frame {first_frame}, tcp.stream eq {stream}"
+    fix:
+      - advice: |
+          See the full error in Wireshark (frame {first_frame}). Check what changed at that time: the application on
+          {client}, its data, or its scripts.
+  wrong_type:
+    title: A client uses keys as the wrong type
+    key: [client, node, command]
+    subjects: { node: about, client: about }
+    sql: |
+      SELECT e.client AS client, e.node AS node, e.command AS command, e.code AS error, SUM(e.count) AS count,
+        MIN(e.first_frame) AS first_frame, MIN(e.stream) AS stream
+      FROM traffic_error AS e
+      WHERE e.code = 'WRONGTYPE'
+      GROUP BY e.client, e.node, e.command
+      HAVING SUM(e.count) >= :minimum
+    message: >-
+      {command} from {client} hits keys of another type on {node:node}: {count:plural(WRONGTYPE)}, first in frame
+      {first_frame}
+    evidence:
+      - source: "{client} to {node:node}"
+        text: "{command} answered -WRONGTYPE: first in frame {first_frame}, tcp.stream eq {stream}"
+    fix:
+      - advice: |
+          Find the key (rcdoctor keeps no key names; Wireshark shows it in frame {first_frame}) and give one of the uses
+          another name.
+  unknown_command:
+    title: A client sends commands that the node does not know
+    key: [client, node]
+    subjects: { node: about, client: about }
+    sql: |
+      SELECT e.client AS client, e.node AS node, e.code AS error, SUM(e.count) AS count,
+        MIN(e.first_frame) AS first_frame, GROUP_CONCAT(DISTINCT e.command) AS commands,
+        CASE WHEN EXISTS (SELECT 1 FROM traffic_sentinel AS s WHERE s.sentinel = e.node)
+            OR EXISTS (SELECT 1 FROM traffic_command AS s
+              WHERE s.node = e.node AND s.command LIKE 'SENTINEL%' AND s.errors < s.replies) THEN 'sentinel'
+          WHEN MAX(e.command = 'PROXY') THEN 'proxy'
+          -- Every version has these.
+          WHEN MAX(e.reason = 'unknown command' AND e.command IN ('CONFIG', 'CONFIG GET', 'CONFIG SET', 'KEYS', 'SCAN',
+            'FLUSHDB', 'FLUSHALL', 'INFO', 'EVAL', 'EVALSHA', 'DEL')) THEN 'disabled'
+          ELSE '' END AS why
+      FROM traffic_error AS e
+      WHERE e.code = 'ERR' AND e.reason IN ('unknown command', 'unknown subcommand')
+        -- Clients try these at older servers and go on without them.
+        AND e.command NOT IN ('HELLO', 'COMMAND', 'COMMAND DOCS', 'CLIENT', 'CLIENT SETINFO', 'CLIENT NO-EVICT',
+          'CLUSTER SHARDS', 'READONLY', 'POST', 'HOST:')
+      GROUP BY e.client, e.node
+      HAVING SUM(e.count) >= :minimum
+    message: >-
+      {node:node} does not know what {client} asks for ({commands}){why}: {count:plural(refusal)}, first in frame
+      {first_frame}
+    evidence:
+      - { source: "{client} to {node:node}", text: "{commands}: unknown, first in frame {first_frame}" }
+    fix:
+      - advice: |
+          See the request in frame {first_frame}. If it is a real command, compare the version, modules and
+          rename-command lines of {node} with those of the others. Ask a Sentinel only where the master is, with the
+          Sentinel class of the client library.
 tests:
   - name: an exporter asks a plain server for CLUSTER INFO
     given:
-      rate: [{ node: "h:1", name: errorstat_ERR, difference: 17, window_ms: 19000 }, { node: "h:1", name: "cmdfailed_cluster|info", difference: 16 }]
+      rate:
+        - { node: "h:1", name: errorstat_ERR, difference: 17, window_ms: 19000 }
+        - { node: "h:1", name: "cmdfailed_cluster|info", difference: 16 }
       error_stat: [{ node: "h:1", error: ERR, count: 42 }]
     expect: []
   - name: an application calls a command that does not exist
@@ -116,21 +288,25 @@ tests:
     expect: [{ node: "h:1", error: ERR }]
   - name: a list is read as a string, and a script failed long ago
     given:
-      rate: [{ node: "h:1", name: errorstat_WRONGTYPE, difference: 40, window_ms: 2000 }, { node: "h:1", name: cmdfailed_get, difference: 40 }]
+      rate:
+        - { node: "h:1", name: errorstat_WRONGTYPE, difference: 40, window_ms: 2000 }
+        - { node: "h:1", name: cmdfailed_get, difference: 40 }
       error_stat: [{ node: "h:1", error: WRONGTYPE, count: 900 }]
       command_stat: [{ node: "h:1", command: evalsha, calls: 900, failed: 800, rejected: 0 }]
     expect: [{ node: "h:1", error: WRONGTYPE, now: 40, command: get }]
   - name: an application that comes from a plain server selects a database
     given:
-      rate: [{ node: "h:1", name: errorstat_ERR, difference: 40, window_ms: 2000 }, { node: "h:1", name: cmdfailed_select, difference: 39 }]
+      rate:
+        - { node: "h:1", name: errorstat_ERR, difference: 40, window_ms: 2000 }
+        - { node: "h:1", name: cmdfailed_select, difference: 39 }
       error_stat: [{ node: "h:1", error: ERR, count: 900 }]
-    expect: [{ node: "h:1", asked: SELECT, meaning: "clients select a database that does not exist; a cluster has only database 0, unless set otherwise" }]
+    expect: [{ node: "h:1", asked: SELECT, meaning: no_database }]
   - name: a mistake by hand
     given:
       rate: [{ node: "h:1", name: errorstat_WRONGTYPE, difference: 1, per_second: 0.5, window_ms: 2000 }]
       error_stat: [{ node: "h:1", error: WRONGTYPE, count: 3 }]
     expect: []
-  - name: redirections are daily business
+  - name: redirections are normal
     given:
       rate: [{ node: "h:1", name: errorstat_MOVED, difference: 40, per_second: 20, window_ms: 2000 }]
       error_stat: [{ node: "h:1", error: MOVED, count: 900 }]
@@ -153,3 +329,55 @@ tests:
         - { node: "h:1", name: cmdrejected_get, difference: 10 }
       error_stat: [{ node: "h:1", error: NOPERM, count: 90 }, { node: "h:1", error: WRONGTYPE, count: 90 }]
     expect: [{ error: WRONGTYPE, asked: HGET }]
+  - name: SELECT in a cluster
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "h:1", command: SELECT, code: ERR, reason: SELECT is not allowed in cluster mode,
+            count: 12, first_frame: 5, stream: 1 }
+      traffic_command: [{ client: 10.0.0.9, node: "h:1", command: SELECT, calls: 12 }]
+    expect:
+      - { case: capture, client: 10.0.0.9, command: SELECT, reason: ERR SELECT is not allowed in cluster mode,
+          count: 12 }
+  - name: few, a small part, one that has a rule of its own, a group that exists
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "h:1", command: SELECT, code: ERR, count: 9, first_frame: 5 }
+        - { client: 10.0.0.8, node: "h:1", command: INCR, code: ERR, count: 12, first_frame: 5 }
+        - { client: 10.0.0.7, node: "h:1", command: SET, code: OOM, count: 12, first_frame: 5 }
+        - { client: 10.0.0.6, node: "h:1", command: XGROUP CREATE, code: BUSYGROUP, count: 12, first_frame: 5 }
+      traffic_command:
+        - { client: 10.0.0.9, node: "h:1", command: SELECT, calls: 9 }
+        - { client: 10.0.0.8, node: "h:1", command: INCR, calls: 50 }
+        - { client: 10.0.0.7, node: "h:1", command: SET, calls: 12 }
+        - { client: 10.0.0.6, node: "h:1", command: XGROUP CREATE, calls: 12 }
+    expect: []
+  - name: GET of a list
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "h:1", command: GET, code: WRONGTYPE, count: 3, first_frame: 5, stream: 0 }
+    expect: [{ case: wrong_type, client: 10.0.0.9, node: "h:1", command: GET, count: 3 }]
+  - name: few, another error
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "h:1", command: GET, code: WRONGTYPE, count: 2, first_frame: 5, stream: 0 }
+        - { client: 10.0.0.9, node: "h:1", command: INCR, code: ERR, count: 9, first_frame: 5, stream: 0 }
+    expect: []
+  - name: a module's command
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "h:1", command: JSON.SET, code: ERR, reason: unknown command, count: 2,
+            first_frame: 5 }
+        - { client: 10.0.0.9, node: "h:1", command: CLUSTER MYSHARDID, code: ERR, reason: unknown subcommand, count: 1,
+            first_frame: 5 }
+    expect: [{ case: unknown_command, client: 10.0.0.9, node: "h:1", count: 3 }]
+  - name: probes, a typing error, other errors
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "h:1", command: HELLO, code: ERR, reason: unknown command, count: 9,
+            first_frame: 5 }
+        - { client: 10.0.0.8, node: "h:1", command: "(unknown)", code: ERR, reason: unknown command, count: 2,
+            first_frame: 5 }
+        - { client: 10.0.0.7, node: "h:1", command: GET, code: ERR, reason: syntax error, count: 9, first_frame: 5 }
+        - { client: 10.0.0.7, node: "h:1", command: GET, code: "(no code)", reason: unknown command, count: 9,
+            first_frame: 5 }
+    expect: []

@@ -1,9 +1,12 @@
 title: Clients open a new connection for nearly every command
 severity: warning
 applies: ">=3.0"
+replaces: [traffic/connection-churn]
 key: [node]
 subjects: [node]
 confirm: 2s
+parameters:
+  minimum: { default: 30, unit: connections, meaning: fewer say nothing }
 sql: |
   WITH risen AS MATERIALIZED (
     SELECT r.node AS node, r.name AS name, r.difference AS difference, r.per_second AS per_second FROM rate AS r
@@ -22,13 +25,16 @@ sql: |
         AND (r.difference * 5 > c.difference OR a.connections * 5 > a.commands)
       ELSE n.uptime_seconds >= 60 AND a.connections > 20 * n.uptime_seconds AND a.connections * 5 > a.commands
     END
-    -- Replicas that are turned away come again at once; what turns them away is a finding of its own.
+    -- Rejected replicas reconnect at once; the reason for that is a finding of its own.
     AND a.node NOT IN (SELECT l.master FROM replica_link AS l WHERE l.status = 'down')
 message: "{node:node} accepts {per_second:plural(new connection)} per second, for few commands each"
-impact: "making a connection costs more than a command, with TLS a hundred times more; ports and file descriptors run out"
+impact: >-
+  making a connection costs more than a command, with TLS a hundred times more; ports and file descriptors run out
 explain: |
-  Clients should keep their connections. A new one for each request (scripts, PHP without pconnect, cloud functions, a pool that
-  is too small or closes too soon, health checks that are too eager) makes the node accept, log in and close instead of serving.
+  Clients should keep their connections. A new one for each request (scripts, PHP without pconnect, cloud functions, a
+  pool that is too small or closes too soon, health checks that are too eager) makes the node accept, log in and close
+  instead of serving. Each closed connection ties up a client port for a minute: above a few hundred a second the client
+  runs out of ports.
   By hand: total_connections_received versus total_commands_processed in INFO stats, twice.
 explains: [clients/hot-node]
 evidence:
@@ -39,10 +45,31 @@ falsepositives:
   - "Health checks and this scan: a few connections a second."
 references:
   - "redis/redis#5699"
+  - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
   - advice: |
       See where they come from (field addr), then use a pool or persistent connections there:
         redis-cli -u redis://{node} CLIENT LIST
+cases:
+  capture:
+    key: [client, node]
+    subjects: { node: node, client: about }
+    sql: |
+      SELECT p.client AS client, p.node AS node, p.connections AS connections, p.short_lived AS short_lived,
+        p.commands AS commands, CAST(p.connections / MAX(q.seconds, 1) AS INTEGER) AS per_second
+      FROM traffic_peer AS p
+      JOIN capture_quality AS q
+      WHERE p.short_lived >= :minimum AND p.short_lived * 10 >= p.connections * 8
+        AND p.connections >= MAX(q.seconds, 1) * 2
+    message: >-
+      {client} opens {per_second:plural(connection)} a second to {node:node}; {short_lived} of {connections} end after
+      two commands or fewer
+    explains: []
+    evidence:
+      - { source: "{client} to {node:node}", text: "{connections:plural(connection)}, {commands:plural(command)}" }
+    fix:
+      - advice: |
+          Use a connection pool or persistent connections (pconnect in PHP) in the client on {client}.
 tests:
   - name: a connection for each command
     given:
@@ -57,7 +84,7 @@ tests:
       activity: [{ node: "h:9001", connections: 90000, commands: 95000 }]
       node: [{ node: "h:9001", uptime_seconds: 600 }]
     expect: [{ node: "h:9001", per_second: 150 }]
-  - name: a replica that is turned away comes again and again
+  - name: a rejected replica keeps reconnecting
     given:
       activity: [{ node: "h:9001", connections: 90000, commands: 95000 }]
       node: [{ node: "h:9001", uptime_seconds: 600 }]
@@ -69,11 +96,29 @@ tests:
         - { node: "h:9001", connections: 90, commands: 95 }
         - { node: "h:9002", connections: 90000, commands: 99999999 }
         - { node: "h:9003", connections: 90, commands: 95 }
-      node:
-        - { node: "h:9001", uptime_seconds: 60 }
-        - { node: "h:9002", uptime_seconds: 600 }
-        - { node: "h:9003", uptime_seconds: 600 }
+      node: [{ node: "h:9001", uptime_seconds: 60 }, { node: "h:9002", uptime_seconds: 600 },
+        { node: "h:9003", uptime_seconds: 600 }]
       rate:
         - { node: "h:9001", name: total_connections_received, difference: 3.0, per_second: 300.0, window_ms: 10 }
         - { node: "h:9001", name: total_commands_processed, difference: 5.0, per_second: 500.0, window_ms: 10 }
     expect: []
+  - name: one command each
+    given:
+      traffic_peer: [{ client: 10.0.0.9, node: "h:1", connections: 40, short_lived: 32, commands: 40 }]
+      capture_quality: [{ seconds: 20.0 }]
+    expect: [{ case: capture, client: 10.0.0.9, node: "h:1", connections: 40, short_lived: 32, per_second: 2 }]
+  - name: few, long ones, spread over a long time
+    given:
+      traffic_peer:
+        - { client: 10.0.0.9, node: "h:1", connections: 40, short_lived: 29, commands: 40 }
+        - { client: 10.0.0.8, node: "h:1", connections: 100, short_lived: 79, commands: 40000 }
+        - { client: 10.0.0.7, node: "h:1", connections: 39, short_lived: 39, commands: 39 }
+      capture_quality: [{ seconds: 20.0 }]
+    expect: []
+  - name: the counters and a capture show the same client
+    given:
+      activity: [{ node: "h:1", connections: 90000, commands: 95000 }]
+      node: [{ node: "h:1", uptime_seconds: 600 }]
+      traffic_peer: [{ client: 10.0.0.9, node: "h:1", connections: 3000, short_lived: 3000, commands: 3000 }]
+      capture_quality: [{ seconds: 20.0 }]
+    expect: [{ node: "h:1", per_second: 150 }, { case: capture, node: "h:1", client: 10.0.0.9 }]

@@ -1,75 +1,121 @@
 title: A consumer group does not get its work done
 severity: warning
 applies: ">=3.0"
+replaces: [clients/stream-never-acknowledged]
 key: [node, slot, kind]
 subjects: [node]
 parameters:
-  seconds: { default: 900, unit: "s", meaning: "time that a job or a pause may take" }
+  seconds: { default: 900, unit: s, meaning: time that a job or a pause may take }
+optional: [clock]
 sql: |
-  WITH known(kind, why, remedy) AS (
-    VALUES
-      ('poison', 'an entry is delivered again and again, and never acknowledged',
-        'Move entries with many deliveries to a dead-letter stream, and acknowledge them.'),
-      ('unread', 'no consumer reads it', 'Start its consumers, or remove the group with XGROUP DESTROY.'),
-      ('trimmed', 'the stream is trimmed faster than the group reads it', 'Raise MAXLEN, or add consumers.'),
-      ('full', 'the capped stream holds only unread entries, so each new one pushes one of them out', 'Raise MAXLEN, or add consumers.'),
-      ('ahead', 'its position is in the future, and it skips all entries before that', 'Check the clocks. If the group is beyond last-generated-id in XINFO STREAM, move it back with XGROUP SETID.'),
-      ('abandoned', 'a consumer took entries long ago without acknowledging them, and nobody claims them',
-        'Make the live consumers run XAUTOCLAIM regularly.'),
-      ('leak', 'it collects consumers that are never removed', 'Use stable consumer names, and remove old ones with XGROUP DELCONSUMER.')
+  WITH judged AS (
+    SELECT g.*, CASE
+      WHEN g.deliveries >= 20 THEN 'poison'
+      WHEN g.lag >= 1000 AND (g.consumers = 0 OR g.idle_seconds >= :seconds) THEN 'unread'
+      WHEN g.lag > g.length AND g.length > 0 THEN 'trimmed'
+      -- Newer servers do not count lost entries as lag. The group reads, yet nothing in the stream has been read.
+      WHEN g.lag = g.length AND g.length >= 50 AND g.idle_seconds < 5
+        AND EXISTS (SELECT 1 FROM command_stat AS c WHERE c.node = g.node AND c.command = 'xack')
+        AND NOT EXISTS (SELECT 1 FROM command_stat AS c
+          WHERE c.node = g.node AND c.command IN ('xdel', 'xdelex', 'xackdel', 'xtrim')) THEN 'full'
+      -- Further ahead, the ids are not times.
+      WHEN g.position_seconds - (SELECT c.unix_seconds FROM clock AS c WHERE c.node = g.node)
+        BETWEEN :seconds AND 31536000 AND g.pending = 0 AND g.length > 0 THEN 'ahead'
+      WHEN g.pending_seconds >= :seconds THEN 'abandoned'
+      WHEN g.consumers >= 10000 THEN 'leak' END AS kind
+    FROM consumer_group AS g
   )
-  SELECT g.node AS node, g.slot AS slot, g.pending AS pending, g.lag AS lag, g.consumers AS consumers, g.pending_seconds AS pending_seconds,
-    g.deliveries AS deliveries, k.kind AS kind, k.why AS why, k.remedy AS remedy, IIF(k.kind = 'poison', 'error', NULL) AS severity
-  FROM consumer_group AS g
-  JOIN known AS k ON k.kind = CASE
-    WHEN g.deliveries >= 20 THEN 'poison'
-    WHEN g.lag >= 1000 AND (g.consumers = 0 OR g.idle_seconds >= :seconds) THEN 'unread'
-    WHEN g.lag > g.length AND g.length > 0 THEN 'trimmed'
-    -- Newer servers do not count lost entries as lag. The group reads, yet nothing in the stream has been read.
-    WHEN g.lag = g.length AND g.length >= 50 AND g.idle_seconds < 5
-      AND EXISTS (SELECT 1 FROM command_stat AS c WHERE c.node = g.node AND c.command = 'xack')
-      AND NOT EXISTS (SELECT 1 FROM command_stat AS c WHERE c.node = g.node AND c.command IN ('xdel', 'xdelex', 'xackdel', 'xtrim')) THEN 'full'
-    -- Further ahead, the ids are not times.
-    WHEN g.position_seconds - (SELECT c.unix_seconds FROM (SELECT 1) LEFT JOIN clock AS c ON c.node = g.node) BETWEEN :seconds AND 31536000
-      AND g.pending = 0 AND g.length > 0 THEN 'ahead'
-    WHEN g.pending_seconds >= :seconds THEN 'abandoned'
-    WHEN g.consumers >= 10000 THEN 'leak' END
+  SELECT g.node AS node, g.slot AS slot, g.pending AS pending, g.lag AS lag, g.consumers AS consumers,
+    g.pending_seconds AS pending_seconds, g.deliveries AS deliveries, g.kind AS kind, g.kind AS why, g.kind AS remedy,
+    IIF(g.kind = 'poison', 'error', NULL) AS severity
+  FROM judged AS g
+  WHERE g.kind IS NOT NULL
 message: "a consumer group on {node:node} (stream in slot {slot}) is in trouble: {why}"
 impact: "jobs stay undone or memory grows, and no client gets an error"
+words:
+  why:
+    poison: an entry is delivered again and again, and never acknowledged
+    unread: no consumer reads it
+    trimmed: the stream is trimmed faster than the group reads it
+    full: the capped stream holds only unread entries, so each new one pushes one of them out
+    ahead: its position is in the future, and it skips all entries before that
+    abandoned: a consumer took entries long ago without acknowledging them, and nobody claims them
+    leak: it collects consumers that are never removed
+  remedy:
+    poison: Move entries with many deliveries to a dead-letter stream, and acknowledge them.
+    unread: Start its consumers, or remove the group with XGROUP DESTROY.
+    trimmed: Raise MAXLEN, or add consumers.
+    full: Raise MAXLEN, or add consumers.
+    ahead: Check the clocks. If the group is beyond last-generated-id in XINFO STREAM, move it back with XGROUP SETID.
+    abandoned: Make the live consumers run XAUTOCLAIM regularly.
+    leak: Use stable consumer names, and remove old ones with XGROUP DELCONSUMER.
 explain: |
-  A server only records what a group has read and acknowledged. Retries, dead letters and the cleanup after a dead consumer are
-  left to the application. A scan looks at up to ten streams among the first 20,000 keys of a master.
+  A server only records what a group has read and acknowledged. Retries, dead letters and the cleanup after a dead
+  consumer are left to the application. A scan looks at up to ten streams among the first 20,000 keys of a master. Each
+  entry stays pending until its consumer sends XACK: a program that forgets this works, and leaks memory.
 explains: [memory/one-key-takes-most]
 evidence:
   - { source: "{node:node} XINFO GROUPS", text: "{consumers:plural(consumer)}, {pending:number} pending" }
   - { source: "{node:node} XINFO GROUPS", text: "lag {lag:number}" }
-  - { source: "{node:node} XPENDING", text: "idle for up to {pending_seconds:duration}, delivered up to {deliveries:plural(time)}" }
+  - source: "{node:node} XPENDING"
+    text: "idle for up to {pending_seconds:duration}, delivered up to {deliveries:plural(time)}"
 falsepositives:
   - "Jobs that take very long, or a group that is read in nightly batches."
+  - "Consumers that read with NOACK, or find nothing to read."
 references:
   - "https://redis.io/docs/latest/develop/data-types/streams/"
+  - "https://redis.io/docs/latest/commands/xreadgroup/"
 fix:
   - advice: |
       Find the stream and its group:
         redis-cli -u redis://{node} SCAN 0 COUNT 20000 TYPE stream
         redis-cli -u redis://{node} XINFO GROUPS STREAM
       {remedy}
+cases:
+  never_acknowledged:
+    key: [node]
+    optional: [consumer_group]
+    sql: |
+      SELECT r.node AS node, r.calls AS reads
+      FROM command_stat AS r
+      JOIN node AS n ON n.node = r.node AND n.role = 'master'
+      LEFT JOIN command_stat AS a ON a.node = r.node AND a.command IN ('xack', 'xackdel') AND a.calls > 0
+      WHERE r.command = 'xreadgroup' AND r.calls >= 100 AND a.node IS NULL
+        -- Readers with NOACK, or of an empty stream, leave nothing pending.
+        AND (SELECT MAX(g.pending) FROM consumer_group AS g WHERE g.node = r.node AND n.keys <= 20000
+          AND NOT EXISTS (SELECT 1 FROM keyspace AS k WHERE k.node = r.node AND k.database > 0)) IS NOT 0
+    message: >-
+      clients of {node:node} have read from streams {reads:plural(time)} with XREADGROUP, and never acknowledged
+      anything with XACK
+    impact: >-
+      each message stays in the pending list: memory grows, and after a restart consumers may get all of them again
+    explains: []
+    evidence:
+      - { source: "{node:node} INFO commandstats", text: "xreadgroup: {reads:plural(call)}, xack: none" }
+    fix:
+      - advice: |
+          Check how many are pending, and acknowledge each message once it is processed (or read with NOACK, if it may
+          be lost):
+            redis-cli -u redis://{node} XPENDING STREAM GROUP
+            redis-cli -u redis://{node} XACK STREAM GROUP ID
 tests:
   - name: a worker died with its jobs
     given:
-      consumer_group: [{ node: "h:1", slot: 7, length: 5000, consumers: 3, lag: 0, pending: 500, idle_seconds: 0, pending_seconds: 7200, deliveries: 1 }]
+      consumer_group:
+        - { node: "h:1", slot: 7, length: 5000, consumers: 3, lag: 0, pending: 500, idle_seconds: 0,
+            pending_seconds: 7200, deliveries: 1 }
     expect: [{ node: "h:1", kind: abandoned }]
   - name: a job that kills each worker
-    given:
-      consumer_group: [{ node: "h:1", slot: 7, length: 5000, consumers: 3, pending: 1, deliveries: 40 }]
+    given: { consumer_group: [{ node: "h:1", slot: 7, length: 5000, consumers: 3, pending: 1, deliveries: 40 }] }
     expect: [{ kind: poison }]
   - name: all workers are gone
-    given:
-      consumer_group: [{ node: "h:1", slot: 7, length: 5000, consumers: 3, lag: 4000, idle_seconds: 3600 }]
+    given: { consumer_group: [{ node: "h:1", slot: 7, length: 5000, consumers: 3, lag: 4000, idle_seconds: 3600 }] }
     expect: [{ kind: unread }]
   - name: workers catch up with a backlog
     given:
-      consumer_group: [{ node: "h:1", slot: 7, length: 5000, consumers: 3, lag: 4000, pending: 30, idle_seconds: 0, pending_seconds: 2, deliveries: 2 }]
+      consumer_group:
+        - { node: "h:1", slot: 7, length: 5000, consumers: 3, lag: 4000, pending: 30, idle_seconds: 0,
+            pending_seconds: 2, deliveries: 2 }
     expect: []
   - name: a group was set to an id eight hours ahead, another has ids that are not times
     given:
@@ -78,3 +124,14 @@ tests:
         - { node: "h:1", slot: 2, length: 90, pending: 0, consumers: 1, position_seconds: 1800000000000 }
       clock: [{ node: "h:1", unix_seconds: 1800000000 }]
     expect: [{ slot: 1, kind: ahead }]
+  - name: no XACK at all
+    given:
+      node: [{ node: "h:1", role: master }]
+      command_stat: [{ node: "h:1", command: xreadgroup, calls: 900 }, { node: "h:1", command: xadd, calls: 900 }]
+    expect: [{ case: never_acknowledged, node: "h:1", reads: 900 }]
+  - name: they acknowledge, or have hardly begun
+    given:
+      node: [{ node: "h:1", role: master }, { node: "h:2", role: master }]
+      command_stat: [{ node: "h:1", command: xreadgroup, calls: 900 }, { node: "h:1", command: xack, calls: 90 },
+        { node: "h:2", command: xreadgroup, calls: 9 }]
+    expect: []

@@ -4,6 +4,7 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 confirm: 2s
+optional: [config]
 sql: |
   WITH used AS MATERIALIZED (
     SELECT r.node AS node,
@@ -14,7 +15,7 @@ sql: |
     GROUP BY r.node
   ),
   threaded AS MATERIALIZED (
-    SELECT c.node AS node FROM (SELECT 1) LEFT JOIN config AS c
+    SELECT c.node AS node FROM config AS c
     WHERE c.origin = 'live' AND c.name = 'io-threads' AND CAST(c.value AS INTEGER) > 1
   ),
   share AS (
@@ -24,7 +25,7 @@ sql: |
     LEFT JOIN threaded AS t ON t.node = u.node
   )
   SELECT s.node AS node, CAST(s.used * 100 AS INTEGER) AS percent, a.commands_per_second AS commands_per_second,
-    COALESCE(c.command, 'an unknown command') AS command, c.calls AS calls, c.duration_us / NULLIF(c.calls, 0) AS mean_us,
+    COALESCE(c.command, 'unknown') AS command, c.calls AS calls, c.duration_us / NULLIF(c.calls, 0) AS mean_us,
     c.duration_us * 100 / (SELECT SUM(o.duration_us) FROM command_stat AS o WHERE o.node = s.node) AS share
   FROM share AS s
   LEFT JOIN activity AS a ON a.node = s.node
@@ -32,15 +33,21 @@ sql: |
     AND c.duration_us = (SELECT MAX(o.duration_us) FROM command_stat AS o WHERE o.node = s.node)
   WHERE s.used > 0.9
   GROUP BY s.node
-message: "the main thread of {node:node} is busy {percent} % of the time ({commands_per_second:plural(command)} per second), mostly with {command}"
+message: >-
+  the main thread of {node:node} is busy {percent} % of the time ({commands_per_second:plural(command)} per second),
+  mostly with {command}
 impact: "all clients wait, as do cluster bus pings, and the others may suspect the node"
+words:
+  command: { unknown: an unknown command }
 explain: |
-  All commands run in one thread, on one processor. When that is saturated, more clients only wait longer. A few expensive commands do it as
-  well as many cheap ones; commands_per_second tells which. I/O threads take over reading and writing, not the commands.
+  All commands run in one thread, on one processor. When that is saturated, more clients only wait longer. A few
+  expensive commands do it as well as many cheap ones; commands_per_second tells which. I/O threads take over reading
+  and writing, not the commands.
   By hand: used_cpu_user_main_thread and used_cpu_sys_main_thread in INFO cpu twice (6.2+), top -H on the host.
 explains: [topology/node-slow, clients/slow-commands, clients/hot-node]
 evidence:
-  - { source: "{node:node} INFO commandstats", text: "{command}: {share} % of the time of all commands, {mean_us:number} µs each" }
+  - source: "{node:node} INFO commandstats"
+    text: "{command}: {share} % of the time of all commands, {mean_us:number} µs each"
   - { node: node, info: used_cpu_user_main_thread }
   - { node: node, info: used_cpu_sys_main_thread }
   - { node: node, info: instantaneous_ops_per_sec }
@@ -51,7 +58,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice: |
-      See where the time goes (usec_per_call, usec), then optimize those commands, move slots to other masters, or read from replicas:
+      See where the time goes (usec_per_call, usec), then optimize those commands, move slots to other masters, or read
+      from replicas:
         redis-cli -u redis://{node} INFO commandstats
         redis-cli -u redis://{node} SLOWLOG GET 20
         redis-cli --cluster reshard {node}

@@ -1,13 +1,9 @@
 tests:
-  - name: "needs r.node = e.node"
+  - name: past errors, while another node and another error are current
     given:
-      error_stat: [{ node: "h:9001", error: "CROSSSLOT", count: 100 }]
-      node: [{ node: "h:9001", uptime_seconds: 1800000 }]
-      rate: [{ node: "h:9099", name: "errorstat_CROSSSLOT", difference: 1.0, per_second: 30.0, window_ms: 30 }]
-    expect: []
-  - name: "needs r.name = 'errorstat_CROSSSLOT'"
-    given:
-      error_stat: [{ node: "h:9001", error: "CROSSSLOT", count: 100 }]
-      node: [{ node: "h:9001", uptime_seconds: 1800000 }]
-      rate: [{ node: "h:9001", name: "other", difference: 1.0, per_second: 30.0, window_ms: 30 }]
+      error_stat: [{ node: "h:1", error: CROSSSLOT, count: 100 }]
+      node: [{ node: "h:1", uptime_seconds: 1800000 }]
+      rate:
+        - { node: "h:2", name: errorstat_CROSSSLOT, difference: 1 }
+        - { node: "h:1", name: errorstat_MOVED, difference: 9 }
     expect: []

@@ -2,6 +2,7 @@ title: Clients use keys from different slots in one command
 severity: warning
 applies: ">=6.2"
 for: cluster
+replaces: [traffic/crossslot]
 key: [node]
 subjects: [node]
 topics: [CROSSSLOT, EXECABORT]
@@ -12,12 +13,13 @@ sql: |
   LEFT JOIN rate AS r ON r.node = e.node AND r.name = 'errorstat_CROSSSLOT'
   -- Ten and more, and one each minute or one just now.
   WHERE e.error = 'CROSSSLOT' AND e.count >= 10 AND (e.count * 60 > n.uptime_seconds OR r.difference > 0)
-message: "{node:node} has refused {count:plural(command)} in {uptime_seconds:duration} because their keys are in different slots"
+message: >-
+  {node:node} has refused {count:plural(command)} in {uptime_seconds:duration} because their keys are in different slots
 impact: "these requests always fail: the bug is in the application, not the cluster"
 explain: |
-  A command with several keys (MGET, SUNION, RENAME, a transaction, a script) runs on one node, so all its keys must be in one slot.
-  In a key with braces only the part between the first pair is hashed (a hash tag), so that keys which share it go together.
-  Applications that were written for one server hit this after the move to a cluster.
+  A command with several keys (MGET, SUNION, RENAME, a transaction, a script) runs on one node, so all its keys must be
+  in one slot. In a key with braces only the part between the first pair is hashed (a hash tag), so that keys which
+  share it go together. Applications that were written for one server hit this after the move to a cluster.
   By hand: errorstat_CROSSSLOT in INFO errorstats, CLUSTER KEYSLOT for each key.
 explains: [clients/commands-refused]
 evidence:
@@ -29,9 +31,28 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Give keys that belong together a common hash tag, or send one command for each key (cluster clients do that for MGET and DEL
-      if asked). Since 6.2, rejected_calls shows which commands fail:
+      Give keys that belong together a common hash tag, or send one command for each key (cluster clients do that for
+      MGET and DEL if asked). Since 6.2, rejected_calls shows which commands fail:
         redis-cli -u redis://{node} INFO commandstats
+cases:
+  capture:
+    severity: error
+    key: [client, node]
+    subjects: { node: about, client: about }
+    topics: []
+    sql: |
+      SELECT e.client AS client, e.node AS node, SUM(e.count) AS count, MIN(e.first_frame) AS first_frame,
+        GROUP_CONCAT(DISTINCT e.command) AS commands, MIN(e.stream) AS stream
+      FROM traffic_error AS e
+      WHERE e.code = 'CROSSSLOT'
+      GROUP BY e.client, e.node
+    message: >-
+      {client} uses keys from several slots in one command on {node:node} ({commands}): {count:plural(CROSSSLOT)}, first
+      in frame {first_frame}
+    explains: []
+    evidence:
+      - source: "{client} to {node:node}"
+        text: "{commands} answered -CROSSSLOT: first in frame {first_frame}, tcp.stream eq {stream}"
 tests:
   - name: a hundred in half an hour
     given:
@@ -46,9 +67,17 @@ tests:
     expect: [{ node: "h:9001" }]
   - name: a few, or long ago, or another error
     given:
-      error_stat:
-        - { node: "h:9001", error: CROSSSLOT, count: 5 }
-        - { node: "h:9002", error: CROSSSLOT, count: 100 }
-        - { node: "h:9001", error: ERR, count: 100 }
+      error_stat: [{ node: "h:9001", error: CROSSSLOT, count: 5 }, { node: "h:9002", error: CROSSSLOT, count: 100 },
+        { node: "h:9001", error: ERR, count: 100 }]
       node: [{ node: "h:9001", uptime_seconds: 60 }, { node: "h:9002", uptime_seconds: 1800000 }]
+    expect: []
+  - name: MSET of two slots
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "h:1", command: MSET, code: CROSSSLOT, count: 4, first_frame: 5, stream: 0 }
+    expect: [{ case: capture, client: 10.0.0.9, node: "h:1", count: 4, commands: MSET }]
+  - name: other errors
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "h:1", command: MGET, code: TRYAGAIN, count: 4, first_frame: 5, stream: 0 }
     expect: []

@@ -1,48 +1,67 @@
 title: A command blocked a node long enough for the cluster to notice
 severity: error
 applies: ">=3.0"
+replaces: [traffic/blocked-by-command]
 key: [node]
 subjects: [node]
+parameters:
+  milliseconds: { default: 500, unit: ms, meaning: delay from which a command can make others suspect the node }
+tables:
+  # Commands that are quick by nature, or wait for a child process.
+  quick:
+    columns: [command]
+    rows: [["(unknown)"], [GET], [SET], [PING], [EXISTS], [INCR], [DECR], [EXPIRE], [TTL], [HGET], [HSET], [SETNX],
+      [SETEX], [TYPE], [ECHO], [AUTH], [HELLO], [SELECT], [INFO], [LPUSH], [RPUSH], [SADD], [ZADD], [PUBLISH],
+      [CLUSTER SLOTS], [CLUSTER NODES], [PSYNC], [SYNC]]
 sql: |
   WITH stop AS (
-    SELECT s.node AS node, 'command ' || s.command AS what, s.duration_us / 1000 AS ms, s.age_seconds AS age_seconds
+    SELECT s.node AS node, 'command' AS kind, s.command AS what, s.duration_us / 1000 AS ms,
+      s.age_seconds AS age_seconds
     FROM slow_entry AS s
     -- Moves of big keys have a rule of their own.
-    WHERE s.kind = 'slow' AND s.command NOT IN ('migrate', 'restore', 'restore-asking')
+    WHERE s.command NOT IN ('migrate', 'restore', 'restore-asking')
     UNION ALL
-    SELECT l.node, 'event ' || l.event, l.last_ms, l.age_seconds FROM latency_event AS l
+    SELECT l.node, 'event', l.event, l.last_ms, l.age_seconds FROM latency_event AS l
     WHERE l.event NOT IN ('command', 'fast-command')
   )
-  SELECT s.node AS node, s.what AS what, MAX(s.ms) AS longest_ms, n.node_timeout_ms AS node_timeout_ms, COUNT(*) AS times,
-    s.age_seconds AS age_seconds, 'server' AS rung
+  SELECT s.node AS node, s.kind AS kind, s.what AS what, MAX(s.ms) AS longest_ms, n.node_timeout_ms AS node_timeout_ms,
+    COUNT(*) AS times, s.age_seconds AS age_seconds, 'server' AS rung
   FROM stop AS s
   JOIN node AS n ON n.node = s.node
   WHERE s.age_seconds <= 3600 AND s.ms * 2 >= n.node_timeout_ms
   GROUP BY s.node
-message: "{node:node} was blocked for {longest_ms:number} ms, {age_seconds:duration} ago: {what}; the node timeout is {node_timeout_ms:number} ms"
-impact: "nobody was served meanwhile; with cluster-node-timeout {node_timeout_ms:number} ms that is enough for the others to suspect it and to start a failover"
+message: >-
+  {node:node} was blocked for {longest_ms:number} ms, {age_seconds:duration} ago: {kind} {what}; the node timeout is
+  {node_timeout_ms:number} ms
+impact: >-
+  nobody was served meanwhile; with cluster-node-timeout {node_timeout_ms:number} ms that is enough for the others to
+  suspect it and to start a failover
+words:
+  kind: { command: command, event: event }
+  outcome:
+    promoted: a replica has taken over
+    replaced: Sentinel has made another node the master
+    failed: it was declared failed
+    suspected: other nodes suspected it
 explain: |
-  One thread serves all clients and the cluster bus. While a command runs nothing else does, pings from the others included. A node
-  that is silent for cluster-node-timeout is marked fail by a majority, and its replica takes over; when the command is done the node
-  comes back as a replica, and its last writes are lost.
-  Commands that can do that: KEYS, FLUSHALL without ASYNC, DEL of a huge key, SORT, SUNION, LRANGE 0 -1 of long lists, long scripts.
-  By hand: SLOWLOG GET (the third field, in microseconds), LATENCY LATEST, and "fail" in the log of the others at that time.
-explains:
-  - topology/node-slow
-  - topology/node-comes-and-goes
-  - clients/clusterdown-errors
-  - clients/slow-commands
-  - topology/failover-churn
-  - config/node-timeout-too-low
-  - clients/latency-monitor-off
-  - clients/lazyfree-off
-  - host/main-thread-waits
+  One thread serves all clients and the cluster bus. While a command runs nothing else does, pings from the others
+  included. A node that is silent for cluster-node-timeout is marked fail by a majority, and its replica takes over;
+  when the command is done the node comes back as a replica, and its last writes are lost. Commands that can do that:
+  KEYS, FLUSHALL without ASYNC, DEL of a huge key, SORT, SUNION, LRANGE 0 -1 of long lists, long scripts. The new master
+  gets the same command from the same client, and fails the same way.
+  By hand: SLOWLOG GET (the third field, in microseconds), LATENCY LATEST, and "fail" in the log of the others at that
+  time.
+explains: [topology/node-slow, topology/node-comes-and-goes, clients/clusterdown-errors, clients/slow-commands,
+  topology/failover-churn, config/node-timeout-too-low, clients/latency-monitor-off, clients/lazyfree-off,
+  host/main-thread-waits]
 evidence:
-  - { source: "{node:node} SLOWLOG GET, LATENCY LATEST", text: "{what} took {longest_ms} ms, {age_seconds:duration} ago; {times} like it in the last hour" }
+  - source: "{node:node} SLOWLOG GET, LATENCY LATEST"
+    text: "{what} took {longest_ms} ms, {age_seconds:duration} ago; {times} like it in the last hour"
   - { node: node, config: cluster-node-timeout }
 falsepositives:
   - "It was an hour or more ago."
   - "Blocking commands (BLPOP, XREAD BLOCK): waiting is not running, and SLOWLOG does not list it."
+  - "The command waited for something else itself, such as a stalled machine."
 references:
   - "redis/redis#2820"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
@@ -51,19 +70,73 @@ fix:
       See who sent it, and revoke the command from users that do not need it (6.0+):
         redis-cli -u redis://{node} SLOWLOG GET 10
         redis-cli -u redis://{node} ACL SETUSER NAME -@dangerous
-      SCAN instead of KEYS, UNLINK instead of DEL, FLUSHALL ASYNC. If the machine causes the pauses, raise cluster-node-timeout on all nodes:
+      SCAN instead of KEYS, UNLINK instead of DEL, FLUSHALL ASYNC. If the machine causes the pauses, raise
+      cluster-node-timeout on all nodes:
         redis-cli --cluster set-timeout {node} 15000
+cases:
+  capture:
+    subjects: { node: node, client: about }
+    sql: |
+      WITH blocked AS (
+        SELECT s.*, ROW_NUMBER() OVER (PARTITION BY s.node ORDER BY s.ms DESC, s.began_s) AS place
+        FROM slow_request AS s
+        WHERE s.ms >= :milliseconds AND s.command NOT IN (SELECT q.command FROM quick AS q)
+      ),
+      suspicion AS (
+        SELECT e.subject AS subject, e.kind AS kind, e.node AS node, e.frame AS frame, e.seconds AS seconds, 2 AS delay
+        FROM traffic_event AS e WHERE e.kind IN ('pfail', 'fail')
+        UNION ALL
+        -- Sentinels that thought it down, and then named another master.
+        SELECT s.master, 'replaced', n.sentinel, n.first_frame, n.first_s, 30
+        FROM traffic_sentinel AS s
+        JOIN traffic_sentinel AS n ON n.sentinel = s.sentinel AND n.name = s.name AND n.master <> s.master
+          AND n.config_epoch > s.config_epoch
+        WHERE s.down_questions > 0
+      )
+      SELECT b.node AS node, b.client AS client, b.command AS command, CAST(b.ms AS INTEGER) AS ms, b.began_at AS at,
+        b.request_frame AS request_frame, b.stream AS stream, COUNT(DISTINCT e.node) AS reporters,
+        MIN(e.frame) AS frame,
+        (SELECT COUNT(*) FROM blocked AS a WHERE a.node = b.node AND a.command = b.command) AS count,
+        COALESCE((SELECT SUM(f.unanswered) FROM flow AS f WHERE f.server = b.node), 0) AS lost,
+        CASE WHEN EXISTS (SELECT 1 FROM traffic_event AS p
+            WHERE p.kind = 'promoted' AND p.subject = b.node AND p.seconds > b.began_s) THEN 'promoted'
+          WHEN MAX(e.kind = 'replaced') THEN 'replaced'
+          WHEN MAX(e.kind = 'fail') THEN 'failed'
+          ELSE 'suspected' END AS outcome
+      FROM blocked AS b
+      JOIN suspicion AS e ON e.subject = b.node
+        -- Gossip reports it up to a second later, Sentinel after its election.
+        AND e.seconds > b.began_s AND e.seconds < b.ended_s + e.delay
+      WHERE b.place = 1
+      GROUP BY b.node
+    message: "{command} from {client} blocked {node:node} for {ms} ms at {at:time}, so {outcome}"
+    impact: "the node answers neither clients nor the cluster bus meanwhile: {lost:plural(request)} got no reply at all"
+    explains: [traffic/clusterdown, traffic/slow-command, traffic/busy-script, traffic/server-stall, traffic/bus-slow,
+      traffic/pfail, traffic/lonely-suspicion, traffic/node-failed, traffic/failover, traffic/cluster-state-down,
+      traffic/dangerous-command, traffic/big-reply, traffic/replica-silent, traffic/bus-update, traffic/readonly-writes,
+      traffic/old-master-address]
+    evidence:
+      - source: "{client} to {node:node}"
+        text: >-
+          {command}: {ms} ms, frame {request_frame}, tcp.stream eq {stream}; {count:plural(time)} among the slowest
+      - { source: the other nodes, text: "{reporters:plural(node)} suspected {node} meanwhile: first in frame {frame}" }
+    fix:
+      - advice: |
+          Stop it if it runs again, and find out who sends it; SLOWLOG has its arguments:
+            redis-cli -u redis://{node} SLOWLOG GET 10
+            redis-cli -u redis://{node} SCRIPT KILL
+          Work on large collections in batches (SCAN, ranges, UNLINK), or on a replica.
 tests:
   - name: four seconds at a timeout of two
     given:
       slow_entry: [{ node: "h:9001", kind: slow, command: debug, duration_us: 4000000, age_seconds: 30 }]
       node: [{ node: "h:9001", node_timeout_ms: 2000 }]
-    expect: [{ node: "h:9001", what: command debug, longest_ms: 4000, age_seconds: 30 }]
+    expect: [{ node: "h:9001", what: debug, longest_ms: 4000, age_seconds: 30, kind: command }]
   - name: an fsync that took ten seconds
     given:
       latency_event: [{ node: "h:9001", event: aof-write, age_seconds: 30, last_ms: 10000, max_ms: 20000 }]
       node: [{ node: "h:9001", node_timeout_ms: 15000 }]
-    expect: [{ node: "h:9001", what: event aof-write, longest_ms: 10000 }]
+    expect: [{ node: "h:9001", what: aof-write, longest_ms: 10000, kind: event }]
   - name: short, long ago, a move of a key, or a large reply
     given:
       slow_entry:
@@ -73,4 +146,26 @@ tests:
         - { node: "h:9001", kind: large-reply, command: keys, bytes: 4000000, age_seconds: 30 }
       latency_event: [{ node: "h:9001", event: command, age_seconds: 30, last_ms: 9000, max_ms: 9000 }]
       node: [{ node: "h:9001", node_timeout_ms: 2000 }]
+    expect: []
+  - name: a union of sets, and its node is failed over
+    given:
+      slow_request:
+        - { client: 10.0.0.9, node: "h:1", command: ZUNIONSTORE, ms: 4000.0, began_s: 1.0, ended_s: 5.0,
+            request_frame: 5, stream: 3 }
+        - { client: 10.0.0.8, node: "h:1", command: GET, ms: 4100.0, began_s: 0.9, ended_s: 5.0, request_frame: 4,
+            stream: 4 }
+      traffic_event:
+        - { kind: pfail, node: "h:2", subject: "h:1", seconds: 3.0, frame: 9 }
+        - { kind: promoted, node: "h:4", subject: "h:1", seconds: 4.0, frame: 12 }
+    expect: [{ case: capture, node: "h:1", client: 10.0.0.9, command: ZUNIONSTORE, outcome: promoted }]
+  - name: a suspicion of another time, and a command that is quick by nature
+    given:
+      slow_request:
+        - { client: 10.0.0.9, node: "h:1", command: ZUNIONSTORE, ms: 900.0, began_s: 1.0, ended_s: 1.9,
+            request_frame: 5, stream: 3 }
+        - { client: 10.0.0.9, node: "h:2", command: GET, ms: 900.0, began_s: 8.0, ended_s: 8.9, request_frame: 5,
+            stream: 3 }
+      traffic_event:
+        - { kind: pfail, node: "h:3", subject: "h:1", seconds: 9.0, frame: 9 }
+        - { kind: pfail, node: "h:3", subject: "h:2", seconds: 8.5, frame: 9 }
     expect: []

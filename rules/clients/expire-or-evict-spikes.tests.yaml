@@ -1,18 +1,10 @@
 tests:
-  - name: "needs n.node = a.node"
-    given:
-      activity: [{ node: "h:9099", expire_cycle_ms: 1000000, expired_keys: 9000000 }]
-      node: [{ node: "h:9001", uptime_seconds: 5000 }]
-    expect: []
-  - name: "needs n.uptime_seconds >= 600"
-    given:
-      activity: [{ node: "h:9001", expire_cycle_ms: 1000000, expired_keys: 9000000 }]
-      node: [{ node: "h:9001", uptime_seconds: 0 }]
-    expect: []
-  - name: "needs a.node = s.node (one finding)"
+  - name: a node that has just started removes its expired keys, beside one that has done so for long
     given:
       activity:
-        - { node: "h:9001", expire_cycle_ms: 1000000, expired_keys: 9000000 }
-        - { node: "h:9001", expire_cycle_ms: 1000000, expired_keys: 8999999 }
-      node: [{ node: "h:9001", uptime_seconds: 5000 }]
-    expect: [{ node: "h:9001", expired: 9000000 }]
+        - { node: "h:1", expire_cycle_ms: 20000, expired_keys: 5 }
+        - { node: "h:2", expire_cycle_ms: 200000, expired_keys: 9 }
+        - { node: "h:3", expire_cycle_ms: 200000, expired_keys: 7 }
+      node: [{ node: "h:1", uptime_seconds: 60 }, { node: "h:2", uptime_seconds: 1000 },
+        { node: "h:3", uptime_seconds: 90000 }]
+    expect: [{ node: "h:2", expired: 9 }]

@@ -9,26 +9,28 @@ sql: |
     WHERE l.event IN ('expire-cycle', 'expire-del', 'eviction-cycle', 'eviction-del', 'eviction-lazyfree')
       AND l.age_seconds <= 3600 AND (l.last_ms >= 100 OR l.max_ms >= 100 AND l.age_seconds < 60)
     UNION ALL
-    SELECT a.node, 'share of the time for expiry', NULL FROM activity AS a JOIN node AS n ON n.node = a.node
+    SELECT a.node, 'expire_share', NULL FROM activity AS a JOIN node AS n ON n.node = a.node
     WHERE n.uptime_seconds >= 600 AND a.expire_cycle_ms * 100 > n.uptime_seconds * 1000 * 15
   )
   SELECT s.node AS node, MIN(s.what) AS what, MAX(s.ms) AS longest_ms,
-    CASE WHEN MIN(s.what) LIKE 'eviction%' THEN 'it is full, and evicts keys to make room' ELSE 'many keys expire at the same time' END AS how, a.expired_keys AS expired, a.evicted_keys AS evicted,
-    a.expire_cycle_ms AS expire_cycle_ms
+    IIF(MIN(s.what) LIKE 'eviction%', 'eviction', 'expiry') AS how, a.expired_keys AS expired,
+    a.evicted_keys AS evicted, a.expire_cycle_ms AS expire_cycle_ms
   FROM spike AS s
   LEFT JOIN activity AS a ON a.node = s.node
   GROUP BY s.node
 message: "{node:node} stalls briefly while it removes keys ({what}): {how}"
 impact: "commands wait meanwhile, and latency comes in waves"
+words:
+  what: { expire_share: share of the time for expiry }
+  how: { eviction: "it is full, and evicts keys to make room", expiry: many keys expire at the same time }
 explain: |
-  The server looks for expired keys ten times a second, as long as more than a tenth or a quarter of a sample has expired. When very many
-  keys get the same TTL at once (a mass import, a daily job) they expire together, and the server spends a quarter of its
-  time on them. Evictions at maxmemory happen within commands, and a big one blocks them all.
-  By hand: LATENCY LATEST (with latency-monitor-threshold set), expire_cycle_cpu_milliseconds and expired_stale_perc in INFO stats.
-explains:
-  - topology/node-slow
-  - clients/latency-monitor-off
-  - clients/lazyfree-off
+  The server looks for expired keys ten times a second, as long as more than a tenth or a quarter of a sample has
+  expired. When very many keys get the same TTL at once (a mass import, a daily job) they expire together, and the
+  server spends a quarter of its time on them. Evictions at maxmemory happen within commands, and a big one blocks them
+  all.
+  By hand: LATENCY LATEST (with latency-monitor-threshold set), expire_cycle_cpu_milliseconds and expired_stale_perc in
+  INFO stats.
+explains: [topology/node-slow, clients/latency-monitor-off, clients/lazyfree-off]
 evidence:
   - { source: "{node:node} LATENCY LATEST", text: "{what} {longest_ms} ms" }
   - { node: node, info: expire_cycle_cpu_milliseconds }
@@ -52,7 +54,7 @@ tests:
     given:
       activity: [{ node: "h:9001", expire_cycle_ms: 1000000, expired_keys: 9000000 }]
       node: [{ node: "h:9001", uptime_seconds: 5000 }]
-    expect: [{ node: "h:9001", what: share of the time for expiry }]
+    expect: [{ node: "h:9001", what: expire_share }]
   - name: short, long ago, another event, a small share
     given:
       latency_event:

@@ -4,19 +4,19 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
-  SELECT p.node AS node, p.file_limit AS file_limit, p.open_files AS open_files, CAST(c.value AS INTEGER) AS max_clients,
-    e.file AS log, e.text AS text
+  SELECT p.node AS node, p.file_limit AS file_limit, p.open_files AS open_files,
+    CAST(c.value AS INTEGER) AS max_clients, e.file AS log, e.text AS text
   FROM host_process AS p
   JOIN config AS c ON c.node = p.node AND c.name = 'maxclients' AND c.origin = 'live'
   LEFT JOIN log_event AS e ON e.node = p.node AND e.kind = 'file-limit' AND e.since_start = 1
   -- The server keeps 32 descriptors for itself, and lowers maxclients at the start if it must.
   WHERE p.file_limit < CAST(c.value AS INTEGER) + 32 OR e.kind IS NOT NULL OR p.open_files * 10 > p.file_limit * 9
-message: "{node:node} may open {file_limit:number} files, has {open_files:number} open, and allows {max_clients:number} clients"
+message: >-
+  {node:node} may open {file_limit:number} files, has {open_files:number} open, and allows {max_clients:number} clients
 impact: "new clients, replicas and cluster links are refused although maxclients is not reached"
 explain: |
-  Every connection is an open file: clients, replicas, and two for each other node of the cluster. The server tries to raise
-  its limit at startup. If it can't, it lowers maxclients and says so in its log, where nobody looks.
-explains: []
+  Every connection is an open file: clients, replicas, and two for each other node of the cluster. The server tries to
+  raise its limit at startup. If it can't, it lowers maxclients and says so in its log, where nobody looks.
 evidence:
   - { source: "/proc/PID/limits of {node:node}", text: "Max open files {file_limit:number}" }
   - { node: node, config: maxclients }
@@ -27,8 +27,8 @@ references:
   - "redis/redis#7401"
 fix:
   - advice: |
-      Set LimitNOFILE=65535 in the service file, or in /etc/security/limits.conf for the server's user, then restart it. Until
-      then, as root:
+      Set LimitNOFILE=65535 in the service file, or in /etc/security/limits.conf for the server's user, then restart it.
+      Until then, as root:
         prlimit --pid PID --nofile=65535
 tests:
   - name: a limit of 1024 for 10000 clients
@@ -38,14 +38,16 @@ tests:
     expect: [{ node: "h:9001", file_limit: 1024, max_clients: 10000 }]
   - name: the server has lowered maxclients to fit
     given:
-      host_process: [{ node: "h:9001", file_limit: 100, open_files: 40 }, { node: "h:9002", file_limit: 100, open_files: 40 }]
+      host_process: [{ node: "h:9001", file_limit: 100, open_files: 40 },
+        { node: "h:9002", file_limit: 100, open_files: 40 }]
       config:
         - { node: "h:9001", name: maxclients, value: "68", origin: live }
         - { node: "h:9002", name: maxclients, value: "68", origin: live }
       log_event:
-        - { node: "h:9001", file: /l, kind: file-limit, count: 1, since_start: 1, text: "maxclients has been reduced to 68" }
-        - { node: "h:9002", file: /l, kind: file-limit, count: 1, since_start: 0, text: x }
-        - { node: "h:9002", file: /l, kind: ready, count: 1, since_start: 1, text: x }
+        - { node: "h:9001", file: "/l", kind: file-limit, count: 1, since_start: 1,
+            text: maxclients has been reduced to 68 }
+        - { node: "h:9002", file: "/l", kind: file-limit, count: 1, since_start: 0, text: x }
+        - { node: "h:9002", file: "/l", kind: ready, count: 1, since_start: 1, text: x }
     expect: [{ node: "h:9001", max_clients: 68 }]
   - name: nearly used up
     given:
@@ -57,7 +59,7 @@ tests:
       host_process: [{ node: "h:9001", file_limit: 20000, open_files: 40 }, { node: "h:9002", open_files: 40 }]
       config:
         - { node: "h:9001", name: maxclients, value: "10000", origin: live }
-        - { node: "h:9001", name: maxclients, value: "90000", origin: /c/redis.conf }
+        - { node: "h:9001", name: maxclients, value: "90000", origin: "/c/redis.conf" }
         - { node: "h:9001", name: tcp-backlog, value: "90000", origin: live }
         - { node: "h:9002", name: maxclients, value: "10000", origin: live }
     expect: []

@@ -34,16 +34,18 @@ sql: |
   LEFT JOIN function_library AS c ON c.name = u.name AND c.node = a.node
   WHERE c.node IS NULL OR c.code_no <> u.code_no
   GROUP BY u.name
-message: "library {library} is on {holders} of {masters} masters ({holder:node}); {lacking} lack it, {different} have different code, for example {node:node}"
+message: >-
+  library {library} is on {holders} of {masters} masters ({holder:node}); {lacking} lack it, {different} have different
+  code, for example {node:node}
 impact: "FCALL works for some keys and fails for others, depending on the slot"
 explain: |
-  Functions (7.0+) live on the nodes as data does: FUNCTION LOAD reaches one master and its replicas, nobody tells the other masters.
-  Each master needs the same libraries. New masters get them only from redis-cli --cluster add-node.
+  Functions (7.0+) live on the nodes as data does: FUNCTION LOAD reaches one master and its replicas, nobody tells the
+  other masters. Each master needs the same libraries. New masters get them only from redis-cli --cluster add-node.
   By hand: FUNCTION LIST WITHCODE on each master. redis-cli --cluster check does not check this.
-explains:
-  - clients/commands-refused
+explains: [clients/commands-refused]
 evidence:
-  - { source: "FUNCTION LIST", text: "{library}: the same on {holders} of {masters} masters, not on {lacking}, different on {different}" }
+  - source: FUNCTION LIST
+    text: "{library}: the same on {holders} of {masters} masters, not on {lacking}, different on {different}"
 falsepositives:
   - "A roll-out that is under way: this rule checks twice."
   - "Replicas get libraries from their master."
@@ -52,9 +54,7 @@ references:
   - "redis/redis#11780"
   - "valkey-io/valkey#2005"
 fix:
-  - title: "load the library where it is missing"
-    risk: safe
-    procedure: copy-library
+  - { title: load the library where it is missing, risk: safe, procedure: copy-library }
   - advice: |
       Copy the missing libraries; APPEND refuses to overwrite an existing one:
         redis-cli -u redis://{holder} FUNCTION DUMP | head -c -1 | redis-cli -u redis://{node} -x FUNCTION RESTORE
@@ -77,10 +77,8 @@ tests:
         - { node: "h:9001", collector: FUNCTION LIST, status: ok }
         - { node: "h:9002", collector: FUNCTION LIST, status: ok }
         - { node: "h:9003", collector: FUNCTION LIST, status: ok }
-      function_library:
-        - { node: "h:9001", name: lib, code_no: 1 }
-        - { node: "h:9002", name: lib, code_no: 2 }
-        - { node: "h:9003", name: lib, code_no: 2 }
+      function_library: [{ node: "h:9001", name: lib, code_no: 1 }, { node: "h:9002", name: lib, code_no: 2 },
+        { node: "h:9003", name: lib, code_no: 2 }]
     expect: [{ library: lib, holder: "h:9002", holders: 2, lacking: 0, different: 1, node: "h:9001" }]
   - name: the same on all masters that could be asked
     given:
@@ -89,8 +87,6 @@ tests:
         - { node: "h:9001", collector: FUNCTION LIST, status: ok }
         - { node: "h:9002", collector: FUNCTION LIST, status: ok }
         - { node: "h:9003", collector: FUNCTION LIST, status: denied }
-      function_library:
-        - { node: "h:9001", name: lib, code_no: 1 }
-        - { node: "h:9002", name: lib, code_no: 1 }
-        - { node: "h:9004", name: lib, code_no: 2 }
+      function_library: [{ node: "h:9001", name: lib, code_no: 1 }, { node: "h:9002", name: lib, code_no: 1 },
+        { node: "h:9004", name: lib, code_no: 2 }]
     expect: []

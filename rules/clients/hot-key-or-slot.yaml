@@ -1,8 +1,14 @@
-title: One slot takes most of a node's time
+title: One slot takes most of the load
 severity: warning
 applies: ">=8.0"
+replaces: [traffic/hot-slot]
 key: [node, slot]
 subjects: [node]
+parameters:
+  requests: { default: 1000, unit: requests, meaning: fewer of them say nothing about a share }
+  percent: { default: 25, unit: "%", meaning: share of one slot from which it counts as hot }
+  rate: { default: 1000, unit: requests/s, meaning: "what burdens no node, whatever its share" }
+  slots: { default: 20, unit: slots, meaning: "with fewer in use, a large share of one is normal" }
 sql: |
   WITH top AS MATERIALIZED (
     SELECT s.node AS node, s.slot AS slot, MAX(s.cpu_us) AS cpu_us, s.keys AS keys FROM slot_stat AS s GROUP BY s.node
@@ -15,33 +21,64 @@ sql: |
   )
   SELECT s.node AS node, s.slot AS slot, s.cpu_us * 100 / t.us AS percent, s.keys AS keys, n.slots_owned AS slots_owned
   FROM top AS s
-  JOIN total AS t ON t.node = s.node AND t.us > 0
+  JOIN total AS t ON t.node = s.node
   JOIN node AS n ON n.node = s.node AND n.role = 'master'
-  -- Half of the time goes to one of many slots, and the node is really busy: a tenth of its life and more.
+  -- Half of the time goes to one of many slots, and the node is really busy: a tenth of its uptime or more.
   WHERE s.cpu_us * 2 > t.us AND n.slots_owned >= 10 AND t.us > n.uptime_seconds * 100000
-message: "slot {slot} takes {percent} % of the command time of {node:node} ({keys:plural(key)} in it, {slots_owned} slots in all)"
+message: >-
+  slot {slot} takes {percent} % of the command time of {node:node} ({keys:plural(key)} in it, {slots_owned} slots in
+  all)
 impact: "the node is limited by that one slot; more nodes or a rebalance do not help, since a slot can't be split"
 explain: |
-  Keys with the same hash tag, or one key that everybody asks for, are served by one thread of one node. The others idle.
-  CLUSTER SLOT-STATS (Valkey 8.0, Redis 8.2) counts the processor time for each slot. To find the key behind it, capture some
-  traffic (rcdoctor pcap) or use redis-cli --hotkeys with an LFU policy; never MONITOR on a busy node.
+  Keys with the same hash tag, or one key that everybody asks for, are served by one thread of one node. The others
+  idle. CLUSTER SLOT-STATS (Valkey 8.0, Redis 8.2) counts the processor time for each slot. To find the key behind it,
+  capture some traffic (rcdoctor pcap --include-user-data) or use redis-cli --hotkeys with an LFU policy; never MONITOR
+  on a busy node.
 explains: [clients/cpu-saturated, slots/data-unbalanced, clients/hot-node]
 evidence:
-  - { source: "{node:node} CLUSTER SLOT-STATS ORDERBY CPU-USEC", text: "slot {slot}: {percent} % of all commands' time, {keys} keys" }
+  - source: "{node:node} CLUSTER SLOT-STATS ORDERBY CPU-USEC"
+    text: "slot {slot}: {percent} % of all commands' time, {keys} keys"
 falsepositives:
   - "A quiet node: a few commands in one slot are no load."
   - "A node with a handful of slots."
+  - "A short capture of few requests."
+  - "Servers outside of clusters, where slots mean nothing."
 references:
   - "https://valkey.io/commands/cluster-slot-stats/"
+  - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      A hot key: keep a copy in the clients (client-side caching), read from replicas (READONLY), or split it into several keys.
-      A hot hash tag: make the tag finer, so that its keys spread over slots. To isolate the slot, move the other slots:
+      A hot key: keep a copy in the clients (client-side caching), read from replicas (READONLY), or split it into
+      several keys. A hot hash tag: make the tag finer, so that its keys spread over slots. To isolate the slot, move
+      the other slots:
         redis-cli --cluster reshard {node}
+cases:
+  capture:
+    subjects: { slots: slots, node: about }
+    sql: |
+      SELECT s.slot AS slot, CAST(s.slot AS TEXT) AS slots, MIN(s.node) AS node, SUM(s.reads + s.writes) AS requests,
+        SUM(s.reads + s.writes) * 100 / t.total AS percent
+      FROM traffic_slot AS s
+      JOIN (SELECT SUM(reads + writes) AS total, COUNT(DISTINCT slot) AS slots FROM traffic_slot) AS t
+      WHERE t.total >= :requests AND t.slots >= :slots
+        -- Outside of clusters there are no slots.
+        AND (
+          EXISTS (SELECT 1 FROM flow AS f WHERE f.kind = 'bus') OR EXISTS (SELECT 1 FROM redirect)
+          OR EXISTS (SELECT 1 FROM traffic_command AS m WHERE m.command LIKE 'CLUSTER %' AND m.errors < m.replies)
+        )
+      GROUP BY s.slot
+      HAVING SUM(s.reads + s.writes) * 100 >= t.total * :percent
+        AND SUM(s.reads + s.writes) >= :rate * (SELECT MAX(c.last_s) FROM traffic_command AS c)
+    message: "{percent} % of all requests with a key are for slot {slot} of {node:node}: {requests:plural(request)}"
+    explains: [traffic/hot-node]
+    evidence:
+      - { source: "{node:node}", text: "{requests:plural(request)} for slot {slot}, {percent} % of all" }
 tests:
   - name: one slot of many
     given:
-      slot_stat: [{ node: "h:9001", slot: 42, keys: 3, cpu_us: 900000000 }, { node: "h:9001", slot: 43, keys: 3, cpu_us: 10 }]
+      slot_stat:
+        - { node: "h:9001", slot: 42, keys: 3, cpu_us: 900000000 }
+        - { node: "h:9001", slot: 43, keys: 3, cpu_us: 10 }
       command_stat: [{ node: "h:9001", command: get, duration_us: 1000000000 }]
       node: [{ node: "h:9001", role: master, slots_owned: 5461, uptime_seconds: 5000 }]
     expect: [{ node: "h:9001", slot: 42, percent: 90 }]
@@ -62,4 +99,16 @@ tests:
         - { node: "h:9002", role: master, slots_owned: 5461, uptime_seconds: 5000 }
         - { node: "h:9003", role: master, slots_owned: 5461, uptime_seconds: 5000 }
         - { node: "h:9004", role: master, slots_owned: 1, uptime_seconds: 5000 }
+    expect: []
+  - name: nine of ten requests in a capture
+    given:
+      traffic_slot: [{ node: "h:1", slot: 5, reads: 800, writes: 100 },
+        { node: "h:2", slot: 10, reads: 100, writes: 0 }]
+      traffic_command: [{ client: 10.0.0.9, node: "h:1", command: CLUSTER SLOTS, replies: 1, errors: 0, last_s: 0.001 }]
+    parameters: { slots: 2 }
+    expect: [{ case: capture, slot: 5, percent: 90 }]
+  - name: few slots in use
+    given:
+      traffic_slot: [{ node: "h:1", slot: 5, reads: 4000, writes: 100 }, { node: "h:2", slot: 9, reads: 10, writes: 1 }]
+      traffic_command: [{ client: 10.0.0.9, node: "h:1", command: CLUSTER SLOTS, replies: 1, errors: 0, last_s: 0.5 }]
     expect: []

@@ -1,34 +1,62 @@
-title: One master gets nearly all requests
+title: One node gets most of the requests
 severity: warning
 applies: ">=3.0"
+for: cluster
+replaces: [traffic/hot-node]
 key: [node]
 subjects: [node]
-for: cluster
 confirm: 2s
+parameters:
+  requests: { default: 1000, unit: requests, meaning: fewer of them say nothing about a share }
+  rate: { default: 1000, unit: requests/s, meaning: "what burdens no node, whatever its share" }
 sql: |
   WITH load AS (
     SELECT s.master AS node, s.slot_count AS slots, r.per_second AS rate, SUM(r.per_second) OVER () AS total
     FROM shard AS s JOIN rate AS r ON r.node = s.master AND r.name = 'total_commands_processed'
   )
-  SELECT l.node AS node, CAST(l.rate AS INTEGER) AS rate, CAST(l.rate * 100 / l.total AS INTEGER) AS percent, l.slots * 100 / 16384 AS slot_percent
+  SELECT l.node AS node, CAST(l.rate AS INTEGER) AS rate, CAST(l.rate * 100 / l.total AS INTEGER) AS percent,
+    l.slots * 100 / 16384 AS slot_percent
   FROM load AS l
   WHERE l.rate >= 10000 AND l.rate > l.total * 0.9 AND l.slots <= 8192
 message: "{node:node} gets {percent} % of all requests with {slot_percent} % of the slots: it has a hot key or hash tag"
 impact: "this node limits the cluster, and more nodes will not help"
 explain: |
-  Keys spread evenly over slots, and so do requests, unless most of them ask for the same key or the same hash tag. Commands
-  without a key that all clients send to one seed node look the same.
-explains: []
+  Keys spread evenly over slots, and so do requests, unless most of them ask for the same key or the same hash tag.
+  Commands without a key that all clients send to one seed node look the same. So does a node that has more slots than
+  the others.
 evidence:
   - { source: "{node:node} INFO stats", text: "{rate:number} commands per second" }
 falsepositives:
   - "A bulk load or benchmark against one node."
+  - "Nodes that serve little by their nature, such as replicas: the second busiest must have much less, too."
+  - "A capture taken on this node does not see the others' requests: then fewer nodes are seen."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
   - advice: |
       Find the key, then cache it in the clients, read it from replicas, or split it:
         rcdoctor scan {node} --capture 5s --include-user-data
+cases:
+  capture:
+    sql: |
+      SELECT n.node AS node, n.requests AS requests, n.requests * 100 / t.total AS percent, t.nodes AS nodes
+      FROM (SELECT node, SUM(reads + writes) AS requests FROM traffic_slot GROUP BY node) AS n
+      JOIN (SELECT SUM(reads + writes) AS total, COUNT(DISTINCT node) AS nodes FROM traffic_slot) AS t
+      WHERE t.nodes >= 3 AND t.total >= :requests AND n.requests * t.nodes >= t.total * 2
+        AND n.requests >= :rate * COALESCE((SELECT MAX(c.last_s) FROM traffic_command AS c), 0)
+        -- Replicas that are read now and then, and a master that had its slots for a while, make the fair share look
+        -- small.
+        AND NOT EXISTS (
+          SELECT 1 FROM traffic_slot AS o
+          WHERE o.node <> n.node GROUP BY o.node HAVING SUM(o.reads + o.writes) * 3 > n.requests * 2
+        )
+    message: "{node:node} gets {percent} % of the requests with a key, as one of {nodes:plural(node)}"
+    evidence:
+      - { source: "{node:node}", text: "{requests:plural(request)}, {percent} % of all" }
+    fix:
+      - advice: |
+          Spread the slots evenly, and look for hot keys first, since they move with their slots:
+            redis-cli --cluster rebalance {node}
 tests:
   - name: one works
     given:
@@ -43,4 +71,15 @@ tests:
       rate:
         - { node: "h:1", name: total_commands_processed, per_second: 40000 }
         - { node: "h:2", name: total_commands_processed, per_second: 30000 }
+    expect: []
+  - name: two thirds
+    given:
+      traffic_slot: [{ node: "h:1", slot: 5, reads: 500, writes: 500 }, { node: "h:2", slot: 6, reads: 250, writes: 0 },
+        { node: "h:3", slot: 7, reads: 0, writes: 250 }]
+    expect: [{ case: capture, node: "h:1", requests: 1000, percent: 66, nodes: 3 }]
+  - name: two thirds of next to nothing
+    given:
+      traffic_slot: [{ node: "h:1", slot: 5, reads: 500, writes: 500 }, { node: "h:2", slot: 6, reads: 250, writes: 0 },
+        { node: "h:3", slot: 7, reads: 0, writes: 250 }]
+      traffic_command: [{ client: 10.0.0.9, node: "h:1", command: GET, calls: 1000, last_s: 10.0 }]
     expect: []

@@ -10,7 +10,8 @@ sql: |
     WHERE c.kind = 'normal'
     GROUP BY c.node
   )
-  SELECT i.node AS node, i.idle AS idle, i.clients AS clients, i.longest AS longest_seconds, l.limit_clients AS limit_clients,
+  SELECT i.node AS node, i.idle AS idle, i.clients AS clients, i.longest AS longest_seconds,
+    l.limit_clients AS limit_clients,
     (
       SELECT h.host FROM client AS h WHERE h.node = i.node AND h.kind = 'normal' AND h.idle_seconds >= 3600
       GROUP BY h.host ORDER BY COUNT(*) DESC, h.host LIMIT 1
@@ -18,16 +19,18 @@ sql: |
   FROM idle AS i
   LEFT JOIN client_load AS l ON l.node = i.node
   WHERE (i.idle >= 200 OR i.idle * 4 > l.limit_clients) AND i.idle * 2 > i.clients
-message: "{idle:number} of {clients:number} connections to {node:node} have been idle for an hour, most of them from {client_host}"
+message: >-
+  {idle:number} of {clients:number} connections to {node:node} have been idle for an hour, most of them from
+  {client_host}
 impact: "each costs memory and a file descriptor; a client that leaks connections will hit maxclients"
 explain: |
-  Connections that nobody closes pile up: an application that opens a pool for each request, clients behind a firewall that drops idle
-  flows silently, instances that were killed. The server closes none by itself: timeout is 0 by default. tcp-keepalive (300
-  seconds) finds dead peers, not forgotten ones.
+  Connections that nobody closes pile up: an application that opens a pool for each request, clients behind a firewall
+  that drops idle flows silently, instances that were killed. The server closes none by itself: timeout is 0 by default.
+  tcp-keepalive (300 seconds) finds dead peers, not forgotten ones.
   By hand: CLIENT LIST, field idle.
-explains: []
 evidence:
-  - { source: "{node:node} CLIENT LIST", text: "{idle} of {clients} idle for an hour or more, the longest for {longest_seconds:duration}" }
+  - source: "{node:node} CLIENT LIST"
+    text: "{idle} of {clients} idle for an hour or more, the longest for {longest_seconds:duration}"
   - { node: node, config: timeout }
   - { node: node, info: maxclients }
 falsepositives:
@@ -58,8 +61,6 @@ tests:
         - { node: "h:9002", kind: normal, host: 10.0.0.9, idle_seconds: 7200 }
         - { node: "h:9002", kind: normal, host: 10.0.0.9, idle_seconds: 1 }
         - { node: "h:9003", kind: pubsub, host: 10.0.0.9, idle_seconds: 7200 }
-      client_load:
-        - { node: "h:9001", limit_clients: 10000 }
-        - { node: "h:9002", limit_clients: 3 }
-        - { node: "h:9003", limit_clients: 1 }
+      client_load: [{ node: "h:9001", limit_clients: 10000 }, { node: "h:9002", limit_clients: 3 },
+        { node: "h:9003", limit_clients: 1 }]
     expect: []

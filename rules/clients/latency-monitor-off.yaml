@@ -6,7 +6,7 @@ subjects: [node]
 sql: |
   SELECT c.node AS node, COUNT(*) AS times, MAX(s.duration_us) / 1000 AS longest_ms
   FROM config AS c
-  JOIN slow_entry AS s ON s.node = c.node AND s.kind = 'slow' AND s.age_seconds <= 3600 AND s.duration_us >= 100000
+  JOIN slow_entry AS s ON s.node = c.node AND s.age_seconds <= 3600 AND s.duration_us >= 100000
   WHERE c.origin = 'live' AND c.name = 'latency-monitor-threshold' AND CAST(c.value AS INTEGER) = 0
   GROUP BY c.node
   -- It is off by default, which is not a fault as long as nothing is slow.
@@ -14,9 +14,8 @@ sql: |
 message: "{node:node} had {times:plural(pause)} over 100 ms in the last hour, and its latency monitor is off"
 impact: "pauses not caused by commands (fork, fsync, expiry, eviction) are not recorded"
 explain: |
-  The latency monitor records events that took longer than latency-monitor-threshold milliseconds, with their kind; LATENCY DOCTOR
-  explains them. It is off by default and costs nearly nothing.
-explains: []
+  The latency monitor records events that took longer than latency-monitor-threshold milliseconds, with their kind;
+  LATENCY DOCTOR explains them. It is off by default and costs nearly nothing.
 evidence:
   - { node: node, config: latency-monitor-threshold }
   - { source: "{node:node} SLOWLOG GET", text: "{times} entries over 100 ms, the longest {longest_ms} ms" }
@@ -41,7 +40,7 @@ tests:
         - { node: "h:9001", kind: slow, command: b, duration_us: 300000, age_seconds: 2 }
         - { node: "h:9001", kind: slow, command: c, duration_us: 200000, age_seconds: 3 }
         - { node: "h:9001", kind: slow, command: d, duration_us: 200000, age_seconds: 4 }
-        - { node: "h:9001", kind: slow, command: e, duration_us: 200000, age_seconds: 5 }
+        - { node: "h:9001", kind: slow, command: "e", duration_us: 200000, age_seconds: 5 }
     expect: [{ node: "h:9001", times: 5, longest_ms: 300 }]
   - name: off, and nothing is slow; or on
     given:

@@ -3,32 +3,41 @@ severity: notice
 applies: ">=4.0"
 key: [node]
 subjects: [node]
+tables:
+  lazy_setting:
+    columns: [what, name]
+    rows:
+      - [del, lazyfree-lazy-user-del]
+      - [getdel, lazyfree-lazy-user-del]
+      - [flushall, lazyfree-lazy-user-flush]
+      - [flushdb, lazyfree-lazy-user-flush]
+      - [rename, lazyfree-lazy-server-del]
+      - [expire, lazyfree-lazy-expire]
+      - [pexpire, lazyfree-lazy-expire]
+      - [expireat, lazyfree-lazy-expire]
+      - [expire-del, lazyfree-lazy-expire]
+      - [eviction-del, lazyfree-lazy-eviction]
 sql: |
-  WITH freeing AS (
-    SELECT s.node AS node, s.command AS what, s.duration_us / 1000 AS ms FROM slow_entry AS s
-    WHERE s.kind = 'slow' AND s.age_seconds <= 86400
-      AND s.command IN ('del', 'flushall', 'flushdb', 'rename', 'getdel', 'expire', 'pexpire', 'expireat')
+  WITH stall AS (
+    SELECT s.node AS node, s.command AS what, s.duration_us / 1000 AS ms, s.age_seconds AS age_seconds
+    FROM slow_entry AS s
     UNION ALL
-    SELECT l.node, l.event, l.max_ms FROM latency_event AS l
-    WHERE l.event IN ('expire-del', 'eviction-del') AND l.age_seconds <= 86400
+    SELECT l.node, l.event, l.max_ms, l.age_seconds FROM latency_event AS l
   )
   SELECT f.node AS node, f.what AS what, MAX(f.ms) AS longest_ms, COUNT(DISTINCT c.name) AS settings
-  FROM freeing AS f
-  JOIN config AS c ON c.node = f.node AND c.origin = 'live' AND c.value = 'no'
-    AND c.name = CASE f.what
-      WHEN 'del' THEN 'lazyfree-lazy-user-del' WHEN 'flushall' THEN 'lazyfree-lazy-user-flush'
-      WHEN 'flushdb' THEN 'lazyfree-lazy-user-flush' WHEN 'eviction-del' THEN 'lazyfree-lazy-eviction'
-      WHEN 'rename' THEN 'lazyfree-lazy-server-del' WHEN 'getdel' THEN 'lazyfree-lazy-user-del'
-      ELSE 'lazyfree-lazy-expire' END
-  WHERE f.ms >= 100
+  FROM stall AS f
+  JOIN lazy_setting AS z ON z.what = f.what
+  JOIN config AS c ON c.node = f.node AND c.name = z.name AND c.origin = 'live' AND c.value = 'no'
+  WHERE f.ms >= 100 AND f.age_seconds <= 86400
   GROUP BY f.node
-message: "{node:node} was blocked for up to {longest_ms:number} ms while it freed memory ({what}), which another thread could do"
+message: >-
+  {node:node} was blocked for up to {longest_ms:number} ms while it freed memory ({what}), which another thread could do
 impact: "nobody is served while a key with millions of elements is freed"
 explain: |
-  Freeing a large key takes time proportional to its size. From 4.0 on a background thread can do it: UNLINK and FLUSHALL ASYNC always do,
-  DEL, expiry, eviction and overwriting only if lazyfree-lazy-* says yes. Valkey 8 has yes by default, Redis has no.
-explains:
-  - topology/node-slow
+  Freeing a large key takes time proportional to its size. From 4.0 on a background thread can do it: UNLINK and
+  FLUSHALL ASYNC always do, DEL, expiry, eviction and overwriting only if lazyfree-lazy-* says yes. Valkey 8 has yes by
+  default, Redis has no.
+explains: [topology/node-slow]
 evidence:
   - { node: node, config: lazyfree-lazy-user-del }
   - { node: node, config: lazyfree-lazy-expire }

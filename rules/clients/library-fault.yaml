@@ -3,20 +3,20 @@ severity: warning
 applies: ">=7.2"
 key: [library]
 subjects: [node]
+tables:
+  # Versions from low to high, where at least this many connections come from one host to one node; December 2026.
+  known_bug:
+    columns: [library, low, high, connections, what, bug, fixed]
+    rows:
+      - ["go-redis*", 90500, 90504, 1, wrong_reply, CVE-2025-29923, 9.5.5]
+      - ["go-redis*", 90600, 90602, 1, wrong_reply, CVE-2025-29923, 9.6.3]
+      - ["go-redis*", 90700, 90701, 1, wrong_reply, CVE-2025-29923, 9.7.3]
+      - ["redis-py *", 50000, 79999, 100, leak, "redis/redis-py#3572", 8.0.0]
 sql: |
-  -- Versions from `low` to `high`, where at least this many connections come from one host to one node; December 2026.
-  WITH known(library, low, high, connections, what, bug, fixed) AS (
-    VALUES
-      ('go-redis*', 90500, 90504, 1, 'may return the reply to a different request', 'CVE-2025-29923', '9.5.5'),
-      ('go-redis*', 90600, 90602, 1, 'may return the reply to a different request', 'CVE-2025-29923', '9.6.3'),
-      ('go-redis*', 90700, 90701, 1, 'may return the reply to a different request', 'CVE-2025-29923', '9.7.3'),
-      ('redis-py *', 50000, 79999, 100, 'leaks connections each time its asyncio cluster client refreshes the slot map',
-        'redis/redis-py#3572', '8.0.0')
-  ),
-  used AS (
+  WITH used AS (
     SELECT c.library AS library, c.node AS node, c.host AS host, k.what AS what, k.bug AS bug, k.fixed AS fixed,
       k.connections AS needed, COUNT(*) AS connections
-    FROM known AS k
+    FROM known_bug AS k
     JOIN client AS c ON c.library GLOB k.library AND c.library_num BETWEEN k.low AND k.high
     GROUP BY c.library, c.node, c.host
   )
@@ -27,10 +27,14 @@ sql: |
   GROUP BY u.library
 message: "{library} {what} ({bug}): {connections:plural(connection)}, for example from {host} to {node:node}"
 impact: "the application gets wrong data, or the server runs out of connections; no server can prevent it"
+words:
+  what:
+    wrong_reply: may return the reply to a different request
+    leak: leaks connections each time its asyncio cluster client refreshes the slot map
 explain: |
-  Libraries tell the server their name and version (CLIENT SETINFO, since 2023). A few releases have bugs that look like server problems.
-  go-redis reads replies in the wrong order on a connection whose handshake timed out; redis-py before 8.0 forgets its open connections.
-explains: []
+  Libraries tell the server their name and version (CLIENT SETINFO, since 2023). A few releases have bugs that look like
+  server problems. go-redis reads replies in the wrong order on a connection whose handshake timed out; redis-py before
+  8.0 forgets its open connections.
 evidence:
   - { source: "{node} CLIENT LIST", text: "{library}" }
 falsepositives:
@@ -44,15 +48,14 @@ fix:
       Update the library to {fixed} or later in the application at {host}.
 tests:
   - name: go-redis 9.7.0
-    given:
-      client: [{ node: "h:1", host: a, library: "go-redis(,go1.22.1) 9.7.0", library_num: 90700 }]
+    given: { client: [{ node: "h:1", host: a, library: "go-redis(,go1.22.1) 9.7.0", library_num: 90700 }] }
     expect: [{ host: a, connections: 1, fixed: 9.7.3 }]
   - name: fixed versions, others, and few connections
     given:
       client:
         - { node: "h:1", host: a, library: "go-redis(,go1.22.1) 9.7.3", library_num: 90703 }
-        - { node: "h:1", host: a, library: "jedis 5.1.0", library_num: 50100 }
-        - { node: "h:1", host: a, library: "other 9.7.0", library_num: 90700 }
-        - { node: "h:1", host: a, library: "redis-py 5.0.1", library_num: 50001 }
+        - { node: "h:1", host: a, library: jedis 5.1.0, library_num: 50100 }
+        - { node: "h:1", host: a, library: other 9.7.0, library_num: 90700 }
+        - { node: "h:1", host: a, library: redis-py 5.0.1, library_num: 50001 }
         - { node: "h:1", host: a }
     expect: []

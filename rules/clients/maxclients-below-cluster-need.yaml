@@ -6,22 +6,25 @@ key: [node]
 subjects: [node]
 sql: |
   SELECT n.node AS node, CAST(c.value AS INTEGER) AS max_clients, 2 * (n.known_nodes - 1) AS bus_connections,
-    COALESCE(p.replicas, 0) AS replicas, CAST(c.value AS INTEGER) - 2 * (n.known_nodes - 1) - COALESCE(p.replicas, 0) AS places
+    COALESCE(p.replicas, 0) AS replicas,
+    CAST(c.value AS INTEGER) - 2 * (n.known_nodes - 1) - COALESCE(p.replicas, 0) AS places
   FROM node AS n
-  -- CROSS: node by node, by the index of config; the other way round all nodes are read for each.
+  -- CROSS: node by node, by the index of config; otherwise all nodes are read for each.
   CROSS JOIN config AS c ON c.node = n.node AND c.origin = 'live' AND c.name = 'maxclients'
   LEFT JOIN replication AS p ON p.node = n.node
-  -- Three places for replicas that come, operators and this scan.
+  -- Three connections for new replicas, operators and this scan.
   WHERE CAST(c.value AS INTEGER) < 2 * (n.known_nodes - 1) + COALESCE(p.replicas, 0) + 3
-message: "{node:node} allows {max_clients:plural(connection)}; the cluster bus needs {bus_connections} of them, replicas {replicas}"
+message: >-
+  {node:node} allows {max_clients:plural(connection)}; the cluster bus needs {bus_connections} of them, replicas
+  {replicas}
 impact: "once it restarts, or the others do, its clients, its replicas and every operator are locked out permanently"
 explain: |
-  From 6.0 on maxclients counts the links of the cluster bus as well: two for each other node. Existing connections are kept, so a value that
-  is too small shows only later: when connections are opened again, the bus comes first. What is left for clients is maxclients minus
-  2 × (nodes - 1) minus the replicas. CONFIG SET cannot help then, because nobody can connect.
+  From 6.0 on maxclients counts the links of the cluster bus as well: two for each other node. Existing connections are
+  kept, so a value that is too small shows only later: when connections are opened again, the bus comes first. What is
+  left for clients is maxclients minus 2 × (nodes - 1) minus the replicas. CONFIG SET cannot help then, because nobody
+  can connect.
   By hand: CONFIG GET maxclients, cluster_connections in INFO clients.
-explains:
-  - clients/maxclients-reached
+explains: [clients/maxclients-reached]
 evidence:
   - { node: node, config: maxclients }
   - { node: node, info: cluster_connections }
@@ -51,6 +54,6 @@ tests:
         - { node: "h:9001", name: maxclients, value: "10000", origin: live }
         - { node: "h:9002", name: maxclients, value: "14", origin: live }
         - { node: "h:9003", name: maxclients, value: "4", origin: live }
-        - { node: "h:9001", name: maxclients, value: "1", origin: /c/redis.conf }
+        - { node: "h:9001", name: maxclients, value: "1", origin: "/c/redis.conf" }
       replication: [{ node: "h:9002", replicas: 1 }]
     expect: []

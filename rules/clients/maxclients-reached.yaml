@@ -1,21 +1,22 @@
 title: A node accepts no more connections
 severity: critical
 applies: ">=3.0"
+replaces: [traffic/too-many-clients]
 key: [node]
 subjects: [node]
 sql: |
-  SELECT n.node AS node, n.port AS port, l.connected AS connected, COALESCE(l.limit_clients, CAST(c.value AS INTEGER)) AS limit_clients,
-    n.detail AS detail,
-    CASE WHEN n.state = 'max_clients' THEN 'refuses new connections, including this scan'
-      WHEN COALESCE(r.difference, 0) = 0 THEN 'has refused clients'
-      ELSE 'refuses clients now (' || CAST(r.difference AS INTEGER) || ' during this scan)' END AS how,
-    COALESCE('; ' || h.connections || ' of ' || h.total || ' connections belong to ' || COALESCE(h.program || ' on ', '') || h.client_host,
-      '; ' || k.connections || ' of ' || MAX(k.connections, l.connected) || ' connections belong to ' || k.host, '') AS holder,
-    -- Where nobody is let in, the limit can be told from the connections that there are.
-    CASE WHEN e.node IS NOT NULL THEN ', which it lowered at startup because its open file limit (ulimit -n) is too low,'
+  SELECT n.node AS node, n.port AS port, n.detail AS detail, l.connected AS connected,
+    COALESCE(l.limit_clients, CAST(c.value AS INTEGER)) AS limit_clients, CAST(r.difference AS INTEGER) AS refused,
+    CASE WHEN n.state = 'max_clients' THEN 'scan' WHEN r.difference > 0 THEN 'now' ELSE 'earlier' END AS how,
+    COALESCE(h.client_host, k.host) AS client_host, h.program AS program,
+    COALESCE(h.connections, k.connections) AS held, COALESCE(h.total, MAX(k.connections, l.connected)) AS total,
+    CASE WHEN h.program IS NOT NULL THEN 'program' WHEN COALESCE(h.client_host, k.host) IS NOT NULL THEN 'host'
+      ELSE '' END AS holder,
+    CASE WHEN e.node IS NOT NULL THEN 'file_limit'
+      -- Where nobody can connect, the open connections show the limit.
       WHEN (SELECT MAX(CAST(o.value AS INTEGER)) FROM config AS o WHERE o.node <> n.node AND o.name = 'maxclients')
-      > 4 * COALESCE(l.limit_clients, CAST(c.value AS INTEGER), h.total)
-      THEN ', which is much lower here than on other nodes,' ELSE '' END AS difference
+        > 4 * COALESCE(l.limit_clients, CAST(c.value AS INTEGER), h.total) THEN 'lower'
+      ELSE '' END AS difference
   FROM node AS n
   LEFT JOIN client_load AS l ON l.node = n.node
   LEFT JOIN config AS c ON c.node = n.node AND c.origin = 'live' AND c.name = 'maxclients'
@@ -25,24 +26,32 @@ sql: |
   LEFT JOIN (SELECT i.node AS node, i.host AS host, COUNT(*) AS connections FROM client AS i GROUP BY 1, 2) AS k
     ON k.node = n.node AND k.connections * 2 > l.connected
   LEFT JOIN activity AS a ON a.node = n.node
-  -- Protected mode turns clients away, too, and counts them in the same place.
+  -- Protected mode rejects clients, too, and counts them in the same place.
   WHERE n.state = 'max_clients'
     OR r.difference > 0 AND COALESCE(l.connected * 10 >= COALESCE(l.limit_clients, CAST(c.value AS INTEGER)) * 9, 1)
-    -- A few places came free, and this scan got one. Bus links count, too.
+    -- A few connections were closed, so this scan got in. Bus links count, too.
     OR a.rejected_connections > 0 AND (l.connected + COALESCE(l.bus_connections, 0)) * 100 >= l.limit_clients * 95
 message: "{node:node} has reached maxclients{difference} and {how}{holder}"
 impact: "existing connections work, new ones are locked out: clients, replicas, operators and tools"
+words:
+  how:
+    scan: refuses new connections, including this scan
+    now: "refuses clients now ({refused} during this scan)"
+    earlier: has refused clients
+  difference:
+    file_limit: ", which it lowered at startup because its open file limit (ulimit -n) is too low,"
+    lower: ", which is much lower here than on other nodes,"
+  holder:
+    host: "; {held} of {total} connections belong to {client_host}"
+    program: "; {held} of {total} connections belong to {program} on {client_host}"
 explain: |
-  maxclients limits connections of clients and, from 6.0 on, of the cluster bus together. Above it a new connection gets "ERR max number of
-  clients + cluster connections reached" and is closed. The node is healthy and keeps its place in the cluster, so no failover
-  helps; other tools call it unreachable, or its slots uncovered.
-  By hand: connected_clients, cluster_connections and rejected_connections in INFO, over a connection that is open already.
-explains:
-  - traffic/too-many-clients
-  - clients/idle-connection-leak
-  - clients/connection-churn
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
+  maxclients limits connections of clients and, from 6.0 on, of the cluster bus together. Above it a new connection gets
+  "ERR max number of clients + cluster connections reached" and is closed. The node is healthy and keeps its place in
+  the cluster, so no failover helps; other tools call it unreachable, or its slots uncovered.
+  By hand: connected_clients, cluster_connections and rejected_connections in INFO, over a connection that is open
+  already.
+explains: [clients/idle-connection-leak, clients/connection-churn, topology/orphaned-master,
+  topology/no-replica-can-take-over]
 evidence:
   - { source: "connect to {node:node}", text: "{detail}" }
   - { node: node, info: rejected_connections }
@@ -52,9 +61,11 @@ evidence:
 falsepositives:
   - "Connections refused in the past (rejected_connections counts from startup)."
   - "A lower open file limit (see clients/fd-limit-too-low) has the same effect for other reasons."
+  - "Protected mode also closes connections, with a different error."
 references:
   - "redis/redis#7401"
   - "redis/redis#7444"
+  - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
   - advice: |
       See who holds the connections. On its machine that works even while the server refuses new ones:
@@ -63,10 +74,30 @@ fix:
       working connection, close idle ones and list the client names:
         redis-cli -u redis://{node} CONFIG SET timeout 300
         redis-cli -u redis://{node} CLIENT LIST
-      If the limit is lower than on other nodes, or all of them are needed, raise it: CONFIG SET maxclients 20000, then CONFIG REWRITE. If the server refuses
-      that, its open file limit is too low (ulimit -n): set LimitNOFILE in its unit and restart it.
+      If the limit is lower than on other nodes, or all of them are needed, raise it: CONFIG SET maxclients 20000, then
+      CONFIG REWRITE. If the server refuses that, its open file limit is too low (ulimit -n): set LimitNOFILE in its
+      unit and restart it.
+cases:
+  capture:
+    sql: |
+      SELECT l.node AS node, SUM(l.count) AS connections, COUNT(DISTINCT l.client) AS hosts,
+        MIN(l.first_frame) AS first_frame
+      FROM traffic_login AS l
+      WHERE l.outcome = 'too_many_clients'
+      GROUP BY l.node
+    message: >-
+      {node:node} rejected {connections:plural(connection)}: it has reached maxclients, first in frame {first_frame}
+    explains: [traffic/masterdown, traffic/connection-churn]
+    evidence:
+      - source: "{node:node}"
+        text: "{connections:plural(connection)} of {hosts:plural(host)} refused, first in frame {first_frame}"
+    fix:
+      - advice: |
+          See who holds the connections, and raise the limit if they are legitimate; the open file limit must allow it:
+            redis-cli -u redis://{node} CLIENT LIST
+            redis-cli -u redis://{node} CONFIG SET maxclients 20000
 tests:
-  - name: protected mode turns somebody away, and there is room
+  - name: protected mode rejects a client, and there is room
     given:
       node: [{ node: "h:9001", state: answered }]
       client_load: [{ node: "h:9001", connected: 2, limit_clients: 10000 }]
@@ -76,10 +107,11 @@ tests:
     given:
       node: [{ node: "h:1", port: 1, state: max_clients }]
       connection_holder: [{ node: "h:1", client_host: 10.0.0.9, program: python3, connections: 196, total: 200 }]
-    expect: [{ node: "h:1", holder: "; 196 of 200 connections belong to python3 on 10.0.0.9" }]
+    expect: [{ holder: program, held: 196, total: 200, client_host: 10.0.0.9, program: python3 }]
   - name: the scan itself was refused
-    given: { node: [{ node: "h:9001", state: max_clients, detail: "ERR max number of clients + cluster connections reached" }] }
-    expect: [{ node: "h:9001", how: "refuses new connections, including this scan" }]
+    given:
+      node: [{ node: "h:9001", state: max_clients, detail: ERR max number of clients + cluster connections reached }]
+    expect: [{ node: "h:9001", how: scan }]
   - name: the scan got the last place
     given:
       node: [{ node: "h:9001", state: answered }]
@@ -91,4 +123,14 @@ tests:
       node: [{ node: "h:9001", state: answered }, { node: "h:9002", state: refused }]
       activity: [{ node: "h:9001", rejected_connections: 500 }]
       rate: [{ node: "h:9001", name: rejected_connections, difference: 0.0, per_second: 0.0, window_ms: 30 }]
+    expect: []
+  - name: two hosts are rejected in a capture
+    given:
+      traffic_login:
+        - { client: 10.0.0.9, node: "h:1", outcome: too_many_clients, count: 2, first_frame: 8, stream: 0 }
+        - { client: 10.0.0.8, node: "h:1", outcome: too_many_clients, count: 1, first_frame: 4, stream: 0 }
+    expect: [{ case: capture, node: "h:1", connections: 3, hosts: 2, first_frame: 4 }]
+  - name: protected mode
+    given:
+      traffic_login: [{ client: 10.0.0.9, node: "h:1", outcome: protected, count: 2, first_frame: 4, stream: 0 }]
     expect: []

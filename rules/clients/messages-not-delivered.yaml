@@ -1,58 +1,73 @@
 title: Producers and consumers use different places
 severity: warning
 applies: ">=3.0"
-key: [node, how]
+key: [node, kind]
 subjects: [node]
 sql: |
   WITH waiting AS (
-    SELECT c.node AS node, c.database AS database, MIN(c.host) AS host FROM client AS c WHERE c.command GLOB 'b[lr]*' GROUP BY c.node, c.database
+    SELECT c.node AS node, c.database AS database, MIN(c.host) AS host FROM client AS c
+    WHERE c.command GLOB 'b[lr]*' GROUP BY c.node, c.database
   )
-  SELECT w.node AS node, w.host AS host, 'workers wait in an empty database, while jobs are pushed to another' AS how,
-    w.node AS listed, NULL AS silent
+  SELECT w.node AS node, w.host AS host, 'database' AS kind
   FROM waiting AS w
   WHERE NOT EXISTS (SELECT 1 FROM keyspace AS k WHERE k.node = w.node AND k.database = w.database)
     -- Workers that get jobs pop far more often.
-    AND (SELECT TOTAL(CASE WHEN s.command GLOB '[lr]push' THEN s.calls WHEN s.command GLOB '*pop*' OR s.command GLOB '*lmove' OR s.command = 'ltrim' THEN -1000 * s.calls END)
+    AND (SELECT TOTAL(CASE WHEN s.command GLOB '[lr]push' THEN s.calls
+        WHEN s.command GLOB '*pop*' OR s.command GLOB '*lmove' OR s.command = 'ltrim' THEN -1000 * s.calls END)
       FROM command_stat AS s WHERE s.node = w.node) > 100
-    AND EXISTS (SELECT 1 FROM client AS p WHERE p.node = w.node AND p.kind = 'normal' AND p.command GLOB '[lr]push'
+    AND EXISTS (SELECT 1 FROM client AS p WHERE p.node = w.node AND p.command GLOB '[lr]push' AND p.kind = 'normal'
       AND p.database NOT IN (SELECT o.database FROM waiting AS o WHERE o.node = w.node))
-  UNION ALL
-  SELECT MIN(c.node), c.host, 'sharded and plain pub/sub are mixed: SPUBLISH reaches only SSUBSCRIBE, PUBLISH only SUBSCRIBE', MIN(c.node), NULL
-  FROM client AS c
-  WHERE c.command IN ('subscribe', 'ssubscribe')
-  GROUP BY c.command
-  HAVING (SELECT MAX(s.calls) >= 50 AND MAX(s.command IN (REPLACE(c.command, 'subscribe', 'publish'), CASE c.command WHEN 'subscribe' THEN 'ssubscribe' ELSE 'subscribe' END)) = 0
-      AND MAX(s.command LIKE '%publish')
-    FROM command_stat AS s WHERE s.command IN ('publish', 'spublish', 'subscribe', 'ssubscribe'))
-  UNION ALL
-  SELECT n.node, 'a subscriber', 'it waits for keyspace notifications, and notify-keyspace-events is empty', NULL, n.node
-  FROM node AS n LEFT JOIN probe AS p ON p.node = n.node WHERE p.kind = 'key-events'
-message: "{host} receives nothing from {node:node}: {how}"
+message: "{host} receives nothing from {node:node}: workers wait in an empty database, while jobs are pushed to another"
 impact: "nothing arrives, and neither side gets an error"
 explain: |
-  Lists belong to one database, and sharded channels are separate from plain ones of the same name.
-  The rule compares what the waiting clients last sent with the command statistics.
+  Lists belong to one database, and sharded channels are separate from plain ones of the same name. The rule compares
+  what the waiting clients last sent with the command statistics.
 explains: [memory/one-key-takes-most]
 evidence:
-  - { source: "{listed:node} CLIENT LIST", text: "a waiting client from {host}" }
-  - { source: "{silent:node} PUBSUB CHANNELS", text: "a __keyspace or __keyevent channel" }
+  - { source: "{node:node} CLIENT LIST", text: "a waiting client from {host}" }
 falsepositives:
   - "Producer and consumer belong to different applications."
 references:
   - "https://redis.io/docs/latest/develop/pubsub/"
 fix:
   - advice: |
-      Compare db= and cmd= of both sides on {listed}, and make their settings agree:
-        redis-cli -u redis://{listed} CLIENT LIST
-      Turn on the events that it needs on {silent}, and persist that:
-        redis-cli -u redis://{silent} CONFIG SET notify-keyspace-events EVENTS
-        redis-cli -u redis://{silent} CONFIG REWRITE
+      Compare db= and cmd= of both sides on {node}, and make their settings agree:
+        redis-cli -u redis://{node} CLIENT LIST
+cases:
+  sharded:
+    sql: |
+      SELECT MIN(c.node) AS node, c.host AS host, 'sharded' AS kind
+      FROM client AS c
+      WHERE c.command IN ('subscribe', 'ssubscribe')
+      GROUP BY c.command
+      -- Much is published, but nothing of this subscriber's kind, and nobody subscribes to the other kind.
+      HAVING (SELECT MAX(s.calls) >= 50 AND MAX(s.command LIKE '%publish') AND NOT MAX(s.command IN (
+          REPLACE(c.command, 'subscribe', 'publish'), IIF(c.command = 'subscribe', 'ssubscribe', 'subscribe')))
+        FROM command_stat AS s WHERE s.command IN ('publish', 'spublish', 'subscribe', 'ssubscribe'))
+    message: >-
+      {host} receives nothing from {node:node}: sharded and plain pub/sub are mixed: SPUBLISH reaches only SSUBSCRIBE,
+      PUBLISH only SUBSCRIBE
+  notifications:
+    optional: [probe]
+    sql: |
+      SELECT n.node AS node, 'notifications' AS kind
+      FROM node AS n JOIN probe AS p ON p.node = n.node AND p.kind = 'key-events'
+    message: >-
+      a subscriber receives nothing from {node:node}: it waits for keyspace notifications, and notify-keyspace-events is
+      empty
+    evidence:
+      - { source: "{node:node} PUBSUB CHANNELS", text: a __keyspace or __keyevent channel }
+    fix:
+      - advice: |
+          Turn on the events that it needs on {node}, and persist that:
+            redis-cli -u redis://{node} CONFIG SET notify-keyspace-events EVENTS
+            redis-cli -u redis://{node} CONFIG REWRITE
 tests:
   - name: only the publishers were changed
     given:
       client: [{ node: "h:1", host: w, command: subscribe }]
       command_stat: [{ node: "h:1", command: spublish, calls: 500 }]
-    expect: [{ node: "h:1" }]
+    expect: [{ case: sharded, node: "h:1" }]
   - name: both are plain
     given:
       client: [{ node: "h:1", host: w, command: subscribe }]
@@ -60,9 +75,13 @@ tests:
     expect: []
   - name: the URL of the workers ends in /1
     given:
-      client: [{ node: "h:1", host: w, command: brpop, database: 1 }, { node: "h:1", kind: normal, command: lpush, database: 0 }]
+      client:
+        - { node: "h:1", host: w, command: brpop, database: 1 }
+        - { node: "h:1", kind: normal, command: lpush, database: 0 }
       command_stat: [{ node: "h:1", command: lpush, calls: 20000 }]
     expect: [{ host: w }]
   - name: notifications were switched on with CONFIG SET, and a restart has lost that
-    given: { node: [{ node: "h:1" }], probe: [{ kind: key-events, node: "h:1", ok: 0 }] }
-    expect: [{ host: a subscriber }]
+    given:
+      node: [{ node: "h:1" }]
+      probe: [{ kind: key-events, node: "h:1", ok: 0 }]
+    expect: [{ case: notifications, node: "h:1" }]

@@ -1,21 +1,8 @@
 tests:
-  - name: "needs c.collector = 'MODULE LIST'"
+  - name: two modules, each on one node; the third node could not be asked
     given:
-      member: [{ node: "h:9001" }, { node: "h:9002" }, { node: "h:9003" }]
-      collection:
-        - { node: "h:9001", collector: "MODULE LIST", status: "ok" }
-        - { node: "h:9002", collector: "MODULE LIST", status: "ok" }
-        - { node: "h:9003", collector: "other", status: "ok" }
-      module: [{ node: "h:9001", name: "search", version: 20800 }, { node: "h:9002", name: "search", version: 20800 }]
-    expect: []
-  - name: "needs m.name = u.name (2 findings)"
-    given:
-      member: [{ node: "h:9001" }, { node: "h:9002" }, { node: "h:9003" }]
-      collection:
-        - { node: "h:9001", collector: "MODULE LIST", status: "ok" }
-        - { node: "h:9002", collector: "MODULE LIST", status: "ok" }
-        - { node: "h:9003", collector: "MODULE LIST", status: "ok" }
-      module:
-        - { node: "h:9001", name: "vectorset", version: 20800 }
-        - { node: "h:9002", name: "search", version: 20800 }
-    expect: [{ module: "search", lacking: 2, node: "h:9001" }, { module: "vectorset", lacking: 2, node: "h:9002" }]
+      member: [{ node: "h:1" }, { node: "h:2" }, { node: "h:3" }]
+      collection: [{ node: "h:1", collector: MODULE LIST, status: ok },
+        { node: "h:2", collector: MODULE LIST, status: ok }, { node: "h:3", collector: INFO, status: ok }]
+      module: [{ node: "h:1", name: json, version: 1 }, { node: "h:2", name: search, version: 1 }]
+    expect: [{ module: json, lacking: 1 }, { module: search, lacking: 1 }]

@@ -28,19 +28,22 @@ sql: |
   -- Servers of another version bring modules of their own, or do not; while an upgrade goes on that is not drift.
   WHERE u.place = 1 AND n.version_num IS h.version_num AND (m.node IS NULL OR m.version IS NOT u.version)
     -- Groups that share nothing but their Sentinels need not be alike.
-    AND (SELECT COUNT(*) FROM node AS g JOIN member AS t ON t.node = g.node AND t.role = 'master' WHERE g.cluster_enabled = 0) < 2
+    AND (SELECT COUNT(*) FROM node AS g JOIN member AS t ON t.node = g.node AND t.role = 'master'
+      WHERE g.cluster_enabled = 0) < 2
   GROUP BY u.name
-message: "module {module} {version} is on {holders} of {nodes} nodes; {lacking} lack it, {different} have another version, for example {node:node}"
-impact: "its commands fail on some nodes, and a node that lacks it can't load an RDB or full sync with its data types: it exits"
+message: >-
+  module {module} {version} is on {holders} of {nodes} nodes; {lacking} lack it, {different} have another version, for
+  example {node:node}
+impact: >-
+  its commands fail on some nodes, and a node that lacks it can't load an RDB or full sync with its data types: it exits
 explain: |
-  Modules add commands and data types. A replica without the module of its master can't read what it gets; a master without it refuses
-  commands for its slots. After a failover or a reshard keys land on nodes that can't read them.
+  Modules add commands and data types. A replica without the module of its master can't read what it gets; a master
+  without it refuses commands for its slots. After a failover or a reshard keys land on nodes that can't read them.
   By hand: MODULE LIST on each node.
-explains:
-  - clients/commands-refused
-  - replication/replication-link-down
+explains: [clients/commands-refused, replication/replication-link-down]
 evidence:
-  - { source: "MODULE LIST", text: "{module} {version} on {holders} of {nodes} nodes, not on {lacking}, another version on {different}" }
+  - source: MODULE LIST
+    text: "{module} {version} on {holders} of {nodes} nodes, not on {lacking}, another version on {different}"
 falsepositives:
   - "A rolling upgrade: nodes that have not been restarted yet have the old version."
   - "Redis 8 ships its own modules: only nodes of one version are compared."
@@ -48,7 +51,8 @@ references:
   - "https://redis.io/docs/latest/develop/reference/modules/"
 fix:
   - advice: |
-      Put loadmodule with the same file into the config of {node} (and of all that lack it), and restart it, replicas first:
+      Put loadmodule with the same file into the config of {node} (and of all that lack it), and restart it, replicas
+      first:
         loadmodule /path/to/{module}.so
 tests:
   - name: one node lacks it
@@ -67,10 +71,8 @@ tests:
         - { node: "h:9001", collector: MODULE LIST, status: ok }
         - { node: "h:9002", collector: MODULE LIST, status: ok }
         - { node: "h:9003", collector: MODULE LIST, status: ok }
-      module:
-        - { node: "h:9001", name: search, version: 20600 }
-        - { node: "h:9002", name: search, version: 20800 }
-        - { node: "h:9003", name: search, version: 20800 }
+      module: [{ node: "h:9001", name: search, version: 20600 }, { node: "h:9002", name: search, version: 20800 },
+        { node: "h:9003", name: search, version: 20800 }]
     expect: [{ module: search, version: 20800, different: 1, node: "h:9001" }]
   - name: a rolling upgrade to a server that brings the module
     given:
@@ -94,20 +96,12 @@ tests:
     expect: []
   - name: two groups of servers outside of clusters
     given:
-      member:
-        - { node: "h:9001" }
-        - { node: "h:9002" }
-        - { node: "h:9003" }
-        - { id: "a1", node: "a:1", role: "master" }
-        - { id: "b1", node: "b:1", role: "master" }
+      member: [{ node: "h:9001" }, { node: "h:9002" }, { node: "h:9003" }, { id: a1, node: "a:1", role: master },
+        { id: b1, node: "b:1", role: master }]
       collection:
-        - { node: "h:9001", collector: "MODULE LIST", status: "ok" }
-        - { node: "h:9002", collector: "MODULE LIST", status: "ok" }
-        - { node: "h:9003", collector: "MODULE LIST", status: "ok" }
-      module:
-        - { node: "h:9001", name: "search", version: 20800 }
-        - { node: "h:9002", name: "search", version: 20800 }
-      node:
-        - { node: "a:1", cluster_enabled: 0 }
-        - { node: "b:1", cluster_enabled: 0 }
+        - { node: "h:9001", collector: MODULE LIST, status: ok }
+        - { node: "h:9002", collector: MODULE LIST, status: ok }
+        - { node: "h:9003", collector: MODULE LIST, status: ok }
+      module: [{ node: "h:9001", name: search, version: 20800 }, { node: "h:9002", name: search, version: 20800 }]
+      node: [{ node: "a:1", cluster_enabled: 0 }, { node: "b:1", cluster_enabled: 0 }]
     expect: []

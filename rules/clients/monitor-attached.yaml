@@ -10,15 +10,16 @@ sql: |
   WHERE c.kind = 'monitor' AND COALESCE(c.own, 0) = 0
   GROUP BY c.node
 message: "{monitors:plural(client)} of {node:node} run MONITOR, from {client_host}, for {age_seconds:duration}"
-impact: "every command is sent to each of them: throughput falls by half or more, and what they do not read fills the memory"
+impact: >-
+  every command is sent to each of them: throughput falls by half or more, and what they do not read fills the memory
 explain: |
-  MONITOR shows all commands of all clients, with keys, values and arguments. It is meant to run for a few seconds. Forgotten in a
-  terminal or in an exporter it costs more than the work itself, and exposes user data.
+  MONITOR shows all commands of all clients, with keys, values and arguments. It is meant to run for a few seconds.
+  Forgotten in a terminal or in an exporter it costs more than the work itself, and exposes user data.
   By hand: CLIENT LIST, flag O.
-explains:
-  - topology/node-slow
+explains: [topology/node-slow]
 evidence:
-  - { source: "{node:node} CLIENT LIST", text: "id={client_id} addr={client_host} flags=O, {waiting_bytes:bytes} pending" }
+  - source: "{node:node} CLIENT LIST"
+    text: "id={client_id} addr={client_host} flags=O, {waiting_bytes:bytes} pending"
 falsepositives:
   - "Somebody is looking right now, and will stop."
 references:
@@ -29,7 +30,8 @@ fix:
         redis-cli -u redis://{node} CLIENT KILL ID {client_id}
 tests:
   - name: forgotten in a terminal
-    given: { client: [{ node: "h:9001", client_id: 7, kind: monitor, host: 10.0.0.9, age_seconds: 90000, output_bytes: 0 }] }
+    given:
+      client: [{ node: "h:9001", client_id: 7, kind: monitor, host: 10.0.0.9, age_seconds: 90000, output_bytes: 0 }]
     expect: [{ node: "h:9001", monitors: 1, client_id: 7, client_host: 10.0.0.9 }]
   - name: ordinary clients
     given: { client: [{ node: "h:9001", client_id: 7, kind: normal, host: 10.0.0.9, age_seconds: 90000 }] }

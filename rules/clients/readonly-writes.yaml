@@ -1,41 +1,151 @@
-title: Clients try to write to a replica
+title: Clients write to a replica
 severity: warning
 applies: ">=6.2"
-for: cluster
+replaces: [clients/writes-to-replica, traffic/readonly-writes]
 key: [node]
 subjects: [node]
-sql: |
-  SELECT e.node AS node, e.count AS count, n.uptime_seconds AS uptime_seconds, COALESCE(n.role, 'unknown') AS role
-  FROM error_stat AS e
-  JOIN node AS n ON n.node = e.node
-  LEFT JOIN rate AS r ON r.node = e.node AND r.name = 'errorstat_READONLY'
-  WHERE e.error = 'READONLY' AND e.count >= 10 AND (e.count * 60 > n.uptime_seconds OR r.difference > 0)
-message: "{node:node} has refused {count:plural(write)} with READONLY in {uptime_seconds:duration} (it is a {role} now)"
-impact: "these writes fail; the client does not learn where the master is"
+parameters:
+  seconds: { default: 2, unit: s, meaning: time in which a client finds the new master }
+impact: "these writes fail until the clients learn who the master is"
+words:
+  role: { master: master, replica: replica }
+  how: { stale: they treat it as the master, reverted: "it was promoted by hand, and the Sentinels reverted that" }
+  why: { demoted: "; they worked before, so it was demoted, and the client keeps its old connection or slot map" }
 explain: |
-  A replica answers a plain request for a key with MOVED. A connection that sent READONLY is served reads of its master's
-  slots; writes in scripts and transactions on such a connection are refused with READONLY. Clients that keep a
-  connection across a failover, or that send writes over their read connections, hit this.
-  By hand: errorstat_READONLY in INFO errorstats.
-explains: []
-evidence:
-  - { node: node, info: errorstat_READONLY }
+  After a failover the old master comes back as a replica. Clients that have its address in their settings, instead of
+  asking a Sentinel or a name that follows the master, keep writing to it and get READONLY. In a cluster a replica
+  answers with MOVED instead, except on a connection that sent READONLY: there it refuses writes in scripts and
+  transactions.
+  By hand: errorstat_READONLY in INFO errorstats rises; ROLE tells who the master is.
 falsepositives:
   - "A few during a failover."
 references:
   - "https://redis.io/docs/latest/commands/readonly/"
-fix:
-  - advice: |
-      Make the client send writes to the master and refresh its map after a READONLY error. Who is connected:
-        redis-cli -u redis://{node} CLIENT LIST TYPE normal
+  - "https://redis.io/docs/latest/develop/reference/sentinel-clients/"
+  - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
+cases:
+  cluster:
+    for: cluster
+    sql: |
+      SELECT e.node AS node, e.count AS count, n.uptime_seconds AS uptime_seconds, n.role AS role
+      FROM error_stat AS e
+      JOIN node AS n ON n.node = e.node
+      LEFT JOIN rate AS r ON r.node = e.node AND r.name = 'errorstat_READONLY'
+      WHERE e.error = 'READONLY' AND e.count >= 10 AND (e.count * 60 > n.uptime_seconds OR r.difference > 0)
+    message: >-
+      {node:node} has refused {count:plural(write)} with READONLY in {uptime_seconds:duration} (it is a {role} now)
+    evidence:
+      - { node: node, info: errorstat_READONLY }
+    fix:
+      - advice: |
+          Make the client send writes to the master and refresh its map after a READONLY error. Who is connected:
+            redis-cli -u redis://{node} CLIENT LIST TYPE normal
+  replication:
+    severity: error
+    for: replication
+    subjects: { node: node, master: about }
+    confirm: 2s
+    sql: |
+      SELECT e.node AS node, e.count AS count, m.master AS master, s.node AS sentinel, s.name AS name,
+        (SELECT n.node FROM node AS n JOIN replica_link AS k ON k.node = e.node AND k.status = 'up'
+          WHERE n.node = m.master) AS working,
+        IIF(l.node IS NULL, 'stale', 'reverted') AS how, l.node AS promoted,
+        IIF(l.node IS NULL, NULL, s.node) AS asked, l.text AS text, l.age_seconds AS age_seconds,
+        (SELECT MIN(c.host) FROM client AS c
+          WHERE c.node = e.node AND c.kind = 'normal' AND c.sentinel IS NULL AND c.own IS NOT 1
+          AND COALESCE(c.command, '') NOT IN ('ping', 'info', 'auth', 'publish', 'subscribe')) AS client_host
+      FROM error_stat AS e
+      JOIN member AS m ON m.node = e.node AND m.role = 'replica'
+      LEFT JOIN rate AS r ON r.node = e.node AND r.name = 'errorstat_READONLY'
+      LEFT JOIN sentinel_master AS s ON s.master = m.master
+      LEFT JOIN log_event AS l ON l.node = e.node AND l.kind = 'told-to-lead' AND l.age_seconds < 3600
+        AND s.node IS NOT NULL
+      -- What ended with a failover is over.
+      WHERE e.error = 'READONLY' AND r.difference > 0
+      GROUP BY e.node
+    message: "clients write to {node:node}, a replica of {master:node}, which has refused {count:plural(write)}: {how}"
+    evidence:
+      - { source: "{promoted:node} log", text: "{text}, {age_seconds:duration} ago" }
+      - { node: node, info: errorstat_READONLY }
+      - { node: node, info: role }
+      - { source: "{node:node} CLIENT LIST", text: "clients from {client_host}" }
+    fix:
+      - advice: |
+          If {promoted} should be the master, tell the Sentinels: they promote the replica with the lowest
+          replica-priority above 0.
+            redis-cli -u redis://{promoted} CONFIG SET replica-priority 1
+            redis-cli -u redis://{asked} SENTINEL FAILOVER {name}
+          Make the clients ask the Sentinels for the master whenever they connect, and after a READONLY error:
+            redis-cli -u redis://{sentinel} SENTINEL GET-MASTER-ADDR-BY-NAME {name}
+          Until then, or without Sentinels, give them the address {working}.
+          See who is connected:
+            redis-cli -u redis://{node} CLIENT LIST TYPE normal
+  capture:
+    severity: error
+    key: [client, node]
+    subjects: { node: node, client: about }
+    sql: |
+      SELECT e.client AS client, e.node AS node, SUM(e.count) AS count, MIN(e.first_frame) AS first_frame,
+        GROUP_CONCAT(DISTINCT e.command) AS commands,
+        IIF(EXISTS (SELECT 1 FROM traffic_command AS c
+          WHERE c.client = e.client AND c.node = e.node AND c.command = e.command AND c.replies - c.errors >= 3
+            AND c.last_frame <= e.last_frame AND e.first_frame - c.first_frame >= 2 * (c.replies - c.errors)
+        ), 'demoted', '') AS why
+      FROM traffic_error AS e
+      WHERE e.code = 'READONLY'
+        -- After a failover a client gets this once or twice, and goes to the new master.
+        AND NOT (
+          e.seconds < :seconds
+          AND EXISTS (
+            SELECT 1 FROM traffic_command AS c
+            WHERE c.client = e.client AND c.node <> e.node AND c.writes = 1 AND c.last_frame > e.last_frame
+              AND c.errors < c.replies
+          )
+        )
+      GROUP BY e.client, e.node
+    message: >-
+      {client} writes to the replica {node:node} ({commands}): {count:plural(refusal)} with READONLY, first in frame
+      {first_frame}{why}
+    evidence:
+      - { source: "{client} to {node:node}", text: "{commands} answered -READONLY: first in frame {first_frame}" }
+    fix:
+      - advice: |
+          If {node} was meant to be the master, look for an old replicaof line in its config file. Otherwise the second
+          line of this output names the master:
+            redis-cli -u redis://{node} ROLE
+          Do not hard-code that address in the client. If Sentinels watch the servers, let it ask them for the master
+          (the Sentinel class of its library); in a cluster, let it use a cluster client.
 tests:
   - name: a hundred in half an hour
     given:
       error_stat: [{ node: "h:9004", error: READONLY, count: 100 }]
       node: [{ node: "h:9004", role: replica, uptime_seconds: 1800 }]
-    expect: [{ node: "h:9004", count: 100 }]
+    expect: [{ node: "h:9004", count: 100, case: cluster }]
   - name: a few during a failover, or long ago
     given:
       error_stat: [{ node: "h:9004", error: READONLY, count: 4 }, { node: "h:9005", error: READONLY, count: 400 }]
-      node: [{ node: "h:9004", role: replica, uptime_seconds: 60 }, { node: "h:9005", role: replica, uptime_seconds: 9000000 }]
+      node:
+        - { node: "h:9004", role: replica, uptime_seconds: 60 }
+        - { node: "h:9005", role: replica, uptime_seconds: 9000000 }
     expect: []
+  - name: the address of the old master stands in the settings
+    given:
+      error_stat: [{ node: "h:1", error: READONLY, count: 214 }]
+      rate: [{ node: "h:1", name: errorstat_READONLY, difference: 12, per_second: 6, window_ms: 2050 }]
+      member: [{ id: aa, node: "h:1", role: replica, master: "h:2" }]
+      sentinel_master: [{ node: "h:26379", name: main, master: "h:2" }]
+      client: [{ node: "h:1", host: app, kind: normal, flags: "N" }]
+    expect:
+      - { case: replication, node: "h:1", count: 214, master: "h:2", sentinel: "h:26379", name: main, client_host: app }
+  - name: promoted by hand, without telling the Sentinels
+    given:
+      error_stat: [{ node: "h:1", error: READONLY, count: 214 }]
+      rate: [{ node: "h:1", name: errorstat_READONLY, difference: 12, per_second: 6, window_ms: 2050 }]
+      member: [{ id: aa, node: "h:1", role: replica, master: "h:2" }]
+      sentinel_master: [{ node: "h:26379", name: main, master: "h:2" }]
+      log_event: [{ node: "h:1", file: "/l", kind: told-to-lead, count: 1, age_seconds: 40, text: MASTER MODE enabled }]
+    expect: [{ node: "h:1", promoted: "h:1", how: reverted }]
+  - name: an old master
+    given:
+      traffic_error: [{ client: 10.0.0.9, node: "h:1", command: SET, code: READONLY, count: 3, first_frame: 5 }]
+    expect: [{ case: capture, client: 10.0.0.9, node: "h:1", count: 3, commands: SET }]

@@ -9,11 +9,12 @@ sql: |
   FROM activity AS a JOIN node AS n ON n.node = a.node
   -- More than once in ten minutes, on average.
   WHERE a.query_limit_disconnections >= 2 AND a.query_limit_disconnections * 600 > n.uptime_seconds
-message: "{node:node} has disconnected clients {times:plural(time)} because a request exceeded client-query-buffer-limit"
+message: >-
+  {node:node} has disconnected clients {times:plural(time)} because a request exceeded client-query-buffer-limit
 impact: "these writes fail, and the client sees only a closed connection"
 explain: |
-  A server buffers a request until it is complete. If a large value, a transaction or a pipeline behind a blocking command needs more than
-  client-query-buffer-limit (1 GB by default), it closes the connection without an error reply.
+  A server buffers a request until it is complete. If a large value, a transaction or a pipeline behind a blocking
+  command needs more than client-query-buffer-limit (1 GB by default), it closes the connection without an error reply.
 explains: [config/critical-config-drift, clients/connection-churn]
 evidence:
   - { node: node, info: client_query_buffer_limit_disconnections }
@@ -28,7 +29,9 @@ fix:
         redis-cli -u redis://{node} CONFIG SET client-query-buffer-limit 1gb
 tests:
   - name: nine times in a minute
-    given: { activity: [{ node: "h:1", query_limit_disconnections: 9 }], node: [{ node: "h:1", uptime_seconds: 60 }] }
+    given:
+      activity: [{ node: "h:1", query_limit_disconnections: 9 }]
+      node: [{ node: "h:1", uptime_seconds: 60 }]
     expect: [{ node: "h:1", times: 9 }]
   - name: once, or a few times in a day
     given:

@@ -1,43 +1,59 @@
 title: A client keeps getting permission errors
 severity: error
 applies: ">=6.0"
+replaces: [traffic/acl-denied]
 key: [node, user, reason]
 subjects: [node]
 topics: [NOPERM, EXECABORT, ERR]
+optional: [acl_user]
 sql: |
-  -- The command that was refused most often.
-  SELECT l.node AS node, l.user AS user, SUM(l.count) AS refusals, SUBSTR(MAX(PRINTF('%020d', l.count) || l.object), 21) AS command, MIN(l.client_host) AS client_host,
-    CAST(MIN(l.age_seconds) AS INTEGER) AS age_seconds, l.reason AS reason, IIF(MIN(l.age_seconds) > 60, 'warning', NULL) AS severity,
-    CASE l.reason WHEN 'channel' THEN 'channels' WHEN 'key' THEN 'keys' ELSE 'commands' END AS what,
-    CASE l.reason WHEN 'channel' THEN '"&CHANNEL"' WHEN 'key' THEN '"~KEY-PATTERN"' ELSE '"+' || SUBSTR(MAX(PRINTF('%020d', l.count) || l.object), 21) || '"' END AS grant
-  FROM acl_log AS l
-  JOIN node AS n ON n.node = l.node
-  WHERE l.reason <> 'auth' AND l.age_seconds < 600 AND l.user IS NOT n.user
-    -- Replicas without rights are replication-user-noperm.
-    AND COALESCE(l.object, '') NOT IN ('psync', 'sync', 'replconf')
-    -- The log keeps its entries after the command has been granted.
-    AND NOT EXISTS (SELECT 1 FROM node AS o LEFT JOIN acl_user AS u ON u.node = o.node
-      WHERE o.node = l.node AND u.user = l.user AND u.origin = 'live' AND l.reason = 'command' AND ' ' || u.commands LIKE '% +' || l.object)
-  GROUP BY l.node, l.user, l.reason
-  -- A person tries a command a few times; a program does so at every request, and for each key there is an entry of its own.
-  HAVING MAX(l.count) >= 20 OR l.reason <> 'command' AND SUM(l.count) >= 20
-    -- A cluster client asks once at each start.
-    OR n.cluster_enabled = 1 AND MAX(l.count * (l.object IN ('cluster|slots', 'cluster|shards'))) >= MAX(3, MAX(l.count))
-message: "{node:node} refused user {user} {refusals:number} times, last {age_seconds:duration} ago: it lacks permission for the {what} it uses"
+  WITH refused AS (
+    SELECT l.node AS node, l.user AS user, l.reason AS reason, SUM(l.count) AS refusals,
+      MIN(l.client_host) AS client_host, MIN(l.age_seconds) AS age_seconds,
+      -- The command that was refused most often.
+      SUBSTR(MAX(PRINTF('%020d', l.count) || l.object), 21) AS command
+    FROM acl_log AS l
+    JOIN node AS n ON n.node = l.node
+    WHERE l.reason <> 'auth' AND l.age_seconds < 600 AND l.user IS NOT n.user
+      -- Replicas without permissions are replication-user-noperm.
+      AND COALESCE(l.object, '') NOT IN ('psync', 'sync', 'replconf')
+      -- The log keeps its entries after the command has been granted.
+      AND NOT EXISTS (SELECT 1 FROM acl_user AS u WHERE u.node = l.node AND u.user = l.user AND u.origin = 'live'
+        AND l.reason = 'command' AND ' ' || u.commands LIKE '% +' || l.object)
+    GROUP BY l.node, l.user, l.reason
+    -- A person tries a command a few times, a program at every request. Each key has an entry of its own.
+    HAVING MAX(l.count) >= 20 OR l.reason <> 'command' AND SUM(l.count) >= 20
+      -- A cluster client asks once at each start.
+      OR n.cluster_enabled = 1
+        AND MAX(l.count * (l.object IN ('cluster|slots', 'cluster|shards'))) >= MAX(3, MAX(l.count))
+  )
+  SELECT r.node AS node, r.user AS user, r.reason AS reason, r.refusals AS refusals, r.command AS command,
+    r.client_host AS client_host, CAST(r.age_seconds AS INTEGER) AS age_seconds,
+    IIF(r.age_seconds > 60, 'warning', NULL) AS severity,
+    CASE r.reason WHEN 'channel' THEN 'channels' WHEN 'key' THEN 'keys' ELSE 'commands' END AS what,
+    CASE r.reason WHEN 'channel' THEN '"&CHANNEL"' WHEN 'key' THEN '"~KEY-PATTERN"'
+      ELSE '"+' || r.command || '"' END AS grant
+  FROM refused AS r
+message: >-
+  {node:node} refused user {user} {refusals:number} times, last {age_seconds:duration} ago: it lacks permission for the
+  {what} it uses
 impact: "these requests fail (NOPERM); a cluster client that may not run CLUSTER SLOTS can't even start"
+words:
+  what: { channels: channels, keys: keys, commands: commands }
 explain: |
-  The user exists and is logged in, but its rules do not allow the command, the key or the channel. From 7.0 on new users have
-  no channels, unless acl-pubsub-default says otherwise: "+@all" is about commands only. Cluster clients need more than the
-  commands of the application: they ask for the slots (CLUSTER SLOTS or SHARDS), send READONLY to replicas and ASKING during a reshard.
+  The user exists and is logged in, but its rules do not allow the command, the key or the channel. From 7.0 on new
+  users have no channels, unless acl-pubsub-default says otherwise: "+@all" is about commands only. Cluster clients need
+  more than the commands of the application: they ask for the slots (CLUSTER SLOTS or SHARDS), send READONLY to replicas
+  and ASKING during a reshard.
   By hand: ACL LOG names command, user and client of each refusal.
-explains:
-  - clients/commands-refused
-  - auth/acl-users-drift
+explains: [clients/commands-refused, auth/acl-users-drift]
 evidence:
-  - { source: "{node:node} ACL LOG", text: "reason={reason}, {command}, user {user} from {client_host}, {refusals:number} times" }
+  - source: "{node:node} ACL LOG"
+    text: "reason={reason}, {command}, user {user} from {client_host}, {refusals:number} times"
 falsepositives:
   - "This scan's own user: that is tool-user-lacks-rights."
   - "A user that is meant to be refused, and a client that does not give up."
+  - "A replica whose user may not replicate: replica-no-permission covers it."
 references:
   - "https://redis.io/docs/latest/commands/acl-log/"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"
@@ -47,18 +63,44 @@ fix:
         redis-cli -u redis://{node} ACL LOG 10
         redis-cli -u redis://{node} ACL SETUSER {user} {grant}
         redis-cli -u redis://{node} ACL SAVE         or CONFIG REWRITE where there is no aclfile
-      ACL LOG names the channel or the key. A cluster client also needs "+cluster|slots" "+cluster|shards" +readonly +asking.
+      ACL LOG names the channel or the key. A cluster client also needs "+cluster|slots" "+cluster|shards" +readonly
+      +asking.
+cases:
+  capture:
+    key: [client, node]
+    subjects: { node: node, client: about }
+    topics: []
+    sql: |
+      SELECT e.client AS client, e.node AS node, SUM(e.count) AS count, MIN(e.first_frame) AS first_frame,
+        GROUP_CONCAT(DISTINCT e.command) AS commands,
+        -- As ACL SETUSER takes it: +cluster|slots
+        REPLACE(GROUP_CONCAT(DISTINCT '''+' || REPLACE(LOWER(e.command), ' ', '|') || ''''), ',', ' ') AS grant
+      FROM traffic_error AS e
+      WHERE e.code = 'NOPERM' AND e.command NOT IN ('PSYNC', 'SYNC', 'REPLCONF')
+      GROUP BY e.client, e.node
+    message: >-
+      {client} may not use {commands} on {node:node}: {count:plural(refusal)} with NOPERM, first in frame {first_frame}
+    explains: [traffic/moved-no-refresh]
+    evidence:
+      - { source: "{client} to {node:node}", text: "{commands} answered -NOPERM: frame {first_frame}" }
+    fix:
+      - advice: |
+          See what is refused, and give the user what it needs, on every node:
+            redis-cli -u redis://{node} ACL LOG
+            redis-cli -u redis://{node} ACL SETUSER NAME {grant}
 tests:
   - name: a cluster client may not ask for the slots
     given:
-      acl_log: [{ node: "h:1", reason: command, object: "cluster|slots", user: app, client_host: c, count: 1200, age_seconds: 3.0 }]
+      acl_log:
+        - { node: "h:1", reason: command, object: "cluster|slots", user: app, client_host: c, count: 1200,
+            age_seconds: 3.0 }
       node: [{ node: "h:1", user: default }]
     expect: [{ node: "h:1", user: app, refusals: 1200, command: "cluster|slots" }]
-  - name: a user from the time before channels had rights
+  - name: a user from before channels had permissions
     given:
       acl_log: [{ node: "h:1", reason: channel, object: news, user: app, client_host: c, count: 120, age_seconds: 3.0 }]
       node: [{ node: "h:1", user: default }]
-    expect: [{ node: "h:1", user: app, what: channels, grant: '"&CHANNEL"' }]
+    expect: [{ node: "h:1", user: app, what: channels, grant: "\"&CHANNEL\"" }]
   - name: each key is refused once
     given:
       acl_log:
@@ -81,4 +123,16 @@ tests:
       node: [{ node: "h:1", user: default }]
       acl_log: [{ node: "h:1", user: app, reason: command, object: get, count: 90, age_seconds: 130 }]
       acl_user: [{ node: "h:1", user: app, origin: live, commands: "+@write +get" }]
+    expect: []
+  - name: SET is refused
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "h:1", command: SET, code: NOPERM, count: 3, first_frame: 9 }
+        - { client: 10.0.0.9, node: "h:1", command: SET, code: NOPERM, reason: x, count: 2, first_frame: 8 }
+    expect: [{ case: capture, client: 10.0.0.9, count: 5, commands: SET, first_frame: 8 }]
+  - name: a replica's handshake, and another code
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "h:1", command: PSYNC, code: NOPERM, count: 3, first_frame: 9 }
+        - { client: 10.0.0.9, node: "h:1", command: GET, code: NOAUTH, count: 3, first_frame: 9 }
     expect: []

@@ -1,7 +1,10 @@
 tests:
-  - name: "needs m.node = n.node (one finding)"
+  - name: loading
+    given: { traffic_error: [{ client: 10.0.0.9, node: "h:1", command: GET, code: LOADING, count: 3, first_frame: 5 }] }
+    expect: []
+  - name: the busy master has no replica, another master has
     given:
-      node:
-        - { node: "h:9002", state: "busy", detail: "BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE." }
-      member: [{ node: "h:9001", role: "master", slots: "0-5460", slot_count: 5461 }]
-    expect: [{ node: "h:9002", slots: null, slot_count: 0 }]
+      node: [{ node: "h:1", state: busy }]
+      member: [{ node: "h:1", slot_count: 100 }, { node: "h:2", slot_count: 200 }]
+      shard: [{ master: "h:1", live_replicas: 0 }, { master: "h:2", live_replicas: 1 }]
+    expect: [{ slot_count: 100, last_resort: shutdown }]

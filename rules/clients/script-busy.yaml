@@ -1,6 +1,7 @@
 title: A script runs for too long, and the node answers BUSY
 severity: critical
 applies: ">=3.0"
+replaces: [traffic/busy-script, clients/script-unkillable]
 key: [node]
 subjects: [node]
 sql: |
@@ -9,65 +10,138 @@ sql: |
       WHEN n.detail LIKE '%FUNCTION KILL%' THEN 'FUNCTION KILL'
       WHEN n.detail LIKE '%module%' THEN 'CLIENT KILL'
       ELSE 'SCRIPT KILL' END AS way_out,
-    CASE WHEN s.live_replicas > 0
-      THEN 'CLUSTER FAILOVER FORCE on a replica and then SHUTDOWN NOSAVE here'
-      ELSE 'SHUTDOWN NOSAVE, which loses what was written since the last save' END AS last_resort
+    IIF(s.live_replicas > 0, 'failover', 'shutdown') AS last_resort
   FROM node AS n
   LEFT JOIN member AS m ON m.node = n.node
   LEFT JOIN shard AS s ON s.master = n.node
   WHERE n.state = 'busy'
 message: "{node:node} is busy with a script and answers BUSY to everything else"
-impact: "nobody is served, and no replica takes over, as the process is alive. {way_out} kills the script unless it has written (UNKILLABLE); then wait for it to finish, or use {last_resort}"
+impact: >-
+  nobody is served, and no replica takes over, as the process is alive. {way_out} kills the script unless it has written
+  (UNKILLABLE); then wait for it to finish, or use {last_resort}
+words:
+  last_resort:
+    failover: CLUSTER FAILOVER FORCE on a replica and then SHUTDOWN NOSAVE here
+    shutdown: SHUTDOWN NOSAVE, which loses what was written since the last save
 explain: |
-  Scripts and functions run in the one thread that serves everybody. After busy-reply-threshold (lua-time-limit before 7.0; 5 seconds)
-  the server yields from the script now and then: it answers bus pings, and tells clients "BUSY Redis is busy
-  running a script". Only SCRIPT KILL, FUNCTION KILL and SHUTDOWN NOSAVE still work. A script that has written already can't be
-  killed (UNKILLABLE), since half of its writes would stay.
+  Scripts and functions run in the one thread that serves everybody. After busy-reply-threshold (lua-time-limit before
+  7.0; 5 seconds) the server yields from the script now and then: it answers bus pings, and tells clients "BUSY Redis is
+  busy running a script". Only SCRIPT KILL, FUNCTION KILL and SHUTDOWN NOSAVE still work. A script that has written
+  already can't be killed (UNKILLABLE), since half of its writes would stay; errorstat_UNKILLABLE (6.2+) counts such
+  attempts. A script must bound its work, with several calls instead of one.
   By hand: any command is answered with BUSY; peers show no fail flag.
-explains:
-  - topology/node-slow
-  - traffic/busy-script
-  - clients/script-unkillable
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
-  - replication/replication-link-down
-  - replication/replica-refuses-stale-reads
-  - clients/event-loop-blocked
+explains: [topology/node-slow, topology/orphaned-master, topology/no-replica-can-take-over,
+  replication/replication-link-down, replication/replica-refuses-stale-reads, clients/event-loop-blocked]
 evidence:
   - { source: "{node:node}", text: "{detail}" }
 falsepositives:
   - "A node that does not reply at all is frozen, or in the first seconds of a script."
+  - "The script has been fixed since: CONFIG RESETSTAT clears the counter."
 references:
   - "https://redis.io/docs/latest/develop/programmability/"
   - "https://redis.io/docs/latest/commands/script-kill/"
 fix:
-  - title: "kill the script"
-    risk: disruptive
-    procedure: stop-script
+  - { title: kill the script, risk: disruptive, procedure: stop-script }
   - advice: |
       Stop the script; clients waiting for it get an error, and the node resumes:
         redis-cli -u redis://{node} {way_out}
       If it answers UNKILLABLE, the script has written: wait for it to finish, or stop the process. In a cluster let a
-      replica take over first, in redis-cli at the replica: CLUSTER FAILOVER FORCE.
-      Stop the process and start it again. With an AOF only the script's own writes are lost, without one everything since the last save:
+      replica take over first, in redis-cli at the replica: CLUSTER FAILOVER FORCE. Stop the process and start it again.
+      With an AOF only the script's own writes are lost, without one everything since the last save:
         redis-cli -u redis://{node} SHUTDOWN NOSAVE
         systemctl start redis-server          or          redis-server /path/to/redis.conf
       Then find out who runs it, and limit its loops.
+cases:
+  capture:
+    severity: error
+    sql: |
+      SELECT e.node AS node, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
+        MIN(e.first_frame) AS first_frame,
+        (
+          SELECT MIN(c.client) FROM traffic_command AS c
+          WHERE c.node = e.node AND c.command IN ('EVAL', 'EVALSHA', 'EVAL_RO', 'EVALSHA_RO', 'FCALL', 'FCALL_RO')
+            AND (c.replies < c.calls OR c.max_us >= 1000000)
+        ) AS culprit
+      FROM traffic_error AS e
+      WHERE e.code = 'BUSY'
+      GROUP BY e.node
+    message: >-
+      {node:node} is busy with a script: {count:plural(refusal)} for {clients:plural(client)}, first in frame
+      {first_frame}
+    impact: >-
+      nothing else is answered on this node; if it lasts longer than the node timeout, the others may consider it down
+    explains: [traffic/slow-command, traffic/server-stall]
+    evidence:
+      - { source: "{node:node}", text: "-BUSY: first in frame {first_frame}" }
+      - { source: "{culprit} to {node:node}", text: "EVAL or FCALL without an answer, or with a late one" }
+    fix:
+      - advice: |
+          Kill it if it has not written yet; otherwise only SHUTDOWN NOSAVE ends it, after a failover:
+            redis-cli -u redis://{node} SCRIPT KILL
+            redis-cli -u redis://{node} FUNCTION KILL
+  unkillable:
+    title: A script could not be killed because it had already written
+    severity: warning
+    sql: |
+      SELECT e.node AS node, e.count AS count, COALESCE(n.uptime_seconds, 0) AS uptime_seconds
+      FROM error_stat AS e
+      JOIN node AS n ON n.node = e.node
+      WHERE e.error = 'UNKILLABLE'
+    message: >-
+      {node:node} has refused to kill a script {count} times in {uptime_seconds:duration}, because the script had
+      written
+    impact: >-
+      as long as such a script runs, its slots are not served; you can only wait, force a failover or kill the process
+    explains: [clients/event-loop-blocked]
+    evidence:
+      - { node: node, info: errorstat_UNKILLABLE }
+      - { node: node, config: busy-reply-threshold }
+    fix:
+      - advice: |
+          Find the script in the slow log, and make it do less per call:
+            redis-cli -u redis://{node} SLOWLOG GET 10
+          When it happens again, on a replica of this node: CLUSTER FAILOVER FORCE, and then here SHUTDOWN NOSAVE.
 tests:
   - name: an endless EVAL
     given:
-      node: [{ node: "h:9001", state: busy, detail: "BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE." }]
+      node:
+        - { node: "h:9001", state: busy,
+            detail: BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE. }
       member: [{ node: "h:9001", role: master, slots: "0-5460", slot_count: 5461 }]
     expect: [{ node: "h:9001", slot_count: 5461, way_out: SCRIPT KILL }]
   - name: a function, of a node that no other one names
     given:
-      node: [{ node: "h:9001", state: busy, detail: "BUSY Redis is busy running a script. You can only call FUNCTION KILL or SHUTDOWN NOSAVE." }]
+      node:
+        - { node: "h:9001", state: busy,
+            detail: BUSY Redis is busy running a script. You can only call FUNCTION KILL or SHUTDOWN NOSAVE. }
     expect: [{ node: "h:9001", way_out: FUNCTION KILL }]
   - name: frozen, dead, loading and answering nodes
     given:
-      node:
-        - { node: "h:9001", state: unresponsive }
-        - { node: "h:9002", state: refused }
-        - { node: "h:9003", state: loading }
-        - { node: "h:9004", state: answered }
+      node: [{ node: "h:9001", state: unresponsive }, { node: "h:9002", state: refused },
+        { node: "h:9003", state: loading }, { node: "h:9004", state: answered }]
+    expect: []
+  - name: an endless loop
+    given:
+      traffic_error: [{ client: 10.0.0.9, node: "h:1", command: GET, code: BUSY, count: 3, first_frame: 5 }]
+      traffic_command:
+        - { client: 10.0.0.8, node: "h:1", command: EVAL, calls: 1, replies: 0 }
+        - { client: 10.0.0.7, node: "h:2", command: EVAL, calls: 1, replies: 0 }
+    expect: [{ case: capture, node: "h:1", count: 3, clients: 1, culprit: 10.0.0.8 }]
+  - name: it came back late, another script was quick
+    given:
+      traffic_error: [{ client: 10.0.0.9, node: "h:1", command: GET, code: BUSY, count: 3, first_frame: 5 }]
+      traffic_command:
+        - { client: 10.0.0.8, node: "h:1", command: FCALL, calls: 1, replies: 1, max_us: 9000000.0 }
+        - { client: 10.0.0.7, node: "h:1", command: EVAL, calls: 1, replies: 1, max_us: 90.0 }
+        - { client: 10.0.0.6, node: "h:1", command: GET, calls: 1, replies: 0 }
+    expect: [{ culprit: 10.0.0.8 }]
+  - name: it was tried twice
+    given:
+      error_stat: [{ node: "h:9001", error: UNKILLABLE, count: 2 }]
+      node: [{ node: "h:9001", state: answered, uptime_seconds: 600 }]
+    expect: [{ case: unkillable, node: "h:9001", count: 2 }]
+  - name: other errors
+    given:
+      error_stat: [{ node: "h:9001", error: NOTBUSY, count: 2 }]
+      node: [{ node: "h:9001", state: answered, uptime_seconds: 600 }]
     expect: []

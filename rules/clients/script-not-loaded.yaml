@@ -1,24 +1,30 @@
 title: Clients call scripts that the node does not have
 severity: error
 applies: ">=6.2"
+replaces: [traffic/noscript]
 key: [node]
 subjects: [node]
 confirm: 2s
+parameters:
+  minimum: { default: 5, unit: refusals, meaning: fewer are the moment after a restart or a failover }
 sql: |
   SELECT e.node AS node, e.count AS count, CAST(r.difference AS INTEGER) AS now, r.window_ms AS window_ms,
-    IIF(CAST(i.value AS INTEGER) > 0, '; it evicts scripts, because clients send more than 500 different ones with EVAL', '') AS why
+    IIF(CAST(i.value AS INTEGER) > 0, 'evicted', '') AS why
   FROM rate AS r
   JOIN error_stat AS e ON e.node = r.node AND e.error = 'NOSCRIPT'
   LEFT JOIN info AS i ON i.node = r.node AND i.field = 'evicted_scripts'
   WHERE r.name = 'errorstat_NOSCRIPT' AND r.difference >= 2
-message: "{node:node} answers EVALSHA with NOSCRIPT: {now:number} times within {window_ms:number} ms, {count:number} since startup{why}"
+message: >-
+  {node:node} answers EVALSHA with NOSCRIPT: {now:number} times within {window_ms:number} ms, {count:number} since
+  startup{why}
 impact: "these calls fail, every time, until somebody loads the script there"
+words:
+  why: { evicted: "; it evicts scripts, because clients send more than 500 different ones with EVAL" }
 explain: |
-  EVALSHA calls a script by its hash, which the server must have in its cache. The cache belongs to the node: it is empty after a restart,
-  and a replica that becomes master has only the scripts that it was sent. A client has to answer NOSCRIPT with EVAL or SCRIPT LOAD; one
-  that loads its scripts once, at startup, fails from the next failover on.
+  EVALSHA calls a script by its hash, which the server must have in its cache. The cache belongs to the node: it is
+  empty after a restart, and a replica that becomes master has only the scripts that it was sent. A client has to answer
+  NOSCRIPT with EVAL or SCRIPT LOAD; one that loads its scripts once, at startup, fails from the next failover on.
   By hand: errorstat_NOSCRIPT in INFO errorstats keeps rising.
-explains: []
 evidence:
   - { node: node, info: errorstat_NOSCRIPT }
 falsepositives:
@@ -27,9 +33,29 @@ references:
   - "https://redis.io/docs/latest/develop/programmability/eval-intro/"
 fix:
   - advice: |
-      Load the scripts on every master, from the application's own source, and make the client fall back to EVAL on NOSCRIPT:
+      Load the scripts on every master, from the application's own source, and make the client fall back to EVAL on
+      NOSCRIPT:
         redis-cli -u redis://{node} SCRIPT LOAD "$(cat script.lua)"
       Functions (7.0+) are replicated and survive restarts.
+cases:
+  capture:
+    key: [client, node]
+    subjects: { node: about, client: about }
+    sql: |
+      SELECT e.client AS client, e.node AS node, SUM(e.count) AS count, MIN(e.first_frame) AS first_frame
+      FROM traffic_error AS e
+      WHERE e.code = 'NOSCRIPT'
+        AND NOT EXISTS (
+          SELECT 1 FROM traffic_command AS c
+          WHERE c.client = e.client AND c.node = e.node AND c.command IN ('EVAL', 'EVAL_RO', 'SCRIPT LOAD')
+        )
+      GROUP BY e.client, e.node
+      HAVING SUM(e.count) >= :minimum
+    message: >-
+      {client} calls scripts that {node:node} does not have: {count:plural(NOSCRIPT)}, first in frame {first_frame}
+    evidence:
+      - source: "{client} to {node:node}"
+        text: "EVALSHA answered -NOSCRIPT, no EVAL and no SCRIPT LOAD: first in frame {first_frame}"
 tests:
   - name: every call fails
     given:
@@ -40,4 +66,20 @@ tests:
     given:
       rate: [{ node: "h:1", name: errorstat_NOSCRIPT, difference: 1.0, window_ms: 300 }]
       error_stat: [{ node: "h:1", error: NOSCRIPT, count: 3 }]
+    expect: []
+  - name: never loaded
+    given:
+      traffic_error: [{ client: 10.0.0.9, node: "h:1", command: EVALSHA, code: NOSCRIPT, count: 5, first_frame: 5 }]
+      traffic_command:
+        - { client: 10.0.0.8, node: "h:1", command: EVAL, calls: 3 }
+        - { client: 10.0.0.9, node: "h:2", command: EVAL, calls: 3 }
+        - { client: 10.0.0.9, node: "h:1", command: EVALSHA, calls: 5 }
+    expect: [{ case: capture, client: 10.0.0.9, node: "h:1", count: 5 }]
+  - name: loaded afterwards, few, another code
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "h:1", command: EVALSHA, code: NOSCRIPT, count: 5, first_frame: 5 }
+        - { client: 10.0.0.8, node: "h:1", command: EVALSHA, code: NOSCRIPT, count: 4, first_frame: 5 }
+        - { client: 10.0.0.7, node: "h:1", command: EVALSHA, code: BUSY, count: 9, first_frame: 5 }
+      traffic_command: [{ client: 10.0.0.9, node: "h:1", command: SCRIPT LOAD, calls: 1 }]
     expect: []

@@ -2,13 +2,15 @@ title: Clients keep requesting the slot map
 severity: warning
 applies: ">=7.0"
 for: cluster
+replaces: [traffic/map-asked-always]
 key: [node]
 subjects: [node]
 parameters:
-  clients: { default: 20, meaning: "clients of one node that have just asked for the map" }
+  clients: { default: 20, meaning: clients of one node that have just asked for the map }
+  rate: { default: 10, unit: requests/s, meaning: fewer cost little }
 sql: |
   WITH asked AS (
-    SELECT s.node AS node, SUM(s.calls) AS calls, SUM(s.duration_us) AS duration_us
+    SELECT s.node AS node, SUM(s.calls) AS calls
     FROM command_stat AS s
     WHERE s.command IN ('cluster|slots', 'cluster|shards', 'cluster|nodes')
     GROUP BY s.node
@@ -20,7 +22,7 @@ sql: |
     GROUP BY c.node
   )
   SELECT a.node AS node, a.calls / MAX(1, n.uptime_seconds) AS per_second, a.calls AS calls, k.clients AS clients,
-    COALESCE(k.host, 'unknown') AS host, COALESCE(k.library, 'unknown') AS library
+    k.host AS host, k.library AS library
   FROM asked AS a
   JOIN node AS n ON n.node = a.node
   LEFT JOIN asking AS k ON k.node = a.node
@@ -29,23 +31,50 @@ sql: |
 message: "{node:node} has been asked for the slot map {calls:number} times, {per_second} times a second"
 impact: "the reply is large and rebuilt each time, leaving little CPU for requests"
 explain: |
-  A client needs the map at startup, and after a reshard or failover. Thousands of clients that refresh it at each error, or open a new cluster
-  client for each request, keep a node busy with nothing else. It grows with the number of nodes times that of clients.
+  A client needs the map at startup, and after a reshard or failover. Thousands of clients that refresh it at each
+  error, or open a new cluster client for each request, keep a node busy with nothing else. It grows with the number of
+  nodes times that of clients.
   By hand: cmdstat_cluster|slots, |shards and |nodes in INFO commandstats, twice.
 explains: [clients/cpu-saturated, clients/hot-node]
 evidence:
   - { source: "{node} INFO commandstats", text: "cluster slots, shards and nodes: {calls:number} calls" }
-  - { source: "{node} CLIENT LIST", text: "{host}, library {library}" }
+  - { source: "{node} CLIENT LIST", text: "clients from {host}" }
+  - { source: "{node} CLIENT LIST", text: "library {library}" }
 falsepositives:
   - "A tool that reads CLUSTER NODES for monitoring, many times a second."
+  - "A client that keeps retrying while the cluster is down."
 references:
   - "valkey-io/valkey-go#140"
   - "redis/rueidis#589"
+  - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Keep one cluster client for the life of the application, and let it refresh its map at most every few seconds, with some
-      jitter. See who asks:
+      Keep one cluster client for the life of the application, and let it refresh its map at most every few seconds,
+      with some jitter. See who asks:
         redis-cli -u redis://{node} CLIENT LIST TYPE normal | grep cmd=cluster
+cases:
+  capture:
+    key: [client]
+    subjects: { node: about, client: about }
+    topics: ["{client}"]
+    sql: |
+      SELECT p.client AS client, MIN(p.node) AS node, SUM(p.map_reads) AS count,
+        SUM(p.map_reads) * 100 / SUM(p.commands) AS percent,
+        CAST(SUM(p.map_reads) / MAX(q.seconds, 1) AS INTEGER) AS per_second
+      FROM traffic_peer AS p
+      JOIN capture_quality AS q
+      GROUP BY p.client
+      HAVING SUM(p.map_reads) * 4 >= SUM(p.commands) AND SUM(p.map_reads) >= :rate * MAX(q.seconds, 1)
+    message: >-
+      {client} asks for the slot map {per_second} times a second: {percent} % of its requests are CLUSTER SLOTS, SHARDS
+      or NODES
+    explains: []
+    evidence:
+      - { source: "{client} to {node:node} and others", text: "{count:number} requests for the map" }
+    fix:
+      - advice: |
+          Keep one cluster client for the life of the application on {client}, and let it fetch the map only when a
+          reply is MOVED.
 tests:
   - name: a hundred a second
     given:
@@ -61,7 +90,8 @@ tests:
     expect: [{ node: "h:1", clients: 1, host: a }]
   - name: each client once
     given:
-      command_stat: [{ node: "h:1", command: "cluster|slots", calls: 400 }, { node: "h:1", command: get, calls: 100000000 }]
+      command_stat: [{ node: "h:1", command: "cluster|slots", calls: 400 },
+        { node: "h:1", command: get, calls: 100000000 }]
       node: [{ node: "h:1", uptime_seconds: 1000 }]
       client: [{ node: "h:1", command: "cluster|slots", idle_seconds: 0, own: 1, host: a }]
     expect: []
@@ -76,8 +106,24 @@ tests:
     expect: []
   - name: of two nodes one is asked all the time
     given:
-      command_stat: [{ node: "h:1", command: "cluster|slots", calls: 4 }, { node: "h:2", command: "cluster|slots", calls: 100000 }]
+      command_stat:
+        - { node: "h:1", command: "cluster|slots", calls: 4 }
+        - { node: "h:2", command: "cluster|slots", calls: 100000 }
       node: [{ node: "h:1", uptime_seconds: 1000 }, { node: "h:2", uptime_seconds: 1000 }]
       client: [{ node: "h:2", command: "cluster|slots", idle_seconds: 0, own: 0, host: a }]
     parameters: { clients: 1 }
     expect: [{ node: "h:2", clients: 1 }]
+  - name: before each command
+    given:
+      capture_quality: [{ seconds: 10.0 }]
+      traffic_peer:
+        - { client: 10.0.0.9, node: "h:1", commands: 1000, map_reads: 500 }
+        - { client: 10.0.0.9, node: "h:2", commands: 1000, map_reads: 500 }
+    expect: [{ case: capture, client: 10.0.0.9, count: 1000, percent: 50, per_second: 100 }]
+  - name: at the start only, or rarely
+    given:
+      capture_quality: [{ seconds: 10.0 }]
+      traffic_peer:
+        - { client: 10.0.0.9, node: "h:1", commands: 9000, map_reads: 200 }
+        - { client: 10.0.0.8, node: "h:1", commands: 9, map_reads: 9 }
+    expect: []

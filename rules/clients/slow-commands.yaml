@@ -1,21 +1,28 @@
-title: A command is repeatedly slow
+title: A command is slow
 severity: warning
 applies: ">=3.0"
+replaces: [traffic/slow-command]
 key: [node, command]
 subjects: [node]
+parameters:
+  milliseconds: { default: 100, unit: ms, meaning: delay from which a reply counts as late }
+tables:
+  quick:
+    columns: [command]
+    rows: [[GET], [SET], [PING], [EXISTS], [INCR], [DECR], [EXPIRE], [TTL], [HGET], [HSET], [SETNX], [SETEX], [TYPE],
+      [ECHO], [INCRBY], [DECRBY], [HINCRBY], [HSETNX], [HEXISTS], [STRLEN], [GETSET], [GETDEL], [APPEND], [PUBLISH],
+      [LPUSH], [RPUSH], [LPOP], [RPOP], [SADD], [SISMEMBER], [ZADD], [ZSCORE], [XADD], [PEXPIRE], [PTTL]]
 sql: |
   SELECT s.node AS node, s.command AS command, COUNT(*) AS times, MAX(s.duration_us) / 1000 AS longest_ms,
-    MIN(s.age_seconds) AS age_seconds, CASE s.command WHEN 'save' THEN s.node END AS saver,
-    CASE WHEN s.command <> 'save' THEN s.node END AS slow,
+    MIN(s.age_seconds) AS age_seconds, IIF(s.command = 'save', 'save', NULL) AS "case",
     -- An error while they block the node for a quarter of the time.
     CASE WHEN MIN(s.age_seconds) > 600 THEN 'notice'
       WHEN MIN(s.age_seconds) <= 2 AND SUM(s.duration_us * (s.age_seconds < 5)) >= 1250000 THEN 'error' END AS severity,
-    CASE WHEN s.command = 'publish' AND EXISTS (SELECT 1 FROM info AS i WHERE i.node = s.node AND i.field = 'pubsub_patterns' AND i.value + 0 > 5000)
-      THEN '; each message is matched against thousands of PSUBSCRIBE patterns'
-      ELSE '' END AS why
+    IIF(s.command = 'publish' AND EXISTS (SELECT 1 FROM info AS i
+      WHERE i.node = s.node AND i.field = 'pubsub_patterns' AND i.value + 0 > 5000), 'patterns', '') AS why
   FROM slow_entry AS s
   JOIN node AS n ON n.node = s.node
-  WHERE s.kind = 'slow' AND s.age_seconds <= 3600 AND s.duration_us >= 10000
+  WHERE s.age_seconds <= 3600 AND s.duration_us >= 10000
     -- Longer ones are event-loop-blocked, moves of keys have their own rule.
     AND s.duration_us * 2 < COALESCE(n.node_timeout_ms, 15000) * 1000
     AND s.command NOT IN ('migrate', 'restore', 'restore-asking')
@@ -24,29 +31,78 @@ sql: |
     -- Shorter ones count if together they take a twentieth of the time.
     OR COUNT(*) >= 10 AND SUM(s.duration_us) >= (MAX(s.age_seconds) + 1) * 50000
   ORDER BY s.node, SUM(s.duration_us) DESC
-message: "{node:node} took up to {longest_ms:number} ms for {command} ({times:plural(time)} in the slow log of the last hour){why}"
+message: >-
+  {node:node} took up to {longest_ms:number} ms for {command} ({times:plural(time)} in the slow log of the last
+  hour){why}
 impact: "other clients wait meanwhile: the node serves all clients in one thread"
+words:
+  why: { patterns: "; each message is matched against thousands of PSUBSCRIBE patterns" }
 explain: |
-  Commands differ by a factor of a million in what they cost. KEYS, SMEMBERS, HGETALL, LRANGE 0 -1, SORT, SUNIONSTORE and scripts grow with
-  the data; what was harmless at first becomes slow over time. The slow log keeps commands that ran longer than
-  slowlog-log-slower-than, without the time they waited.
+  Commands differ by a factor of a million in what they cost. KEYS, SMEMBERS, HGETALL, LRANGE 0 -1, SORT, SUNIONSTORE
+  and scripts grow with the data; what was harmless at first becomes slow over time. The slow log keeps commands that
+  ran longer than slowlog-log-slower-than, without the time they waited. In a capture the time is that from the last
+  byte of the request to the first byte of the reply.
   By hand: SLOWLOG GET 128.
 explains: [topology/node-slow, clients/latency-monitor-off, host/main-thread-waits]
 evidence:
-  - { source: "{node:node} SLOWLOG GET", text: "{times} times {command}, the longest {longest_ms} ms, the last {age_seconds:duration} ago" }
+  - source: "{node:node} SLOWLOG GET"
+    text: "{times} times {command}, the longest {longest_ms} ms, the last {age_seconds:duration} ago"
   - { node: node, config: slowlog-log-slower-than }
 falsepositives:
   - "A single slow call, or an administrator's work that is over."
   - "The machine was overloaded: then all kinds of commands are slow."
+  - "Blocking commands (BLPOP, WAIT, XREAD BLOCK), and what is pipelined behind them."
+  - "A slow network: the handshake takes as long."
+  - "A request that only waited behind another client's slow one."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice: |
-      SAVE blocks all clients of {saver} until the file is written; BGSAVE does the same in the background. See who sends it:
-        redis-cli -u redis://{saver} SLOWLOG GET 20
-      See the calls with their arguments and senders; make each do less: a small COUNT or range, smaller keys, SCAN instead of KEYS:
-        redis-cli -u redis://{slow} SLOWLOG GET 20
-      Reads from {slow} that may be slightly stale can go to replicas.
+      See the calls with their arguments and senders; make each do less: a small COUNT or range, smaller keys, SCAN
+      instead of KEYS:
+        redis-cli -u redis://{node} SLOWLOG GET 20
+      Reads from {node} that may be slightly stale can go to replicas.
+cases:
+  save:
+    fix:
+      - advice: |
+          SAVE blocks all clients of {node} until the file is written; BGSAVE does the same in the background. See who
+          sends it:
+            redis-cli -u redis://{node} SLOWLOG GET 20
+  capture:
+    key: [client, node, command]
+    subjects: { node: node, client: about }
+    sql: |
+      SELECT s.client AS client, s.node AS node, s.command AS command, COUNT(*) AS count,
+        CAST(MAX(s.ms) AS INTEGER) AS ms, MIN(s.request_frame) AS request_frame, MIN(s.reply_frame) AS reply_frame,
+        MIN(s.stream) AS stream
+      FROM slow_request AS s
+      LEFT JOIN bus_lag AS b ON b.node = s.node AND b.max_ms >= 1000 AND ABS(b.max_frame - s.reply_frame) < 50
+      WHERE s.ms >= :milliseconds AND s.unanswered IS NOT 1
+        -- A replica waits for its master's child process; sync-waits reports that.
+        AND s.command NOT IN ('PSYNC', 'SYNC', 'REPLCONF', '(unknown)')
+        -- The handshake shows the delay of the network.
+        AND NOT EXISTS (SELECT 1 FROM flow AS f
+          WHERE f.stream = s.stream AND (f.handshake_ms * 2 > s.ms OR f.client_zero_windows > 0))
+        -- It only waited behind a slower request of another connection.
+        AND NOT EXISTS (SELECT 1 FROM slow_request AS o
+          WHERE o.node = s.node AND o.stream <> s.stream AND o.ms > s.ms
+            AND o.began_s <= s.began_s AND o.ended_s + 0.01 >= s.ended_s)
+        -- A quick command is not to blame for a brief delay, or where the whole node was stalled.
+        AND NOT (s.command IN (SELECT q.command FROM quick AS q) AND (
+          s.ms < :milliseconds * 10 OR b.node IS NOT NULL AND s.reply_bytes < 65536
+          OR s.command IN ('GET', 'SET', 'PING') AND EXISTS (SELECT 1 FROM traffic_error AS d
+            WHERE d.code = 'CLUSTERDOWN' AND d.first_frame BETWEEN s.request_frame AND s.reply_frame)
+          OR EXISTS (SELECT 1 FROM slow_request AS o
+            WHERE o.node = s.node AND o.stream <> s.stream AND o.ms >= :milliseconds
+              AND (ABS(o.ended_s - s.ended_s) < 0.05 OR s.began_s BETWEEN o.began_s AND o.ended_s))
+        ))
+      GROUP BY s.client, s.node, s.command
+    message: "{command} from {client} took {ms} ms on {node:node}: {count:plural(time)}, reply in frame {reply_frame}"
+    explains: [traffic/server-stall, traffic/bus-slow]
+    evidence:
+      - source: "{client} to {node:node}"
+        text: "{command}: {ms} ms, frames {request_frame} and {reply_frame}, tcp.stream eq {stream}"
 tests:
   - name: five times in an hour
     given:
@@ -61,7 +117,7 @@ tests:
       slow_entry: [{ node: "h:9001", kind: slow, command: sort, duration_us: 2000000, age_seconds: 10 }]
       node: [{ node: "h:9001", node_timeout_ms: 15000 }]
     expect: [{ command: sort }]
-  - name: once, short, long ago, or so long that another rule speaks
+  - name: once, short, long ago, or long enough for event-loop-blocked
     given:
       slow_entry:
         - { node: "h:9001", kind: slow, command: keys, duration_us: 150000, age_seconds: 10 }
@@ -73,5 +129,35 @@ tests:
   - name: many calls of 50 ms that together keep the node busy
     given:
       node: [{ node: "h:1" }]
-      slow_entry: [&call { node: "h:1", kind: slow, command: keys, duration_us: 50000, age_seconds: 2 }, *call, *call, *call, *call, *call, *call, *call, *call, *call]
+      slow_entry:
+        - { node: "h:1", kind: slow, command: keys, duration_us: 50000, age_seconds: 2 }
+        - { node: "h:1", kind: slow, command: keys, duration_us: 50000, age_seconds: 2 }
+        - { node: "h:1", kind: slow, command: keys, duration_us: 50000, age_seconds: 2 }
+        - { node: "h:1", kind: slow, command: keys, duration_us: 50000, age_seconds: 2 }
+        - { node: "h:1", kind: slow, command: keys, duration_us: 50000, age_seconds: 2 }
+        - { node: "h:1", kind: slow, command: keys, duration_us: 50000, age_seconds: 2 }
+        - { node: "h:1", kind: slow, command: keys, duration_us: 50000, age_seconds: 2 }
+        - { node: "h:1", kind: slow, command: keys, duration_us: 50000, age_seconds: 2 }
+        - { node: "h:1", kind: slow, command: keys, duration_us: 50000, age_seconds: 2 }
+        - { node: "h:1", kind: slow, command: keys, duration_us: 50000, age_seconds: 2 }
     expect: [{ command: keys, times: 10 }]
+  - name: a backup job sends SAVE
+    given:
+      slow_entry: [{ node: "h:1", kind: slow, command: save, duration_us: 2000000, age_seconds: 10 }]
+      node: [{ node: "h:1" }]
+    expect: [{ case: save }]
+  - name: a long script
+    given:
+      slow_request:
+        - { client: 10.0.0.9, node: "h:1", command: EVAL, ms: 900.0, began_s: 1.0, ended_s: 1.9, request_frame: 5,
+            reply_frame: 9, stream: 0 }
+      flow: [{ stream: 0, handshake_ms: 0.1 }, { stream: 1, handshake_ms: 800.0 }]
+    expect: [{ case: capture, client: 10.0.0.9, node: "h:1", command: EVAL, count: 1, ms: 900 }]
+  - name: who waited behind it is not blamed
+    given:
+      slow_request:
+        - { client: 10.0.0.9, node: "h:1", command: KEYS, ms: 900.0, began_s: 1.0, ended_s: 1.9, request_frame: 5,
+            reply_frame: 9, stream: 0 }
+        - { client: 10.0.0.8, node: "h:1", command: GET, ms: 800.0, began_s: 1.1, ended_s: 1.905, request_frame: 6,
+            reply_frame: 10, stream: 1 }
+    expect: [{ client: 10.0.0.9, command: KEYS }]

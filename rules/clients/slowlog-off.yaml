@@ -16,9 +16,8 @@ sql: |
 message: "{node:node} keeps no slow log ({name} is {value})"
 impact: "after a latency problem nobody can tell which command it was"
 explain: |
-  The slow log is a list in memory of the last commands that ran longer than slowlog-log-slower-than microseconds. It costs next to
-  nothing. A negative threshold switches it off, 0 logs everything, and slowlog-max-len 0 keeps nothing.
-explains: []
+  The slow log is a list in memory of the last commands that ran longer than slowlog-log-slower-than microseconds. It
+  costs next to nothing. A negative threshold switches it off, 0 logs everything, and slowlog-max-len 0 keeps nothing.
 evidence:
   - { node: node, config: slowlog-log-slower-than }
   - { node: node, config: slowlog-max-len }
@@ -27,7 +26,7 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/commands/slowlog/"
 fix:
-  - title: "log the last 128 commands slower than 10 ms"
+  - title: log the last 128 commands slower than 10 ms
     risk: safe
     on: node
     run: [CONFIG, SET, "{name}", "{wanted}"]
@@ -53,5 +52,5 @@ tests:
         - { node: "h:9001", name: slowlog-log-slower-than, value: "10000", origin: live }
         - { node: "h:9001", name: slowlog-max-len, value: "128", origin: live }
         - { node: "h:9002", name: slowlog-log-slower-than, value: "0", origin: live }
-        - { node: "h:9003", name: slowlog-log-slower-than, value: "-1", origin: /c/redis.conf, shadowed: 1 }
+        - { node: "h:9003", name: slowlog-log-slower-than, value: "-1", origin: "/c/redis.conf", shadowed: 1 }
     expect: []

@@ -2,36 +2,70 @@ ask-tryagain-storm:
   title: 客户端在迁移中的槽的两个节点之间来回跳转
   message: "{node:node} 每秒以 ASK 或 TRYAGAIN 应答 {per_second:number} 个请求（有 {open_slots:number} 个槽处于迁移状态）"
   impact: 每个请求都多一次往返；在槽关闭之前 TRYAGAIN 会一直失败，因为一条命令的键分散在两个节点上
-  explain: "槽在迁移时，它的键一部分在这边，一部分在那边。已经移走的键以 ASK 应答：这一次请去那边。涉及多个键而其中一些已移走的命令得到 TRYAGAIN。正常的 reshard 中，每个槽只持续片刻；如果持续几分钟，说明执行迁移的程序已经不在，槽仍处于打开状态。手动查看：隔几秒两次执行 INFO errorstats，看 errorstat_ASK 和 errorstat_TRYAGAIN；CLUSTER NODES 在方括号中显示打开的槽。"
+  words:
+    commands: { unnamed: 命令 }
+  explain: "槽在迁移时，它的键一部分在这边，一部分在那边。已经移走的键以 ASK 应答：这一次请去那边。涉及多个键而其中一些已移走的命令得到 TRYAGAIN。正常的 reshard 中，每个槽只持续片刻；如果持续几分钟，\
+    说明执行迁移的程序已经不在，槽仍处于打开状态，或者正在迁移一个巨大的键。手动查看：隔几秒两次执行 INFO errorstats，看 errorstat_ASK 和 errorstat_TRYAGAIN；\
+    CLUSTER NODES 在方括号中显示打开的槽。"
   fix:
     - |
       把迁移做完，或者撤回；rcdoctor fix 在发现中断的迁移时会这样做：
       >
+  cases:
+    capture:
+      message: "{node:node} 的一个槽处于半迁移状态已有 {seconds:duration}，因此使用多个键的 {commands} 以 TRYAGAIN 失败：{count:number} 次，\
+        首次在第 {first_frame} 帧"
+      impact: 在槽迁移完成之前，这些命令会一直失败
 big-key:
   title: 存在非常大的键
   message: "{node:node} 上有非常大的键：{what}，共 {keys} 个，最大的达到或超过 {size:number} {unit}"
   impact: 读取、删除、过期或迁移这样的键都会使节点停顿；迁移槽时遇到它会超时，而一个槽不能再拆分
-  explain: "一个键无论多大都只在一个节点的一个槽里，大多数命令要处理整个键。DEL 逐个释放元素；MIGRATE 一次发送整个键，期间两个节点都停顿；从节点的缓冲区必须装得下它。Redis 8.0 起按大小统计键（INFO keysizes），Valkey 8.1 起记录大的请求和应答（COMMANDLOG）。其他版本可用 redis-cli --bigkeys 和 --memkeys，最好在从节点上执行。"
+  words:
+    unit: { items: 个元素, bytes: 字节 }
+    direction: { reply: 应答, request: 请求 }
+  explain: "一个键无论多大都只在一个节点的一个槽里，大多数命令要处理整个键。DEL 逐个释放元素；MIGRATE 一次发送整个键，期间两个节点都停顿；从节点的缓冲区必须装得下它。\
+    Redis 8.0 起按大小统计键（INFO keysizes），Valkey 8.1 起记录大的请求和应答（COMMANDLOG）。其他版本可用 redis-cli --bigkeys 和 --memkeys，\
+    最好在从节点上执行。"
   fix:
     - |
       找出它们，如果该节点有从节点就在从节点上找：
       >
       把它们拆成多个键（例如按字段的哈希拆分），用 HSCAN 和区间命令读取，用 UNLINK 删除。
+  cases:
+    logged: { message: "{node:node} 上有非常大的键：{command} 的{direction}最大达 {size:bytes}，共 {times:number} 次" }
 client-not-cluster-aware:
   title: 客户端一再访问错误的节点
   message: "{node:node} 的客户端{how}：它每秒用 MOVED 重定向 {per_second:number} 个请求"
   impact: 每个这样的请求都需要两次往返和一个新连接；如果客户端根本不懂 MOVED，请求就会失败
-  explain: "集群客户端保存槽映射，直接询问正确的节点；MOVED 告诉它映射已过期，它会重新获取。所以 reshard 或故障转移之后会有少量 MOVED，然后就安静了。持续不断的 MOVED 说明客户端不支持集群、跟随重定向却不记住，或无法获取映射（代理，或没有 CLUSTER SLOTS 权限的用户）。手动查看：隔几秒两次执行 INFO errorstats；CLIENT LIST 显示是谁。"
+  words:
+    how: { replica: "没有发送 READONLY 就使用这个从节点，或把它当成了主节点", master: 不理会槽映射 }
+    why: { discards_map: "；它每次都重新获取槽映射，所以是槽计算有误（哈希标签）或丢弃了映射" }
+  explain: "集群客户端保存槽映射，直接询问正确的节点；MOVED 告诉它映射已过期，它会重新获取。所以 reshard 或故障转移之后会有少量 MOVED，然后就安静了。持续不断的 MOVED 说明客户端不支持集群、\
+    跟随重定向却不记住，或无法获取映射（代理，或没有 CLUSTER SLOTS 权限的用户）。集群前面有负载均衡器，或者客户端计算槽的方法不同，结果也一样。手动查看：隔几秒两次执行 INFO errorstats；\
+    CLIENT LIST 显示是谁。"
   fix:
     - |
       看看是谁；客户端库的名字在 lib-name 中（7.2 起）：
       >
-      使用客户端库的集群类（RedisCluster、JedisCluster、NewClusterClient 等）或 redis-cli -c，并允许其用户查询槽映射：ACL SETUSER NAME +cluster|slots +cluster|shards +cluster|nodes
+      使用客户端库的集群类（RedisCluster、JedisCluster、NewClusterClient 等）或 redis-cli -c，并允许其用户查询槽映射：
+      ACL SETUSER NAME +cluster|slots +cluster|shards +cluster|nodes
+  cases:
+    never_asks:
+      message: "{client} 收到 {count:number} 次 MOVED，却从未查询槽映射，首次在第 {first_frame} 帧"
+      fix:
+        - |
+          使用客户端库的集群类（RedisCluster、JedisCluster、NewClusterClient 等）或 redis-cli -c，并给它的用户查询的权限：
+          ACL SETUSER NAME +cluster|slots +cluster|shards +cluster|nodes
+    capture:
+      message: "{client} 发给 {node:node} 的请求有 {percent}% 属于其他节点：{count:number} 次 MOVED，首次在第 {first_frame} 帧{why}"
+      fix:
+        - 检查客户端库是否保留槽映射，是否只对键名中花括号内的部分求哈希，以及它与节点之间是否有负载均衡器。
 clients-evicted:
   title: 节点因客户端占用内存过多而断开它们
   message: "{node:node} 已断开 {evicted:number} 个客户端：它们合计超过了 maxmemory-clients 的限制"
   impact: 这些客户端在工作途中失去连接，重连后又被断开
-  explain: "maxmemory-clients 限制所有连接的总内存：未读取的应答、未完成的请求、跟踪表。超过后，服务器关闭占用最多的连接。这能防止少数客户端影响数据，但设得太低会影响所有人。手动查看：INFO stats 中的 evicted_clients 在增加；CLIENT LIST 显示每个连接的 tot-mem。"
+  explain: "maxmemory-clients 限制所有连接的总内存：未读取的应答、未完成的请求、跟踪表。超过后，服务器关闭占用最多的连接。这能防止少数客户端影响数据，但设得太低会影响所有人。手动查看：\
+    INFO stats 中的 evicted_clients 在增加；CLIENT LIST 显示每个连接的 tot-mem。"
   fix:
     - |
       查看谁占用了内存（tot-mem），修正那个客户端，或提高上限；5% 表示 maxmemory 的一个比例：
@@ -40,7 +74,10 @@ clients-paused:
   title: 某个节点的客户端被暂停
   message: "{node:node} 的客户端已被暂停：{effect}"
   impact: 请求会一直挂起，直到暂停结束或客户端放弃；集群总线仍在工作，所以没有节点来接管
-  explain: "CLIENT PAUSE 让服务器搁置请求：全部请求，或（6.2 起）仅写请求。故障转移和迁移工具会使用它，如果工具在解除之前退出，较长的暂停就会留下来。Valkey 8.1 在 INFO clients 中说明；其他版本表现为客户端阻塞在从不阻塞的命令上，或节点只应答其他节点。手动查看：INFO clients 中的 paused_reason；CLIENT LIST 中带标志 b 的连接。"
+  words:
+    effect: { writes: 写入被挂起, all: 一切都被挂起 }
+  explain: "CLIENT PAUSE 让服务器搁置请求：全部请求，或（6.2 起）仅写请求。故障转移和迁移工具会使用它，如果工具在解除之前退出，较长的暂停就会留下来。Valkey 8.1 在 INFO clients 中说明；\
+    其他版本表现为客户端阻塞在从不阻塞的命令上，或节点只应答其他节点。手动查看：INFO clients 中的 paused_reason；CLIENT LIST 中带标志 b 的连接。"
   fix:
     - 结束暂停
     - |
@@ -50,34 +87,111 @@ clusterdown-errors:
   title: 客户端收到集群已下线的应答
   message: "{nodes:number} 个节点用 CLUSTERDOWN 应答客户端，例如 {node:node}（启动以来 {count:number} 次）"
   impact: 请求失败；在 cluster-require-full-coverage yes（默认值）下，只要有一个槽不可用，所有的槽都会停止服务
-  explain: "节点认为集群已下线时应答 CLUSTERDOWN：某个槽没有主节点，槽的主节点被标记为 fail 而没有被接替（且要求完整覆盖），或者它看到的主节点不到一半。刚启动的节点也会这样应答两秒。计数器证明客户端遇到过它。手动查看：INFO errorstats 中的 errorstat_CLUSTERDOWN，CLUSTER INFO 中的 cluster_state。"
+  explain: "节点认为集群已下线时应答 CLUSTERDOWN：某个槽没有主节点，槽的主节点被标记为 fail 而没有被接替（且要求完整覆盖），或者它看到的主节点不到一半。刚启动的节点也会这样应答两秒。计数器证明客户端遇到过它。\
+    主节点宕机后，这种状态持续到从节点接管；没有从节点时则一直持续。手动查看：INFO errorstats 中的 errorstat_CLUSTERDOWN，CLUSTER INFO 中的 cluster_state。"
   fix:
     - |
       先处理其他发现中关于槽和主节点的问题，这个问题会随之消失。查看每个节点的看法：
       >
+  cases:
+    capture:
+      message: "{node:node} 说集群已下线：拒绝了 {clients:number} 个客户端共 {count:number} 次，首次在第 {first_frame} 帧"
+      fix:
+        - |
+          看看缺了哪个节点或槽；cluster-require-full-coverage no 可使其他的槽继续服务：
+          >
 commands-refused:
   title: 客户端不断收到错误应答
   message: "{node:node} 用 {error} 应答 {asked}：{meaning}"
   impact: 这些客户端想做的事没有发生，而许多程序只是把它记入日志
-  explain: "每个错误的第一个词就是原因。服务器对它们计数（INFO errorstats），也对失败最多的命令计数（INFO commandstats）。rcdoctor 观察期间仍在增加，说明问题正在发生。"
+  words:
+    asked: { clients: 客户端 }
+    meaning:
+      wrongtype: 键的类型与命令不符
+      execabort: 事务中有命令被拒绝，整个事务被放弃
+      crossslot: 同一条命令的键位于不同的槽
+      nogroup: 流或它的消费者组不存在（或已不存在）
+      noproto: 客户端要求的协议版本服务器不支持
+      unblocked: 被阻塞的客户端被强制释放
+      denied: 保护模式拒绝来自其他机器的客户端
+      misconf: 它无法保存数据，因此拒绝写入
+      noreplicas: 同步的从节点太少，不能写入
+      masterdown: 失去主节点的从节点拒绝读取
+      oom: 已达到内存上限
+      noperm: 用户缺少权限
+      err: 这里没有这个命令，或参数有误
+      no_database: 客户端要用的数据库不存在；除非另有设置，集群只有 0 号数据库
+      script_rejected: 脚本调用的命令被拒绝，通常是因为使用了未声明的、属于其他槽的键
+      no_cluster: 集群客户端连到了一台不在集群模式下的服务器
+      read_only_function: 函数缺少 no-writes 标志、执行失败，或没有在那里加载
+      function_fails: 函数执行失败，或没有在那里加载
+      no_password: 客户端发送了密码，而这里没有设置密码
+      no_save: 它无法启动后台保存
+      replica: 它是从节点
+      no_aof: 这个命令需要 appendonly yes
+      script_fails: 脚本执行失败
+      rejected: 它在执行前就被拒绝：该连接上不允许此命令，或者参数个数不对，例如选项比服务器新
+      no_number: 值不是纯数字，常见原因是另一个客户端把它序列化了
+      arguments: 通常是参数与命令或值不符
+      lacks_commands: 它缺少其他节点有的命令：版本较旧，或缺少模块
+    lead_up:
+      written: "；就在此前，{writer} 发送了 {write}"
+      subscribed: "；那个连接仍处于订阅状态"
+      arity: "；可能是服务器版本太旧，不支持某个选项，或者参数列表为空"
+      syntax: "；可能是服务器版本太旧，不支持某个选项"
+    why:
+      sentinel: "，因为它是 Sentinel，没有数据"
+      proxy: "，因为负载均衡器向它发送了 PROXY 协议头（send-proxy）"
+      disabled: "，因为 rename-command 或服务商禁用了它"
+  explain: "每个错误的第一个词就是原因。服务器对它们计数（INFO errorstats），也对失败最多的命令计数（INFO commandstats）；扫描期间仍在增加，说明问题正在发生。抓包还能看出是哪个客户端。\
+    WRONGTYPE：应用的两个部分或两个版本用同一个键名存放不同的内容。不认识的命令比服务器更新，属于没有加载的模块，或者被改了名。其他错误多半来自应用的新版本，或者应用是为另一种服务器编写的。键、\
+    值以及不是已知命令的词都不会显示。"
   fix:
     - |
       看看哪个客户端发送了什么；MONITOR 不显示被拒绝的命令：
       >
+  cases:
+    capture:
+      message: "{client} 的 {command} 在 {node:node} 上以 “{reason}” 失败：{calls:number} 次中的 {count} 次，\
+        首次在第 {first_frame} 帧{lead_up}"
+      fix:
+        - "在 Wireshark 中查看完整的文字（第 {first_frame} 帧），并查明当时 {client} 上的应用有什么变化。"
+    wrong_type:
+      title: 客户端把键当作别的类型使用
+      message: "{client} 的 {command} 在 {node:node} 上遇到其他类型的键：{count:number} 次 WRONGTYPE，首次在第 {first_frame} 帧"
+      fix:
+        - "找出这个键（rcdoctor 不保留键名；Wireshark 在第 {first_frame} 帧显示它），给其中一种用途换一个名字。"
+    unknown_command:
+      title: 客户端发送节点不认识的命令
+      message: "{node:node} 不认识 {client} 请求的命令（{commands}）{why}：拒绝 {count:number} 次，首次在第 {first_frame} 帧"
+      fix:
+        - |
+          查看第 {first_frame} 帧中的请求。如果它是真实的命令，就把 {node} 的版本（INFO server）和模块与其他节点比较。对 Sentinel 只能询问主节点在哪里，
+          请使用客户端库的 Sentinel 类。
 connection-churn:
   title: 客户端几乎每条命令都新建连接
   message: "{node:node} 每秒接受 {per_second:number} 个新连接，每个连接只执行很少的命令"
   impact: 建立连接比执行命令更贵，用 TLS 时要贵上百倍；端口和文件描述符会耗尽
-  explain: "客户端应当保持连接。如果每个请求都新建连接（脚本、没有 pconnect 的 PHP、云函数、太小或关闭太快的连接池、过于频繁的健康检查），节点就忙于接受、登录和关闭连接。手动查看：两次执行 INFO stats，比较 total_connections_received 与 total_commands_processed。"
+  explain: "客户端应当保持连接。如果每个请求都新建连接（脚本、没有 pconnect 的 PHP、云函数、太小或关闭太快的连接池、过于频繁的健康检查），节点就忙于接受、登录和关闭连接。\
+    每个关闭的连接还会占用客户端的一个端口一分钟：每秒超过几百个时，客户端会耗尽端口。手动查看：两次执行 INFO stats，\
+    比较 total_connections_received 与 total_commands_processed。"
   fix:
     - |
       看看它们来自哪里（addr 字段），然后在那里使用连接池或长连接：
       >
+  cases:
+    capture:
+      message: "{client} 每秒向 {node:node} 新建 {per_second:number} 个连接；{connections} 个连接中有 {short_lived} 个执行不超过两条命令就结束"
+      fix:
+        - "在 {client} 上的客户端中使用连接池或长连接（PHP 中为 pconnect）。"
 cpu-saturated:
   title: 节点的主线程已没有空闲时间
   message: "{node:node} 的主线程有 {percent}% 的时间在忙（每秒 {commands_per_second:number} 条命令），大部分用于 {command}"
   impact: 所有客户端都在排队；集群总线的 ping 也一样，其他节点可能会怀疑它
-  explain: "所有命令都在一个线程、一个处理器上执行。它满负荷时，客户端再多也只会等得更久。少量昂贵的命令和大量便宜的命令都会造成这种情况，commands_per_second 能说明是哪一种。I/O 线程只分担读写，不分担命令的执行。手动查看：两次执行 INFO cpu，比较 used_cpu_user_main_thread 和 used_cpu_sys_main_thread（6.2 起）；在主机上执行 top -H。"
+  words:
+    command: { unknown: 未知的命令 }
+  explain: "所有命令都在一个线程、一个处理器上执行。它满负荷时，客户端再多也只会等得更久。少量昂贵的命令和大量便宜的命令都会造成这种情况，commands_per_second 能说明是哪一种。I/O 线程只分担读写，\
+    不分担命令的执行。手动查看：两次执行 INFO cpu，比较 used_cpu_user_main_thread 和 used_cpu_sys_main_thread（6.2 起）；在主机上执行 top -H。"
   fix:
     - |
       看时间花在哪里（usec_per_call、usec），然后减轻这些命令、把槽迁到其他主节点，或者从从节点读取：
@@ -86,27 +200,51 @@ crossslot-errors:
   title: 客户端在一条命令中使用了不同槽的键
   message: "{node:node} 在 {uptime_seconds:duration}内拒绝了 {count:number} 条命令，因为它们的键位于不同的槽"
   impact: 这些请求每次都会失败：这是应用的问题，不是集群的问题
-  explain: "涉及多个键的命令（MGET、SUNION、RENAME、事务、脚本）在一个节点上执行，所以这些键必须在同一个槽中。如果键中有花括号，只有第一对括号之间的部分（哈希标签）参与哈希，标签相同的键就在一起。为单个服务器编写的应用迁到集群后会遇到它。手动查看：INFO errorstats 中的 errorstat_CROSSSLOT，每个键的 CLUSTER KEYSLOT。"
+  explain: "涉及多个键的命令（MGET、SUNION、RENAME、事务、脚本）在一个节点上执行，所以这些键必须在同一个槽中。如果键中有花括号，只有第一对括号之间的部分（哈希标签）参与哈希，标签相同的键就在一起。\
+    为单个服务器编写的应用迁到集群后会遇到它。手动查看：INFO errorstats 中的 errorstat_CROSSSLOT，每个键的 CLUSTER KEYSLOT。"
   fix:
     - |
       给需要放在一起的键加上相同的哈希标签（hash tag），或者每个键单独发一条命令（集群客户端可以为 MGET 和 DEL 这样做）。哪些命令失败，6.2 起可看下面输出中的 rejected_calls：
       >
+  cases:
+    capture:
+      message: "{client} 在 {node:node} 上用一条命令访问多个槽的键（{commands}）：{count:number} 次 CROSSSLOT，首次在第 {first_frame} 帧"
 event-loop-blocked:
   title: 一条命令使节点停顿过久，集群已经察觉
-  message: "{node:node} 在 {age_seconds:duration}前停顿了 {longest_ms:number} 毫秒：{what}；cluster-node-timeout 为 {node_timeout_ms:number} 毫秒"
-  impact: 期间没有客户端得到应答；cluster-node-timeout 为 {node_timeout_ms:number} 毫秒时，这足以让其他节点怀疑它并发起故障转移
-  explain: "一个线程服务所有客户端和集群总线。命令执行期间，其他事情都停下来，包括其他节点的 ping。静默超过 cluster-node-timeout 的节点会被多数主节点标记为 FAIL，由从节点接替；命令结束后它作为从节点回来，它最后接受的写入就丢失了。可能的命令：KEYS、不带 ASYNC 的 FLUSHALL、删除巨大键的 DEL、SORT、SUNION、长列表的 LRANGE 0 -1、长脚本。手动查看：SLOWLOG GET，LATENCY LATEST，以及其他节点当时日志中的 fail。"
+  message: "{node:node} 在 {age_seconds:duration}前停顿了 {longest_ms:number} 毫秒：{kind} {what}；\
+    cluster-node-timeout 为 {node_timeout_ms:number} 毫秒"
+  impact: "期间没有客户端得到应答；cluster-node-timeout 为 {node_timeout_ms:number} 毫秒时，这足以让其他节点怀疑它并发起故障转移"
+  words:
+    kind: { command: 命令, event: 事件 }
+    outcome: { promoted: 从节点已经接管, replaced: Sentinel 已把另一个节点设为主节点, failed: 它被宣布为 FAIL, suspected: 其他节点怀疑了它 }
+  explain: "一个线程服务所有客户端和集群总线。命令执行期间，其他事情都停下来，包括其他节点的 ping。静默超过 cluster-node-timeout 的节点会被多数主节点标记为 FAIL，由从节点接替；\
+    命令结束后它作为从节点回来，它最后接受的写入就丢失了。可能的命令：KEYS、不带 ASYNC 的 FLUSHALL、删除巨大键的 DEL、SORT、SUNION、长列表的 LRANGE 0 -1、长脚本。\
+    新的主节点又从同一个客户端收到同一条命令，落得同样的结果。手动查看：SLOWLOG GET，LATENCY LATEST，以及其他节点当时日志中的 fail。"
   fix:
     - |
       看看是谁发的，并从不需要它的用户那里收回该命令（6.0 起）：
       >
       用 SCAN 代替 KEYS，用 UNLINK 代替 DEL，用 FLUSHALL ASYNC。如果这样的停顿是机器造成的，就在所有节点上调大 cluster-node-timeout：
       >
+  cases:
+    capture:
+      message: "{client} 的 {command} 从 {at:time} 起阻塞 {node:node} 达 {ms} 毫秒，因此{outcome}"
+      impact: "在此期间节点不应答任何人，客户端和集群总线都一样：{lost:number} 个请求完全没有应答"
+      fix:
+        - |
+          如果它又在运行，就结束它，并查出是谁发送的；SLOWLOG 有它的参数：
+          >
+          对大的集合分批处理（SCAN、范围、UNLINK），或者在从节点上处理。
 expire-or-evict-spikes:
   title: 过期或淘汰使节点停顿
   message: "{node:node} 在清除键（{what}）时会停顿：{how}"
   impact: 期间命令只能等待，延迟一阵一阵地升高
-  explain: "服务器每秒查找十次过期的键，只要抽样中过期的键超过十分之一或四分之一，就继续查找。大量键同时设置相同的过期时间（批量导入、每日任务），就会同时到期，服务器会把四分之一的时间花在它们身上。达到 maxmemory 时，淘汰在执行命令的过程中进行，淘汰一个大键会使所有命令停顿。手动查看：LATENCY LATEST（需设置 latency-monitor-threshold），以及 INFO stats 中的 expire_cycle_cpu_milliseconds 和 expired_stale_perc。"
+  words:
+    what: { expire_share: 过期处理所占的时间 }
+    how: { eviction: "它已满，要淘汰键来腾出空间", expiry: 大量键同时到期 }
+  explain: "服务器每秒查找十次过期的键，只要抽样中过期的键超过十分之一或四分之一，就继续查找。大量键同时设置相同的过期时间（批量导入、每日任务），就会同时到期，服务器会把四分之一的时间花在它们身上。\
+    达到 maxmemory 时，淘汰在执行命令的过程中进行，淘汰一个大键会使所有命令停顿。手动查看：LATENCY LATEST（需设置 latency-monitor-threshold），\
+    以及 INFO stats 中的 expire_cycle_cpu_milliseconds 和 expired_stale_perc。"
   fix:
     - |
       把过期时间错开（加上随机部分），并在后台释放内存：
@@ -115,16 +253,18 @@ fd-limit-too-low:
   title: 打开文件数的上限低于客户端可能的需要
   message: "{node:node} 最多可打开 {file_limit:number} 个文件，已打开 {open_files:number} 个，而允许 {max_clients:number} 个客户端"
   impact: 即使没有达到 maxclients，新的客户端、从节点和集群总线连接也会被拒绝
-  explain: "每个连接都是一个打开的文件：客户端、从节点，以及集群中每个其他节点的两个连接。服务器启动时会尝试提高限制；如果不允许，它会降低 maxclients，并只在日志中说明。"
+  explain: 每个连接都是一个打开的文件：客户端、从节点，以及集群中每个其他节点的两个连接。服务器启动时会尝试提高限制；如果不允许，它会降低 maxclients，并只在日志中说明。
   fix:
     - |
       在服务文件中设置 LimitNOFILE=65535，或在 /etc/security/limits.conf 中为服务器的用户设置，然后重启。在此之前，以 root 身份执行：
       >
 functions-drift:
   title: 函数库在各主节点上不一致
-  message: "函数库 {library} 存在于 {masters} 个主节点中的 {holders} 个（{holder:node}）；{lacking} 个没有，{different} 个代码不同，例如 {node:node}"
+  message: "函数库 {library} 存在于 {masters} 个主节点中的 {holders} 个（{holder:node}）；{lacking} 个没有，{different} 个代码不同，\
+    例如 {node:node}"
   impact: FCALL 对某些键成功，对另一些键失败，取决于槽
-  explain: "函数（7.0 起）像数据一样保存在节点上：FUNCTION LOAD 只到达一个主节点和它的从节点，其他主节点不会知道。每个主节点都需要相同的库。新的主节点只能从 redis-cli --cluster add-node 得到它们。手动查看：在每个主节点上执行 FUNCTION LIST WITHCODE。redis-cli --cluster check 不检查这一点。"
+  explain: "函数（7.0 起）像数据一样保存在节点上：FUNCTION LOAD 只到达一个主节点和它的从节点，其他主节点不会知道。每个主节点都需要相同的库。\
+    新的主节点只能从 redis-cli --cluster add-node 得到它们。手动查看：在每个主节点上执行 FUNCTION LIST WITHCODE。redis-cli --cluster check 不检查这一点。"
   fix:
     - 在缺少的节点上加载函数库
     - |
@@ -133,20 +273,24 @@ functions-drift:
       在那里撤销：FUNCTION DELETE {library}。如果代码不同，先确定哪个是对的，再把它加载到所有主节点：
       >
 hot-key-or-slot:
-  title: 一个槽占用了节点的大部分时间
+  title: 一个槽承担了大部分负载
   message: "槽 {slot} 占用了 {node:node} 命令时间的 {percent}%（其中有 {keys:number} 个键，该节点共有 {slots_owned} 个槽）"
   impact: 节点的速度取决于这一个槽；增加节点或重新均衡都没有用，因为一个槽不能再拆分
-  explain: "哈希标签相同的键，或所有人都访问的一个键，由一个节点的一个线程服务，其他节点却空闲。CLUSTER SLOT-STATS（Valkey 8.0，Redis 8.2）统计每个槽的处理器时间。要找到这个键，可以抓取一些流量（rcdoctor pcap），或在 LFU 策略下使用 redis-cli --hotkeys；不要在繁忙的节点上使用 MONITOR。"
+  explain: "哈希标签相同的键，或所有人都访问的一个键，由一个节点的一个线程服务，其他节点却空闲。CLUSTER SLOT-STATS（Valkey 8.0，Redis 8.2）统计每个槽的处理器时间。要找到这个键，\
+    可以抓取一些流量（rcdoctor pcap --include-user-data），或在 LFU 策略下使用 redis-cli --hotkeys；不要在繁忙的节点上使用 MONITOR。"
   fix:
     - |
       如果是热键：在客户端保留副本（客户端缓存），从从节点读取（READONLY），或者把它拆成多个键。
       如果是热的哈希标签：把标签分得更细，使键分散到多个槽。要让邻居避开它，就把其他槽迁走：
       >
+  cases:
+    capture: { message: "所有带键请求中有 {percent}% 针对 {node:node} 的槽 {slot}：{requests:number} 个请求" }
 idle-connection-leak:
   title: 大多数连接已空闲一小时
   message: "{node:node} 的 {clients:number} 个连接中有 {idle:number} 个已一小时没有任何请求，其中多数来自 {client_host}"
   impact: 每个连接都占用内存和一个文件描述符；泄漏连接的客户端最终会撞上 maxclients
-  explain: "没有人关闭的连接会越积越多：应用为每个请求打开连接池，防火墙悄悄丢弃空闲连接，实例被杀死。服务器不会主动关闭它们：timeout 默认为 0。tcp-keepalive（300 秒）能发现已消失的对端，发现不了被遗忘的连接。手动查看：CLIENT LIST 的 idle 字段。"
+  explain: "没有人关闭的连接会越积越多：应用为每个请求打开连接池，防火墙悄悄丢弃空闲连接，实例被杀死。服务器不会主动关闭它们：timeout 默认为 0。tcp-keepalive（300 秒）能发现已消失的对端，\
+    发现不了被遗忘的连接。手动查看：CLIENT LIST 的 idle 字段。"
   fix:
     - |
       修正 {client_host} 上的客户端。在此之前，让服务器关闭已空闲一小时的连接：
@@ -156,7 +300,7 @@ latency-monitor-off:
   title: 出现停顿，而延迟监控没有打开
   message: "{node:node} 在过去一小时内有 {times:number} 次超过 100 毫秒的停顿，而它的延迟监控没有打开"
   impact: 不由命令引起的停顿（fork、fsync、过期、淘汰）没有任何记录
-  explain: "延迟监控记录耗时超过 latency-monitor-threshold 毫秒的事件及其类型，LATENCY DOCTOR 会解释它们。它默认关闭，几乎没有开销。"
+  explain: 延迟监控记录耗时超过 latency-monitor-threshold 毫秒的事件及其类型，LATENCY DOCTOR 会解释它们。它默认关闭，几乎没有开销。
   fix:
     - 记录 100 毫秒以上的事件
     - 写盘，使重启后仍然有效
@@ -164,7 +308,8 @@ lazyfree-off:
   title: 大键在主线程中释放
   message: "{node:node} 释放内存时最长停顿 {longest_ms:number} 毫秒（{what}），这本可由另一个线程完成"
   impact: 在拆除一个有数百万元素的键期间，没有任何人得到服务
-  explain: "释放大键所需的时间与它的元素数量成正比。从 4.0 起可以由后台线程完成：UNLINK 和 FLUSHALL ASYNC 总是这样，DEL、过期、淘汰和覆盖只在 lazyfree-lazy-* 为 yes 时这样。Valkey 8 默认为 yes，Redis 默认为 no。"
+  explain: "释放大键所需的时间与它的元素数量成正比。从 4.0 起可以由后台线程完成：UNLINK 和 FLUSHALL ASYNC 总是这样，DEL、过期、淘汰和覆盖只在 lazyfree-lazy-* 为 yes 时这样。\
+    Valkey 8 默认为 yes，Redis 默认为 no。"
   fix:
     - |
       在所有节点上让后台线程来做：
@@ -174,14 +319,19 @@ library-fault:
   title: 连接着有已知缺陷的客户端库
   message: "{library} {what}（{bug}）：{connections:number} 个连接，例如从 {host} 到 {node:node}"
   impact: 应用会得到错误的数据，或者耗尽服务器的连接；服务器无法防止
-  explain: "客户端库会告诉服务器自己的名称和版本（CLIENT SETINFO，2023 年起）。少数版本的缺陷看起来像是服务器的问题。go-redis 在握手超时的连接上会按错误的顺序读取应答；8.0 之前的 redis-py 会忘记已打开的连接。"
+  words:
+    what: { wrong_reply: 可能把别的请求的应答交给某个请求, leak: 的 asyncio 集群客户端每次刷新槽映射都会泄漏连接 }
+  explain: "客户端库会告诉服务器自己的名称和版本（CLIENT SETINFO，2023 年起）。少数版本的缺陷看起来像是服务器的问题。go-redis 在握手超时的连接上会按错误的顺序读取应答；\
+    8.0 之前的 redis-py 会忘记已打开的连接。"
   fix:
-    - 把 {host} 上应用使用的库升级到 {fixed} 或更高版本。
+    - "把 {host} 上应用使用的库升级到 {fixed} 或更高版本。"
 maxclients-below-cluster-need:
   title: maxclients 除集群自身的连接外几乎没有余量
   message: "{node:node} 允许 {max_clients:number} 个连接；集群总线需要其中 {bus_connections} 个，从节点需要 {replicas} 个"
   impact: 一旦它或其他节点重启，它的客户端、从节点和所有运维人员都将再也进不来
-  explain: "从 6.0 起，maxclients 也包括集群总线的连接：每个其他节点两个。已有的连接会保留，所以太小的值以后才会显现：重新建立连接时，总线优先。留给客户端的是 maxclients 减去 2 ×（节点数 - 1）再减去从节点数。到那时 CONFIG SET 也没有用，因为没有人能连上。手动查看：CONFIG GET maxclients，INFO clients 中的 cluster_connections。"
+  explain: "从 6.0 起，maxclients 也包括集群总线的连接：每个其他节点两个。已有的连接会保留，所以太小的值以后才会显现：重新建立连接时，总线优先。\
+    留给客户端的是 maxclients 减去 2 ×（节点数 - 1）再减去从节点数。到那时 CONFIG SET 也没有用，因为没有人能连上。手动查看：CONFIG GET maxclients，\
+    INFO clients 中的 cluster_connections。"
   fix:
     - |
       趁这个连接还开着，现在就调大：
@@ -191,19 +341,36 @@ maxclients-reached:
   title: 节点不再接受新连接
   message: "{node:node} 已达到 maxclients{difference}，并且 {how}{holder}"
   impact: 已连上的能得到服务，其余的都被拒之门外：客户端、从节点、运维人员和工具
-  explain: "maxclients 限制客户端连接，从 6.0 起也包括集群总线的连接。超过后，新连接会得到 “ERR max number of clients + cluster connections reached” 并被关闭。节点本身是健康的，仍在集群中，所以故障转移没有帮助；其他工具会说它不可达，或说它的槽没有覆盖。手动查看：通过已打开的连接执行 INFO，看 connected_clients、cluster_connections 和 rejected_connections。"
+  words:
+    how: { scan: "拒绝新连接，包括本次扫描", now: "正在拒绝客户端（本次扫描期间 {refused} 个）", earlier: 已经拒绝过客户端 }
+    difference: { file_limit: "（因打开文件数限制 ulimit -n 过低，启动时被调低）", lower: "（这里的值远小于其他节点）" }
+    holder:
+      host: "；{total} 个连接中有 {held} 个属于 {client_host}"
+      program: "；{total} 个连接中有 {held} 个属于 {client_host} 上的 {program}"
+  explain: "maxclients 限制客户端连接，从 6.0 起也包括集群总线的连接。超过后，新连接会得到 “ERR max number of clients + cluster connections reached” 并\
+    被关闭。节点本身是健康的，仍在集群中，所以故障转移没有帮助；其他工具会说它不可达，或说它的槽没有覆盖。手动查看：通过已打开的连接执行 INFO，看 connected_clients、\
+    cluster_connections 和 rejected_connections。"
   fix:
     - |
       看看是谁占着连接。即使服务器不再接受连接，在它的机器上也能查看：
       >
       如果大部分来自一台主机或一个程序，说明它泄漏连接，或连接池太大：重启并改正它。用一个进得去的连接断开空闲的，并查看客户端的名字：
       >
-      只有当全部都需要时才调大上限：CONFIG SET maxclients 20000，然后 CONFIG REWRITE。如果服务器拒绝，说明它能打开的文件太少（ulimit -n）：在它的服务单元中设置 LimitNOFILE 并重启。
+      只有当全部都需要时才调大上限：CONFIG SET maxclients 20000，然后 CONFIG REWRITE。如果服务器拒绝，说明它能打开的文件太少（ulimit -n）：
+      在它的服务单元中设置 LimitNOFILE 并重启。
+  cases:
+    capture:
+      message: "{node:node} 拒绝了 {connections:number} 个连接：已达到 maxclients，首次在第 {first_frame} 帧"
+      fix:
+        - |
+          看看是谁占着连接，如果合理就放宽上限；打开文件数的限制也必须允许：
+          >
 modules-drift:
   title: 模块没有在所有节点上加载，或版本不同
   message: "模块 {module} {version} 存在于 {nodes} 个节点中的 {holders} 个；{lacking} 个没有，{different} 个是其他版本，例如 {node:node}"
   impact: 它的命令在某些节点上失败；没有该模块的节点无法加载含有其数据类型的 RDB 或全量同步，会自行退出
-  explain: "模块增加命令和数据类型。从节点如果没有主节点的模块，就读不懂收到的数据；主节点如果没有，就会拒绝它的槽上的命令。故障转移或 reshard 之后，键会落到无法理解它们的地方。手动查看：在每个节点上执行 MODULE LIST。"
+  explain: "模块增加命令和数据类型。从节点如果没有主节点的模块，就读不懂收到的数据；主节点如果没有，就会拒绝它的槽上的命令。故障转移或 reshard 之后，键会落到无法理解它们的地方。手动查看：\
+    在每个节点上执行 MODULE LIST。"
   fix:
     - |
       在 {node}（以及所有缺少它的节点）的配置中加上同一文件的 loadmodule，并重启，先重启从节点：
@@ -212,35 +379,78 @@ monitor-attached:
   title: 有人用 MONITOR 监视节点的每条命令
   message: "{node:node} 上有 {monitors:number} 个客户端在运行 MONITOR，来自 {client_host}，已持续 {age_seconds:duration}"
   impact: 每条命令都会发给它们：吞吐量下降一半甚至更多，没有被读走的内容会填满内存
-  explain: "MONITOR 显示所有客户端的全部命令，包括键、值和参数。它只适合看几秒钟。如果被遗忘在终端或导出程序中，它的开销会超过实际工作，还会泄露用户数据。手动查看：CLIENT LIST 中的标志 O。"
+  explain: MONITOR 显示所有客户端的全部命令，包括键、值和参数。它只适合看几秒钟。如果被遗忘在终端或导出程序中，它的开销会超过实际工作，还会泄露用户数据。手动查看：CLIENT LIST 中的标志 O。
   fix:
     - |
       断开它（它可能会重连），改用 SLOWLOG、LATENCY 或抓包（rcdoctor pcap）：
       >
 readonly-writes:
-  title: 客户端试图在从节点上写入
-  message: "{node:node} 在 {uptime_seconds:duration}内以 READONLY 拒绝了 {count:number} 次写入（它现在是 {role}）"
-  impact: 这些写入失败；客户端也不知道主节点在哪里
-  explain: "从节点对普通的键请求以 MOVED 应答。发送过 READONLY 的连接可以读取其主节点的槽；在这样的连接上，脚本和事务中的写入会以 READONLY 被拒绝。在故障转移后仍保留连接的客户端，或通过读连接发送写请求的客户端，会遇到它。手动查看：INFO errorstats 中的 errorstat_READONLY。"
-  fix:
-    - |
-      让客户端把写入发给主节点，并在收到 READONLY 错误后刷新槽映射。查看谁连着：
-      >
+  title: 客户端向从节点写入
+  impact: 在客户端得知谁是主节点之前，这些写入都会失败
+  words:
+    role: { master: 主节点, replica: 从节点 }
+    how: { stale: 它们把它当作主节点, reverted: "有人手动把它变成主节点，而 Sentinel 撤销了这一改变" }
+    why: { demoted: "；此前这些写入是成功的，所以它被降级了，而客户端还在使用旧的连接或槽映射" }
+  explain: "故障转移之后，旧的主节点回来时是从节点。如果客户端的设置中写死了它的地址，而不是向 Sentinel 查询，也不使用跟随主节点的域名，就会继续向它写入，并得到 READONLY。在集群中，\
+    从节点改以 MOVED 应答；只有在发送过 READONLY 的连接上，脚本和事务中的写入才会以 READONLY 被拒绝。手动查看：INFO errorstats 中的 errorstat_READONLY 不断增加；\
+    ROLE 说明谁是主节点。"
+  cases:
+    cluster:
+      message: "{node:node} 在 {uptime_seconds:duration}内以 READONLY 拒绝了 {count:number} 次写入（它现在是 {role}）"
+      fix:
+        - |
+          让客户端把写入发给主节点，并在收到 READONLY 错误后刷新槽映射。查看谁连着：
+          >
+    replication:
+      message: "客户端向 {node:node} 写入，而它是 {master:node} 的从节点，已拒绝 {count:number} 次写入：{how}"
+      fix:
+        - |
+          如果 {promoted} 应当成为主节点，就告诉 Sentinel：它们提升 replica-priority 最低（大于 0）的从节点。
+          >
+          让客户端在每次连接时，以及收到 READONLY 错误后，向 Sentinel 询问主节点：
+          >
+          在此之前，或者没有 Sentinel 时，给它们地址 {working}。
+          查看谁连着：
+          >
+    capture:
+      message: "{client} 向从节点 {node:node} 写入（{commands}）：以 READONLY 拒绝 {count:number} 次，首次在第 {first_frame} 帧{why}"
+      fix:
+        - |
+          如果 {node} 本应是主节点，看看它的配置文件中是否有旧的 replicaof 行。否则，以下命令输出的第二行是客户端应当写入的主节点：
+          >
+          不要让客户端长期使用这个固定地址。有 Sentinel 监视这些服务器时，让客户端向 Sentinel 询问主节点（使用其库中的 Sentinel 类）；在集群中，使用集群客户端。
 rights-missing:
   title: 客户端的用户缺少它反复请求的权限
   message: "{node:node} 拒绝了用户 {user} {refusals:number} 次，最近一次在 {age_seconds:duration} 前：它无权使用所用的{what}"
   impact: 这些请求失败（NOPERM）；不能执行 CLUSTER SLOTS 的集群客户端甚至无法启动
-  explain: "用户存在并已登录，但它的规则不允许这个命令、键或频道。从 7.0 起，新用户没有任何频道的权限，除非 acl-pubsub-default 另有规定：“+@all” 只涉及命令。集群客户端需要的权限比应用的命令更多：它们会查询槽（CLUSTER SLOTS 或 SHARDS），向从节点发送 READONLY，在 reshard 期间发送 ASKING。手动查看：ACL LOG 列出每次拒绝的命令、用户和客户端。"
+  words:
+    what: { channels: 频道, keys: 键, commands: 命令 }
+  explain: "用户存在并已登录，但它的规则不允许这个命令、键或频道。从 7.0 起，新用户没有任何频道的权限，除非 acl-pubsub-default 另有规定：“+@all” 只涉及命令。\
+    集群客户端需要的权限比应用的命令更多：它们会查询槽（CLUSTER SLOTS 或 SHARDS），向从节点发送 READONLY，在 reshard 期间发送 ASKING。手动查看：ACL LOG 列出每次拒绝的命令、\
+    用户和客户端。"
   fix:
     - |
       在每个节点上给该用户所需的权限，并保存：
       >
       ACL LOG 列出频道或键。集群客户端还需要 "+cluster|slots" "+cluster|shards" +readonly +asking。
+  cases:
+    capture:
+      message: "{client} 无权在 {node:node} 上使用 {commands}：以 NOPERM 拒绝 {count:number} 次，首次在第 {first_frame} 帧"
+      fix:
+        - |
+          看看什么被拒绝了，并在每个节点上给该用户所需的权限：
+          >
 script-busy:
   title: 脚本运行过久，节点应答 BUSY
   message: "{node:node} 正忙于一个脚本，对其他一切应答 BUSY"
   impact: "没有人得到服务；由于进程还活着，没有从节点接管。{way_out} 可以结束脚本，除非它已经写入过数据（UNKILLABLE）；那时只能等它自己结束，或者{last_resort}"
-  explain: "脚本和函数在服务所有人的那个线程中运行。超过 busy-reply-threshold（7.0 之前是 lua-time-limit；5 秒）后，服务器会不时暂停脚本来应答总线的 ping，并对客户端应答 “BUSY Redis is busy running a script”。这时只有 SCRIPT KILL、FUNCTION KILL 和 SHUTDOWN NOSAVE 有效。已经写入过的脚本不能被杀死（UNKILLABLE），否则会留下一半的写入。"
+  words:
+    last_resort:
+      failover: 在从节点上执行 CLUSTER FAILOVER FORCE，再在这里执行 SHUTDOWN NOSAVE
+      shutdown: 执行 SHUTDOWN NOSAVE，上次保存之后写入的数据会丢失
+  explain: "脚本和函数在服务所有人的那个线程中运行。超过 busy-reply-threshold（7.0 之前是 lua-time-limit；5 秒）后，服务器会不时暂停脚本来应答总线的 ping，\
+    并对客户端应答 “BUSY Redis is busy running a script”。这时只有 SCRIPT KILL、FUNCTION KILL 和 SHUTDOWN NOSAVE 有效。\
+    已经写入过的脚本不能被杀死（UNKILLABLE），否则会留下一半的写入。errorstat_UNKILLABLE（6.2 起）统计这样的尝试。脚本必须限制工作量，分成多次调用。"
   fix:
     - 停止脚本
     - |
@@ -250,68 +460,115 @@ script-busy:
       停止进程，再启动它。有 AOF 时只丢失脚本自己的写入，没有时丢失上次保存之后的全部写入：
       >
       之后找出是谁在运行它，并限制它的循环。
+  cases:
+    capture:
+      message: "{node:node} 正忙于执行脚本：拒绝了 {clients:number} 个客户端共 {count:number} 次，首次在第 {first_frame} 帧"
+      impact: 这个节点不应答任何其他请求；如果超过 cluster-node-timeout，其他节点可能认为它已失效
+      fix:
+        - |
+          如果它还没有写入，就终止它；否则只有 SHUTDOWN NOSAVE 能结束它，先做故障转移：
+          >
+    unkillable:
+      title: 脚本因已写入数据而无法停止
+      message: "{node:node} 在 {uptime_seconds:duration}内 {count} 次拒绝终止脚本，因为脚本已经写入过数据"
+      impact: 只要这样的脚本还在运行，它的槽就不可用；只有等它结束、强制故障转移或杀掉进程才有用
+      fix:
+        - |
+          在慢日志中找到这个脚本，让它每次调用少做一些：
+          >
+          再次发生时，在本节点的从节点上执行 CLUSTER FAILOVER FORCE，然后在这里执行 SHUTDOWN NOSAVE。
 script-not-loaded:
   title: 客户端调用节点上没有的脚本
   message: "{node:node} 对 EVALSHA 应答 NOSCRIPT：{window_ms:number} 毫秒内 {now:number} 次，启动以来 {count:number} 次{why}"
   impact: 在有人把脚本加载到那里之前，这些调用每次都会失败
-  explain: "EVALSHA 用哈希调用脚本，服务器的缓存中必须有它。缓存属于节点：重启后为空，成为主节点的从节点只有发给过它的脚本。客户端应当在收到 NOSCRIPT 时使用 EVAL 或 SCRIPT LOAD；只在启动时加载一次脚本的客户端，会从下一次故障转移开始出错。手动查看：INFO errorstats 中的 errorstat_NOSCRIPT 不断增加。"
+  words:
+    why: { evicted: "；它在淘汰脚本，因为客户端用 EVAL 发送了超过 500 个不同的脚本" }
+  explain: "EVALSHA 用哈希调用脚本，服务器的缓存中必须有它。缓存属于节点：重启后为空，成为主节点的从节点只有发给过它的脚本。客户端应当在收到 NOSCRIPT 时使用 EVAL 或 SCRIPT LOAD；\
+    只在启动时加载一次脚本的客户端，会从下一次故障转移开始出错。手动查看：INFO errorstats 中的 errorstat_NOSCRIPT 不断增加。"
   fix:
     - |
       从应用自己的源码在每个主节点上加载脚本，并让客户端在遇到 NOSCRIPT 时改用 EVAL：
       >
       函数（7.0 起）会被复制，重启后仍然存在。
-script-unkillable:
-  title: 脚本因已写入数据而无法停止
-  message: "{node:node} 在 {uptime_seconds:duration}内 {count} 次拒绝终止脚本，因为脚本已经写入过数据"
-  impact: 只要这样的脚本还在运行，它的槽就不可用；只有等它结束、强制故障转移或杀掉进程才有用
-  explain: "只有脚本还没有写入时，SCRIPT KILL 才有效。第一次写入之后，服务器以 UNKILLABLE 拒绝，因为执行到一半的脚本会破坏原子性。计数器说明有人遇到过这种情况。可能运行很久的脚本必须限制工作量：给读取的数据加上 LIMIT，并分成多次调用。手动查看：INFO errorstats 中的 errorstat_UNKILLABLE。"
-  fix:
-    - |
-      在慢日志中找到这个脚本，让它每次调用少做一些：
-      >
-      再次发生时，在本节点的从节点上执行 CLUSTER FAILOVER FORCE，然后在这里执行 SHUTDOWN NOSAVE。
+  cases:
+    capture: { message: "{client} 调用 {node:node} 没有的脚本：{count:number} 次 NOSCRIPT，首次在第 {first_frame} 帧" }
 slot-map-storm:
   title: 客户端不停地查询槽映射
   message: "{node:node} 被查询槽映射 {calls:number} 次，每秒 {per_second} 次"
   impact: 应答很大，而且每次都要重新生成，处理请求的 CPU 所剩无几
-  explain: "客户端只在启动时，以及重新分片或故障转移之后需要槽映射。成千上万个客户端一出错就刷新，或者每个请求都新建集群客户端，会让节点忙于应付。负担随节点数乘以客户端数增长。手动查看：两次执行 INFO commandstats，看 cmdstat_cluster|slots、|shards 和 |nodes。"
+  explain: "客户端只在启动时，以及重新分片或故障转移之后需要槽映射。成千上万个客户端一出错就刷新，或者每个请求都新建集群客户端，会让节点忙于应付。负担随节点数乘以客户端数增长。手动查看：\
+    两次执行 INFO commandstats，看 cmdstat_cluster|slots、|shards 和 |nodes。"
   fix:
     - |
       应用在整个生命周期内只使用一个集群客户端，并且最多每隔几秒刷新一次映射，间隔带一点随机。查看是谁在查询：
       >
+  cases:
+    capture:
+      message: "{client} 每秒查询槽映射 {per_second} 次：它的请求中有 {percent} % 是 CLUSTER SLOTS、SHARDS 或 NODES"
+      fix:
+        - "在 {client} 上，让应用始终使用同一个集群客户端，只在应答为 MOVED 时获取槽映射。"
 slow-readers-cut-off:
   title: 客户端因读取太慢而被断开
-  message: "{node:node} 在十分钟内断开了 {times:number} 次{who}：{why}（client-output-buffer-limit）"
-  impact: 订阅者会丢失尚未读取的消息，其他客户端会丢失应答
-  explain: "客户端尚未取走的内容留在服务器的内存中。如果超过 client-output-buffer-limit，服务器就关闭连接：对订阅者，超过 32 MB 立即关闭，超过 8 MB 则在 60 秒后关闭。手动查看：日志中的 “overcoming of output buffer limits”；INFO stats 中的 client_output_buffer_limit_disconnections（7.0 起）。"
+  message: "{node:node} 在十分钟内断开了 {times:number} 次客户端：它们读取太慢（client-output-buffer-limit）"
+  impact: 这些客户端会丢失应答
+  words:
+    who: { replica: 从节点, client: 客户端 }
+  explain: "客户端尚未取走的内容留在服务器的内存中。如果超过 client-output-buffer-limit，服务器就关闭连接：对订阅者，超过 32 MB 立即关闭，超过 8 MB 则在 60 秒后关闭；对从节点，\
+    分别是 256 MB 和 64 MB。手动查看：日志中的 “overcoming of output buffer limits”；\
+    INFO stats 中的 client_output_buffer_limit_disconnections（7.0 起）。"
   fix:
     - |
-      让客户端读得更快：两条消息之间不做耗时的工作，消息更少或更小，或者用 stream 代替 PUBLISH。对短暂的高峰，调高订阅者的上限：
-      >
-      普通客户端会等待每个应答，默认没有上限：
-      >
       查看是谁，并让它每次少要一些（SCAN、分段的 LRANGE）：
       >
+  cases:
+    subscribers:
+      message: "{node:node} 在十分钟内断开了 {times:number} 次订阅者：它们读取太慢（client-output-buffer-limit）"
+      impact: 订阅者会丢失尚未读取的消息
+      fix:
+        - |
+          让客户端读得更快：两条消息之间不做耗时的工作，消息更少或更小，或者用 stream 代替 PUBLISH。对短暂的高峰，调高订阅者的上限：
+          >
+    limited:
+      message: "{node:node} 在十分钟内断开了 {times:number} 次客户端：它对普通客户端设了上限，而它们的应答更大（client-output-buffer-limit）"
+      fix:
+        - |
+          每次少要一些（SCAN、分段的 LRANGE），或者取消上限。普通客户端会等待每个应答，默认没有上限：
+          >
+    capture:
+      message: "{server:node} 关闭了 {client}（{who}）的连接，因为它不读取：{count:number} 次，第 {frame} 帧"
+      impact: 订阅者会丢失消息；从节点要重新开始全量同步，而且可能永远如此
+      fix:
+        - |
+          让客户端读得更快；在合理的情况下放宽上限：
+          >
 slow-commands:
-  title: 某条命令一再执行很久
+  title: 命令耗时过长
   message: "{node:node} 执行 {command} 最长耗时 {longest_ms:number} 毫秒（最近一小时的慢日志中有 {times:number} 次）{why}"
   impact: 期间其他人都在等：节点在一个线程中服务所有客户端
-  explain: "命令的开销可以相差百万倍。KEYS、SMEMBERS、HGETALL、LRANGE 0 -1、SORT、SUNIONSTORE 和脚本的开销随数据增长；最初无害的命令会逐年变慢。慢日志记录执行时间超过 slowlog-log-slower-than 的命令，不包括等待的时间。手动查看：SLOWLOG GET 128。"
+  words:
+    why: { patterns: "；每条消息都要与成千上万个 PSUBSCRIBE 模式匹配" }
+  explain: "命令的开销可以相差百万倍。KEYS、SMEMBERS、HGETALL、LRANGE 0 -1、SORT、SUNIONSTORE 和脚本的开销随数据增长；最初无害的命令会逐年变慢。\
+    慢日志记录执行时间超过 slowlog-log-slower-than 的命令，不包括等待的时间。在抓包中，耗时是从请求的最后一个字节到应答的第一个字节。手动查看：SLOWLOG GET 128。"
   fix:
     - |
-      SAVE 在文件写完之前会让 {saver} 的所有客户端等待；BGSAVE 在后台完成同样的事。看看是谁发送的：
-      >
       查看这些调用的参数和发送者；让每次调用少做一些：较小的 COUNT 或区间、更小的键、用 SCAN 代替 KEYS：
       >
-      对 {slow} 的读取，如果可以容忍稍旧的数据，可以交给从节点。
+      对 {node} 的读取，如果可以容忍稍旧的数据，可以交给从节点。
+  cases:
+    save:
+      fix:
+        - |
+          SAVE 在文件写完之前会让 {node} 的所有客户端等待；BGSAVE 在后台完成同样的事。看看是谁发送的：
+          >
+    capture: { message: "{client} 的 {command} 让 {node:node} 花了 {ms} 毫秒：{count:number} 次，应答在第 {reply_frame} 帧" }
 slowlog-off:
   title: 慢日志已关闭
   message: "{node:node} 没有慢日志（{name} 为 {value}）"
   impact: 出现延迟问题之后，就无法知道是哪条命令造成的
-  explain: "慢日志是内存中的一个列表，记录最近执行超过 slowlog-log-slower-than 微秒的命令，几乎没有开销。负的阈值会关闭它，0 会记录全部命令，slowlog-max-len 0 则不保留任何记录。"
+  explain: 慢日志是内存中的一个列表，记录最近执行超过 slowlog-log-slower-than 微秒的命令，几乎没有开销。负的阈值会关闭它，0 会记录全部命令，slowlog-max-len 0 则不保留任何记录。
   fix:
     - 记录超过 10 毫秒的命令，保留最近 128 条
-    - 写盘，使 {node} 重启后仍然有效
+    - "写盘，使 {node} 重启后仍然有效"
     - |
       记录超过 10 毫秒的命令：
       >
@@ -320,70 +577,95 @@ wait-for-missing-replicas:
   title: 客户端等待的从节点比现有的多
   message: "{node:node} 的 {clients:number} 个客户端卡在 WAIT 中，最长 {seconds:duration}；它有 {replicas:number} 个从节点"
   impact: 每个客户端都占住自己的连接，超时为 0 时永远如此
-  explain: "WAIT 会阻塞客户端，直到指定数量的从节点收到它的写入，或者超时。如果要求的从节点多于已连接的，就只有超时能结束它，而 0 表示没有超时。这常常在从节点故障时出现，或者在为两个从节点编写的代码遇到只有一个从节点的集群时出现。手动查看：CLIENT LIST 显示 cmd=wait 和标志 b。"
+  explain: "WAIT 会阻塞客户端，直到指定数量的从节点收到它的写入，或者超时。如果要求的从节点多于已连接的，就只有超时能结束它，而 0 表示没有超时。这常常在从节点故障时出现，\
+    或者在为两个从节点编写的代码遇到只有一个从节点的集群时出现。超时后 WAIT 返回从节点的数量而不是错误，所以应用常常察觉不到。手动查看：CLIENT LIST 显示 cmd=wait 和标志 b。"
   fix:
     - |
       让应用请求的从节点数与现有的一致，设置超时，并检查 WAIT 的应答。对现在卡住的客户端：
       >
-writes-to-replica:
-  title: 客户端向现在是从节点的服务器写入
-  message: "客户端向 {node:node} 写入，而它是 {master:node} 的从节点，已拒绝 {count:number} 次写入：{how}"
-  impact: 在客户端得知谁是主节点之前，这些写入都会失败
-  explain: "故障转移之后，旧的主节点回来时是从节点。如果客户端的设置中写死了它的地址，而不是向 Sentinel 查询，也不使用跟随主节点的域名，就会继续向它写入，并得到 READONLY。手动查看：INFO errorstats 中的 errorstat_READONLY 不断增加；ROLE 说明谁是主节点。"
-  fix:
-    - |
-      如果 {promoted} 应当成为主节点，就告诉 Sentinel：它们提升 replica-priority 最低（大于 0）的从节点。
-      >
-      让客户端在每次连接时，以及收到 READONLY 错误后，向 Sentinel 询问主节点：
-      >
-      在此之前，或者没有 Sentinel 时，给它们地址 {working}。
-      查看谁连着：
-      >
-stream-never-acknowledged:
-  title: 流的消费者从不确认消息
-  message: "{node:node} 的客户端用 XREADGROUP 读取了 {reads:number} 次流，却从未用 XACK 确认"
-  impact: 每条消息都留在待确认列表中：内存不断增长，重启之后消费者可能会重新得到全部消息
-  explain: "XREADGROUP 会记录每条消息在谁手中，直到该消费者执行 XACK。忘记这一步的程序仍能工作，但每条消息都会多占一点内存。手动查看：XPENDING STREAM GROUP；INFO commandstats 中的 xack。"
-  fix:
-    - |
-      看看有多少在等待；处理完每条消息后确认它（如果消息可以丢失，就用 NOACK 读取）：
-      >
+  cases:
+    capture:
+      message: "{client} 的 WAIT 在 {node:node} 上耗时 {ms} 毫秒：它要求的从节点多于已同步的从节点，共 {count:number} 次"
+      impact: 每次这样的写入都要等这么久，而且没有应用以为的那么安全
+      fix:
+        - |
+          把 WAIT 中的数量与在线的从节点比较，然后调低该数量或增加从节点：
+          >
 request-too-large:
   title: 客户端因请求过大而被断开
   message: "{node:node} 已 {times:number} 次断开客户端，因为请求超过了 client-query-buffer-limit"
-  impact: "这些写入会失败，客户端只看到连接被关闭"
-  explain: "服务器会缓存请求，直到收齐为止。如果大的值、事务或阻塞命令之后的流水线超过 client-query-buffer-limit（默认 1 GB），服务器会直接关闭连接，不返回错误。"
+  impact: 这些写入会失败，客户端只看到连接被关闭
+  explain: 服务器会缓存请求，直到收齐为止。如果大的值、事务或阻塞命令之后的流水线超过 client-query-buffer-limit（默认 1 GB），服务器会直接关闭连接，不返回错误。
   fix:
     - |
       日志中有该客户端的信息。请减小请求，或提高限制：
       >
 hot-node:
-  title: 一个主节点承担了几乎所有请求
+  title: 一个节点承担了大部分请求
   message: "{node:node} 只有 {slot_percent}% 的槽，却承担 {percent}% 的请求：它有热键或热哈希标签"
-  impact: "这个节点限制了整个集群，增加节点也没有用"
-  explain: "键均匀分布在各个槽中，请求也是如此，除非大多数请求访问同一个键或同一个哈希标签。所有客户端都向一个种子节点发送不带键的命令时，看起来也一样。"
+  impact: 这个节点限制了整个集群，增加节点也没有用
+  explain: 键均匀分布在各个槽中，请求也是如此，除非大多数请求访问同一个键或同一个哈希标签。所有客户端都向一个种子节点发送不带键的命令时，看起来也一样。槽比其他节点多的节点也是如此。
   fix:
     - |
       找出这个键，然后在客户端缓存它、从从节点读取它，或者拆分它：
       >
+  cases:
+    capture:
+      message: "{node:node} 得到 {percent}% 的带键请求，而节点共有 {nodes:number} 个"
+      fix:
+        - |
+          均匀分布槽，但要先查找热点键，因为它们会随槽一起迁移：
+          >
 consumer-group-stuck:
   title: 消费者组没有完成它的工作
   message: "{node:node} 上的一个消费者组（流在槽 {slot}）有问题：{why}"
-  impact: "任务得不到处理或内存增长，而客户端收不到任何错误"
-  explain: "服务器只记录一个组读取和确认了什么。重试、死信以及消费者退出后的清理都由应用负责。扫描最多查看主节点前 20,000 个键中的十个流。"
+  impact: 任务得不到处理或内存增长，而客户端收不到任何错误
+  words:
+    why:
+      poison: 有一个条目被反复投递，却从未得到确认
+      unread: 没有消费者在读取
+      trimmed: 流被裁剪的速度快于这个组的读取速度
+      full: 这个有长度上限的流里全是未读条目，每个新条目都会挤掉一个
+      ahead: 它的位置在未来，此前的条目都会被跳过
+      abandoned: 某个消费者很久以前取走了条目却没有确认，也没有谁认领它们
+      leak: 它不断积累从未删除的消费者
+    remedy:
+      poison: 把多次投递的条目移到死信流并确认它们。
+      unread: 启动它的消费者，或用 XGROUP DESTROY 删除这个组。
+      trimmed: 调大 MAXLEN，或增加消费者。
+      full: 调大 MAXLEN，或增加消费者。
+      ahead: 检查时钟。如果组的位置超过了 XINFO STREAM 中的 last-generated-id，就用 XGROUP SETID 把它移回来。
+      abandoned: 让存活的消费者定期执行 XAUTOCLAIM。
+      leak: 使用固定的消费者名称，并用 XGROUP DELCONSUMER 删除旧的。
+  explain: "服务器只记录一个组读取和确认了什么。重试、死信以及消费者退出后的清理都由应用负责。扫描最多查看主节点前 20,000 个键中的十个流。每个条目在消费者执行 XACK 之前都留在待确认列表中：\
+    忘记这一步的程序仍能工作，但会泄漏内存。"
   fix:
     - |
       找到这个流和它的组：
       >
       {remedy}
+  cases:
+    never_acknowledged:
+      message: "{node:node} 的客户端用 XREADGROUP 读取了 {reads:number} 次流，却从未用 XACK 确认"
+      impact: 每条消息都留在待确认列表中：内存不断增长，重启之后消费者可能会重新得到全部消息
+      fix:
+        - |
+          看看有多少在等待；处理完每条消息后确认它（如果消息可以丢失，就用 NOACK 读取）：
+          >
 messages-not-delivered:
   title: 生产者和消费者用的不是同一个地方
-  message: "{host} 在 {node:node} 上白白等待：{how}"
-  impact: "什么也收不到，双方都没有错误"
-  explain: "列表只属于一个数据库，分片频道与同名的普通频道互不相通。"
+  message: "{host} 在 {node:node} 上白白等待：worker 在一个空的数据库中等待，而任务被推入了另一个"
+  impact: 什么也收不到，双方都没有错误
+  explain: 列表只属于一个数据库，分片频道与同名的普通频道互不相通。
   fix:
     - |
-      在 {listed} 上比较双方的 db= 和 cmd=，让它们的设置一致：
+      在 {node} 上比较双方的 db= 和 cmd=，让它们的设置一致：
       >
-      在 {silent} 上开启它需要的事件，并保存这项设置：
-      >
+  cases:
+    sharded: { message: "{host} 在 {node:node} 上白白等待：混用了分片和普通的 pub/sub，SPUBLISH 只到达 SSUBSCRIBE，PUBLISH 只到达 SUBSCRIBE" }
+    notifications:
+      message: "一个订阅者在 {node:node} 上白白等待：它在等待键空间通知，而 notify-keyspace-events 为空"
+      fix:
+        - |
+          在 {node} 上开启它需要的事件，并保存这项设置：
+          >

@@ -3,31 +3,30 @@ severity: error
 applies: ">=3.0"
 key: [node, file]
 subjects: [node]
+optional: [node, upgrade, log_event]
 sql: |
   SELECT p.node AS node, p.file AS file, p.line AS line, p.text AS text
   FROM config_problem AS p
-  LEFT JOIN node AS n ON n.flavour = 'redis' OR n.version_num < 90100
-  LEFT JOIN upgrade AS u ON u.flavour = 'redis' OR u.version_num < 90100
-  LEFT JOIN log_event AS e ON e.node = p.node AND e.kind = 'acl-error' AND e.since_start = 1
   WHERE p.kind = 'bad-acl-line'
     -- Valkey 9.1.0 writes such a rule for every user, and no older server reads the file.
-    OR p.kind = 'young-acl-rule' AND COALESCE(n.node, u.name, e.node) IS NOT NULL
+    OR p.kind = 'young-acl-rule' AND (
+      EXISTS (SELECT 1 FROM node AS n WHERE n.flavour = 'redis' OR n.version_num < 90100)
+      OR EXISTS (SELECT 1 FROM upgrade AS u WHERE u.flavour = 'redis' OR u.version_num < 90100)
+      OR EXISTS (SELECT 1 FROM log_event AS e WHERE e.node = p.node AND e.kind = 'acl-error' AND e.since_start = 1)
+    )
   GROUP BY p.file, p.line
 message: "{file}:{line} is {text}"
 impact: "the server refuses to start with this file, and ACL LOAD refuses all of it"
 explain: |
-  An aclfile holds one user per line, "user NAME RULES", and nothing else: no comments. A server that finds any other line
-  at startup says "Aborting startup because of ACL errors" and exits; ACL LOAD on a running one changes nothing at all.
-  The line is not quoted here, since it may hold a password.
-  ACL SAVE of Valkey 9.1.0 adds alldbs to every user; older servers refuse such a file, so you can't downgrade with it.
-explains: [host/server-ends-at-start, topology/shard-down, topology/node-down, topology/replica-node-down, auth/acl-users-drift]
-evidence:
-  - { source: "{file}:{line}", text: "{text}" }
-falsepositives:
-  - "Only Valkey 9.1 and later ever read the file."
-references:
-  - "valkey-io/valkey#3915"
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"
+  An aclfile holds one user per line, "user NAME RULES", and nothing else: no comments. A server that finds any other
+  line at startup says "Aborting startup because of ACL errors" and exits; ACL LOAD on a running one changes nothing at
+  all. The line is not quoted here, since it may hold a password. ACL SAVE of Valkey 9.1.0 adds alldbs to every user;
+  older servers refuse such a file, so you can't downgrade with it.
+explains: [host/server-ends-at-start, topology/shard-down, topology/node-down, topology/replica-node-down,
+  auth/acl-users-drift]
+evidence: [{ source: "{file}:{line}", text: "{text}" }]
+falsepositives: ["Only Valkey 9.1 and later ever read the file."]
+references: ["valkey-io/valkey#3915", "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
   - advice: |
       Correct the line: sed -n {line}p {file}
@@ -35,10 +34,13 @@ fix:
         redis-cli -u redis://{node} ACL LOAD
 tests:
   - name: a comment
-    given: { config_problem: [{ node: "h:9001", origin: /c/users.acl, file: /c/users.acl, line: 2, kind: bad-acl-line, text: "neither 'user NAME RULES' nor blank" }] }
+    given:
+      config_problem:
+        - { node: "h:1", origin: /c/users.acl, file: /c/users.acl, line: 2, kind: bad-acl-line,
+            text: "neither 'user NAME RULES' nor blank" }
     expect: [{ file: /c/users.acl, line: 2 }]
   - name: another problem
-    given: { config_problem: [{ node: "h:9001", origin: /c, file: /c, line: 2, kind: unknown-directive, text: x }] }
+    given: { config_problem: [{ node: "h:1", origin: /c, file: /c, line: 2, kind: unknown-directive, text: x }] }
     expect: []
   - name: a file that Valkey 9.1.0 wrote, and a server of 9.0
     given:
@@ -53,5 +55,5 @@ tests:
   - name: a downgrade is planned
     given:
       config_problem: [{ node: "h:1", file: /c/users.acl, line: 1, kind: young-acl-rule, text: x }]
-      upgrade: [{ flavour: valkey, version_num: 90003, name: Valkey 9.0.3 }]
+      upgrade: [{ flavour: valkey, version_num: 90003 }]
     expect: [{ file: /c/users.acl }]

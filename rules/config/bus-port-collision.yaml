@@ -5,12 +5,11 @@ key: [file, bus_port, other_file]
 subjects: [node, other]
 sql: |
   SELECT bus.node AS node, bus.file AS file, bus.port AS bus_port, bus.source AS place,
-    NULL AS other, NULL AS other_file, NULL AS other_place, 'is above 65535, the highest valid port' AS trouble
+    NULL AS other, NULL AS other_file, NULL AS other_place, NULL AS use, 'too_high' AS "case"
   FROM config_port AS bus
   WHERE bus.use = 'bus' AND bus.port > 65535
   UNION ALL
-  SELECT bus.node, bus.file, bus.port, bus.source, taken.node, taken.file, taken.source,
-    'is the ' || taken.use || ' port of ' || taken.file
+  SELECT bus.node, bus.file, bus.port, bus.source, taken.node, taken.file, taken.source, taken.use, NULL
   FROM config_port AS bus
   JOIN config_port AS taken ON taken.port = bus.port AND taken.host = bus.host
   WHERE bus.use = 'bus'
@@ -20,81 +19,88 @@ sql: |
       JOIN config_port AS y ON y.port = x.port AND y.host = x.host AND y.file = taken.file AND y.use <> 'bus'
       WHERE x.file = bus.file AND x.use <> 'bus'
     ))
-message: "the bus port {bus_port} of {file} {trouble}"
+message: "the bus port {bus_port} of {file} is the {use} port of {other_file}"
 impact: "a server that can't open its bus port exits; Redis 3.0 may even start and listen where no other node finds it"
+words:
+  use:
+    client: client
+    tls: TLS
+    bus: bus
 explain: |
   Each node of a cluster listens twice: on its port for clients, and on the cluster bus, where the nodes talk to each
-  other. The bus port does not appear in a typical config file: it is the client port + 10000 (with tls-cluster yes, the TLS
-  port + 10000), or the value of cluster-port, added in Redis 7.0. So 9001 takes 19001 as well, and a second node on
-  port 19001 collides with it. The highest port is 65535, so without cluster-port the highest client port is 55535.
-  The server says "Failed listening on port 19001 (cluster), aborting" or "Redis port number too high", and where it runs
-  as a daemon without a logfile nobody sees that.
-explains:
-  - network/bus-port-out-of-range
+  other. The bus port does not appear in a typical config file: it is the client port + 10000 (with tls-cluster yes, the
+  TLS port + 10000), or the value of cluster-port, added in Redis 7.0. So 9001 takes 19001 as well, and a second node on
+  port 19001 collides with it. The highest port is 65535, so without cluster-port the highest client port is 55535. The
+  server says "Failed listening on port 19001 (cluster), aborting" or "Redis port number too high", and where it runs as
+  a daemon without a logfile nobody sees that.
+explains: [network/bus-port-out-of-range]
 evidence:
   - { source: "{place}", text: "implies bus port {bus_port}" }
   - { source: "{other_place}", text: "{other} needs that port" }
 falsepositives:
-  - "The files belong to different machines: say so with cluster-announce-ip or an address in bind, and they are told apart."
+  - >-
+    The files belong to different machines: say so with cluster-announce-ip or an address in bind, and they are told
+    apart.
   - "Two files with the same client port have the same bus port too: config/port-used-twice says so once."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
-  - "src/cluster.c"
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/", "src/cluster.c"]
 fix:
   - advice: |
       Choose ports that are less than 10000 apart and not above 55535, for example 7000 to 7005: change
       the line at {place}. From Redis 7.0 on the bus port can be set instead, in {file}:
         cluster-port FREE_PORT
       Nodes of a running cluster learn a new bus port only by CLUSTER MEET 127.0.0.1 PORT BUS_PORT.
+cases:
+  too_high:
+    message: "the bus port {bus_port} of {file} is above 65535, the highest valid port"
 tests:
   - name: a client port is another node's port + 10000
     given:
       config_port:
-        - { node: "h:9001", file: /c/1/redis.conf, host: h, port: 9001, use: client, source: "/c/1/redis.conf:1" }
-        - { node: "h:9001", file: /c/1/redis.conf, host: h, port: 19001, use: bus, source: "/c/1/redis.conf:1" }
-        - { node: "h:19001", file: /c/2/redis.conf, host: h, port: 19001, use: client, source: "/c/2/redis.conf:1" }
-        - { node: "h:19001", file: /c/2/redis.conf, host: h, port: 29001, use: bus, source: "/c/2/redis.conf:1" }
-    expect: [{ node: "h:9001", bus_port: 19001, other: "h:19001", trouble: "is the client port of /c/2/redis.conf" }]
+        - { node: "h:9001", file: /c/1.conf, host: h, port: 9001, use: client, source: "/c/1.conf:1" }
+        - { node: "h:9001", file: /c/1.conf, host: h, port: 19001, use: bus, source: "/c/1.conf:1" }
+        - { node: "h:19001", file: /c/2.conf, host: h, port: 19001, use: client, source: "/c/2.conf:1" }
+        - { node: "h:19001", file: /c/2.conf, host: h, port: 29001, use: bus, source: "/c/2.conf:1" }
+    expect: [{ node: "h:9001", bus_port: 19001, other: "h:19001", use: client }]
   - name: two nodes with one cluster-port
     given:
       config_port:
-        - { node: "h:9001", file: /c/1/redis.conf, host: h, port: 9001, use: client, source: a }
-        - { node: "h:9001", file: /c/1/redis.conf, host: h, port: 17000, use: bus, source: b }
-        - { node: "h:9002", file: /c/2/redis.conf, host: h, port: 9002, use: client, source: c }
-        - { node: "h:9002", file: /c/2/redis.conf, host: h, port: 17000, use: bus, source: d }
+        - { node: "h:9001", file: /c/1.conf, host: h, port: 9001, use: client, source: a }
+        - { node: "h:9001", file: /c/1.conf, host: h, port: 17000, use: bus, source: b }
+        - { node: "h:9002", file: /c/2.conf, host: h, port: 9002, use: client, source: c }
+        - { node: "h:9002", file: /c/2.conf, host: h, port: 17000, use: bus, source: d }
     expect: [{ node: "h:9001", other: "h:9002", bus_port: 17000 }]
   - name: a cluster-port that is the node's own port
     given:
       config_port:
-        - { node: "h:9001", file: /c/1/redis.conf, host: h, port: 9001, use: client, source: a }
-        - { node: "h:9001", file: /c/1/redis.conf, host: h, port: 9001, use: bus, source: b }
+        - { node: "h:9001", file: /c/1.conf, host: h, port: 9001, use: client, source: a }
+        - { node: "h:9001", file: /c/1.conf, host: h, port: 9001, use: bus, source: b }
     expect: [{ node: "h:9001", other: "h:9001" }]
   - name: a port above 55535
     given:
       config_port:
-        - { node: "h:60000", file: /c/1/redis.conf, host: h, port: 60000, use: client, source: a }
-        - { node: "h:60000", file: /c/1/redis.conf, host: h, port: 70000, use: bus, source: a }
-    expect: [{ node: "h:60000", bus_port: 70000, other: null }]
+        - { node: "h:60000", file: /c/1.conf, host: h, port: 60000, use: client, source: a }
+        - { node: "h:60000", file: /c/1.conf, host: h, port: 70000, use: bus, source: a }
+    expect: [{ node: "h:60000", bus_port: 70000, case: too_high }]
   - name: the highest port that works
     given:
       config_port:
-        - { node: "h:55535", file: /c/1/redis.conf, host: h, port: 55535, use: client, source: a }
-        - { node: "h:55535", file: /c/1/redis.conf, host: h, port: 65535, use: bus, source: a }
+        - { node: "h:55535", file: /c/1.conf, host: h, port: 55535, use: client, source: a }
+        - { node: "h:55535", file: /c/1.conf, host: h, port: 65535, use: bus, source: a }
     expect: []
-  - name: two nodes with one client port are told elsewhere
+  - name: two nodes with one client port are another finding
     given:
       config_port:
-        - { node: "h:9001", file: /c/1/redis.conf, host: h, port: 9001, use: client, source: a }
-        - { node: "h:9001", file: /c/1/redis.conf, host: h, port: 19001, use: bus, source: a }
-        - { node: "h:9001", file: /c/2/redis.conf, host: h, port: 9001, use: client, source: b }
-        - { node: "h:9001", file: /c/2/redis.conf, host: h, port: 19001, use: bus, source: b }
+        - { node: "h:9001", file: /c/1.conf, host: h, port: 9001, use: client, source: a }
+        - { node: "h:9001", file: /c/1.conf, host: h, port: 19001, use: bus, source: a }
+        - { node: "h:9001", file: /c/2.conf, host: h, port: 9001, use: client, source: b }
+        - { node: "h:9001", file: /c/2.conf, host: h, port: 19001, use: bus, source: b }
     expect: []
   - name: the tutorial's ports, and one more machine
     given:
       config_port:
-        - { node: "h:9001", file: /c/1/redis.conf, host: h, port: 9001, use: client, source: a }
-        - { node: "h:9001", file: /c/1/redis.conf, host: h, port: 19001, use: bus, source: a }
-        - { node: "h:9002", file: /c/2/redis.conf, host: h, port: 9002, use: client, source: b }
-        - { node: "h:9002", file: /c/2/redis.conf, host: h, port: 19002, use: bus, source: b }
-        - { node: "g:19001", file: /c/3/redis.conf, host: g, port: 19001, use: client, source: c }
+        - { node: "h:9001", file: /c/1.conf, host: h, port: 9001, use: client, source: a }
+        - { node: "h:9001", file: /c/1.conf, host: h, port: 19001, use: bus, source: a }
+        - { node: "h:9002", file: /c/2.conf, host: h, port: 9002, use: client, source: b }
+        - { node: "h:9002", file: /c/2.conf, host: h, port: 19002, use: bus, source: b }
+        - { node: "g:19001", file: /c/3.conf, host: g, port: 19001, use: client, source: c }
     expect: []

@@ -12,22 +12,21 @@ sql: |
   WHERE f.cluster_enabled = 0 AND f.readable = 1
     AND NOT EXISTS (SELECT 1 FROM config AS r WHERE r.origin = f.file AND r.name = 'replicaof' AND r.value <> '')
 message: "{file} does not set cluster-enabled yes, unlike {enabled:plural(other file)} next to it"
-impact: "the server starts standalone: it opens no bus port, can't join the cluster, and answers CLUSTER commands with an error"
+impact: >-
+  the server starts standalone: it opens no bus port, can't join the cluster, and answers CLUSTER commands with an error
 explain: |
   A server is either in cluster mode or not, from startup; CONFIG SET can't change that. Without cluster-enabled yes
   it has no node id, no nodes.conf and no bus port, and answers CLUSTER MEET with "ERR This instance has cluster support
   disabled". redis-cli --cluster create stops at this node.
   The directive is often lost when a file is copied from a single server, sits in an include that is not included, or
   appears twice: the last one wins.
-explains: []
-evidence:
-  - { source: "{file}", text: "no cluster-enabled yes" }
+evidence: [{ source: "{file}", text: "no cluster-enabled yes" }]
 falsepositives:
-  - "A single server or a cache that happens to be configured in the same folder: scan the files of the cluster by name, with --conf."
+  - >-
+    A single server or a cache that happens to be configured in the same folder: scan the files of the cluster by name,
+    with --conf.
   - "A file with replicaof: that is replication without a cluster, and this rule is silent."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
-  - "src/server.c"
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/", "src/server.c"]
 fix:
   - title: "switch cluster mode on in the file of a stopped node"
     risk: safe
@@ -40,33 +39,35 @@ tests:
   - name: one of three was forgotten
     given:
       config_file:
-        - { node: "h:9001", file: /c/1/redis.conf, cluster_enabled: 1, readable: 1 }
-        - { node: "h:9002", file: /c/2/redis.conf, cluster_enabled: 1, readable: 1 }
-        - { node: "h:9003", file: /c/3/redis.conf, cluster_enabled: 0, readable: 1 }
-    expect: [{ node: "h:9003", enabled: 2 }]
+        - { node: "h:1", file: /c/1.conf, cluster_enabled: 1, readable: 1 }
+        - { node: "h:2", file: /c/2.conf, cluster_enabled: 1, readable: 1 }
+        - { node: "h:3", file: /c/3.conf, cluster_enabled: 0, readable: 1 }
+    expect: [{ node: "h:3", enabled: 2 }]
   - name: all are in cluster mode
     given:
       config_file:
-        - { node: "h:9001", file: /c/1/redis.conf, cluster_enabled: 1, readable: 1 }
-        - { node: "h:9002", file: /c/2/redis.conf, cluster_enabled: 1, readable: 1 }
+        - { node: "h:1", file: /c/1.conf, cluster_enabled: 1, readable: 1 }
+        - { node: "h:2", file: /c/2.conf, cluster_enabled: 1, readable: 1 }
     expect: []
   - name: servers that have nothing to do with a cluster
     given:
       config_file:
-        - { node: "h:9001", file: /c/1/redis.conf, cluster_enabled: 0, readable: 1 }
-        - { node: "h:9002", file: /c/2/redis.conf, cluster_enabled: 0, readable: 1 }
+        - { node: "h:1", file: /c/1.conf, cluster_enabled: 0, readable: 1 }
+        - { node: "h:2", file: /c/2.conf, cluster_enabled: 0, readable: 1 }
     expect: []
-  - name: an include that could not be read may have it
+  - name: a file that could not be read may have it
     given:
       config_file:
-        - { node: "h:9001", file: /c/1/redis.conf, cluster_enabled: 1, readable: 1 }
-        - { node: "h:9002", file: /c/2/redis.conf, readable: 1, complete: 0 }
+        - { file: /1, cluster_enabled: 1, readable: 1 }
+        - { file: /2, cluster_enabled: 1, readable: 1 }
+        - { file: /3, cluster_enabled: 0, readable: 0 }
+        - { file: /4, readable: 1, complete: 0 }
     expect: []
   - name: a replica outside of the cluster
     given:
       config_file:
-        - { node: "h:9001", file: /c/1/redis.conf, cluster_enabled: 1, readable: 1 }
-        - { node: "h:9002", file: /c/2/redis.conf, cluster_enabled: 1, readable: 1 }
-        - { node: "h:9003", file: /c/3/redis.conf, cluster_enabled: 0, readable: 1 }
-      config: [{ node: "h:9003", name: replicaof, value: "10.0.0.9 6379", origin: /c/3/redis.conf }]
+        - { node: "h:1", file: /c/1.conf, cluster_enabled: 1, readable: 1 }
+        - { node: "h:2", file: /c/2.conf, cluster_enabled: 1, readable: 1 }
+        - { node: "h:3", file: /c/3.conf, cluster_enabled: 0, readable: 1 }
+      config: [{ node: "h:3", name: replicaof, value: "10.0.0.9 6379", origin: /c/3.conf }]
     expect: []

@@ -5,24 +5,22 @@ for: cluster
 key: [node, name]
 subjects: [node]
 sql: |
-  SELECT d.node AS node, d.name AS name, d.value AS value, d.usual AS usual, d.nodes_usual AS nodes_usual, d.nodes AS nodes
+  SELECT d.node AS node, d.name AS name, d.value AS value, d.usual AS usual, d.nodes_usual AS nodes_usual,
+    d.nodes AS nodes
   FROM config_drift AS d
-  WHERE d.name IN ('cluster-require-full-coverage', 'cluster-allow-reads-when-down', 'cluster-allow-pubsubshard-when-down')
+  WHERE d.name IN ('cluster-require-full-coverage', 'cluster-allow-reads-when-down',
+    'cluster-allow-pubsubshard-when-down')
 message: "{node:node} has {name} {value}, {nodes_usual} of {nodes} nodes have {usual}"
 impact: "when a shard fails, some nodes keep serving and others refuse everything: clients see half a cluster"
 explain: |
   cluster-require-full-coverage decides whether a node refuses all commands when any slot is down;
-  cluster-allow-reads-when-down and cluster-allow-pubsubshard-when-down soften that for reads and for sharded channels. Each
-  node decides by its own value. While the cluster is healthy the difference is invisible; in an outage the answer to the
-  same command depends on the node that gets it.
-explains:
-  - config/running-differs-from-file
-evidence:
-  - { node: node, config: "{name}" }
-falsepositives:
-  - "The setting is being changed node by node right now."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
+  cluster-allow-reads-when-down and cluster-allow-pubsubshard-when-down soften that for reads and for sharded channels.
+  Each node decides by its own value. While the cluster is healthy the difference is invisible; in an outage the answer
+  to the same command depends on the node that gets it.
+explains: [config/running-differs-from-file]
+evidence: [{ node: node, config: "{name}" }]
+falsepositives: ["The setting is being changed node by node right now."]
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
   - title: "set {node} to the same value as the others"
     risk: safe
@@ -34,9 +32,9 @@ fix:
 tests:
   - name: one node serves without full coverage
     given:
-      config_drift: [{ node: "h:9002", name: cluster-require-full-coverage, value: "no", usual: "yes", nodes_usual: 5, nodes: 6, kind: danger }]
-    expect: [{ node: "h:9002", value: "no", usual: "yes" }]
+      config_drift:
+        - { node: "h:2", name: cluster-require-full-coverage, value: "no", usual: "yes", nodes_usual: 5, nodes: 6 }
+    expect: [{ node: "h:2", value: "no", usual: "yes" }]
   - name: other settings are other findings
-    given:
-      config_drift: [{ node: "h:9002", name: maxmemory, value: "1", usual: "0", nodes_usual: 5, nodes: 6, kind: capacity }]
+    given: { config_drift: [{ node: "h:2", name: maxmemory, value: "1", usual: "0", nodes_usual: 5, nodes: 6 }] }
     expect: []

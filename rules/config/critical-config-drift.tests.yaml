@@ -1,15 +1,36 @@
 tests:
-  - name: a backlog below the default and a smaller replica are other findings, but config_drift.name is maxmemory
+  - name: one shard is larger on purpose; in two others only the master is, or its replica has another size
+    given:
+      member:
+        - { id: a, node: "h:1", role: master }
+        - { id: b, node: "h:2", role: master }
+        - { id: c, node: "h:3", role: master }
+        - { id: d, node: "h:4", role: replica, master_id: a }
+        - { id: e, node: "h:5", role: replica, master_id: b }
+      config_drift:
+        - { node: "h:1", name: maxmemory, value: "8", usual: "4", nodes_usual: 10, nodes: 15, kind: capacity }
+        - { node: "h:2", name: maxmemory, value: "8", usual: "4", nodes_usual: 10, nodes: 15, kind: capacity }
+        - { node: "h:3", name: maxmemory, value: "8", usual: "4", nodes_usual: 10, nodes: 15, kind: capacity }
+        - { node: "h:4", name: maxmemory, value: "8", usual: "4", nodes_usual: 10, nodes: 15, kind: capacity }
+        - { node: "h:5", name: maxmemory, value: "6", usual: "4", nodes_usual: 10, nodes: 15, kind: capacity }
+    expect: [{ node: "h:2" }, { node: "h:3" }]
+  - name: a ziplist setting is an alias on Redis 7, and the real one on Redis 6
     given:
       config_drift:
-        - { node: "h:9002", name: maxmemory, value: "16384", usual: "1048576", nodes_usual: 5, nodes: 6, kind: capacity }
-        - { node: "h:9004", name: maxmemory, value: "100", usual: "0", nodes_usual: 5, nodes: 6, kind: capacity }
-      member: [{ node: "h:9004", role: replica }]
-    expect: [{ node: "h:9002", name: maxmemory }]
-  - name: a backlog below the default and a smaller replica are other findings, but member.role is master
+        - { node: "h:6", name: hash-max-ziplist-value, value: "9", nodes_usual: 4, nodes: 6, kind: format }
+        - { node: "h:7", name: hash-max-ziplist-value, value: "9", nodes_usual: 4, nodes: 6, kind: format }
+      config:
+        - { node: "h:6", name: hash-max-ziplist-value, value: "9", origin: live }
+        - { node: "h:7", name: hash-max-listpack-value, value: "9", origin: live }
+    expect: [{ node: "h:6" }]
+  - name: an application turned keyspace events on for the master only
     given:
       config_drift:
-        - { node: "h:9002", name: repl-backlog-size, value: "16384", usual: "1048576", nodes_usual: 5, nodes: 6, kind: capacity }
-        - { node: "h:9004", name: maxmemory, value: "100", usual: "0", nodes_usual: 5, nodes: 6, kind: capacity }
-      member: [{ node: "h:9004", role: master }]
-    expect: [{ node: "h:9004", name: maxmemory }]
+        - { node: "h:1", name: notify-keyspace-events, value: Ex, usual: "", nodes_usual: 2, nodes: 3, kind: danger }
+      config:
+        - { node: "h:1", name: notify-keyspace-events, value: Ex, origin: live }
+        - { node: "h:1", name: notify-keyspace-events, value: "", origin: /1.conf }
+        - { node: "h:1", name: logfile, value: "", origin: live }
+        - { node: "h:2", name: notify-keyspace-events, value: "", origin: live }
+        - { node: "h:3", name: notify-keyspace-events, value: "", origin: live }
+    expect: [{ node: "h:2", usual: Ex }, { node: "h:3", usual: Ex }]

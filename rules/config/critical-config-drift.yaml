@@ -6,8 +6,8 @@ key: [node, name]
 subjects: [node]
 topics: ["{name}"]
 sql: |
-  SELECT d.node AS node, d.name AS name, d.value AS value, d.usual AS usual, d.nodes_usual AS nodes_usual, d.nodes AS nodes,
-    d.kind AS kind
+  SELECT d.node AS node, d.name AS name, d.value AS value, d.usual AS usual, d.nodes_usual AS nodes_usual,
+    d.nodes AS nodes, d.kind AS kind
   FROM config_drift AS d
   LEFT JOIN member AS m ON m.node = d.node AND m.role = 'replica'
   LEFT JOIN (
@@ -21,7 +21,8 @@ sql: |
       'cluster-allow-pubsubshard-when-down', 'cluster-replica-no-failover', 'cluster-preferred-endpoint-type',
       'replica-read-only', 'min-replicas-to-write')
     -- Since 7.0 these are aliases of the listpack settings.
-    AND NOT (d.name LIKE '%ziplist%' AND EXISTS (SELECT 1 FROM config AS a WHERE a.node = d.node AND a.name = REPLACE(d.name, 'ziplist', 'listpack')))
+    AND NOT (d.name LIKE '%ziplist%'
+      AND EXISTS (SELECT 1 FROM config AS a WHERE a.node = d.node AND a.name = REPLACE(d.name, 'ziplist', 'listpack')))
     AND NOT (d.name = 'repl-backlog-size' AND CAST(d.value AS INTEGER) < 1048576)
     AND NOT (d.name = 'maxmemory' AND m.node IS NOT NULL)
     -- A shard whose replicas have it as well is larger on purpose.
@@ -30,7 +31,8 @@ sql: |
     AND d.nodes_usual * 3 >= d.nodes * 2 AND d.name <> 'notify-keyspace-events'
   UNION ALL
   -- Applications set this on the masters of the day. A node without it is wrong, whatever the majority has.
-  SELECT c.node, c.name, c.value, MAX(d.value, d.usual), CASE d.usual WHEN '' THEN COUNT(*) ELSE d.nodes_usual END, d.nodes, d.kind
+  SELECT c.node, c.name, c.value, MAX(d.value, d.usual), CASE d.usual WHEN '' THEN COUNT(*) ELSE d.nodes_usual END,
+    d.nodes, d.kind
   FROM config_drift AS d
   JOIN config AS c ON c.name = d.name AND c.origin = 'live' AND c.value = ''
   WHERE d.name = 'notify-keyspace-events'
@@ -38,23 +40,18 @@ sql: |
 message: "{node:node} has {name} {value}, {nodes_usual} of {nodes} nodes have {usual}"
 impact: "this node behaves differently under load or in a failure, and after a failover its shard does too"
 explain: |
-  Settings are not shared by the cluster: each node has its own, from its own file and from CONFIG SET on that node alone. A
-  value that was changed on one node in an emergency, or a file that was copied before a change, stays different until
-  somebody notices.
-  It matters because roles move. A replica with less memory, another eviction policy, no persistence or smaller buffers
-  takes over with exactly these settings, at the worst moment.
-  Settings that belong to one node (ports, addresses, folders, names of files, passwords) are not compared here.
-explains:
-  - config/running-differs-from-file
-evidence:
-  - { node: node, config: "{name}" }
+  Settings are not shared by the cluster: each node has its own, from its own file and from CONFIG SET on that node
+  alone. A value that was changed on one node in an emergency, or a file that was copied before a change, stays
+  different until somebody notices. It matters because roles move. A replica with less memory, another eviction policy,
+  no persistence or smaller buffers takes over with exactly these settings, at the worst moment. Settings that belong to
+  one node (ports, addresses, folders, names of files, passwords) are not compared here.
+explains: [config/running-differs-from-file]
+evidence: [{ node: node, config: "{name}" }]
 falsepositives:
   - "Nodes of different size by design, or persistence on replicas only: mute it with the name of the setting."
   - "The setting is being changed node by node right now."
   - "Half of the nodes have one value and half the other: no majority says which is meant."
-references:
-  - "valkey-io/valkey#1193"
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"
+references: ["valkey-io/valkey#1193", "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"]
 fix:
   - title: "set {node} to the same value as the others"
     risk: disruptive
@@ -67,24 +64,29 @@ fix:
 tests:
   - name: one node evicts, the others do not
     given:
-      config_drift: [{ node: "h:9002", name: maxmemory-policy, value: allkeys-lru, usual: noeviction, nodes_usual: 5, nodes: 6, kind: capacity }]
-    expect: [{ node: "h:9002", name: maxmemory-policy, value: allkeys-lru, usual: noeviction }]
+      config_drift:
+        - { node: "h:2", name: maxmemory-policy, value: allkeys-lru, usual: noeviction, nodes_usual: 5, nodes: 6,
+            kind: capacity }
+    expect: [{ node: "h:2", name: maxmemory-policy, value: allkeys-lru, usual: noeviction }]
   - name: harmless settings may differ
     given:
-      config_drift: [{ node: "h:9002", name: loglevel, value: debug, usual: notice, nodes_usual: 5, nodes: 6, kind: other }]
+      config_drift:
+        - { node: "h:2", name: loglevel, value: debug, usual: notice, nodes_usual: 5, nodes: 6, kind: other }
     expect: []
   - name: the node timeout is another finding
     given:
-      config_drift: [{ node: "h:9002", name: cluster-node-timeout, value: "1", usual: "2", nodes_usual: 5, nodes: 6, kind: danger }]
+      config_drift:
+        - { node: "h:2", name: cluster-node-timeout, value: "1", usual: "2", nodes_usual: 5, nodes: 6, kind: danger }
     expect: []
   - name: a backlog below the default and a smaller replica are other findings
     given:
       config_drift:
-        - { node: "h:9002", name: repl-backlog-size, value: "16384", usual: "1048576", nodes_usual: 5, nodes: 6, kind: capacity }
-        - { node: "h:9004", name: maxmemory, value: "100", usual: "0", nodes_usual: 5, nodes: 6, kind: capacity }
-      member: [{ node: "h:9004", role: replica }]
+        - { node: "h:2", name: repl-backlog-size, value: "16384", usual: "1048576", nodes_usual: 5, nodes: 6,
+            kind: capacity }
+        - { node: "h:4", name: maxmemory, value: "100", usual: "0", nodes_usual: 5, nodes: 6, kind: capacity }
+      member: [{ node: "h:4", role: replica }]
     expect: []
   - name: no clear majority
     given:
-      config_drift: [{ node: "h:9002", name: maxmemory, value: "1", usual: "2", nodes_usual: 3, nodes: 6, kind: capacity }]
+      config_drift: [{ node: "h:2", name: maxmemory, value: "1", usual: "2", nodes_usual: 3, nodes: 6, kind: capacity }]
     expect: []

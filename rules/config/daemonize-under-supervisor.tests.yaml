@@ -1,51 +1,19 @@
 tests:
-  - name: "needs c.origin = f.file"
+  - name: the file of a simple service was corrected, and the server still runs in the background
     given:
-      config_file: [{ node: "h:9001", file: "/c/redis.conf", cluster_enabled: 1 }]
-      config: [{ node: "h:9001", name: "daemonize", value: "yes", origin: "/c/1" }]
-      supervisor: [{ machine: "m", source: "/etc/systemd/system/r.service", config: "/c/redis.conf", type: "simple" }]
-    expect: []
-  - name: "needs c.node = f.node"
-    given:
-      config_file: [{ node: "h:9002", file: "/c/redis.conf", cluster_enabled: 1 }]
-      config: [{ node: "h:9001", name: "daemonize", value: "yes", origin: "/c/redis.conf" }]
-      supervisor: [{ machine: "m", source: "/etc/systemd/system/r.service", config: "/c/redis.conf", type: "simple" }]
-    expect: []
-  - name: "needs c.name = 'daemonize'"
-    given:
-      config_file: [{ node: "h:9001", file: "/c/redis.conf", cluster_enabled: 1 }]
-      config: [{ node: "h:9001", name: "supervised", value: "yes", origin: "/c/redis.conf" }]
-      supervisor: [{ machine: "m", source: "/etc/systemd/system/r.service", config: "/c/redis.conf", type: "simple" }]
-    expect: []
-  - name: "needs v.origin = f.file (one finding)"
-    given:
-      config_file:
-        - { node: "h:9001", file: "/c/1", cluster_enabled: 1 }
-        - { node: "h:9002", file: "/c/2", cluster_enabled: 1 }
-        - { node: "h:9003", file: "/c/3", cluster_enabled: 1 }
+      config_file: [{ node: "h:1", file: /r.conf }]
+      supervisor: [{ source: /s, config: /r.conf, type: simple }]
       config:
-        - { node: "h:9001", name: "daemonize", value: "yes", origin: "/c/1" }
-        - { node: "h:9002", name: "daemonize", value: "yes", origin: "/c/2" }
-        - { node: "h:9002", name: "supervised", value: "systemd", origin: "/c/redis.conf" }
-        - { node: "h:9003", name: "daemonize", value: "yes", origin: "/c/3" }
-      supervisor:
-        - { machine: "m", source: "/s1", config: "/c/1", type: "notify", daemonize: "no", supervised: "systemd" }
-        - { machine: "m", source: "/s2", config: "/c/2", type: "notify" }
-        - { machine: "m", source: "/s3", config: "/c/3", type: "forking" }
-    expect: [{ source: "/s2" }]
-  - name: "needs v.node = f.node (one finding)"
+        - { node: "h:1", name: daemonize, value: "no", origin: /r.conf }
+        - { node: "h:1", name: appendonly, value: "yes", origin: /r.conf }
+        - { node: "h:1", name: daemonize, value: "yes", origin: live }
+        - { node: "i:1", name: daemonize, value: "yes", origin: /r.conf }
+    expect: []
+  - name: supervised systemd was removed from the file, and only the running server and another machine have it
     given:
-      config_file:
-        - { node: "h:9001", file: "/c/1", cluster_enabled: 1 }
-        - { node: "h:9002", file: "/c/2", cluster_enabled: 1 }
-        - { node: "h:9003", file: "/c/3", cluster_enabled: 1 }
+      config_file: [{ node: "h:1", file: /r.conf }]
+      supervisor: [{ source: /s, config: /r.conf, type: notify, daemonize: "yes" }]
       config:
-        - { node: "h:9001", name: "daemonize", value: "yes", origin: "/c/1" }
-        - { node: "h:9002", name: "daemonize", value: "yes", origin: "/c/2" }
-        - { node: "h:9001", name: "supervised", value: "systemd", origin: "/c/2" }
-        - { node: "h:9003", name: "daemonize", value: "yes", origin: "/c/3" }
-      supervisor:
-        - { machine: "m", source: "/s1", config: "/c/1", type: "notify", daemonize: "no", supervised: "systemd" }
-        - { machine: "m", source: "/s2", config: "/c/2", type: "notify" }
-        - { machine: "m", source: "/s3", config: "/c/3", type: "forking" }
-    expect: [{ source: "/s2" }]
+        - { node: "h:1", name: supervised, value: systemd, origin: live }
+        - { node: "i:1", name: supervised, value: systemd, origin: /r.conf }
+    expect: [{ type: notify }]

@@ -17,19 +17,17 @@ sql: |
       -- Under a supervisor that it knows, a server does not go into the background whatever daemonize says.
       AND NOT (s.type = 'notify' AND LOWER(COALESCE(s.supervised, v.value, 'no')) IN ('systemd', 'auto'))
 message: "{source} (Type={type}) starts {node:node} with daemonize {daemonize}"
-impact: "the service is considered dead or never started: it is repeatedly killed or restarted while the server runs unsupervised"
+impact: >-
+  the service is considered dead or never started: it is repeatedly killed or restarted while the server runs
+  unsupervised
 explain: |
-  With daemonize yes a server goes into the background and the original process exits. A service of Type=simple, exec or notify treats that as the
-  server exiting; one of Type=forking waits for exactly that, and gives up after its timeout if it does not come. Each restart then finds the port
-  and nodes.conf in use.
+  With daemonize yes a server goes into the background and the original process exits. A service of Type=simple, exec or
+  notify treats that as the server exiting; one of Type=forking waits for exactly that, and gives up after its timeout
+  if it does not come. Each restart then finds the port and nodes.conf in use.
 explains: [host/restart-loop]
-evidence:
-  - { source: "{source}", text: "Type={type}" }
-  - { source: "{file}", text: "daemonize {daemonize}" }
-falsepositives:
-  - "The unit is not enabled and the server is started by hand."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/admin/"
+evidence: [{ source: "{source}", text: "Type={type}" }, { source: "{file}", text: "daemonize {daemonize}" }]
+falsepositives: ["The unit is not enabled and the server is started by hand."]
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/admin/"]
 fix:
   - advice: |
       Keep the server in the foreground, in {file}:
@@ -39,25 +37,25 @@ fix:
 tests:
   - name: in the background under a simple service
     given:
-      config_file: [{ node: "h:9001", file: /c/redis.conf, cluster_enabled: 1 }]
-      config: [{ node: "h:9001", name: daemonize, value: "yes", origin: /c/redis.conf }]
-      supervisor: [{ machine: m, source: /etc/systemd/system/r.service, config: /c/redis.conf, type: simple }]
+      config_file: [{ node: "h:1", file: /c/redis.conf }]
+      config: [{ node: "h:1", name: daemonize, value: "yes", origin: /c/redis.conf }]
+      supervisor: [{ source: /etc/systemd/system/r.service, config: /c/redis.conf, type: simple }]
     expect: [{ daemonize: "yes", type: simple }]
   - name: in the foreground under a forking one
     given:
-      config_file: [{ node: "h:9001", file: /c/redis.conf, cluster_enabled: 1 }]
-      supervisor: [{ machine: m, source: /s, config: /c/redis.conf, type: forking }]
+      config_file: [{ node: "h:1", file: /c/redis.conf }]
+      supervisor: [{ source: /s, config: /c/redis.conf, type: forking }]
     expect: [{ daemonize: "no" }]
   - name: as Debian has it, and a server that knows its supervisor
     given:
-      config_file: [{ node: "h:9001", file: /c/1, cluster_enabled: 1 }, { node: "h:9002", file: /c/2, cluster_enabled: 1 }, { node: "h:9003", file: /c/3, cluster_enabled: 1 }]
+      config_file: [{ node: "h:1", file: /c/1 }, { node: "h:2", file: /c/2 }, { node: "h:3", file: /c/3 }]
       config:
-        - { node: "h:9001", name: daemonize, value: "yes", origin: /c/1 }
-        - { node: "h:9002", name: daemonize, value: "yes", origin: /c/2 }
-        - { node: "h:9002", name: supervised, value: systemd, origin: /c/2 }
-        - { node: "h:9003", name: daemonize, value: "yes", origin: /c/3 }
+        - { node: "h:1", name: daemonize, value: "yes", origin: /c/1 }
+        - { node: "h:2", name: daemonize, value: "yes", origin: /c/2 }
+        - { node: "h:2", name: supervised, value: systemd, origin: /c/2 }
+        - { node: "h:3", name: daemonize, value: "yes", origin: /c/3 }
       supervisor:
-        - { machine: m, source: /s1, config: /c/1, type: notify, daemonize: "no", supervised: systemd }
-        - { machine: m, source: /s2, config: /c/2, type: notify }
-        - { machine: m, source: /s3, config: /c/3, type: forking }
+        - { source: /s1, config: /c/1, type: notify, daemonize: "no", supervised: systemd }
+        - { source: /s2, config: /c/2, type: notify }
+        - { source: /s3, config: /c/3, type: forking }
     expect: []

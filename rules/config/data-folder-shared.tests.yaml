@@ -1,29 +1,13 @@
 tests:
-  - name: "needs f.cluster_enabled = 1"
+  - name: two nodes name no folder, and two single servers name the one that the files are in
     given:
       config_file:
-        - { node: "h:9001", file: "/c/1", host: "h", cluster_enabled: 2, data_folder: "/d" }
-        - { node: "h:9002", file: "/c/2", host: "h", cluster_enabled: 1, data_folder: "/d" }
-      config: [{ node: "h:9002", name: "dir", value: "/d", origin: "/c/2" }]
-    expect: []
-  - name: "needs g.cluster_enabled = 1"
-    given:
-      config_file:
-        - { node: "h:9001", file: "/c/1", host: "h", cluster_enabled: 1, data_folder: "/d" }
-        - { node: "h:9002", file: "/c/2", host: "h", cluster_enabled: 2, data_folder: "/d" }
-      config: [{ node: "h:9002", name: "dir", value: "/d", origin: "/c/2" }]
-    expect: []
-  - name: "needs c.origin IN (f.file, g.file)"
-    given:
-      config_file:
-        - { node: "h:9001", file: "/c/1", host: "h", cluster_enabled: 1, data_folder: "/d" }
-        - { node: "h:9002", file: "/c/3", host: "h", cluster_enabled: 1, data_folder: "/d" }
-      config: [{ node: "h:9002", name: "dir", value: "/d", origin: "/c/2" }]
-    expect: []
-  - name: "needs c.name = 'dir'"
-    given:
-      config_file:
-        - { node: "h:9001", file: "/c/1", host: "h", cluster_enabled: 1, data_folder: "/d" }
-        - { node: "h:9002", file: "/c/2", host: "h", cluster_enabled: 1, data_folder: "/d" }
-      config: [{ node: "h:9002", name: "other", value: "/d", origin: "/c/2" }]
+        - { file: /c/1, host: h, cluster_enabled: 0, data_folder: /c }
+        - { file: /c/2, host: h, cluster_enabled: 1, data_folder: /c }
+        - { file: /c/3, host: h, cluster_enabled: 1, data_folder: /c }
+        - { file: /c/4, host: h, cluster_enabled: 0, data_folder: /c }
+      config:
+        - { name: dir, value: /c, origin: /c/1 }
+        - { name: port, value: "7002", origin: /c/2 }
+        - { name: dir, value: /c, origin: /c/4 }
     expect: []

@@ -13,21 +13,17 @@ sql: |
 message: "{file} and {other_file} both use {folder} as their data folder"
 impact: "files with the same name are overwritten: nodes.conf, dumps, the AOF folder"
 explain: |
-  A node keeps nodes.conf, its RDB and its AOF in its folder: dir, else the folder in which it is started. Two nodes in one folder can coexist only if
-  every one of those names differs, cluster-config-file, dbfilename, appendfilename and, from 7.0 on, appenddirname; forgetting one costs data. The
-  tutorial's way, a folder for each node, has no such trap.
-explains:
-  - host/server-ends-at-start
-  - topology/cloned-node
-  - topology/nodes-conf-shared
-  - persistence/persistence-files-shared
-evidence:
-  - { source: "{file}", text: "{folder}" }
-  - { source: "{other_file}", text: "{folder}" }
+  A node keeps nodes.conf, its RDB and its AOF in its folder: dir, else the folder in which it is started. Two nodes in
+  one folder can coexist only if every one of those names differs, cluster-config-file, dbfilename, appendfilename and,
+  from 7.0 on, appenddirname; forgetting one costs data. The tutorial's way, a folder for each node, has no such trap.
+explains: [host/server-ends-at-start, topology/cloned-node, topology/nodes-conf-shared,
+  persistence/persistence-files-shared]
+evidence: [{ source: "{file}", text: "{folder}" }, { source: "{other_file}", text: "{folder}" }]
 falsepositives:
-  - "The files belong to different machines: say so with cluster-announce-ip or an address in bind, and they are told apart."
-references:
-  - "redis/redis#8273"
+  - >-
+    The files belong to different machines: say so with cluster-announce-ip or an address in bind, and they are told
+    apart.
+references: ["redis/redis#8273"]
 fix:
   - advice: |
       Give each node a folder of its own, in {other_file}, while it is stopped:
@@ -36,21 +32,21 @@ tests:
   - name: one dir for two
     given:
       config_file:
-        - { node: "h:9001", file: /c/1, host: h, cluster_enabled: 1, data_folder: /d }
-        - { node: "h:9002", file: /c/2, host: h, cluster_enabled: 1, data_folder: /d }
-      config: [{ node: "h:9002", name: dir, value: /d, origin: /c/2 }]
-    expect: [{ node: "h:9001", other: "h:9002", folder: /d }]
+        - { node: "h:1", file: /c/1, host: h, cluster_enabled: 1, data_folder: /d }
+        - { node: "h:2", file: /c/2, host: h, cluster_enabled: 1, data_folder: /d }
+      config: [{ node: "h:2", name: dir, origin: /c/2 }]
+    expect: [{ node: "h:1", other: "h:2", folder: /d }]
   - name: a folder for each, and one path on two machines
     given:
       config_file:
-        - { node: "h:9001", file: /c/1, host: h, cluster_enabled: 1, data_folder: /d/1 }
-        - { node: "h:9002", file: /c/2, host: h, cluster_enabled: 1, data_folder: /d/2 }
+        - { node: "h:1", file: /c/1, host: h, cluster_enabled: 1, data_folder: /d/1 }
+        - { node: "h:2", file: /c/2, host: h, cluster_enabled: 1, data_folder: /d/2 }
         - { node: "g:9001", file: /c/3, host: g, cluster_enabled: 1, data_folder: /d/1 }
-      config: [{ node: "h:9001", name: dir, value: /d/1, origin: /c/1 }, { node: "g:9001", name: dir, value: /d/1, origin: /c/3 }]
+      config: [{ node: "h:1", name: dir, origin: /c/1 }, { node: "g:9001", name: dir, origin: /c/3 }]
     expect: []
   - name: files side by side that name no folder
     given:
       config_file:
-        - { node: "h:9001", file: /c/1, host: h, cluster_enabled: 1, data_folder: /c }
-        - { node: "h:9002", file: /c/2, host: h, cluster_enabled: 1, data_folder: /c }
+        - { node: "h:1", file: /c/1, host: h, cluster_enabled: 1, data_folder: /c }
+        - { node: "h:2", file: /c/2, host: h, cluster_enabled: 1, data_folder: /c }
     expect: []

@@ -6,32 +6,25 @@ subjects: [node]
 topics: ["{name}"]
 sql: |
   SELECT c.node AS node, c.name AS name, c.value AS value,
-    CASE c.name WHEN 'timeout' THEN '0' ELSE '300' END AS wanted, l.connected AS connected,
-    CASE c.name WHEN 'timeout' THEN 'it closes idle connections after that many seconds, pooled ones too'
-      ELSE 'connections from dead hosts stay open forever' END AS how
+    IIF(c.name = 'timeout', '0', '300') AS wanted, IIF(c.name = 'timeout', 'timeout', NULL) AS "case"
   FROM config AS c
-  LEFT JOIN client_load AS l ON l.node = c.node
   WHERE c.shadowed IS NULL
     AND (
       (c.name = 'tcp-keepalive' AND CAST(c.value AS INTEGER) = 0)
       -- Connection pools keep spare connections for minutes.
       OR (c.name = 'timeout' AND CAST(c.value AS INTEGER) BETWEEN 1 AND 59)
     )
-message: "{node:node} has {name} {value}: {how}"
-impact: "connections from dead hosts pile up to maxclients, or pools lose their idle connections"
+message: "{node:node} has {name} {value}: connections from dead hosts stay open forever"
+impact: "they pile up to maxclients"
 explain: |
   tcp-keepalive lets the kernel probe idle connections from time to time; with 0 a client whose host lost power stays
   connected forever and counts against maxclients. The default is 300 seconds.
-  timeout closes clients that are idle for that long. A value below a minute closes the idle connections of every pool: the
-  next command on them fails, and the pool keeps reconnecting. 0, the default, never closes them.
-explains:
-  - config/critical-config-drift
-evidence:
-  - { node: node, config: "{name}" }
-falsepositives:
-  - "A load balancer in front closes idle connections anyway, and the value follows it by design."
-references:
-  - "https://redis.io/docs/latest/develop/reference/clients/"
+  timeout closes clients that are idle for that long. A value below a minute closes the idle connections of every pool:
+  the next command on them fails, and the pool keeps reconnecting. 0, the default, never closes them.
+explains: [config/critical-config-drift]
+evidence: [{ node: node, config: "{name}" }]
+falsepositives: ["A load balancer in front closes idle connections anyway, and the value follows it by design."]
+references: ["https://redis.io/docs/latest/develop/reference/clients/"]
 fix:
   - title: "set {name} to {wanted} on {node}"
     risk: safe
@@ -45,21 +38,27 @@ fix:
         redis-cli -u redis://{node} CONFIG SET tcp-keepalive 300
         redis-cli -u redis://{node} CONFIG SET timeout 0
         redis-cli -u redis://{node} CONFIG REWRITE
+cases:
+  timeout:
+    message: "{node:node} has {name} {value}: it closes idle connections after that many seconds, pooled ones too"
+    impact: "pools lose their idle connections, and the next command on them fails"
 tests:
   - name: keepalive is off
-    given: { config: [{ node: "h:9001", name: tcp-keepalive, value: "0", origin: live }] }
-    expect: [{ node: "h:9001", name: tcp-keepalive, value: "0" }]
+    given: { config: [{ node: "h:1", name: tcp-keepalive, value: "0", origin: live }] }
+    expect: [{ node: "h:1", name: tcp-keepalive, value: "0" }]
   - name: clients are cut after ten seconds
-    given: { config: [{ node: "h:9001", name: timeout, value: "10", origin: live }] }
-    expect: [{ name: timeout }]
+    given: { config: [{ node: "h:1", name: timeout, value: "10", origin: live }] }
+    expect: [{ name: timeout, case: timeout }]
   - name: the defaults
     given:
-      config: [{ node: "h:9001", name: tcp-keepalive, value: "300", origin: live }, { node: "h:9001", name: timeout, value: "0", origin: live }]
+      config:
+        - { node: "h:1", name: tcp-keepalive, value: "300", origin: live }
+        - { node: "h:1", name: timeout, value: "0", origin: live }
     expect: []
   - name: an hour is not harm, and a file is not what runs
     given:
       config:
-        - { node: "h:9001", name: timeout, value: "3600", origin: live }
-        - { node: "h:9001", name: timeout, value: "10", origin: /c/redis.conf, shadowed: 1 }
-        - { node: "h:9001", name: repl-timeout, value: "10", origin: live }
+        - { node: "h:1", name: timeout, value: "3600", origin: live }
+        - { node: "h:1", name: timeout, value: "10", origin: /c/redis.conf, shadowed: 1 }
+        - { node: "h:1", name: repl-timeout, value: "10", origin: live }
     expect: []

@@ -1,30 +1,20 @@
 tests:
-  - name: masterauth alone, but secret.origin is empty
+  - name: one file lacks requirepass and has users, beside a complete file
     given:
-      config_file: [{ node: "h:9001", file: "/c/9001/redis.conf", cluster_enabled: 1 }]
+      config_file: [{ file: /1.conf, cluster_enabled: 1 }, { file: /2.conf, cluster_enabled: 1 }]
       secret:
-        - { node: "h:9001", origin: "", name: requirepass, is_set: 0 }
-        - { node: "h:9001", origin: "/c/9001/redis.conf", file: "/c/auth.conf", line: 1, name: masterauth, is_set: 1, value_no: 1 }
-    expect: []
-  - name: masterauth alone, but secret.origin is empty (2)
+        - { origin: /1.conf, name: requirepass, is_set: 0 }
+        - { origin: /1.conf, name: masterauth, is_set: 1 }
+        - { origin: /2.conf, name: requirepass, is_set: 1 }
+        - { origin: /2.conf, name: masterauth, is_set: 1 }
+      acl_user:
+        - { origin: /1.conf, user: default, passwords: 0 }
+        - { origin: /1.conf, user: app, passwords: 1 }
+        - { origin: /2.conf, user: default, passwords: 1 }
+    expect: [{ file: /1.conf, absent: requirepass }]
+  - name: a single server with a password, where no file has replicaof
     given:
-      config_file: [{ node: "h:9001", file: "/c/9001/redis.conf", cluster_enabled: 1 }]
-      secret:
-        - { node: "h:9001", origin: "/c/9001/redis.conf", name: requirepass, is_set: 0 }
-        - { node: "h:9001", origin: "", file: "/c/auth.conf", line: 1, name: masterauth, is_set: 1, value_no: 1 }
-    expect: []
-  - name: users come from an aclfile, but config.origin is live
-    given:
-      config_file: [{ node: "h:9001", file: "/c/9001/redis.conf", cluster_enabled: 1 }]
-      config: [{ node: "h:9001", name: aclfile, value: "users.acl", origin: live }]
-      secret:
-        - { node: "h:9001", origin: "/c/9001/redis.conf", name: requirepass, is_set: 0 }
-        - { node: "h:9001", origin: "/c/9001/redis.conf", name: masterauth, is_set: 1, value_no: 1 }
-    expect: [{ file: "/c/9001/redis.conf" }]
-  - name: masterauth alone, but secret.name is masterauth
-    given:
-      config_file: [{ node: "h:9001", file: "/c/9001/redis.conf", cluster_enabled: 1 }]
-      secret:
-        - { node: "h:9001", origin: "/c/9001/redis.conf", name: masterauth, is_set: 0 }
-        - { node: "h:9001", origin: "/c/9001/redis.conf", file: "/c/auth.conf", line: 1, name: masterauth, is_set: 1, value_no: 1 }
+      config_file: [{ file: /1.conf, cluster_enabled: 0 }]
+      secret: [{ origin: /1.conf, name: requirepass, is_set: 1 }, { origin: /1.conf, name: masterauth, is_set: 0 }]
+      config: [{ name: port, value: "6379", origin: /1.conf }, { name: replicaof, value: "", origin: live }]
     expect: []

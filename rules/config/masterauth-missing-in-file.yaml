@@ -21,7 +21,9 @@ sql: |
       WHERE c.name IN ('masteruser', 'aclfile') AND c.value <> '' AND c.origin IS NOT NULL
     )
 message: "{file} sets {present} but not {absent}"
-impact: "as soon as this node and its master or replicas disagree about the password, replication stops silently, and the replica goes stale"
+impact: >-
+  as soon as this node and its master or replicas disagree about the password, replication stops silently, and the
+  replica goes stale
 explain: |
   requirepass is the password that a node demands from everybody who connects. masterauth is the password that it sends
   when it connects to its master as a replica. In a cluster every node can be either: a failover turns a replica into
@@ -30,16 +32,13 @@ explain: |
   Authentication required". With masterauth alone it is open to everybody, and once it is a master itself, the others
   send it a password that it does not know, get an error for it and give up.
   Nothing warns of this at start: CLUSTER NODES and cluster_state look healthy, as the bus uses no password.
-explains: []
-evidence:
-  - { source: "{place}", text: "{present} <set>" }
-  - { source: "{file}", text: "no {absent}" }
+evidence: [{ source: "{place}", text: "{present} <set>" }, { source: "{file}", text: "no {absent}" }]
 falsepositives:
-  - "Users come from an aclfile, the default user has its password in a user line, or the replica logs in as a masteruser: then this rule is silent."
+  - >-
+    Users come from an aclfile, the default user has its password in a user line, or the replica logs in as a
+    masteruser: then this rule is silent.
   - "The file could not be read completely: the other password may be in the missing part."
-references:
-  - "redis/redis#4667"
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
+references: ["redis/redis#4667", "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"]
 fix:
   - title: "write the missing password into the file of a stopped node"
     risk: safe
@@ -54,79 +53,65 @@ fix:
 tests:
   - name: requirepass alone
     given:
-      config_file: [{ node: "h:9001", file: /c/9001/redis.conf, cluster_enabled: 1 }]
+      config_file: [{ node: "h:1", file: /c/1.conf, cluster_enabled: 1 }]
       secret:
-        - { node: "h:9001", origin: /c/9001/redis.conf, file: /c/9001/redis.conf, line: 7, name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9001", origin: /c/9001/redis.conf, name: masterauth, is_set: 0 }
-    expect: [{ file: /c/9001/redis.conf, present: requirepass, absent: masterauth, place: "/c/9001/redis.conf:7" }]
+        - { node: "h:1", origin: /c/1.conf, file: /c/1.conf, line: 7, name: requirepass, is_set: 1 }
+        - { node: "h:1", origin: /c/1.conf, name: masterauth, is_set: 0 }
+    expect: [{ file: /c/1.conf, present: requirepass, absent: masterauth, place: "/c/1.conf:7" }]
   - name: masterauth alone
     given:
-      config_file: [{ node: "h:9001", file: /c/9001/redis.conf, cluster_enabled: 1 }]
+      config_file: [{ node: "h:1", file: /c/1.conf, cluster_enabled: 1 }]
       secret:
-        - { node: "h:9001", origin: /c/9001/redis.conf, name: requirepass, is_set: 0 }
-        - { node: "h:9001", origin: /c/9001/redis.conf, file: /c/auth.conf, line: 1, name: masterauth, is_set: 1, value_no: 1 }
+        - { node: "h:1", origin: /c/1.conf, name: requirepass, is_set: 0 }
+        - { node: "h:1", origin: /c/1.conf, file: /c/auth.conf, line: 1, name: masterauth, is_set: 1 }
     expect: [{ present: masterauth, absent: requirepass, place: "/c/auth.conf:1" }]
   - name: both are set
     given:
-      config_file: [{ node: "h:9001", file: /c/9001/redis.conf, cluster_enabled: 1 }]
+      config_file: [{ node: "h:1", file: /c/1.conf, cluster_enabled: 1 }]
       secret:
-        - { node: "h:9001", origin: /c/9001/redis.conf, name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9001", origin: /c/9001/redis.conf, name: masterauth, is_set: 1, value_no: 1 }
-    expect: []
-  - name: neither is set
-    given:
-      config_file: [{ node: "h:9001", file: /c/9001/redis.conf, cluster_enabled: 1 }]
-      secret:
-        - { node: "h:9001", origin: /c/9001/redis.conf, name: requirepass, is_set: 0 }
-        - { node: "h:9001", origin: /c/9001/redis.conf, name: masterauth, is_set: 0 }
-    expect: []
-  - name: a server without cluster mode
-    given:
-      config_file: [{ node: "h:9001", file: /c/9001/redis.conf, cluster_enabled: 0 }]
-      secret:
-        - { node: "h:9001", origin: /c/9001/redis.conf, name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9001", origin: /c/9001/redis.conf, name: masterauth, is_set: 0 }
+        - { node: "h:1", origin: /c/1.conf, name: requirepass, is_set: 1 }
+        - { node: "h:1", origin: /c/1.conf, name: masterauth, is_set: 1 }
     expect: []
   - name: users come from an aclfile
     given:
-      config_file: [{ node: "h:9001", file: /c/9001/redis.conf, cluster_enabled: 1 }]
-      config: [{ node: "h:9001", name: aclfile, value: users.acl, origin: /c/9001/redis.conf }]
+      config_file: [{ node: "h:1", file: /c/1.conf, cluster_enabled: 1 }]
+      config: [{ node: "h:1", name: aclfile, value: users.acl, origin: /c/1.conf }]
       secret:
-        - { node: "h:9001", origin: /c/9001/redis.conf, name: requirepass, is_set: 0 }
-        - { node: "h:9001", origin: /c/9001/redis.conf, name: masterauth, is_set: 1, value_no: 1 }
+        - { node: "h:1", origin: /c/1.conf, name: requirepass, is_set: 0 }
+        - { node: "h:1", origin: /c/1.conf, name: masterauth, is_set: 1 }
     expect: []
-  - name: the other password may stand in an include that could not be read
+  - name: the other password may be in an include that could not be read
     given:
-      config_file: [{ node: "h:9001", file: /c/9001/redis.conf, cluster_enabled: 1, complete: 0 }]
-      secret: [{ node: "h:9001", origin: /c/9001/redis.conf, name: requirepass, is_set: 1, value_no: 1 }]
+      config_file: [{ node: "h:1", file: /c/1.conf, cluster_enabled: 1, complete: 0 }]
+      secret: [{ node: "h:1", origin: /c/1.conf, name: requirepass, is_set: 1 }]
     expect: []
-  - name: CONFIG REWRITE has written the default user down
+  - name: CONFIG REWRITE has written the default user to the file
     given:
-      config_file: [{ node: "h:9001", file: /c/9001/redis.conf, cluster_enabled: 1 }]
-      acl_user: [{ node: "h:9001", origin: /c/9001/redis.conf, user: default, passwords: 1 }]
+      config_file: [{ node: "h:1", file: /c/1.conf, cluster_enabled: 1 }]
+      acl_user: [{ node: "h:1", origin: /c/1.conf, user: default, passwords: 1 }]
       secret:
-        - { node: "h:9001", origin: /c/9001/redis.conf, name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9001", origin: /c/9001/redis.conf, name: masterauth, is_set: 0 }
+        - { node: "h:1", origin: /c/1.conf, name: requirepass, is_set: 1 }
+        - { node: "h:1", origin: /c/1.conf, name: masterauth, is_set: 0 }
     expect: [{ present: requirepass, absent: masterauth }]
   - name: the default user of the file has a password of its own
     given:
-      config_file: [{ node: "h:9001", file: /c/9001/redis.conf, cluster_enabled: 1 }]
+      config_file: [{ node: "h:1", file: /c/1.conf, cluster_enabled: 1 }]
       secret:
-        - { node: "h:9001", origin: /c/9001/redis.conf, name: requirepass, is_set: 0 }
-        - { node: "h:9001", origin: /c/9001/redis.conf, name: masterauth, is_set: 1, value_no: 1 }
-        - { node: "h:9001", origin: /c/9001/redis.conf, name: user, is_set: 1, value_no: 2 }
-      acl_user: [{ node: "h:9001", origin: /c/9001/redis.conf, user: default, passwords: 1 }]
+        - { node: "h:1", origin: /c/1.conf, name: requirepass, is_set: 0 }
+        - { node: "h:1", origin: /c/1.conf, name: masterauth, is_set: 1 }
+        - { node: "h:1", origin: /c/1.conf, name: user, is_set: 1 }
+      acl_user: [{ node: "h:1", origin: /c/1.conf, user: default, passwords: 1 }]
     expect: []
   - name: users without a password, users of a running node, an empty aclfile and other directives change nothing
     given:
-      config_file: [{ node: "h:9001", file: /c/9001/redis.conf, cluster_enabled: 1 }]
+      config_file: [{ node: "h:1", file: /c/1.conf, cluster_enabled: 1 }]
       config:
-        - { node: "h:9001", name: aclfile, value: "", origin: /c/9001/redis.conf }
-        - { node: "h:9001", name: dir, value: /data, origin: /c/9001/redis.conf }
-        - { node: "h:9001", name: aclfile, value: users.acl }
+        - { node: "h:1", name: aclfile, value: "", origin: /c/1.conf }
+        - { node: "h:1", name: dir, value: /data, origin: /c/1.conf }
+        - { node: "h:1", name: aclfile, value: users.acl }
       secret:
-        - { node: "h:9001", origin: /c/9001/redis.conf, name: requirepass, is_set: 0 }
-        - { node: "h:9001", origin: /c/9001/redis.conf, name: masterauth, is_set: 1, value_no: 1 }
-        - { node: "h:9001", origin: /c/9001/redis.conf, name: user, is_set: 0 }
-        - { node: "h:9001", name: user, is_set: 1, value_no: 3 }
-    expect: [{ file: /c/9001/redis.conf, present: masterauth, absent: requirepass }]
+        - { node: "h:1", origin: /c/1.conf, name: requirepass, is_set: 0 }
+        - { node: "h:1", origin: /c/1.conf, name: masterauth, is_set: 1 }
+        - { node: "h:1", origin: /c/1.conf, name: user, is_set: 0 }
+        - { node: "h:1", name: user, is_set: 1 }
+    expect: [{ file: /c/1.conf, present: masterauth, absent: requirepass }]

@@ -9,7 +9,8 @@ sql: |
   FROM config AS c
   LEFT JOIN node AS n ON n.node = c.node
   LEFT JOIN config_file AS f ON f.file = c.origin
-  WHERE c.name = 'cluster-node-timeout' AND c.shadowed IS NULL AND n.known_nodes IS NOT 1 AND f.cluster_enabled IS NOT 0
+  WHERE c.name = 'cluster-node-timeout' AND c.shadowed IS NULL
+    AND n.known_nodes IS NOT 1 AND f.cluster_enabled IS NOT 0
     -- The default is 15 s. Above a minute a dead master costs its slots for over two.
     AND CAST(c.value AS INTEGER) > 60000
   GROUP BY CAST(c.value AS INTEGER)
@@ -19,14 +20,11 @@ explain: |
   A node is suspected after cluster-node-timeout of silence and marked fail when most masters agree; only then may a
   replica stand for election. With a timeout of minutes a dead master means minutes of errors for its slots.
   Very long values are usually left over from a move of big keys or a slow start, during which somebody raised them.
-explains:
-  - config/running-differs-from-file
-evidence:
-  - { node: node, config: cluster-node-timeout }
+explains: [config/running-differs-from-file]
+evidence: [{ node: node, config: cluster-node-timeout }]
 falsepositives:
   - "The value is intended: pauses of that length are normal here, and a late failover is the lesser evil."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
   - advice: |
       Unless you need it, go back to the default of 15 seconds on every node:
@@ -47,7 +45,7 @@ tests:
     expect: [{ node: "h:1", timeout_ms: 120000 }]
   - name: a minute; a node alone; the file of one that runs otherwise; no cluster
     given:
-      node: [{ node: "h:2", state: answered, known_nodes: 1 }]
+      node: [{ node: "h:2", known_nodes: 1 }]
       config_file: [{ node: "h:4", file: /4.conf, cluster_enabled: 0 }]
       config:
         - { node: "h:1", name: cluster-node-timeout, value: "60000", origin: live }

@@ -30,21 +30,20 @@ sql: |
 message: "{node:node} stalled for {pause_ms:number} ms ({what}), and the node timeout is {timeout_ms:number} ms"
 impact: "the next pause like that can get this node marked fail and replaced, although it is healthy"
 explain: |
-  A server works in one thread: while it runs one slow command, forks for a save or waits for the disk, it answers neither
-  clients nor the cluster bus. If the silence reaches cluster-node-timeout, the others mark the node fail and a replica
-  takes over. The old master comes back a moment later, and writes that it accepted meanwhile are lost.
-  The timeout has to be at least twice the longest pause that is normal for this data. Or the pause has to go: a huge key
+  A server works in one thread: while it runs one slow command, forks for a save or waits for the disk, it answers
+  neither clients nor the cluster bus. If the silence reaches cluster-node-timeout, the others mark the node fail and a
+  replica takes over. The old master comes back a moment later, and writes that it accepted meanwhile are lost. The
+  timeout has to be at least twice the longest pause that is normal for this data. Or the pause has to go: a huge key
   that is deleted at once, KEYS or a long script, a fork of a large process with transparent huge pages.
-explains:
-  - config/running-differs-from-file
+explains: [config/running-differs-from-file]
 evidence:
   - { source: "{node:node} {source}", text: "{what}: {pause_ms:number} ms" }
   - { node: node, config: cluster-node-timeout }
 falsepositives:
-  - "The pause was a single event, say a debugger or a migration of the machine: SLOWLOG RESET and LATENCY RESET clear it."
-references:
-  - "redis/redis#2820"
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
+  - >-
+    The pause was a single event, say a debugger or a migration of the machine: SLOWLOG RESET and LATENCY RESET clear
+    it.
+references: ["redis/redis#2820", "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"]
 fix:
   - title: "tolerate such pauses, on every node"
     risk: safe
@@ -60,32 +59,34 @@ fix:
 tests:
   - name: a command took longer than half the timeout
     given:
-      node: [{ node: "h:9001", state: answered, node_timeout_ms: 2000 }]
-      slow_entry: [{ node: "h:9001", kind: slow, duration_us: 4000000, command: debug }, { node: "h:9001", kind: slow, duration_us: 20000, command: keys }]
-    expect: [{ node: "h:9001", pause_ms: 4000, timeout_ms: 2000, what: debug, source: SLOWLOG }]
+      node: [{ node: "h:1", state: answered, node_timeout_ms: 2000 }]
+      slow_entry:
+        - { node: "h:1", kind: slow, duration_us: 4000000, command: debug }
+        - { node: "h:1", kind: slow, duration_us: 20000, command: keys }
+    expect: [{ node: "h:1", pause_ms: 4000, timeout_ms: 2000, what: debug, source: SLOWLOG }]
   - name: a fork
     given:
-      node: [{ node: "h:9001", state: answered, node_timeout_ms: 1000 }]
-      activity: [{ node: "h:9001", fork_us: 700000 }]
+      node: [{ node: "h:1", state: answered, node_timeout_ms: 1000 }]
+      activity: [{ node: "h:1", fork_us: 700000 }]
     expect: [{ what: fork, pause_ms: 700 }]
   - name: the latency monitor saw it
     given:
-      node: [{ node: "h:9001", state: answered, node_timeout_ms: 1000 }]
-      latency_event: [{ node: "h:9001", event: aof-write, max_ms: 900 }]
+      node: [{ node: "h:1", state: answered, node_timeout_ms: 1000 }]
+      latency_event: [{ node: "h:1", event: aof-write, max_ms: 900 }]
     expect: [{ what: aof-write }]
   - name: pauses are far below the timeout
     given:
-      node: [{ node: "h:9001", state: answered, node_timeout_ms: 15000 }]
-      slow_entry: [{ node: "h:9001", kind: slow, duration_us: 4000000, command: keys }]
-      activity: [{ node: "h:9001", fork_us: 700 }]
+      node: [{ node: "h:1", state: answered, node_timeout_ms: 15000 }]
+      slow_entry: [{ node: "h:1", kind: slow, duration_us: 4000000, command: keys }]
+      activity: [{ node: "h:1", fork_us: 700 }]
     expect: []
   - name: a large request is not a pause
     given:
-      node: [{ node: "h:9001", state: answered, node_timeout_ms: 1000 }]
-      slow_entry: [{ node: "h:9001", kind: large-request, bytes: 90000000, duration_us: 90000000, command: set }]
+      node: [{ node: "h:1", state: answered, node_timeout_ms: 1000 }]
+      slow_entry: [{ node: "h:1", kind: large-request, duration_us: 90000000, command: set }]
     expect: []
   - name: a node that does not answer now is another finding
     given:
-      node: [{ node: "h:9001", state: unresponsive, node_timeout_ms: 1000 }]
-      slow_entry: [{ node: "h:9001", kind: slow, duration_us: 4000000, command: debug }]
+      node: [{ node: "h:1", state: unresponsive, node_timeout_ms: 1000 }]
+      slow_entry: [{ node: "h:1", kind: slow, duration_us: 4000000, command: debug }]
     expect: []

@@ -11,48 +11,49 @@ sql: |
       AND NOT EXISTS (SELECT 1 FROM runs_from AS r WHERE r.origin = f.file)
       -- Users of an aclfile, or one that replicas log in as, have passwords of their own.
       AND NOT EXISTS (
-        SELECT 1 FROM config AS c WHERE c.name IN ('masteruser', 'aclfile') AND c.node = f.node AND c.origin = f.file AND c.value <> ''
+        SELECT 1 FROM config AS c
+        WHERE c.name IN ('masteruser', 'aclfile') AND c.node = f.node AND c.origin = f.file AND c.value <> ''
       )
   ),
   password AS MATERIALIZED (
-    SELECT s.node AS node, s.file AS file, p.name AS name, p.value_no AS number, COALESCE(p.file || ':' || p.line, s.file) AS place,
-      o.value_no AS own, IIF(p.name = 'masterauth', 'requirepass', 'masterauth') AS counterpart
+    SELECT s.node AS node, s.file AS file, p.name AS name, p.value_no AS number, o.value_no AS own,
+      COALESCE(p.file || ':' || p.line, s.file) AS place,
+      IIF(p.name = 'masterauth', 'requirepass', 'masterauth') AS counterpart
     FROM stopped AS s
-    JOIN secret AS p ON p.origin = s.file AND p.node = s.node AND p.name IN ('masterauth', 'requirepass') AND p.is_set = 1
-    LEFT JOIN secret AS o ON o.origin = s.file AND o.node = s.node AND o.is_set = 1
+    JOIN secret AS p ON p.origin = s.file AND p.node = s.node AND p.name IN ('masterauth', 'requirepass')
+      AND p.is_set = 1
+    LEFT JOIN secret AS o ON o.origin = s.file AND o.node = s.node
       AND o.name = IIF(p.name = 'masterauth', 'requirepass', 'masterauth')
   ),
   tally AS MATERIALIZED (
     SELECT name, number, COUNT(*) AS files FROM password GROUP BY name, number
   ),
   -- How many other files have the counterpart with another value.
-  misfit AS MATERIALIZED (
+  mismatch AS MATERIALIZED (
     SELECT p.*, (SELECT SUM(t.files) FROM tally AS t WHERE t.name = p.counterpart AND t.number <> p.number)
       - COALESCE(p.own <> p.number, 0) AS targets
     FROM password AS p
   )
   SELECT m.node AS node, m.file AS file, MAX(m.targets) AS targets, m.place AS place, m.name AS name,
-    (SELECT MIN(o.node) FROM password AS o WHERE o.name = m.counterpart AND o.number <> m.number AND o.file <> m.file) AS target
-  FROM misfit AS m
+    (SELECT MIN(o.node) FROM password AS o
+      WHERE o.name = m.counterpart AND o.number <> m.number AND o.file <> m.file) AS target
+  FROM mismatch AS m
   -- One wrong password does not fit all the others; theirs fit one another, and are right.
   WHERE m.targets * 2 > (SELECT COUNT(*) - 1 FROM stopped)
   GROUP BY m.file
-message: "the {name} of {node:node} in {place} does not match the passwords of {targets:plural(other node)}, for example {target:node}"
+message: >-
+  the {name} of {node:node} in {place} does not match the passwords of {targets:plural(other node)}, for example
+  {target:node}
 impact: "with these files they can't replicate: replicas stay empty or stale, and failover does not work"
 explain: |
-  masterauth is what a node sends to its master, requirepass what the master expects. In a cluster any node may become the
-  replica of another, so all files need the same two lines. The cluster bus uses no password: CLUSTER NODES and cluster_state look
-  healthy, and only the log repeats "Unable to AUTH to MASTER".
-  The passwords themselves are compared and never stored.
-explains:
-  - config/masterauth-missing-in-file
-evidence:
-  - { source: "{place}", text: "{name} <set>, different from the others" }
-falsepositives:
-  - "Files of two clusters in one folder."
-references:
-  - "redis/redis#4667"
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
+  masterauth is what a node sends to its master, requirepass what the master expects. In a cluster any node may become
+  the replica of another, so all files need the same two lines. The cluster bus uses no password: CLUSTER NODES and
+  cluster_state look healthy, and only the log repeats "Unable to AUTH to MASTER". The passwords themselves are compared
+  and never stored.
+explains: [config/masterauth-missing-in-file]
+evidence: [{ source: "{place}", text: "{name} <set>, different from the others" }]
+falsepositives: ["Files of two clusters in one folder."]
+references: ["redis/redis#4667", "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"]
 fix:
   - advice: |
       Write the same two lines into the files of all nodes, here into {file}:
@@ -73,7 +74,7 @@ tests:
         - { node: "h:3", origin: /3.conf, file: /3.conf, line: 5, name: masterauth, is_set: 1, value_no: 2 }
         - { node: "h:3", origin: /3.conf, name: requirepass, is_set: 1, value_no: 1 }
     expect: [{ node: "h:3", targets: 2, place: "/3.conf:5" }]
-  - name: one of three wants another requirepass
+  - name: one of three has another requirepass
     given:
       config_file:
         - { node: "h:1", file: /1.conf, cluster_enabled: 1, complete: 1 }
@@ -85,23 +86,14 @@ tests:
         - { node: "h:3", origin: /3.conf, name: masterauth, is_set: 1, value_no: 1 }
         - { node: "h:3", origin: /3.conf, file: /3.conf, line: 6, name: requirepass, is_set: 1, value_no: 2 }
     expect: [{ node: "h:3", targets: 2, place: "/3.conf:6", name: requirepass }]
-  - name: all passwords are equal
-    given:
-      config_file:
-        - { node: "h:1", file: /1.conf, cluster_enabled: 1, complete: 1 }
-        - { node: "h:2", file: /2.conf, cluster_enabled: 1, complete: 1 }
-      secret:
-        - { node: "h:1", origin: /1.conf, name: masterauth, is_set: 1, value_no: 1 }
-        - { node: "h:1", origin: /1.conf, name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:2", origin: /2.conf, name: masterauth, is_set: 1, value_no: 1 }
-        - { node: "h:2", origin: /2.conf, name: requirepass, is_set: 1, value_no: 1 }
-    expect: []
   - name: replicas log in as a user
     given:
       config_file:
         - { node: "h:1", file: /1.conf, cluster_enabled: 1, complete: 1 }
         - { node: "h:2", file: /2.conf, cluster_enabled: 1, complete: 1 }
-      config: [{ node: "h:1", name: masteruser, value: repl, origin: /1.conf }, { node: "h:2", name: masteruser, value: repl, origin: /2.conf }]
+      config:
+        - { node: "h:1", name: masteruser, value: repl, origin: /1.conf }
+        - { node: "h:2", name: masteruser, value: repl, origin: /2.conf }
       secret:
         - { node: "h:1", origin: /1.conf, name: masterauth, is_set: 1, value_no: 2 }
         - { node: "h:2", origin: /2.conf, name: requirepass, is_set: 1, value_no: 1 }

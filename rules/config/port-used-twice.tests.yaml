@@ -1,13 +1,16 @@
 tests:
-  - name: the TLS port of one is the plain port of another, but config_port.port is 9000
+  - name: two nodes have their own addresses in their files, and other values too
     given:
       config_port:
-        - { node: "h:9001", file: "/c/1/redis.conf", host: h, port: 9000, use: tls, source: a }
-        - { node: "h:9001", file: "/c/2/redis.conf", host: h, port: 9001, use: client, source: b }
-    expect: []
-  - name: the TLS port of one is the plain port of another, but config_port.use is bus
-    given:
-      config_port:
-        - { node: "h:9001", file: "/c/1/redis.conf", host: h, port: 9001, use: tls, source: a }
-        - { node: "h:9001", file: "/c/2/redis.conf", host: h, port: 9001, use: bus, source: b }
+        - { node: "a:7000", file: /a, host: h, port: 7000, use: client }
+        - { node: "b:7000", file: /b, host: h, port: 7000, use: client }
+        - { node: "c:7001", file: /c, host: h, port: 7001, use: client }
+        - { node: "c:7001", file: /c, host: h, port: 7000, use: bus }
+      config:
+        - { node: "a:7000", name: bind, value: 127.0.0.2, origin: /a }
+        - { node: "a:7000", name: bind, value: 0.0.0.0, origin: live }
+        - { node: "a:7000", name: save, value: 60 1, origin: /a }
+        - { node: "b:7000", name: bind, value: 127.0.0.3, origin: /b }
+        - { node: "b:7000", name: bind, value: 0.0.0.0, origin: live }
+        - { node: "b:7000", name: save, value: 60 1, origin: /b }
     expect: []

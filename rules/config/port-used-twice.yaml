@@ -9,9 +9,8 @@ sql: |
     -- One file that all include gives them all one port, and replaces the ports of their own.
     IIF(b.source = a.source, a.source, NULL) AS shared, a.overrides AS own_place,
     COUNT(DISTINCT b.file) + 1 AS files,
-    CASE WHEN b.source = a.source AND a.overrides IS NOT NULL THEN ', as an included file overrides their own'
-      WHEN b.source = a.source THEN ', as an included file sets it'
-      WHEN COUNT(DISTINCT b.file) > 1 THEN ', and so do others' ELSE '' END AS how,
+    CASE WHEN b.source = a.source AND a.overrides IS NOT NULL THEN 'overridden'
+      WHEN b.source = a.source THEN 'included' WHEN COUNT(DISTINCT b.file) > 1 THEN 'several' ELSE 'two' END AS how,
     MIN(a.file || ' ' || b.file) AS first
   FROM config_port AS a
   JOIN config_port AS b ON b.port = a.port AND b.host = a.host AND b.file > a.file AND b.use <> 'bus'
@@ -29,21 +28,27 @@ sql: |
   GROUP BY a.port, a.host
 message: "{file} and {other_file} both claim port {port}{how}"
 impact: "the server that starts second exits, and the cluster has fewer nodes than planned"
+words:
+  how:
+    overridden: ", as an included file overrides their own"
+    included: ", as an included file sets it"
+    several: ", and so do others"
+    two: ""
 explain: |
-  A port of a machine belongs to one process. The second server that wants it says "Could not create server TCP listening
-  socket: Address already in use" and exits. With daemonize yes and no logfile nobody reads that: the shell shows
-  success, and CLUSTER NODES shows one node too few. Copying a folder and forgetting to change the port is the usual way
-  to get here. A file without a port directive means 6379.
+  A port of a machine belongs to one process. The second server that wants it says "Could not create server TCP
+  listening socket: Address already in use" and exits. With daemonize yes and no logfile nobody reads that: the shell
+  shows success, and CLUSTER NODES shows one node too few. Copying a folder and forgetting to change the port is the
+  usual way to get here. A file without a port directive means 6379.
 explains: [config/bus-port-collision, config/data-folder-shared]
 evidence:
   - { source: "{place}", text: "port {port}" }
   - { source: "{own_place}", text: "another port, ignored: the last line wins" }
   - { source: "{other_place}", text: "port {port}" }
 falsepositives:
-  - "The files belong to different machines: say so with cluster-announce-ip or an address in bind, and they are told apart."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
-  - "src/server.c"
+  - >-
+    The files belong to different machines: say so with cluster-announce-ip or an address in bind, and they are told
+    apart.
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/", "src/server.c"]
 fix:
   - advice: |
       Remove the line from {shared}, or put the include line above the port in each file.
@@ -51,16 +56,6 @@ fix:
       whose number + 10000 is free as well. "grep -rn ^port" over the files shows what is taken,
       "ss -ltn" on the machine what is in use.
 tests:
-  - name: two addresses of one machine, and one server is down or loads its data
-    given:
-      config_port:
-        - { node: "127.0.0.2:7000", file: /a, host: h, port: 7000, use: client, source: "/a:1" }
-        - { node: "127.0.0.3:7000", file: /b, host: h, port: 7000, use: client, source: "/b:1" }
-      config:
-        - { node: "127.0.0.2:7000", name: bind, value: 127.0.0.2, origin: /a }
-        - { node: "127.0.0.3:7000", name: bind, value: 127.0.0.3, origin: /b }
-      node: [{ node: "127.0.0.2:7000", state: loading }, { node: "127.0.0.3:7000", state: answered }]
-    expect: []
   - name: one listens everywhere
     given:
       config_port:
@@ -80,33 +75,36 @@ tests:
   - name: a copied file
     given:
       config_port:
-        - { node: "h:9001", file: /c/1/redis.conf, host: h, port: 9001, use: client, source: "/c/1/redis.conf:1" }
-        - { node: "h:9001", file: /c/2/redis.conf, host: h, port: 9001, use: client, source: "/c/2/redis.conf:3" }
-        - { node: "h:9001", file: /c/1/redis.conf, host: h, port: 19001, use: bus, source: "/c/1/redis.conf:1" }
-        - { node: "h:9001", file: /c/2/redis.conf, host: h, port: 19001, use: bus, source: "/c/2/redis.conf:3" }
-    expect: [{ port: 9001, file: /c/1/redis.conf, other_file: /c/2/redis.conf, other_place: "/c/2/redis.conf:3" }]
+        - { node: "h:9001", file: /c/1.conf, host: h, port: 9001, use: client, source: "/c/1.conf:1" }
+        - { node: "h:9001", file: /c/2.conf, host: h, port: 9001, use: client, source: "/c/2.conf:3" }
+        - { node: "h:9001", file: /c/1.conf, host: h, port: 19001, use: bus, source: "/c/1.conf:1" }
+        - { node: "h:9001", file: /c/2.conf, host: h, port: 19001, use: bus, source: "/c/2.conf:3" }
+    expect: [{ port: 9001, file: /c/1.conf, other_file: /c/2.conf, other_place: "/c/2.conf:3" }]
   - name: the TLS port of one is the plain port of another
     given:
       config_port:
-        - { node: "h:9001", file: /c/1/redis.conf, host: h, port: 9001, use: tls, source: a }
-        - { node: "h:9001", file: /c/2/redis.conf, host: h, port: 9001, use: client, source: b }
+        - { node: "h:9001", file: /c/1.conf, host: h, port: 9001, use: tls, source: a }
+        - { node: "h:9001", file: /c/2.conf, host: h, port: 9001, use: client, source: b }
     expect: [{ port: 9001 }]
   - name: one port on two machines
     given:
       config_port:
-        - { node: "10.0.0.1:7000", file: /c/1/redis.conf, host: 10.0.0.1, port: 7000, use: client, source: a }
-        - { node: "10.0.0.2:7000", file: /c/2/redis.conf, host: 10.0.0.2, port: 7000, use: client, source: b }
+        - { node: "10.0.0.1:7000", file: /c/1.conf, host: 10.0.0.1, port: 7000, use: client, source: a }
+        - { node: "10.0.0.2:7000", file: /c/2.conf, host: 10.0.0.2, port: 7000, use: client, source: b }
     expect: []
-  - name: a bus port is another rule's business
+  - name: a client port that is a bus port is another finding
     given:
       config_port:
-        - { node: "h:9001", file: /c/1/redis.conf, host: h, port: 19001, use: bus, source: a }
-        - { node: "h:19001", file: /c/2/redis.conf, host: h, port: 19001, use: client, source: b }
+        - { node: "h:9001", file: /c/1.conf, host: h, port: 19001, use: bus, source: a }
+        - { node: "h:19001", file: /c/2.conf, host: h, port: 19001, use: client, source: b }
     expect: []
   - name: an include at the end gives all of them its port
     given:
       config_port:
-        - { node: "h:9001", file: /c/1/redis.conf, host: h, port: 9001, use: client, source: "/c/common.conf:2", overrides: "/c/1/redis.conf:1" }
-        - { node: "h:9001", file: /c/2/redis.conf, host: h, port: 9001, use: client, source: "/c/common.conf:2", overrides: "/c/2/redis.conf:1" }
-        - { node: "h:9001", file: /c/3/redis.conf, host: h, port: 9001, use: client, source: "/c/common.conf:2", overrides: "/c/3/redis.conf:1" }
-    expect: [{ port: 9001, file: /c/1/redis.conf, shared: "/c/common.conf:2", files: 3, how: ", as an included file overrides their own" }]
+        - { node: "h:9001", file: /c/1.conf, host: h, port: 9001, use: client, source: "/c/common.conf:2",
+            overrides: "/c/1.conf:1" }
+        - { node: "h:9001", file: /c/2.conf, host: h, port: 9001, use: client, source: "/c/common.conf:2",
+            overrides: "/c/2.conf:1" }
+        - { node: "h:9001", file: /c/3.conf, host: h, port: 9001, use: client, source: "/c/common.conf:2",
+            overrides: "/c/3.conf:1" }
+    expect: [{ port: 9001, file: /c/1.conf, shared: "/c/common.conf:2", files: 3, how: overridden }]

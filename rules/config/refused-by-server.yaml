@@ -1,6 +1,7 @@
 title: A config file has a line that the server rejects
 severity: error
 applies: ">=3.0"
+replaces: [config/unknown-directive, config/directive-newer-than-server]
 key: [node, origin, file, line]
 subjects: [node]
 sql: |
@@ -11,36 +12,97 @@ sql: |
     OR p.kind = 'unreadable' AND p.line > 0
   GROUP BY p.node, p.origin, p.file, p.line
 message: "{file}:{line}: {text}"
-impact: "the server refuses to start with this file"
+impact: "the server refuses to start with this file, so the node will be missing after its next restart"
+words:
+  hint:
+    none: ""
+    nearest: ", probably {nearest}"
 explain: |
-  A server reads its config file line by line, and exits at the first one that it rejects: a value of the wrong type or out of
-  range, an unknown unit (maxmemory takes kb, mb and gb), an unclosed quote, a missing
-  include. Afterwards it exits if lines conflict (replicaof in cluster mode) or a folder or file is missing. A running node is unaffected; the mistake waits for the next restart.
-  What servers accept is known from their own answers, Redis 6.2 to 8.2 and Valkey 8.1 to 9.1; a value that one of them accepts is valid.
-explains:
-  - config/passwords-differ-in-files
-  - config/masterauth-missing-in-file
-  - config/critical-config-drift
-  - config/node-timeout-drift
-  - host/server-ends-at-start
-  - topology/node-down
-  - topology/replica-node-down
-evidence:
-  - { source: "{file}:{line}", text: "{text}" }
+  A server reads its config file line by line, and exits at the first one that it rejects: an unknown directive, a value
+  of the wrong type or out of range, an unknown unit, an unclosed quote, a missing include. Afterwards it exits if lines
+  conflict (replicaof in cluster mode) or a folder or file is missing. A running node is unaffected; the mistake waits
+  for the next restart. Known are the directives of Redis 3.0 to 8.2 and Valkey 7.2 to 9.1, and the values that Redis
+  6.2 to 8.2 or Valkey 8.1 to 9.1 accept. New servers accept old spellings (slave-priority), but old ones not the new. A
+  name that resembles no known one may come from a newer server and is not reported, nor are module directives. A name
+  is shown only if it can hardly be a password on a line of its own.
+explains: [config/passwords-differ-in-files, config/masterauth-missing-in-file, config/critical-config-drift,
+  config/node-timeout-drift, host/server-ends-at-start, topology/node-down, topology/replica-node-down]
+evidence: [{ source: "{file}:{line}", text: "{text}" }]
 falsepositives:
   - "A copy of the file without what it includes."
-  - "A server that is newer than these and accepts more."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"
-  - "src/config.c"
+  - "A newer server, a fork or a backport that accepts more."
+  - "The file is meant for a different server than the one in the search path of this machine."
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/config/", "src/config.c"]
 fix:
   - advice: |
       Correct the line. See it with:
         sed -n {line}p {file}
+cases:
+  unknown_directive:
+    title: A config file has a directive that no server knows
+    sql: |
+      SELECT p.node AS node, p.origin AS origin, p.file AS file, p.line AS line, p.text AS text,
+        p.nearest AS nearest, IIF(p.nearest IS NULL, 'none', 'nearest') AS hint
+      FROM config_problem AS p
+      WHERE p.kind = 'unknown-directive'
+    message: "{file}:{line}: no server knows the directive {text}{hint}"
+    explains: [topology/failover-stuck, topology/orphaned-master, topology/no-replica-can-take-over,
+      replication/replication-link-down, replication/replica-refuses-stale-reads,
+      replication/min-replicas-blocks-writes, slots/slot-uncovered, clients/clusterdown-errors, topology/shard-down,
+      topology/node-down, topology/replica-node-down, host/server-not-started]
+    evidence:
+      - { source: "{file}:{line}", text: "{text}" }
+      - { source: "the nearest known directive", text: "{nearest}" }
+    fix:
+      - title: "correct the line, and start the server if it is down"
+        risk: disruptive
+        procedure: correct-file
+      - advice: |
+          Correct or delete the line. See it with:
+            sed -n {line}p {file}
+          The names that a running server knows: redis-cli CONFIG GET "*"
+  newer_directive:
+    title: A config file has a directive that the server here does not know
+    optional: [runs_from, node, tool]
+    sql: |
+      WITH server AS (
+        SELECT r.origin AS origin, n.flavour AS flavour, n.version_num AS num, n.flavour || ' ' || n.version AS version
+        FROM runs_from AS r
+        JOIN node AS n ON n.node = r.node AND n.version_num IS NOT NULL
+        UNION ALL
+        SELECT f.file, IIF(t.name = 'valkey-server', 'valkey', 'redis'), t.version_num, t.path || ' ' || t.version
+        FROM config_file AS f
+        JOIN tool AS t ON t.name IN ('redis-server', 'valkey-server') AND t.version_num IS NOT NULL
+        LEFT JOIN data_file AS d ON d.node = f.node AND d.server_version IS NOT NULL
+        LEFT JOIN log_event AS e ON e.node = f.node AND e.kind = 'started'
+        WHERE NOT EXISTS (SELECT 1 FROM runs_from AS r WHERE r.origin = f.file)
+          -- Files that Valkey ran with are not meant for a Redis that happens to be installed here.
+          AND NOT (t.name = 'redis-server' AND COALESCE(e.text, d.server_version, '') LIKE '%valkey%')
+      )
+      SELECT y.node AS node, y.origin AS origin, y.file AS file, y.line AS line, y.name AS name,
+        MIN(s.version) AS server, (y.redis_since / 10000) || '.' || (y.redis_since / 100 % 100) AS redis_since,
+        (y.valkey_since / 10000) || '.' || (y.valkey_since / 100 % 100) AS valkey_since
+      FROM young_directive AS y
+      JOIN server AS s ON s.origin = y.origin
+      GROUP BY y.node, y.origin, y.file, y.line
+      HAVING TOTAL(s.num >= IIF(s.flavour = 'valkey', y.valkey_since, y.redis_since)) = 0
+    message: "{file}:{line}: {server} does not know the directive {name}"
+    explains: []
+    evidence:
+      - { source: "{file}:{line}", text: "{name}" }
+      - { source: "{name}", text: "known from Redis {redis_since} on" }
+      - { source: "{name}", text: "known from Valkey {valkey_since} on" }
+    fix:
+      - advice: |
+          Start the node with a server that knows it, or use the older name of the setting. Delete the line only if you
+          can do without it. See it with:
+            sed -n {line}p {file}
 tests:
   - name: a unit that no server knows
     given:
-      config_problem: [{ node: "h:1", origin: /c/redis.conf, file: /c/redis.conf, line: 4, kind: bad-value, text: "maxmemory takes a size" }]
+      config_problem:
+        - { node: "h:1", origin: /c/redis.conf, file: /c/redis.conf, line: 4, kind: bad-value,
+            text: maxmemory takes a size }
     expect: [{ file: /c/redis.conf, line: 4 }]
   - name: an include that is not there, and a quote that is not closed
     given:
@@ -53,4 +115,43 @@ tests:
       config_problem:
         - { node: "h:1", origin: /c/redis.conf, file: /c/redis.conf, line: 1, kind: unlisted-directive, text: x }
         - { node: "h:1", origin: /c/redis.conf, file: /c/redis.conf, line: 0, kind: unreadable, text: x }
+    expect: []
+  - name: a misspelt directive
+    given:
+      config_problem:
+        - { node: "h:1", origin: /c/redis.conf, file: /c/redis.conf, line: 4, kind: unknown-directive,
+            text: cluster-node-timeot, nearest: cluster-node-timeout }
+    expect: [{ case: unknown_directive, line: 4, nearest: cluster-node-timeout, hint: nearest }]
+  - name: nothing near it
+    given:
+      config_problem:
+        - { node: "h:1", origin: /c/redis.conf, file: /c/redis.conf, line: 4, kind: unknown-directive,
+            text: "a word of 8 characters that is not shown" }
+    expect: [{ case: unknown_directive, line: 4, hint: none }]
+  - name: a file for 7 and a server of 4
+    given:
+      config_file: [{ node: "h:1", file: /c/redis.conf }]
+      young_directive:
+        - { node: "h:1", origin: /c/redis.conf, file: /c/redis.conf, line: 5, name: cluster-port, redis_since: 70000,
+            valkey_since: 70200 }
+      tool: [{ name: redis-server, path: /usr/bin/redis-server, version: 4.0.14, version_num: 40014 }]
+    expect: [{ case: newer_directive, line: 5, server: /usr/bin/redis-server 4.0.14, redis_since: "7.0" }]
+  - name: a file for Valkey, a node of Redis
+    given:
+      config_file: [{ node: "h:1", file: /c/redis.conf }]
+      young_directive:
+        - { node: "h:1", origin: /c/redis.conf, file: /c/redis.conf, line: 5, name: primaryauth, valkey_since: 80000 }
+      runs_from: [{ node: "h:1", file: /c/redis.conf, origin: /c/redis.conf }]
+      node: [{ node: "h:1", flavour: redis, version: 8.2.3, version_num: 80203 }]
+    expect: [{ case: newer_directive, name: primaryauth, redis_since: null, valkey_since: "8.0" }]
+  - name: new enough, one of the two servers here is, or no server is known
+    given:
+      config_file: [{ node: "h:1", file: /c/1 }, { node: "h:2", file: /c/2 }]
+      young_directive:
+        - { node: "h:1", origin: /c/1, file: /c/1, line: 5, name: cluster-port, redis_since: 70000,
+            valkey_since: 70200 }
+        - { node: "h:2", origin: /c/2, file: /c/2, line: 5, name: primaryauth, valkey_since: 80000 }
+      tool:
+        - { name: redis-server, path: /r, version: 7.0.15, version_num: 70015 }
+        - { name: valkey-server, path: /v, version: 8.1.8, version_num: 80108 }
     expect: []

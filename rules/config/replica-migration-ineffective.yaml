@@ -25,19 +25,13 @@ impact: "the spare replica stays where it is not needed, and a failure of {maste
 explain: |
   A cluster can move a replica by itself to a master that lost its last one. It does so only if
   cluster-allow-replica-migration is yes (6.2+) and the master that gives one keeps at least cluster-migration-barrier
-  replicas. Somebody switched that off or set the barrier very high, which is right while nodes are being removed and wrong
-  afterwards.
-  Replica migration serves only masters that once had a replica: for a master that never had one, move it by hand.
-explains:
-  - config/running-differs-from-file
-evidence:
-  - { node: donor, config: cluster-migration-barrier }
-  - { node: donor, config: cluster-allow-replica-migration }
-falsepositives:
-  - "Nodes are being removed right now, and replicas should stay where they are."
-references:
-  - "redis/redis#5285"
-  - "redis/redis#13244"
+  replicas. Somebody switched that off or set the barrier very high, which is right while nodes are being removed and
+  wrong afterwards. Replica migration serves only masters that once had a replica: for a master that never had one, move
+  it by hand.
+explains: [config/running-differs-from-file]
+evidence: [{ node: donor, config: cluster-migration-barrier }, { node: donor, config: cluster-allow-replica-migration }]
+falsepositives: ["Nodes are being removed right now, and replicas should stay where they are."]
+references: ["redis/redis#5285", "redis/redis#13244"]
 fix:
   - advice: |
       Move one of the spare replicas by hand, on that replica:
@@ -49,39 +43,39 @@ tests:
   - name: switched off while one shard has two and one has none
     given:
       shard:
-        - { master: "h:9001", live_replicas: 0, master_alive: 1 }
-        - { master: "h:9002", live_replicas: 2, master_alive: 1 }
+        - { master: "h:1", live_replicas: 0, master_alive: 1 }
+        - { master: "h:2", live_replicas: 2, master_alive: 1 }
       config:
-        - { node: "h:9002", name: cluster-migration-barrier, value: "1", origin: live }
-        - { node: "h:9002", name: cluster-allow-replica-migration, value: "no", origin: live }
-    expect: [{ master: "h:9001", donor: "h:9002", replicas: 2 }]
+        - { node: "h:2", name: cluster-migration-barrier, value: "1", origin: live }
+        - { node: "h:2", name: cluster-allow-replica-migration, value: "no", origin: live }
+    expect: [{ master: "h:1", donor: "h:2", replicas: 2 }]
   - name: a barrier that nobody reaches
     given:
       shard:
-        - { master: "h:9001", live_replicas: 0, master_alive: 1 }
-        - { master: "h:9002", live_replicas: 2, master_alive: 1 }
-      config: [{ node: "h:9002", name: cluster-migration-barrier, value: "999", origin: live }]
-    expect: [{ master: "h:9001", barrier: 999 }]
+        - { master: "h:1", live_replicas: 0, master_alive: 1 }
+        - { master: "h:2", live_replicas: 2, master_alive: 1 }
+      config: [{ node: "h:2", name: cluster-migration-barrier, value: "999", origin: live }]
+    expect: [{ master: "h:1", barrier: 999 }]
   - name: nobody has a replica to give
     given:
       shard:
-        - { master: "h:9001", live_replicas: 0, master_alive: 1 }
-        - { master: "h:9002", live_replicas: 1, master_alive: 1 }
-      config: [{ node: "h:9002", name: cluster-migration-barrier, value: "999", origin: live }]
+        - { master: "h:1", live_replicas: 0, master_alive: 1 }
+        - { master: "h:2", live_replicas: 1, master_alive: 1 }
+      config: [{ node: "h:2", name: cluster-migration-barrier, value: "999", origin: live }]
     expect: []
   - name: migration is on, it is a matter of seconds
     given:
       shard:
-        - { master: "h:9001", live_replicas: 0, master_alive: 1 }
-        - { master: "h:9002", live_replicas: 2, master_alive: 1 }
+        - { master: "h:1", live_replicas: 0, master_alive: 1 }
+        - { master: "h:2", live_replicas: 2, master_alive: 1 }
       config:
-        - { node: "h:9002", name: cluster-migration-barrier, value: "1", origin: live }
-        - { node: "h:9002", name: cluster-allow-replica-migration, value: "yes", origin: live }
+        - { node: "h:2", name: cluster-migration-barrier, value: "1", origin: live }
+        - { node: "h:2", name: cluster-allow-replica-migration, value: "yes", origin: live }
     expect: []
   - name: the master is dead, which is another finding
     given:
       shard:
-        - { master: "h:9001", live_replicas: 0, master_alive: 0 }
-        - { master: "h:9002", live_replicas: 2, master_alive: 1 }
-      config: [{ node: "h:9002", name: cluster-migration-barrier, value: "999", origin: live }]
+        - { master: "h:1", live_replicas: 0, master_alive: 0 }
+        - { master: "h:2", live_replicas: 2, master_alive: 1 }
+      config: [{ node: "h:2", name: cluster-migration-barrier, value: "999", origin: live }]
     expect: []

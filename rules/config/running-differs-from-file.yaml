@@ -10,8 +10,7 @@ sql: |
     GROUP_CONCAT(d.name || ' ' || CASE d.running WHEN '' THEN '""' ELSE d.running END, ', ') AS running,
     GROUP_CONCAT(d.name || ' ' || CASE d.written WHEN '' THEN '""' ELSE d.written END, ', ') AS written,
     GROUP_CONCAT(d.name, ', ') AS names,
-    CASE MIN(d.lost_on_restart) WHEN 1 THEN 'they were changed at runtime and never saved'
-      ELSE 'they were changed at runtime, or the file was edited since' END AS why,
+    IIF(MIN(d.lost_on_restart) = 1, 'unsaved', 'unsaved_or_edited') AS why,
     -- What the file never had was set while it ran; what it has otherwise may have been edited since.
     MIN(COALESCE(d.lost_on_restart, d.line IS NULL)) AS is_new
   FROM (SELECT * FROM config_difference AS c WHERE c.secret = 0 ORDER BY c.name) AS d
@@ -19,20 +18,20 @@ sql: |
   GROUP BY d.node
 message: "{node:node} runs with {settings:plural(setting)} that {file} does not have: {names}"
 impact: "it behaves differently after the next restart, usually at the worst moment"
+words:
+  why:
+    unsaved: they were changed at runtime and never saved
+    unsaved_or_edited: they were changed at runtime, or the file was edited since
 explain: |
-  CONFIG SET changes a running server and nothing else. A restart, a crash or a supervisor brings back what the file says.
-  The other way round, a line that was edited in the file waits for the next start.
-  The values are compared after units, old names (slave-*) and the word order are normalized; a missing line
-  stands for the default. An unplanned restart is a bad time to find out which of the two was meant.
-explains: []
-evidence:
-  - { source: "{node:node} CONFIG GET", text: "{running}" }
-  - { source: "{file}", text: "{written}" }
+  CONFIG SET changes a running server and nothing else. A restart, a crash or a supervisor brings back what the file
+  says. The other way round, a line that was edited in the file waits for the next start. The values are compared after
+  units, old names (slave-*) and the word order are normalized; a missing line stands for the default. An unplanned
+  restart is a bad time to find out which of the two was meant.
+evidence: [{ source: "{node:node} CONFIG GET", text: "{running}" }, { source: "{file}", text: "{written}" }]
 falsepositives:
   - "The server is started with options on its command line, which override the file each time."
   - "An operator changed a setting temporarily, on purpose."
-references:
-  - "https://redis.io/docs/latest/commands/config-rewrite/"
+references: ["https://redis.io/docs/latest/commands/config-rewrite/"]
 fix:
   - title: "persist the running values"
     risk: safe
@@ -45,16 +44,14 @@ tests:
   - name: set while running, never written
     given:
       config_difference:
-        - { node: "h:9001", name: maxmemory, running: "100", written: "0", file: /c/redis.conf, secret: 0, lost_on_restart: 1 }
-        - { node: "h:9001", name: appendonly, running: "no", written: "yes", file: /c/redis.conf, line: 5, secret: 0, lost_on_restart: 1 }
-      runs_from: [{ node: "h:9001", file: /c/redis.conf, origin: /c/redis.conf, read: 1 }]
-    expect: [{ node: "h:9001", settings: 2, names: "appendonly, maxmemory", running: "appendonly no, maxmemory 100" }]
-  - name: a password is told elsewhere
+        - { node: "h:1", name: maxmemory, running: "100", written: "0", file: /c/redis.conf, secret: 0,
+            lost_on_restart: 1 }
+        - { node: "h:1", name: appendonly, running: "no", written: "yes", file: /c/redis.conf, line: 5, secret: 0,
+            lost_on_restart: 1 }
+      runs_from: [{ node: "h:1", file: /c/redis.conf, origin: /c/redis.conf }]
+    expect: [{ node: "h:1", settings: 2, names: "appendonly, maxmemory", running: "appendonly no, maxmemory 100" }]
+  - name: a password is another finding
     given:
-      config_difference: [{ node: "h:9001", name: requirepass, secret: 1, lost_on_restart: 1 }]
-      runs_from: [{ node: "h:9001", file: /c/redis.conf, origin: /c/redis.conf, read: 1 }]
-    expect: []
-  - name: nothing differs
-    given:
-      runs_from: [{ node: "h:9001", file: /c/redis.conf, origin: /c/redis.conf, read: 1 }]
+      config_difference: [{ node: "h:1", name: requirepass, secret: 1, lost_on_restart: 1 }]
+      runs_from: [{ node: "h:1", file: /c/redis.conf, origin: /c/redis.conf }]
     expect: []

@@ -6,44 +6,38 @@ key: [node]
 subjects: { node: node, other: node }
 sql: |
   SELECT n.node AS node, o.node AS other, o.config_file AS path, n.uptime_seconds AS uptime_seconds, n.keys AS keys,
-    CASE WHEN n.auth_required = 0 AND o.auth_required = 1 THEN 'it has no password and only default settings'
-      ELSE 'it has only default settings' END AS how
+    IIF(n.auth_required = 0 AND o.auth_required = 1, 'no_password', 'defaults') AS how
   FROM member AS m
   JOIN node AS n ON n.node = m.node AND n.state = 'answered' AND n.config_file = ''
-  -- A group that is started with options alone is so by plan.
+  -- A group that is started with options alone has no files on purpose.
   JOIN member AS r ON r.master = n.node OR r.node = m.master
-  JOIN node AS o ON o.node = r.node AND o.node <> n.node AND o.config_file <> ''
+  JOIN node AS o ON o.node = r.node AND o.config_file <> ''
   -- A replica that syncs got its settings as arguments.
   WHERE NOT EXISTS (SELECT 1 FROM replica_link AS l WHERE l.node = n.node AND l.status = 'up')
   GROUP BY n.node
 message: "{node:node} was started {uptime_seconds:duration} ago without a config file, unlike {other:node}: {how}"
 impact: "passwords, limits and the data folder differ from the group's; replicas may copy an empty data set"
+words:
+  how:
+    no_password: it has no password and only default settings
+    defaults: it has only default settings
 explain: |
-  A server that is started by hand as "redis-server --port 6379" reads no file, not even the one in /etc. It listens on the right port, and
-  everything else is the default.
+  A server that is started by hand as "redis-server --port 6379" reads no file, not even the one in /etc. It listens on
+  the right port, and everything else is the default.
   By hand: config_file in INFO server is empty.
-explains:
-  - auth/password-differs-between-nodes
-  - auth/password-not-on-every-node
-  - auth/protected-mode-off-no-auth
-  - auth/acl-users-drift
-  - config/critical-config-drift
-  - persistence/data-lost
-  - persistence/restarted-empty
-  - replication/masterauth-wrong
-  - replication/masterauth-latent
-  - replication/replication-link-down
-  - replication/master-restart-wipes-replicas
+explains: [auth/password-differs-between-nodes, auth/password-not-on-every-node, auth/protected-mode-off-no-auth,
+  auth/acl-users-drift, config/critical-config-drift, persistence/data-lost, persistence/restarted-empty,
+  replication/masterauth-wrong, replication/masterauth-latent, replication/replication-link-down,
+  replication/master-restart-wipes-replicas]
 evidence:
   - { source: "{node:node} INFO server", text: "config_file:" }
   - { source: "{other:node} INFO server", text: "config_file:{path}" }
-falsepositives:
-  - "All settings come as options, and the others have a file by chance."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"
+falsepositives: ["All settings come as options, and the others have a file by chance."]
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/config/"]
 fix:
   - advice: |
-      It has {keys:plural(key)} now. If this is not the group's data, stop it without saving, before its replicas copy it, and start it with its file:
+      It has {keys:plural(key)} now. If this is not the group's data, stop it without saving, before its replicas copy
+      it, and start it with its file:
         redis-cli -u redis://{node} SHUTDOWN NOSAVE
         redis-server /path/to/redis.conf          or          systemctl start redis-server
 tests:
@@ -52,8 +46,8 @@ tests:
       node:
         - { node: "h:1", state: answered, config_file: "", auth_required: 0, uptime_seconds: 9, keys: 0 }
         - { node: "h:2", state: answered, config_file: /etc/redis.conf, auth_required: 1, uptime_seconds: 900 }
-      member: [{ node: "h:1", role: master }, { node: "h:2", role: replica, master: "h:1" }]
-    expect: [{ node: "h:1", other: "h:2", how: it has no password and only default settings }]
+      member: [{ node: "h:1", role: master }, { node: "h:2", master: "h:1" }]
+    expect: [{ node: "h:1", other: "h:2", how: no_password }]
   - name: all were started with options, or all with files
     given:
       node:
@@ -63,7 +57,7 @@ tests:
         - { node: "h:4", state: answered, config_file: /b }
       member:
         - { node: "h:1", role: master }
-        - { node: "h:2", role: replica, master: "h:1" }
+        - { node: "h:2", master: "h:1" }
         - { node: "h:3", role: master }
-        - { node: "h:4", role: replica, master: "h:3" }
+        - { node: "h:4", master: "h:3" }
     expect: []

@@ -5,45 +5,37 @@ key: [node]
 subjects: [node]
 sql: |
   SELECT s.node AS node, s.machine AS machine, s.config_file AS file, s.config_port AS port, n.port AS node_port,
-    CASE f.cluster_enabled WHEN 0 THEN ', without cluster mode' ELSE '' END AS mode,
-    CASE WHEN s.unit IS NULL THEN 'redis-server ' || s.config_file ELSE 'systemctl restart ' || s.unit END AS start,
-    CASE WHEN s.drop_in IS NULL THEN 'its config file was replaced or changed' ELSE 'a drop-in makes its service start with another config file' END AS how,
-    s.drop_in AS drop_in, CASE WHEN s.drop_in IS NULL THEN s.config_file END AS changed
+    IIF(f.cluster_enabled = 0, 'standalone', 'cluster') AS mode, IIF(s.drop_in IS NULL, 'file', 'drop_in') AS how,
+    IIF(s.unit IS NULL, 'redis-server ' || s.config_file, 'systemctl restart ' || s.unit) AS start,
+    s.drop_in AS drop_in, IIF(s.drop_in IS NULL, s.config_file, NULL) AS changed
   FROM stopped_server AS s
   JOIN node AS n ON n.node = s.node
   LEFT JOIN config_file AS f ON f.file = s.config_file AND f.node = s.node
   WHERE s.config_port <> n.port
 message: "{node:node} does not run on {machine}: {how}, and {file} starts a server on port {port}{mode}"
 impact: "the node is missing from the cluster, however often its service is started"
+words:
+  how:
+    file: its config file was replaced or changed
+    drop_in: a drop-in makes its service start with another config file
+  mode:
+    standalone: ", without cluster mode"
+    cluster: ""
 explain: |
-  When a package is upgraded and the question about changed config files is answered with "install the maintainer's version", the node's file
-  is gone; the same happens with a deployment that reapplies its template. The service runs, and nothing looks wrong on the machine.
-explains:
-  - host/server-not-started
-  - host/server-ends-at-start
-  - config/cluster-mode-off
-  - config/masterauth-missing-in-file
-  - config/passwords-differ-in-files
-  - config/critical-config-drift
-  - network/bind-loopback-only
-  - topology/failover-stuck
-  - topology/node-down
-  - topology/replica-node-down
-  - topology/shard-down
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
-  - replication/replication-link-down
-  - replication/replica-refuses-stale-reads
-  - replication/min-replicas-blocks-writes
-  - slots/slot-uncovered
-  - clients/clusterdown-errors
+  When a package is upgraded and the question about changed config files is answered with "install the maintainer's
+  version", the node's file is gone; the same happens with a deployment that reapplies its template. The service runs,
+  and nothing looks wrong on the machine.
+explains: [host/server-not-started, host/server-ends-at-start, config/cluster-mode-off,
+  config/masterauth-missing-in-file, config/passwords-differ-in-files, config/critical-config-drift,
+  network/bind-loopback-only, topology/failover-stuck, topology/node-down, topology/replica-node-down,
+  topology/shard-down, topology/orphaned-master, topology/no-replica-can-take-over, replication/replication-link-down,
+  replication/replica-refuses-stale-reads, replication/min-replicas-blocks-writes, slots/slot-uncovered,
+  clients/clusterdown-errors]
 evidence:
   - { source: "{file}", text: "port {port}" }
   - { source: "CLUSTER NODES of the others", text: "port {node_port}" }
-falsepositives:
-  - "The node was moved to another port on purpose: then the others find it there."
-references:
-  - "https://www.debian.org/doc/debian-policy/ap-pkg-conffiles.html"
+falsepositives: ["The node was moved to another port on purpose: then the others find it there."]
+references: ["https://www.debian.org/doc/debian-policy/ap-pkg-conffiles.html"]
 fix:
   - advice: |
       Look for the old file next to it (packages keep it as .dpkg-old or .rpmsave), and restore it on {machine}:
@@ -55,17 +47,22 @@ fix:
 tests:
   - name: an upgrade has put the shipped file in its place
     given:
-      stopped_server: [{ node: "h:7000", machine: db1, config_file: /etc/redis.conf, config_port: 6379, unit: redis.service }]
+      stopped_server:
+        - { node: "h:7000", machine: db1, config_file: /etc/redis.conf, config_port: 6379, unit: redis.service }
       node: [{ node: "h:7000", port: 7000 }]
       config_file: [{ node: "h:7000", file: /etc/redis.conf, cluster_enabled: 0 }]
-    expect: [{ node: "h:7000", port: 6379, mode: ", without cluster mode", start: systemctl restart redis.service }]
+    expect: [{ node: "h:7000", port: 6379, mode: standalone, start: systemctl restart redis.service }]
   - name: a drop-in
     given:
-      stopped_server: [{ node: "h:7000", machine: db1, config_file: /etc/cache.conf, config_port: 6379, drop_in: /etc/systemd/system/redis.service.d/x.conf }]
+      stopped_server:
+        - { node: "h:7000", machine: db1, config_file: /etc/cache.conf, config_port: 6379,
+            drop_in: /etc/systemd/system/redis.service.d/x.conf }
       node: [{ node: "h:7000", port: 7000 }]
-    expect: [{ node: "h:7000", how: a drop-in makes its service start with another config file }]
+    expect: [{ node: "h:7000", how: drop_in }]
   - name: it has its port, or nobody knows
     given:
-      stopped_server: [{ node: "h:7000", machine: db1, config_file: /etc/redis.conf, config_port: 7000 }, { node: "i:7000", machine: db2 }]
+      stopped_server:
+        - { node: "h:7000", machine: db1, config_file: /etc/redis.conf, config_port: 7000 }
+        - { node: "i:7000", machine: db2 }
       node: [{ node: "h:7000", port: 7000 }, { node: "i:7000", port: 7000 }]
     expect: []

@@ -4,165 +4,277 @@ applies: ">=3.0"
 key: [node, name]
 subjects: [node]
 confirm: 2s
+optional: [attached_replica, activity, command_stat, info, log_event, persistence]
+tables:
+  unusual_number:
+    columns: [name, low, high, harm, effect]
+    rows:
+      - [hash-max-listpack-entries, 10000, null, latency, linear_search]
+      - [zset-max-listpack-entries, 10000, null, latency, linear_search]
+      - [set-max-listpack-entries, 10000, null, latency, linear_search]
+      - [set-max-intset-entries, 50000, null, latency, linear_search]
+      - [list-max-listpack-size, 10000, null, latency, linear_search]
+      - [hash-max-listpack-value, 65536, null, latency, copies_key]
+      - [zset-max-listpack-value, 65536, null, latency, copies_key]
+      - [hll-sparse-max-bytes, 15000, null, latency, copies_key]
+      - [maxmemory-samples, 50, null, latency, slow_eviction]
+      - [maxmemory-eviction-tenacity, 80, null, latency, slow_eviction]
+      - [hz, 400, null, latency, background_cpu]
+      - [active-defrag-cycle-min, 40, null, latency, background_cpu]
+      - [active-defrag-cycle-max, 60, null, defrag, background_cpu]
+      - [active-expire-effort, 8, null, latency, background_cpu]
+      - [io-threads, 32, null, latency, idle_threads]
+      - [busy-reply-threshold, 60000, null, hang, unkillable_script]
+      - [busy-reply-threshold, 1, 100, busy_errors, early_busy]
+      - [slowlog-max-len, 100000, null, memory, log_in_memory]
+      - [acllog-max-len, 100000, null, memory, log_in_memory]
+      - [tracking-table-max-keys, 0, 0, memory, unlimited_tracking]
+      - [hash-max-listpack-entries, 0, 4, memory, small_keys]
+      - [hash-max-listpack-value, 0, 4, memory, small_keys]
+      - [zset-max-listpack-entries, 0, 4, memory, small_keys]
+      - [set-max-intset-entries, 0, 4, memory, small_keys]
+      - [list-max-listpack-size, 0, 4, memory, small_keys]
+      - [stream-node-max-entries, 1, 4, memory, small_keys]
+      - [hll-sparse-max-bytes, 0, 100, memory, small_keys]
+      - [maxmemory-samples, 1, 1, hit_rate, wrong_evictions]
+      - [lfu-decay-time, 0, 0, hit_rate, wrong_evictions]
+      - [lfu-decay-time, 1440, null, hit_rate, wrong_evictions]
+      - [lfu-log-factor, 1000, null, hit_rate, wrong_evictions]
+      - [auto-aof-rewrite-percentage, 0, 0, disk, aof_grows]
+      - [auto-aof-rewrite-min-size, 10737418240, null, disk, aof_grows]
+      - [rdb-key-save-delay, 1, null, key_delay, test_delay]
+      - [key-load-delay, 1, null, key_delay, test_delay]
+      - [repl-backlog-ttl, 1, 10, full_syncs, backlog_dropped]
+      - [repl-diskless-sync-delay, 121, null, sync_wait, sync_delayed]
+      - [cluster-blacklist-ttl, 600, null, membership, long_ban]
+      - [cluster-manual-failover-timeout, 1, 1000, handover, gives_up]
+      - [cluster-slot-migration-write-pause-timeout, 1, 1000, handover, gives_up]
+      - [cluster-migration-barrier, 0, 0, replica_count, replicas_leave]
+      - [socket-mark-id, 1, null, outgoing_links, other_path]
+      - [proto-max-bulk-len, 1, 10485760, command_errors, values_refused]
+      - [timeout, 1, 5, connections, closes_idle]
+      - [min-replicas-max-lag, 0, 0, write_safety, min_replicas_off]
+      - [stream-node-max-bytes, 0, 0, key_size, coarse_trimming]
+      - [min-replicas-max-lag, 1, 1, writes, rare_acks]
+  unusual_text:
+    columns: [name, pattern, harm, effect]
+    rows:
+      - [import-mode, "yes", command_errors, keys_stay]
+      - [bind-source-addr, "?*", outgoing_links, other_path]
+      - [shutdown-on-sigterm, "*nosave*", data_loss, no_final_save]
+      - [maxmemory-policy, "*-random", evictions, wrong_evictions]
+      - [repl-diskless-load, "swapdb", oom_kill, double_memory]
+      - [oom-score-adj, "[yra]*", oom_kill, oom_target]
+      - [propagation-error-behavior, "panic*", crash, panics]
+      - [aof-use-rdb-preamble, "no", loading, slow_loading]
+      - [sanitize-dump-payload, "yes", loading, slow_loading]
+      - [rdbcompression, "no", disk, large_files]
+      - [aof-rewrite-incremental-fsync, "no", fsync, one_large_write]
+      - [rdb-save-incremental-fsync, "no", fsync, one_large_write]
+      - [repl-disable-tcp-nodelay, "yes", replica_lag, delayed_writes]
 sql: |
-  WITH unusual(name, low, high, trouble, effect) AS (
-    VALUES
-      ('hash-max-listpack-entries', 10000, NULL, 'slow', 'large keys are searched from end to end'),
-      ('zset-max-listpack-entries', 10000, NULL, 'slow', 'large keys are searched from end to end'),
-      ('set-max-listpack-entries', 10000, NULL, 'slow', 'large keys are searched from end to end'),
-      ('set-max-intset-entries', 50000, NULL, 'slow', 'large keys are searched from end to end'),
-      ('list-max-listpack-size', 10000, NULL, 'slow', 'large keys are searched from end to end'),
-      ('hash-max-listpack-value', 65536, NULL, 'slow', 'each write copies the whole key'),
-      ('zset-max-listpack-value', 65536, NULL, 'slow', 'each write copies the whole key'),
-      ('hll-sparse-max-bytes', 15000, NULL, 'slow', 'each write copies the whole key'),
-      ('maxmemory-samples', 50, NULL, 'slow', 'each eviction takes long'),
-      ('maxmemory-eviction-tenacity', 80, NULL, 'slow', 'each eviction takes long'),
-      ('hz', 400, NULL, 'slow', 'background work takes much CPU time'),
-      ('active-defrag-cycle-min', 40, NULL, 'slow', 'background work takes much CPU time'),
-      ('active-defrag-cycle-max', 60, NULL, 'defrag', 'background work takes much CPU time'),
-      ('active-expire-effort', 8, NULL, 'slow', 'background work takes much CPU time'),
-      ('io-threads', 32, NULL, 'slow', 'idle threads compete for the CPU'),
-      ('busy-reply-threshold', 60000, NULL, 'hangs', 'a script that loops can''t be killed'),
-      ('busy-reply-threshold', 1, 100, 'busy', 'short scripts already cause BUSY errors'),
-      ('slowlog-max-len', 100000, NULL, 'memory', 'this log is kept in memory'),
-      ('acllog-max-len', 100000, NULL, 'memory', 'this log is kept in memory'),
-      ('tracking-table-max-keys', 0, 0, 'memory', 'the table of tracked keys has no limit'),
-      ('hash-max-listpack-entries', 0, 4, 'memory', 'small keys take several times the memory'),
-      ('hash-max-listpack-value', 0, 4, 'memory', 'small keys take several times the memory'),
-      ('zset-max-listpack-entries', 0, 4, 'memory', 'small keys take several times the memory'),
-      ('set-max-intset-entries', 0, 4, 'memory', 'small keys take several times the memory'),
-      ('list-max-listpack-size', 0, 4, 'memory', 'small keys take several times the memory'),
-      ('stream-node-max-entries', 1, 4, 'memory', 'small keys take several times the memory'),
-      ('hll-sparse-max-bytes', 0, 100, 'memory', 'small keys take several times the memory'),
-      ('maxmemory-samples', 1, 1, 'misses', 'it evicts the wrong keys'),
-      ('lfu-decay-time', 0, 0, 'misses', 'it evicts the wrong keys'),
-      ('lfu-decay-time', 1440, NULL, 'misses', 'it evicts the wrong keys'),
-      ('lfu-log-factor', 1000, NULL, 'misses', 'it evicts the wrong keys'),
-      ('auto-aof-rewrite-percentage', 0, 0, 'disk', 'the AOF keeps growing'),
-      ('auto-aof-rewrite-min-size', 10737418240, NULL, 'disk', 'the AOF keeps growing'),
-      ('rdb-key-save-delay', 1, NULL, 'always', 'this test setting delays each key'),
-      ('key-load-delay', 1, NULL, 'always', 'this test setting delays each key'),
-      ('repl-backlog-ttl', 1, 10, 'sync', 'a short break ends in a full sync'),
-      ('repl-diskless-sync-delay', 121, NULL, 'waiting', 'its replica waits that many seconds for a full sync'),
-      ('cluster-blacklist-ttl', 600, NULL, 'member', 'a forgotten node stays banned for that many seconds'),
-      ('cluster-manual-failover-timeout', 1, 1000, 'moves', 'it gives up too early'),
-      ('cluster-slot-migration-write-pause-timeout', 1, 1000, 'moves', 'it gives up too early'),
-      ('cluster-migration-barrier', 0, 0, 'orphan', 'replicas leave their master without a copy'),
-      ('socket-mark-id', 1, NULL, 'outgoing', 'its outgoing connections take another path'),
-      ('proto-max-bulk-len', 1, 10485760, 'errors', 'larger values are refused'),
-      ('timeout', 1, 5, 'churn', 'it closes the idle connections of pools'),
-      ('min-replicas-max-lag', 0, 0, 'guard', 'it turns min-replicas-to-write off'),
-      ('stream-node-max-bytes', 0, 0, 'grows', 'approximate trimming frees only whole nodes of a stream'),
-      ('min-replicas-max-lag', 1, 1, 'writes', 'replicas acknowledge only once a second')
-  ),
-  unusual_word(name, pattern, trouble, effect) AS (
-    VALUES
-      ('import-mode', 'yes', 'errors', 'keys neither expire nor are evicted'),
-      ('bind-source-addr', '?*', 'outgoing', 'its outgoing connections take another path'),
-      ('shutdown-on-sigterm', '*nosave*', 'restarted', 'a restart loses all writes since the last save'),
-      ('maxmemory-policy', '*-random', 'evicts', 'it evicts the wrong keys'),
-      ('repl-diskless-load', 'swapdb', 'killed', 'a full sync needs twice the memory'),
-      ('oom-score-adj', '[yra]*', 'killed', 'the kernel prefers it when memory runs out'),
-      ('propagation-error-behavior', 'panic*', 'crash', 'it exits when a replicated command fails'),
-      ('aof-use-rdb-preamble', 'no', 'loading', 'loading takes several times as long'),
-      ('sanitize-dump-payload', 'yes', 'loading', 'loading takes several times as long'),
-      ('rdbcompression', 'no', 'disk', 'its files are several times as large'),
-      ('aof-rewrite-incremental-fsync', 'no', 'fsync', 'each save ends in one large write'),
-      ('rdb-save-incremental-fsync', 'no', 'fsync', 'each save ends in one large write'),
-      ('repl-disable-tcp-nodelay', 'yes', 'lag', 'writes reach replicas up to 40 ms later')
-  ),
-  -- Trouble that is plain to see, though no rule reports it by itself.
-  measured(node, trouble) AS MATERIALIZED (
-    SELECT a.node, 'waiting' FROM (SELECT 1) LEFT JOIN attached_replica AS a WHERE a.state = 'wait_bgsave'
-    UNION SELECT a.node, 'sync' FROM (SELECT 1) LEFT JOIN activity AS a WHERE a.partial_syncs_refused >= 3
-    UNION SELECT a.node, 'misses' FROM (SELECT 1) LEFT JOIN activity AS a WHERE a.evicted_keys >= 100 AND a.misses BETWEEN a.hits + 200 AND a.hits * 20
-    UNION SELECT c.node, 'guard' FROM config AS c WHERE c.name = 'min-replicas-to-write' AND c.origin = 'live' AND c.value <> '0'
-    UNION SELECT c.node, 'lag' FROM (SELECT 1) LEFT JOIN command_stat AS c WHERE c.command = 'wait' AND c.calls >= 20
-      AND c.node IN (SELECT a.node FROM (SELECT 1) LEFT JOIN attached_replica AS a)
-    UNION SELECT n.node, 'defrag' FROM node AS n LEFT JOIN info AS i ON i.node = n.node AND i.field = 'active_defrag_running' WHERE CAST(i.value AS INTEGER) >= 60
-    UNION SELECT e.node, 'restarted' FROM (SELECT 1) LEFT JOIN log_event AS e LEFT JOIN persistence AS p ON p.node = e.node
+  -- Harm that counters show, though no rule reports it by itself.
+  WITH measured(node, harm) AS MATERIALIZED (
+    SELECT a.node, 'sync_wait' FROM attached_replica AS a WHERE a.state = 'wait_bgsave'
+    UNION SELECT a.node, 'full_syncs' FROM activity AS a WHERE a.partial_syncs_refused >= 3
+    UNION SELECT a.node, 'hit_rate' FROM activity AS a
+      WHERE a.evicted_keys >= 100 AND a.misses BETWEEN a.hits + 200 AND a.hits * 20
+    UNION SELECT c.node, 'write_safety' FROM config AS c
+      WHERE c.name = 'min-replicas-to-write' AND c.origin = 'live' AND c.value <> '0'
+    UNION SELECT c.node, 'replica_lag' FROM command_stat AS c JOIN attached_replica AS a ON a.node = c.node
+      WHERE c.command = 'wait' AND c.calls >= 20
+    UNION SELECT i.node, 'defrag' FROM node AS n CROSS JOIN info AS i
+      WHERE i.node = n.node AND i.field = 'active_defrag_running' AND CAST(i.value AS INTEGER) >= 60
+    UNION SELECT e.node, 'data_loss' FROM log_event AS e JOIN persistence AS p ON p.node = e.node
       WHERE e.kind = 'shutdown-requested' AND p.aof_enabled = 0 AND p.loaded_keys > 0
   ),
-  found AS (
-    SELECT c.node AS node, c.name AS name, c.value AS value, u.trouble AS trouble, u.effect AS effect
-    FROM unusual AS u
-    JOIN config AS c ON c.name = u.name AND c.origin = 'live' AND CAST(c.value AS INTEGER) BETWEEN u.low AND COALESCE(u.high, 1e18)
+  found(node, name, value, harm, effect) AS (
+    SELECT c.node, c.name, c.value, u.harm, u.effect
+    FROM unusual_number AS u JOIN config AS c ON c.name = u.name AND c.origin = 'live'
+    WHERE CAST(c.value AS INTEGER) BETWEEN u.low AND COALESCE(u.high, 1e18)
     UNION ALL
-    SELECT c.node, c.name, c.value, CASE WHEN d.largest_file LIKE '%log' THEN 'disk' ELSE 'waits' END, 'it logs every connection'
+    SELECT c.node, c.name, c.value, u.harm, u.effect
+    FROM unusual_text AS u JOIN config AS c ON c.name = u.name AND c.origin = 'live' AND c.value GLOB u.pattern
+    UNION ALL
+    SELECT c.node, c.name, c.value, IIF(d.largest_file LIKE '%log', 'disk', 'main_thread'), 'logs_connections'
     FROM config AS c LEFT JOIN disk AS d ON d.node = c.node
     WHERE c.name = 'loglevel' AND c.origin = 'live' AND c.value IN ('debug', 'verbose')
     UNION ALL
-    SELECT d.node, d.name, d.value, 'memory', 'the other nodes evict keys' FROM config_drift AS d
+    SELECT d.node, d.name, d.value, 'memory', 'others_evict' FROM config_drift AS d
     WHERE d.name = 'maxmemory-policy' AND d.value = 'noeviction'
-    UNION ALL
-    SELECT c.node, c.name, c.value, 'login', 'requirepass is ignored, and this file gives the default user no password'
-    FROM config AS c JOIN node AS n ON n.node = c.node AND n.auth_required = 0
-    WHERE c.name = 'aclfile' AND c.origin = 'live' AND c.value <> ''
-    UNION ALL
-    SELECT n.node, 'tls-cluster', 'no', 'address', 'clients that use TLS are sent to its plaintext port' FROM node AS n
-    WHERE EXISTS (SELECT 1 FROM node AS o WHERE o.detail LIKE '%TLS handshake%') AND EXISTS (
-      SELECT 1 FROM config AS c JOIN node AS s ON s.node = c.node AND s.version_num < 70200 WHERE c.name = 'tls-cluster' AND c.value = 'no')
-    UNION ALL
-    SELECT a.node, 'cluster-announce-ip', '""', 'address', 'the cluster was created on 127.0.0.1 and sends remote clients there'
-    FROM node AS n LEFT JOIN address_claim AS a ON a.node = n.node
-    WHERE a.address GLOB '127.0.0.1:*' AND a.node NOT GLOB '127.*' AND a.own = 0
-    UNION ALL
-    SELECT c.node, c.name, c.value, u.trouble, u.effect
-    FROM unusual_word AS u JOIN config AS c ON c.name = u.name AND c.origin = 'live' AND c.value GLOB u.pattern
-    UNION ALL
-    SELECT c.node, c.name, c.value, 'always', 'it has more threads than CPUs, and they wait for each other'
-    FROM config AS c LEFT JOIN host_process AS p ON p.node = c.node LEFT JOIN rate AS r ON r.node = c.node AND r.name = 'used_cpu_user'
-    WHERE c.name = 'io-threads' AND c.origin = 'live' AND CAST(c.value AS INTEGER) > p.processors AND r.per_second > 0.3
   )
+  -- Where the harm is measured or certain, the setting is more than a suspect.
   SELECT f.node AS node, f.name AS name, f.value AS value, f.effect AS effect,
-    CASE WHEN f.name NOT IN ('aclfile', 'io-threads', 'socket-mark-id') THEN f.node END AS settable, CASE IIF(m.node IS NULL, f.trouble, NULL)
-    WHEN 'slow' THEN 'clients/slow-commands clients/event-loop-blocked clients/cpu-saturated clients/expire-or-evict-spikes topology/node-slow'
-    WHEN 'memory' THEN 'memory/oom-noeviction memory/maxmemory-near memory/evictions-running'
-    WHEN 'disk' THEN 'persistence/disk-full host/disk-nearly-full'
-    WHEN 'waits' THEN 'host/main-thread-waits'
-    WHEN 'sync' THEN 'replication/full-sync-loop'
-    WHEN 'errors' THEN 'clients/commands-refused'
-    WHEN 'login' THEN 'replication/masterauth-wrong auth/password-not-on-every-node'
-    WHEN 'address' THEN 'auth/tls-refused topology/node-unresponsive network/stale-ip-after-restart'
-    WHEN 'churn' THEN 'clients/connection-churn'
-    WHEN 'grows' THEN 'memory/one-key-takes-most'
-    WHEN 'hangs' THEN 'topology/node-unresponsive'
-    WHEN 'busy' THEN 'clients/script-busy'
-    WHEN 'misses' THEN 'memory/evictions-running'
-    WHEN 'evicts' THEN 'memory/evictions-running'
-    WHEN 'member' THEN 'topology/membership-asymmetric topology/isolated-node'
-    WHEN 'moves' THEN 'topology/manual-failover-timeout slots/migration-failed'
-    WHEN 'orphan' THEN 'topology/orphaned-master'
-    WHEN 'outgoing' THEN 'network/bus-way-out-blocked replication/replication-link-down'
-    WHEN 'killed' THEN 'host/killed-for-memory host/oom-killed-or-silent-restart'
-    WHEN 'crash' THEN 'host/server-crashed'
-    WHEN 'loading' THEN 'persistence/loading-long'
-    WHEN 'fsync' THEN 'persistence/aof-fsync-stall'
-    WHEN 'lag' THEN 'replication/replica-lagging'
-    WHEN 'restarted' THEN 'persistence/data-lost'
-    WHEN 'writes' THEN 'replication/min-replicas-blocks-writes' END AS suspected_of
+    IIF(f.name IN ('io-threads', 'socket-mark-id'), NULL, f.node) AS settable,
+    IIF(m.node IS NOT NULL OR f.harm = 'key_delay', NULL, f.harm) AS "case"
   FROM found AS f
-  LEFT JOIN measured AS m ON m.node = f.node AND m.trouble = f.trouble
-  WHERE (f.trouble NOT IN ('waiting', 'guard', 'defrag') OR m.node IS NOT NULL)
-    AND (f.name NOT LIKE 'lfu-%' OR EXISTS (SELECT 1 FROM config AS c WHERE c.name = 'maxmemory-policy' AND c.node = f.node AND c.value LIKE '%lfu'))
+  LEFT JOIN measured AS m ON m.node = f.node AND m.harm = f.harm
+  WHERE (f.harm NOT IN ('sync_wait', 'write_safety', 'defrag') OR m.node IS NOT NULL)
+    AND (f.name NOT LIKE 'lfu-%' OR EXISTS (
+      SELECT 1 FROM config AS c WHERE c.name = 'maxmemory-policy' AND c.node = f.node AND c.value LIKE '%lfu'))
 message: "{node:node} is in trouble, probably because of {name} {value}: {effect}"
 impact: "the trouble comes back as long as this setting stays"
+words:
+  effect:
+    linear_search: "large keys are searched from end to end"
+    copies_key: "each write copies the whole key"
+    slow_eviction: "each eviction takes long"
+    background_cpu: "background work takes much CPU time"
+    idle_threads: "idle threads compete for the CPU"
+    unkillable_script: "a script that loops can't be killed"
+    early_busy: "short scripts already cause BUSY errors"
+    log_in_memory: "this log is kept in memory"
+    unlimited_tracking: "the table of tracked keys has no limit"
+    small_keys: "small keys take several times the memory"
+    wrong_evictions: "it evicts the wrong keys"
+    aof_grows: "the AOF keeps growing"
+    test_delay: "this test setting delays each key"
+    backlog_dropped: "a short break ends in a full sync"
+    sync_delayed: "its replica waits that many seconds for a full sync"
+    long_ban: "a forgotten node stays banned for that many seconds"
+    gives_up: "it gives up too early"
+    replicas_leave: "replicas leave their master without a copy"
+    other_path: "its outgoing connections take another path"
+    values_refused: "larger values are refused"
+    closes_idle: "it closes the idle connections of pools"
+    min_replicas_off: "it turns min-replicas-to-write off"
+    coarse_trimming: "approximate trimming frees only whole nodes of a stream"
+    rare_acks: "replicas acknowledge only once a second"
+    keys_stay: "keys neither expire nor are evicted"
+    no_final_save: "a restart loses all writes since the last save"
+    double_memory: "a full sync needs twice the memory"
+    oom_target: "the kernel prefers it when memory runs out"
+    panics: "it exits when a replicated command fails"
+    slow_loading: "loading takes several times as long"
+    large_files: "its files are several times as large"
+    one_large_write: "each save ends in one large write"
+    delayed_writes: "writes reach replicas up to 40 ms later"
+    logs_connections: "it logs every connection"
+    others_evict: "the other nodes evict keys"
+    open_default_user: "requirepass is ignored, and this file gives the default user no password"
+    plain_port: "clients that use TLS are sent to its plaintext port"
+    loopback_address: "the cluster was created on 127.0.0.1 and sends remote clients there"
+    too_many_threads: "it has more threads than CPUs, and they wait for each other"
 explain: |
-  A value far from the default may be intended and harmless. It is named only if the node also has the kind of trouble that
-  this setting causes: its counters show that trouble, or it has a finding that nothing else explains.
+  A value far from the default may be intended and harmless. It is named only if the node also has the kind of trouble
+  that this setting causes: its counters show that trouble, or it has a finding that nothing else explains.
 explains: [config/critical-config-drift]
-evidence:
-  - { source: "CONFIG GET {name}", text: "{value}" }
-falsepositives:
-  - "A coincidence: the setting is older than the trouble."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"
+evidence: [{ source: "CONFIG GET {name}", text: "{value}" }]
+falsepositives: ["A coincidence: the setting is older than the trouble."]
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/config/"]
 fix:
   - advice: |
       Find out whether this is intended.
       Try another value, and persist it if the trouble ends:
         redis-cli -u redis://{settable} CONFIG SET {name} VALUE
         redis-cli -u redis://{settable} CONFIG REWRITE
+cases:
+  latency:
+    suspect: true
+    explains: [clients/slow-commands, clients/event-loop-blocked, clients/cpu-saturated, clients/expire-or-evict-spikes,
+      topology/node-slow]
+  memory:
+    suspect: true
+    explains: [memory/oom-noeviction, memory/maxmemory-near, memory/evictions-running]
+  disk:
+    suspect: true
+    explains: [persistence/disk-full, host/disk-nearly-full]
+  main_thread:
+    suspect: true
+    explains: [host/main-thread-waits]
+  full_syncs:
+    suspect: true
+    explains: [replication/full-sync-loop]
+  command_errors:
+    suspect: true
+    explains: [clients/commands-refused]
+  login:
+    suspect: true
+    confirm: 2s
+    sql: |
+      SELECT c.node AS node, c.name AS name, c.value AS value, 'open_default_user' AS effect, NULL AS settable
+      FROM config AS c
+      JOIN node AS n ON n.node = c.node AND n.auth_required = 0
+      WHERE c.name = 'aclfile' AND c.origin = 'live' AND c.value <> ''
+    explains: [replication/masterauth-wrong, auth/password-not-on-every-node]
+  address:
+    suspect: true
+    confirm: 2s
+    optional: [address_claim]
+    sql: |
+      SELECT n.node AS node, 'tls-cluster' AS name, 'no' AS value, 'plain_port' AS effect, n.node AS settable
+      FROM node AS n
+      WHERE EXISTS (SELECT 1 FROM node AS o WHERE o.detail LIKE '%TLS handshake%')
+        AND EXISTS (
+          SELECT 1 FROM config AS c JOIN node AS s ON s.node = c.node AND s.version_num < 70200
+          WHERE c.name = 'tls-cluster' AND c.value = 'no'
+        )
+      UNION ALL
+      SELECT a.node, 'cluster-announce-ip', '""', 'loopback_address', a.node
+      FROM address_claim AS a
+      JOIN node AS n ON n.node = a.node
+      WHERE a.address GLOB '127.0.0.1:*' AND a.node NOT GLOB '127.*' AND a.own = 0
+    explains: [auth/tls-refused, topology/node-unresponsive, network/stale-ip-after-restart]
+  connections:
+    suspect: true
+    explains: [clients/connection-churn]
+  key_size:
+    suspect: true
+    explains: [memory/one-key-takes-most]
+  hang:
+    suspect: true
+    explains: [topology/node-unresponsive]
+  busy_errors:
+    suspect: true
+    explains: [clients/script-busy]
+  hit_rate:
+    suspect: true
+    explains: [memory/evictions-running]
+  evictions:
+    suspect: true
+    explains: [memory/evictions-running]
+  membership:
+    suspect: true
+    explains: [topology/membership-asymmetric, topology/isolated-node]
+  handover:
+    suspect: true
+    explains: [topology/manual-failover-timeout, slots/migration-failed]
+  replica_count:
+    suspect: true
+    explains: [topology/orphaned-master]
+  outgoing_links:
+    suspect: true
+    explains: [network/bus-way-out-blocked, replication/replication-link-down]
+  oom_kill:
+    suspect: true
+    explains: [host/killed-for-memory, host/oom-killed-or-silent-restart]
+  crash:
+    suspect: true
+    explains: [host/server-crashed]
+  loading:
+    suspect: true
+    explains: [persistence/loading-long]
+  fsync:
+    suspect: true
+    explains: [persistence/aof-fsync-stall]
+  replica_lag:
+    suspect: true
+    explains: [replication/replica-lagging]
+  data_loss:
+    suspect: true
+    explains: [persistence/data-lost]
+  writes:
+    suspect: true
+    explains: [replication/min-replicas-blocks-writes]
+  threads:
+    confirm: 2s
+    optional: [host_process, rate]
+    sql: |
+      SELECT c.node AS node, c.name AS name, c.value AS value, 'too_many_threads' AS effect, NULL AS settable
+      FROM config AS c
+      JOIN host_process AS p ON p.node = c.node AND CAST(c.value AS INTEGER) > p.processors
+      JOIN rate AS r ON r.node = c.node AND r.name = 'used_cpu_user' AND r.per_second > 0.3
+      WHERE c.name = 'io-threads' AND c.origin = 'live'
 tests:
   - name: a debug log fills the disk, and a replica waits
     given:
@@ -172,15 +284,85 @@ tests:
         - { node: "h:1", name: timeout, value: "1", origin: live }
       disk: [{ node: "h:1", largest_file: /data/server.log }]
       attached_replica: [{ node: "h:1", state: wait_bgsave }]
-    expect: [{ suspected_of: persistence/disk-full host/disk-nearly-full }, { suspected_of: null }, { name: timeout }]
+    expect: [{ case: disk }, { effect: sync_delayed, case: null }, { case: connections }]
   - name: a cache keeps its old keys and misses the new ones
     given:
       config:
         - { node: "h:1", name: lfu-decay-time, value: "0", origin: live }
         - { node: "h:1", name: maxmemory-policy, value: allkeys-lfu, origin: live }
       activity: [{ node: "h:1", evicted_keys: 2000, hits: 300, misses: 1900 }]
-    expect: [{ name: lfu-decay-time, suspected_of: null }]
+    expect: [{ name: lfu-decay-time, case: null }]
   - name: usual values
     given:
-      config: [{ node: "h:1", name: hz, value: "100", origin: live }, { node: "h:1", name: timeout, value: "300", origin: live }]
+      config:
+        - { node: "h:1", name: hz, value: "100", origin: live }
+        - { node: "h:1", name: timeout, value: "300", origin: live }
     expect: []
+  - name: a cache that was tuned by hand
+    given:
+      config:
+        - { node: "h:1", name: hash-max-listpack-entries, value: "50000", origin: live }
+        - { node: "h:1", name: slowlog-max-len, value: "1000000", origin: live }
+        - { node: "h:1", name: maxmemory-samples, value: "1", origin: live }
+        - { node: "h:1", name: maxmemory-policy, value: allkeys-random, origin: live }
+        - { node: "h:1", name: stream-node-max-bytes, value: "0", origin: live }
+        - { node: "h:1", name: proto-max-bulk-len, value: "1048576", origin: live }
+        - { node: "h:1", name: busy-reply-threshold, value: "10", origin: live }
+        - { node: "h:2", name: busy-reply-threshold, value: "600000", origin: live }
+    expect:
+      [{ case: latency }, { case: memory }, { case: hit_rate }, { case: evictions }, { case: key_size },
+       { case: command_errors }, { case: busy_errors }, { case: hang }]
+  - name: unusual settings of replication and the cluster
+    given:
+      config:
+        - { node: "h:1", name: repl-backlog-ttl, value: "5", origin: live }
+        - { node: "h:1", name: repl-disable-tcp-nodelay, value: "yes", origin: live }
+        - { node: "h:1", name: min-replicas-max-lag, value: "1", origin: live }
+        - { node: "h:1", name: propagation-error-behavior, value: panic, origin: live }
+        - { node: "h:1", name: bind-source-addr, value: 10.1.0.1, origin: live }
+        - { node: "h:1", name: cluster-blacklist-ttl, value: "3600", origin: live }
+        - { node: "h:1", name: cluster-manual-failover-timeout, value: "100", origin: live }
+        - { node: "h:1", name: cluster-migration-barrier, value: "0", origin: live }
+    expect:
+      [{ case: full_syncs }, { case: replica_lag }, { case: writes }, { case: crash }, { case: outgoing_links },
+       { case: membership }, { case: handover }, { case: replica_count }]
+  - name: unusual settings of persistence and logging, and a large log on another node
+    given:
+      config:
+        - { node: "h:1", name: repl-diskless-load, value: swapdb, origin: live }
+        - { node: "h:1", name: aof-use-rdb-preamble, value: "no", origin: live }
+        - { node: "h:1", name: rdb-save-incremental-fsync, value: "no", origin: live }
+        - { node: "h:1", name: shutdown-on-sigterm, value: nosave, origin: live }
+        - { node: "h:1", name: loglevel, value: verbose, origin: live }
+      disk: [{ node: "h:2", largest_file: /data/server.log }]
+    expect: [{ case: oom_kill }, { case: loading }, { case: fsync }, { case: data_loss }, { case: main_thread }]
+  - name: an aclfile leaves one of two nodes open
+    given:
+      node: [{ node: "h:1", auth_required: 0 }, { node: "h:2", auth_required: 1 }, { node: "h:3", auth_required: 0 }]
+      config:
+        - { node: "h:1", name: aclfile, value: /u.acl, origin: live }
+        - { node: "h:1", name: aclfile, value: /u.acl, origin: /r.conf }
+        - { node: "h:2", name: aclfile, value: /u.acl, origin: live }
+        - { node: "h:3", name: aclfile, value: "", origin: live }
+        - { node: "h:3", name: loglevel, value: notice, origin: live }
+    expect: [{ case: login, node: "h:1" }]
+  - name: Redis 7.0 sends TLS clients to its plain-text port
+    given:
+      node: [{ node: "h:1", version_num: 70015 }, { node: "h:2", detail: the TLS handshake timed out }]
+      config: [{ node: "h:1", name: tls-cluster, value: "no", origin: live }]
+    expect: [{ case: address, effect: plain_port }, { case: address, effect: plain_port }]
+  - name: more I/O threads than CPUs on a busy node, on an idle one, and enough CPUs on a third
+    given:
+      config:
+        - { node: "h:1", name: io-threads, value: "8", origin: live }
+        - { node: "h:1", name: io-threads, value: "8", origin: /r.conf }
+        - { node: "h:1", name: hz, value: "10", origin: live }
+        - { node: "h:2", name: io-threads, value: "8", origin: live }
+        - { node: "i:1", name: io-threads, value: "8", origin: live }
+      host_process: [{ node: "h:1", processors: 2 }, { node: "h:2", processors: 2 }, { node: "i:1", processors: 16 }]
+      rate:
+        - { node: "h:1", name: used_cpu_user, per_second: 1.5 }
+        - { node: "h:2", name: used_cpu_user, per_second: 0.01 }
+        - { node: "h:2", name: total_commands_processed, per_second: 5 }
+        - { node: "i:1", name: used_cpu_user, per_second: 1.5 }
+    expect: [{ case: threads, node: "h:1" }]

@@ -2,7 +2,9 @@ bad-acl-file:
   title: aclfile 中有服务器不接受的行
   message: "{file}:{line} 是 {text}"
   impact: 服务器会因这个文件而拒绝启动，ACL LOAD 会拒绝整个文件
-  explain: "aclfile 中每行定义一个用户，格式为 “user NAME RULES”，不能有其他内容，注释也不行。服务器启动时遇到其他内容，会报 “Aborting startup because of ACL errors” 并退出；在运行中的服务器上执行 ACL LOAD，则什么也不会改变。这里不引用该行的内容，因为其中可能有密码。"
+  explain: "aclfile 中每行定义一个用户，格式为 “user NAME RULES”，不能有其他内容，注释也不行。服务器启动时遇到其他内\
+    容，会报 “Aborting startup because of ACL errors” 并退出；在运行中的服务器上执行 ACL LOAD，则什么也不会改变。这里不\
+    引用该行的内容，因为其中可能有密码。"
   fix:
     - |
       改正该行：sed -n {line}p {file}
@@ -10,19 +12,35 @@ bad-acl-file:
       >
 bus-port-collision:
   title: 集群总线端口已被占用或不可用
-  message: "{file} 的总线端口 {bus_port}：{trouble}"
+  message: "{file} 的总线端口 {bus_port} 是 {other_file} 的{use}端口"
   impact: 打不开总线端口的服务器会退出；Redis 3.0 甚至可能启动，并监听在其他节点找不到的端口上
-  explain: "集群中的每个节点监听两个端口：客户端端口，以及节点之间通信用的集群总线端口。配置文件中通常不写总线端口：它等于客户端端口 + 10000（tls-cluster 为 yes 时，等于 TLS 端口 + 10000），或者由 Redis 7.0 引入的 cluster-port 指定。所以 9001 还会占用 19001，另一个使用 19001 端口的节点就会与它冲突。端口号最大为 65535，因此没有 cluster-port 时，客户端端口最大为 55535。服务器会报 “Failed listening on port 19001 (cluster), aborting” 或 “Redis port number too high”；如果它以守护进程方式运行，又没有 logfile，就没有人看得到这些信息。"
+  words:
+    use:
+      client: 客户端
+      tls: " TLS "
+      bus: 总线
+  explain: "集群中的每个节点监听两个端口：客户端端口，以及节点之间通信用的集群总线端口。配置文件中通常不写总线端口：它\
+    等于客户端端口 + 10000（tls-cluster 为 yes 时，等于 TLS 端口 + 10000），或者由 Redis 7.0 引入的 cluster-port 指定。\
+    所以 9001 还会占用 19001，另一个使用 19001 端口的节点就会与它冲突。端口号最大为 65535，因此没有 cluster-port 时，客\
+    户端端口最大为 55535。服务器会报 “Failed listening on port 19001 (cluster), aborting” 或 “Redis port number too \
+    high”；如果它以守护进程方式运行，又没有 logfile，就没有人看得到这些信息。"
   fix:
     - |
-      选择彼此相差小于 10000 且不超过 55535 的端口，例如 7000 到 7005：修改 {place} 处的那一行。Redis 7.0 起也可以在 {file} 中直接指定总线端口：
+      选择彼此相差小于 10000 且不超过 55535 的端口，例如 7000 到 7005：修改 {place} 处的那一行。
+      Redis 7.0 起也可以在 {file} 中直接指定总线端口：
       >
       运行中的集群节点只能通过 CLUSTER MEET 127.0.0.1 PORT BUS_PORT 得知新的总线端口。
+  cases:
+    too_high:
+      message: "{file} 的总线端口 {bus_port} 超过了 65535（最大的端口号）"
 cluster-mode-off:
   title: 集群的配置文件中有一个没有打开集群模式
   message: "{file} 没有写 cluster-enabled yes，与旁边的 {enabled:number} 个文件不同"
   impact: 服务器会作为单机启动：它不打开总线端口，无法加入集群，对 CLUSTER 命令应答错误
-  explain: "服务器是否处于集群模式，在启动时就已确定，CONFIG SET 无法更改。没有 cluster-enabled yes，它就没有节点 ID、nodes.conf 和总线端口，对 CLUSTER MEET 应答 “ERR This instance has cluster support disabled”。redis-cli --cluster create 会停在这个节点上。这条指令常常是这样丢失的：文件是从单机服务器复制来的，指令写在没有被 include 的文件里，或者出现了两次，而以最后一次为准。"
+  explain: "服务器是否处于集群模式，在启动时就已确定，CONFIG SET 无法更改。没有 cluster-enabled yes，它就没有节点 ID、\
+    nodes.conf 和总线端口，对 CLUSTER MEET 应答 “ERR This instance has cluster support disabled”。redis-cli --cluster \
+    create 会停在这个节点上。这条指令常常是这样丢失的：文件是从单机服务器复制来的，指令写在没有被 include 的文件里，或\
+    者出现了两次，而以最后一次为准。"
   fix:
     - 在已停止节点的配置文件中开启集群模式
     - |
@@ -33,7 +51,9 @@ coverage-or-reads-when-down-drift:
   title: 各节点对槽下线时是否继续服务的设置不一致
   message: "{node:node} 的 {name} 为 {value}，{nodes} 个节点中有 {nodes_usual} 个为 {usual}"
   impact: 一个分片失效时，有的节点继续服务，有的拒绝一切：客户端看到的是半个集群
-  explain: "cluster-require-full-coverage 决定只要有槽下线，节点是否就拒绝所有命令；cluster-allow-reads-when-down 和 cluster-allow-pubsubshard-when-down 则分别对读取和分片频道放宽限制。每个节点只看自己的设置。集群完整时看不出差别；出现故障时，同一条命令的结果取决于由哪个节点应答。"
+  explain: "cluster-require-full-coverage 决定只要有槽下线，节点是否就拒绝所有命令；cluster-allow-reads-when-down 和 \
+    cluster-allow-pubsubshard-when-down 则分别对读取和分片频道放宽限制。每个节点只看自己的设置。集群完整时看不出差别；\
+    出现故障时，同一条命令的结果取决于由哪个节点应答。"
   fix:
     - 把 {node} 改成与其他节点相同的值
     - 写盘，使 {node} 重启后仍然有效
@@ -41,7 +61,10 @@ critical-config-drift:
   title: 某个节点的配置与其他节点不同
   message: "{node:node} 的 {name} 为 {value}，{nodes} 个节点中有 {nodes_usual} 个为 {usual}"
   impact: 这个节点在负载高或出故障时表现不同；故障转移之后，它所在的分片也会如此
-  explain: "集群不会同步设置：每个节点的设置都来自它自己的配置文件，以及只对它执行过的 CONFIG SET。紧急情况下只在一个节点上改过的值，或者修改之前就复制走的文件，会一直与其他节点不同，直到有人发现。这很重要，因为角色会变。内存更小、淘汰策略不同、没有持久化或者缓冲区更小的从节点，恰恰会在最糟糕的时刻带着这些设置接管。端口、地址、目录、文件名和密码等本来就属于单个节点的设置，不在这里比较。"
+  explain: "集群不会同步设置：每个节点的设置都来自它自己的配置文件，以及只对它执行过的 CONFIG SET。紧急情况下只在一个节\
+    点上改过的值，或者修改之前就复制走的文件，会一直与其他节点不同，直到有人发现。这很重要，因为角色会变。内存更小、淘\
+    汰策略不同、没有持久化或者缓冲区更小的从节点，恰恰会在最糟糕的时刻带着这些设置接管。端口、地址、目录、文件名和密码\
+    等本来就属于单个节点的设置，不在这里比较。"
   fix:
     - 把 {node} 改成与其他节点相同的值
     - |
@@ -52,7 +75,9 @@ daemonize-under-supervisor:
   title: 服务器脱离了启动它的管理程序
   message: "{source}（Type={type}）启动 {node:node}，而 daemonize 为 {daemonize}"
   impact: 服务会被当作已停止或从未启动：它会被反复杀死或重启，而旁边运行着一个无人看管的服务器
-  explain: "daemonize 为 yes 时，服务器转入后台，最初启动的进程随即结束。Type=simple、exec 或 notify 的服务会认为服务器已经停止；Type=forking 的服务则正在等待这一刻，等不到就会超时放弃。之后每次重启，都会遇到已被占用的端口和 nodes.conf。"
+  explain: "daemonize 为 yes 时，服务器转入后台，最初启动的进程随即结束。Type=simple、exec 或 notify 的服务会认为服务器\
+    已经停止；Type=forking 的服务则正在等待这一刻，等不到就会超时放弃。之后每次重启，都会遇到已被占用的端口和 \
+    nodes.conf。"
   fix:
     - |
       让管理程序持有服务器，在 {file} 中：
@@ -62,36 +87,39 @@ data-folder-shared:
   title: 两个节点将使用同一个数据目录
   message: "{file} 和 {other_file} 都把 {folder} 设为自己节点的目录"
   impact: 两者中同名的文件会互相覆盖：nodes.conf、RDB、AOF 目录
-  explain: "节点把 nodes.conf、RDB 和 AOF 放在自己的目录中：由 dir 指定，否则就是启动时所在的目录。两个节点要共用一个目录，以下名称必须全部不同：cluster-config-file、dbfilename、appendfilename，以及 7.0 起的 appenddirname；漏掉一个就会丢失数据。像教程那样每个节点用一个目录，就没有这种隐患。"
+  explain: "节点把 nodes.conf、RDB 和 AOF 放在自己的目录中：由 dir 指定，否则就是启动时所在的目录。两个节点要共用一个目\
+    录，以下名称必须全部不同：cluster-config-file、dbfilename、appendfilename，以及 7.0 起的 appenddirname；漏掉一个就\
+    会丢失数据。像教程那样每个节点用一个目录，就没有这种隐患。"
   fix:
     - |
       给每个节点一个自己的目录，在它停止时修改 {other_file}：
       >
-directive-newer-than-server:
-  title: 配置文件中有这里的服务器不认识的指令
-  message: "{file}:{line}：{server} 不认识指令 {name}"
-  impact: 该服务器会因这个文件而拒绝启动，节点在下次重启后会缺席
-  explain: "服务器遇到第一条不认识的指令就会停止启动。为更新的版本，或者为 Redis 和 Valkey 中的另一个编写的文件，看起来没有问题，却无法使用。新的服务器仍然接受旧的写法，反过来则不行：slave-priority 所有版本都认识，replica-priority 要 5.0 起才认识。"
-  fix:
-    - |
-      删除该行，或者用认识它的服务器启动节点。查看：
-      >
 keepalive-or-timeout-unsuited:
   title: 失效的客户端连接不会被发现，或者仍在用的连接会被切断
-  message: "{node:node} 的 {name} 为 {value}：{how}"
-  impact: 消失的主机留下的连接会一直堆到 maxclients，或者连接池发现备用连接被切断
-  explain: "tcp-keepalive 让内核不时探测空闲的连接；设为 0 时，如果客户端所在的主机断电，它的连接会永远保留，并计入 maxclients。默认值是 300 秒。timeout 会关闭空闲超过这一时间的客户端。小于一分钟的值会切断所有连接池中的备用连接：下一条命令失败，连接池重新连接，如此反复。默认值 0 表示从不切断。"
+  message: "{node:node} 的 {name} 为 {value}：已消失的主机的连接会一直保留"
+  impact: 这些连接会一直堆到 maxclients
+  explain: "tcp-keepalive 让内核不时探测空闲的连接；设为 0 时，如果客户端所在的主机断电，它的连接会永远保留，并计入 \
+    maxclients。默认值是 300 秒。timeout 会关闭空闲超过这一时间的客户端。小于一分钟的值会切断所有连接池中的备用连接：下\
+    一条命令失败，连接池重新连接，如此反复。默认值 0 表示从不切断。"
   fix:
     - 在 {node} 上把 {name} 设为 {wanted}
     - 写盘，使 {node} 重启后仍然有效
     - |
       在每个节点上都一样：
       >
+  cases:
+    timeout:
+      message: "{node:node} 的 {name} 为 {value}：空闲这么多秒的连接会被关闭，包括连接池中的"
+      impact: 连接池会失去空闲连接，这些连接上的下一条命令会失败
 masterauth-missing-in-file:
   title: 配置文件中只有两个密码之一
   message: "{file} 设置了 {present}，但没有设置 {absent}"
   impact: 一旦这个节点与它的主节点或从节点的密码不一致，复制就会悄悄停止，副本越来越旧
-  explain: "requirepass 是节点要求每个连接者提供的密码。masterauth 是它作为从节点连接主节点时发送的密码。在集群中，每个节点都可能是其中任何一种角色：故障转移会把从节点变成主节点，旧主节点回来时则成为它的从节点。所以每个文件都需要这两项，并使用同一个密码。只有 requirepass 时，使用同一密码的主节点都会拒绝这个节点：它的日志反复出现 “NOAUTH Authentication required”。只有 masterauth 时，它对所有人敞开；等它自己成为主节点，其他节点发来它不认识的密码，收到错误后就会放弃。启动时不会有任何警告：集群总线不使用密码，所以 CLUSTER NODES 和 cluster_state 看起来一切正常。"
+  explain: "requirepass 是节点要求每个连接者提供的密码。masterauth 是它作为从节点连接主节点时发送的密码。在集群中，每个\
+    节点都可能是其中任何一种角色：故障转移会把从节点变成主节点，旧主节点回来时则成为它的从节点。所以每个文件都需要这两\
+    项，并使用同一个密码。只有 requirepass 时，使用同一密码的主节点都会拒绝这个节点：它的日志反复出现 “NOAUTH \
+    Authentication required”。只有 masterauth 时，它对所有人敞开；等它自己成为主节点，其他节点发来它不认识的密码，收到\
+    错误后就会放弃。启动时不会有任何警告：集群总线不使用密码，所以 CLUSTER NODES 和 cluster_state 看起来一切正常。"
   fix:
     - 把缺少的密码写入已停止节点的配置文件
     - |
@@ -101,19 +129,30 @@ masterauth-missing-in-file:
       >
 no-config-file:
   title: 节点无法保存对它所做的设置
-  message: "{node:node} 无法把设置写入文件：{why}"
+  message: "{node:node} 无法把设置写入文件：它启动时没有指定配置文件"
   impact: 运行期间所做的一切设置和修复（包括密码）在下次重启后都会丢失
-  explain: "CONFIG REWRITE 把运行中的设置写入启动服务器时所用的配置文件。如果没有这样的文件，会应答 “The server is running without a config file”；如果服务器的用户对文件或目录没有写权限，则会返回系统错误。最常见的情况是容器只用命令行选项启动服务器。"
+  explain: "CONFIG REWRITE 把运行中的设置写入启动服务器时所用的配置文件。如果没有这样的文件，会应答 “The server is \
+    running without a config file”；如果服务器的用户对文件或目录没有写权限，则会返回系统错误。最常见的情况是容器只用命\
+    令行选项启动服务器。"
   fix:
     - |
       用一个属于它自己的文件启动服务器，它的用户要能写该文件及其目录：
       >
-      如果 {file} 存在：用 ls -ld 查看它和它的目录，可以看到谁有写权限。
+  cases:
+    rewrite_failed:
+      message: "{node:node} 无法把设置写入文件：CONFIG REWRITE 失败"
+      fix:
+        - "服务器的用户必须能写 {file} 及其目录：用 ls -ld 查看两者，可以看到谁有写权限。"
 node-timeout-drift:
   title: 某个节点的 cluster-node-timeout 与其他节点不同
-  message: "{node:node} 等待 {timeout_ms:number} 毫秒后才怀疑一个节点，而 {nodes:number} 个节点等待 {usual_ms:number} 毫秒"
+  message: "{node:node} 等待 {timeout_ms:number} 毫秒后才怀疑一个节点，而 {nodes:number} 个节点等待 {usual_ms:number} \
+    毫秒"
   impact: 这个节点会误判健康的节点，或者迟迟不认定宕机的节点，使故障转移过早或过晚
-  explain: "cluster-node-timeout 是节点沉默多久之后，其他节点才开始怀疑它。如果多数主节点在两倍于此的时间窗口内都怀疑某个主节点，它就被标记为 FAIL；从节点的数据不能比这个超时的若干倍更旧，才能参加选举。每个节点都按自己的值计算这些时间，所以只有各处设置相同，它们才能配合。值小得多的节点，会在其他节点每次停顿时都产生怀疑；值大得多的节点则迟迟不表态，使分片的下线时间不必要地延长。这个值不通过 gossip 传播：每个节点的值来自它自己的配置文件。手动查看：在每个节点上执行 CONFIG GET cluster-node-timeout。"
+  explain: "cluster-node-timeout 是节点沉默多久之后，其他节点才开始怀疑它。如果多数主节点在两倍于此的时间窗口内都怀疑某\
+    个主节点，它就被标记为 FAIL；从节点的数据不能比这个超时的若干倍更旧，才能参加选举。每个节点都按自己的值计算这些时\
+    间，所以只有各处设置相同，它们才能配合。值小得多的节点，会在其他节点每次停顿时都产生怀疑；值大得多的节点则迟迟不表\
+    态，使分片的下线时间不必要地延长。这个值不通过 gossip 传播：每个节点的值来自它自己的配置文件。手动查看：在每个节点\
+    上执行 CONFIG GET cluster-node-timeout。"
   fix:
     - 把 {node} 的超时改成与其他节点相同
     - 写盘，使 {node} 重启后仍然有效
@@ -121,7 +160,9 @@ node-timeout-too-high:
   title: cluster-node-timeout 超过一分钟
   message: "{nodes:number} 个节点等待 {timeout_ms:number} 毫秒后才怀疑没有回应的节点"
   impact: 主节点宕机后，它的槽至少有这么长时间不可用，通常是两倍
-  explain: "节点沉默超过 cluster-node-timeout 后才会被怀疑，多数主节点都同意后才会被标记为 FAIL；在那之后，从节点才能参加选举。超时长达数分钟，就意味着主节点宕机后，它的槽会有数分钟一直出错。这么长的值，多半是有人在迁移大键或启动缓慢时临时调高，之后忘了改回来。"
+  explain: "节点沉默超过 cluster-node-timeout 后才会被怀疑，多数主节点都同意后才会被标记为 FAIL；在那之后，从节点才能参\
+    加选举。超时长达数分钟，就意味着主节点宕机后，它的槽会有数分钟一直出错。这么长的值，多半是有人在迁移大键或启动缓慢\
+    时临时调高，之后忘了改回来。"
   fix:
     - |
       如果没有特别的理由，就在每个节点上恢复默认的 15 秒：
@@ -130,7 +171,10 @@ node-timeout-too-low:
   title: cluster-node-timeout 比已发生的停顿还短
   message: "{node:node} 停顿了 {pause_ms:number} 毫秒（{what}），而 cluster-node-timeout 为 {timeout_ms:number} 毫秒"
   impact: 下一次这样的停顿就可能使这个节点被标记为 FAIL 并被取代，尽管它是健康的
-  explain: "服务器用一个线程工作：执行慢命令、为持久化而 fork 或等待磁盘时，它既不应答客户端，也不应答集群总线。如果沉默时间达到 cluster-node-timeout，其他节点就会把它标记为 FAIL，由从节点接管。片刻之后旧主节点恢复，它在此期间接受的写入就会丢失。超时至少应当是这份数据正常情况下最长停顿的两倍。或者就要消除停顿：一次性删除的大键、KEYS 或耗时的脚本、在透明大页下对大进程执行的 fork。"
+  explain: "服务器用一个线程工作：执行慢命令、为持久化而 fork 或等待磁盘时，它既不应答客户端，也不应答集群总线。如果沉\
+    默时间达到 cluster-node-timeout，其他节点就会把它标记为 FAIL，由从节点接管。片刻之后旧主节点恢复，它在此期间接受的\
+    写入就会丢失。超时至少应当是这份数据正常情况下最长停顿的两倍。或者就要消除停顿：一次性删除的大键、KEYS 或耗时的脚\
+    本、在透明大页下对大进程执行的 fork。"
   fix:
     - 在每个节点上让超时长于这样的停顿
     - |
@@ -143,7 +187,9 @@ passwords-differ-in-files:
   title: 配置文件中的密码无法登录其他节点
   message: "{node:node} 在 {place} 中的 {name} 与其他 {targets:number} 个节点的密码不匹配，例如 {target:node}"
   impact: 这样启动后它们无法互相跟随：副本保持为空或陈旧，故障转移也不起作用
-  explain: "masterauth 是节点发送给主节点的密码，requirepass 是主节点要求的密码。集群中任何节点都可能成为另一个节点的从节点，所以所有文件都需要相同的这两行。集群总线不使用密码：CLUSTER NODES 和 cluster_state 看起来正常，只有日志反复出现 “Unable to AUTH to MASTER”。这里只比较密码，从不保存。"
+  explain: "masterauth 是节点发送给主节点的密码，requirepass 是主节点要求的密码。集群中任何节点都可能成为另一个节点的从\
+    节点，所以所有文件都需要相同的这两行。集群总线不使用密码：CLUSTER NODES 和 cluster_state 看起来正常，只有日志反复出\
+    现 “Unable to AUTH to MASTER”。这里只比较密码，从不保存。"
   fix:
     - |
       在所有节点的文件中写入相同的两行，这里写入 {file}：
@@ -152,25 +198,61 @@ port-used-twice:
   title: 两个节点将监听同一个端口
   message: "{file} 和 {other_file} 都使用端口 {port}{how}"
   impact: 后启动的服务器会退出，集群的节点比计划少
-  explain: "机器上的一个端口只能属于一个进程。第二个想使用它的服务器会报 “Could not create server TCP listening socket: Address already in use” 并退出。如果 daemonize 为 yes 又没有 logfile，就没有人看得到这条信息：shell 显示成功，CLUSTER NODES 却少了一个节点。通常是复制了目录，却忘了修改端口。没有 port 指令的文件使用 6379。"
+  words:
+    how:
+      overridden: ，因为它们包含的一个文件覆盖了各自的端口
+      included: ，由它们包含的一个文件设置
+      several: ，还有其他文件
+      two: ""
+  explain: "机器上的一个端口只能属于一个进程。第二个想使用它的服务器会报 “Could not create server TCP listening \
+    socket: Address already in use” 并退出。如果 daemonize 为 yes 又没有 logfile，就没有人看得到这条信息：shell 显示成\
+    功，CLUSTER NODES 却少了一个节点。通常是复制了目录，却忘了修改端口。没有 port 指令的文件使用 6379。"
   fix:
     - |
       把该行从 {shared} 中删除，或把 include 行放在各文件的 port 之前。
-      让 {host} 上的每个节点有自己的端口：修改 {place} 或 {other_place} 处的那一行，选一个加 10000 后也空闲的端口号。在这些文件中执行 "grep -rn ^port" 可看到已分配的端口，在机器上执行 "ss -ltn" 可看到正在使用的端口。
+      让 {host} 上的每个节点有自己的端口：修改 {place} 或 {other_place} 处的那一行，选一个加 10000 后也空闲的端口号。
+      在这些文件中执行 "grep -rn ^port" 可看到已分配的端口，在机器上执行 "ss -ltn" 可看到正在使用的端口。
 refused-by-server:
   title: 配置文件中有一行会使服务器无法启动
   message: "{file}:{line}：{text}"
-  impact: "服务器拒绝用这个文件启动"
-  explain: "服务器逐行读取配置文件，遇到第一行不能接受的内容就退出：类型不对或超出范围的值，不认识的单位（maxmemory 接受 kb、mb 和 gb），没有闭合的引号，不存在的 include 文件。读完之后，如果有互相矛盾的行（集群模式下的 replicaof），或者缺少目录或文件，它也会退出。已在运行的节点不受影响，错误要到下次重启才会暴露。判断依据是服务器自己的应答，包括 Redis 6.2 到 8.2 和 Valkey 8.1 到 9.1；只要其中一个接受某个值，就认为它是对的。"
+  impact: 服务器会因这个文件而拒绝启动，节点在下次重启后会缺席
+  words:
+    hint:
+      none: ""
+      nearest: "，可能应为 {nearest}"
+  explain: "服务器逐行读取配置文件，遇到第一行不能接受的内容就退出：不认识的指令，类型不对或超出范围的值，不认识的单\
+    位，没有闭合的引号，不存在的 include 文件。读完之后，如果有互相矛盾的行（集群模式下的 replicaof），或者缺少目录或文\
+    件，它也会退出。已在运行的节点不受影响，错误要到下次重启才会暴露。已知的是 Redis 3.0 到 8.2 和 Valkey 7.2 到 9.1 的\
+    指令，以及 Redis 6.2 到 8.2 或 Valkey 8.1 到 9.1 接受的值。新的服务器接受旧的写法（slave-priority），反过来则不行。\
+    与已知名称都不相近的名称可能来自更新的服务器，不会报告，模块的指令也一样。只有当名称几乎不可能是误写成单独一行的密\
+    码时，才会显示它。"
   fix:
     - |
       改正该行。查看：
       >
+  cases:
+    unknown_directive:
+      title: 配置文件中有任何服务器都不认识的指令
+      message: "{file}:{line}：没有服务器认识指令 {text}{hint}"
+      fix:
+        - 改正该行；如果服务器没有运行，就启动它
+        - |
+          改正或删除该行。查看：
+          >
+          运行中的服务器认识的名字：redis-cli CONFIG GET "*"
+    newer_directive:
+      title: 配置文件中有这里的服务器不认识的指令
+      message: "{file}:{line}：{server} 不认识指令 {name}"
+      fix:
+        - |
+          用认识它的服务器启动节点，或者使用该设置的旧名称。只有确实不需要时才删除该行。查看：
+          >
 relative-dir:
   title: 节点的数据目录取决于从哪里启动
   message: "{place}：dir {value} 是相对于启动服务器时所在目录的路径"
   impact: 从别处启动时，它找不到自己的数据和 nodes.conf：启动后没有数据，节点 ID 也是新的，集群不认识它
-  explain: "相对路径的 dir 以启动服务器的 shell 或服务的当前目录为准。机器重启之后，当前目录常常与安装那天不同。于是 nodes.conf “不见了”，节点生成新的 ID，旧的 ID 则作为幽灵节点留在集群中。使用绝对路径就不会有这种意外。"
+  explain: "相对路径的 dir 以启动服务器的 shell 或服务的当前目录为准。机器重启之后，当前目录常常与安装那天不同。于是 \
+    nodes.conf “不见了”，节点生成新的 ID，旧的 ID 则作为幽灵节点留在集群中。使用绝对路径就不会有这种意外。"
   fix:
     - |
       在 {file} 中写上完整路径：
@@ -179,7 +261,9 @@ replica-migration-ineffective:
   title: 一个分片没有从节点，而其他分片也无法调一个过来
   message: "{master:node} 没有从节点，{donor:node} 有 {replicas} 个，而从节点迁移被关闭或受限"
   impact: 多余的从节点留在不需要它的地方，{master:node} 一旦失效，它的槽就会下线
-  explain: "主节点失去最后一个从节点时，集群可以自动给它移来一个。条件是 cluster-allow-replica-migration 为 yes（6.2 起），并且让出从节点的主节点至少还保留 cluster-migration-barrier 个从节点。有人关闭了它，或者把 barrier 设得很高：移除节点期间这样做是对的，之后就不对了。从节点迁移只照顾曾经有过从节点的主节点；从未有过的，需要手动移动一个过去。"
+  explain: "主节点失去最后一个从节点时，集群可以自动给它移来一个。条件是 cluster-allow-replica-migration 为 yes（6.2 \
+    起），并且让出从节点的主节点至少还保留 cluster-migration-barrier 个从节点。有人关闭了它，或者把 barrier 设得很高：\
+    移除节点期间这样做是对的，之后就不对了。从节点迁移只照顾曾经有过从节点的主节点；从未有过的，需要手动移动一个过去。"
   fix:
     - |
       手动移动一个多余的从节点，在该从节点上执行：
@@ -190,39 +274,51 @@ running-differs-from-file:
   title: 节点运行时的设置与配置文件不同
   message: "{node:node} 运行时有 {settings:number} 项设置不在 {file} 中：{names}"
   impact: 下次重启后它的行为会与现在不同，而且多半发生在最糟糕的时刻
-  explain: "CONFIG SET 只改变运行中的服务器。重启、崩溃或被进程管理程序重新拉起之后，又会回到配置文件中的设置。反过来，在文件中修改过的行，要到下次启动才生效。比较之前，已统一了单位、旧名称（slave-*）和单词顺序；文件中没有的行按默认值处理。不要等到意外重启时，才去弄清两者中哪一个才是本意。"
+  words:
+    why:
+      unsaved: 它们是在运行中修改的，从未写入文件
+      unsaved_or_edited: 它们是在运行中修改的，或者文件后来被编辑过
+  explain: "CONFIG SET 只改变运行中的服务器。重启、崩溃或被进程管理程序重新拉起之后，又会回到配置文件中的设置。反过来，\
+    在文件中修改过的行，要到下次启动才生效。比较之前，已统一了单位、旧名称（slave-*）和单词顺序；文件中没有的行按默认值\
+    处理。不要等到意外重启时，才去弄清两者中哪一个才是本意。"
   fix:
     - 把运行中的值写入文件
     - |
       如果运行中的值是对的（{why}）：
       >
       如果文件是对的，就逐项改回：CONFIG SET NAME VALUE。
-unknown-directive:
-  title: 配置文件中有任何服务器都不认识的指令
-  message: "{file}:{line}：没有服务器认识指令 {text}{hint}"
-  impact: 服务器会因这个文件而拒绝启动，节点在下次重启后会缺席
-  explain: "服务器逐行读取配置文件，遇到第一条不认识的指令就停止启动：“*** FATAL CONFIG FILE ERROR *** Bad directive or wrong number of arguments”。已在运行的节点不受影响；错误要到下次重启才会暴露，而那往往是在一次故障之后。用于比较的是截至 2026 年 12 月 Redis 3.0 到 8.2 和 Valkey 7.2 到 9.1 的指令名，包括 slave-priority 等旧写法。看起来像指令、却与已知名称都不相近的，可能来自更新的服务器，不算作发现。模块的指令名中带有点号，不作判断。只有当名称几乎不可能是误写成单独一行的密码时，才会显示它。"
-  fix:
-    - 改正该行；如果服务器没有运行，就启动它
-    - |
-      改正或删除该行。查看：
-      >
-      运行中的服务器认识的名字：redis-cli CONFIG GET "*"
 wrong-unit:
   title: 某个设置用错了单位
   message: "{nodes:number} 个节点（例如 {node:node}）以 {name} {value} 运行，它的单位是{unit}"
-  impact: "{effect}"
-  explain: "每个设置都有自己的单位，没有单位的数字按原样理解：cluster-node-timeout 是毫秒（15000），repl-timeout 是秒（60），maxmemory 是字节，除非以 kb、mb 或 gb 结尾。手动查看：CONFIG GET 显示原始数字。"
+  words:
+    unit:
+      milliseconds: 毫秒，不是秒
+      bytes: 字节，因为没有写 mb 之类的单位
+      seconds: 秒，不是毫秒
+  explain: "每个设置都有自己的单位，没有单位的数字按原样理解：cluster-node-timeout 是毫秒（15000），repl-timeout 是秒（\
+    60），maxmemory 是字节，除非以 kb、mb 或 gb 结尾。手动查看：CONFIG GET 显示原始数字。"
   fix:
     - |
       在这些节点上设置本来想要的值，并写入文件：
       >
       如果节点没有运行，就修改它的配置文件中的这一行。
+  cases:
+    milliseconds:
+      impact: 健康的节点不断被标记为失败，主节点无故被取代
+    bytes:
+      impact: 每次写入都被拒绝，或每个键都立即被淘汰
+    seconds:
+      impact: 停住的复制连接要几小时后才会被发现
 started-without-file:
   title: 服务器启动时没有使用它的配置文件
   message: "{node:node} 在 {uptime_seconds:duration}前启动时没有配置文件，与 {other:node} 不同：{how}"
   impact: 它的密码、上限和数据目录与同组的其他服务器不同；从节点可能会复制空的数据
-  explain: "手动以 “redis-server --port 6379” 启动的服务器不读取任何文件，连 /etc 中的也不读。它监听正确的端口，其余都是默认值。手动查看：INFO server 中的 config_file 为空。"
+  words:
+    how:
+      no_password: 它没有密码，只有默认设置
+      defaults: 它只有默认设置
+  explain: "手动以 “redis-server --port 6379” 启动的服务器不读取任何文件，连 /etc 中的也不读。它监听正确的端口，其余都\
+    是默认值。手动查看：INFO server 中的 config_file 为空。"
   fix:
     - |
       它现在有 {keys:number} 个键。如果这不是这一组的数据，就在从节点复制它们之前不保存地停止它，再用它的配置文件启动：
@@ -231,7 +327,15 @@ starts-another-server:
   title: 节点的配置文件现在启动的是另一个服务器
   message: "{node:node} 没有在 {machine} 上运行：{how}，{file} 启动的服务器使用端口 {port}{mode}"
   impact: 无论启动多少次它的服务，集群都缺少这个节点
-  explain: "升级软件包时，如果对配置文件的提问选择了“安装维护者的版本”，节点原来的文件就没有了；部署工具重新写入模板时也一样。服务在运行，在那台机器上看不出任何问题。"
+  words:
+    how:
+      file: 它的配置文件被替换或修改过
+      drop_in: 一个 drop-in 让它的服务用另一个配置文件启动
+    mode:
+      standalone: ，而且不是集群模式
+      cluster: ""
+  explain: "升级软件包时，如果对配置文件的提问选择了“安装维护者的版本”，节点原来的文件就没有了；部署工具重新写入模板时\
+    也一样。服务在运行，在那台机器上看不出任何问题。"
   fix:
     - |
       在它旁边查找原来的文件（软件包会保留为 .dpkg-old 或 .rpmsave），在 {machine} 上放回去：
@@ -244,7 +348,49 @@ suspect-setting:
   title: 一项不寻常的设置与节点的故障相符
   message: "{node:node} 出现问题，可能是因为 {name} {value}：{effect}"
   impact: "只要这项设置不变，问题就会再次出现"
-  explain: "远离默认值的设置可能是有意的，也可能无害。只有节点同时出现这项设置会引起的问题、且没有其他解释时，才会指出它。"
+  words:
+    effect:
+      linear_search: "大键要从头到尾查找"
+      copies_key: "每次写入都要复制整个键"
+      slow_eviction: "每次淘汰都很耗时"
+      background_cpu: "后台工作占用大量 CPU 时间"
+      idle_threads: "空闲线程争抢 CPU"
+      unkillable_script: "陷入循环的脚本无法被终止"
+      early_busy: "很短的脚本就会导致 BUSY 错误"
+      log_in_memory: "这份日志保存在内存中"
+      unlimited_tracking: "跟踪键的表没有上限"
+      small_keys: "小键占用数倍的内存"
+      wrong_evictions: "它淘汰了不该淘汰的键"
+      aof_grows: "AOF 不断增长"
+      test_delay: "这项测试用的设置会延迟每个键"
+      backlog_dropped: "短暂中断就会导致全量同步"
+      sync_delayed: "它的从节点要等这么多秒才开始全量同步"
+      long_ban: "被遗忘的节点要被禁止这么多秒"
+      gives_up: "它放弃得太早"
+      replicas_leave: "从节点会迁走，使主节点没有副本"
+      other_path: "它发起的连接走了另一条路径"
+      values_refused: "更大的值会被拒绝"
+      closes_idle: "它会关闭连接池中的空闲连接"
+      min_replicas_off: "它使 min-replicas-to-write 失效"
+      coarse_trimming: "近似裁剪只能释放流的整个节点"
+      rare_acks: "从节点每秒只确认一次"
+      keys_stay: "键既不会过期也不会被淘汰"
+      no_final_save: "重启会丢失上次保存之后的所有写入"
+      double_memory: "全量同步需要两倍内存"
+      oom_target: "内存耗尽时内核优先杀死它"
+      panics: "复制来的命令失败时它会退出"
+      slow_loading: "加载要花数倍的时间"
+      large_files: "它的文件大好几倍"
+      one_large_write: "每次保存都以一次大量写盘结束"
+      delayed_writes: "写入最多晚 40 ms 到达从节点"
+      logs_connections: "它记录每个连接"
+      others_evict: "其他节点会淘汰键"
+      open_default_user: "requirepass 被忽略，而这个文件没有给 default 用户设置密码"
+      plain_port: "使用 TLS 的客户端被引到它的明文端口"
+      loopback_address: "集群是在 127.0.0.1 上创建的，会把远程客户端引到那里"
+      too_many_threads: "它的线程比 CPU 多，彼此等待"
+  explain: "远离默认值的设置可能是有意的，也可能无害。只有节点同时出现这项设置会引起的问题、且没有其他解释时，才会指出\
+    它。"
   fix:
     - |
       查明这是否是有意的。试试别的值；如果问题消失，就保存下来：

@@ -3,72 +3,65 @@ severity: error
 applies: ">=3.0"
 key: [name, value]
 subjects: [node]
+tables:
+  implausible:
+    columns: [name, low, high, unit]
+    rows:
+      - [cluster-node-timeout, 1, 120, milliseconds]
+      - [maxmemory, 1, 1048575, bytes]
+      - [repl-timeout, 5000, 2147483647, seconds]
 sql: |
-  WITH meaning(name, low, high, unit) AS (
-    -- No network is as even as that, and an empty server needs more memory.
-    VALUES ('cluster-node-timeout', 1, 120, 'milliseconds, not seconds'), ('maxmemory', 1, 1048575, 'bytes, as it has no unit such as mb'),
-      ('repl-timeout', 5000, 2147483647, 'seconds, not milliseconds')
-  )
   SELECT MIN(c.node) AS node, COUNT(*) AS nodes, c.name AS name, CAST(c.value AS INTEGER) AS value, m.unit AS unit,
-    COALESCE(c.file || ':' || c.line, 'CONFIG GET ' || c.name) AS place,
-    CASE c.name WHEN 'maxmemory' THEN 'every write is refused, or every key is evicted at once'
-      WHEN 'repl-timeout' THEN 'a hung replication link is noticed hours later'
-      ELSE 'healthy nodes are marked failed all the time, and masters are replaced for no reason' END AS effect
+    COALESCE(c.file || ':' || c.line, 'CONFIG GET ' || c.name) AS place, m.unit AS "case"
   FROM config AS c
-  JOIN meaning AS m ON m.name = c.name AND CAST(c.value AS INTEGER) BETWEEN m.low AND m.high
+  JOIN implausible AS m ON m.name = c.name AND CAST(c.value AS INTEGER) BETWEEN m.low AND m.high
   WHERE c.shadowed IS NULL AND c.value NOT GLOB '*[^0-9]*'
   GROUP BY c.name, c.value
 message: "{nodes:plural(node)}, for example {node:node}, run with {name} {value}, which is in {unit}"
-impact: "{effect}"
+words:
+  unit:
+    milliseconds: "milliseconds, not seconds"
+    bytes: "bytes, as it has no unit such as mb"
+    seconds: "seconds, not milliseconds"
 explain: |
-  Each setting has its own unit, and a number without one is taken as it is: cluster-node-timeout is in milliseconds (15000), repl-timeout in
-  seconds (60), maxmemory in bytes unless it ends in kb, mb or gb.
+  Each setting has its own unit, and a number without one is taken as it is: cluster-node-timeout is in milliseconds
+  (15000), repl-timeout in seconds (60), maxmemory in bytes unless it ends in kb, mb or gb.
   By hand: CONFIG GET shows the plain number.
-explains:
-  - memory/oom-noeviction
-  - memory/maxmemory-near
-  - memory/evictions-running
-  - memory/overhead-eats-budget
-  - memory/volatile-policy-without-ttl
-  - replication/replica-maxmemory-smaller
-  - topology/failover-churn
-  - topology/node-comes-and-goes
-  - topology/failover-stuck
-  - topology/epoch-view-disagreement
-  - network/partition
-  - network/bus-port-blocked
-  - network/peer-link-broken
-  - network/link-flapping
-  - replication/link-flapping
-  - config/critical-config-drift
-  - config/node-timeout-too-low
-  - config/node-timeout-drift
-  - config/running-differs-from-file
-  - clients/clusterdown-errors
-  - clients/commands-refused
-evidence:
-  - { source: "{place}", text: "{name} {value}" }
-falsepositives:
-  - "A test that wants failovers within a tenth of a second."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"
+explains: [memory/oom-noeviction, memory/maxmemory-near, memory/evictions-running, memory/overhead-eats-budget,
+  memory/volatile-policy-without-ttl, replication/replica-maxmemory-smaller, topology/failover-churn,
+  topology/node-comes-and-goes, topology/failover-stuck, topology/epoch-view-disagreement, network/partition,
+  network/bus-port-blocked, network/peer-link-broken, network/link-flapping, replication/link-flapping,
+  config/critical-config-drift, config/node-timeout-too-low, config/node-timeout-drift,
+  config/running-differs-from-file, clients/clusterdown-errors, clients/commands-refused]
+evidence: [{ source: "{place}", text: "{name} {value}" }]
+falsepositives: ["A test that wants failovers within a tenth of a second."]
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/config/"]
 fix:
   - advice: |
       Set the intended value on each of these nodes, and persist it:
         redis-cli -u redis://{node} CONFIG SET {name} VALUE
         redis-cli -u redis://{node} CONFIG REWRITE
       If a node is down, change the line in its config file.
+cases:
+  milliseconds:
+    impact: "healthy nodes are marked failed all the time, and masters are replaced for no reason"
+  bytes:
+    impact: "every write is refused, or every key is evicted at once"
+  seconds:
+    impact: "a hung replication link is noticed hours later"
 tests:
   - name: seconds were meant
     given:
       config:
         - { node: "h:1", name: cluster-node-timeout, value: "15", origin: live }
         - { node: "h:2", name: cluster-node-timeout, value: "15", origin: live }
-    expect: [{ node: "h:1", nodes: 2, value: 15 }]
+    expect: [{ node: "h:1", nodes: 2, value: 15, case: milliseconds }]
   - name: megabytes, and seconds
     given:
-      config: [{ node: "h:1", name: maxmemory, value: "512", origin: live }, { node: "h:1", name: repl-timeout, value: "60000", origin: live }]
-    expect: [{ name: maxmemory }, { name: repl-timeout }]
+      config:
+        - { node: "h:1", name: maxmemory, value: "512", origin: live }
+        - { node: "h:1", name: repl-timeout, value: "60000", origin: live }
+    expect: [{ name: maxmemory, case: bytes }, { name: repl-timeout, case: seconds }]
   - name: short, small or without a limit, and meant so
     given:
       config:

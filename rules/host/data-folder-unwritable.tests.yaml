@@ -1,6 +1,10 @@
 tests:
-  - name: "the folder belongs to root, but disk.node is h:9999"
+  - name: two servers of different users can't write, and the user of a third is unknown
     given:
-      disk: [{ node: "h:9999", path: "/data", writable: 0 }]
-      host_process: [{ node: "h:9001", user: redis }]
-    expect: []
+      disk:
+        - { node: "h:1", path: /a, writable: 0 }
+        - { node: "h:2", path: /b, writable: 0 }
+        - { node: "h:3", path: /c, writable: 0 }
+      host_process: [{ node: "h:1", user: redis }]
+      stopped_server: [{ node: "h:2", user: valkey }]
+    expect: [{ node: "h:1", user: redis, paths: /a }, { node: "h:2", user: valkey, paths: /b }]

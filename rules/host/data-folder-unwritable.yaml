@@ -11,18 +11,23 @@ sql: |
     LEFT JOIN stopped_server AS s ON s.node = d.node
     WHERE d.writable = 0 AND COALESCE(p.user, s.user) IS NOT NULL
     UNION ALL
-    SELECT m.node, m.path, m.user, CASE m.right WHEN 'read' THEN 'read' ELSE 'write' END, m.owner FROM missing_right AS m
+    SELECT m.node, m.path, m.user, CASE m.right WHEN 'read' THEN 'read' ELSE 'write' END, m.owner
+      FROM missing_right AS m
   )
   SELECT m.node AS node, m.path AS path, m.user AS user, m.right AS right, m.owner AS owner,
     (SELECT GROUP_CONCAT(DISTINCT o.path) FROM missing AS o WHERE o.node = m.node) AS paths
   FROM missing AS m
   GROUP BY m.node
 message: "{node:node} runs as {user} and may not {right} {path}"
-impact: "a server that can't open its log, its data or nodes.conf exits at once; a running one can't save and exits at the next cluster change"
+impact: >-
+  a server that can't open its log, its data or nodes.conf exits at once; a running one can't save and exits at the next
+  cluster change
+words:
+  right: { read: read, write: write }
 explain: |
-  A cluster node writes nodes.conf whenever a role, an address or an epoch changes, and exits if it can't. Its dumps and AOF
-  go into the same folder. Usually the server was started once as root, or the folder was restored from a backup, and
-  belongs to somebody else now.
+  A cluster node writes nodes.conf whenever a role, an address or an epoch changes, and exits if it can't. Its dumps and
+  AOF go into the same folder. Usually the server was started once as root, or the folder was restored from a backup,
+  and now belongs to another user.
 explains:
   - topology/failover-stuck
   - replication/replication-link-down
@@ -68,9 +73,7 @@ tests:
       missing_right: [{ node: "h:9001", user: redis, path: /var/log/redis.log, right: write, owner: root }]
     expect: [{ node: "h:9001", path: /var/log/redis.log, right: write }]
   - name: the folder belongs to root
-    given:
-      disk: [{ node: "h:9001", path: /data, writable: 0 }]
-      host_process: [{ node: "h:9001", user: redis }]
+    given: { disk: [{ node: "h:9001", path: /data, writable: 0 }], host_process: [{ node: "h:9001", user: redis }] }
     expect: [{ node: "h:9001", user: redis }]
   - name: it may write, or nobody knows
     given:

@@ -5,29 +5,28 @@ key: [node]
 subjects: [node]
 sql: |
   SELECT d.node AS node, COALESCE(p.machine, s.machine) AS machine, d.path AS path, d.device AS device,
-    CASE WHEN d.unmounted IS NOT NULL THEN 'is not mounted' WHEN k.kind IS NOT NULL THEN 'has errors'
-      WHEN d.read_only = 1 THEN 'is mounted read-only' ELSE 'is read-only for its service alone' END AS what,
+    d.kind AS file_system, d.unmounted AS mount_point, COALESCE(s.unit, 'UNIT') AS unit,
     COALESCE(k.source, e.file) AS source, COALESCE(k.text, e.text) AS text,
-    CASE WHEN d.unmounted IS NOT NULL THEN '/etc/fstab expects a disk on ' || d.unmounted ELSE d.device || ' ' || COALESCE(d.kind, '') || CASE d.read_only WHEN 1 THEN ' ro' ELSE '' END END AS mount,
-    CASE WHEN d.unmounted IS NOT NULL THEN 'mount ' || d.unmounted WHEN k.kind IS NULL AND d.read_only = 1 THEN 'mount -o remount,rw ' || d.path END AS command,
-    CASE WHEN k.kind IS NOT NULL THEN 'dmesg | tail; smartctl -a ' || d.device END AS look,
-    CASE WHEN d.unmounted IS NULL AND k.kind IS NULL AND d.read_only IS NOT 1 THEN 'systemctl edit ' || COALESCE(s.unit, 'UNIT') END AS service
+    CASE WHEN d.unmounted IS NOT NULL THEN 'unmounted' WHEN k.kind IS NOT NULL THEN 'errors'
+      WHEN d.read_only = 1 THEN 'read_only' ELSE 'sandboxed' END AS "case"
   FROM disk AS d
   LEFT JOIN host_process AS p ON p.node = d.node
   LEFT JOIN stopped_server AS s ON s.node = d.node
-  LEFT JOIN kernel_trouble AS k ON k.machine = COALESCE(p.machine, s.machine) AND k.kind = 'disk' AND k.age_seconds < 86400
-    -- A server that was started later on a writable disk means that it has been repaired.
+  LEFT JOIN kernel_trouble AS k ON k.machine = COALESCE(p.machine, s.machine) AND k.kind = 'disk'
+    AND k.age_seconds < 86400 AND (d.device GLOB '*/' || k.device || '*' OR k.device GLOB 'dm-*')
+    -- If the server was started later on a writable disk, the disk has been repaired.
     AND (d.read_only = 1 OR k.age_seconds <= COALESCE(p.started_seconds, s.silent_seconds + 60, 86400))
-    AND (d.device GLOB '*/' || k.device || '*' OR k.device GLOB 'dm-*')
-  -- ProtectSystem= and containers take the right to write from one service, whoever owns the folder.
-  LEFT JOIN log_event AS e ON e.node = d.node AND e.since_start = 1 AND e.text LIKE '%read-only file system%' AND (s.node IS NOT NULL OR e.age_seconds < 86400)
+  -- ProtectSystem= and containers make a folder read-only for one service, whoever owns it.
+  LEFT JOIN log_event AS e ON e.node = d.node AND e.since_start = 1 AND e.text LIKE '%read-only file system%'
+    AND (s.node IS NOT NULL OR e.age_seconds < 86400)
   WHERE d.unmounted IS NOT NULL OR d.read_only = 1 OR k.kind IS NOT NULL OR e.kind IS NOT NULL
   GROUP BY d.node
-message: "the data disk of {node:node} ({path} on {machine}) {what}"
-impact: "nothing is saved; a node that can't write its nodes.conf exits at the next cluster change, and one on an empty folder has lost its data and its id"
+impact: >-
+  nothing is saved; a node that can't write its nodes.conf exits at the next cluster change, and one on an empty folder
+  has lost its data and its id
 explain: |
-  A file system with errors is made read-only by the kernel, so that it is not damaged further. A disk that is missing in /etc/fstab, or fails
-  there at boot, leaves an empty folder on which the server starts like a new one.
+  A file system with errors is made read-only by the kernel, so that it is not damaged further. A disk that is missing
+  in /etc/fstab, or fails there at boot, leaves an empty folder on which the server starts like a new one.
 explains:
   - topology/failover-stuck
   - topology/orphaned-master
@@ -57,7 +56,7 @@ explains:
   - replication/no-room-for-copy
   - clients/commands-refused
 evidence:
-  - { source: "{machine} /proc/mounts", text: "{mount}" }
+  - { source: "{machine} /proc/mounts", text: "{device} {file_system}" }
   - { source: "{machine} {source}", text: "{text}" }
 falsepositives:
   - "An old line of /etc/fstab for a disk that is not used any more."
@@ -65,12 +64,32 @@ references:
   - "https://man7.org/linux/man-pages/man5/fstab.5.html"
 fix:
   - advice: |
-      First check that the disk is healthy, and back up its contents:
-        {look}
-      If the server started on an empty folder, stop it first, or it overwrites the real files. On {machine}, as root:
-        {command}
-      Let the service write there again: in its unit, under [Service], add ReadWritePaths= with that folder, and restart it:
-        {service}
+      Check that the disk is healthy, and back up its contents. On {machine}, as root:
+        dmesg | tail; smartctl -a {device}
+cases:
+  errors:
+    message: "the data disk of {node:node} ({path} on {machine}) has errors"
+  unmounted:
+    message: "the data disk of {node:node} ({path} on {machine}) is not mounted"
+    evidence: [{ source: "{machine} /proc/mounts", text: "/etc/fstab expects a disk on {mount_point}" }]
+    fix:
+      - advice: |
+          If the server started on an empty folder, stop it first, or it overwrites the real files. On {machine}, as
+          root:
+            mount {mount_point}
+  read_only:
+    message: "the data disk of {node:node} ({path} on {machine}) is mounted read-only"
+    evidence: [{ source: "{machine} /proc/mounts", text: "{device} {file_system} ro" }]
+    fix:
+      - advice: |
+          On {machine}, as root:
+            mount -o remount,rw {path}
+  sandboxed:
+    message: "the data disk of {node:node} ({path} on {machine}) is read-only for its service alone"
+    fix:
+      - advice: |
+          In its unit, under [Service], add ReadWritePaths= with that folder, and restart it:
+            systemctl edit {unit}
 tests:
   - name: read-only, not mounted, errors
     given:
@@ -79,15 +98,19 @@ tests:
         - { node: "i:1", path: /data/redis, device: /dev/sda1, read_only: 0, unmounted: /data }
         - { node: "j:1", path: /data, device: /dev/sdb1, read_only: 0 }
       host_process: [{ node: "h:1", machine: h }, { node: "i:1", machine: i }, { node: "j:1", machine: j }]
-      kernel_trouble: [{ machine: j, kind: disk, device: sdb, age_seconds: 60, text: "I/O error, dev sdb" }, { machine: h, kind: disk, device: sdz, age_seconds: 60, text: x }]
-    expect: [{ node: "h:1", what: is mounted read-only }, { node: "i:1", what: is not mounted }, { node: "j:1", what: has errors }]
+      kernel_trouble:
+        - { machine: j, kind: disk, device: sdb, age_seconds: 60, text: "I/O error, dev sdb" }
+        - { machine: h, kind: disk, device: sdz, age_seconds: 60, text: x }
+    expect: [{ node: "h:1", case: read_only }, { node: "i:1", case: unmounted }, { node: "j:1", case: errors }]
   - name: a unit with ProtectSystem=full, whose folder was moved
     given:
       disk: [{ node: "h:1", path: /usr/data, device: /dev/sda1, read_only: 0 }]
       stopped_server: [{ node: "h:1", machine: h, unit: redis.service }]
-      log_event: [{ node: "h:1", file: /l, kind: nodes-conf-unwritable, since_start: 1, text: "Can't open nodes.conf in order to acquire a lock: Read-only file system" }]
-    expect: [{ node: "h:1", what: is read-only for its service alone, service: systemctl edit redis.service }]
-  - name: in good order
+      log_event:
+        - { node: "h:1", file: /l, kind: nodes-conf-unwritable, since_start: 1,
+            text: "Can't open nodes.conf in order to acquire a lock: Read-only file system" }
+    expect: [{ node: "h:1", case: sandboxed, unit: redis.service }]
+  - name: a healthy disk
     given:
       disk: [{ node: "h:1", path: /data, device: /dev/sda1, read_only: 0 }]
       host_process: [{ node: "h:1", machine: h }]

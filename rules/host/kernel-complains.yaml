@@ -4,27 +4,37 @@ applies: ">=3.0"
 key: [machine, kind]
 subjects: [node]
 sql: |
-  WITH known(kind, meaning, remedy) AS (
-    VALUES
-      ('conntrack-full', 'its firewall drops packets, because it tracks too many connections', 'Raise net.netfilter.nf_conntrack_max.'),
-      ('neighbours-full', 'its neighbour table is full, and packets to others are lost', 'Raise net.ipv4.neigh.default.gc_thresh3.'),
-      ('hung-task', 'processes wait for a disk for minutes', 'Check the disk or the storage network.'),
-      ('denied', 'AppArmor or SELinux denies a server access', 'Allow it in the profile, or put the files where the profile expects them.'),
-      ('lockup', 'its CPUs stalled', 'Check the hypervisor: the machine gets no CPU time.'),
-      ('file-max', 'it has too many open files', 'Raise fs.file-max.')
+  WITH server AS (
+    SELECT h.node AS node, h.machine AS machine FROM host_process AS h
+    UNION SELECT s.node, s.machine FROM stopped_server AS s
   )
-  SELECT k.machine AS machine, k.kind AS kind, MIN(p.node) AS node, k.text AS text, k.source AS source, k.count AS times, k.age_seconds AS age_seconds,
-    w.meaning AS meaning, w.remedy AS remedy
+  SELECT k.machine AS machine, k.kind AS kind, MIN(p.node) AS node, k.text AS text, k.source AS source,
+    k.age_seconds AS age_seconds, k.kind AS remedy
   FROM kernel_trouble AS k
-  JOIN known AS w ON w.kind = k.kind
-  JOIN (SELECT h.node AS node, h.machine AS machine FROM host_process AS h UNION SELECT s.node, s.machine FROM stopped_server AS s) AS p
-    ON p.machine = k.machine
-  WHERE k.age_seconds < 3600 AND (k.kind <> 'denied' OR k.text LIKE '%redis%' OR k.text LIKE '%valkey%')
+  JOIN server AS p ON p.machine = k.machine
+  WHERE k.age_seconds < 3600 AND (k.kind IN ('conntrack-full', 'neighbours-full', 'hung-task', 'lockup', 'file-max')
+    OR k.kind = 'denied' AND (k.text LIKE '%redis%' OR k.text LIKE '%valkey%'))
   GROUP BY k.machine, k.kind
-message: "the kernel of {machine} reports that {meaning}, last {age_seconds:duration} ago"
+message: "the kernel of {machine} reports that {kind}, last {age_seconds:duration} ago"
 impact: "it may be the cause of other findings on this machine"
+words:
+  kind:
+    conntrack-full: its firewall drops packets, because it tracks too many connections
+    neighbours-full: its neighbour table is full, and packets to others are lost
+    hung-task: processes wait for a disk for minutes
+    denied: AppArmor or SELinux denies a server access
+    lockup: its CPUs stalled
+    file-max: it has too many open files
+  remedy:
+    conntrack-full: Raise net.netfilter.nf_conntrack_max
+    neighbours-full: Raise net.ipv4.neigh.default.gc_thresh3
+    hung-task: Check the disk or the storage network
+    denied: Allow it in the profile, or put the files where the profile expects them
+    lockup: Check why the hypervisor gives the machine no CPU time
+    file-max: Raise fs.file-max
 explain: |
-  The kernel's log has what a server can't know: packets that were dropped, disks that don't answer, files that a security module forbids.
+  The kernel's log has what a server can't know: packets that were dropped, disks that don't answer, files that a
+  security module forbids.
   By hand: dmesg -T, or journalctl -k.
 explains:
   - topology/node-slow
@@ -46,12 +56,13 @@ references:
   - "https://docs.kernel.org/admin-guide/index.html"
 fix:
   - advice: |
-      {remedy} For details, on {machine}:
+      {remedy}. For details, on {machine}:
         dmesg -T | tail -50
 tests:
   - name: a security module forbids something
     given:
-      kernel_trouble: [{ machine: m, kind: denied, age_seconds: 60, source: dmesg, text: 'apparmor="DENIED" comm="redis-server"' }]
+      kernel_trouble:
+        - { machine: m, kind: denied, age_seconds: 60, source: dmesg, text: 'apparmor="DENIED" comm="redis-server"' }
       stopped_server: [{ node: "h:1", machine: m }]
     expect: [{ node: "h:1", kind: denied }]
   - name: long ago, about another program, or on a machine without nodes

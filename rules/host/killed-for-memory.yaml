@@ -1,26 +1,35 @@
 title: The kernel ran out of memory and killed a server
 severity: critical
 applies: ">=3.0"
+replaces: [host/oom-killed-or-silent-restart]
 key: [node]
 subjects: [node]
 sql: |
   SELECT s.node AS node, s.machine AS machine, k.pid AS pid, k.source AS source, k.text AS text,
-    CASE WHEN k.text LIKE '%memory cgroup%' THEN 'its unit or container (cgroup) reached its memory limit'
-      ELSE 'the machine ran out of memory' END AS why
+    IIF(k.text LIKE '%memory cgroup%', 'cgroup', 'machine') AS why
   FROM stopped_server AS s
   JOIN kernel_kill AS k ON k.node = s.node
-  -- Who is killed can't say why it ends.
+  -- A server that is killed logs no reason for its exit.
   WHERE NOT EXISTS (
     SELECT 1 FROM log_event AS e
-    WHERE e.node = s.node AND e.since_start = 1
-      AND e.kind IN ('stopped', 'aof-corrupt', 'rdb-corrupt', 'nodes-conf-corrupt', 'nodes-conf-in-use', 'port-in-use', 'crash')
+    WHERE e.node = s.node AND e.since_start = 1 AND e.kind IN (
+      'stopped', 'aof-corrupt', 'rdb-corrupt', 'nodes-conf-corrupt', 'nodes-conf-in-use', 'port-in-use', 'crash')
   )
   GROUP BY s.node
 message: "the kernel of {machine} killed {node:node}: {why}"
 impact: "the node is down until it is started, and will be killed again if nothing else changes"
+words:
+  why:
+    cgroup: its unit or container (cgroup) reached its memory limit
+    machine: the machine ran out of memory
+  place:
+    cgroup: in its cgroup
+    machine: on this machine, and the node was started later than its neighbours
 explain: |
-  When memory runs out on the machine or in the server's cgroup, the kernel kills a process, usually the largest.
-  The server has no chance to log it: its log ends abruptly. The kernel does, in its own log.
+  When memory runs out on the machine or in the server's cgroup, the kernel kills a process, usually the largest, and
+  often during a save. The server's log ends abruptly; only the kernel logs the reason. If a supervisor restarts the
+  server at once, all that remains is a short uptime. maxmemory must leave room below the limit for buffers,
+  fragmentation and the copies made during a save.
 explains:
   - topology/failover-stuck
   - topology/orphaned-master
@@ -43,8 +52,10 @@ evidence:
   - { node: node, config: maxmemory }
 falsepositives:
   - "The server was started again since, and exited for another reason."
+  - "If the server is running, the kernel may have killed another program in its cgroup or on its machine."
 references:
   - "https://docs.kernel.org/admin-guide/mm/concepts.html"
+  - "redis/redis#11902"
 fix:
   - title: "start it the same way as before"
     risk: disruptive
@@ -53,22 +64,56 @@ fix:
       Start it again on {machine}, then lower maxmemory to about 60 % of the memory that it may use, or give it more:
         redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
         redis-cli -u redis://{node} CONFIG REWRITE
+cases:
+  restarted:
+    title: The kernel ran out of memory and killed processes
+    severity: error
+    sql: |
+      WITH process AS (
+        SELECT p.*, p.cgroup_oom_kills > 0 AND p.cgroup_limit_bytes IS NOT NULL AS in_cgroup,
+          MAX(p.started_seconds) OVER (PARTITION BY p.machine) AS oldest_seconds
+        FROM host_process AS p
+      )
+      SELECT p.node AS node, p.machine AS machine, p.cgroup_limit_bytes AS limit_bytes,
+        p.started_seconds AS started_seconds, IIF(p.in_cgroup, p.cgroup_oom_kills, h.oom_kills) AS kills,
+        IIF(p.in_cgroup, 'cgroup', 'machine') AS place
+      FROM process AS p
+      LEFT JOIN host AS h ON h.machine = p.machine
+      -- The restart was probably unplanned if another server on the machine has run for an hour longer.
+      WHERE p.in_cgroup OR h.oom_kills > 0 AND p.oldest_seconds - p.started_seconds > 3600
+    message: "{node:node} has run for {started_seconds:duration}; the kernel has killed {kills:plural(process)} {place}"
+    impact: >-
+      a killed server loses its unsaved writes; without persistence it comes back empty, and empties its replicas
+    explains: [host/recent-restarts, host/restart-loop]
+    evidence:
+      - { source: "{machine} memory.events or /proc/vmstat", text: "oom_kill {kills}" }
+      - { source: "limit of its cgroup", text: "{limit_bytes:bytes}" }
+      - { node: node, info: uptime_in_seconds }
+    fix:
+      - advice: |
+          See what was killed, then lower maxmemory to about 60 % of the memory, or get more:
+            journalctl -k | grep -i "killed process"
+            redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
+            redis-cli -u redis://{node} CONFIG REWRITE
 tests:
   - name: killed and still down
     given:
       stopped_server: [{ node: "h:9001", machine: m }]
-      kernel_kill: [{ machine: m, pid: 7, program: redis-server, node: "h:9001", source: dmesg, text: "Killed process 7" }]
+      kernel_kill:
+        - { machine: m, pid: 7, program: redis-server, node: "h:9001", source: dmesg, text: "Killed process 7" }
     expect: [{ node: "h:9001", pid: 7 }]
-  - name: its log says that it ended for another reason
+  - name: its log says that it exited for another reason
     given:
       stopped_server: [{ node: "h:9001", machine: m }]
-      kernel_kill: [{ machine: m, pid: 7, program: redis-server, node: "h:9001", source: dmesg, text: "Killed process 7" }]
+      kernel_kill:
+        - { machine: m, pid: 7, program: redis-server, node: "h:9001", source: dmesg, text: "Killed process 7" }
       log_event: [{ node: "h:9001", file: /l, kind: aof-corrupt, count: 1, since_start: 1, text: x }]
     expect: []
   - name: it said so before its last start, or another server did
     given:
       stopped_server: [{ node: "h:9001", machine: m }]
-      kernel_kill: [{ machine: m, pid: 7, program: redis-server, node: "h:9001", source: dmesg, text: "Killed process 7" }]
+      kernel_kill:
+        - { machine: m, pid: 7, program: redis-server, node: "h:9001", source: dmesg, text: "Killed process 7" }
       log_event:
         - { node: "h:9001", file: /l, kind: aof-corrupt, count: 1, since_start: 0, text: x }
         - { node: "h:9001", file: /l, kind: ready, count: 1, since_start: 1, text: x }
@@ -85,4 +130,27 @@ tests:
     given:
       stopped_server: [{ node: "h:1", machine: m }]
       kernel_kill: [{ node: "h:1", pid: 7, text: "Memory cgroup out of memory: Killed process 7" }]
-    expect: [{ why: its unit or container (cgroup) reached its memory limit }]
+    expect: [{ why: cgroup }]
+  - name: killed twice
+    given: { host_process: [{ node: "h:9001", machine: m, cgroup_oom_kills: 2, cgroup_limit_bytes: 1000000000 }] }
+    expect: [{ case: restarted, kills: 2 }]
+  - name: never killed, or in no group with a limit
+    given:
+      host_process:
+        - { node: "h:9001", machine: m, cgroup_oom_kills: 0, cgroup_limit_bytes: 1000000000 }
+        - { node: "h:9002", machine: m, cgroup_oom_kills: 3 }
+    expect: []
+  - name: killed on a machine without limits, and started again
+    given:
+      host: [{ machine: m, oom_kills: 1, uptime_seconds: 900000 }]
+      host_process:
+        - { node: "h:9001", machine: m, started_seconds: 600 }
+        - { node: "h:9002", machine: m, started_seconds: 800000 }
+    expect: [{ node: "h:9001", kills: 1 }]
+  - name: something was killed, but all nodes have run equally long
+    given:
+      host: [{ machine: m, oom_kills: 1, uptime_seconds: 900000 }]
+      host_process:
+        - { node: "h:9001", machine: m, started_seconds: 800000 }
+        - { node: "h:9002", machine: m, started_seconds: 800000 }
+    expect: []

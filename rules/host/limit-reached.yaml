@@ -1,74 +1,44 @@
 title: A server has hit a system limit
 severity: error
 applies: ">=3.0"
-key: [node, what]
+key: [node, resource]
 subjects: [node]
 sql: |
   WITH failure AS (
-    -- What the system answered, where it still matters.
-    SELECT e.node AS node, e.text AS text, e.file AS file, e.kind AS kind FROM log_event AS e
+    SELECT e.node AS node, e.text AS text, e.file AS file, CASE
+      WHEN e.kind = 'fork-failed' AND e.text LIKE '%temporarily unavailable%'
+        THEN IIF(p.tasks >= p.task_limit - 1, 'tasks', 'processes')
+      WHEN e.text LIKE '%too large%' OR e.text LIKE '%signal 25%' OR e.text LIKE 'Short write%' THEN 'file_size'
+      WHEN e.text LIKE '%cannot allocate memory%' THEN 'address_space' END AS resource
+    FROM log_event AS e
+    JOIN host_process AS p ON p.node = e.node
     LEFT JOIN persistence AS s ON s.node = e.node
-    WHERE e.since_start IS NOT 0 AND e.kind IN ('fork-failed', 'save-failed', 'aof-write-failed', 'aof-rewrite-failed', 'sync-failed')
-      AND ('err' IN (COALESCE(s.save_status, ''), COALESCE(s.aof_write_status, ''), COALESCE(s.aof_rewrite_status, '')) OR e.age_seconds < 600)
-  ),
-  hit AS (
-    SELECT p.node AS node, CASE WHEN p.tasks >= p.task_limit - 1 THEN p.task_limit ELSE p.process_limit END AS amount,
-      CASE WHEN p.tasks >= p.task_limit - 1 THEN 'tasks in its cgroup (TasksMax, pids.max)' ELSE 'processes of its user (ulimit -u)' END AS what,
-      'it can''t fork, so it can''t save' AS effect, f.file AS source, f.text AS text,
-      CASE WHEN p.tasks >= p.task_limit - 1 THEN 'Raise it: TasksMax=infinity in the service file, --pids-limit of the container.'
-        ELSE 'Raise it: LimitNPROC=65535 in the service file, or nproc in /etc/security/limits.conf.' END AS remedy,
-      CASE WHEN p.tasks >= p.task_limit - 1 THEN NULL ELSE 'prlimit --pid ' || p.pid || ' --nproc=65535:65535' END AS command
-    FROM host_process AS p
-    JOIN failure AS f ON f.node = p.node AND f.kind = 'fork-failed' AND f.text LIKE '%temporarily unavailable%'
-    WHERE COALESCE(p.process_limit, p.task_limit) IS NOT NULL
-    UNION ALL
-    SELECT p.node, p.file_size_limit, 'bytes in one file (ulimit -f)', 'its saves fail at that size', f.file, f.text,
-      'Raise it: LimitFSIZE=infinity in the service file, or fsize in /etc/security/limits.conf.',
-      'prlimit --pid ' || p.pid || ' --fsize=unlimited:unlimited'
-    FROM host_process AS p
-    JOIN failure AS f ON f.node = p.node AND (f.text LIKE '%too large%' OR f.text LIKE '%signal 25%' OR f.text LIKE 'Short write%')
-    WHERE p.file_size_limit IS NOT NULL
-    UNION ALL
-    SELECT p.node, p.address_limit, 'bytes of address space (ulimit -v)', 'it can''t allocate memory for a save', f.file, f.text,
-      'Raise it: LimitAS=infinity in the service file, or as in /etc/security/limits.conf.',
-      'prlimit --pid ' || p.pid || ' --as=unlimited:unlimited'
-    FROM host_process AS p
-    JOIN failure AS f ON f.node = p.node AND f.text LIKE '%cannot allocate memory%'
-    WHERE p.address_limit IS NOT NULL
-    UNION ALL
-    SELECT p.node, p.processor_limit, 'percent of one CPU (CPUQuota, cpu.max)', 'it is repeatedly throttled until its next time slice',
-      'cpu.stat of its cgroup', 'it was throttled in ' || p.throttled_percent || ' % of the periods',
-      'Raise it: CPUQuota= in the service file, --cpus of the container, limits.cpu of the pod.', NULL
-    FROM host_process AS p
-    WHERE p.processor_limit < 100 AND p.throttled_percent >= 10
-    UNION ALL
-    SELECT MIN(p.node), h.tracked_connections_most, 'connections tracked by its firewall (nf_conntrack_max)', 'packets of new ones are dropped',
-      'nf_conntrack_count', h.tracked_connections || ' now', 'Raise it, and persist it in /etc/sysctl.d.', 'sysctl -w net.netfilter.nf_conntrack_max=1048576'
-    FROM host AS h JOIN host_process AS p ON p.machine = h.machine
-    WHERE h.tracked_connections * 20 > h.tracked_connections_most * 19
-    GROUP BY h.machine
-    UNION ALL
-    SELECT c.origin, h.local_ports, 'ports for outgoing connections (ip_local_port_range)',
-      CASE WHEN k.idle * 2 > h.local_ports THEN 'a client there leaks connections and has used them up (ss -tnp names it)'
-        ELSE 'it can''t connect to others' END, c.source, c.text,
-      'Widen the range, and persist it in /etc/sysctl.d.', 'sysctl -w net.ipv4.ip_local_port_range="32768 60999"'
-    FROM broken_contact AS c
-    JOIN host_process AS p ON p.node = c.origin
-    JOIN host AS h ON h.machine = p.machine
-    LEFT JOIN (SELECT l.host AS host, SUM(l.idle_seconds > 0) AS idle FROM client AS l GROUP BY l.host) AS k ON c.origin LIKE k.host || ':%'
-    WHERE c.text LIKE '%assign requested address%'
-    GROUP BY c.origin
+    WHERE e.kind IN ('fork-failed', 'save-failed', 'aof-write-failed', 'aof-rewrite-failed', 'sync-failed')
+      AND e.since_start IS NOT 0
+      AND ('err' IN (s.save_status, s.aof_write_status, s.aof_rewrite_status) OR e.age_seconds < 600)
   )
-  SELECT x.node AS node, p.machine AS machine, x.amount AS amount, x.what AS what, x.effect AS effect, x.source AS source, x.text AS text,
-    x.remedy AS remedy, x.command AS command
-  FROM hit AS x
-  JOIN host_process AS p ON p.node = x.node
-  GROUP BY x.node, x.what
-message: "{machine} allows {node:node} only {amount:number} {what}: {effect}"
+  SELECT p.node AS node, p.machine AS machine, p.pid AS pid, f.file AS source, f.text AS text,
+    f.resource AS resource, NULLIF(f.resource, 'tasks') AS "case",
+    CASE f.resource WHEN 'tasks' THEN p.task_limit WHEN 'processes' THEN p.process_limit
+      WHEN 'file_size' THEN p.file_size_limit WHEN 'address_space' THEN p.address_limit END AS amount
+  FROM failure AS f
+  JOIN host_process AS p ON p.node = f.node
+  WHERE amount IS NOT NULL
+  GROUP BY p.node, f.resource
+message: "{machine} allows {node:node} only {amount:number} {resource}"
 impact: "the affected operations keep failing or waiting"
+words:
+  resource:
+    tasks: "tasks in its cgroup (TasksMax, pids.max): it can't fork, so it can't save"
+    processes: "processes of its user (ulimit -u): it can't fork, so it can't save"
+    file_size: "bytes in one file (ulimit -f): its saves fail at that size"
+    address_space: "bytes of address space (ulimit -v): it can't allocate memory for a save"
+    cpu: "percent of one CPU (CPUQuota, cpu.max): it is repeatedly throttled until its next time slice"
+    conntrack: "connections tracked by its firewall (nf_conntrack_max): packets of new ones are dropped"
+    ports: "ports for outgoing connections (ip_local_port_range): it can't connect to others"
 explain: |
-  A server that exceeds a system limit gets an error, which it logs without explanation:
-  "fork: Resource temporarily unavailable" is a process limit, "File too large" a file size limit. Limits come from the service file,
+  A server that exceeds a system limit gets an error, which it logs without explanation: "fork: Resource temporarily
+  unavailable" is a process limit, "File too large" a file size limit. Limits come from the service file,
   /etc/security/limits.conf, the container and the kernel; those of a process are in /proc/PID/limits.
 explains:
   - persistence/rdb-save-failing
@@ -93,39 +63,99 @@ explains:
   - network/large-packets-lost
 evidence:
   - { source: "{source}", text: "{text}" }
-  - { source: "{machine}", text: "{amount:number} {what}" }
 falsepositives:
   - "The limit was raised since, and nobody has saved yet."
 references:
   - "https://man7.org/linux/man-pages/man2/getrlimit.2.html"
 fix:
-  - advice: |
-      {remedy}
-  - advice: |
-      Until the next restart, as root on {machine}:
-        {command}
+  - advice: "Raise it: TasksMax=infinity in the service file, --pids-limit of the container."
+cases:
+  processes:
+    fix:
+      - advice: |
+          Raise it: LimitNPROC=65535 in the service file, or nproc in /etc/security/limits.conf.
+          Until the next restart, as root on {machine}:
+            prlimit --pid {pid} --nproc=65535:65535
+  file_size:
+    fix:
+      - advice: |
+          Raise it: LimitFSIZE=infinity in the service file, or fsize in /etc/security/limits.conf.
+          Until the next restart, as root on {machine}:
+            prlimit --pid {pid} --fsize=unlimited:unlimited
+  address_space:
+    fix:
+      - advice: |
+          Raise it: LimitAS=infinity in the service file, or as in /etc/security/limits.conf.
+          Until the next restart, as root on {machine}:
+            prlimit --pid {pid} --as=unlimited:unlimited
+  cpu:
+    sql: |
+      SELECT p.node AS node, p.machine AS machine, 'cpu' AS resource, p.processor_limit AS amount,
+        p.throttled_percent AS percent
+      FROM host_process AS p
+      WHERE p.processor_limit < 100 AND p.throttled_percent >= 10
+    evidence: [{ source: cpu.stat of its cgroup, text: "it was throttled in {percent} % of the periods" }]
+    fix: [{ advice: "Raise it: CPUQuota= in the service file, --cpus of the container, limits.cpu of the pod." }]
+  conntrack:
+    sql: |
+      SELECT MIN(p.node) AS node, h.machine AS machine, 'conntrack' AS resource,
+        h.tracked_connections_most AS amount, h.tracked_connections AS tracked
+      FROM host AS h
+      JOIN host_process AS p ON p.machine = h.machine
+      WHERE h.tracked_connections * 20 > h.tracked_connections_most * 19
+      GROUP BY h.machine
+    evidence: [{ source: nf_conntrack_count, text: "{tracked} now" }]
+    fix:
+      - advice: |
+          Raise it as root on {machine}, and persist it in /etc/sysctl.d:
+            sysctl -w net.netfilter.nf_conntrack_max=1048576
+  ports:
+    sql: |
+      WITH idle AS (SELECT l.host AS host, SUM(l.idle_seconds > 0) AS connections FROM client AS l GROUP BY l.host)
+      SELECT c.origin AS node, h.machine AS machine, 'ports' AS resource, h.local_ports AS amount,
+        c.source AS source, c.text AS text, IIF(k.connections * 2 > h.local_ports, 'ports_leaked', 'ports') AS "case"
+      FROM broken_contact AS c
+      JOIN host_process AS p ON p.node = c.origin
+      JOIN host AS h ON h.machine = p.machine
+      LEFT JOIN idle AS k ON c.origin LIKE k.host || ':%'
+      WHERE c.text LIKE '%assign requested address%'
+      GROUP BY c.origin
+    fix:
+      - advice: |
+          Widen the range as root on {machine}, and persist it in /etc/sysctl.d:
+            sysctl -w net.ipv4.ip_local_port_range="32768 60999"
+  ports_leaked:
+    message: >-
+      {machine} allows {node:node} only {amount:number} ports for outgoing connections (ip_local_port_range): a client
+      there leaks connections and has used them up (ss -tnp names it)
 tests:
   - name: a limit of processes
     given:
       host_process: [{ node: "h:1", machine: m, pid: 7, process_limit: 5 }]
       persistence: [{ node: "h:1", save_status: err }]
-      log_event: [{ node: "h:1", file: /l, kind: fork-failed, since_start: 1, text: "Can't save in background: fork: Resource temporarily unavailable" }]
-    expect: [{ node: "h:1", amount: 5, what: processes of its user (ulimit -u) }]
+      log_event:
+        - { node: "h:1", file: /l, kind: fork-failed, since_start: 1,
+            text: "Can't save in background: fork: Resource temporarily unavailable" }
+    expect: [{ node: "h:1", amount: 5, case: processes }]
   - name: a container with few tasks
     given:
       host_process: [{ node: "h:1", machine: m, pid: 7, process_limit: 90000, tasks: 6, task_limit: 6 }]
       persistence: [{ node: "h:1", save_status: err }]
       log_event: [{ node: "h:1", file: /l, kind: fork-failed, text: "fork: Resource temporarily unavailable" }]
     expect: [{ amount: 6 }]
-  - name: a twentieth of a processor, and a firewall that keeps track of no more
+  - name: a CPU quota of 5 %, and a full conntrack table
     given:
       host_process: [{ node: "h:1", machine: m, pid: 7, processor_limit: 5, throttled_percent: 80 }]
       host: [{ machine: m, tracked_connections: 1000, tracked_connections_most: 1000 }]
-    expect: [{ amount: 5 }, { amount: 1000 }]
+    expect: [{ case: cpu, amount: 5 }, { case: conntrack, amount: 1000 }]
   - name: limits that nobody reaches, and saves that fail for other reasons
     given:
-      host_process: [{ node: "h:1", machine: m, pid: 7, process_limit: 90000, tasks: 6, task_limit: 600, processor_limit: 50, throttled_percent: 0, file_size_limit: 9 }]
+      host_process:
+        - { node: "h:1", machine: m, pid: 7, process_limit: 90000, tasks: 6, task_limit: 600, processor_limit: 50,
+            throttled_percent: 0, file_size_limit: 9 }
       host: [{ machine: m, tracked_connections: 10, tracked_connections_most: 1000 }]
       persistence: [{ node: "h:1", save_status: err }]
-      log_event: [{ node: "h:1", file: /l, kind: save-failed, text: "Failed opening the temp RDB file: No such file or directory" }]
+      log_event:
+        - { node: "h:1", file: /l, kind: save-failed,
+            text: "Failed opening the temp RDB file: No such file or directory" }
     expect: []

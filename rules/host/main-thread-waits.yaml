@@ -8,7 +8,8 @@ sql: |
   WITH loop AS (
     -- Seconds in the event loop that were not spent on a CPU: now, and since startup.
     SELECT n.node AS node, l.window_ms AS window_ms, l.difference / 1e6 - u.difference - s.difference AS now,
-      CAST(i.value AS INTEGER) / 1e6 - a.main_cpu_user_seconds - a.main_cpu_system_seconds AS ever, n.uptime_seconds AS uptime_seconds
+      CAST(i.value AS INTEGER) / 1e6 - a.main_cpu_user_seconds - a.main_cpu_system_seconds AS ever,
+      n.uptime_seconds AS uptime_seconds
     FROM node AS n
     JOIN info AS i ON i.node = n.node AND i.field = 'eventloop_duration_sum'
     JOIN activity AS a ON a.node = n.node
@@ -16,18 +17,22 @@ sql: |
     LEFT JOIN rate AS u ON u.node = n.node AND u.name = 'used_cpu_user_main_thread'
     LEFT JOIN rate AS s ON s.node = n.node AND s.name = 'used_cpu_sys_main_thread'
   )
-  SELECT l.node AS node, CASE WHEN p.aof_enabled AND c.value = 'always' THEN 'for a slow disk, with appendfsync always'
-    ELSE 'for a CPU that others use, for its disk, or for swap' END AS what
+  SELECT l.node AS node, IIF(p.aof_enabled AND c.value = 'always', 'fsync', 'unknown') AS what
   FROM loop AS l
   LEFT JOIN persistence AS p ON p.node = l.node
   LEFT JOIN config AS c ON c.node = l.node AND c.name = 'appendfsync' AND c.origin = 'live'
-  -- A first look is too short to tell; the mean then asks for a second one.
-  WHERE l.now > 0.15 AND l.now * 1000 > l.window_ms * 0.8 OR COALESCE(l.window_ms, 0) < 1000 AND l.ever > 2 AND l.ever * 5 > l.uptime_seconds
+  -- The first sample is too short to tell; a high mean since startup triggers a second one.
+  WHERE l.now > 0.15 AND l.now * 1000 > l.window_ms * 0.8
+    OR COALESCE(l.window_ms, 0) < 1000 AND l.ever > 2 AND l.ever * 5 > l.uptime_seconds
 message: "the main thread of {node:node} waits most of the time, {what}"
 impact: "all its clients wait too, although no command is slow"
+words:
+  what:
+    fsync: for a slow disk, with appendfsync always
+    unknown: for a CPU that others use, for its disk, or for swap
 explain: |
-  A server counts the time that its event loop is at work, and the kernel counts the CPU time of that thread. The difference is time in which
-  the server had work and could not do it. The slow log does not show it.
+  A server counts the time that its event loop is at work, and the kernel counts the CPU time of that thread. The
+  difference is time in which the server had work and could not do it. The slow log does not show it.
 explains: [topology/node-slow, persistence/appendfsync-always, replication/replica-lagging]
 evidence:
   - { node: node, info: eventloop_duration_sum }
@@ -52,7 +57,11 @@ tests:
         - &loop { node: "h:1", name: eventloop_duration_sum, difference: 1900000, window_ms: 2000 }
         - &system { node: "h:1", name: used_cpu_sys_main_thread, difference: 0.01 }
         - { node: "h:1", name: used_cpu_user_main_thread, difference: 0.01 }
-    expect: [{ what: "for a slow disk, with appendfsync always" }]
+    expect: [{ what: fsync }]
   - name: it is busy computing
-    given: { node: *node, info: *info, activity: *activity, rate: [*loop, *system, { node: "h:1", name: used_cpu_user_main_thread, difference: 1.8 }] }
+    given:
+      node: *node
+      info: *info
+      activity: *activity
+      rate: [*loop, *system, { node: "h:1", name: used_cpu_user_main_thread, difference: 1.8 }]
     expect: []

@@ -1,8 +1,8 @@
 tests:
-  - name: a server larger than what is left, but host.machine is n
+  - name: the machine that is short of memory runs only a small server
     given:
-      host: [{ machine: "n", overcommit_memory: 0, memory_available_bytes: 1000000000 }]
+      host: [{ machine: m, overcommit_memory: 0, memory_available_bytes: 1000000000 }]
       host_process:
-        - { node: "h:9001", machine: m, rss_bytes: 3000000000 }
-        - { node: "h:9002", machine: m, rss_bytes: 1000 }
+        - { node: "m:1", machine: m, rss_bytes: 9000000 }
+        - { node: "n:1", machine: n, rss_bytes: 3000000000 }
     expect: []

@@ -13,12 +13,14 @@ sql: |
   GROUP BY h.machine, h.overcommit_memory, h.memory_available_bytes
   -- The heuristic refuses a fork only if the process is larger than what could be had.
   HAVING MAX(p.rss_bytes) > h.memory_available_bytes
-message: "on {machine} the largest server has {largest_bytes:bytes}, {available_bytes:bytes} are available, and overcommit_memory is {overcommit}"
+message: >-
+  on {machine} the largest server has {largest_bytes:bytes}, {available_bytes:bytes} are available, and
+  overcommit_memory is {overcommit}
 impact: "BGSAVE, BGREWRITEAOF and full syncs fail with \"Can't save in background: fork: Cannot allocate memory\""
 explain: |
-  To save, a server forks. The child shares its parent's memory, so a fork needs little, but the kernel counts as if all of
-  it were needed again. With vm.overcommit_memory 0 or 2 it refuses the fork when that much is not available, although it would never
-  be used. With 1 it does not check.
+  To save, a server forks. The child shares its parent's memory, so a fork needs little, but the kernel counts as if all
+  of it were needed again. With vm.overcommit_memory 0 or 2 it refuses the fork when that much is not available,
+  although it would never be used. With 1 it does not check.
 explains: []
 evidence:
   - { source: "{machine} /proc/sys/vm/overcommit_memory", text: "{overcommit}" }
@@ -36,7 +38,9 @@ tests:
   - name: a server larger than what is left
     given:
       host: [{ machine: m, overcommit_memory: 0, memory_available_bytes: 1000000000 }]
-      host_process: [{ node: "h:9001", machine: m, rss_bytes: 3000000000 }, { node: "h:9002", machine: m, rss_bytes: 1000 }]
+      host_process:
+        - { node: "h:9001", machine: m, rss_bytes: 3000000000 }
+        - { node: "h:9002", machine: m, rss_bytes: 1000 }
     expect: [{ machine: m, nodes: 2, largest_bytes: 3000000000 }]
   - name: overcommit is on, or there is room
     given:

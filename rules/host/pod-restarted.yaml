@@ -11,8 +11,8 @@ sql: |
 message: "the server in pod {pod} exited {age_seconds:duration} ago: {reason}"
 impact: "its connections were interrupted, and only what it had written to its disk is left"
 explain: |
-  Kubernetes restarts a container when it exits, and remembers only the last reason. OOMKilled: it used more memory than its
-  limit; copies made during a save count, too. Error: the server exited by itself, and its log says why.
+  Kubernetes restarts a container when it exits, and remembers only the last reason. OOMKilled: it used more memory than
+  its limit; copies made during a save count, too. Error: the server exited by itself, and its log says why.
 explains:
   - host/recent-restarts
   - host/oom-killed-or-silent-restart
@@ -36,12 +36,15 @@ tests:
   - name: killed for its memory
     given:
       pod:
-        - { node: "h:6379", pod: redis-2, namespace: n, container: redis, restarts: 3, reason: OOMKilled, exit_code: 137, age_seconds: 60 }
+        - { node: "h:6379", pod: redis-2, namespace: n, container: redis, restarts: 3, reason: OOMKilled,
+            exit_code: 137, age_seconds: 60 }
     expect: [{ node: "h:6379", reason: OOMKilled, restarts: 3 }]
   - name: long ago, in order, or never
     given:
       pod:
-        - { node: "h:6379", pod: redis-2, namespace: n, container: redis, restarts: 3, reason: OOMKilled, age_seconds: 90000 }
-        - { node: "i:6379", pod: redis-3, namespace: n, container: redis, restarts: 1, reason: Completed, age_seconds: 60 }
+        - { node: "h:6379", pod: redis-2, namespace: n, container: redis, restarts: 3, reason: OOMKilled,
+            age_seconds: 90000 }
+        - { node: "i:6379", pod: redis-3, namespace: n, container: redis, restarts: 1, reason: Completed,
+            age_seconds: 60 }
         - { node: "j:6379", pod: redis-4, namespace: n, container: redis, restarts: 0, reason: ContainerCreating }
     expect: []

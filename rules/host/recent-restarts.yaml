@@ -14,14 +14,15 @@ sql: |
   SELECT l.node AS node, l.seconds AS uptime_seconds, t.seconds AS typical_seconds
   FROM life AS l
   JOIN typical AS t
-  -- Many young ones are a rolling restart or an upgrade.
+  -- Many short uptimes mean a rolling restart or an upgrade.
   WHERE l.seconds < 3600 AND t.seconds > 86400
     AND (SELECT COUNT(*) FROM life AS o WHERE o.seconds < 3600) * 4 <= t.nodes
 message: "{node:node} was started {uptime_seconds:duration} ago, most others {typical_seconds:duration} ago"
 impact: "if nobody restarted it on purpose, it crashed or was killed, and it will recur"
 explain: |
-  A supervisor restarts a server within seconds after a crash, and all that anybody sees is a small uptime and perhaps a failover. The
-  log ends without "User requested shutdown" then: with a crash report of the server, or abruptly, when the kernel killed it.
+  A supervisor restarts a server within seconds after a crash, and all that anybody sees is a small uptime and perhaps a
+  failover. The log ends without "User requested shutdown" then: with a crash report of the server, or abruptly, when
+  the kernel killed it.
   By hand: uptime_in_seconds in INFO server, the log of the node, journalctl -k for "Out of memory".
 explains: []
 evidence:
@@ -34,7 +35,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/debugging/"
 fix:
   - advice: |
-      Find out why, on its host:
+      Find out why, on its machine:
         journalctl -u redis-server --since "2 hours ago"; journalctl -k | grep -i -e oom -e "killed process"
 tests:
   - name: one of six
@@ -47,7 +48,7 @@ tests:
         - { node: "h:9005", uptime_seconds: 900000 }
         - { node: "h:9006", uptime_seconds: 900000 }
     expect: [{ node: "h:9001", uptime_seconds: 600, typical_seconds: 900000 }]
-  - name: a rolling restart, or a young cluster
+  - name: a rolling restart, or a new cluster
     given:
       node:
         - { node: "h:9001", uptime_seconds: 600 }
@@ -57,7 +58,10 @@ tests:
         - { node: "h:9005", uptime_seconds: 900000 }
         - { node: "h:9006", state: refused }
     expect: []
-  - name: all are young
+  - name: all were started recently
     given:
-      node: [{ node: "h:9001", uptime_seconds: 600 }, { node: "h:9002", uptime_seconds: 900 }, { node: "h:9003", uptime_seconds: 900 }]
+      node:
+        - { node: "h:9001", uptime_seconds: 600 }
+        - { node: "h:9002", uptime_seconds: 900 }
+        - { node: "h:9003", uptime_seconds: 900 }
     expect: []

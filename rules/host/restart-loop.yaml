@@ -5,22 +5,36 @@ key: [node]
 subjects: [node]
 sql: |
   SELECT e.node AS node, e.file AS file, e.recent_count AS times,
-    CASE WHEN s.recent_count * 2 > e.recent_count THEN 'told to shut down' ELSE 'killed' END AS how,
-    CASE WHEN COALESCE(y.recent_count, 0) * 2 < e.recent_count THEN '; it is not given the time to load its data' ELSE '' END AS early
+    IIF(s.recent_count * 2 > e.recent_count, 'shut_down', 'killed') AS how,
+    IIF(COALESCE(y.recent_count, 0) * 2 < e.recent_count, 'while_loading', 'when_ready') AS stage
   FROM log_event AS e
   LEFT JOIN log_event AS s ON s.node = e.node AND s.kind = 'shutdown-requested'
   LEFT JOIN log_event AS y ON y.node = e.node AND y.kind = 'ready'
   LEFT JOIN node AS n ON n.node = e.node
-  WHERE e.kind = 'started' AND e.recent_count >= 4 AND e.age_seconds < 60
-    -- A server that exits by itself neither gets ready nor is told to stop.
-    AND (y.recent_count >= 4 OR s.recent_count >= 3 OR n.state = 'loading')
-    AND NOT EXISTS (SELECT 1 FROM log_event AS c WHERE c.node = e.node AND c.kind IN ('crash', 'last-word') AND c.recent_count > 0)
+  WHERE e.kind = 'started' AND e.recent_count >= 4
+    AND (
+      -- A server that exits by itself neither gets ready nor is told to stop.
+      e.age_seconds < 60 AND (y.recent_count >= 4 OR s.recent_count >= 3 OR n.state = 'loading')
+      -- Of a loop that is over, a few orderly restarts are an operator's.
+      OR e.age_seconds < 3600 AND n.state = 'answered'
+        AND (e.recent_count - COALESCE(s.recent_count, 0) >= 4 OR e.recent_count >= 8)
+    )
+    AND NOT EXISTS (
+      SELECT 1 FROM log_event AS c WHERE c.node = e.node AND c.kind IN ('crash', 'last-word') AND c.recent_count > 0
+    )
+    -- Servers that share a log count each other's starts.
+    AND NOT EXISTS (SELECT 1 FROM log_event AS o WHERE o.file = e.file AND o.first_at = e.first_at AND o.node <> e.node)
   GROUP BY e.node
-message: "{node:node} was {how} and restarted, {times} starts in ten minutes: a health check or supervisor is the usual cause{early}"
+message: >-
+  {node:node} was {how} and restarted, {times} starts in ten minutes: a health check or supervisor is the usual
+  cause{stage}
 impact: "its clients lose their connections each time, and its shard keeps syncing"
+words:
+  how: { shut_down: told to shut down, killed: killed }
+  stage: { while_loading: "; it is not given the time to load its data", when_ready: "" }
 explain: |
-  The server starts well and does not crash, so something else ends it. A liveness probe without the password does that, and so
-  does a systemd unit whose Type does not fit daemonize and supervised.
+  The server starts well and does not crash, so something else stops it. A liveness probe without the password does
+  that, and so does a systemd unit whose Type does not fit daemonize and supervised.
 explains:
   - network/bus-port-blocked
   - network/peer-link-broken
@@ -44,7 +58,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/signals/"
 fix:
   - advice: |
-      See who ends it. Run the health check by hand: it needs the password, and must accept LOADING. TimeoutStartSec must cover the loading.
+      See what stops it. Run the health check by hand: it needs the password, and must accept LOADING. TimeoutStartSec
+      must cover the loading.
         journalctl --since -10min | grep -iE "redis|valkey"
         kubectl describe pod POD
 tests:
@@ -54,7 +69,7 @@ tests:
         - { node: "h:1", kind: ready, recent_count: 5, age_seconds: 2 }
         - { node: "h:1", kind: started, recent_count: 5, age_seconds: 2 }
         - { node: "h:1", kind: shutdown-requested, recent_count: 4 }
-    expect: [{ how: told to shut down }]
+    expect: [{ how: shut_down }]
   - name: it crashes
     given:
       log_event:
@@ -67,4 +82,14 @@ tests:
       log_event:
         - { node: "h:1", kind: started, recent_count: 6, age_seconds: 2 }
         - { node: "h:1", kind: shutdown-requested, recent_count: 5 }
-    expect: [{ early: "; it is not given the time to load its data" }]
+    expect: [{ stage: while_loading }]
+  - name: earlier this hour one was killed repeatedly, a watchdog restarted one, and an operator the third
+    given:
+      node: [{ node: "h:1", state: answered }, { node: "h:2", state: answered }, { node: "h:3", state: answered }]
+      log_event:
+        - { node: "h:1", kind: started, recent_count: 6, age_seconds: 600 }
+        - { node: "h:2", kind: started, recent_count: 8, age_seconds: 600 }
+        - { node: "h:2", kind: shutdown-requested, recent_count: 8 }
+        - { node: "h:3", kind: started, recent_count: 6, age_seconds: 600 }
+        - { node: "h:3", kind: shutdown-requested, recent_count: 5 }
+    expect: [{ node: "h:1", how: killed }, { node: "h:2", how: shut_down }]

@@ -6,30 +6,36 @@ subjects: [node]
 confirm: 2s
 sql: |
   SELECT s.node AS node, s.machine AS machine, s.log_file AS log_file, s.silent_seconds AS silent_seconds,
-    h.uptime_seconds AS uptime_seconds, e.text AS text,
-    CASE WHEN s.silent_seconds + 3 > h.uptime_seconds THEN 'the machine was booted'
-      WHEN e.kind IS NOT NULL THEN 'it was told to shut down'
-      ELSE 'it was killed: its log ends abruptly' END AS what,
-    MIN(s.silent_seconds, h.uptime_seconds) AS seconds,
-    CASE WHEN s.unit IS NULL THEN 'redis-server ' || COALESCE(s.config_file, 'FILE') ELSE 'systemctl enable --now ' || s.unit END AS start
+    h.uptime_seconds AS uptime_seconds, e.text AS text, MIN(s.silent_seconds, h.uptime_seconds) AS seconds,
+    CASE WHEN s.silent_seconds + 3 > h.uptime_seconds THEN 'booted' WHEN e.kind IS NOT NULL THEN 'shut_down'
+      ELSE 'killed' END AS what,
+    COALESCE('systemctl enable --now ' || s.unit, 'redis-server ' || COALESCE(s.config_file, 'FILE')) AS start
   FROM stopped_server AS s
   JOIN host AS h ON h.machine = s.machine
   LEFT JOIN log_event AS e ON e.node = s.node AND e.file = s.log_file AND e.kind = 'stopped' AND e.since_start = 1
-  WHERE s.silent_seconds + 3 > h.uptime_seconds OR e.kind IS NOT NULL
-    -- Who ends by itself says why.
+  WHERE what <> 'killed'
+    -- A server that exits by itself logs why.
     OR s.silent_seconds IS NOT NULL AND NOT EXISTS (
       SELECT 1 FROM log_event AS o WHERE o.node = s.node AND o.since_start IS NOT 0
-        AND o.kind IN ('crash', 'signal', 'assertion', 'out-of-memory', 'config-file-error', 'acl-error', 'module-error', 'port-too-high', 'port-in-use',
-          'listen-failed', 'nodes-conf-corrupt', 'nodes-conf-in-use', 'nodes-conf-unwritable', 'rdb-corrupt', 'aof-corrupt', 'aof-write-failed', 'disk-full',
-          'last-word', 'stopped')
-        AND o.text NOT LIKE 'Server initialized%' AND o.text NOT LIKE 'Configuration loaded%' AND o.text NOT LIKE '%just started'
+        AND o.kind IN ('crash', 'signal', 'assertion', 'out-of-memory', 'config-file-error', 'acl-error',
+          'module-error', 'port-too-high', 'port-in-use', 'listen-failed', 'nodes-conf-corrupt', 'nodes-conf-in-use',
+          'nodes-conf-unwritable', 'rdb-corrupt', 'aof-corrupt', 'aof-write-failed', 'disk-full', 'last-word',
+          'stopped')
+        AND o.text NOT LIKE 'Server initialized%' AND o.text NOT LIKE 'Configuration loaded%'
+        AND o.text NOT LIKE '%just started'
     )
 message: "{node:node} is not running on {machine} ({what}), and has not come back for {seconds:duration}"
 impact: "the node is missing, and cannot take over anything"
+words:
+  what:
+    booted: the machine was booted
+    shut_down: it was told to shut down
+    killed: "it was killed: its log ends abruptly"
 explain: |
-  A server that shuts down cleanly says so in its log ("Redis is now ready to exit, bye bye"), and a machine that was booted has run
-  for a shorter time than the log has been silent. One that is killed (kill -9, or the OOM killer) logs nothing. Usually the service is not enabled, so the system does not start it, or
-  somebody stopped it for maintenance and forgot it.
+  A server that shuts down cleanly says so in its log ("Redis is now ready to exit, bye bye"), and a machine that was
+  booted has run for a shorter time than the log has been silent. One that is killed (kill -9, or the OOM killer) logs
+  nothing. Usually the service is not enabled, so the system does not start it, or somebody stopped it for maintenance
+  and forgot it.
 explains:
   - replication/replication-link-down
   - replication/replica-refuses-stale-reads
@@ -63,19 +69,19 @@ tests:
     given:
       stopped_server: [{ node: "h:9001", machine: m, log_file: /l, silent_seconds: 900, unit: redis.service }]
       host: [{ machine: m, uptime_seconds: 600 }]
-    expect: [{ node: "h:9001", seconds: 600, what: the machine was booted, start: systemctl enable --now redis.service }]
+    expect: [{ node: "h:9001", seconds: 600, what: booted, start: systemctl enable --now redis.service }]
   - name: shut down
     given:
       stopped_server: [{ node: "h:9001", machine: m, log_file: /l, silent_seconds: 50, config_file: /c }]
       host: [{ machine: m, uptime_seconds: 600 }]
       log_event: [{ node: "h:9001", file: /l, kind: stopped, count: 1, since_start: 1, text: bye }]
-    expect: [{ node: "h:9001", seconds: 50, what: it was told to shut down, start: redis-server /c }]
-  - name: killed, and a word from before its last start does not count
+    expect: [{ node: "h:9001", seconds: 50, what: shut_down, start: redis-server /c }]
+  - name: killed, and a shutdown from before its last start does not count
     given:
       stopped_server: [{ node: "h:9001", machine: m, log_file: /l, silent_seconds: 50 }]
       host: [{ machine: m, uptime_seconds: 600 }]
       log_event: [{ node: "h:9001", file: /l, kind: stopped, count: 1, since_start: 0, text: x }]
-    expect: [{ node: "h:9001", what: "it was killed: its log ends abruptly" }]
+    expect: [{ node: "h:9001", what: killed }]
   - name: it crashed, another log says why it ended, or nobody knows its log
     given:
       stopped_server:

@@ -32,7 +32,7 @@ tests:
       host: [{ machine: m, clocksource: xen, clocksources: xen tsc hpet }]
       host_process: [{ node: "h:9001", machine: m }]
     expect: [{ machine: m, clocksource: xen }]
-  - name: a quick clock, an unknown one
+  - name: a fast clock, an unknown one
     given:
       host: [{ machine: m, clocksource: tsc }, { machine: n, clocksource: kvm-clock }, { machine: o }]
       host_process: [{ node: "h:9001", machine: m }, { node: "h:9002", machine: n }, { node: "h:9003", machine: o }]

@@ -14,8 +14,8 @@ message: "servers on {machine} request a backlog of {backlog} connections but ge
 impact: "when many clients connect at once, as after a failover, some get timeouts although the server has capacity"
 explain: |
   A new connection waits in a queue until the server accepts it. tcp-backlog says how long that queue may be, but the
-  kernel never allows more than net.core.somaxconn. After a failover or a restart all clients of an application connect in
-  the same second, and what does not fit is dropped and retried a second later.
+  kernel never allows more than net.core.somaxconn. After a failover or a restart all clients of an application connect
+  in the same second, and what does not fit is dropped and retried a second later.
 explains: []
 evidence:
   - { source: "{machine} /proc/sys/net/core/somaxconn", text: "{somaxconn}" }

@@ -11,16 +11,17 @@ sql: |
   WHERE p.huge_bytes > 256 * 1024 * 1024
     AND p.huge_pages_off IS NOT 1
 message: "{huge_bytes:bytes} of {node:node} are in transparent huge pages on {machine}"
-impact: "after each fork a single write copies 2 MB instead of 4 kB: saves cost far more memory, and latency spikes follow"
+impact: >-
+  after each fork a single write copies 2 MB instead of 4 kB: saves cost far more memory, and latency spikes follow
 explain: |
   When a server saves, it forks, and parent and child share all memory until one of them writes to a page. With
-  transparent huge pages a page is 2 MB, so the first write after the fork copies 512 times as much. Latency jumps for the
-  length of each save, and memory use can double.
-  Servers from 6.2 on switch huge pages off for themselves (disable-thp yes), which this rule allows for: only memory that is
-  actually in huge pages counts.
+  transparent huge pages a page is 2 MB, so the first write after the fork copies 512 times as much. Latency jumps for
+  the length of each save, and memory use can double. Servers from 6.2 on switch huge pages off for themselves
+  (disable-thp yes), which this rule allows for: only memory that is actually in huge pages counts.
 explains: []
 evidence:
-  - { source: "{machine} /proc/PID/smaps_rollup", text: "AnonHugePages {huge_bytes:bytes} of {rss_bytes:bytes} resident" }
+  - { source: "{machine} /proc/PID/smaps_rollup",
+      text: "AnonHugePages {huge_bytes:bytes} of {rss_bytes:bytes} resident" }
 falsepositives:
   - "The kernel's setting is always, but the server has switched huge pages off for itself."
 references:

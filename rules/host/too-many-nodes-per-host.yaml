@@ -11,13 +11,14 @@ sql: |
   JOIN placement AS l ON l.node = p.node
   WHERE h.nodes > h.cpus
   GROUP BY h.machine, h.nodes, h.cpus
-  -- On loopback it is a laboratory, and meant to be small.
+  -- A cluster on loopback is a test setup.
   HAVING MIN(l.loopback) = 0
 message: "{machine} runs {nodes} servers on {cpus:plural(processor)}"
-impact: "under load the servers compete for CPU, especially during saves, and a pause of one looks like a failure to the others"
+impact: >-
+  under load the servers compete for CPU, especially during saves, and a pause of one looks like a failure to the others
 explain: |
-  A server uses one processor for commands and another one while it saves. With more servers than processors they wait for
-  each other, latency grows, and pauses can reach the node timeout.
+  A server uses one processor for commands and another one while it saves. With more servers than processors they wait
+  for each other, latency grows, and pauses can reach the node timeout.
 explains: []
 evidence:
   - { source: "{machine}", text: "{nodes} servers of this cluster, {cpus:plural(processor)}" }
@@ -35,7 +36,7 @@ tests:
       host_process: [{ node: "10.0.0.1:1", machine: m }]
       placement: [{ node: "10.0.0.1:1", loopback: 0 }]
     expect: [{ machine: m, nodes: 6, cpus: 2 }]
-  - name: a laboratory; a large machine
+  - name: a test setup on loopback; a large machine
     given:
       host: [{ machine: m, nodes: 6, cpus: 2 }, { machine: n, nodes: 6, cpus: 16 }]
       host_process: [{ node: "127.0.0.1:1", machine: m }, { node: "10.0.0.2:1", machine: n }]

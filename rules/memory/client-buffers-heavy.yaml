@@ -8,35 +8,40 @@ sql: |
   WITH held AS (
     -- The other columns come from the client that holds most.
     SELECT c.node AS node, SUM(c.output_bytes + COALESCE(c.query_bytes, 0)) AS bytes,
-      MAX(MAX(c.output_bytes, COALESCE(c.memory_bytes, 0))) AS biggest, c.host AS host, c.client_id AS client_id, c.kind AS kind,
-      c.flags AS flags, c.output_bytes AS output_bytes
+      MAX(MAX(c.output_bytes, COALESCE(c.memory_bytes, 0))) AS biggest, c.host AS host, c.client_id AS client_id,
+      c.kind AS kind, c.flags AS flags, c.output_bytes AS output_bytes
     FROM client AS c
     WHERE c.kind IN ('normal', 'pubsub', 'monitor')
     GROUP BY c.node
   )
-  SELECT m.node AS node, MAX(COALESCE(m.clients_bytes, 0), COALESCE(h.bytes, 0)) AS buffer_bytes, m.used_bytes AS used_bytes,
-    m.limit_bytes AS limit_bytes, l.connected AS clients, h.biggest AS biggest_bytes,
-    CASE WHEN h.biggest > 0 THEN h.host END AS client_host, CASE WHEN h.biggest > 0 THEN h.client_id END AS client_id,
-    CASE WHEN COALESCE(h.biggest, 0) * 2 < MAX(COALESCE(m.clients_bytes, 0), COALESCE(h.bytes, 0)) THEN 'spread over many'
-      WHEN h.output_bytes * 2 < h.biggest AND h.flags GLOB '*x*' THEN 'one queues commands after MULTI and sends no EXEC'
-      WHEN h.output_bytes * 2 < h.biggest THEN 'one sends more than the server has executed'
-      WHEN h.kind = 'monitor' THEN 'one runs MONITOR and does not read'
-      WHEN h.kind = 'pubsub' THEN 'one subscriber does not read'
-      ELSE 'one does not read its replies' END AS how,
+  SELECT m.node AS node, MAX(COALESCE(m.clients_bytes, 0), COALESCE(h.bytes, 0)) AS buffer_bytes,
+    m.used_bytes AS used_bytes, h.biggest AS biggest_bytes,
+    IIF(h.biggest > 0, h.host, NULL) AS client_host, IIF(h.biggest > 0, h.client_id, NULL) AS client_id,
+    CASE WHEN COALESCE(h.biggest, 0) * 2 < MAX(COALESCE(m.clients_bytes, 0), COALESCE(h.bytes, 0)) THEN 'many'
+      WHEN h.output_bytes * 2 < h.biggest THEN IIF(h.flags GLOB '*x*', 'multi', 'input')
+      ELSE h.kind END AS how,
     -- As CONFIG SET takes it: a tenth of the memory for one client. It limits replies only.
-    CASE WHEN h.output_bytes * 2 < h.biggest THEN NULL WHEN h.kind = 'pubsub' THEN 'pubsub' ELSE 'normal' END
-      || CASE WHEN m.limit_bytes BETWEEN 1 AND 640000000 THEN ' ' || MAX(m.limit_bytes / 10485760, 2) || 'mb 1mb 60' ELSE ' 64mb 16mb 60' END AS bound
+    CASE WHEN h.output_bytes * 2 < h.biggest THEN NULL WHEN h.kind = 'pubsub' THEN 'pubsub ' ELSE 'normal ' END
+      || IIF(m.limit_bytes BETWEEN 1 AND 640000000, MAX(m.limit_bytes / 10485760, 2) || 'mb 1mb 60', '64mb 16mb 60')
+      AS bound
   FROM memory AS m
   LEFT JOIN held AS h ON h.node = m.node
-  LEFT JOIN client_load AS l ON l.node = m.node
-  WHERE buffer_bytes > CASE WHEN m.limit_bytes BETWEEN 1 AND 134217728 THEN 8388608 ELSE 33554432 END
+  WHERE buffer_bytes > IIF(m.limit_bytes BETWEEN 1 AND 134217728, 8388608, 33554432)
     AND (buffer_bytes * 4 > m.used_bytes OR m.limit_bytes > 0 AND buffer_bytes * 10 > m.limit_bytes)
 message: "{node:node} holds {buffer_bytes:bytes} in client buffers, of {used_bytes:bytes} in all: {how}"
 impact: "buffers count against maxmemory: keys are evicted or writes refused"
+words:
+  how:
+    many: spread over many
+    multi: one queues commands after MULTI and sends no EXEC
+    input: one sends more than the server has executed
+    monitor: one runs MONITOR and does not read
+    pubsub: one subscriber does not read
+    normal: one does not read its replies
 explain: |
   Replies that a client does not read wait in the server's memory. Normal clients have no limit by default
-  (client-output-buffer-limit normal 0 0 0), so one KEYS or LRANGE of a huge list over a slow link, a MONITOR, or a subscriber that hangs
-  can fill a node. Thousands of connections with a big query buffer each do the same.
+  (client-output-buffer-limit normal 0 0 0), so one KEYS or LRANGE of a huge list over a slow link, a MONITOR, or a
+  subscriber that hangs can fill a node. Thousands of connections with a big query buffer each do the same.
   By hand: CLIENT LIST, fields omem, tot-mem and qbuf; mem_clients_normal in INFO memory.
 explains:
   - clients/monitor-attached
@@ -49,7 +54,8 @@ explains:
 evidence:
   - { node: node, info: mem_clients_normal }
   - { node: node, config: client-output-buffer-limit }
-  - { source: "{node:node} CLIENT LIST", text: "id={client_id}, a client from {client_host}, has {biggest_bytes:bytes} pending" }
+  - { source: "{node:node} CLIENT LIST",
+      text: "id={client_id}, a client from {client_host}, has {biggest_bytes:bytes} pending" }
 falsepositives:
   - "Small buffers: less than 32 MB is ignored, or 8 MB where maxmemory is below 128 MB."
   - "Replicas' buffers are another matter."
@@ -57,7 +63,8 @@ references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
   - advice: |
-      Find the client, disconnect it, and set a limit to catch the next one (since 7.0, maxmemory-clients limits the total):
+      Find the client, disconnect it, and set a limit to catch the next one (since 7.0, maxmemory-clients limits the
+      total):
         redis-cli -u redis://{node} CLIENT LIST
         redis-cli -u redis://{node} CLIENT KILL ID {client_id}
         redis-cli -u redis://{node} CONFIG SET client-output-buffer-limit "{bound}"
@@ -74,7 +81,7 @@ tests:
     given:
       memory: [{ node: "h:9001", clients_bytes: 27000000, used_bytes: 62000000, limit_bytes: 62914560 }]
       client: [{ node: "h:9001", client_id: 54, kind: monitor, host: 10.0.0.9, output_bytes: 26000000, query_bytes: 0 }]
-    expect: [{ node: "h:9001", client_id: 54, how: one runs MONITOR and does not read, bound: normal 6mb 1mb 60 }]
+    expect: [{ node: "h:9001", client_id: 54, how: monitor, bound: normal 6mb 1mb 60 }]
   - name: a tenth of the limit
     given: { memory: [{ node: "h:9001", clients_bytes: 150000000, used_bytes: 900000000, limit_bytes: 1000000000 }] }
     expect: [{ node: "h:9001", client_host: null }]

@@ -1,8 +1,7 @@
 tests:
-  - name: "needs COALESCE(p.aof_rewriting, 0) = 0"
+  - name: an AOF rewrite is running, and its copies are in use already
     given:
-      host_process:
-        - { node: "h:9001", machine: "m", rss_bytes: 3000000000, cgroup_limit_bytes: 4000000000, cgroup_used_bytes: 3500000000 }
-      host: [{ machine: "m", memory_available_bytes: 20000000000 }]
-      persistence: [{ node: "h:9001", save_copied_bytes: 900000000, aof_copied_bytes: 0, aof_rewriting: 1 }]
+      host_process: [{ node: "h:1", machine: m }]
+      host: [{ machine: m, memory_available_bytes: 200000000 }]
+      persistence: [{ node: "h:1", aof_copied_bytes: 900000000, aof_rewriting: 1 }]
     expect: []

@@ -23,10 +23,12 @@ sql: |
 message: "the last save of {node:node} copied {copied_bytes:bytes}, and {free_bytes:bytes} are free on {machine}"
 impact: "the next save may end with the kernel killing the server or its child"
 explain: |
-  A save is made by a child process that shares the memory with its parent. Each page that the parent writes to meanwhile is copied
-  (copy on write): with many writes up to the whole data set, with transparent huge pages even faster. The server reports how much
-  it was the last time. If that is more than what is free now, the next save hits the limit.
-  By hand: rdb_last_cow_size and aof_last_cow_size in INFO persistence versus MemAvailable, or the limit of the container.
+  A save is made by a child process that shares the memory with its parent. Each page that the parent writes to
+  meanwhile is copied (copy on write): with many writes up to the whole data set, with transparent huge pages even
+  faster. The server reports how much it was the last time. If that is more than what is free now, the next save hits
+  the limit.
+  By hand: rdb_last_cow_size and aof_last_cow_size in INFO persistence versus MemAvailable, or the limit of the
+  container.
 explains:
   - persistence/rdb-save-failing
   - persistence/aof-rewrite-failing
@@ -41,13 +43,16 @@ references:
   - "redis/redis#11902"
 fix:
   - advice: |
-      Lower maxmemory to 60 % of the memory, save on replicas only or in quiet hours, or give the machine or container more memory:
+      Lower maxmemory to 60 % of the memory, save on replicas only or in quiet hours, or give the machine or container
+      more memory:
         redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
         redis-cli -u redis://{node} CONFIG REWRITE
 tests:
   - name: a container with little room
     given:
-      host_process: [{ node: "h:9001", machine: m, rss_bytes: 3000000000, cgroup_limit_bytes: 4000000000, cgroup_used_bytes: 3500000000 }]
+      host_process:
+        - { node: "h:9001", machine: m, rss_bytes: 3000000000, cgroup_limit_bytes: 4000000000,
+            cgroup_used_bytes: 3500000000 }
       host: [{ machine: m, memory_available_bytes: 20000000000 }]
       persistence: [{ node: "h:9001", save_copied_bytes: 900000000, aof_copied_bytes: 0 }]
     expect: [{ node: "h:9001", copied_bytes: 900000000, free_bytes: 500000000 }]

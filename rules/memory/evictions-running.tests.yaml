@@ -1,37 +1,23 @@
 tests:
-  - name: "needs a.node = m.node"
+  - name: of three caches that mostly hit, one has a lower maxmemory, one a higher one, and one another setting
     given:
-      memory: [{ node: "h:9001", policy: "volatile-lru", limit_bytes: 1000 }]
-      activity: [{ node: "h:9002", evicted_keys: 5000 }]
-      rate: [{ node: "h:9001", name: "evicted_keys", difference: 40.0, per_second: 20.0, window_ms: 2000 }]
-    expect: []
-  - name: "needs a.evicted_keys > 0"
-    given:
-      memory: [{ node: "h:9001", policy: "volatile-lru", limit_bytes: 1000 }]
-      activity: [{ node: "h:9001", evicted_keys: 0 }]
-      rate: [{ node: "h:9001", name: "evicted_keys", difference: 40.0, per_second: 20.0, window_ms: 2000 }]
-    expect: []
-  - name: "needs h.node = m.node"
-    given:
-      memory: [{ node: "h:9001", policy: "allkeys-lru", limit_bytes: 1000 }]
-      activity: [{ node: "h:9001", evicted_keys: 5000 }]
+      memory:
+        - { node: "h:1", policy: allkeys-lru }
+        - { node: "h:2", policy: allkeys-lru }
+        - { node: "h:3", policy: allkeys-lru }
+      activity:
+        - { node: "h:1", evicted_keys: 900 }
+        - { node: "h:2", evicted_keys: 40 }
+        - { node: "h:3", evicted_keys: 50 }
       rate:
-        - { node: "h:9001", name: "evicted_keys", difference: 40.0, per_second: 20.0, window_ms: 2000 }
-        - { node: "h:9002", name: "keyspace_hits", difference: 10.0, per_second: 5.0, window_ms: 2000 }
-        - { node: "h:9001", name: "keyspace_misses", difference: 90.0, per_second: 45.0, window_ms: 2000 }
-    expect: []
-  - name: "needs s.node = m.node"
-    given:
-      memory: [{ node: "h:9001", policy: "allkeys-lru", limit_bytes: 1000 }]
-      activity: [{ node: "h:9001", evicted_keys: 5000 }]
-      rate:
-        - { node: "h:9001", name: "evicted_keys", difference: 40.0, per_second: 20.0, window_ms: 2000 }
-        - { node: "h:9001", name: "keyspace_hits", difference: 10.0, per_second: 5.0, window_ms: 2000 }
-        - { node: "h:9002", name: "keyspace_misses", difference: 90.0, per_second: 45.0, window_ms: 2000 }
-    expect: []
-  - name: "needs m.limit_bytes > 0"
-    given:
-      memory: [{ node: "h:9001", policy: "volatile-lru", limit_bytes: 0 }]
-      activity: [{ node: "h:9001", evicted_keys: 5000 }]
-      rate: [{ node: "h:9001", name: "evicted_keys", difference: 40.0, per_second: 20.0, window_ms: 2000 }]
-    expect: []
+        - { node: "h:1", name: evicted_keys, difference: 40, per_second: 20 }
+        - { node: "h:1", name: keyspace_hits, difference: 5 }
+        - { node: "h:2", name: evicted_keys, difference: 40, per_second: 20 }
+        - { node: "h:2", name: keyspace_hits, difference: 90 }
+        - { node: "h:2", name: keyspace_misses, difference: 10 }
+        - { node: "h:3", name: evicted_keys, difference: 40, per_second: 20 }
+      config_drift:
+        - { node: "h:1", name: maxmemory, value: "1000", usual: "2000" }
+        - { node: "h:2", name: maxmemory, value: "4000", usual: "2000" }
+        - { node: "h:3", name: maxclients, value: "100", usual: "10000" }
+    expect: [{ node: "h:1", why: lower_limit, evicted: 900 }]

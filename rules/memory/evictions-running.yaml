@@ -8,23 +8,32 @@ confirm: 2s
 sql: |
   SELECT m.node AS node, m.policy AS policy, a.evicted_keys AS evicted, r.per_second AS per_second,
     CAST(COALESCE(r.per_second, 0) AS INTEGER) AS rate, m.limit_bytes AS limit_bytes,
-    CASE WHEN d.node IS NULL THEN '' ELSE ', since its maxmemory is lower than on the others' END AS why
+    IIF(d.node IS NULL, 'unknown', 'lower_limit') AS why
   FROM memory AS m
-  JOIN activity AS a ON a.node = m.node AND a.evicted_keys > 0
+  JOIN activity AS a ON a.node = m.node
   LEFT JOIN rate AS r ON r.node = m.node AND r.name = 'evicted_keys'
   LEFT JOIN rate AS h ON h.node = m.node AND h.name = 'keyspace_hits'
   LEFT JOIN rate AS s ON s.node = m.node AND s.name = 'keyspace_misses'
-  LEFT JOIN config_drift AS d ON d.node = m.node AND d.name = 'maxmemory' AND CAST(d.value AS INTEGER) < CAST(d.usual AS INTEGER)
-  WHERE m.limit_bytes > 0 AND r.difference > 0
+  LEFT JOIN config_drift AS d ON d.node = m.node AND d.name = 'maxmemory'
+    AND CAST(d.value AS INTEGER) < CAST(d.usual AS INTEGER)
+  WHERE r.difference > 0
     -- A cache may evict; it is too small if 10 keys go each second, and most reads miss or its peers have more memory.
     AND (m.policy NOT LIKE 'allkeys%' OR (r.per_second >= 10 AND (s.difference > h.difference OR d.node IS NOT NULL)))
 message: "{node:node} evicts {rate:plural(key)} per second ({policy}, {evicted:number} since startup){why}"
-impact: "with a volatile policy data is evicted before it expires; a cache in which most reads miss is too small for its workload"
+impact: >-
+  with a volatile policy data is evicted before it expires; a cache in which most reads miss is too small for its
+  workload
+words:
+  why: { lower_limit: ", since its maxmemory is lower than on the others", unknown: "" }
 explain: |
-  At maxmemory the server evicts keys before it runs a command. That is normal for a cache. With a volatile policy only keys with a TTL
-  are evicted, which many use for sessions and locks: they vanish early, with no error.
+  At maxmemory the server evicts keys before it runs a command. That is normal for a cache. With a volatile policy only
+  keys with a TTL are evicted, which many use for sessions and locks: they vanish early, with no error.
   By hand: evicted_keys in INFO stats twice, keyspace_hits versus keyspace_misses.
-explains: [clients/expire-or-evict-spikes, config/critical-config-drift, memory/maxmemory-near, clients/commands-refused]
+explains:
+  - clients/expire-or-evict-spikes
+  - config/critical-config-drift
+  - memory/maxmemory-near
+  - clients/commands-refused
 evidence:
   - { node: node, info: evicted_keys }
   - { node: node, config: maxmemory }
@@ -43,7 +52,7 @@ fix:
         redis-cli -u redis://{node} CONFIG REWRITE
         redis-cli --cluster reshard {node}
 tests:
-  - name: keys with a time to live go early
+  - name: keys with a TTL are evicted early
     given:
       memory: [{ node: "h:9001", policy: volatile-lru, limit_bytes: 1000 }]
       activity: [{ node: "h:9001", evicted_keys: 5000 }]
@@ -58,7 +67,7 @@ tests:
         - { node: "h:9001", name: keyspace_hits, difference: 10.0, per_second: 5.0, window_ms: 2000 }
         - { node: "h:9001", name: keyspace_misses, difference: 90.0, per_second: 45.0, window_ms: 2000 }
     expect: [{ node: "h:9001" }]
-  - name: a cache by plan, evictions of the past
+  - name: an intentional cache, evictions of the past
     given:
       memory:
         - { node: "h:9001", policy: allkeys-lru, limit_bytes: 1000 }

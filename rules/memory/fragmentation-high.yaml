@@ -14,8 +14,8 @@ sql: |
 message: "{node:node} holds {rss_bytes:bytes} for {used_bytes:bytes} of data"
 impact: "{wasted_bytes:bytes} are lost to fragmentation; the machine fills up before maxmemory is reached"
 explain: |
-  Memory is handed out in pages. When keys of many sizes come and go, unusable gaps remain, and pages that are nearly empty
-  can't be released. jemalloc can compact the data while the server runs (activedefrag, 4.0+).
+  Memory is handed out in pages. When keys of many sizes come and go, unusable gaps remain, and pages that are nearly
+  empty can't be released. jemalloc can compact the data while the server runs (activedefrag, 4.0+).
   By hand: mem_fragmentation_ratio and allocator_frag_ratio in INFO memory; MEMORY DOCTOR.
 explains: []
 evidence:
@@ -35,11 +35,13 @@ fix:
         redis-cli -u redis://{node} MEMORY PURGE
         redis-cli -u redis://{node} CONFIG SET activedefrag yes
         redis-cli -u redis://{node} CONFIG REWRITE
-      Undo: CONFIG SET activedefrag no. Without jemalloc ({allocator} here) only a restart helps: replicas first, then a failover.
+      Undo: CONFIG SET activedefrag no. Without jemalloc ({allocator} here) only a restart helps: replicas first, then a
+      failover.
 tests:
-  - name: a third is holes
+  - name: a third is lost to fragmentation
     given:
-      memory: [{ node: "h:9001", used_bytes: 1000000000, rss_bytes: 1700000000, peak_bytes: 1100000000, fragmentation: 1.7 }]
+      memory:
+        - { node: "h:9001", used_bytes: 1000000000, rss_bytes: 1700000000, peak_bytes: 1100000000, fragmentation: 1.7 }
     expect: [{ node: "h:9001", wasted_bytes: 700000000 }]
   - name: small, after a mass delete, being repaired, or compact
     given:

@@ -1,28 +1,25 @@
 title: One kind of key fills a master
 severity: warning
 applies: ">=3.0"
+suspect: true
 key: [node]
 subjects: [node]
+optional: [config_drift]
 sql: |
-  WITH known(kind, why, remedy) AS (
-    VALUES
-      ('test', 'are probably left over from a benchmark', 'If nobody needs them, delete them with SCAN and UNLINK.'),
-      ('jobs', 'are jobs or results that their queue library keeps without a TTL',
-        'Check that workers run, and limit finished jobs: removeOnComplete, result_expires or result_ttl.'),
-      ('mixed', 'mostly lack the TTL that some of them have', 'Find the write that sets no TTL, or removes it: a plain SET does.')
-  )
-  SELECT g.node AS node, g.percent AS percent, g.keys AS keys, g.expiring AS expiring, g.writer AS writer, k.kind AS kind, k.why AS why, k.remedy AS remedy,
-    'memory/oom-noeviction memory/maxmemory-near memory/evictions-running' || CASE k.kind WHEN 'mixed' THEN '' ELSE ' slots/one-slot-holds-most' END AS suspected_of
+  SELECT g.node AS node, g.percent AS percent, g.keys AS keys, g.expiring AS expiring, g.writer AS writer,
+    CASE WHEN g.writer LIKE '%benchmark' THEN 'benchmark' WHEN g.writer IS NULL THEN 'ttl_missing' END AS "case"
   FROM key_group AS g
-  JOIN known AS k ON k.kind = CASE WHEN g.writer LIKE '%benchmark' THEN 'test' WHEN g.writer IS NOT NULL THEN 'jobs' WHEN g.expiring >= 20 THEN 'mixed' END
-  WHERE g.percent >= 60 AND g.keys >= 200 AND g.expiring * 2 < g.keys
+  WHERE g.percent >= 60 AND g.keys >= 200 AND g.expiring * 2 < g.keys AND (g.writer IS NOT NULL OR g.expiring >= 20)
     -- A lower limit than on the others is the better explanation.
-    AND g.node NOT IN (SELECT d.node FROM key_group LEFT JOIN config_drift AS d WHERE d.name LIKE 'maxmemory%')
-message: "keys with one prefix take {percent} % of the data on {node:node}, and {why}"
+    AND g.node NOT IN (SELECT d.node FROM config_drift AS d WHERE d.name LIKE 'maxmemory%')
+message: >-
+  keys with one prefix take {percent} % of the data on {node:node}, and are jobs or results that their queue library
+  keeps without a TTL
 impact: "they never expire, and take the room of other data"
 explain: |
-  On a master that is nearly full, a scan groups a sample of the keys by the prefix of their names. The names are not kept.
-explains: []
+  On a master that is nearly full, a scan groups a sample of the keys by the prefix of their names. The names are not
+  kept.
+explains: [memory/oom-noeviction, memory/maxmemory-near, memory/evictions-running, slots/one-slot-holds-most]
 evidence:
   - { source: "{node:node} SCAN", text: "{keys:plural(key)} of the sample, {expiring:number} with a TTL" }
   - { source: "their names", text: "like those of {writer}" }
@@ -31,16 +28,30 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:
-  - advice: |
-      Look at some of the names:
-        redis-cli -u redis://{node} SCAN 0 COUNT 20
-      {remedy}
+  - advice: "Check that workers run, and limit finished jobs: removeOnComplete, result_expires or result_ttl."
+cases:
+  benchmark:
+    message: >-
+      keys with one prefix take {percent} % of the data on {node:node}, and are probably left over from a benchmark
+    fix:
+      - advice: |
+          If nobody needs them, delete them with SCAN and UNLINK. To see some of the names:
+            redis-cli -u redis://{node} SCAN 0 COUNT 20
+  ttl_missing:
+    message: >-
+      keys with one prefix take {percent} % of the data on {node:node}, and mostly lack the TTL that some of them have
+    explains: [memory/oom-noeviction, memory/maxmemory-near, memory/evictions-running]
+    fix:
+      - advice: |
+          Find the write that sets no TTL, or removes it: a plain SET does. To see some of the names:
+            redis-cli -u redis://{node} SCAN 0 COUNT 20
 tests:
   - name: sessions lose their TTL
-    given:
-      key_group: [{ node: "h:1", percent: 90, keys: 1800, expiring: 170 }]
-    expect: [{ kind: mixed }]
+    given: { key_group: [{ node: "h:1", percent: 90, keys: 1800, expiring: 170 }] }
+    expect: [{ case: ttl_missing }]
   - name: data that is meant to last
-    given:
-      key_group: [{ node: "h:1", percent: 90, keys: 1800, expiring: 0 }]
+    given: { key_group: [{ node: "h:1", percent: 90, keys: 1800, expiring: 0 }] }
     expect: []
+  - name: left over from a benchmark
+    given: { key_group: [{ node: "h:1", percent: 90, keys: 1800, expiring: 0, writer: redis-benchmark }] }
+    expect: [{ case: benchmark }]

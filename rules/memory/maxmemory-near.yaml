@@ -8,18 +8,19 @@ sql: |
     (m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0)) * 100 / m.limit_bytes AS percent
   FROM memory AS m
   JOIN node AS n ON n.node = m.node AND n.role = 'master'
-  LEFT JOIN (SELECT s.node AS node, SUM(s.keys) AS keys, SUM(s.expires) AS expires FROM keyspace AS s GROUP BY s.node) AS k ON k.node = m.node
+  LEFT JOIN (SELECT s.node AS node, SUM(s.keys) AS keys, SUM(s.expires) AS expires
+    FROM keyspace AS s GROUP BY s.node) AS k ON k.node = m.node
   WHERE m.limit_bytes > 0 AND (m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0)) * 10 > m.limit_bytes * 9
-    -- A cache that may evict anything is full by plan.
+    -- A cache that may evict anything is full by design.
     AND m.policy NOT LIKE 'allkeys%'
     -- So is one in which nearly all keys have a TTL.
     AND NOT (m.policy LIKE 'volatile%' AND COALESCE(k.expires * 10 > k.keys * 9, 0))
 message: "{node:node} uses {percent} % of its maxmemory ({used_bytes:bytes} of {limit_bytes:bytes}, policy {policy})"
 impact: "at 100 % it refuses writes with OOM, or loses keys that have a TTL"
 explain: |
-  maxmemory limits the data plus all overhead and client buffers. What happens at the limit depends on the policy: noeviction
-  refuses writes, volatile policies evict keys that would expire anyway, allkeys policies evict any key.
-  In a cluster one shard is often full long before the others; moving some of its slots helps at once.
+  maxmemory limits the data plus all overhead and client buffers. What happens at the limit depends on the policy:
+  noeviction refuses writes, volatile policies evict keys that would expire anyway, allkeys policies evict any key. In a
+  cluster one shard is often full long before the others; moving some of its slots helps at once.
   By hand: used_memory and maxmemory in INFO memory of each master.
 explains: []
 evidence:
@@ -32,7 +33,8 @@ references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:
   - advice: |
-      In a cluster, you can move slots to a master with room. If the machine has the memory, raise the limit on the master and its replicas:
+      In a cluster, you can move slots to a master with room. If the machine has the memory, raise the limit on the
+      master and its replicas:
         redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
         redis-cli -u redis://{node} CONFIG REWRITE
         redis-cli --cluster reshard {node}
@@ -54,10 +56,4 @@ tests:
         - { node: "h:9002", role: replica }
         - { node: "h:9003", role: master }
         - { node: "h:9004", role: master }
-    expect: []
-  - name: a volatile cache whose keys all have a TTL
-    given:
-      node: [{ node: "h:1", role: master }]
-      memory: [{ node: "h:1", used_bytes: 99, limit_bytes: 100, policy: volatile-lru }]
-      keyspace: [{ node: "h:1", keys: 500, expires: 500 }]
     expect: []

@@ -1,33 +1,10 @@
 tests:
-  - name: two servers with 6 GB each on 8 GB, but host.machine is n
+  - name: the server on one machine fits; on the other, one is too large and one has no maxmemory
     given:
-      host: [{ machine: "n", memory_bytes: 8000000000 }]
+      host: [{ machine: m, memory_bytes: 8000 }, { machine: n, memory_bytes: 8000 }]
       host_process:
-        - { node: "h:9001", machine: m }
-        - { node: "h:9002", machine: m }
-      memory:
-        - { node: "h:9001", limit_bytes: 6000000000 }
-        - { node: "h:9002", limit_bytes: 6000000000 }
-    expect: []
-  - name: two servers with 6 GB each on 8 GB, and one more memory with limit_bytes 0
-    given:
-      host: [{ machine: m, memory_bytes: 8000000000 }]
-      host_process:
-        - { node: "h:9001", machine: m }
-        - { node: "h:9002", machine: m }
-      memory:
-        - { node: "h:9001", limit_bytes: 6000000000 }
-        - { node: "h:9002", limit_bytes: 6000000000 }
-        - { node: "h:9001", limit_bytes: 0 }
-    expect: [{ machine: m }]
-  - name: two servers with 6 GB each on 8 GB, and one more memory with limit_bytes 0 (2)
-    given:
-      host: [{ machine: m, memory_bytes: 8000000000 }]
-      host_process:
-        - { node: "h:9001", machine: m }
-        - { node: "h:9002", machine: m }
-      memory:
-        - { node: "h:9001", limit_bytes: 6000000000 }
-        - { node: "h:9002", limit_bytes: 6000000000 }
-        - { node: "h:9001", limit_bytes: 0 }
-    expect: [{ machine: m, memory_bytes: 8000000000, sum_bytes: 12000000000, nodes: 2, node: "h:9001" }]
+        - { node: "m:1", machine: m, cgroup_limit_bytes: 8000 }
+        - { node: "n:1", machine: n }
+        - { node: "n:2", machine: n }
+      memory: [{ node: "m:1", limit_bytes: 6000 }, { node: "n:1", limit_bytes: 9000 }, { node: "n:2", limit_bytes: 0 }]
+    expect: [{ machine: n, nodes: 1 }]

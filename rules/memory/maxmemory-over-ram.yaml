@@ -2,6 +2,7 @@ title: The servers on a machine may use more memory than it has
 severity: warning
 harm: later
 applies: ">=3.0"
+replaces: [host/container-limit-below-maxmemory]
 key: [machine]
 subjects: [node]
 sql: |
@@ -15,8 +16,9 @@ sql: |
 message: "{nodes:plural(server)} on {machine} may use {sum_bytes:bytes} together, and it has {memory_bytes:bytes}"
 impact: "when they fill up the kernel kills one of them, or swaps, instead of a server evicting keys or refusing writes"
 explain: |
-  Each server keeps its own maxmemory and knows nothing of the others. If the limits add up to more than the machine has,
-  the machine's limit is hit first. Copies during saves come on top, so the sum should stay well below the memory.
+  Each server keeps its own maxmemory, and knows nothing of the others or of its cgroup. It also needs more than that:
+  fragmentation, replication buffers, the copies made during a save. Unless the machine and the container have clearly
+  more memory, their limit is hit first.
 explains: []
 evidence:
   - { source: "{machine} /proc/meminfo", text: "MemTotal {memory_bytes:bytes}" }
@@ -30,6 +32,27 @@ fix:
       Lower maxmemory so that the sum is about 60 % of the memory where servers save, 75 % where they do not:
         redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
         redis-cli -u redis://{node} CONFIG REWRITE
+cases:
+  container:
+    title: The memory limit of the container is below maxmemory
+    severity: error
+    harm: now
+    key: [node]
+    sql: |
+      SELECT p.node AS node, p.cgroup_limit_bytes AS limit_bytes, m.limit_bytes AS maxmemory_bytes
+      FROM host_process AS p
+      JOIN memory AS m ON m.node = p.node
+      -- Buffers, fragmentation and the copies of a save come on top of maxmemory.
+      WHERE p.cgroup_limit_bytes < m.limit_bytes * 1.1
+    message: "{node:node} may use {maxmemory_bytes:bytes} (maxmemory), but its cgroup limit is {limit_bytes:bytes}"
+    impact: "the kernel kills the server before it evicts a single key or refuses a write"
+    explains: [host/restart-loop]
+    evidence: [{ node: node, config: maxmemory }, { source: memory limit of its cgroup, text: "{limit_bytes:bytes}" }]
+    fix:
+      - advice: |
+          Set maxmemory to about 60 % of the limit (75 % where nothing is saved), or raise the limit:
+            redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
+            redis-cli -u redis://{node} CONFIG REWRITE
 tests:
   - name: two servers with 6 GB each on 8 GB
     given:
@@ -37,9 +60,19 @@ tests:
       host_process: [{ node: "h:9001", machine: m }, { node: "h:9002", machine: m }]
       memory: [{ node: "h:9001", limit_bytes: 6000000000 }, { node: "h:9002", limit_bytes: 6000000000 }]
     expect: [{ machine: m, nodes: 2, sum_bytes: 12000000000 }]
-  - name: they fit, or have no limit
+  - name: maxmemory equals the limit of the container
     given:
-      host: [{ machine: m, memory_bytes: 8000000000 }]
-      host_process: [{ node: "h:9001", machine: m }, { node: "h:9002", machine: m }]
-      memory: [{ node: "h:9001", limit_bytes: 3000000000 }, { node: "h:9002", limit_bytes: 0 }]
+      host_process: [{ node: "h:9001", cgroup_limit_bytes: 1073741824 }]
+      memory: [{ node: "h:9001", limit_bytes: 1073741824, used_bytes: 5 }]
+    expect: [{ case: container, limit_bytes: 1073741824 }]
+  - name: room enough, no maxmemory, no limit
+    given:
+      host_process:
+        - { node: "h:9001", cgroup_limit_bytes: 2000 }
+        - { node: "h:9002", cgroup_limit_bytes: 2000 }
+        - { node: "h:9003" }
+      memory:
+        - { node: "h:9001", limit_bytes: 1000 }
+        - { node: "h:9002", limit_bytes: 0 }
+        - { node: "h:9003", limit_bytes: 1000 }
     expect: []

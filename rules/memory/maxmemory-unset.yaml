@@ -20,11 +20,13 @@ sql: |
   LEFT JOIN host_process AS p ON p.node = m.node
   -- Far from full, the limit is a matter of taste.
   WHERE m.limit_bytes = 0 AND h.used_bytes * 4 > MIN(COALESCE(p.cgroup_limit_bytes, h.host_bytes), h.host_bytes)
-message: "{node:node} has no maxmemory; {nodes:plural(node here uses|nodes here use)} {together_bytes:bytes} of {memory_bytes:bytes}"
+message: >-
+  {node:node} has no maxmemory; {nodes:plural(node here uses|nodes here use)} {together_bytes:bytes} of
+  {memory_bytes:bytes}
 impact: "when memory runs out the kernel decides: it swaps, or kills the largest process, which is a server"
 explain: |
-  Without maxmemory a server takes what it needs until the system has no more. With a limit it evicts keys or refuses writes, which
-  clients can handle, unlike a killed server. The limit must leave room for copies made during saves, for
+  Without maxmemory a server takes what it needs until the system has no more. With a limit it evicts keys or refuses
+  writes, which clients can handle, unlike a killed server. The limit must leave room for copies made during saves, for
   fragmentation and for buffers: 70 to 75 percent of the memory, shared by the nodes of a machine.
 explains: []
 evidence:

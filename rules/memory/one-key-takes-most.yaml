@@ -4,39 +4,45 @@ applies: ">=4.0"
 key: [node]
 subjects: [node]
 topics: [OOM, EXECABORT, ERR]
+tables:
+  # Commands of a consumer.
+  reader:
+    columns: [kind, commands]
+    rows:
+      - [list, " lpop rpop blpop brpop lmove blmove lmpop blmpop rpoplpush brpoplpush lrange lrem ltrim lindex "]
+      - [stream, " xread xreadgroup xack xrange xtrim xdel "]
 sql: |
-  WITH taker(kind, command) AS (
-    VALUES
-      ('list', 'lpop'), ('list', 'rpop'), ('list', 'blpop'), ('list', 'brpop'), ('list', 'lmove'), ('list', 'blmove'), ('list', 'lmpop'),
-      ('list', 'blmpop'), ('list', 'rpoplpush'), ('list', 'brpoplpush'), ('list', 'lrange'), ('list', 'lrem'), ('list', 'ltrim'), ('list', 'lindex'),
-      ('stream', 'xread'), ('stream', 'xreadgroup'), ('stream', 'xack'), ('stream', 'xrange'), ('stream', 'xtrim'), ('stream', 'xdel')
+  WITH consumed AS (
+    SELECT o.node AS node FROM consumer_group AS o
+    GROUP BY o.node HAVING MAX(o.lag + o.pending) * 10 < MAX(o.length) AND MAX(o.consumers) < 1000
   )
-  SELECT k.node AS node, k.kind AS kind, MIN(k.bytes, m.used_bytes) AS bytes, k.searched AS searched, m.used_bytes AS used_bytes, m.limit_bytes AS limit_bytes,
-    MIN(k.bytes * 100 / m.used_bytes, 100) AS percent,
-    CASE WHEN g.node IS NOT NULL THEN ', although its entries are read and acknowledged: it is not trimmed'
-      WHEN t.kind IS NOT NULL THEN ', and no client removes anything from it: its consumer seems to be gone'
+  SELECT k.node AS node, k.kind AS kind, MIN(k.bytes, m.used_bytes) AS bytes, k.searched AS searched,
+    m.used_bytes AS used_bytes, MIN(k.bytes * 100 / m.used_bytes, 100) AS percent, t.kind AS unread,
+    CASE WHEN g.node IS NOT NULL THEN 'not_trimmed' WHEN t.kind IS NOT NULL THEN 'no_consumer'
       WHEN k.kind = 'stream' AND (SELECT MIN(s.command) FROM command_stat AS s
-        WHERE s.node = k.node AND s.command IN ('xack', 'xackdel', 'xreadgroup')) = 'xreadgroup'
-      THEN ', and its consumers never send XACK: trimming does not free pending entries' ELSE '' END AS why,
-    t.kind AS unread
+        WHERE s.node = k.node AND s.command IN ('xack', 'xackdel', 'xreadgroup')) = 'xreadgroup' THEN 'no_xack'
+      ELSE 'unknown' END AS why
   FROM largest_key AS k
   JOIN memory AS m ON m.node = k.node
-  LEFT JOIN (
-    SELECT o.node AS node FROM consumer_group AS o GROUP BY o.node HAVING MAX(o.lag + o.pending) * 10 < MAX(o.length) AND MAX(o.consumers) < 1000
-  ) AS g ON g.node = k.node AND k.kind = 'stream'
-  LEFT JOIN (SELECT DISTINCT w.kind AS kind FROM taker AS w) AS t ON t.kind = k.kind AND g.node IS NULL
-    -- Somebody fills it, as the last commands of the clients tell.
-    AND EXISTS (SELECT 1 FROM client AS f WHERE f.node = k.node AND f.command IN ('lpush', 'rpush', 'lpushx', 'rpushx', 'xadd'))
-    AND NOT EXISTS (
-      SELECT 1 FROM client AS c JOIN taker AS o ON o.command = c.command WHERE c.node = k.node AND o.kind = k.kind
-    )
+  LEFT JOIN consumed AS g ON g.node = k.node AND k.kind = 'stream'
+  -- By the last command of each client, somebody fills it and nobody reads it.
+  LEFT JOIN reader AS t ON t.kind = k.kind AND g.node IS NULL
+    AND k.node IN (SELECT f.node FROM client AS f WHERE f.command IN ('lpush', 'rpush', 'lpushx', 'rpushx', 'xadd'))
+    AND NOT EXISTS (SELECT 1 FROM client AS c WHERE c.node = k.node AND INSTR(t.commands, ' ' || c.command || ' '))
   WHERE k.bytes * 3 > m.used_bytes
 message: "one {kind} takes {bytes:bytes} of the {used_bytes:bytes} that {node:node} uses ({percent} %){why}"
-impact: "a key lives on one node and can't be split: more shards don't help, and any operation on all of it blocks the node"
+impact: >-
+  a key lives on one node and can't be split: more shards don't help, and any operation on all of it blocks the node
+words:
+  why:
+    not_trimmed: ", although its entries are read and acknowledged: it is not trimmed"
+    no_consumer: ", and no client removes anything from it: its consumer seems to be gone"
+    no_xack: ", and its consumers never send XACK: trimming does not free pending entries"
+    unknown: ""
 explain: |
-  Most often it is a list, stream or set that is written to and never trimmed: a queue whose consumer is gone, a log, all
-  sessions in one hash. It fills its master however many shards the cluster has, and can't be moved without a long stall.
-  rcdoctor looks for such a key where a master is nearly full or has a lot of data in few keys.
+  Most often it is a list, stream or set that is written to and never trimmed: a queue whose consumer is gone, a log,
+  all sessions in one hash. It fills its master however many shards the cluster has, and can't be moved without a long
+  stall. rcdoctor looks for such a key where a master is nearly full or has a lot of data in few keys.
 explains:
   - clients/commands-refused
   - memory/oom-noeviction
@@ -57,20 +63,25 @@ fix:
       Restart the consumer of this {unread}; a list then shrinks by itself, a stream also needs XTRIM.
       Find its name, on a replica of this node if there is one:
         redis-cli -u redis://{node} --memkeys -i 0.01
-      If it is a queue, add workers: trimming deletes jobs. If it is a log, trim it (LTRIM, XTRIM, ZREMRANGEBYRANK) and make its writer do so from now on.
+      If it is a queue, add workers: trimming deletes jobs. If it is a log, trim it (LTRIM, XTRIM, ZREMRANGEBYRANK) and
+      make its writer do so from now on.
       If all of it is needed, split it over several keys.
 tests:
   - name: a queue that nobody reads
     given:
       largest_key: [{ node: "h:9001", kind: list, bytes: 90000000, searched: 12 }]
       memory: [{ node: "h:9001", used_bytes: 100000000, limit_bytes: 100000000 }]
-      client: [{ node: "h:9001", host: w, kind: normal, flags: N, command: lpush }, { node: "h:9001", host: w, kind: normal, flags: N, command: get }]
+      client:
+        - { node: "h:9001", host: w, kind: normal, flags: N, command: lpush }
+        - { node: "h:9001", host: w, kind: normal, flags: N, command: get }
     expect: [{ node: "h:9001", kind: list, percent: 90, unread: list }]
   - name: its consumer is only slower than its writer
     given:
       largest_key: [{ node: "h:9001", kind: list, bytes: 90000000, searched: 12 }]
       memory: [{ node: "h:9001", used_bytes: 100000000, limit_bytes: 100000000 }]
-      client: [{ node: "h:9001", host: w, kind: normal, flags: N, command: lpush }, { node: "h:9001", host: w, kind: normal, flags: N, command: brpop }]
+      client:
+        - { node: "h:9001", host: w, kind: normal, flags: N, command: lpush }
+        - { node: "h:9001", host: w, kind: normal, flags: N, command: brpop }
     expect: [{ node: "h:9001", kind: list, unread: null }]
   - name: a large key among much other data
     given:

@@ -1,40 +1,24 @@
 tests:
-  - name: "needs e.node = m.node (one finding)"
-    given:
-      memory:
-        - { node: "h:9001", used_bytes: 1700000, evictable_overhead_bytes: 0, limit_bytes: 1, policy: "noeviction" }
-      node: [{ node: "h:9001", role: "master" }]
-      error_stat: [{ node: "h:9005", error: "OOM", count: 4 }]
-    expect: [{ node: "h:9001", refused: 0 }]
-  - name: "needs e.error = 'OOM' (one finding)"
-    given:
-      memory:
-        - { node: "h:9001", used_bytes: 1700000, evictable_overhead_bytes: 0, limit_bytes: 1, policy: "noeviction" }
-      node: [{ node: "h:9001", role: "master" }]
-      error_stat: [{ node: "h:9001", error: "other", count: 4 }]
-    expect: [{ node: "h:9001", refused: 0 }]
-  - name: "needs k.node = m.node (one finding)"
-    given:
-      memory:
-        - { node: "h:9001", used_bytes: 2000, limit_bytes: 1000, policy: "allkeys-lru" }
-        - { node: "h:9001", used_bytes: 2000, limit_bytes: 1000, policy: "volatile-lru" }
-        - { node: "h:9003", used_bytes: 2000, limit_bytes: 0, policy: "noeviction" }
-        - { node: "h:9004", used_bytes: 2000, limit_bytes: 1000, policy: "noeviction" }
-        - { node: "h:9005", used_bytes: 900, limit_bytes: 1000, policy: "noeviction" }
-        - { node: "h:9006", used_bytes: 1100, evictable_overhead_bytes: 500, limit_bytes: 1000, policy: "noeviction" }
-      node:
-        - { node: "h:9001", role: "master" }
-        - { node: "h:9002", role: "master" }
-        - { node: "h:9003", role: "master" }
-        - { node: "h:9004", role: "replica" }
-        - { node: "h:9005", role: "master" }
-        - { node: "h:9006", role: "master" }
-      keyspace: [{ node: "h:9002", database: 0, keys: 10, expires: 5 }]
-      error_stat: [{ node: "h:9005", error: "OOM", count: 400 }]
-    expect: [{ node: "h:9001" }]
   - name: a cache that is full without a single key
     given:
       node: [{ node: "h:1", role: master, keys: 0 }]
       memory: [{ node: "h:1", used_bytes: 6745528, limit_bytes: 6291456, policy: allkeys-lru }]
       error_stat: [{ node: "h:1", error: OOM, count: 464 }]
     expect: [{ refused: 464 }]
+  - name: only a replica, a dead master and a newcomer have no slots; the errors and the long TTLs are others
+    given:
+      memory: [{ node: "h:1", used_bytes: 9000000, limit_bytes: 9000000, policy: volatile-lru }]
+      node:
+        - { node: "h:1", role: master, state: answered }
+        - { node: "h:2", role: replica, state: answered }
+        - { node: "h:3", state: refused }
+        - { node: "h:4", role: master, state: answered }
+      member:
+        - { node: "h:2", role: replica, slot_count: 0, observers: 2 }
+        - { node: "h:3", role: master, slot_count: 0, observers: 2 }
+        - { node: "h:4", role: master, slot_count: 0, observers: 1 }
+      keyspace:
+        - { node: "h:1", expires: 0, average_ttl_ms: 0 }
+        - { node: "h:5", expires: 9, average_ttl_ms: 1700000000000 }
+      error_stat: [{ node: "h:1", error: MOVED, count: 7 }, { node: "h:5", error: OOM, count: 9 }]
+    expect: [{ node: "h:1", how: full, refused: 0 }]

@@ -1,44 +1,55 @@
 title: A node is full and refuses writes
 severity: critical
 applies: ">=3.0"
+replaces: [traffic/out-of-memory]
 key: [node]
 subjects: [node]
 topics: [OOM, EXECABORT, ERR]
 sql: |
-  SELECT m.node AS node, m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0) AS used_bytes, m.limit_bytes AS limit_bytes,
-    m.policy AS policy, CASE WHEN m.policy = 'noeviction' THEN 'may not evict'
-      WHEN m.policy LIKE 'allkeys%' THEN 'has evicted everything: maxmemory is too small even for its buffers'
-      ELSE 'may evict only keys with a TTL, and has none' END AS evicts,
-    COALESCE(e.count, 0) AS refused, m.host_bytes AS host_bytes,
-    CASE WHEN m.limit_bytes < 1048576 THEN 'without a unit such as mb, maxmemory counts bytes'
-      WHEN EXISTS (SELECT 1 FROM keyspace AS k WHERE k.node = m.node AND k.average_ttl_ms > 1e12)
-        THEN 'it refuses writes with OOM, and its TTLs are decades: a client passes a timestamp as a duration'
-      WHEN i.node IS NOT NULL THEN 'it refuses writes with OOM, while a master without slots has room'
-      ELSE 'it refuses writes with OOM' END AS how,
-    i.node AS idle
+  -- A master that was added but got no slots.
+  WITH idle AS (
+    SELECT MIN(o.node) AS node FROM member AS o JOIN node AS a ON a.node = o.node AND a.state = 'answered'
+    WHERE o.role = 'master' AND o.slot_count = 0 AND o.observers > 1
+  )
+  SELECT m.node AS node, m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0) AS used_bytes,
+    m.limit_bytes AS limit_bytes, m.policy AS policy, COALESCE(e.count, 0) AS refused, m.host_bytes AS host_bytes,
+    i.node AS idle,
+    CASE WHEN m.policy = 'noeviction' THEN 'none' WHEN m.policy LIKE 'allkeys%' THEN 'all'
+      ELSE 'volatile' END AS evicts,
+    CASE WHEN m.limit_bytes < 1048576 THEN 'no_unit'
+      WHEN EXISTS (SELECT 1 FROM keyspace AS k WHERE k.node = m.node AND k.average_ttl_ms > 1e12) THEN 'long_ttl'
+      WHEN i.node IS NOT NULL THEN 'idle_master' ELSE 'full' END AS how
   FROM memory AS m
   JOIN node AS n ON n.node = m.node AND n.role = 'master'
   LEFT JOIN error_stat AS e ON e.node = m.node AND e.error = 'OOM'
-  -- Whoever adds a master has to give it slots.
-  LEFT JOIN (
-    SELECT MIN(o.node) AS node FROM member AS o JOIN node AS a ON a.node = o.node AND a.state = 'answered'
-    WHERE o.role = 'master' AND o.slot_count = 0 AND o.observers > 1
-  ) AS i ON i.node IS NOT NULL
+  LEFT JOIN idle AS i
   WHERE m.limit_bytes > 0 AND m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0) >= m.limit_bytes
     AND (
       m.policy = 'noeviction'
       OR m.policy LIKE 'allkeys%' AND n.keys = 0 AND e.count > 0
       -- A volatile policy with nothing to evict refuses as well.
-      OR (m.policy LIKE 'volatile%' AND COALESCE((SELECT SUM(k.expires) FROM keyspace AS k WHERE k.node = m.node), 0) = 0)
+      OR m.policy LIKE 'volatile%' AND (SELECT TOTAL(k.expires) FROM keyspace AS k WHERE k.node = m.node) = 0
     )
 message: "{node:node} uses {used_bytes:bytes} of {limit_bytes:bytes} and {evicts} ({policy}): {how}"
-impact: "every command that needs memory fails; {refused:plural(write)} refused since startup. cluster_state stays ok and no replica takes over"
+impact: >-
+  every command that needs memory fails; {refused:plural(write)} refused since startup. cluster_state stays ok and no
+  replica takes over
+words:
+  evicts:
+    none: may not evict
+    all: "has evicted everything: maxmemory is too small even for its buffers"
+    volatile: may evict only keys with a TTL, and has none
+  how:
+    no_unit: without a unit such as mb, maxmemory counts bytes
+    long_ttl: "it refuses writes with OOM, and its TTLs are decades: a client passes a timestamp as a duration"
+    idle_master: it refuses writes with OOM, while a master without slots has room
+    full: it refuses writes with OOM
 explain: |
   Above maxmemory the server first evicts keys. With the policy noeviction, or a volatile policy and no key with a TTL,
-  there is nothing to evict, and it answers "OOM command not allowed when used memory > 'maxmemory'" to every command that could
-  need memory. Reads and DEL still work. Replica buffers do not count; client buffers do.
+  there is nothing to evict, and it answers "OOM command not allowed when used memory > 'maxmemory'" to every command
+  that could need memory. Reads and DEL still work. Replica buffers do not count; client buffers do.
   By hand: used_memory and maxmemory in INFO memory, errorstat_OOM in INFO errorstats (6.2+).
-explains: [clients/commands-refused, traffic/out-of-memory, memory/maxmemory-near]
+explains: [clients/commands-refused, memory/maxmemory-near]
 evidence:
   - { node: node, info: used_memory }
   - { node: node, config: maxmemory }
@@ -56,9 +67,27 @@ fix:
       If the machine has memory to spare ({host_bytes:bytes} in all), raise the limit on the master and on its replicas:
         redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
         redis-cli -u redis://{node} CONFIG REWRITE
-      In a cluster, you can also move slots to other masters. Otherwise delete
-      what nobody needs, make clients write with a TTL if the policy is volatile, or, for a cache only, let it evict any key:
+      In a cluster, you can also move slots to other masters. Otherwise delete what nobody needs, make clients write
+      with a TTL if the policy is volatile, or, for a cache only, let it evict any key:
         redis-cli -u redis://{node} CONFIG SET maxmemory-policy allkeys-lru
+cases:
+  capture:
+    sql: |
+      SELECT e.node AS node, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
+        MIN(e.first_frame) AS first_frame
+      FROM traffic_error AS e
+      -- A script may return the code OOM too, but not with the server's text.
+      WHERE e.code = 'OOM' AND e.reason = 'command not allowed when used memory'
+      GROUP BY e.node
+    message: "{node:node} has reached maxmemory and refuses writes: {count:plural(OOM)}, first in frame {first_frame}"
+    impact: "commands that need memory fail on this node, for all of its slots"
+    explains: []
+    evidence: [{ source: "{node:node}", text: "-OOM for {clients:plural(client)}: first in frame {first_frame}" }]
+    fix:
+      - advice: |
+          Give it more memory, move slots to other nodes, or, if it is only a cache, let it evict (this deletes keys):
+            redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
+            redis-cli -u redis://{node} CONFIG SET maxmemory-policy allkeys-lru
 tests:
   - name: over the limit, nothing may be evicted
     given:
@@ -70,14 +99,16 @@ tests:
     given:
       memory: [{ node: "h:9001", used_bytes: 10700000, limit_bytes: 10700000, policy: noeviction }]
       node: [{ node: "h:9001", role: master, state: answered }, { node: "h:9004", role: master, state: answered }]
-      member: [{ node: "h:9001", id: a, role: master, slot_count: 16384, observers: 2 }, { node: "h:9004", id: d, role: master, slot_count: 0, observers: 2 }]
-    expect: [{ node: "h:9001", idle: "h:9004", how: "it refuses writes with OOM, while a master without slots has room" }]
-  - name: a volatile policy and no key with a time to live
+      member:
+        - { node: "h:9001", id: a, role: master, slot_count: 16384, observers: 2 }
+        - { node: "h:9004", id: d, role: master, slot_count: 0, observers: 2 }
+    expect: [{ node: "h:9001", idle: "h:9004", how: idle_master }]
+  - name: a volatile policy and no key with a TTL
     given:
       memory: [{ node: "h:9001", used_bytes: 2000, limit_bytes: 1000, policy: volatile-lru }]
       node: [{ node: "h:9001", role: master }]
       keyspace: [{ node: "h:9001", database: 0, keys: 10, expires: 0 }]
-    expect: [{ node: "h:9001", refused: 0, evicts: "may evict only keys with a TTL, and has none" }]
+    expect: [{ node: "h:9001", refused: 0, evicts: volatile }]
   - name: a full cache, a replica, no limit, room left, only replica buffers above
     given:
       memory:
@@ -96,4 +127,17 @@ tests:
         - { node: "h:9006", role: master }
       keyspace: [{ node: "h:9002", database: 0, keys: 10, expires: 5 }]
       error_stat: [{ node: "h:9005", error: OOM, count: 400 }]
+    expect: []
+  - name: a capture shows refused writes
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: SET, code: OOM,
+            reason: command not allowed when used memory, count: 3, first_frame: 5 }
+    expect: [{ case: capture, count: 3, clients: 1 }]
+  - name: a script's own error, another code
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: EVAL, code: OOM, count: 3, first_frame: 5 }
+        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: SET, code: MISCONF,
+            reason: command not allowed when used memory, count: 3, first_frame: 5 }
     expect: []

@@ -7,18 +7,18 @@ topics: [OOM, EXECABORT]
 sql: |
   WITH part AS (
     SELECT m.node AS node, m.overhead_bytes - COALESCE(m.startup_bytes, 0) AS bytes,
-      CASE WHEN m.backlog_bytes * 2 > m.overhead_bytes THEN 'the replication backlog (repl-backlog-size)'
-        WHEN m.clients_bytes * 2 > m.overhead_bytes THEN 'client connections'
-        WHEN m.bus_links_bytes * 2 > m.overhead_bytes THEN 'cluster bus links' ELSE 'overhead' END AS what
+      CASE WHEN m.backlog_bytes * 2 > m.overhead_bytes THEN 'backlog'
+        WHEN m.clients_bytes * 2 > m.overhead_bytes THEN 'clients'
+        WHEN m.bus_links_bytes * 2 > m.overhead_bytes THEN 'bus_links' ELSE 'overhead' END AS what
     FROM memory AS m
     UNION ALL
     -- The server counts this table as data. An entry takes 100 bytes and more.
-    SELECT l.node, CAST(i.value AS INTEGER) * 100, 'the keys that it tracks for client-side caching (tracking-table-max-keys)'
+    SELECT l.node, CAST(i.value AS INTEGER) * 100, 'tracking'
     FROM client_load AS l CROSS JOIN info AS i ON i.node = l.node AND i.field = 'tracking_total_keys'
     WHERE l.tracking > 0
     UNION ALL
     -- So are channels, at about 200 bytes each.
-    SELECT a.node, a.channels * 200, 'pub/sub channels that clients stay subscribed to' FROM activity AS a
+    SELECT a.node, a.channels * 200, 'channels' FROM activity AS a
   )
   SELECT m.node AS node, MAX(p.bytes) AS overhead_bytes, p.what AS what, m.limit_bytes AS limit_bytes,
     p.bytes * 100 / m.limit_bytes AS percent, m.dataset_bytes AS dataset_bytes,
@@ -32,16 +32,25 @@ sql: |
   GROUP BY m.node
 message: "{node:node} spends {percent} % of its maxmemory ({overhead_bytes:bytes}) on {what}"
 impact: "less data fits than the limit suggests; evictions and OOM errors come early"
+words:
+  what:
+    backlog: the replication backlog (repl-backlog-size)
+    clients: client connections
+    bus_links: cluster bus links
+    overhead: overhead
+    tracking: the keys that it tracks for client-side caching (tracking-table-max-keys)
+    channels: pub/sub channels that clients stay subscribed to
 explain: |
-  used_memory is data plus overhead: the tables that hold the keys (about 60 to 100 bytes for each key), buffers of clients and
-  replicas, the replication backlog, the links of the cluster bus. Many tiny keys, or a backlog that was made large on a small node,
-  make the overhead as big as the data.
+  used_memory is data plus overhead: the tables that hold the keys (about 60 to 100 bytes for each key), buffers of
+  clients and replicas, the replication backlog, the links of the cluster bus. Many tiny keys, or a backlog that was
+  made large on a small node, make the overhead as big as the data.
   By hand: used_memory_overhead versus used_memory_dataset in INFO memory, and MEMORY STATS for the parts.
 explains: [memory/oom-noeviction, memory/maxmemory-near, memory/evictions-running, clients/commands-refused]
 evidence:
   - { node: node, info: used_memory_overhead }
   - { node: node, info: used_memory_dataset }
-  - { source: "{node:node} INFO", text: "{keys} keys, backlog {backlog_bytes:bytes}, clients {clients_bytes:bytes}, bus links {links_bytes:bytes}" }
+  - { source: "{node:node} INFO",
+      text: "{keys} keys, backlog {backlog_bytes:bytes}, clients {clients_bytes:bytes}, bus links {links_bytes:bytes}" }
 falsepositives:
   - "Nodes with less than 64 MB, where the backlog alone is a large part."
 references:
@@ -54,7 +63,9 @@ fix:
 tests:
   - name: a third
     given:
-      memory: [{ node: "h:9001", overhead_bytes: 360000000, startup_bytes: 1000000, limit_bytes: 1000000000, dataset_bytes: 5 }]
+      memory:
+        - { node: "h:9001", overhead_bytes: 360000000, startup_bytes: 1000000, limit_bytes: 1000000000,
+            dataset_bytes: 5 }
     expect: [{ node: "h:9001", percent: 35 }]
   - name: little, a small node, no limit
     given:

@@ -5,22 +5,24 @@ key: [node]
 subjects: [node]
 confirm: 2s
 sql: |
-  SELECT m.node AS node, m.policy AS policy, a.evicted_keys AS evicted, m.limit_bytes AS limit_bytes, UPPER(MIN(c.command)) AS command,
-    SUM(c.calls) AS calls
+  SELECT m.node AS node, m.policy AS policy, a.evicted_keys AS evicted, m.limit_bytes AS limit_bytes,
+    UPPER(MIN(c.command)) AS command, SUM(c.calls) AS calls
   FROM memory AS m
-  JOIN activity AS a ON a.node = m.node AND a.evicted_keys > 0
+  JOIN activity AS a ON a.node = m.node
   JOIN rate AS r ON r.node = m.node AND r.name = 'evicted_keys' AND r.difference > 0
   -- Workers take jobs with these; one that waits is counted only when it gets one.
   JOIN command_stat AS c ON c.node = m.node
-    AND (c.command IN ('blpop', 'brpop', 'brpoplpush', 'blmove', 'blmpop', 'bzpopmin', 'bzpopmax', 'bzmpop', 'xreadgroup') AND c.calls >= 10
+    AND (c.command IN ('blpop', 'brpop', 'brpoplpush', 'blmove', 'blmpop', 'bzpopmin', 'bzpopmax', 'bzmpop',
+      'xreadgroup') AND c.calls >= 10
       OR c.command IN ('lpop', 'rpop', 'rpoplpush', 'lmove', 'lmpop', 'zpopmin', 'zpopmax', 'zmpop') AND c.calls >= 100)
-  WHERE m.limit_bytes > 0 AND m.policy LIKE 'allkeys%'
+  WHERE m.policy LIKE 'allkeys%'
   GROUP BY m.node
-message: "{node:node} holds a job queue ({command}) and evicts keys of any kind to make room ({policy}): queued jobs are lost"
+message: >-
+  {node:node} holds a job queue ({command}) and evicts keys of any kind to make room ({policy}): queued jobs are lost
 impact: "{evicted:plural(key)} evicted since startup; there is no error, and the work is never done"
 explain: |
-  An allkeys policy suits a cache, whose data can be rebuilt. Jobs in lists, hashes and streams can't. With noeviction a full server refuses
-  new jobs with OOM, which the program that sends them notices.
+  An allkeys policy suits a cache, whose data can be rebuilt. Jobs in lists, hashes and streams can't. With noeviction a
+  full server refuses new jobs with OOM, which the program that sends them notices.
   By hand: evicted_keys in INFO stats, commands like BRPOP and RPOPLPUSH in INFO commandstats.
 explains:
   - memory/evictions-running
@@ -36,12 +38,13 @@ references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:
   - advice: |
-      Keep the jobs, and give the server more memory (maxmemory {limit_bytes:bytes} now) or the cache a server of its own:
+      Keep the jobs, and give the server more memory (maxmemory {limit_bytes:bytes} now) or the cache a server of its
+      own:
         redis-cli -u redis://{node} CONFIG SET maxmemory-policy noeviction
         redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
         redis-cli -u redis://{node} CONFIG REWRITE
 tests:
-  - name: workers wait for jobs while keys are dropped
+  - name: workers wait for jobs while keys are evicted
     given:
       memory: [{ node: "h:9001", policy: allkeys-lru, limit_bytes: 20971520 }]
       activity: [{ node: "h:9001", evicted_keys: 5000 }]
@@ -53,11 +56,15 @@ tests:
       memory: [{ node: "h:9001", policy: allkeys-lru, limit_bytes: 20971520 }]
       activity: [{ node: "h:9001", evicted_keys: 5000 }]
       rate: [{ node: "h:9001", name: evicted_keys, difference: 152.0, per_second: 76.0, window_ms: 2000 }]
-      command_stat: [{ node: "h:9001", command: rpoplpush, calls: 700 }, { node: "h:9001", command: brpoplpush, calls: 1 }]
+      command_stat:
+        - { node: "h:9001", command: rpoplpush, calls: 700 }
+        - { node: "h:9001", command: brpoplpush, calls: 1 }
     expect: [{ node: "h:9001", command: RPOPLPUSH, calls: 700 }]
   - name: a cache, and a queue that refuses jobs when it is full
     given:
-      memory: [{ node: "h:9001", policy: allkeys-lru, limit_bytes: 20971520 }, { node: "h:9002", policy: noeviction, limit_bytes: 20971520 }]
+      memory:
+        - { node: "h:9001", policy: allkeys-lru, limit_bytes: 20971520 }
+        - { node: "h:9002", policy: noeviction, limit_bytes: 20971520 }
       activity: [{ node: "h:9001", evicted_keys: 5000 }, { node: "h:9002", evicted_keys: 1 }]
       rate:
         - { node: "h:9001", name: evicted_keys, difference: 152.0, per_second: 76.0, window_ms: 2000 }

@@ -13,9 +13,9 @@ sql: |
 message: "{node:node} has cached {scripts:plural(script)} ({bytes:bytes})"
 impact: "the cache never shrinks by itself before 7.4 and Valkey 8: memory grows with every new script"
 explain: |
-  EVAL keeps each distinct script for EVALSHA. A client that pastes values into the text instead of passing them as KEYS and ARGV
-  makes a new script with each call. From 7.4 on the server keeps no more than 500 scripts sent by EVAL; SCRIPT LOAD is unbounded
-  everywhere.
+  EVAL keeps each distinct script for EVALSHA. A client that pastes values into the text instead of passing them as KEYS
+  and ARGV makes a new script with each call. From 7.4 on the server keeps no more than 500 scripts sent by EVAL; SCRIPT
+  LOAD is unbounded everywhere.
   By hand: number_of_cached_scripts and used_memory_scripts in INFO memory.
 explains: [memory/oom-noeviction]
 evidence:
@@ -34,10 +34,11 @@ fix:
     loses: "clients that use EVALSHA get NOSCRIPT once and load their scripts again"
     check: { gone_within: 10s }
   - advice: |
-      Fix the client: one constant script, values as ARGV. Flush the cache (clients that use EVALSHA must reload their scripts):
+      Fix the client: one constant script, values as ARGV. Flush the cache (clients that use EVALSHA must reload their
+      scripts):
         redis-cli -u redis://{node} SCRIPT FLUSH ASYNC     (6.2 on; SCRIPT FLUSH before)
 tests:
-  - name: a text for each call
+  - name: a new script for each call
     given: { memory: [{ node: "h:9001", cached_scripts: 50000, scripts_bytes: 90000000 }] }
     expect: [{ node: "h:9001", scripts: 50000 }]
   - name: an application's own, or not counted

@@ -9,11 +9,13 @@ sql: |
   -- Pages that were used at the start and never again may stay in swap forever, and harm nobody.
   WHERE p.swap_bytes > 64 * 1024 * 1024 AND p.swap_bytes * 20 > p.rss_bytes
 message: "{swap_bytes:bytes} of {node:node} are swapped out on {machine}"
-impact: "each access to that memory stalls the server for milliseconds; a save reads all of it, and the others may mark the node fail"
+impact: >-
+  each access to that memory stalls the server for milliseconds; a save reads all of it, and the others may mark the
+  node fail
 explain: |
-  A server touches its memory at random and in one thread. When a part of it is on disk, each such access blocks everything
-  until the disk has answered. During a save or a full sync all memory is read, and a node can stall for longer than
-  the node timeout.
+  A server touches its memory at random and in one thread. When a part of it is on disk, each such access blocks
+  everything until the disk has answered. During a save or a full sync all memory is read, and a node can stall for
+  longer than the node timeout.
 explains: [topology/node-slow, host/main-thread-waits]
 evidence:
   - { source: "{machine} /proc/PID/status", text: "VmSwap {swap_bytes:bytes}, VmRSS {rss_bytes:bytes}" }

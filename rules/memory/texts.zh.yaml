@@ -2,7 +2,18 @@ client-buffers-heavy:
   title: 客户端缓冲区占用了大量内存
   message: "{node:node} 总共使用 {used_bytes:bytes}，其中客户端缓冲区占 {buffer_bytes:bytes}：{how}"
   impact: 缓冲区计入 maxmemory：键会被淘汰或写入被拒绝
-  explain: "客户端没有取走的应答留在服务器的内存中。普通客户端默认没有限制（client-output-buffer-limit normal 0 0 0），所以慢速线路上的一次 KEYS 或大列表的 LRANGE、一个 MONITOR，或一个停住的订阅者都可能占满节点。成千上万个查询缓冲区很大的连接也会这样。手动查看：CLIENT LIST 的 omem、tot-mem 和 qbuf 字段；INFO memory 中的 mem_clients_normal。"
+  words:
+    how:
+      many: 许多客户端合计
+      multi: 其中一个在 MULTI 之后不断排入命令，却不发送 EXEC
+      input: 其中一个发送的内容多于服务器已执行的
+      monitor: 其中一个在执行 MONITOR 却不读取
+      pubsub: 其中一个订阅者不读取
+      normal: 其中一个不读取它的应答
+  explain: "客户端没有取走的应答留在服务器的内存中。普通客户端默认没有限制（client-output-buffer-limit normal 0 0 \
+    0），所以慢速线路上的一次 KEYS 或大列表的 LRANGE、一个 MONITOR，或一个停住的订阅者都可能占满节点。\
+    成千上万个查询缓冲区很大的连接也会这样。手动查看：CLIENT LIST 的 omem、tot-mem 和 qbuf 字段；\
+    INFO memory 中的 mem_clients_normal。"
   fix:
     - |
       看看是谁，断开它，并设置上限，以后会自动断开这样的客户端（7.0 起 maxmemory-clients 限制所有客户端的总和）：
@@ -11,7 +22,10 @@ cow-oom-risk:
   title: 下一次保存所需的内存可能不够
   message: "{node:node} 上一次保存时复制了 {copied_bytes:bytes}，而 {machine} 上只有 {free_bytes:bytes} 空闲"
   impact: 下一次保存时，内核可能会杀死服务器或它的子进程
-  explain: "保存由子进程完成，它与父进程共享内存。父进程在此期间写入的每一页都会被复制（写时复制）：写入很多时可能复制全部数据，使用透明大页时更快。服务器报告上一次复制了多少。如果它超过现在的可用内存，下一次保存就会碰到上限。手动查看：INFO persistence 中的 rdb_last_cow_size 和 aof_last_cow_size，与 MemAvailable 或容器的限制比较。"
+  explain: "保存由子进程完成，它与父进程共享内存。父进程在此期间写入的每一页都会被复制（写时复制）：\
+    写入很多时可能复制全部数据，使用透明大页时更快。服务器报告上一次复制了多少。如果它超过现在的可用内存，\
+    下一次保存就会碰到上限。手动查看：INFO persistence 中的 rdb_last_cow_size 和 aof_last_cow_size，\
+    与 MemAvailable 或容器的限制比较。"
   fix:
     - |
       把 maxmemory 降到内存的 60%，只在从节点上或空闲时段保存，或者给机器或容器更多内存：
@@ -20,7 +34,11 @@ evictions-running:
   title: 节点正在丢弃键以腾出内存
   message: "{node:node} 每秒淘汰 {rate:number} 个键（{policy}，启动以来共 {evicted:number} 个）{why}"
   impact: 在 volatile 策略下，数据会提前消失；如果缓存的多数读取都不命中，说明它相对需求太小
-  explain: "达到 maxmemory 时，服务器在执行命令之前淘汰键。缓存本来就是这样工作的。使用 volatile 策略时，只淘汰设置了过期时间的键，而许多人用它们保存会话和锁：它们会提前消失，没有人得到通知。手动查看：两次执行 INFO stats，看 evicted_keys，以及 keyspace_hits 与 keyspace_misses。"
+  words:
+    why: { lower_limit: ，因为它的 maxmemory 比其他节点小, unknown: "" }
+  explain: "达到 maxmemory 时，服务器在执行命令之前淘汰键。缓存本来就是这样工作的。使用 volatile 策略时，\
+    只淘汰设置了过期时间的键，而许多人用它们保存会话和锁：它们会提前消失，没有人得到通知。手动查看：\
+    两次执行 INFO stats，看 evicted_keys，以及 keyspace_hits 与 keyspace_misses。"
   fix:
     - |
       给这个分片更多内存（现在 maxmemory 为 {limit_bytes:bytes}），或更少的槽：
@@ -29,7 +47,9 @@ fragmentation-high:
   title: 节点占用的内存远多于数据所需
   message: "{node:node} 为 {used_bytes:bytes} 的数据占用了 {rss_bytes:bytes}"
   impact: "{wasted_bytes:bytes} 浪费在数据之间的空隙上；在达到 maxmemory 之前机器就会被占满"
-  explain: "内存按页分配。大小不同的键不断出现和消失，会留下什么都装不下的空洞，几乎空的页也无法归还。jemalloc 可以在服务器运行时整理数据（activedefrag，4.0 起）。手动查看：INFO memory 中的 mem_fragmentation_ratio 和 allocator_frag_ratio；MEMORY DOCTOR。"
+  explain: "内存按页分配。大小不同的键不断出现和消失，会留下什么都装不下的空洞，几乎空的页也无法归还。\
+    jemalloc 可以在服务器运行时整理数据（activedefrag，4.0 起）。手动查看：\
+    INFO memory 中的 mem_fragmentation_ratio 和 allocator_frag_ratio；MEMORY DOCTOR。"
   fix:
     - |
       归还空闲内存，并打开碎片整理（仅限 jemalloc；会占用一些处理器时间）：
@@ -39,7 +59,9 @@ maxmemory-near:
   title: 节点的内存快满了
   message: "{node:node} 已使用 maxmemory 的 {percent}%（{limit_bytes:bytes} 中的 {used_bytes:bytes}，策略 {policy}）"
   impact: 到 100% 时，它会以 OOM 拒绝写入，或者丢失设有过期时间的键
-  explain: "maxmemory 限制数据以及所有管理信息和客户端缓冲区。达到限制时由策略决定：noeviction 拒绝写入，volatile 策略淘汰本来就会过期的键，allkeys 策略淘汰任意键。集群中常常有一个分片比其他分片先满，移走它的一些槽能立即缓解。手动查看：每个主节点 INFO memory 中的 used_memory 和 maxmemory。"
+  explain: "maxmemory 限制数据以及所有管理信息和客户端缓冲区。达到限制时由策略决定：noeviction 拒绝写入，\
+    volatile 策略淘汰本来就会过期的键，allkeys 策略淘汰任意键。集群中常常有一个分片比其他分片先满，\
+    移走它的一些槽能立即缓解。手动查看：每个主节点 INFO memory 中的 used_memory 和 maxmemory。"
   fix:
     - |
       如果机器还有内存，就调高主节点及其从节点的上限，或者把槽迁到有余量的主节点：
@@ -48,16 +70,27 @@ maxmemory-over-ram:
   title: 一台机器上的服务器可用的内存之和超过机器内存
   message: "{machine} 上的 {nodes:number} 个服务器合计可使用 {sum_bytes:bytes}，而机器只有 {memory_bytes:bytes}"
   impact: 当它们填满时，不是服务器淘汰键或拒绝写入，而是内核杀死其中一个，或者使用交换区
-  explain: "每个服务器只遵守自己的 maxmemory，不知道其他服务器。如果这些限制的总和超过机器的内存，就会先碰到机器的上限。保存时的复制还要额外占用内存，所以总和应当明显低于内存大小。"
+  explain: 每个服务器只遵守自己的 maxmemory，不知道其他服务器，也不知道自己的控制组。它还需要更多内存：碎片、复制缓冲区、保存时的复制。除非机器和容器的内存明显更多，否则会先碰到它们的上限。
   fix:
     - |
       降低 maxmemory：做持久化的，总和约为内存的 60%；不做的，75%：
       >
+  cases:
+    container:
+      title: 容器的内存上限低于 maxmemory
+      message: "{node:node} 按 maxmemory 可使用 {maxmemory_bytes:bytes}，而它的控制组上限是 {limit_bytes:bytes}"
+      impact: 在它淘汰任何一个键或拒绝写入之前，内核就会杀死服务器
+      fix:
+        - |
+          把 maxmemory 设为上限的约 60%（不做持久化时 75%），或者提高上限：
+          >
 maxmemory-unset:
   title: 节点没有内存上限，而机器的内存正在被占满
   message: "{node:node} 没有设置 maxmemory；这里的 {nodes:number} 个节点使用了 {memory_bytes:bytes} 中的 {together_bytes:bytes}"
   impact: 内存用尽时由内核决定：使用交换区，或者杀死最大的进程，而那就是服务器
-  explain: "没有 maxmemory 时，服务器会一直占用内存，直到系统没有剩余。有了限制，它会淘汰键或拒绝写入，客户端能够处理；服务器被杀死，客户端就无能为力了。限制必须为保存时的复制、碎片和缓冲区留出空间：内存的 70% 到 75%，由同一台机器上的节点分摊。"
+  explain: "没有 maxmemory 时，服务器会一直占用内存，直到系统没有剩余。有了限制，它会淘汰键或拒绝写入，\
+    客户端能够处理；服务器被杀死，客户端就无能为力了。限制必须为保存时的复制、碎片和缓冲区留出空间：内存的 70% 到 75%，\
+    由同一台机器上的节点分摊。"
   fix:
     - |
       在这台机器的每个节点上设置，这里每个约 {share_bytes:bytes}：
@@ -67,7 +100,20 @@ oom-noeviction:
   title: 节点内存已满，拒绝写入
   message: "{node:node} 已使用 {limit_bytes:bytes} 中的 {used_bytes:bytes}，{evicts}（{policy}）：{how}"
   impact: 所有需要内存的命令都会失败；启动以来已拒绝 {refused:number} 次写入。cluster_state 仍为 ok，没有从节点会接管
-  explain: "超过 maxmemory 时，服务器先淘汰键。如果策略是 noeviction，或是 volatile 策略而没有设置了过期时间的键，就没有可淘汰的，它会对每个可能需要内存的命令应答 “OOM command not allowed when used memory > 'maxmemory'”。读取和 DEL 仍然有效。从节点的缓冲区不计入，客户端的计入。手动查看：INFO memory 中的 used_memory 和 maxmemory，INFO errorstats 中的 errorstat_OOM（6.2 起）。"
+  words:
+    evicts:
+      none: 又不允许淘汰任何键
+      all: 已淘汰全部键：maxmemory 连缓冲区都容不下
+      volatile: 又只允许淘汰设置了过期时间的键，而它没有这样的键
+    how:
+      no_unit: 没有 mb 之类的单位时，maxmemory 以字节计
+      long_ttl: 它以 OOM 拒绝写入，而键的 TTL 长达几十年：有客户端把时间戳当成了时长
+      idle_master: 它以 OOM 拒绝写入，而一个没有槽的主节点还有空间
+      full: 它以 OOM 拒绝写入
+  explain: "超过 maxmemory 时，服务器先淘汰键。如果策略是 noeviction，或是 volatile 策略而没有设置了过期时间的键，\
+    就没有可淘汰的，它会对每个可能需要内存的命令应答 “OOM command not allowed when used memory > 'maxmemory'”。\
+    读取和 DEL 仍然有效。从节点的缓冲区不计入，客户端的计入。手动查看：INFO memory 中的 used_memory 和 maxmemory，\
+    INFO errorstats 中的 errorstat_OOM（6.2 起）。"
   fix:
     - |
       把应有的一份槽分给没有槽的主节点：
@@ -76,11 +122,27 @@ oom-noeviction:
       >
       否则把槽迁到其他主节点（如果有），删除没人需要的数据；策略是 volatile 时让客户端写入时设置过期时间；或者（仅用于缓存时）允许淘汰任何键：
       >
+  cases:
+    capture:
+      message: "{node:node} 达到 maxmemory，拒绝写入：{count:number} 次 OOM，首次在第 {first_frame} 帧"
+      impact: 需要内存的命令在这个节点上失败，它的所有槽都是如此
+      fix:
+        - |
+          给它更多内存，允许它淘汰键，或者把槽迁到其他节点：
+          >
 one-key-takes-most:
   title: 一个键占了节点的大部分内存
   message: "{node:node} 使用了 {used_bytes:bytes}，其中一个 {kind} 占 {bytes:bytes}（{percent} %）{why}"
   impact: 一个键只在一个节点上，无法分散：增加分片也没有用，凡是处理整个键的命令都会让节点停顿
-  explain: "多半是一个不断写入却从不裁剪的列表、流或集合：没有消费者的队列、日志，或放在一个哈希里的全部会话。无论集群有多少分片，它都会占满自己的主节点，而且移动时要停顿很久。rcdoctor 在主节点快满时，或少量键中有很多数据时，查找这样的键。"
+  words:
+    why:
+      not_trimmed: ，尽管它的条目已被读取并确认：它没有被裁剪
+      no_consumer: ，而且没有客户端从中取出数据：它的消费者似乎不在了
+      no_xack: ，而它的消费者从不发送 XACK：裁剪不会释放待处理的条目
+      unknown: ""
+  explain: "多半是一个不断写入却从不裁剪的列表、流或集合：没有消费者的队列、日志，或放在一个哈希里的全部会话。\
+    无论集群有多少分片，它都会占满自己的主节点，而且移动时要停顿很久。rcdoctor 在主节点快满时，或少量键中有很多数据时，\
+    查找这样的键。"
   fix:
     - |
       重新启动读取这个 {unread} 的程序，它会自行变短。
@@ -92,7 +154,17 @@ overhead-eats-budget:
   title: 管理开销占用了内存上限的很大一部分
   message: "{node:node} 把 maxmemory 的 {percent}%（{overhead_bytes:bytes}）用于{what}"
   impact: 实际能放的数据比上限看起来的少；淘汰和 OOM 错误会提前到来
-  explain: "used_memory 是数据加上开销：保存键的表（每个键约 60 到 100 字节）、客户端和从节点的缓冲区、复制积压缓冲区、集群总线的连接。大量很小的键，或小节点上设得很大的积压缓冲区，会使开销与数据一样大。手动查看：INFO memory 中的 used_memory_overhead 与 used_memory_dataset，各部分见 MEMORY STATS。"
+  words:
+    what:
+      backlog: 复制积压缓冲区（repl-backlog-size）
+      clients: 客户端连接
+      bus_links: 集群总线连接
+      overhead: 管理开销
+      tracking: 为客户端缓存跟踪的键（tracking-table-max-keys）
+      channels: 客户端一直订阅着的 pub/sub 频道
+  explain: "used_memory 是数据加上开销：保存键的表（每个键约 60 到 100 字节）、客户端和从节点的缓冲区、\
+    复制积压缓冲区、集群总线的连接。大量很小的键，或小节点上设得很大的积压缓冲区，会使开销与数据一样大。手动查看：\
+    INFO memory 中的 used_memory_overhead 与 used_memory_dataset，各部分见 MEMORY STATS。"
   fix:
     - |
       看看开销是什么，然后减少那一部分（用哈希代替大量小键；repl-backlog-size；客户端的上限）：
@@ -101,7 +173,9 @@ queue-evicted:
   title: 作业队列会丢失作业，因为服务器可以丢弃任何键
   message: "{node:node} 上有作业队列（{command}），却会丢弃任何键来腾出内存（{policy}）：等待中的作业会丢失"
   impact: "启动以来已丢弃 {evicted:number} 个键；没有人得到通知，这些工作也永远不会完成"
-  explain: "allkeys 策略适合缓存，因为它的数据可以重新得到。列表、散列和流中的作业却不行。使用 noeviction 时，已满的服务器会以 OOM 拒绝新的作业，发送作业的程序会注意到。手动查看：INFO stats 中的 evicted_keys，INFO commandstats 中的阻塞命令。"
+  explain: "allkeys 策略适合缓存，因为它的数据可以重新得到。列表、散列和流中的作业却不行。使用 noeviction 时，\
+    已满的服务器会以 OOM 拒绝新的作业，发送作业的程序会注意到。手动查看：INFO stats 中的 evicted_keys，\
+    INFO commandstats 中的阻塞命令。"
   fix:
     - |
       保留作业，并给服务器更多内存（现在 maxmemory 为 {limit_bytes:bytes}），或让缓存使用自己的服务器：
@@ -110,7 +184,9 @@ script-cache-growth:
   title: 节点缓存了非常多的脚本
   message: "{node:node} 缓存了 {scripts:number} 个脚本（{bytes:bytes}）"
   impact: 在 7.4 和 Valkey 8 之前，缓存不会自行清空：每个新的脚本文本都会增加内存
-  explain: "EVAL 为 EVALSHA 保存每个不同的脚本文本。把值直接写进文本，而不是用 KEYS 和 ARGV 传递的客户端，每次调用都会产生一个新脚本。从 7.4 起，服务器最多保留 500 个由 EVAL 得到的文本；SCRIPT LOAD 在任何版本都没有限制。手动查看：INFO memory 中的 number_of_cached_scripts 和 used_memory_scripts。"
+  explain: "EVAL 为 EVALSHA 保存每个不同的脚本文本。把值直接写进文本，而不是用 KEYS 和 ARGV 传递的客户端，\
+    每次调用都会产生一个新脚本。从 7.4 起，服务器最多保留 500 个由 EVAL 得到的文本；SCRIPT LOAD 在任何版本都没有限制。\
+    手动查看：INFO memory 中的 number_of_cached_scripts 和 used_memory_scripts。"
   fix:
     - 清空脚本缓存
     - |
@@ -137,11 +213,21 @@ volatile-policy-without-ttl:
       撤销：CONFIG SET maxmemory-policy {policy}
 keys-pile-up:
   title: 一类键占满了主节点
-  message: "前缀相同的一类键占了 {node:node} 上 {percent} % 的数据，它们{why}"
+  message: "前缀相同的一类键占了 {node:node} 上 {percent} % 的数据，它们是队列库保存的、没有 TTL 的任务或结果"
   impact: "它们永不过期，挤占了其他数据的空间"
   explain: "在内存将满的主节点上，扫描会按名字的前缀对抽样的键分组。名字不会被保存。"
   fix:
-    - |
-      看看其中一些名字：
-      >
-      {remedy}
+    - 确认 worker 在运行，并限制已完成的任务：removeOnComplete、result_expires 或 result_ttl。
+  cases:
+    benchmark:
+      message: "前缀相同的一类键占了 {node:node} 上 {percent} % 的数据，它们可能是基准测试留下的"
+      fix:
+        - |
+          如果没人需要，就用 SCAN 和 UNLINK 删除它们。查看其中一些名字：
+          >
+    ttl_missing:
+      message: "前缀相同的一类键占了 {node:node} 上 {percent} % 的数据，它们大多缺少其中一部分键所具有的 TTL"
+      fix:
+        - |
+          找出不设置或会去掉 TTL 的写入：不带选项的 SET 就会这样。查看其中一些名字：
+          >

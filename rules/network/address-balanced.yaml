@@ -5,39 +5,42 @@ for: replication
 key: [node]
 subjects: [node]
 sql: |
-  SELECT p.node AS node,
-    IIF(n.role = 'master' AND p.detail = 'master', 'independent masters', 'a master and its replicas') AS servers,
-    IIF(n.role = 'master' AND p.detail = 'master', 'what one connection writes, the next does not find',
-      'a write fails with READONLY if its connection lands on a replica') AS effect,
-    -- That may be meant for reads.
-    IIF(n.role = 'master' AND p.detail = 'master' OR EXISTS (SELECT 1 FROM error_stat AS e WHERE e.error = 'READONLY'), NULL, 'notice') AS severity
+  SELECT p.node AS node, IIF(n.role = 'master' AND p.detail = 'master', 'masters', NULL) AS "case",
+    -- The address may be meant for reads.
+    IIF(n.role = 'master' AND p.detail = 'master' OR EXISTS (SELECT 1 FROM error_stat AS e WHERE e.error = 'READONLY'),
+      NULL, 'notice') AS severity
   FROM probe AS p
   JOIN node AS n ON n.node = p.node
   -- Replicas may share an address for reads, and a managed service has proxies of its own.
   WHERE p.kind = 'same-server' AND p.ok = 0 AND 'master' IN (n.role, p.detail) AND n.service IS NULL
-message: "connections to {node:node} are spread over {servers}, by a load balancer, a Kubernetes Service or DNS"
-impact: "{effect}"
+message: >-
+  connections to {node:node} are spread over a master and its replicas, by a load balancer, a Kubernetes Service or DNS
+impact: "a write fails with READONLY if its connection lands on a replica"
 explain: |
-  Every server process has its own run_id, and new connections to this address showed different ones. Servers do not share
-  data unless one replicates from the other, and only the master takes writes.
+  Every server process has its own run_id, and new connections to this address showed different ones. Servers do not
+  share data unless one replicates from the other, and only the master takes writes.
   By hand: run redis-cli INFO server several times, and compare run_id.
 explains: [clients/writes-to-replica, traffic/readonly-writes]
 evidence:
   - { source: "INFO server on new connections to {node:node}", text: "run_id differs" }
 falsepositives:
   - "An address that clients use only for reads."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"]
 fix:
   - advice: |
-      Let this address lead to the one master only: select it by its role, or let clients ask a Sentinel. Before you make one of
-      several masters a replica, save its data: it will be replaced.
+      Let this address lead to the one master only: select it by its role, or let clients ask a Sentinel. Before you
+      make one of several masters a replica, save its data: it will be replaced.
+cases:
+  masters:
+    message: >-
+      connections to {node:node} are spread over independent masters, by a load balancer, a Kubernetes Service or DNS
+    impact: "what one connection writes, the next does not find"
 tests:
   - name: a Service in front of three masters
     given:
       probe: [{ kind: same-server, node: "h:1", ok: 0, detail: master }]
       node: [{ node: "h:1", role: master, state: answered, cluster_enabled: 0 }]
-    expect: [{ servers: independent masters }]
+    expect: [{ case: masters }]
   - name: an address for reads
     given:
       probe: [{ kind: same-server, node: "h:1", ok: 0, detail: slave }]

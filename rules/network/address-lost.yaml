@@ -6,20 +6,13 @@ key: [id]
 subjects: []
 confirm: 2s
 sql: |
-  -- Where its replicas look for it is what it announced last.
-  WITH told AS (
-    SELECT r.master_id AS id, MIN(p.master_host) AS host, MIN(p.master_port) AS port
-    FROM member AS r
-    JOIN replication AS p ON p.node = r.node AND p.master_host IS NOT NULL
-    WHERE r.role = 'replica'
-    GROUP BY r.master_id
-  )
-  -- The others hear from it, and none of them gets through to where it says that it is.
-  SELECT m.id AS id, m.node AS node, m.role AS role, m.slot_count AS slot_count, m.observers AS observers, m.node AS address,
-    CASE WHEN e.node IS NOT NULL THEN 'where nothing listens; its machine has a server bound to another address'
-      WHEN (SELECT COUNT(DISTINCT b.purpose) FROM broken_contact AS b WHERE b.target = m.node AND b.origin = 'rcdoctor' AND b.result = 'refused') > 1
-        THEN 'where both ports refuse connections, though the node is alive: its bind setting lacks that address, or the address is wrong'
-      ELSE 'where client and bus port both fail: it is bound to another address, announces a wrong one, or a firewall blocks both' END AS how, NULL AS twin, NULL AS twin_address, NULL AS other, 'cluster-announce-ip' AS setting, NULL AS forwarding
+  -- The others hear from it, and most of them can't reach it at the address that it announces.
+  SELECT m.id AS id, m.node AS node, m.role AS role, m.slot_count AS slot_count, m.observers AS observers,
+    m.node AS address,
+    CASE WHEN e.node IS NOT NULL THEN 'bound_elsewhere'
+      WHEN (SELECT COUNT(DISTINCT b.purpose) FROM broken_contact AS b
+        WHERE b.target = m.node AND b.origin = 'rcdoctor' AND b.result = 'refused') > 1 THEN 'refused'
+      ELSE 'unreachable' END AS how
   FROM member AS m
   LEFT JOIN (
     SELECT DISTINCT n.node AS node FROM listener AS l
@@ -28,41 +21,31 @@ sql: |
       OR l.machine IN (SELECT x.machine FROM host AS x WHERE ' ' || x.addresses || ' ' LIKE '% ' || n.host || ' %'))
   ) AS e ON e.node = m.node
   WHERE m.elsewhere = 1
-    AND (SELECT COUNT(*) FROM broken_contact AS b WHERE b.purpose = 'bus' AND b.target = m.node AND b.origin <> 'rcdoctor') * 2 > m.observers
-  UNION ALL
-  -- Somebody else answers there, so they have dropped the address.
-  SELECT m.id, m.node, m.role, m.slot_count, m.observers, COALESCE(t.host || ':' || t.port, 'another node''s address'),
-    CASE WHEN t.host LIKE '127.%' OR t.host IN ('::1', 'localhost') THEN 'where each node reaches itself'
-      WHEN h.machine IS NOT NULL THEN 'an address that another node''s machine also has'
-      ELSE 'where another node answers, or two machines have that address' END, h.machine, CASE WHEN h.machine IS NOT NULL THEN t.host END, NULL,
-    CASE WHEN h.machine IS NULL THEN 'cluster-announce-ip' END, NULL
-  FROM ghost_member AS g
-  JOIN member AS m ON m.id = g.id
-  LEFT JOIN told AS t ON t.id = g.id
-  LEFT JOIN (
-    SELECT o.machine AS machine, ' ' || o.addresses || ' ' AS addresses, n.host AS host
-    FROM host AS o
-    JOIN host_process AS p ON p.machine = o.machine
-    JOIN node AS n ON n.node = p.node
-  ) AS h ON h.addresses LIKE '% ' || t.host || ' %' AND t.host NOT LIKE '127.%' AND h.host <> t.host
-  LEFT JOIN cluster_info AS i ON i.slots_fail >= g.slot_count
-  WHERE g.slot_count > 0 AND (g.new_id IS NULL OR g.new_id IN (SELECT o.id FROM member AS o WHERE o.observers > 0))
-    -- One whose slots are down is not alive elsewhere: node-identity-lost.
-    AND i.node IS NULL
-  UNION ALL
-  -- The others hear it, and its client port answers with another node's id.
-  SELECT m.id, m.node, m.role, m.slot_count, m.observers, m.node, 'where clients reach another node: its port is forwarded', NULL, NULL, a.node, NULL,
-    'iptables -t nat -S; nft list ruleset | grep -E "dnat|redirect"'
-  FROM member AS m
-  JOIN alias AS a ON a.address = m.node
-  JOIN member AS o ON o.node = a.node AND o.id <> m.id
-  WHERE m.answered = 0 AND m.observers > 0 AND m.fail_votes + m.pfail_votes = 0
-message: "{observers:plural(node)} can't direct clients to {node}, a {role} with {slot_count:plural(slot)}: it announces {address}, {how}"
+    AND (SELECT COUNT(*) FROM broken_contact AS b
+      WHERE b.purpose = 'bus' AND b.target = m.node AND b.origin <> 'rcdoctor') * 2 > m.observers
+message: >-
+  {observers:plural(node)} can't direct clients to {node}, a {role} with {slot_count:plural(slot)}: it announces
+  {address}, {how}
 impact: "clients and replicas are sent to the wrong place, while cluster_state stays ok and there is no failover"
+words:
+  how:
+    bound_elsewhere: "where nothing listens; its machine has a server bound to another address"
+    refused: >-
+      where both ports refuse connections, though the node is alive: its bind setting lacks that address, or the address
+      is wrong
+    unreachable: >-
+      where client and bus port both fail: it is bound to another address, announces a wrong one, or a firewall blocks
+      both
+    loopback: "where each node reaches itself"
+    duplicate: "an address that another node's machine also has"
+    other_node: "where another node answers, or two machines have that address"
+    forwarded: "where clients reach another node: its port is forwarded"
+  address:
+    unknown_address: "another node's address"
 explain: |
-  A node tells the others its address with each message, and they pass it on to clients. A wrong cluster-announce-ip, a copied
-  config file or an address that changed under a container misdirects all of them. The node itself keeps its links to the
-  others, so it counts as alive.
+  A node tells the others its address with each message, and they pass it on to clients. A wrong cluster-announce-ip, a
+  copied config file or an address that changed under a container misdirects all of them. The node itself keeps its
+  links to the others, so it counts as alive.
   By hand: CLUSTER NODES on the other nodes shows it without an address (noaddr), or disconnected.
 explains:
   - network/unreachable-from-here
@@ -83,28 +66,79 @@ explains:
   - slots/slot-open-to-gone-node
   - clients/clusterdown-errors
 evidence:
-  - { source: "CLUSTER NODES of {observers:plural(node)}", text: "{id}, {role}, {slot_count:plural(slot)}: no working address" }
-  - { source: "{address}", text: "answers as {other}" }
-  - { source: "{twin} ip address", text: "{twin_address}" }
+  - { source: "CLUSTER NODES of {observers:plural(node)}",
+      text: "{id}, {role}, {slot_count:plural(slot)}: no working address" }
 falsepositives:
   - "A node that has lost its nodes.conf: that is node-identity-lost."
-references:
-  - "redis/redis#2527"
-  - "redis/redis#7460"
+references: ["redis/redis#2527", "redis/redis#7460"]
 fix:
   - advice: |
-      On the machine of that node (its id is {id}) check which addresses it listens on (ss -ltnp): add any missing one to bind in its config file. Then see what it announces, and set the address at which the others reach it:
-        redis-cli CONFIG GET {setting}
-        redis-cli CONFIG SET {setting} REAL-IP
+      On the machine of that node (its id is {id}) check which addresses it listens on (ss -ltnp): add any missing one
+      to bind in its config file. Then see what it announces, and set the address at which the others reach it:
+        redis-cli CONFIG GET cluster-announce-ip
+        redis-cli CONFIG SET cluster-announce-ip REAL-IP
         redis-cli CONFIG REWRITE
       An empty value means the node's actual address. If the others don't find it within a minute, introduce it:
         redis-cli -h REAL-IP CLUSTER MEET OTHER-IP OTHER-PORT
-      Remove the address from {twin}, which has it besides its own:
-        ip -br address | grep -wF {twin_address}
-      Remove the rule that forwards the port, on the node's machine or the network path:
-        {forwarding}
+cases:
+  noaddr:
+    confirm: 2s
+    sql: |
+      -- Another node answers at its address, so the others have dropped it. Its replicas still use what it announced.
+      WITH announced AS (
+        SELECT r.master_id AS id, MIN(p.master_host) AS host, MIN(p.master_port) AS port
+        FROM member AS r
+        JOIN replication AS p ON p.node = r.node
+        WHERE r.role = 'replica'
+        GROUP BY r.master_id
+      )
+      SELECT m.id AS id, m.node AS node, m.role AS role, m.slot_count AS slot_count, m.observers AS observers,
+        COALESCE(t.host || ':' || t.port, 'unknown_address') AS address, h.machine AS twin, t.host AS twin_address,
+        CASE WHEN t.host LIKE '127.%' OR t.host IN ('::1', 'localhost') THEN 'loopback'
+          WHEN h.machine IS NOT NULL THEN 'duplicate' ELSE 'other_node' END AS how,
+        IIF(h.machine IS NULL, NULL, 'duplicate_address') AS "case"
+      FROM ghost_member AS g
+      JOIN member AS m ON m.id = g.id
+      LEFT JOIN announced AS t ON t.id = g.id
+      LEFT JOIN (
+        SELECT o.machine AS machine, ' ' || o.addresses || ' ' AS addresses, n.host AS host
+        FROM host AS o
+        JOIN host_process AS p ON p.machine = o.machine
+        JOIN node AS n ON n.node = p.node
+      ) AS h ON h.addresses LIKE '% ' || t.host || ' %' AND t.host NOT LIKE '127.%' AND h.host <> t.host
+      LEFT JOIN cluster_info AS i ON i.slots_fail >= g.slot_count
+      WHERE g.slot_count > 0
+        AND (g.new_id IS NULL OR g.new_id IN (SELECT o.id FROM member AS o WHERE o.observers > 0))
+        -- One whose slots are down is not alive elsewhere: node-identity-lost.
+        AND i.node IS NULL
+  duplicate_address:
+    evidence:
+      - { source: "CLUSTER NODES of {observers:plural(node)}", text: "{id}, {role}: no working address" }
+      - { source: "{twin} ip address", text: "{twin_address}" }
+    fix:
+      - advice: |
+          Remove the address from {twin}, which has it besides its own:
+            ip -br address | grep -wF {twin_address}
+          If the others don't find the node within a minute, introduce it:
+            redis-cli -h REAL-IP CLUSTER MEET OTHER-IP OTHER-PORT
+  forwarded:
+    confirm: 2s
+    sql: |
+      -- The others hear it, and its client port answers with another node's id.
+      SELECT m.id AS id, m.node AS node, m.role AS role, m.slot_count AS slot_count, m.observers AS observers,
+        m.node AS address, 'forwarded' AS how, a.node AS other
+      FROM member AS m
+      JOIN alias AS a ON a.address = m.node
+      JOIN member AS o ON o.node = a.node AND o.id <> m.id
+      WHERE m.answered = 0 AND m.observers > 0 AND m.fail_votes + m.pfail_votes = 0
+    evidence:
+      - { source: "{address}", text: "answers as {other}" }
+    fix:
+      - advice: |
+          Remove the rule that forwards the port, on the node's machine or the network path:
+            iptables -t nat -S; nft list ruleset | grep -E "dnat|redirect"
 tests:
-  - name: an address at which nobody is
+  - name: nothing answers at its address
     given:
       member: [{ id: aa, node: "h:9001", role: master, slot_count: 10, observers: 2, elsewhere: 1 }]
       broken_contact:
@@ -118,7 +152,7 @@ tests:
         - { id: bb, node: "h:9002", role: replica, master_id: aa }
       ghost_member: [{ id: aa, observers: 5, slot_count: 10 }]
       replication: [{ node: "h:9002", role: slave, master_host: "10.0.0.5", master_port: 9001 }]
-    expect: [{ id: aa, address: "10.0.0.5:9001", how: "where another node answers, or two machines have that address" }]
+    expect: [{ id: aa, address: "10.0.0.5:9001", how: other_node }]
   - name: a loopback address
     given:
       member:
@@ -126,17 +160,17 @@ tests:
         - { id: bb, node: "h:9002", role: replica, master_id: aa }
       ghost_member: [{ id: aa, observers: 5, slot_count: 10 }]
       replication: [{ node: "h:9002", role: slave, master_host: "127.0.0.1", master_port: 9001 }]
-    expect: [{ id: aa, how: where each node reaches itself }]
-  - name: well for the others, out of reach from here
-    given:
-      member: [{ id: aa, node: "h:9001", role: master, slot_count: 10, observers: 2, elsewhere: 1 }]
+    expect: [{ id: aa, how: loopback }]
+  - name: healthy for the others, unreachable from here
+    given: { member: [{ id: aa, node: "h:9001", role: master, slot_count: 10, observers: 2, elsewhere: 1 }] }
     expect: []
   - name: two machines have its address, and a port that is forwarded to another node
     given:
       member:
         - { id: aa, node: node aa, role: master, slot_count: 10, observers: 5 }
         - { id: bb, node: "10.0.0.9:9001", role: replica, master_id: aa, observers: 5, answered: 1 }
-        - { id: cc, node: "10.0.0.7:9001", role: master, slot_count: 20, observers: 5, answered: 0, fail_votes: 0, pfail_votes: 0 }
+        - { id: cc, node: "10.0.0.7:9001", role: master, slot_count: 20, observers: 5, answered: 0, fail_votes: 0,
+            pfail_votes: 0 }
       ghost_member: [{ id: aa, observers: 5, slot_count: 10 }]
       replication: [{ node: "10.0.0.9:9001", role: slave, master_host: "10.0.0.5", master_port: 9001 }]
       host: [{ machine: db9, addresses: "127.0.0.1 10.0.0.9 10.0.0.5" }]

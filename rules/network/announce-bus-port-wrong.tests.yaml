@@ -1,75 +1,26 @@
 tests:
-  - name: a wrong port, but node.state is refused
+  - name: a forwarded port that works, beside a node whose bus is broken
     given:
-      node: [{ node: "h:9001", host: h, port: 9001, state: refused }]
-      config: [{ node: "h:9001", name: cluster-announce-bus-port, value: "1", origin: live }]
-      probe: [{ kind: bus-port, node: "h:9001", result: refused }]
-      member: [{ id: aa, node: "h:9001", observers: 5, disconnected_votes: 5 }]
+      node: [{ node: "h:1", port: 1, state: answered }]
+      config: [{ node: "h:1", name: cluster-announce-bus-port, value: "30001", origin: live }]
+      probe:
+        - { kind: bus-port, node: "h:1", result: open }
+        - { kind: bus-port, node: "h:2", result: refused }
+        - { kind: path, node: "h:1", result: clear }
+      member: [{ node: "h:1", observers: 5, disconnected_votes: 1 }]
+      broken_contact:
+        - { origin: "h:1", target: "h:2", purpose: bus }
+        - { origin: "h:3", target: "h:1", purpose: replication }
     expect: []
-  - name: "a wrong port, but config.node is h:9999"
+  - name: one of two nodes announces a wrong port, and its file has other values
     given:
-      node: [{ node: "h:9001", host: h, port: 9001, state: answered }]
-      config: [{ node: "h:9999", name: cluster-announce-bus-port, value: "1", origin: live }]
-      probe: [{ kind: bus-port, node: "h:9001", result: refused }]
-      member: [{ id: aa, node: "h:9001", observers: 5, disconnected_votes: 5 }]
-    expect: []
-  - name: a wrong port, but config.name is bind
-    given:
-      node: [{ node: "h:9001", host: h, port: 9001, state: answered }]
-      config: [{ node: "h:9001", name: bind, value: "1", origin: live }]
-      probe: [{ kind: bus-port, node: "h:9001", result: refused }]
-      member: [{ id: aa, node: "h:9001", observers: 5, disconnected_votes: 5 }]
-    expect: []
-  - name: a wrong port, but config.origin is 0
-    given:
-      node: [{ node: "h:9001", host: h, port: 9001, state: answered }]
-      config: [{ node: "h:9001", name: cluster-announce-bus-port, value: "1", origin: "0" }]
-      probe: [{ kind: bus-port, node: "h:9001", result: refused }]
-      member: [{ id: aa, node: "h:9001", observers: 5, disconnected_votes: 5 }]
-    expect: []
-  - name: a wrong port, but probe.kind is replication-login
-    given:
-      node: [{ node: "h:9001", host: h, port: 9001, state: answered }]
-      config: [{ node: "h:9001", name: cluster-announce-bus-port, value: "1", origin: live }]
-      probe: [{ kind: replication-login, node: "h:9001", result: refused }]
-      member: [{ id: aa, node: "h:9001", observers: 5, disconnected_votes: 5 }]
-    expect: []
-  - name: "a wrong port, but probe.node is h:9999"
-    given:
-      node: [{ node: "h:9001", host: h, port: 9001, state: answered }]
-      config: [{ node: "h:9001", name: cluster-announce-bus-port, value: "1", origin: live }]
-      probe: [{ kind: bus-port, node: "h:9999", result: refused }]
-      member: [{ id: aa, node: "h:9001", observers: 5, disconnected_votes: 5 }]
-    expect: []
-  - name: a wrong port, but probe.result is open
-    given:
-      node: [{ node: "h:9001", host: h, port: 9001, state: answered }]
-      config: [{ node: "h:9001", name: cluster-announce-bus-port, value: "1", origin: live }]
-      probe: [{ kind: bus-port, node: "h:9001", result: open }]
-      member: [{ id: aa, node: "h:9001", observers: 5, disconnected_votes: 5 }]
-    expect: []
-  - name: "a wrong port, but member.node is h:9999"
-    given:
-      node: [{ node: "h:9001", host: h, port: 9001, state: answered }]
-      config: [{ node: "h:9001", name: cluster-announce-bus-port, value: "1", origin: live }]
-      probe: [{ kind: bus-port, node: "h:9001", result: refused }]
-      member: [{ id: aa, node: "h:9999", observers: 5, disconnected_votes: 5 }]
-    expect: []
-  - name: "set to the port that it listens at, and a firewall in between, but config.node is h:9999"
-    given:
-      node: [{ node: "h:9001", host: h, port: 9001, state: answered }]
+      node: [{ node: "h:1", port: 1, state: answered }, { node: "h:2", port: 2, state: answered }]
       config:
-        - { node: "h:9001", name: cluster-announce-bus-port, value: "17001", origin: live }
-        - { node: "h:9999", name: cluster-port, value: "17001", origin: live }
-      probe: [{ kind: bus-port, node: "h:9001", result: timed_out }]
-      member: [{ id: aa, node: "h:9001", observers: 5, disconnected_votes: 5 }]
-    expect: [{ node: "h:9001" }]
-  - name: set to the port that it listens at, and a firewall in between, but config.origin is 0
-    given:
-      node: [{ node: "h:9001", host: h, port: 9001, state: answered }]
-      config:
-        - { node: "h:9001", name: cluster-announce-bus-port, value: "17001", origin: live }
-        - { node: "h:9001", name: cluster-port, value: "17001", origin: "0" }
-      probe: [{ kind: bus-port, node: "h:9001", result: timed_out }]
-      member: [{ id: aa, node: "h:9001", observers: 5, disconnected_votes: 5 }]
-    expect: [{ node: "h:9001" }]
+        - { node: "h:1", name: cluster-announce-bus-port, value: "7", origin: live }
+        - { node: "h:1", name: cluster-announce-bus-port, value: "8", origin: /redis.conf }
+        - { node: "h:1", name: cluster-port, value: "7", origin: /redis.conf }
+        - { node: "h:2", name: cluster-port, value: "7", origin: live }
+        - { node: "h:2", name: cluster-announce-bus-port, value: "7", origin: live }
+      probe: [{ kind: bus-port, node: "h:1", result: refused }, { kind: bus-port, node: "h:2", result: timed_out }]
+      member: [{ node: "h:1", disconnected_votes: 5 }, { node: "h:2", disconnected_votes: 1 }]
+    expect: [{ node: "h:1", announced: 7, listening: 10001 }]

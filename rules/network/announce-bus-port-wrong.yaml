@@ -6,26 +6,27 @@ key: [node]
 subjects: [node]
 confirm: 2s
 sql: |
-  SELECT n.node AS node, n.host AS host, CAST(a.value AS INTEGER) AS announced, p.result AS probe, m.disconnected_votes AS disconnected,
-    m.observers AS observers,
-    CASE WHEN CAST(c.value AS INTEGER) > 0 THEN CAST(c.value AS INTEGER) ELSE n.port + 10000 END AS listening
+  SELECT n.node AS node, n.host AS host, CAST(a.value AS INTEGER) AS announced, p.result AS probe,
+    m.disconnected_votes AS disconnected, m.observers AS observers,
+    IIF(CAST(c.value AS INTEGER) > 0, CAST(c.value AS INTEGER), n.port + 10000) AS listening
   FROM node AS n
   JOIN config AS a ON a.node = n.node AND a.origin = 'live' AND a.name = 'cluster-announce-bus-port' AND a.value <> '0'
   LEFT JOIN config AS c ON c.node = n.node AND c.origin = 'live' AND c.name = 'cluster-port'
   LEFT JOIN member AS m ON m.node = n.node
   LEFT JOIN probe AS p ON p.kind = 'bus-port' AND p.node = n.node
-  WHERE n.state = 'answered'
-    AND CAST(a.value AS INTEGER) <> CASE WHEN CAST(c.value AS INTEGER) > 0 THEN CAST(c.value AS INTEGER) ELSE n.port + 10000 END
+  WHERE n.state = 'answered' AND announced <> listening
     -- Behind NAT the announced port differs on purpose, and then the others get through.
     AND CASE WHEN p.result <> 'open' THEN m.disconnected_votes > 0 OR m.observers = 0
-      -- Somebody else listens there, or the node's own client port.
-      WHEN p.result = 'open' THEN EXISTS (SELECT 1 FROM broken_contact AS b WHERE b.purpose = 'bus' AND b.target = n.node AND b.origin <> 'rcdoctor') END
+      -- Another process listens there, or it is the node's own client port.
+      WHEN p.result = 'open' THEN EXISTS (
+        SELECT 1 FROM broken_contact AS b WHERE b.purpose = 'bus' AND b.target = n.node AND b.origin <> 'rcdoctor'
+      ) END
 message: "{node:node} announces bus port {announced}, but listens on {listening}"
 impact: "only its outgoing connections keep it alive in the cluster; new nodes can't join through it"
 explain: |
-  cluster-announce-bus-port tells the other nodes at which port to reach this one's cluster bus. It is meant for containers and
-  NAT, where the port outside differs. Here nothing listens on the announced port. As its own pings still go out, the others
-  do not mark it fail, and cluster_state stays ok.
+  cluster-announce-bus-port tells the other nodes at which port to reach this one's cluster bus. It is meant for
+  containers and NAT, where the port outside differs. Here nothing listens on the announced port. As its own pings still
+  go out, the others do not mark it fail, and cluster_state stays ok.
   By hand: in CLUSTER NODES of the others the number after the @ is the wrong one, and the link state is disconnected.
 explains:
   - config/running-differs-from-file
@@ -33,14 +34,12 @@ explains:
   - network/peer-link-broken
 evidence:
   - { node: node, config: cluster-announce-bus-port }
-  - { source: "trial of port {announced} on {host} from here", text: "{probe}" }
+  - { source: "probe of port {announced} on {host} from here", text: "{probe}" }
   - { source: "CLUSTER NODES of the others", text: "{disconnected} of {observers} are disconnected" }
 falsepositives:
   - "NAT or containers: the announced port is forwarded, and the others are connected."
   - "The port is right and a firewall closes it: that is bus-port-blocked."
-references:
-  - "docker-library/redis#190"
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
+references: ["docker-library/redis#190", "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
   - title: "make {node} announce its actual bus port"
     risk: safe

@@ -1,37 +1,91 @@
 tests:
-  - name: "nothing answers there, but address_claim.node is h:9999"
+  - name: in a capture, a wrong port, and a bus port that says nothing of the true one
     given:
-      address_claim: [{ id: aa, node: "h:9999", address: "x:9001", own: 0, result: timed_out }]
-      node: [{ node: "h:9001", id: aa, state: answered }]
-      config: [{ node: "h:9001", name: cluster-announce-ip, value: "10.255.255.1", origin: live }]
+      bus_node: [{ node: "h1:7009", bus_port: 12001, host: h1, last_frame: 50 }]
+      connect_failure:
+        - { client: h2, server: "h1:7009", server_host: h1, outcome: refused, count: 9, syns: 9, first_frame: 9 }
+      flow: [{ server: "h1:2001", kind: resp, server_bytes: 0 }, { server: "h1:7002", kind: resp, server_bytes: 9 }]
+    expect: [{ node: "h1:7009", real: h1 }]
+  - name: in a capture, a wrong address, and the node answers at the true one
+    given:
+      bus_node: [{ node: "10.9.9.9:7001", announced_ip: 10.9.9.9, host: h1, last_frame: 50 }]
+      connect_failure:
+        - { client: h2, server: "10.9.9.9:17001", node: "10.9.9.9:7001", server_host: 10.9.9.9, count: 3, syns: 3,
+            first_frame: 9 }
+      flow: [{ server: "h1:7001", kind: resp, server_bytes: 9 }]
+    expect: [{ real: "h1:7001" }]
+  - name: in a capture, NAT that works, the true address, few failures
+    given:
+      bus_node:
+        - { node: "10.9.9.9:7001", announced_ip: 10.9.9.9, host: h1, last_frame: 50 }
+        - { node: "h2:7001", announced_ip: h2, host: h2, last_frame: 50 }
+        - { node: "10.9.9.8:7001", announced_ip: 10.9.9.8, host: h3, last_frame: 50 }
+      connect_failure:
+        - { client: h1, server: "h2:17001", node: "h2:7001", server_host: h2, count: 9, syns: 9, first_frame: 9 }
+        - { client: h1, server: "10.9.9.8:17001", node: "10.9.9.8:7001", server_host: 10.9.9.8, count: 2, syns: 2,
+            first_frame: 9 }
     expect: []
-  - name: "nothing answers there, but address_claim.address is h:9001"
+  - name: in a capture, its client port there
     given:
-      address_claim: [{ id: aa, node: "h:9001", address: "h:9001", own: 0, result: timed_out }]
-      node: [{ node: "h:9001", id: aa, state: answered }]
-      config: [{ node: "h:9001", name: cluster-announce-ip, value: "10.255.255.1", origin: live }]
+      bus_node: [{ node: "10.9.9.9:7001", announced_ip: 10.9.9.9, host: h1, last_frame: 50 }]
+      connect_failure:
+        - { client: h2, server: "10.9.9.9:7001", server_host: 10.9.9.9, count: 1, syns: 4, first_frame: 9 }
+    expect: [{ node: "10.9.9.9:7001", count: 1 }]
+  - name: in a capture, another server of the machine is down
+    given:
+      bus_node: [{ node: "10.9.9.9:7001", announced_ip: 10.9.9.9, host: h1, last_frame: 50 }]
+      connect_failure:
+        - { client: h2, server: "10.9.9.9:7002", server_host: 10.9.9.9, count: 9, syns: 9, first_frame: 9 }
     expect: []
-  - name: nothing answers there, but node.state is refused
+  - name: in a capture, the bus port of the node at the host that it speaks from
     given:
-      address_claim: [{ id: aa, node: "h:9001", address: "x:9001", own: 0, result: timed_out }]
-      node: [{ node: "h:9001", id: aa, state: refused }]
-      config: [{ node: "h:9001", name: cluster-announce-ip, value: "10.255.255.1", origin: live }]
+      bus_node: [{ node: "10.9.9.9:7001", announced_ip: 10.9.9.9, host: h1, last_frame: 50 }]
+      connect_failure:
+        - { client: h2, server: "h1:17001", node: "10.9.9.9:7001", server_host: h1, count: 9, syns: 9, first_frame: 9 }
     expect: []
-  - name: "nothing answers there, but config.node is h:9999"
+  - name: in a capture, a port where nobody listens, while the node speaks
     given:
-      address_claim: [{ id: aa, node: "h:9001", address: "x:9001", own: 0, result: timed_out }]
-      node: [{ node: "h:9001", id: aa, state: answered }]
-      config: [{ node: "h:9999", name: cluster-announce-ip, value: "10.255.255.1", origin: live }]
+      bus_node: [{ node: "h1:16312", bus_port: 26302, host: h1, last_frame: 50 }]
+      connect_failure:
+        - { client: h2, server: "h1:16312", server_host: h1, outcome: refused, count: 9, syns: 9, first_frame: 9 }
+      flow: [{ server: "h1:16302", kind: resp, server_bytes: 9 }]
+    expect: [{ node: "h1:16312", announced: "h1:16312", real: "h1:16302", count: 9 }]
+  - name: in a capture, the usual port of a node that was restarted, one that is back, one that is gone, no answer
+    given:
+      bus_node:
+        - { node: "h1:7001", bus_port: 17001, host: h1, last_frame: 50 }
+        - { node: "h2:7001", bus_port: 17002, host: h2, last_frame: 50 }
+        - { node: "h3:7001", bus_port: 17002, host: h3, last_frame: 8 }
+        - { node: "h4:7001", bus_port: 17002, host: h4, last_frame: 50 }
+      connect_failure:
+        - { client: h9, server: "h1:7001", server_host: h1, outcome: refused, count: 9, syns: 9, first_frame: 9 }
+        - { client: h9, server: "h2:7001", server_host: h2, outcome: refused, count: 9, syns: 9, first_frame: 9 }
+        - { client: h9, server: "h3:7001", server_host: h3, outcome: refused, count: 9, syns: 9, first_frame: 9 }
+        - { client: h9, server: "h4:7001", server_host: h4, outcome: unanswered, count: 9, syns: 9, first_frame: 9 }
+      flow: [{ server: "h2:7001", kind: resp, last_frame: 40 }]
     expect: []
-  - name: nothing answers there, but config.name is bind
+  - name: an old address of a node that announces one only in its file, beside a node behind NAT
     given:
-      address_claim: [{ id: aa, node: "h:9001", address: "x:9001", own: 0, result: timed_out }]
-      node: [{ node: "h:9001", id: aa, state: answered }]
-      config: [{ node: "h:9001", name: bind, value: "10.255.255.1", origin: live }]
+      address_claim: [{ id: aa, node: "h:1", address: "old:1", result: timed_out }]
+      node: [{ node: "h:1", state: answered }, { node: "h:2", state: answered }]
+      config:
+        - { node: "h:1", name: cluster-announce-ip, value: x, origin: /redis.conf }
+        - { node: "h:2", name: cluster-announce-ip, value: y, origin: live }
     expect: []
-  - name: nothing answers there, but config.origin is empty
+  - name: a node announces the address at which it was scanned, and a later connection times out
     given:
-      address_claim: [{ id: aa, node: "h:9001", address: "x:9001", own: 0, result: timed_out }]
-      node: [{ node: "h:9001", id: aa, state: answered }]
-      config: [{ node: "h:9001", name: cluster-announce-ip, value: "10.255.255.1", origin: "" }]
+      address_claim: [{ id: aa, node: "h:1", address: "h:1", result: timed_out }]
+      node: [{ node: "h:1", state: answered }]
+      config: [{ node: "h:1", name: cluster-announce-ip, value: h, origin: live }]
+    expect: []
+  - name: in a capture, the announced port worked until it was changed, and other ports still do
+    given:
+      bus_node: [{ node: "h:7009", bus_port: 17001, host: h, last_frame: 50 }]
+      connect_failure: [{ client: c, server: "h:7009", outcome: refused, count: 9, syns: 9, first_frame: 9 }]
+      flow: [{ server: "h:7009", kind: resp, last_frame: 4 }, { server: "h:7002", kind: resp, last_frame: 40 }]
+    expect: [{ node: "h:7009" }]
+  - name: in a capture, a bus port below 10000 says nothing of the client port
+    given:
+      bus_node: [{ node: "h:7001", bus_port: 7002, host: h, last_frame: 50 }]
+      connect_failure: [{ client: c, server: "h:7001", outcome: refused, count: 9, syns: 9, first_frame: 9 }]
     expect: []

@@ -1,21 +1,25 @@
 title: A node announces an address at which it does not answer
 severity: error
 applies: ">=4.0"
-key: [node]
+key: [node, setting]
 subjects: [node, claimed]
 sql: |
-  SELECT n.node AS node, c.address AS claimed, a.value AS announced, c.result AS result, c.answers_id AS answers_id, c.id AS id
+  SELECT n.node AS node, c.address AS claimed, a.name AS setting, a.value AS announced, c.result AS result,
+    c.answers_id AS answers_id, c.id AS id, IIF(a.name = 'cluster-announce-port', 'port', NULL) AS "case"
   FROM address_claim AS c
   JOIN node AS n ON n.node = c.node AND n.state = 'answered'
-  JOIN config AS a ON a.node = n.node AND a.origin = 'live' AND a.name = 'cluster-announce-ip' AND a.value NOT IN ('')
+  JOIN config AS a ON a.node = n.node AND a.origin = 'live'
+    AND a.name IN ('cluster-announce-ip', 'cluster-announce-port') AND a.value NOT IN ('', '0')
   WHERE c.address <> c.node
     AND (c.answers_id <> c.id OR (c.answers_id IS NULL AND c.result IN ('refused', 'timed_out', 'unreachable')))
 message: "{node:node} announces {claimed}, where it does not answer"
 impact: "clients are sent there by MOVED and fail, and replicas can't connect; cluster_state stays ok"
 explain: |
-  cluster-announce-ip is what a node tells the others about itself, and what they tell clients. It is meant for containers and NAT.
-  Here nothing, or another node, answers at the announced address. Existing bus connections stay up, so no node is marked
-  fail; clients and replicas are the ones that notice.
+  cluster-announce-ip and cluster-announce-port are what a node tells the others about itself, and what they tell
+  clients. They are meant for containers and NAT. A value copied from another machine, or left from an old network or
+  port mapping, leads to an address where nothing, or another node, answers.
+  Existing bus connections stay up, so no node is marked fail; clients and replicas are the ones that notice. In a
+  capture the node's own messages show its true address.
   By hand: CLUSTER MYID at the announced address fails or gives another id.
 explains:
   - config/running-differs-from-file
@@ -25,16 +29,19 @@ explains:
   - topology/replica-of-itself
   - network/stale-ip-after-restart
   - topology/node-unresponsive
+replaces: [network/announce-port-wrong, traffic/announced-address-wrong]
 evidence:
-  - { node: node, config: cluster-announce-ip }
+  - { node: node, config: "{setting}" }
   - { source: "CLUSTER MYID at {claimed}", text: "{result}, {answers_id}" }
 falsepositives:
   - "rcdoctor runs outside the network in which that address is valid: test from where the clients are."
   - "The announced address is another route to the same node."
+  - "NAT on purpose: then nobody fails to connect."
 references:
   - "redis/redis#6811"
   - "redis/redis#2527"
   - "redis/redis#7460"
+  - "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"
 fix:
   - title: "make {node} announce its actual address"
     risk: safe
@@ -47,6 +54,72 @@ fix:
       In containers or behind NAT set the address at which clients reach it instead:
         redis-cli -u redis://{node} CONFIG SET cluster-announce-ip VALUE
       If replicas then can't find their master, CLUSTER REPLICATE with the same id makes them retry.
+cases:
+  port:
+    title: A node announces a client port at which it does not answer
+    fix:
+      - title: "make {node} announce its actual port"
+        risk: safe
+        on: node
+        run: [CONFIG, SET, cluster-announce-port, "0"]
+        undo: [CONFIG, SET, cluster-announce-port, "{announced}"]
+        check: { gone_within: 20s }
+      - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
+      - advice: |
+          In containers or behind NAT set the port on which clients reach it instead:
+            redis-cli -u redis://{node} CONFIG SET cluster-announce-port VALUE
+          If replicas then can't find their master, CLUSTER REPLICATE with the same id makes them retry.
+  capture:
+    key: [node]
+    subjects: [node]
+    sql: |
+      WITH sender AS (
+        -- The bus port tells on which port the node really listens, unless it was chosen freely.
+        SELECT b.node AS node, b.host AS host, b.announced_ip AS announced_ip, b.last_frame AS last_frame,
+          b.bus_port - 10000 AS usual,
+          CAST(SUBSTR(b.node, LENGTH(RTRIM(b.node, '0123456789')) + 1) AS INTEGER) AS port
+        FROM bus_node AS b
+      ),
+      answering AS (SELECT DISTINCT f.server AS address FROM flow AS f WHERE f.kind <> 'bus' AND f.server_bytes > 0)
+      SELECT m.node AS node, m.host AS host, c.server AS announced, MIN(c.client) AS client, SUM(c.count) AS count,
+        MIN(c.first_frame) AS first_frame, m.last_frame AS frame,
+        -- Its port there is a guess until it was seen to answer.
+        COALESCE((
+          SELECT a.address FROM answering AS a
+          WHERE a.address = m.host || ':' || IIF(m.announced_ip IS NULL OR m.announced_ip = m.host, m.usual, m.port)
+        ), m.host) AS real
+      FROM sender AS m
+      -- Its client port or its bus port there; another server of that machine may well be down.
+      JOIN connect_failure AS c ON (c.server = m.node OR c.node = m.node) AND c.syns >= 3
+      WHERE m.announced_ip <> m.host AND c.server_host = m.announced_ip
+        OR c.server = m.node AND c.outcome = 'refused' AND m.last_frame > c.first_frame
+          AND m.usual > 0 AND m.usual <> m.port
+          -- A node that was down for a while refuses connections, too.
+          AND NOT EXISTS (
+            SELECT 1 FROM flow AS f WHERE f.server = m.node AND f.kind <> 'bus' AND f.last_frame > c.first_frame
+          )
+      GROUP BY m.node
+    message: >-
+      {node:node} announces {announced}, where {client} can't connect; the node itself is at {real}:
+      {count:plural(attempt)}, first in frame {first_frame}
+    impact: "nodes and clients that learn the address can't reach the node"
+    explains:
+      - traffic/moved-to-unreachable
+      - traffic/connect-refused
+      - traffic/connect-unanswered
+      - traffic/bus-port-refused
+      - traffic/bus-port-blocked
+      - traffic/pfail
+      - traffic/host-unreachable
+    evidence:
+      - { source: "{node:node}", text: "announces {announced} and speaks from {host}: frame {frame}" }
+      - { source: "{client} to {announced}", text: "connecting fails: first in frame {first_frame}" }
+    fix:
+      - advice: |
+          On that node (reach it at {real}); it takes effect at once, and only what is wrong has to be changed:
+            CONFIG SET cluster-announce-ip {host}
+            CONFIG SET cluster-announce-port 0    (0 announces the port on which it listens)
+            CONFIG REWRITE
 tests:
   - name: nothing answers there
     given:
@@ -60,7 +133,7 @@ tests:
       node: [{ node: "h:9001", id: aa, state: answered }]
       config: [{ node: "h:9001", name: cluster-announce-ip, value: "10.255.255.1", origin: live }]
     expect: [{ node: "h:9001", answers_id: bb }]
-  - name: another way to the same node
+  - name: another route to the same node
     given:
       address_claim: [{ id: aa, node: "h:9001", address: "x:9001", own: 0, result: same_node, answers_id: aa }]
       node: [{ node: "h:9001", id: aa, state: answered }]
@@ -72,3 +145,16 @@ tests:
       node: [{ node: "h:9001", id: aa, state: answered }]
       config: [{ node: "h:9001", name: cluster-announce-ip, value: "", origin: live }]
     expect: []
+  - name: nothing answers at the announced port
+    given:
+      address_claim: [{ id: aa, node: "h:9001", address: "x:9001", own: 0, result: timed_out }]
+      node: [{ node: "h:9001", id: aa, state: answered }]
+      config: [{ node: "h:9001", name: cluster-announce-port, value: "9999", origin: live }]
+    expect: [{ case: port, node: "h:9001", claimed: "x:9001", announced: "9999" }]
+  - name: in a capture, a wrong address
+    given:
+      bus_node: [{ node: "10.9.9.9:7001", announced_ip: 10.9.9.9, host: h1, last_frame: 50 }]
+      connect_failure:
+        - { client: h2, server: "10.9.9.9:17001", node: "10.9.9.9:7001", server_host: 10.9.9.9, count: 3, syns: 3,
+            first_frame: 9 }
+    expect: [{ case: capture, node: "10.9.9.9:7001", announced: "10.9.9.9:17001", real: h1, client: h2, count: 3 }]

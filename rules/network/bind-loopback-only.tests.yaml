@@ -1,13 +1,27 @@
 tests:
-  - name: the shipped value in a cluster over machines, but config.name is cluster-announce-hostname
+  - name: one of two machines runs a node on loopback, and other services use the other addresses
     given:
-      config: [{ node: "10.0.0.1:7000", name: cluster-announce-hostname, value: "127.0.0.1 -::1", origin: live }]
-      placement: [{ node: "10.0.0.2:7000", loopback: 0 }]
+      node: [{ node: "a:1", host: a, port: 1, state: refused }, { node: "b:1", host: b, port: 1, state: refused }]
+      host_process: [{ node: "a:1", machine: db1 }]
+      listener: [{ machine: db1, address: 127.0.0.1, port: 1 }, { machine: db1, address: a, port: 22 }]
+    expect: [{ node: "a:1" }]
+  - name: nodes that a firewall rejects, that listen on another address, or that are down beside another node
+    given:
+      node:
+        - { node: "a:1", host: a, port: 1, state: refused }
+        - { node: "a:2", host: a, port: 2, state: refused }
+        - { node: "a:3", host: a, port: 3, state: refused }
+        - { node: "a:4", host: a, port: 4, state: answered }
+      host_process: [{ node: "a:4", machine: db1 }]
+      listener:
+        - { machine: db1, address: 127.0.0.1, port: 1 }
+        - { machine: db1, address: a, port: 1 }
+        - { machine: db1, address: x, port: 2 }
+        - { machine: db1, address: 127.0.0.1, port: 3, node: "127.0.0.1:3" }
+        - { machine: db1, address: 127.0.0.1, port: 4 }
     expect: []
-  - name: "the shipped value in a cluster over machines, and one more placement with node 10.0.0.1:7000"
+  - name: a loopback address in another setting
     given:
-      config: [{ node: "10.0.0.1:7000", name: bind, value: "127.0.0.1 -::1", origin: live }]
-      placement:
-        - { node: "10.0.0.2:7000", loopback: 0 }
-        - { node: "10.0.0.1:7000", loopback: 1 }
-    expect: [{ node: "10.0.0.1:7000", value: "127.0.0.1 -::1", source: "CONFIG GET", other: "10.0.0.2:7000" }]
+      config: [{ node: "a:1", name: cluster-announce-ip, value: 127.0.0.1, origin: live }]
+      placement: [{ node: "b:1", loopback: 0 }]
+    expect: []

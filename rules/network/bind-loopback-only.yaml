@@ -10,27 +10,33 @@ sql: |
     LEFT JOIN node AS n ON n.node = p.node
     WHERE p.loopback = 0 AND COALESCE(n.state, '') NOT IN ('timed_out', 'unreachable', 'unresolvable', 'not_redis')
   )
-  SELECT c.node AS node, c.value AS value, COALESCE(c.file || ':' || c.line, 'CONFIG GET') AS source, e.node AS other
+  SELECT c.node AS node, c.value AS value, COALESCE(c.file || ':' || c.line, 'CONFIG GET') AS source, e.node AS other,
+    NULL AS machine
   FROM config AS c
   JOIN elsewhere AS e ON e.node IS NOT NULL
-  -- The ways in which a file says "this machine only"; 127.0.0.1 -::1 is what the shipped file has.
+  -- 127.0.0.1 -::1 is what the shipped file has.
   WHERE c.name = 'bind' AND c.value IN ('127.0.0.1', '127.0.0.1 -::1', '127.0.0.1 ::1', '::1', 'localhost')
   GROUP BY c.node
   UNION ALL
-  -- Nothing listens at the address that the others have for it, and something does on the loopback address of its machine.
-  SELECT n.node, l.address, 'sockets of ' || l.machine, (SELECT MIN(x.node) FROM node AS x WHERE x.node <> n.node)
+  -- Nothing listens at the address that the others have for it, but something does on its machine's loopback address.
+  SELECT n.node, l.address, 'sockets', (SELECT MIN(x.node) FROM node AS x WHERE x.node <> n.node), l.machine
   FROM node AS n
   JOIN node AS o ON o.host = n.host
   JOIN host_process AS p ON p.node = o.node
-  JOIN listener AS l ON l.machine = p.machine AND l.port = n.port AND COALESCE(l.node, n.node) = n.node AND l.address IN ('127.0.0.1', '::1')
+  JOIN listener AS l ON l.machine = p.machine AND l.port = n.port AND COALESCE(l.node, n.node) = n.node
+    AND l.address IN ('127.0.0.1', '::1')
   WHERE n.state = 'refused' AND n.host NOT IN ('127.0.0.1', '::1', 'localhost')
     AND NOT EXISTS (SELECT 1 FROM listener AS x WHERE x.machine = l.machine AND x.port = n.port AND x.address = n.host)
   GROUP BY n.node
 message: "{node:node} listens on {value} only, where machines such as that of {other:node} can't reach it"
 impact: "other machines can't reach it; its outgoing cluster bus connections come from the loopback address and fail"
+words:
+  source:
+    sockets: "sockets of {machine}"
 explain: |
-  bind decides on which addresses a server listens, and from 3.2 on the shipped redis.conf says 127.0.0.1. A node also makes its bus
-  connections from the first of these addresses, so they can't leave the machine; the log repeats "creating socket: Invalid argument".
+  bind decides on which addresses a server listens, and from 3.2 on the shipped redis.conf says 127.0.0.1. A node also
+  makes its bus connections from the first of these addresses, so they can't leave the machine; the log repeats
+  "creating socket: Invalid argument".
   By hand: CONFIG GET bind, and the log of the node.
 explains:
   - sentinel/sentinel-down
@@ -51,14 +57,13 @@ evidence:
   - { source: "{source}", text: "bind {value}" }
 falsepositives:
   - "All nodes on one machine: a lab."
-references:
-  - "redis/redis#2648"
-  - "redis/redis#4790"
+references: ["redis/redis#2648", "redis/redis#4790"]
 fix:
   - advice: |
       Put the address that the other machines use first in its config file, and restart it:
         bind REAL-IP 127.0.0.1
-      If the address is there already, with a - before it, the machine did not have it yet at startup: a restart is enough.
+      If the address is there already, with a - before it, the machine did not have it yet at startup: a restart is
+      enough.
       From 7.0 on CONFIG SET bind works without a restart.
 tests:
   - name: the shipped value in a cluster over machines
@@ -74,13 +79,17 @@ tests:
     expect: []
   - name: a Sentinel whose file says bind 127.0.0.1
     given:
-      node: [{ node: "10.0.0.4:26379", host: 10.0.0.4, port: 26379, state: refused }, { node: "10.0.0.4:6379", host: 10.0.0.4, port: 6379, state: answered }]
+      node:
+        - { node: "10.0.0.4:26379", host: 10.0.0.4, port: 26379, state: refused }
+        - { node: "10.0.0.4:6379", host: 10.0.0.4, port: 6379, state: answered }
       host_process: [{ node: "10.0.0.4:6379", machine: db4 }]
       listener: [{ machine: db4, address: 127.0.0.1, port: 26379 }]
-    expect: [{ node: "10.0.0.4:26379", value: 127.0.0.1, source: sockets of db4 }]
+    expect: [{ node: "10.0.0.4:26379", value: 127.0.0.1, source: sockets, machine: db4 }]
   - name: a Sentinel that does not run
     given:
-      node: [{ node: "10.0.0.4:26379", host: 10.0.0.4, port: 26379, state: refused }, { node: "10.0.0.4:6379", host: 10.0.0.4, port: 6379, state: answered }]
+      node:
+        - { node: "10.0.0.4:26379", host: 10.0.0.4, port: 26379, state: refused }
+        - { node: "10.0.0.4:6379", host: 10.0.0.4, port: 6379, state: answered }
       host_process: [{ node: "10.0.0.4:6379", machine: db4 }]
       listener: [{ machine: db4, address: 127.0.0.1, port: 25 }, { machine: db5, address: 127.0.0.1, port: 26379 }]
     expect: []

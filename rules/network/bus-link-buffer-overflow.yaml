@@ -4,11 +4,10 @@ applies: ">=7.0"
 key: [node]
 subjects: [node]
 sql: |
-  SELECT i.node AS node, i.links_over_limit AS dropped, c.value AS limit_bytes
-  FROM cluster_info AS i
-  LEFT JOIN config AS c ON c.node = i.node AND c.origin = 'live' AND c.name = 'cluster-link-sendbuf-limit'
-  WHERE i.links_over_limit > 0
-message: "{node:node} has dropped bus links {dropped} times: messages, usually large ones of PUBLISH, exceeded cluster-link-sendbuf-limit"
+  SELECT i.node AS node, i.links_over_limit AS dropped FROM cluster_info AS i WHERE i.links_over_limit > 0
+message: >-
+  {node:node} has dropped bus links {dropped} times: messages, usually large ones of PUBLISH, exceeded
+  cluster-link-sendbuf-limit
 impact: "each time the two nodes lose contact, which may cause a needless failover"
 explain: |
   cluster-link-sendbuf-limit (7.0+) limits the data queued for one other node. A link that exceeds it is closed and
@@ -20,23 +19,19 @@ evidence:
   - { node: node, config: cluster-link-sendbuf-limit }
 falsepositives:
   - "The counter runs from the start of the process: it may be long past."
-references:
-  - "redis/redis#10863"
-  - "redis/redis#14310"
+references: ["redis/redis#10863", "redis/redis#14310"]
 fix:
   - advice: |
-      Keep messages well below the limit, or raise it. Use sharded channels (SPUBLISH, SSUBSCRIBE) for heavy traffic, and look at the network of the slowest node:
+      Keep messages well below the limit, or raise it. Use sharded channels (SPUBLISH, SSUBSCRIBE) for heavy traffic,
+      and look at the network of the slowest node:
         redis-cli -u redis://{node} CLUSTER LINKS
 tests:
   - name: three times
-    given:
-      cluster_info: [{ node: "h:9001", state: ok, links_over_limit: 3 }]
+    given: { cluster_info: [{ node: "h:9001", state: ok, links_over_limit: 3 }] }
     expect: [{ node: "h:9001", dropped: 3 }]
   - name: never
-    given:
-      cluster_info: [{ node: "h:9001", state: ok, links_over_limit: 0 }]
+    given: { cluster_info: [{ node: "h:9001", state: ok, links_over_limit: 0 }] }
     expect: []
   - name: a version that does not count it
-    given:
-      cluster_info: [{ node: "h:9001", state: ok }]
+    given: { cluster_info: [{ node: "h:9001", state: ok }] }
     expect: []

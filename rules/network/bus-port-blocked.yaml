@@ -3,26 +3,20 @@ severity: critical
 applies: ">=3.0"
 for: cluster
 key: [node]
-subjects: { node: node, heir: shard }
+subjects: { node: node, successor: shard }
 confirm: 2s
 sql: |
-  WITH waiting AS (
-    SELECT s.observer AS node, COUNT(*) AS silent
-    FROM bus_silence AS s
-    GROUP BY s.observer
-  ),
-  complaint AS (
+  WITH complaint AS (
     SELECT s.node AS node, MAX(s.ping_age_ms) AS ping_age_ms, COUNT(*) AS observers,
-      SUM(s.ping_age_ms * 2 > o.node_timeout_ms AND h.silent * 2 <= o.known_nodes) AS trusted
-    FROM bus_silence AS s
+      SUM(s.ping_age_ms * 2 > o.node_timeout_ms AND s.silent * 2 <= o.known_nodes) AS trusted
+    FROM (SELECT node, observer, ping_age_ms, COUNT(*) OVER (PARTITION BY observer) AS silent FROM bus_silence) AS s
     JOIN node AS o ON o.node = s.observer AND o.state = 'answered'
-    JOIN waiting AS h ON h.node = s.observer
     GROUP BY s.node
   )
   SELECT n.node AS node, n.host AS host, COALESCE(n.bus_port, n.port + 10000) AS bus_port, p.result AS probe,
     -- Where it was replaced, its successor lacks a replica.
     CASE WHEN m.role = 'master' AND m.slot_count = 0 THEN
-      (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) END AS heir,
+      (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) END AS successor,
     COALESCE(m.fail_votes + m.pfail_votes, 0) AS votes, COALESCE(m.observers, 0) AS observers,
     COALESCE(c.observers, 0) AS waiting, COALESCE(c.ping_age_ms, 0) / 1000 AS ping_age_seconds, t.tried AS tried
   FROM node AS n
@@ -33,37 +27,38 @@ sql: |
     SELECT x.target AS node, COUNT(*) AS tried FROM broken_contact AS x
     WHERE x.purpose = 'bus' AND x.rung = 'packets' AND x.trial AND x.origin <> 'rcdoctor' GROUP BY x.target
   ) AS t ON t.node = n.node
-  WHERE n.state = 'answered'
-    AND (
-      -- Where only a few complain, a way between two nodes is blocked, and no port.
-      (c.trusted * 2 > COALESCE(m.observers, 0)
-        -- Connections that are made and then get no answer: that is TLS, or the size of packets.
-        AND NOT EXISTS (
-          SELECT 1 FROM broken_contact AS x WHERE x.purpose = 'bus' AND x.target = n.node AND x.holds = 'packets'
-        ))
-      OR (
-        p.result IN ('timed_out', 'refused')
-        AND (c.observers > 0 OR m.disconnected_votes > 0 OR COALESCE(m.observers, 0) = 0
-          -- If it hears nodes that rcdoctor can't reach, the obstacle is on this side.
-          AND NOT EXISTS (SELECT 1 FROM member AS o WHERE o.elsewhere = 1))
+  WHERE n.state = 'answered' AND (
+    -- Where only a few complain, the path between two nodes is blocked, not a port.
+    c.trusted * 2 > COALESCE(m.observers, 0)
+      -- Connections that are made and then get no answer point to TLS, or to the size of packets.
+      AND NOT EXISTS (
+        SELECT 1 FROM broken_contact AS x WHERE x.purpose = 'bus' AND x.target = n.node AND x.holds = 'packets'
       )
-      OR t.tried * 2 > m.observers
-      OR (p.result IS NOT 'open' AND (m.fail_votes + m.pfail_votes) * 2 > m.observers)
-    )
+    OR p.result IN ('timed_out', 'refused')
+      AND (c.observers > 0 OR m.disconnected_votes > 0 OR COALESCE(m.observers, 0) = 0
+        -- If it hears nodes that rcdoctor can't reach, the obstacle is on this side.
+        AND NOT EXISTS (SELECT 1 FROM member AS o WHERE o.elsewhere = 1))
+    OR t.tried * 2 > m.observers
+    OR p.result IS NOT 'open' AND (m.fail_votes + m.pfail_votes) * 2 > m.observers
+  )
 message: "{node:node} answers clients but not the other nodes: bus port {bus_port} is blocked"
 impact: "if both directions close, a healthy node is marked fail and replaced; new nodes can't join through it"
+words:
+  itself:
+    sending: "though the node itself is sending"
+    silent: "and the node itself is silent"
 explain: |
   Every node has two ports: one for clients, and one on which the nodes talk to each other, the cluster bus. Unless
-  configured otherwise the bus port is the client port plus 10000, a rule that appears in no config file and is forgotten in
-  many firewalls.
+  configured otherwise the bus port is the client port plus 10000, a rule that appears in no config file and is
+  forgotten in many firewalls.
   Each node opens bus connections to all others and pings them. A ping without an answer for cluster-node-timeout means
-  "this node has failed". When only one direction is blocked, the node's own pings still get through and the others consider it
-  alive. So cluster_state stays ok everywhere until something else breaks as well.
+  "this node has failed". When only one direction is blocked, the node's own pings still get through and the others
+  consider it alive. So cluster_state stays ok everywhere until something else breaks as well.
   A wrong announced bus port (cluster-announce-bus-port) has the same effect: the others use the wrong port.
+  In a capture, SYNs to the bus port are neither answered nor refused.
   By hand: CLUSTER NODES on the other nodes shows an old ping-sent time for it (fifth field), and nc -vz HOST BUSPORT
   from their hosts fails. The link state column flips, so do not trust it alone.
 explains:
-  - traffic/bus-port-blocked
   - network/peer-link-broken
   - topology/no-replica-can-take-over
   - topology/handshake-stuck
@@ -81,10 +76,12 @@ explains:
   - clients/commands-refused
   - topology/node-comes-and-goes
   - network/link-flapping
+replaces: [traffic/bus-port-blocked]
 evidence:
   - { source: "connections from the machines of other nodes", text: "{tried} fail" }
-  - { source: "trial of port {bus_port} on {host} from here", text: "{probe}" }
-  - { source: "CLUSTER NODES of the others", text: "{waiting:plural(node)} waiting for a ping reply, the longest for {ping_age_seconds:duration}" }
+  - { source: "probe of port {bus_port} on {host} from here", text: "{probe}" }
+  - { source: "CLUSTER NODES of the others",
+      text: "{waiting:plural(node)} waiting for a ping reply, the longest for {ping_age_seconds:duration}" }
   - { source: "CLUSTER NODES of the others", text: "{votes} of {observers} suspect it or mark it fail" }
 falsepositives:
   - "rcdoctor runs outside the firewall: the bus port is closed for it, and the nodes reach each other fine."
@@ -98,7 +95,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
   - advice: |
-      Open TCP port {bus_port} on {host} for the hosts of all other nodes, and let {host} reach their bus ports too. One of:
+      Open TCP port {bus_port} on {host} for the hosts of all other nodes, and let {host} reach their bus ports too. One
+      of:
         firewalld:       firewall-cmd --permanent --add-port={bus_port}/tcp && firewall-cmd --reload
         ufw:             ufw allow {bus_port}/tcp
         nftables:        nft insert rule inet filter input tcp dport {bus_port} accept
@@ -109,12 +107,58 @@ fix:
       If the port is open there, compare it with what the node announces:
         redis-cli -u redis://{node} CONFIG GET cluster-announce-bus-port
       0 means the port it really listens on, and any other value must be reachable by the others.
+cases:
+  capture:
+    title: The bus port of a node can't be reached
+    subjects: { node: node, client: about }
+    sql: |
+      WITH failure AS (
+        SELECT c.*, EXISTS (SELECT 1 FROM bus_node AS b WHERE b.node = c.node AND b.last_frame > c.first_frame) AS sends
+        FROM connect_failure AS c
+        WHERE c.outcome = 'unanswered' AND c.bus = 1 AND c.syns >= 3
+      )
+      SELECT c.node AS node, c.server AS server, MIN(c.client) AS client, COUNT(DISTINCT c.client) AS hosts,
+        SUM(c.count) AS count, MIN(c.first_frame) AS first_frame, IIF(c.sends, 'sending', 'silent') AS itself
+      FROM failure AS c
+      -- A machine that is cut off reaches no node, which says nothing about their ports.
+      WHERE COALESCE(
+          (SELECT MAX(m.last_frame) FROM bus_message AS m WHERE m.source = c.client) * 2 > c.first_frame + c.last_frame,
+          1)
+        -- Where the client port of a silent node does not answer either, its machine is gone: node-failed.
+        AND (c.sends OR NOT (
+          EXISTS (
+            SELECT 1 FROM connect_failure AS p WHERE p.server = c.node AND p.outcome = 'unanswered' AND p.syns >= 2
+          )
+          OR COALESCE(
+            (SELECT MIN(f.one_sided) AND MAX(f.retransmissions) >= 3 FROM flow AS f WHERE f.server = c.node), 0)
+        ))
+      GROUP BY c.node, c.server
+    message: >-
+      the bus port {server:node} of {node:node} does not answer: {count:plural(SYN)} from {hosts:plural(host)},
+      {itself}, first in frame {first_frame}
+    impact: "the others can't ping it; after the node timeout they consider it failed"
+    explains:
+      - traffic/cluster-state-down
+      - traffic/pfail
+      - traffic/node-failed
+      - traffic/no-candidate
+      - traffic/clusterdown
+      - traffic/bus-slow
+    evidence:
+      - { source: "{client} to {server:node}",
+          text: "SYN without answer, {count:plural(time)}: first in frame {first_frame}" }
+    fix:
+      - advice: |
+          Open the bus port (client port + 10000, or cluster-port) in both directions between all nodes; from {client}:
+          nc -vz HOST PORT
 tests:
   - name: a firewall drops the bus port for everybody
     given:
       node:
-        - { node: "h:9001", host: h, port: 9001, state: answered, bus_port: 19001, known_nodes: 6, node_timeout_ms: 2000 }
-        - { node: "h:9002", host: h, port: 9002, state: answered, bus_port: 19002, known_nodes: 6, node_timeout_ms: 2000 }
+        - { node: "h:9001", host: h, port: 9001, state: answered, bus_port: 19001, known_nodes: 6,
+            node_timeout_ms: 2000 }
+        - { node: "h:9002", host: h, port: 9002, state: answered, bus_port: 19002, known_nodes: 6,
+            node_timeout_ms: 2000 }
       member:
         - { node: "h:9001", observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 2 }
         - { node: "h:9002", observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }
@@ -125,7 +169,7 @@ tests:
         - { kind: replication-login, origin: "h:9004", node: "h:9002", result: timed_out }
       bus_silence: [{ observer: "h:9002", node: "h:9001", ping_age_ms: 8300 }]
     expect: [{ node: "h:9001", bus_port: 19001, host: h, probe: timed_out, waiting: 1, ping_age_seconds: 8, votes: 0 }]
-  - name: the way is blocked between the nodes only, here the port is open
+  - name: the path is blocked between the nodes only, here the port is open
     given:
       node:
         - { node: "h:9001", host: h, port: 9001, state: answered }
@@ -139,7 +183,7 @@ tests:
       member: [{ node: "h:9001", observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 5 }]
       probe: [{ kind: bus-port, node: "h:9001", result: refused }]
     expect: [{ node: "h:9001", bus_port: 1, probe: refused }]
-  - name: the trial failed and a peer has waited for a second already
+  - name: the probe failed and a peer has waited for a second already
     given:
       node:
         - { node: "h:9001", host: h, port: 9001, state: answered }
@@ -157,7 +201,7 @@ tests:
         - { origin: "h:9003", target: "h:9001", purpose: bus, rung: packets, result: timed_out, trial: 1, source: x }
         - { origin: rcdoctor, target: "h:9001", purpose: bus, rung: packets, result: timed_out, trial: 1, source: x }
     expect: [{ node: "h:9001", tried: 2 }]
-  - name: a lonely node before the cluster is formed
+  - name: a single node before the cluster is formed
     given:
       node: [{ node: "h:9001", host: h, port: 9001, state: answered, known_nodes: 1 }]
       member: [{ node: "h:9001", observers: 0, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }]
@@ -168,7 +212,7 @@ tests:
       node: [{ node: "h:9001", host: h, port: 9001, state: answered }]
       member: [{ node: "h:9001", observers: 5, fail_votes: 2, pfail_votes: 1, disconnected_votes: 0 }]
     expect: [{ node: "h:9001", votes: 3, observers: 5, probe: null }]
-  - name: rcdoctor stands outside the firewall, the nodes are happy with each other
+  - name: rcdoctor runs outside the firewall, and the nodes reach each other
     given:
       node: [{ node: "h:9001", host: h, port: 9001, state: answered, known_nodes: 6 }]
       member: [{ node: "h:9001", observers: 5, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }]
@@ -229,3 +273,10 @@ tests:
       node: [{ node: "h:9001", host: h, port: 9001, state: answered }]
       member: [{ node: "h:9001", observers: 4, fail_votes: 1, pfail_votes: 1, disconnected_votes: 0 }]
     expect: []
+  - name: in a capture, a firewall
+    given:
+      connect_failure:
+        - { client: h1, server: "h2:17001", node: "h2:7001", outcome: unanswered, bus: 1, count: 30, syns: 30,
+            first_frame: 5 }
+      bus_node: [{ node: "h2:7001", last_frame: 90 }, { node: "h3:7001", last_frame: 90 }]
+    expect: [{ case: capture, node: "h2:7001", count: 30, hosts: 1, itself: sending }]

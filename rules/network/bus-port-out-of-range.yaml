@@ -8,12 +8,13 @@ sql: |
   FROM log_event AS e
   LEFT JOIN config_port AS p ON p.node = e.node AND p.use = 'bus'
   LEFT JOIN node AS n ON n.node = e.node
-  WHERE e.kind = 'port-too-high' AND COALESCE(e.since_start, 1) = 1 AND (COALESCE(n.state, '') <> 'answered' OR n.uptime_seconds = 0)
+  WHERE e.kind = 'port-too-high' AND COALESCE(e.since_start, 1) = 1
+    AND (COALESCE(n.state, '') <> 'answered' OR n.uptime_seconds = 0)
 message: "{node:node} did not start: its client port + 10000 is out of range"
 impact: "the cluster has one node fewer than planned, and as a daemon the server only logged the error"
 explain: |
-  The cluster bus listens on the client port + 10000, and the highest port is 65535. So without cluster-port (7.0+) a client port
-  above 55535 can't work: "port number too high. Cluster communication port is 10,000 port numbers higher".
+  The cluster bus listens on the client port + 10000, and the highest port is 65535. So without cluster-port (7.0+) a
+  client port above 55535 can't work: "port number too high. Cluster communication port is 10,000 port numbers higher".
   config/bus-port-collision reports it for config files, before the first start.
 explains:
   - host/server-ends-at-start
@@ -22,15 +23,17 @@ evidence:
   - { source: "its bus port", text: "{bus_port}" }
 falsepositives:
   - "The port was changed since, and the server has not been started again."
-references:
-  - "src/cluster.c"
+references: ["src/cluster.c"]
 fix:
   - advice: |
       Choose a port of 55535 or less. From 7.0 on the bus port can be set instead:
         cluster-port FREE_PORT
 tests:
   - name: it says so in its log
-    given: { log_event: [{ node: "h:60000", file: /l, kind: port-too-high, count: 1, since_start: 1, text: Redis port number too high., last_at: x }] }
+    given:
+      log_event:
+        - { node: "h:60000", file: /l, kind: port-too-high, count: 1, since_start: 1, text: Redis port number too high.,
+            last_at: x }
     expect: [{ node: "h:60000", log: /l }]
   - name: it runs since
     given:

@@ -1,19 +1,22 @@
 tests:
-  - name: "a flood, but cluster_info.node is h:9999"
+  - name: in a capture, few, or a small share
     given:
-      cluster_info: [{ node: "h:9999", state: ok, publish_sent: 500000, messages_sent: 510000 }]
-      node: [{ node: "h:9001", uptime_seconds: 600 }]
+      bus_message:
+        - { sender: "h1:7001", source: h1, type: PUBLISH, bytes: 400000, count: 199, first_frame: 9 }
+        - { sender: "h2:7001", source: h2, type: PUBLISH, bytes: 4000, count: 400, first_frame: 9 }
+        - { sender: "h1:7001", source: h1, type: PING, bytes: 10000, count: 400, first_frame: 1 }
     expect: []
-  - name: "needs l.node = i.node (one finding)"
+  - name: in a capture, the nodes of one machine, each with a share
     given:
-      cluster_info: [{ node: "h:9001", state: "ok", publish_sent: 500000, messages_sent: 510000 }]
-      node: [{ node: "h:9001", uptime_seconds: 600 }]
-      memory: [{ node: "h:9001", bus_links_bytes: 100 }, { node: "h:9999", bus_links_bytes: 100 }]
-    expect: [{ node: "h:9001" }]
-  - name: "needs i.publish_sent > 100000 (one finding)"
+      bus_message:
+        - { sender: "127.0.0.1:7001", source: 127.0.0.1, type: PUBLISH, bytes: 450000, count: 400, first_frame: 9 }
+        - { sender: "127.0.0.1:7002", source: 127.0.0.1, type: PUBLISH, bytes: 450000, count: 400, first_frame: 9 }
+        - { sender: "127.0.0.1:7001", source: 127.0.0.1, type: PING, bytes: 100000, count: 40, first_frame: 1 }
+    expect: []
+  - name: a burst on a node that has just started, and a long trickle on another
     given:
       cluster_info:
-        - { node: "h:9001", state: "ok", publish_sent: 500000, messages_sent: 510000 }
-        - { node: "h:9001", messages_sent: 100000, publish_sent: 100000 }
-      node: [{ node: "h:9001", uptime_seconds: 600 }]
-    expect: [{ node: "h:9001" }]
+        - { node: "h:1", publish_sent: 5000, messages_sent: 5100 }
+        - { node: "h:2", publish_sent: 500000, messages_sent: 510000 }
+      node: [{ node: "h:1", uptime_seconds: 10 }, { node: "h:2", uptime_seconds: 600000 }]
+    expect: []

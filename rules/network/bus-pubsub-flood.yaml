@@ -3,32 +3,58 @@ severity: warning
 applies: ">=4.0"
 key: [node]
 subjects: [node]
+parameters:
+  percent: { default: 80, unit: "%", meaning: "share of the bytes of the bus from which they count as a flood" }
 sql: |
   SELECT i.node AS node, i.publish_sent AS publish_sent, i.messages_sent AS messages_sent,
-    i.publish_sent * 100 / i.messages_sent AS percent, n.uptime_seconds AS uptime_seconds, l.bus_links_bytes AS buffers
+    i.publish_sent * 100 / i.messages_sent AS percent, n.uptime_seconds AS uptime_seconds
   FROM cluster_info AS i
   JOIN node AS n ON n.node = i.node
-  LEFT JOIN memory AS l ON l.node = i.node
   -- More than half of the messages, and more than 100 each second since the start.
   WHERE i.publish_sent * 2 > i.messages_sent AND i.publish_sent > n.uptime_seconds * 100 AND i.publish_sent > 100000
 message: "{percent} % of the bus messages of {node:node} are PUBLISH ({publish_sent:number})"
 impact: "pings wait behind them: nodes are suspected needlessly, and bus buffers grow"
 explain: |
-  Plain PUBLISH in a cluster is sent to every node, subscribed or not. With many nodes and many messages the bus, which is there
-  for pings and votes, becomes a broadcast channel.
+  Plain PUBLISH in a cluster is sent to every node, subscribed or not, with a header of 2.2 kB each time (16 bytes since
+  Valkey 8). A cluster of 50 nodes turns 1000 messages a second into 49,000, on a bus that is there for pings and votes.
   By hand: cluster_stats_messages_publish_sent in CLUSTER INFO versus cluster_stats_messages_sent.
 explains: []
+replaces: [traffic/bus-pubsub-flood]
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "{publish_sent} of {messages_sent} messages sent" }
 falsepositives:
   - "Counters run from the start of the process: a flood in the past still shows for a while."
+  - "A quiet cluster with a few messages: few bytes in total."
 references:
   - "redis/redis#2672"
   - "redis/redis#12196"
   - "valkey-io/valkey#546"
+  - "https://redis.io/docs/latest/develop/interact/pubsub/"
 fix:
   - advice: |
-      Use sharded channels, which stay within one shard (7.0+): SPUBLISH and SSUBSCRIBE instead of PUBLISH and SUBSCRIBE.
+      Use sharded channels, which stay within one shard (7.0+): SPUBLISH and SSUBSCRIBE instead of PUBLISH and
+      SUBSCRIBE. Or send fewer and smaller messages, or use a separate cluster for Pub/Sub.
+cases:
+  capture:
+    sql: |
+      SELECT m.sender AS node, SUM(m.bytes) AS bytes, SUM(m.count) AS count,
+        SUM(m.bytes) * 100 / t.bytes AS percent, MIN(m.first_frame) AS first_frame
+      FROM bus_message AS m
+      JOIN (SELECT SUM(bytes) AS bytes FROM bus_message) AS t
+      WHERE m.type IN ('PUBLISH', 'PUBLISHSHARD')
+      GROUP BY m.sender
+      HAVING SUM(m.bytes) * 100 >= t.bytes * :percent AND (SUM(m.count) >= 200 OR SUM(m.bytes) >= 4194304)
+    message: >-
+      {percent} % of the bytes on the bus are Pub/Sub messages from {node:node}: {count:plural(message)}, {bytes:bytes}
+    explains:
+      - traffic/bus-slow
+      - traffic/pfail
+      - traffic/retransmissions
+      - traffic/server-stall
+      - traffic/node-failed
+      - traffic/big-request
+    evidence:
+      - { source: "{node:node}", text: "{count:plural(message)} with {bytes:bytes}: from frame {first_frame} on" }
 tests:
   - name: a flood
     given:
@@ -45,3 +71,10 @@ tests:
       cluster_info: [{ node: "h:9001", state: ok, publish_sent: 200000, messages_sent: 510000 }]
       node: [{ node: "h:9001", uptime_seconds: 60 }]
     expect: []
+  - name: in a capture, a loop of PUBLISH
+    given:
+      bus_message:
+        - { sender: "h1:7001", source: h1, type: PUBLISH, bytes: 200000, count: 150, first_frame: 9 }
+        - { sender: "h1:7001", source: h1, type: PUBLISHSHARD, bytes: 200000, count: 50, first_frame: 8 }
+        - { sender: "h1:7001", source: h1, type: PING, bytes: 100000, count: 40, first_frame: 1 }
+    expect: [{ case: capture, bytes: 400000, count: 200, percent: 80, first_frame: 8 }]

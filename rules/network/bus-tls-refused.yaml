@@ -7,12 +7,13 @@ subjects: [node]
 confirm: 2s
 sql: |
   WITH lost AS (
-    SELECT c.origin AS node, c.target AS peer FROM broken_contact AS c WHERE c.purpose = 'bus' AND c.origin <> 'rcdoctor'
+    SELECT c.origin AS node, c.target AS peer FROM broken_contact AS c WHERE c.purpose = 'bus'
     UNION
     SELECT c.target, c.origin FROM broken_contact AS c WHERE c.purpose = 'bus' AND c.origin <> 'rcdoctor'
   )
-  SELECT l.node AS node, COUNT(*) AS peers, m.observers AS observers, COALESCE(n.bus_port, n.port + 10000) AS bus_port,
-    'tls' AS rung, 'bus' AS purpose, e.file AS log, e.text AS text
+  SELECT l.node AS node, COUNT(*) AS peers, m.observers AS observers,
+    COALESCE(n.bus_port, n.port + 10000) AS bus_port, 'tls' AS rung,
+    'bus' AS purpose, e.file AS log, e.text AS text
   FROM lost AS l
   JOIN node AS n ON n.node = l.node AND n.state = 'answered'
   JOIN member AS m ON m.node = l.node
@@ -21,12 +22,15 @@ sql: |
   LEFT JOIN log_event AS e ON e.node = l.node AND e.kind = 'accept-failed' AND e.age_seconds < 600
   GROUP BY l.node
   HAVING COUNT(*) * 2 > m.observers
-message: "{node:node} and {peers} of {observers:plural(other node)} can't communicate on the bus: its port {bus_port} is open, but TLS fails"
+message: >-
+  {node:node} and {peers} of {observers:plural(other node)} can't communicate on the bus: its port {bus_port} is open,
+  but TLS fails
 impact: "the node and the others consider each other down: a master is replaced, a replica gives no protection"
 explain: |
-  With tls-cluster every bus connection is made with certificates of both sides. Here the port accepts connections and yet no ping is
-  answered, for this node alone: it does not trust the CA of the others' certificates, they do not trust its own, or its certificate
-  has expired. A certificate that was renewed on most machines and forgotten on one does that.
+  With tls-cluster every bus connection is made with certificates of both sides. Here the port accepts connections and
+  yet no ping is answered, for this node alone: it does not trust the CA of the others' certificates, they do not trust
+  its own, or its certificate has expired. A certificate that was renewed on most machines and forgotten on one does
+  that.
   By hand: at log level verbose both sides write "certificate verify failed" again and again.
 explains:
   - network/partition
@@ -40,29 +44,31 @@ explains:
   - clients/clusterdown-errors
   - auth/clients-fail-tls
 evidence:
-  - { source: "trial of port {bus_port} from here", text: "open" }
+  - { source: "probe of port {bus_port} from here", text: "open" }
   - { node: node, config: tls-cluster }
   - { source: "{log}", text: "{text}" }
 falsepositives:
   - "A firewall between the nodes that lets rcdoctor through: try the port from the machine of another node."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"]
 fix:
   - advice: |
-      Compare the certificates and the CA of this node with those of the others. On the bus a node is also a TLS client, so its
-      certificate must allow clientAuth:
+      Compare the certificates and the CA of this node with those of the others. On the bus a node is also a TLS client,
+      so its certificate must allow clientAuth:
         redis-cli --tls -u rediss://{node} CONFIG GET "tls-*-file"
         openssl verify -purpose sslclient -CAfile CA-OF-THE-OTHERS CERTIFICATE
-      Put the right files in place, and set the directives again so that the server reloads them (CONFIG SET tls-ca-cert-file FILE).
+      Put the right files in place, and set the directives again so that the server reloads them (CONFIG SET
+      tls-ca-cert-file FILE).
 tests:
-  - name: one node does not know the new authority
+  - name: one node does not know the new CA
     given:
       broken_contact:
         - { origin: "h:1", target: "h:2", purpose: bus, rung: data, result: silent }
         - { origin: "h:3", target: "h:1", purpose: bus, rung: data, result: silent }
       node: [{ node: "h:1", port: 1, state: answered }, { node: "h:2", port: 2, state: answered }]
       member: [{ node: "h:1", observers: 2 }, { node: "h:2", observers: 2 }]
-      config: [{ node: "h:1", name: tls-cluster, value: "yes", origin: live }, { node: "h:2", name: tls-cluster, value: "yes", origin: live }]
+      config:
+        - { node: "h:1", name: tls-cluster, value: "yes", origin: live }
+        - { node: "h:2", name: tls-cluster, value: "yes", origin: live }
       probe: [{ kind: bus-port, node: "h:1", result: open }, { kind: bus-port, node: "h:2", result: open }]
     expect: [{ node: "h:1", peers: 2, bus_port: 10001 }]
   - name: the bus speaks no TLS

@@ -11,15 +11,18 @@ sql: |
   JOIN member AS m ON m.node = c.origin
   JOIN node AS n ON n.node = c.origin
   JOIN node AS t ON t.node = c.target AND t.state = 'answered'
-  WHERE c.purpose = 'bus' AND c.origin <> 'rcdoctor' AND (m.fail_votes + m.pfail_votes) * 2 <= m.observers
+  WHERE c.purpose = 'bus' AND (m.fail_votes + m.pfail_votes) * 2 <= m.observers
   GROUP BY c.origin
   HAVING COUNT(*) * 2 > m.observers
-message: "{node:node} gets no answer from the bus ports of {peers} of {observers:plural(other node)}, though they hear it"
-impact: "it depends on connections that the others open; once one of the others' own connections breaks as well, healthy nodes are considered down"
+message: >-
+  {node:node} gets no answer from the bus ports of {peers} of {observers:plural(other node)}, though they hear it
+impact: >-
+  it depends on connections that the others open; once one of the others' own connections breaks as well, healthy nodes
+  are considered down
 explain: |
-  Each node opens a bus connection of its own to every other. Those from the others to this node work, so all nodes appear alive;
-  its own get no answer. So outgoing traffic from this machine is blocked: an outgoing filter, or a security group without a rule
-  for the bus ports.
+  Each node opens a bus connection of its own to every other. Those from the others to this node work, so all nodes
+  appear alive; its own get no answer. So outgoing traffic from this machine is blocked: an outgoing filter, or a
+  security group without a rule for the bus ports.
   By hand: CLUSTER NODES on this node shows old ping-sent times for all others.
 explains: [network/peer-link-broken, topology/handshake-stuck, replication/replication-link-down]
 evidence:
@@ -27,21 +30,26 @@ evidence:
 falsepositives:
   - "The others have lost it, too: then it is cut off, and that is partition."
   - "The node itself stalled for a while: then its pings look old and are answered at once."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
   - advice: |
-      On the machine of {node}, allow outgoing connections to the bus ports of the others (client port + 10000 unless configured):
+      On the machine of {node}, allow outgoing connections to the bus ports of the others (client port + 10000 unless
+      configured):
         nft list ruleset          or          iptables -S OUTPUT
         nc -vz HOST BUSPORT
 tests:
   - name: an outgoing filter
     given:
       broken_contact:
-        - { origin: "h:2", target: "h:1", purpose: bus, rung: packets, result: timed_out, since_seconds: 35, source: x, text: t }
-        - { origin: "h:2", target: "h:3", purpose: bus, rung: packets, result: timed_out, since_seconds: 30, source: x, text: t }
+        - { origin: "h:2", target: "h:1", purpose: bus, rung: packets, result: timed_out, since_seconds: 35, source: x,
+            text: t }
+        - { origin: "h:2", target: "h:3", purpose: bus, rung: packets, result: timed_out, since_seconds: 30, source: x,
+            text: t }
       member: [{ node: "h:2", observers: 2, fail_votes: 0, pfail_votes: 0 }]
-      node: [{ node: "h:1", state: answered }, { node: "h:2", host: h, state: answered }, { node: "h:3", state: answered }]
+      node:
+        - { node: "h:1", state: answered }
+        - { node: "h:2", host: h, state: answered }
+        - { node: "h:3", state: answered }
     expect: [{ node: "h:2", peers: 2, since_seconds: 35, example: "h:1" }]
   - name: one of them only, which is peer-link-broken
     given:
@@ -55,5 +63,8 @@ tests:
         - { origin: "h:2", target: "h:1", purpose: bus, rung: data, result: silent }
         - { origin: "h:2", target: "h:3", purpose: bus, rung: data, result: silent }
       member: [{ node: "h:2", observers: 2, fail_votes: 2, pfail_votes: 0 }]
-      node: [{ node: "h:1", state: answered }, { node: "h:2", host: h, state: answered }, { node: "h:3", state: answered }]
+      node:
+        - { node: "h:1", state: answered }
+        - { node: "h:2", host: h, state: answered }
+        - { node: "h:3", state: answered }
     expect: []

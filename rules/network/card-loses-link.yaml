@@ -5,26 +5,29 @@ key: [node]
 subjects: [node]
 sql: |
   WITH trouble AS (
-    -- Somebody lost somebody, more than once within ten minutes.
+    -- Nodes that lost contact more than once within ten minutes.
     SELECT e.node AS node FROM log_event AS e
-    WHERE e.kind IN ('cluster-fail', 'node-failing', 'master-link-lost', 'replica-link-lost', 'sync-timeout') AND e.recent_count >= 2 AND e.age_seconds < 600
+    WHERE e.kind IN ('cluster-fail', 'node-failing', 'master-link-lost', 'replica-link-lost', 'sync-timeout')
+      AND e.recent_count >= 2 AND e.age_seconds < 600
     UNION
     SELECT m.node FROM log_event AS e JOIN member AS m ON m.id = e.subject_id
     WHERE e.kind = 'node-failing' AND e.recent_count >= 2 AND e.age_seconds < 600
   )
-  SELECT c.node AS node, p.machine AS machine, c.device AS device, MAX(c.link_losses, COALESCE(k.count, 0)) AS times,
-    COALESCE(k.source, '/sys/class/net/' || c.device || '/carrier_down_count') AS source, COALESCE(k.text, c.link_losses) AS text
+  SELECT c.node AS node, p.machine AS machine, c.device AS device,
+    MAX(c.link_losses, COALESCE(k.count, 0)) AS times, COALESCE(k.text, c.link_losses) AS text,
+    COALESCE(k.source, '/sys/class/net/' || c.device || '/carrier_down_count') AS source
   FROM network_card AS c
   JOIN host_process AS p ON p.node = c.node
   LEFT JOIN host AS h ON h.machine = p.machine
   LEFT JOIN kernel_trouble AS k ON k.machine = p.machine AND k.kind = 'link-down' AND k.age_seconds < 3600
   -- A few losses since the start are usual: drivers and switches are set up.
-  WHERE k.kind IS NOT NULL OR c.link_losses >= 3 AND (c.link_losses * 3600 > h.uptime_seconds OR c.node IN (SELECT t.node FROM trouble AS t))
+  WHERE k.kind IS NOT NULL
+    OR c.link_losses >= 3 AND (c.link_losses * 3600 > h.uptime_seconds OR c.node IN (SELECT t.node FROM trouble AS t))
 message: "{machine} keeps losing its network link: {device} was down {times:plural(time)}"
 impact: "{node:node} is unreachable for the others and its clients each time; if it lasts, it is replaced"
 explain: |
-  With a loose cable, a bad switch port, or trouble with the driver or the virtual switch, an interface goes down for seconds and comes
-  back. TCP connections survive a short loss; a longer one makes the others suspect the node.
+  With a loose cable, a bad switch port, or trouble with the driver or the virtual switch, an interface goes down for
+  seconds and comes back. TCP connections survive a short loss; a longer one makes the others suspect the node.
   By hand: ip -s link, carrier_changes in /sys/class/net, "Link is Down" in the kernel's log.
 explains:
   - network/bus-port-blocked
@@ -53,12 +56,11 @@ evidence:
   - { source: "{machine} {source}", text: "{text}" }
 falsepositives:
   - "Somebody is working on the cables or the switch right now."
-references:
-  - "https://docs.kernel.org/admin-guide/abi-testing.html"
+references: ["https://docs.kernel.org/admin-guide/abi-testing.html"]
 fix:
   - advice: |
-      Change the cable or the switch port of {machine}; for a virtual machine, look at its virtual switch. Let its replica take over
-      meanwhile. Watch the link:
+      Change the cable or the switch port of {machine}; for a virtual machine, look at its virtual switch. Let its
+      replica take over meanwhile. Watch the link:
         ip monitor link
 tests:
   - name: every few seconds, as others have noticed
@@ -67,14 +69,16 @@ tests:
       host_process: [{ node: "h:1", machine: db1 }]
       host: [{ machine: db1, uptime_seconds: 900000 }]
       member: [{ id: aa, node: "h:1" }]
-      log_event: [{ node: "h:2", file: /l, kind: node-failing, subject_id: aa, recent_count: 3, age_seconds: 20, text: x }]
+      log_event:
+        - { node: "h:2", file: /l, kind: node-failing, subject_id: aa, recent_count: 3, age_seconds: 20, text: x }
     expect: [{ node: "h:1", times: 7 }]
-  - name: the kernel has written it down, and a machine that was booted a minute ago
+  - name: the kernel has logged it, and a machine that was booted a minute ago
     given:
       network_card: [{ node: "h:1", device: eth0, link_losses: 1 }, { node: "h:2", device: eth0, link_losses: 3 }]
       host_process: [{ node: "h:1", machine: db1 }, { node: "h:2", machine: db2 }]
       host: [{ machine: db1, uptime_seconds: 900000 }, { machine: db2, uptime_seconds: 60 }]
-      kernel_trouble: [{ machine: db1, kind: link-down, count: 9, age_seconds: 20, source: dmesg, text: "eth0: Link is Down" }]
+      kernel_trouble:
+        - { machine: db1, kind: link-down, count: 9, age_seconds: 20, source: dmesg, text: "eth0: Link is Down" }
     expect: [{ node: "h:1", times: 9, source: dmesg }, { node: "h:2", times: 3 }]
   - name: a few in a year, with trouble long ago
     given:

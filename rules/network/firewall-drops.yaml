@@ -4,12 +4,12 @@ applies: ">=3.0"
 key: [node, filter]
 subjects: [node, sender]
 sql: |
-  SELECT c.filter_node AS node, COALESCE(h.machine, s.machine, 'its machine') AS machine, c.filter AS filter,
-    COUNT(DISTINCT CASE WHEN c.origin = c.filter_node THEN c.target ELSE NULLIF(c.origin, 'rcdoctor') END) AS others,
-    CASE WHEN MIN(c.purpose = 'bus') THEN 'traffic of the cluster bus (client port + 10000)'
-      WHEN MIN(c.origin) <> 'rcdoctor' AND MAX(c.origin) <> 'rcdoctor' THEN 'traffic between it and other nodes'
-      WHEN c.filter LIKE '%limit%' OR c.filter LIKE '%ct count%' THEN 'connections beyond a limit, including this one'
-      ELSE 'connections from here' END AS what,
+  SELECT c.filter_node AS node, COALESCE(h.machine, s.machine, 'unknown_machine') AS machine, c.filter AS filter,
+    COUNT(DISTINCT IIF(c.origin = c.filter_node, c.target, NULLIF(c.origin, 'rcdoctor'))) AS others,
+    CASE WHEN MIN(c.purpose = 'bus') THEN 'bus'
+      WHEN MIN(c.origin) <> 'rcdoctor' AND MAX(c.origin) <> 'rcdoctor' THEN 'nodes'
+      WHEN c.filter LIKE '%limit%' OR c.filter LIKE '%ct count%' THEN 'limit_here'
+      ELSE 'from_here' END AS what,
     MIN(c.source) AS source, MIN(c.text) AS text,
     CASE WHEN COUNT(DISTINCT c.origin) = 1 THEN NULLIF(c.origin, 'rcdoctor') END AS sender
   FROM broken_contact AS c
@@ -19,17 +19,31 @@ sql: |
   GROUP BY c.filter_node, c.filter
   UNION ALL
   -- Clients of one machine have reached the limit, others get through.
-  SELECT n.node, f.machine, f.text, 0, 'client connections beyond a limit', 'packets matched by the rule', f.packets, NULL
+  SELECT n.node, f.machine, f.text, 0, 'limit_clients', 'rule_counter', f.packets, NULL
   FROM firewall_rule AS f
   JOIN host_process AS p ON p.machine = f.machine
   JOIN node AS n ON n.node = p.node AND n.port BETWEEN f.first_port AND f.last_port
-  WHERE f.direction IS NOT 'out' AND f.packets > 0 AND (f.text LIKE '%connlimit%' OR f.text LIKE '%hashlimit%' OR f.text LIKE '%ct count%' OR f.text LIKE '%limit rate%')
+  WHERE f.direction IS NOT 'out' AND f.packets > 0
+    AND (f.text LIKE '%connlimit%' OR f.text LIKE '%hashlimit%' OR f.text LIKE '%ct count%'
+      OR f.text LIKE '%limit rate%')
     AND NOT EXISTS (SELECT 1 FROM broken_contact AS c WHERE c.filter = f.text)
 message: "the firewall of {machine} drops, for {node:node}, {what}"
 impact: "blocked nodes consider healthy ones down, a blocked replica gets no data, and blocked clients can't connect"
+words:
+  what:
+    bus: "traffic of the cluster bus (client port + 10000)"
+    nodes: "traffic between it and other nodes"
+    limit_here: "connections beyond a limit, including this one"
+    from_here: "connections from here"
+    limit_clients: "client connections beyond a limit"
+  machine:
+    unknown_machine: "its machine"
+  source:
+    rule_counter: "packets matched by the rule"
 explain: |
-  Each node opens connections to the client ports and to the bus ports (client port + 10000) of all others, so every machine must let both
-  out and in. Existing connections usually survive for a while, so the effect shows hours after the rule was added.
+  Each node opens connections to the client ports and to the bus ports (client port + 10000) of all others, so every
+  machine must let both out and in. Existing connections usually survive for a while, so the effect shows hours after
+  the rule was added.
 explains:
   - network/bus-port-blocked
   - network/bus-way-out-blocked
@@ -57,31 +71,36 @@ evidence:
   - { source: "{source}", text: "{text}" }
 falsepositives:
   - "A rule that looks responsible while something else on the path is: try it without the rule."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
   - advice: |
       On {machine}, add a rule before it that lets the other nodes and the clients through, to client port and bus port:
         nft -a list ruleset          or          iptables -S
 tests:
-  - name: an outgoing filter, felt towards two others
+  - name: an outgoing filter, which blocks two other nodes
     given:
       broken_contact:
-        - { origin: "h:2", target: "h:1", purpose: bus, rung: packets, result: timed_out, source: x, filter_node: "h:2", filter: "out: dport 17000 drop" }
-        - { origin: "h:2", target: "h:3", purpose: bus, rung: packets, result: timed_out, source: x, filter_node: "h:2", filter: "out: dport 17000 drop" }
-        - { origin: rcdoctor, target: "h:2", purpose: client, rung: packets, result: timed_out, source: x, filter_node: "h:2", filter: other }
+        - { origin: "h:2", target: "h:1", purpose: bus, rung: packets, result: timed_out, source: x, filter_node: "h:2",
+            filter: "out: dport 17000 drop" }
+        - { origin: "h:2", target: "h:3", purpose: bus, rung: packets, result: timed_out, source: x, filter_node: "h:2",
+            filter: "out: dport 17000 drop" }
+        - { origin: rcdoctor, target: "h:2", purpose: client, rung: packets, result: timed_out, source: x,
+            filter_node: "h:2", filter: other }
       host_process: [{ node: "h:2", machine: db2 }]
-    expect: [{ node: "h:2", machine: db2, others: 2, what: traffic of the cluster bus (client port + 10000) }, { node: "h:2", others: 0, what: connections from here }]
+    expect: [{ node: "h:2", machine: db2, others: 2, what: bus }, { node: "h:2", others: 0, what: from_here }]
   - name: a limit for each client, which has caught some
     given:
       firewall_rule:
-        - { machine: db1, chain: INPUT, direction: in, text: "tcp dport 7000 ct count over 30 reject", first_port: 7000, last_port: 7000, packets: 90 }
-        - { machine: db1, chain: INPUT, direction: in, text: "tcp dport 7000 ct count over 900 reject", first_port: 7000, last_port: 7000, packets: 0 }
-        - { machine: db1, chain: INPUT, direction: in, text: "tcp dport 7000 saddr 8.0.0.0/8 drop", first_port: 7000, last_port: 7000, packets: 90 }
+        - { machine: db1, chain: INPUT, direction: in, text: "tcp dport 7000 ct count over 30 reject", first_port: 7000,
+            last_port: 7000, packets: 90 }
+        - { machine: db1, chain: INPUT, direction: in, text: "tcp dport 7000 ct count over 900 reject",
+            first_port: 7000, last_port: 7000, packets: 0 }
+        - { machine: db1, chain: INPUT, direction: in, text: "tcp dport 7000 saddr 8.0.0.0/8 drop", first_port: 7000,
+            last_port: 7000, packets: 90 }
       host_process: [{ node: "h:1", machine: db1 }]
       node: [{ node: "h:1", port: 7000 }]
-    expect: [{ node: "h:1", what: client connections beyond a limit }]
-  - name: nobody knows a rule that does it
+    expect: [{ node: "h:1", what: limit_clients }]
+  - name: no rule is known to drop it
     given:
       broken_contact: [{ origin: "h:2", target: "h:1", purpose: bus, rung: packets, result: timed_out, source: x }]
     expect: []

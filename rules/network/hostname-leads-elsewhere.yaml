@@ -5,20 +5,24 @@ for: cluster
 key: [node]
 subjects: [node]
 sql: |
-  SELECT p.node AS node, p.target AS target, h.value AS name, p.result AS result, t.value AS preferred,
-    CASE p.result WHEN 'other_node' THEN 'another node answers there' ELSE 'nothing answers there' END AS how,
-    CASE t.value WHEN 'hostname' THEN 'clients are sent there, and fail or read from the wrong node'
-      ELSE 'clients that use host names, as with TLS, end up there' END AS effect
+  SELECT p.node AS node, p.target AS target, h.value AS name, p.result AS result,
+    IIF(p.result = 'other_node', 'other_node', 'no_answer') AS how,
+    IIF(t.value = 'hostname', 'preferred', NULL) AS "case"
   FROM probe AS p
-  JOIN config AS h ON h.node = p.node AND h.origin = 'live' AND h.name = 'cluster-announce-hostname' AND h.value <> ''
+  JOIN config AS h ON h.node = p.node AND h.origin = 'live' AND h.name = 'cluster-announce-hostname'
   LEFT JOIN config AS t ON t.node = p.node AND t.origin = 'live' AND t.name = 'cluster-preferred-endpoint-type'
-  WHERE p.kind = 'announced-address' AND p.result IN ('other_node', 'refused', 'unreachable') AND p.target LIKE h.value || ':%'
+  WHERE p.kind = 'announced-address' AND p.result IN ('other_node', 'refused', 'unreachable')
+    AND h.value <> '' AND p.target LIKE h.value || ':%'
   GROUP BY p.node
 message: "{node:node} announces the host name {name}, and {how}"
-impact: "{effect}"
+impact: "clients that use host names, as with TLS, end up there"
+words:
+  how:
+    other_node: "another node answers there"
+    no_answer: "nothing answers there"
 explain: |
-  From 7.0 on nodes announce host names, and clients look them up by themselves. The servers use the addresses and do not notice
-  a name that is wrong, out of date in the DNS, or different from here.
+  From 7.0 on nodes announce host names, and clients look them up by themselves. The servers use the addresses and do
+  not notice a name that is wrong, out of date in the DNS, or different from here.
   By hand: getent hosts NAME, and CLUSTER MYID at the resulting address.
 explains:
   - network/stale-ip-after-restart
@@ -29,22 +33,31 @@ evidence:
   - { source: "{node:node} CONFIG GET cluster-announce-hostname", text: "{name}" }
 falsepositives:
   - "Names that resolve differently where the clients are."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
   - advice: |
       Correct the name in the DNS or in /etc/hosts, or announce the right one:
         getent hosts {name}
         redis-cli -u redis://{node} CONFIG SET cluster-announce-hostname NAME
         redis-cli -u redis://{node} CONFIG REWRITE
+cases:
+  preferred:
+    impact: "clients are sent there, and fail or read from the wrong node"
 tests:
   - name: the name of another node
     given:
       probe: [{ kind: announced-address, node: "h:1", target: "b.example:1", result: other_node }]
       config: [{ node: "h:1", name: cluster-announce-hostname, value: b.example, origin: live }]
-    expect: [{ node: "h:1", how: another node answers there }]
+    expect: [{ node: "h:1", how: other_node }]
   - name: the right one
     given:
       probe: [{ kind: announced-address, node: "h:1", target: "a.example:1", result: same_node }]
       config: [{ node: "h:1", name: cluster-announce-hostname, value: a.example, origin: live }]
     expect: []
+  - name: clients are sent to a name where nothing listens
+    given:
+      probe: [{ kind: announced-address, node: "h:1", target: "b.example:1", result: refused }]
+      config:
+        - { node: "h:1", name: cluster-announce-hostname, value: b.example, origin: live }
+        - { node: "h:1", name: cluster-preferred-endpoint-type, value: hostname, origin: live }
+    expect: [{ case: preferred, how: no_answer }]

@@ -1,46 +1,16 @@
 tests:
-  - name: one without a name, but config.name is bind
+  - name: a name that is only in a file
     given:
       config:
-        - { node: "h:9001", name: bind, value: "a.example", origin: live }
-        - { node: "h:9002", name: cluster-announce-hostname, value: "", origin: live }
-      node:
-        - { node: "h:9001", known_nodes: 2 }
-        - { node: "h:9002", known_nodes: 2 }
+        - { node: "h:1", name: cluster-announce-hostname, value: a.example, origin: /redis.conf }
+        - { node: "h:1", name: cluster-announce-hostname, value: "", origin: live }
+      node: [{ node: "h:1", known_nodes: 2 }]
     expect: []
-  - name: one without a name, but config.origin is empty
+  - name: a name was set at runtime, and a spare node has not joined yet
     given:
       config:
-        - { node: "h:9001", name: cluster-announce-hostname, value: "a.example", origin: "" }
-        - { node: "h:9002", name: cluster-announce-hostname, value: "", origin: live }
-      node:
-        - { node: "h:9001", known_nodes: 2 }
-        - { node: "h:9002", known_nodes: 2 }
-    expect: []
-  - name: one without a name, but config.name is bind (2)
-    given:
-      config:
-        - { node: "h:9001", name: cluster-announce-hostname, value: "a.example", origin: live }
-        - { node: "h:9002", name: bind, value: "", origin: live }
-      node:
-        - { node: "h:9001", known_nodes: 2 }
-        - { node: "h:9002", known_nodes: 2 }
-    expect: []
-  - name: one without a name, but config.origin is empty (2)
-    given:
-      config:
-        - { node: "h:9001", name: cluster-announce-hostname, value: "a.example", origin: live }
-        - { node: "h:9002", name: cluster-announce-hostname, value: "", origin: "" }
-      node:
-        - { node: "h:9001", known_nodes: 2 }
-        - { node: "h:9002", known_nodes: 2 }
-    expect: []
-  - name: one without a name, but node.known_nodes is 1
-    given:
-      config:
-        - { node: "h:9001", name: cluster-announce-hostname, value: "a.example", origin: live }
-        - { node: "h:9002", name: cluster-announce-hostname, value: "", origin: live }
-      node:
-        - { node: "h:9001", known_nodes: 2 }
-        - { node: "h:9002", known_nodes: 1 }
+        - { node: "h:1", name: cluster-announce-hostname, value: "", origin: /redis.conf }
+        - { node: "h:1", name: cluster-announce-hostname, value: a.example, origin: live }
+        - { node: "h:2", name: cluster-announce-hostname, value: "", origin: live }
+      node: [{ node: "h:1", known_nodes: 6 }, { node: "h:2", known_nodes: 1 }]
     expect: []

@@ -27,9 +27,7 @@ evidence:
   - { node: other, config: cluster-announce-hostname }
 falsepositives:
   - "Names are being introduced node by node right now."
-  - "No node has one."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
   - advice: |
       Give it a name like the others, for example {example}:
@@ -41,16 +39,12 @@ tests:
       config:
         - { node: "h:9001", name: cluster-announce-hostname, value: a.example, origin: live }
         - { node: "h:9002", name: cluster-announce-hostname, value: "", origin: live }
-      node:
-        - { node: "h:9001", known_nodes: 2 }
-        - { node: "h:9002", known_nodes: 2 }
+      node: [{ node: "h:9001", known_nodes: 2 }, { node: "h:9002", known_nodes: 2 }]
     expect: [{ node: "h:9002", named: 1, example: a.example }]
   - name: no names at all
     given:
       config:
         - { node: "h:9001", name: cluster-announce-hostname, value: "", origin: live }
         - { node: "h:9002", name: cluster-announce-hostname, value: "", origin: live }
-      node:
-        - { node: "h:9001", known_nodes: 2 }
-        - { node: "h:9002", known_nodes: 2 }
+      node: [{ node: "h:9001", known_nodes: 2 }, { node: "h:9002", known_nodes: 2 }]
     expect: []

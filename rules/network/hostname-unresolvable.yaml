@@ -5,20 +5,22 @@ for: cluster
 key: [node]
 subjects: [node]
 sql: |
-  SELECT c.target AS node, c.purpose AS purpose, c.rung AS rung, c.source AS source, c.text AS text, p.target AS name,
-    MAX(t.observers) AS observers,
-    IIF(EXISTS (SELECT 1 FROM config AS s WHERE s.name = 'cluster-announce-ip' AND s.node = c.target AND p.target LIKE s.value || ':%'),
+  SELECT c.target AS node, c.purpose AS purpose, c.rung AS rung, c.source AS source, c.text AS text,
+    p.target AS name,
+    IIF(EXISTS (SELECT 1 FROM config AS s
+      WHERE s.name = 'cluster-announce-ip' AND s.node = c.target AND p.target LIKE s.value || ':%'),
       'cluster-announce-ip', 'cluster-announce-hostname') AS setting
   FROM broken_contact AS c
   JOIN probe AS p ON p.kind = 'announced-address' AND p.node = c.target AND p.result = 'unresolvable'
-  LEFT JOIN told_endpoint AS t ON t.node = c.target
   WHERE c.purpose = 'redirect' AND c.rung = 'name'
   GROUP BY c.target
 message: "{node:node} is announced to clients as {name}, which does not resolve"
-impact: "clients that are redirected there, or take the address from CLUSTER SLOTS, can't connect; neither can other nodes, if the name is in cluster-announce-ip"
+impact: >-
+  clients that are redirected there, or take the address from CLUSTER SLOTS, can't connect; neither can other nodes, if
+  the name is in cluster-announce-ip
 explain: |
-  With cluster-preferred-endpoint-type hostname nodes send clients to each other's cluster-announce-hostname. Nobody checks that this name
-  exists. It may also resolve for clients elsewhere, and not on this machine.
+  With cluster-preferred-endpoint-type hostname nodes send clients to each other's cluster-announce-hostname. Nobody
+  checks that this name exists. It may also resolve for clients elsewhere, and not on this machine.
   By hand: CLUSTER SLOTS shows the name; getent hosts NAME shows whether it resolves.
 explains:
   - network/stale-ip-after-restart
@@ -31,8 +33,7 @@ evidence:
   - { node: node, config: "{setting}" }
 falsepositives:
   - "The name resolves where the clients are: run rcdoctor there."
-references:
-  - "https://redis.io/docs/latest/commands/cluster-slots/"
+references: ["https://redis.io/docs/latest/commands/cluster-slots/"]
 fix:
   - advice: |
       Correct the name, or add it to the DNS that the clients use:
@@ -40,13 +41,15 @@ fix:
         redis-cli -u redis://{node} CONFIG REWRITE
       Until then clients can be sent to IP addresses, on all nodes: CONFIG SET cluster-preferred-endpoint-type ip
 tests:
-  - name: nobody knows the name
+  - name: the name does not resolve
     given:
-      broken_contact: [{ origin: rcdoctor, target: "h:1", purpose: redirect, rung: name, result: unresolvable, source: x, text: t }]
+      broken_contact:
+        - { origin: rcdoctor, target: "h:1", purpose: redirect, rung: name, result: unresolvable, source: x, text: t }
       probe: [{ kind: announced-address, node: "h:1", target: "redis-1.nowhere:1", result: unresolvable }]
     expect: [{ node: "h:1", name: "redis-1.nowhere:1" }]
   - name: another node answers there
     given:
-      broken_contact: [{ origin: rcdoctor, target: "h:1", purpose: redirect, rung: address, result: other_node, source: x, text: t }]
+      broken_contact:
+        - { origin: rcdoctor, target: "h:1", purpose: redirect, rung: address, result: other_node, source: x, text: t }
       probe: [{ kind: announced-address, node: "h:1", target: "i:1", result: other_node }]
     expect: []

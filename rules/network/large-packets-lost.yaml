@@ -7,29 +7,35 @@ sql: |
   WITH usual AS (
     SELECT k.mtu AS mtu FROM network_card AS k GROUP BY k.mtu ORDER BY COUNT(*) DESC, k.mtu LIMIT 1
   )
-  SELECT MIN(c.origin, c.target) AS node, MAX(c.origin, c.target) AS other, a.device AS device, a.mtu AS mtu, b.device AS other_device,
-    b.mtu AS other_mtu, u.mtu AS usual_mtu, o.host AS host, MAX(CASE WHEN c.result = 'large_lost' THEN c.source END) AS source,
-    CASE WHEN MIN(a.mtu, b.mtu) > u.mtu THEN 'their interfaces send larger ones than those of the other machines'
-      ELSE 'something between them lets only smaller ones through' END AS why, MAX(c.origin, c.target) AS peer
+  SELECT MIN(c.origin, c.target) AS node, MAX(c.origin, c.target) AS other, o.host AS host,
+    a.device AS device, a.mtu AS mtu, b.device AS other_device, b.mtu AS other_mtu, u.mtu AS usual_mtu,
+    MAX(CASE WHEN c.result = 'large_lost' THEN c.source END) AS source,
+    IIF(MIN(a.mtu, b.mtu) > u.mtu, 'interfaces', 'path') AS why, NULL AS "case"
   FROM broken_contact AS c
   JOIN node AS o ON o.node = MAX(c.origin, c.target)
   LEFT JOIN network_card AS a ON a.node = MIN(c.origin, c.target)
   LEFT JOIN network_card AS b ON b.node = MAX(c.origin, c.target)
   LEFT JOIN usual AS u
   WHERE c.origin <> 'rcdoctor' AND (c.result = 'large_lost'
-    -- Connected, and then silence: with interfaces that differ from the others', that is their size.
+    -- Connected, and then no answer: with an MTU above that of the others, packet size is the likely cause.
     OR c.result IN ('silent', 'down', 'unresponsive') AND c.holds = 'packets' AND MIN(a.mtu, b.mtu) > u.mtu)
   GROUP BY MIN(c.origin, c.target), MAX(c.origin, c.target)
   UNION ALL
-  SELECT p.node, NULL, NULL, NULL, NULL, NULL, NULL, n.host, 'PING to ' || p.node, 'something between them lets only smaller ones through', 'this machine'
+  SELECT p.node, NULL, n.host, NULL, NULL, NULL, NULL, NULL, NULL, 'path', 'from_here'
   FROM probe AS p JOIN node AS n ON n.node = p.node
   WHERE p.kind = 'path' AND p.result = 'large_lost'
-message: "large packets get lost between {node:node} and {peer:node} (MTU): {why}"
+message: "large packets get lost between {node:node} and {other:node} (MTU): {why}"
 impact: "they connect and then hang: bus pings, full syncs and large values never arrive"
+words:
+  why:
+    interfaces: "their interfaces send larger ones than those of the other machines"
+    path: "something between them lets only smaller ones through"
 explain: |
-  An interface sends packets up to its MTU. If a switch, a tunnel or the other machine accepts only smaller ones, larger ones are dropped
-  silently. Small ones still get through, so connecting works, and so does PING. Jumbo frames (MTU 9000) that were set on some machines only are the usual
-  reason; a VPN or an overlay network that needs room for its own headers is another.
+  An interface sends packets up to its MTU. If a switch, a tunnel or the other machine accepts only smaller ones, larger
+  ones are dropped silently. Small ones still get through, so connecting works, and so does PING. Jumbo frames (MTU
+  9000) that were set on some machines only are the usual reason; a VPN or an overlay network that needs room for its
+  own headers is another.
+  In a capture the handshake succeeds, and then a full-size segment is retransmitted without an acknowledgement.
   By hand: ping -M do -s 1472 fails where ping -s 100 works.
 explains:
   - network/peer-link-broken
@@ -50,6 +56,7 @@ explains:
   - replication/replica-sync-frozen
   - replication/sync-breaks-off
   - replication/full-sync-loop
+replaces: [traffic/large-packets-lost]
 evidence:
   - { source: "{source}", text: "small packets are answered, one of 9,000 bytes is not" }
   - { source: "{node:node} {device}", text: "MTU {mtu}" }
@@ -57,18 +64,62 @@ evidence:
   - { source: "most machines", text: "MTU {usual_mtu}" }
 falsepositives:
   - "A server that hangs for a second while its port is probed."
-references:
-  - "https://datatracker.ietf.org/doc/html/rfc2923"
+  - "A firewall that lets the handshake through and drops what follows: then small packets get lost, too."
+references: ["https://datatracker.ietf.org/doc/html/rfc2923", "https://www.rfc-editor.org/rfc/rfc2923"]
 fix:
   - advice: |
       Give both machines the same MTU as the others, and persist it in the network configuration:
         ip link set {device} mtu {usual_mtu}
       Find the largest packet that gets through, or let ICMP "fragmentation needed" pass:
         ping -M do -s 1472 {host}
+cases:
+  from_here:
+    message: "large packets get lost between {node:node} and this machine (MTU): {why}"
+    evidence:
+      - { source: "PING to {node}", text: "small packets are answered, one of 9,000 bytes is not" }
+  capture:
+    key: [host]
+    subjects: []
+    sql: |
+      SELECT f.client_host AS host, MIN(f.server) AS server, COUNT(DISTINCT f.server) AS servers,
+        COUNT(*) AS connections, PRINTF('%.1f', MAX(f.client_unheard_s + f.server_unheard_s)) AS seconds,
+        MIN(f.stream) AS stream, MIN(f.first_frame) AS frame
+      FROM flow AS f
+      -- The handshake was answered, but not the first full segment, however often it was retransmitted.
+      WHERE f.handshake = 'answered' AND f.retransmissions >= 3
+        AND (f.client_unheard_s >= 1 AND f.client_bytes BETWEEN 1000 AND 9000
+          OR f.server_unheard_s >= 1 AND f.server_bytes BETWEEN 1000 AND 9000)
+      GROUP BY f.client_host
+      HAVING COUNT(*) >= 2
+    message: >-
+      {host} connects to {servers:plural(server)}, and then each full-size packet is lost, for example to {server:node}:
+      the path MTU is too small
+    explains:
+      - traffic/retransmissions
+      - traffic/dead-peer
+      - traffic/half-open-link
+      - traffic/server-not-reading
+      - traffic/network-slow
+      - traffic/pfail
+      - traffic/lonely-suspicion
+      - traffic/node-failed
+      - traffic/bus-slow
+      - traffic/cluster-state-down
+      - traffic/clusterdown
+    evidence:
+      - { source: "{host} to {server:node}",
+          text: "{connections:plural(connection)}, up to {seconds} s unacknowledged, tcp.stream eq {stream}" }
+    fix:
+      - advice: |
+          Find the largest packet that gets through, from {host}, and set that on all machines, or let ICMP type 3 code
+          4 pass:
+            ping -M do -s 1472 -c 3 HOST; ping -M do -s 1372 -c 3 HOST
+            ip link set dev eth0 mtu 1400
 tests:
   - name: jumbo frames on two machines, and a switch that doesn't take them
     given:
-      broken_contact: [{ origin: "d:7000", target: "a:7000", purpose: replication, rung: packets, result: large_lost, source: x }]
+      broken_contact:
+        - { origin: "d:7000", target: "a:7000", purpose: replication, rung: packets, result: large_lost, source: x }
       network_card:
         - { node: "a:7000", device: eth0, mtu: 9000 }
         - { node: "b:7000", device: eth0, mtu: 1500 }
@@ -76,15 +127,17 @@ tests:
         - { node: "d:7000", device: eth0, mtu: 9000 }
       node: [{ node: "a:7000", host: a }, { node: "d:7000", host: d }]
     expect: [{ node: "a:7000", other: "d:7000", mtu: 9000, usual_mtu: 1500 }]
-  - name: all are alike, and the way between two takes less
+  - name: all are alike, and the path between two takes less
     given:
-      broken_contact: [{ origin: "a:7000", target: "d:7000", purpose: bus, rung: packets, result: large_lost, source: x }]
+      broken_contact:
+        - { origin: "a:7000", target: "d:7000", purpose: bus, rung: packets, result: large_lost, source: x }
       network_card: [{ node: "a:7000", device: eth0, mtu: 1500 }, { node: "d:7000", device: eth0, mtu: 1500 }]
       node: [{ node: "d:7000", host: d }]
-    expect: [{ why: something between them lets only smaller ones through }]
+    expect: [{ why: path }]
   - name: silence between machines with usual interfaces
     given:
-      broken_contact: [{ origin: "a:7000", target: "d:7000", purpose: bus, rung: data, result: silent, holds: packets, source: x }]
+      broken_contact:
+        - { origin: "a:7000", target: "d:7000", purpose: bus, rung: data, result: silent, holds: packets, source: x }
       network_card: [{ node: "a:7000", device: eth0, mtu: 1500 }, { node: "d:7000", device: eth0, mtu: 1500 }]
       node: [{ node: "d:7000", host: d }]
     expect: []
@@ -92,4 +145,20 @@ tests:
     given:
       node: [{ node: "a:1", host: a }, { node: "b:1", host: b }]
       probe: [{ kind: path, node: "a:1", result: large_lost }, { kind: path, node: "b:1", result: clear }]
-    expect: [{ node: "a:1", peer: this machine }]
+    expect: [{ node: "a:1", case: from_here }]
+  - name: in a capture, a path of 1400 bytes between machines of 1500
+    given:
+      flow:
+        - { kind: bus, client_host: a, server: "b:17000", handshake: answered, client_bytes: 1448, server_bytes: 0,
+            retransmissions: 12, client_unheard_s: 5.0, server_unheard_s: 0.0, stream: 1, first_frame: 1 }
+        - { kind: bus, client_host: a, server: "c:17000", handshake: answered, client_bytes: 1448, server_bytes: 0,
+            retransmissions: 12, client_unheard_s: 5.0, server_unheard_s: 0.0, stream: 2, first_frame: 2 }
+    expect: [{ case: capture, host: a, server: "b:17000", servers: 2, seconds: "5.0" }]
+  - name: in a capture, a firewall that forgot a connection, and packets lost at random
+    given:
+      flow:
+        - { kind: resp, client_host: a, server: "b:7000", handshake: missed, client_bytes: 1448, server_bytes: 0,
+            retransmissions: 12, client_unheard_s: 5.0, server_unheard_s: 0.0, stream: 1, first_frame: 1 }
+        - { kind: resp, client_host: a, server: "b:7000", handshake: answered, client_bytes: 90448, server_bytes: 9000,
+            retransmissions: 12, client_unheard_s: 0.4, server_unheard_s: 0.2, stream: 2, first_frame: 2 }
+    expect: []

@@ -6,31 +6,37 @@ subjects: [node]
 confirm: 2s
 sql: |
   WITH link AS (
-    SELECT l.observer AS node, 'from' AS way, l.age_ms AS age_ms, p.uptime_seconds AS other_uptime
+    SELECT l.observer AS node, 'from' AS direction, l.age_ms AS age_ms, p.uptime_seconds AS other_uptime
     FROM bus_link AS l JOIN node AS p ON p.node = l.peer
     WHERE l.direction = 'to'
     UNION ALL
-    SELECT l.peer AS node, 'to' AS way, l.age_ms AS age_ms, p.uptime_seconds AS other_uptime
+    SELECT l.peer AS node, 'to' AS direction, l.age_ms AS age_ms, p.uptime_seconds AS other_uptime
     FROM bus_link AS l JOIN node AS p ON p.node = l.observer
     WHERE l.direction = 'to'
   ), side AS (
     -- Both ends have run for an hour, and the link between them is younger than a minute.
-    SELECT k.node AS node, k.way AS way, SUM(k.age_ms < 60000 AND k.other_uptime > 3600) AS young, COUNT(*) AS links,
-      MIN(k.age_ms) / 1000 AS youngest_seconds
+    SELECT k.node AS node, k.direction AS direction, SUM(k.age_ms < 60000 AND k.other_uptime > 3600) AS young,
+      COUNT(*) AS links, MIN(k.age_ms) / 1000 AS youngest_seconds
     FROM link AS k JOIN node AS n ON n.node = k.node AND n.uptime_seconds > 3600
-    GROUP BY k.node, k.way
+    GROUP BY k.node, k.direction
   )
-  -- Most of the links that it makes, or most of two and more that are made to it: a single one may be the other end's.
-  SELECT s.node AS node, s.way AS way, MAX(s.young) AS young, s.links AS links, s.youngest_seconds AS youngest_seconds
+  -- Most of its outgoing links, or most of two or more incoming ones: a single one may be the other end's fault.
+  SELECT s.node AS node, s.direction AS direction, MAX(s.young) AS young, s.links AS links,
+    s.youngest_seconds AS youngest_seconds
   FROM side AS s
-  WHERE s.young * 2 > s.links AND (s.way = 'from' OR s.links > 1)
+  WHERE s.young * 2 > s.links AND (s.direction = 'from' OR s.links > 1)
   GROUP BY s.node
-message: "{young} of {links} bus links {way} {node:node} are under a minute old, though both ends have run for hours"
+message: >-
+  {young} of {links} bus links {direction} {node:node} are under a minute old, though both ends have run for hours
 impact: "while a link reconnects the two nodes can't communicate; votes and failure reports are lost"
+words:
+  direction:
+    from: "from"
+    to: "to"
 explain: |
-  A bus link lasts as long as both processes. If most of a node's links are new, something breaks them: a firewall that drops
-  idle or long connections, full buffers, or pauses of the node longer than half of cluster-node-timeout, after which the others
-  reopen the link. If only the links to a node are new, the problem is the path to its bus port.
+  A bus link lasts as long as both processes. If most of a node's links are new, something breaks them: a firewall that
+  drops idle or long connections, full buffers, or pauses of the node longer than half of cluster-node-timeout, after
+  which the others reopen the link. If only the links to a node are new, the problem is the path to its bus port.
   By hand: CLUSTER LINKS shows the time at which each link was made.
 explains: []
 evidence:
@@ -38,11 +44,11 @@ evidence:
 falsepositives:
   - "The process, or the one at the other end, was started a moment ago."
   - "A network interruption that has just ended."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
   - advice: |
-      Look for what breaks the connections of {node}: firewall timeouts, its own pauses (LATENCY, slow log), a network that drops packets.
+      Look for what breaks the connections of {node}: firewall timeouts, its own pauses (LATENCY, slow log), a network
+      that drops packets.
 tests:
   - name: most links are young
     given:
@@ -53,7 +59,7 @@ tests:
         - { node: "h:9001", uptime_seconds: 90000 }
         - { node: "h:9002", uptime_seconds: 90000 }
         - { node: "h:9003", uptime_seconds: 90000 }
-    expect: [{ node: "h:9001", young: 2, links: 2, way: from, youngest_seconds: 4 }]
+    expect: [{ node: "h:9001", young: 2, links: 2, direction: from, youngest_seconds: 4 }]
   - name: the links to one node, and only those
     given:
       bus_link:
@@ -69,13 +75,11 @@ tests:
         - { node: "h:9001", uptime_seconds: 90000 }
         - { node: "h:9002", uptime_seconds: 90000 }
         - { node: "h:9003", uptime_seconds: 90000 }
-    expect: [{ node: "h:9003", way: to, young: 2, links: 2, youngest_seconds: 0 }]
+    expect: [{ node: "h:9003", direction: to, young: 2, links: 2, youngest_seconds: 0 }]
   - name: the others were started a moment ago
     given:
       bus_link: [{ observer: "h:9001", peer: "h:9002", direction: to, age_ms: 9000 }]
-      node:
-        - { node: "h:9001", uptime_seconds: 90000 }
-        - { node: "h:9002", uptime_seconds: 12 }
+      node: [{ node: "h:9001", uptime_seconds: 90000 }, { node: "h:9002", uptime_seconds: 12 }]
     expect: []
   - name: one of two links
     given:

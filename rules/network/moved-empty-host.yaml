@@ -11,13 +11,15 @@ sql: |
 message: "{node:node} redirects without an address (cluster-preferred-endpoint-type unknown-endpoint)"
 impact: "clients that do not know this form try to connect to an empty host"
 explain: |
-  With unknown-endpoint a redirection reads "MOVED 3300 :6379", and CLUSTER SLOTS has no address: the client must use the one by
-  which it reached this node. That suits one load balancer in front of each port, and nothing else. Many client libraries
-  added support late.
+  With unknown-endpoint a redirection reads "MOVED 3300 :6379", and CLUSTER SLOTS has no address: the client must use
+  the one by which it reached this node. That suits one load balancer in front of each port, and nothing else. Many
+  client libraries added support late.
+  A capture shows such redirects to a client that then connects nowhere else.
   By hand: ask for a key of another node and look at the answer.
 explains:
   - clients/client-not-cluster-aware
   - config/running-differs-from-file
+replaces: [traffic/moved-empty-host]
 evidence:
   - { node: node, config: cluster-preferred-endpoint-type }
 falsepositives:
@@ -26,6 +28,7 @@ references:
   - "redis/redis#12273"
   - "phpredis/phpredis#2646"
   - "redis/ioredis#1025"
+  - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - title: "make {node} give clients its address"
     risk: safe
@@ -34,12 +37,45 @@ fix:
     undo: [CONFIG, SET, cluster-preferred-endpoint-type, unknown-endpoint]
     check: { gone_within: 5s }
   - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
+cases:
+  capture:
+    sql: |
+      SELECT r.node AS node, r.client AS client, SUM(r.count) AS count, MIN(r.first_frame) AS first_frame,
+        MIN(r.target_port) AS port
+      FROM redirect AS r
+      WHERE r.target_host IS NULL AND r.count >= 3
+        AND NOT EXISTS (
+          SELECT 1 FROM flow AS f
+          WHERE f.client_host = r.client AND f.server <> r.node AND f.last_frame > r.first_frame
+        )
+      GROUP BY r.node, r.client
+    message: >-
+      {node:node} redirects {client} to port {port} with no host: {count:plural(time)}, first in frame {first_frame}
+    impact: "a client that does not support this form can't use the slots of other nodes"
+    explains:
+      - traffic/moved-no-refresh
+      - traffic/wrong-node
+    evidence:
+      - { source: "{node:node} to {client}", text: "MOVED to an empty host, port {port}: first in frame {first_frame}" }
+    fix:
+      - advice: |
+          Announce a hostname on every node, or go back to addresses:
+            redis-cli -u redis://{node} CONFIG SET cluster-preferred-endpoint-type ip
 tests:
   - name: set on one node
     given:
       config: [{ node: "h:9001", name: cluster-preferred-endpoint-type, value: unknown-endpoint, origin: live }]
     expect: [{ node: "h:9001" }]
-  - name: addresses are told
-    given:
-      config: [{ node: "h:9001", name: cluster-preferred-endpoint-type, value: ip, origin: live }]
+  - name: clients get addresses
+    given: { config: [{ node: "h:9001", name: cluster-preferred-endpoint-type, value: ip, origin: live }] }
     expect: []
+  - name: in a capture, the client stays where it is
+    given:
+      redirect:
+        - { client: h9, node: "h1:7001", kind: moved, slot: 5, target: ":7002", target_port: 7002, count: 3,
+            first_frame: 5 }
+      flow:
+        - { client_host: h9, server: "h1:7001", last_frame: 90 }
+        - { client_host: h9, server: "h1:7002", last_frame: 4 }
+        - { client_host: h8, server: "h1:7002", last_frame: 90 }
+    expect: [{ case: capture, node: "h1:7001", client: h9, count: 3, port: 7002 }]

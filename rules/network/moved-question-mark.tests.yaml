@@ -1,61 +1,43 @@
 tests:
-  - name: "names are wanted, one node has none, but config.node is h:9002"
+  - name: one of three has no name, and clients get addresses
     given:
       config:
-        - { node: "h:9002", name: cluster-preferred-endpoint-type, value: hostname, origin: live }
-        - { node: "h:9001", name: cluster-announce-hostname, value: "a.example", origin: live }
-        - { node: "h:9002", name: cluster-announce-hostname, value: "", origin: live }
-      node:
-        - { node: "h:9001", known_nodes: 2 }
-        - { node: "h:9002", known_nodes: 2 }
+        - { node: "h:1", name: cluster-announce-hostname, value: a, origin: live }
+        - { node: "h:2", name: cluster-announce-hostname, value: b, origin: live }
+        - { node: "h:3", name: cluster-announce-hostname, value: "", origin: live }
+        - { node: "h:1", name: cluster-preferred-endpoint-type, value: ip, origin: live }
+      node: [{ node: "h:1", known_nodes: 3 }, { node: "h:2", known_nodes: 3 }, { node: "h:3", known_nodes: 3 }]
     expect: []
-  - name: names are wanted, one node has none, but config.name is bind
+  - name: no node has a name, one is not a member yet, and files say otherwise
     given:
       config:
-        - { node: "h:9001", name: bind, value: hostname, origin: live }
-        - { node: "h:9001", name: cluster-announce-hostname, value: "a.example", origin: live }
-        - { node: "h:9002", name: cluster-announce-hostname, value: "", origin: live }
+        - { node: "h:1", name: cluster-preferred-endpoint-type, value: hostname, origin: live }
+        - { node: "h:2", name: cluster-preferred-endpoint-type, value: hostname, origin: /redis.conf }
+        - { node: "h:1", name: cluster-announce-hostname, value: "", origin: live }
+        - { node: "h:2", name: cluster-announce-hostname, value: "", origin: live }
+        - { node: "h:2", name: cluster-announce-hostname, value: "", origin: /redis.conf }
+        - { node: "h:3", name: cluster-announce-hostname, value: "", origin: live }
+        - { node: "h:4", name: cluster-announce-hostname, value: d, origin: live }
       node:
-        - { node: "h:9001", known_nodes: 2 }
-        - { node: "h:9002", known_nodes: 2 }
-    expect: []
-  - name: names are wanted, one node has none, but config.origin is empty
+        - { node: "h:1", known_nodes: 3 }
+        - { node: "h:2", known_nodes: 3 }
+        - { node: "h:3", known_nodes: 1 }
+        - { node: "h:4", known_nodes: 3 }
+    expect: [{ node: "h:1", nameless: 1, other: "h:2" }]
+  - name: one member has no name, and neither have a spare node and a file
     given:
       config:
-        - { node: "h:9001", name: cluster-preferred-endpoint-type, value: hostname, origin: "" }
-        - { node: "h:9001", name: cluster-announce-hostname, value: "a.example", origin: live }
-        - { node: "h:9002", name: cluster-announce-hostname, value: "", origin: live }
+        - { node: "h:1", name: cluster-announce-hostname, value: a, origin: live }
+        - { node: "h:1", name: cluster-announce-hostname, value: "", origin: /redis.conf }
+        - { node: "h:2", name: cluster-announce-hostname, value: b, origin: live }
+        - { node: "h:3", name: cluster-announce-hostname, value: "", origin: live }
+        - { node: "h:4", name: cluster-announce-hostname, value: "", origin: live }
+        - { node: "h:3", name: cluster-preferred-endpoint-type, value: hostname, origin: live }
+        - { node: "h:1", name: cluster-preferred-endpoint-type, value: hostname, origin: live }
+        - { node: "h:1", name: cluster-preferred-endpoint-type, value: hostname, origin: /redis.conf }
       node:
-        - { node: "h:9001", known_nodes: 2 }
-        - { node: "h:9002", known_nodes: 2 }
-    expect: []
-  - name: names are wanted, one node has none, but config.name is bind (2)
-    given:
-      config:
-        - { node: "h:9001", name: cluster-preferred-endpoint-type, value: hostname, origin: live }
-        - { node: "h:9001", name: cluster-announce-hostname, value: "a.example", origin: live }
-        - { node: "h:9002", name: bind, value: "", origin: live }
-      node:
-        - { node: "h:9001", known_nodes: 2 }
-        - { node: "h:9002", known_nodes: 2 }
-    expect: []
-  - name: names are wanted, one node has none, but config.origin is empty (2)
-    given:
-      config:
-        - { node: "h:9001", name: cluster-preferred-endpoint-type, value: hostname, origin: live }
-        - { node: "h:9001", name: cluster-announce-hostname, value: "a.example", origin: live }
-        - { node: "h:9002", name: cluster-announce-hostname, value: "", origin: "" }
-      node:
-        - { node: "h:9001", known_nodes: 2 }
-        - { node: "h:9002", known_nodes: 2 }
-    expect: []
-  - name: names are wanted, one node has none, but node.known_nodes is 1
-    given:
-      config:
-        - { node: "h:9001", name: cluster-preferred-endpoint-type, value: hostname, origin: live }
-        - { node: "h:9001", name: cluster-announce-hostname, value: "a.example", origin: live }
-        - { node: "h:9002", name: cluster-announce-hostname, value: "", origin: live }
-      node:
-        - { node: "h:9001", known_nodes: 2 }
-        - { node: "h:9002", known_nodes: 1 }
-    expect: []
+        - { node: "h:1", known_nodes: 3 }
+        - { node: "h:2", known_nodes: 3 }
+        - { node: "h:3", known_nodes: 3 }
+        - { node: "h:4", known_nodes: 1 }
+    expect: [{ case: nameless_node, node: "h:3", nodes: 1 }]

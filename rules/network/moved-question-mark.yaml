@@ -5,39 +5,38 @@ for: cluster
 key: [node]
 subjects: [node]
 sql: |
-  WITH nameless AS MATERIALIZED (
-    SELECT h.node AS node
-    FROM config AS h
-    JOIN node AS n ON n.node = h.node AND n.known_nodes > 1
-    WHERE h.origin = 'live' AND h.name = 'cluster-announce-hostname' AND h.value = ''
-    -- A single one without a name is nameless-node.
-    AND (SELECT COUNT(*) FROM config AS o WHERE o.origin = 'live' AND o.name = 'cluster-announce-hostname' AND o.value <> '') * 2
-      <= (SELECT COUNT(*) FROM config AS o WHERE o.origin = 'live' AND o.name = 'cluster-announce-hostname')
-  ),
-  teller AS MATERIALIZED (
-    SELECT t.node AS node FROM config AS t
-    WHERE t.origin = 'live' AND t.name = 'cluster-preferred-endpoint-type' AND t.value = 'hostname'
+  WITH hostname AS MATERIALIZED (
+    SELECT h.node AS node, h.value AS name FROM config AS h
+    WHERE h.origin = 'live' AND h.name = 'cluster-announce-hostname'
+      AND h.node IN (SELECT n.node FROM node AS n WHERE n.known_nodes > 1)
   )
   SELECT t.node AS node, COUNT(*) AS nameless, MIN(h.node) AS other
-  FROM teller AS t
-  JOIN nameless AS h ON h.node <> t.node
+  FROM config AS t
+  CROSS JOIN hostname AS h ON h.node <> t.node AND h.name = ''
+  WHERE t.origin = 'live' AND t.name = 'cluster-preferred-endpoint-type' AND t.value = 'hostname'
+    -- Where most have no name, the endpoint type is the mistake.
+    AND (SELECT SUM(o.name <> '') * 2 <= COUNT(*) FROM hostname AS o)
   GROUP BY t.node
-message: "{node:node} gives clients host names only, and {nameless:plural(node has|nodes have)} none, for example {other:node}"
+message: >-
+  {node:node} gives clients host names only, and {nameless:plural(node has|nodes have)} none, for example {other:node}
 impact: "clients that ask it for keys of the nameless nodes get MOVED with a question mark as the host, and fail"
 explain: |
-  cluster-preferred-endpoint-type hostname makes a node name the others by their cluster-announce-hostname in redirections and
-  in CLUSTER SLOTS. A node that has announced none appears as "?". Nothing else shows it: the nodes use addresses among themselves.
+  cluster-preferred-endpoint-type hostname makes a node name the others by their cluster-announce-hostname in
+  redirections and in CLUSTER SLOTS. A node that has announced none appears as "?". Nothing else shows it: the nodes use
+  addresses among themselves.
   By hand: CLUSTER SLOTS on this node shows "?" for others.
 explains:
   - config/running-differs-from-file
+replaces: [network/nameless-node]
 evidence:
   - { node: node, config: cluster-preferred-endpoint-type }
   - { node: other, config: cluster-announce-hostname }
 falsepositives:
-  - "Host names are set on all nodes."
-  - "The endpoint type is ip."
+  - "Host names are set on all nodes, or the endpoint type is ip."
+  - "A node that is being set up, and gets its name in a moment."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
+  - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
   - title: "make {node} give clients addresses instead of host names"
     risk: safe
@@ -47,9 +46,43 @@ fix:
     check: { gone_within: 5s }
   - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
   - advice: |
-      If clients need host names (TLS certificates, names that are resolved differently outside), announce one on each node instead:
+      If clients need host names (TLS certificates, names that are resolved differently outside), announce one on each
+      node instead:
         redis-cli -u redis://{other} CONFIG SET cluster-announce-hostname NAME
         redis-cli -u redis://{other} CONFIG REWRITE
+cases:
+  nameless_node:
+    sql: |
+      WITH hostname AS MATERIALIZED (
+        SELECT h.node AS node, h.value AS name FROM config AS h
+        WHERE h.origin = 'live' AND h.name = 'cluster-announce-hostname'
+          AND h.node IN (SELECT n.node FROM node AS n WHERE n.known_nodes > 1)
+      )
+      SELECT h.node AS node, COUNT(*) AS nodes, MIN(t.node) AS other,
+        (SELECT MIN(o.name) FROM hostname AS o WHERE o.name <> '') AS example
+      FROM config AS t
+      CROSS JOIN hostname AS h ON h.node <> t.node AND h.name = ''
+      WHERE t.origin = 'live' AND t.name = 'cluster-preferred-endpoint-type' AND t.value = 'hostname'
+        -- Where most have a name, the missing one is the mistake.
+        AND (SELECT SUM(o.name <> '') * 2 > COUNT(*) FROM hostname AS o)
+      GROUP BY h.node
+    message: >-
+      {node:node} announces no host name, and {nodes:plural(node gives|nodes give)} clients host names only: clients are
+      sent to "?"
+    impact: >-
+      a client that asks another node for keys of {node:node} gets MOVED with a question mark as the host, and fails
+    explains:
+      - network/hostname-missing-or-stale
+      - network/hostname-unresolvable
+      - config/running-differs-from-file
+    evidence:
+      - { node: node, config: cluster-announce-hostname }
+      - { node: other, config: cluster-preferred-endpoint-type }
+    fix:
+      - advice: |
+          Give it a name that resolves to it, like the others, for example {example}:
+            redis-cli -u redis://{node} CONFIG SET cluster-announce-hostname NAME
+            redis-cli -u redis://{node} CONFIG REWRITE
 tests:
   - name: names are wanted, one node has none
     given:
@@ -57,9 +90,7 @@ tests:
         - { node: "h:9001", name: cluster-preferred-endpoint-type, value: hostname, origin: live }
         - { node: "h:9001", name: cluster-announce-hostname, value: a.example, origin: live }
         - { node: "h:9002", name: cluster-announce-hostname, value: "", origin: live }
-      node:
-        - { node: "h:9001", known_nodes: 2 }
-        - { node: "h:9002", known_nodes: 2 }
+      node: [{ node: "h:9001", known_nodes: 2 }, { node: "h:9002", known_nodes: 2 }]
     expect: [{ node: "h:9001", nameless: 1, other: "h:9002" }]
   - name: all have names
     given:
@@ -67,16 +98,21 @@ tests:
         - { node: "h:9001", name: cluster-preferred-endpoint-type, value: hostname, origin: live }
         - { node: "h:9001", name: cluster-announce-hostname, value: a.example, origin: live }
         - { node: "h:9002", name: cluster-announce-hostname, value: b.example, origin: live }
-      node:
-        - { node: "h:9001", known_nodes: 2 }
-        - { node: "h:9002", known_nodes: 2 }
+      node: [{ node: "h:9001", known_nodes: 2 }, { node: "h:9002", known_nodes: 2 }]
     expect: []
-  - name: addresses are told, names do not matter
+  - name: clients get addresses, so names do not matter
     given:
       config:
         - { node: "h:9001", name: cluster-preferred-endpoint-type, value: ip, origin: live }
         - { node: "h:9002", name: cluster-announce-hostname, value: "", origin: live }
-      node:
-        - { node: "h:9001", known_nodes: 2 }
-        - { node: "h:9002", known_nodes: 2 }
+      node: [{ node: "h:9001", known_nodes: 2 }, { node: "h:9002", known_nodes: 2 }]
     expect: []
+  - name: one of three has no name
+    given:
+      config:
+        - { node: "h:1", name: cluster-announce-hostname, value: a, origin: live }
+        - { node: "h:2", name: cluster-announce-hostname, value: b, origin: live }
+        - { node: "h:3", name: cluster-announce-hostname, value: "", origin: live }
+        - { node: "h:1", name: cluster-preferred-endpoint-type, value: hostname, origin: live }
+      node: [{ node: "h:1", known_nodes: 3 }, { node: "h:2", known_nodes: 3 }, { node: "h:3", known_nodes: 3 }]
+    expect: [{ case: nameless_node, node: "h:3", nodes: 1, other: "h:1", example: a }]

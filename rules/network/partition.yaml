@@ -5,20 +5,23 @@ key: []
 subjects: []
 confirm: 2s
 sql: |
-  SELECT MAX(p.part) AS parts, SUM(p.part > 1) AS cut_off, GROUP_CONCAT(CASE WHEN p.part > 1 THEN p.node END, ' ') AS nodes,
+  SELECT MAX(p.part) AS parts, SUM(p.part > 1) AS cut_off,
+    GROUP_CONCAT(CASE WHEN p.part > 1 THEN p.node END, ' ') AS nodes,
     MAX(p.has_majority) AS has_majority, MIN(CASE WHEN p.part = 1 THEN p.node END) AS main,
     MAX(CASE WHEN p.part = 1 THEN p.owners END) AS owners
   FROM partition AS p
   LEFT JOIN probe AS b ON b.kind = 'bus-port' AND b.node = p.node AND b.result IN ('refused', 'timed_out')
   -- Where the bus port of each lost node is closed, that is the finding.
-  HAVING MAX(p.part) > 1 AND SUM(p.part > 1 AND b.node IS NULL) > 0
+  HAVING SUM(p.part > 1 AND b.node IS NULL) > 0
 message: "the cluster has split into {parts} partitions; {cut_off:plural(node)} cut off: {nodes}"
-impact: "masters in a minority partition stop accepting writes after cluster-node-timeout, and earlier writes may be lost"
+impact: >-
+  masters in a minority partition stop accepting writes after cluster-node-timeout, and earlier writes may be lost
 explain: |
-  All these nodes answer rcdoctor, but each side suspects the other: their bus connections are broken in both directions. The
-  partition with more than half of the slot owners keeps working, elects replacements and wins when the partitions rejoin. The
-  other masters then step down, and lose the writes that they accepted meanwhile.
+  All these nodes answer rcdoctor, but each side suspects the other: their bus connections are broken in both
+  directions. The partition with more than half of the slot owners keeps working, elects replacements and wins when the
+  partitions rejoin. The other masters then step down, and lose the writes that they accepted meanwhile.
   If no partition has a majority, no election can succeed and the whole cluster stops.
+  In a capture two masters each report the other as failed, while both keep sending.
   By hand: CLUSTER NODES on both sides, and compare who is marked fail or fail?.
 explains:
   - network/bus-port-blocked
@@ -32,26 +35,63 @@ explains:
   - topology/epoch-view-disagreement
   - topology/failover-stuck
   - clients/clusterdown-errors
+replaces: [traffic/split-brain]
 evidence:
   - { source: "CLUSTER NODES of all nodes", text: "cut off from {main} and its partition: {nodes}" }
   - { source: "most slot owners in one part", text: "{owners}; a majority (1) or not (0): {has_majority}" }
 falsepositives:
   - "One node that is marked fail wrongly, but sees the others itself."
   - "A link in one direction only: that is bus-port-blocked or peer-link-broken."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
+  - "A node that was frozen says so for a moment about all others when it wakes up."
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
   - advice: |
-      Open the network between {main} and {nodes}: the bus ports (client port + 10000 unless configured), in both directions.
+      Open the network between {main} and {nodes}: the bus ports (client port + 10000 unless configured), in both
+      directions.
         nc -vz HOST BUSPORT         from either side
       Until then send no writes to the minority partition.
+cases:
+  capture:
+    key: [node, other]
+    subjects: { node: node, other: node }
+    sql: |
+      SELECT a.reporter AS node, b.reporter AS other, MIN(a.first_frame) AS first_frame,
+        a.count + b.count AS count, CAST(MIN(a.seconds, b.seconds) AS INTEGER) AS seconds
+      FROM bus_gossip AS a
+      JOIN bus_gossip AS b ON b.reporter = a.subject AND b.subject = a.reporter AND b.state IN ('fail', 'fail?')
+      JOIN bus_node AS m ON m.node = a.reporter AND m.role = 'master' AND m.slot_count > 0
+      JOIN bus_node AS n ON n.node = b.reporter AND n.role = 'master' AND n.slot_count > 0
+      WHERE a.state IN ('fail', 'fail?') AND a.reporter < b.reporter
+        -- Both send at the same time, so both are up.
+        AND a.first_frame < b.last_frame AND b.first_frame < a.last_frame
+        -- A node that keeps coming back stalls now and then: flapping.
+        AND (SELECT COUNT(*) FROM traffic_event AS k
+          WHERE k.kind = 'back' AND k.node IN (a.reporter, b.reporter)) < 2
+      GROUP BY a.reporter, b.reporter
+    message: "{node:node} and {other:node} are up but consider each other failed: first in frame {first_frame}"
+    impact: "the network is partitioned; on the majority side a failover begins, and writes on the other side are lost"
+    explains:
+      - traffic/pfail
+      - traffic/lonely-suspicion
+      - traffic/node-failed
+      - traffic/clusterdown
+      - traffic/cluster-state-down
+      - traffic/bus-port-blocked
+      - traffic/half-open-link
+      - traffic/epoch-lag
+      - traffic/slot-claimed-twice
+      - traffic/keys-missing
+    evidence:
+      - { source: "{node:node} and {other:node}",
+          text: "gossip of each about the other: fail or fail?, first in frame {first_frame}" }
+    fix:
+      - advice: |
+          Look for the break between the machines of {node} and {other}: nc -vz to the bus ports, both ways; firewall,
+          routes, switches.
 tests:
   - name: one node, whose bus port is closed
     given:
-      partition:
-        - { node: "h:1", part: 1 }
-        - { node: "h:2", part: 1 }
-        - { node: "h:3", part: 2 }
+      partition: [{ node: "h:1", part: 1 }, { node: "h:2", part: 1 }, { node: "h:3", part: 2 }]
       probe: [{ kind: bus-port, node: "h:3", result: timed_out }]
     expect: []
   - name: one shard is cut off
@@ -62,6 +102,14 @@ tests:
         - { node: "h:9003", part: 2, nodes: 1, owners: 1, has_majority: 0 }
     expect: [{ parts: 2, cut_off: 1, nodes: "h:9003", main: "h:9001", has_majority: 1, owners: 2 }]
   - name: all see one another
-    given:
-      member: [{ id: aa, node: "h:9001" }]
+    given: { member: [{ id: aa, node: "h:9001" }] }
     expect: []
+  - name: in a capture, each about the other
+    given:
+      bus_gossip:
+        - { reporter: "h1:7001", subject: "h2:7001", state: "fail?", count: 9, seconds: 3.0, first_frame: 5,
+            last_frame: 50 }
+        - { reporter: "h2:7001", subject: "h1:7001", state: fail, count: 9, seconds: 4.0, first_frame: 9,
+            last_frame: 60 }
+      bus_node: [{ node: "h1:7001", role: master, slot_count: 5 }, { node: "h2:7001", role: master, slot_count: 5 }]
+    expect: [{ case: capture, node: "h1:7001", other: "h2:7001", count: 18, seconds: 3 }]

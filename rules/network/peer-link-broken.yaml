@@ -18,31 +18,33 @@ sql: |
     COALESCE(n.bus_port, n.port + 10000) AS bus_port,
     CASE WHEN EXISTS (SELECT 1 FROM replica_link AS r WHERE r.status = 'down'
         AND (r.node = l.origin AND r.master = l.target OR r.node = l.target AND r.master = l.origin))
-      THEN 'they are master and replica, and the replica gets no data'
-      ELSE 'no slot is down yet; if more links break like this, healthy nodes are replaced, and votes get lost' END AS effect,
-    CASE
-      WHEN l.rung = 'packets' THEN 'its packets get no answer'
-      WHEN l.holds = 'packets' THEN 'it connects, and then packets get lost, at least the large ones'
-      ELSE 'its pings get no answer'
-    END AS how
+      THEN 'same_shard' END AS "case",
+    CASE WHEN l.rung = 'packets' THEN 'no_connection' WHEN l.holds = 'packets' THEN 'packets_lost'
+      ELSE 'no_pong' END AS how
   FROM lost AS l
   JOIN node AS n ON n.node = l.target
   JOIN member AS m ON m.node = l.target
   -- A node that most others have lost, or that has lost most others, is a finding about that node.
   WHERE l.losers * 2 <= m.observers AND l.losses * 2 <= m.observers
 message: "{observer:node} can't reach the bus port of {node:node}, which looks healthy to most others: {how}"
-impact: "{effect}"
+impact: "no slot is down yet; if more links break like this, healthy nodes are replaced, and votes get lost"
+words:
+  how:
+    no_connection: "its packets get no answer"
+    packets_lost: "it connects, and then packets get lost, at least the large ones"
+    no_pong: "its pings get no answer"
 explain: |
-  Every node pings every other over the cluster bus, each over a connection of its own. Between these two that fails, while both
-  answer rcdoctor and hear most of the rest. If the other direction works the node is not even suspected, and only the age of the
-  unanswered ping gives it away.
-  Without an answer to the first packet a firewall or a route is in the way, for this pair of machines. If the connection is made
-  and still no ping is answered, packets above some size are dropped (MTU): a ping has more than 2,000 bytes.
+  Every node pings every other over the cluster bus, each over a connection of its own. Between these two that fails,
+  while both answer rcdoctor and hear most of the rest. If the other direction works the node is not even suspected, and
+  only the age of the unanswered ping gives it away.
+  Without an answer to the first packet a firewall or a route is in the way, for this pair of machines. If the
+  connection is made and still no ping is answered, packets above some size are dropped (MTU): a ping has more than
+  2,000 bytes.
   By hand: the fifth field of CLUSTER NODES on the first node is the time of the unanswered ping.
 explains:
   - replication/replication-link-down
   - replication/replica-lagging
-replaces: [network/half-open-bus-connection]
+replaces: [network/half-open-bus-connection, traffic/half-open-link]
 evidence:
   - { source: "{source}", text: "{text}" }
 falsepositives:
@@ -51,31 +53,77 @@ falsepositives:
 references:
   - "redis/redis#6205"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
+  - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
   - advice: |
       From the machine of {observer}, test the port, then a large packet:
         nc -vz {host} {bus_port}
         ping -M do -s 1472 {host}
         ip route get {host}
-      If the route leads to a local bridge (docker0, a VPN), its network overlaps with that of the cluster: give it another one.
-      If the port is closed, open it in the firewall of {host} or between the two. If only the large packet is lost, correct the MTU
-      on the path (tunnels, VPNs and overlay networks need a smaller one), or let ICMP "fragmentation needed" through.
+      If the route leads to a local bridge (docker0, a VPN), its network overlaps with that of the cluster: give it
+      another one.
+      If the port is closed, open it in the firewall of {host} or between the two. If only the large packet is lost,
+      correct the MTU on the path (tunnels, VPNs and overlay networks need a smaller one), or let ICMP "fragmentation
+      needed" through.
       If both get through, the connection is dead: ss -K dst {host} dport = {bus_port}
+cases:
+  same_shard:
+    impact: "they are master and replica, and the replica gets no data"
+  capture:
+    title: The bus between two nodes works in one direction only
+    key: [node, host]
+    subjects: { node: node, host: about }
+    sql: |
+      SELECT c.node AS node, c.client AS host, c.server AS server, c.count AS count, c.first_frame AS first_frame,
+        c.outcome AS outcome
+      FROM connect_failure AS c
+      JOIN bus_message AS m ON m.sender = c.node AND m.source = c.server_host AND m.destination = c.client
+        AND m.type = 'PING' AND m.last_frame > c.first_frame
+      WHERE c.bus = 1 AND (c.count >= 5 OR c.outcome = 'unanswered' AND c.syns >= 3)
+        -- Where no machine gets through, the port is closed altogether: bus-port-refused or bus-port-blocked.
+        AND EXISTS (
+          SELECT 1 FROM flow AS o WHERE o.server = c.server AND o.kind = 'bus' AND o.last_frame > c.first_frame
+            AND NOT EXISTS (SELECT 1 FROM connect_failure AS d WHERE d.server = o.server AND d.client = o.client_host)
+        )
+        -- A node that was down for a while sends before and after, and can then be reached again.
+        AND NOT EXISTS (
+          SELECT 1 FROM flow AS f
+          WHERE f.server = c.server AND f.client_host = c.client AND f.handshake = 'answered'
+            AND f.first_frame > c.first_frame
+        )
+      GROUP BY c.node, c.client, c.server, c.outcome
+    message: >-
+      {host} can't reach the bus port of {node:node}, which reaches it: {count:plural(attempt)} {outcome}, first in
+      frame {first_frame}
+    impact: >-
+      {host} considers the node failed while the node sees nothing wrong; if a majority agrees, it is marked fail
+    explains:
+      - traffic/pfail
+      - traffic/node-failed
+      - traffic/bus-port-blocked
+    evidence:
+      - { source: "{host} to {server:node}",
+          text: "SYN {outcome}: first in frame {first_frame}, while PING of {node} arrives" }
+    fix:
+      - advice: |
+          Open the bus port for {host}, too; from there: nc -vz HOST PORT
 tests:
-  - name: a firewall between two machines, one way
+  - name: a firewall between two machines, in one direction
     given:
       broken_contact:
-        - { origin: "h:9001", target: "h:9005", purpose: bus, rung: packets, result: timed_out, since_seconds: 62, source: x, text: t }
+        - { origin: "h:9001", target: "h:9005", purpose: bus, rung: packets, result: timed_out, since_seconds: 62,
+            source: x, text: t }
       member: [{ id: ee, node: "h:9005", observers: 5 }]
       node: [{ node: "h:9005", host: h, port: 9005, state: answered }]
-    expect: [{ observer: "h:9001", node: "h:9005", bus_port: 19005, how: its packets get no answer }]
+    expect: [{ observer: "h:9001", node: "h:9005", bus_port: 19005, how: no_connection }]
   - name: large packets are lost
     given:
       broken_contact:
-        - { origin: "h:9001", target: "h:9005", purpose: bus, rung: data, result: silent, holds: packets, source: x, text: t }
+        - { origin: "h:9001", target: "h:9005", purpose: bus, rung: data, result: silent, holds: packets, source: x,
+            text: t }
       member: [{ id: ee, node: "h:9005", observers: 5 }]
       node: [{ node: "h:9005", host: h, port: 9005, bus_port: 7, state: answered }]
-    expect: [{ bus_port: 7, how: "it connects, and then packets get lost, at least the large ones" }]
+    expect: [{ bus_port: 7, how: packets_lost }]
   - name: most have lost it, another finding
     given:
       broken_contact:
@@ -92,3 +140,18 @@ tests:
       member: [{ id: bb, node: "h:9002", observers: 3 }, { id: cc, node: "h:9003", observers: 3 }]
       node: [{ node: "h:9002", state: answered }, { node: "h:9003", state: answered }]
     expect: []
+  - name: a replica can't reach its master
+    given:
+      broken_contact: [{ origin: "h:9001", target: "h:9005", purpose: bus, rung: data, result: silent }]
+      member: [{ id: ee, node: "h:9005", observers: 5 }]
+      node: [{ node: "h:9005", state: answered }]
+      replica_link: [{ node: "h:9001", master: "h:9005", status: down }]
+    expect: [{ case: same_shard, how: no_pong }]
+  - name: in a capture, one direction is dropped
+    given:
+      connect_failure:
+        - { client: a, server: "b:2", server_host: b, node: "b:1", outcome: unanswered, bus: 1, syns: 3, count: 1,
+            first_frame: 5 }
+      bus_message: [{ sender: "b:1", source: b, destination: a, type: PING, last_frame: 90 }]
+      flow: [{ kind: bus, client_host: c, server: "b:2", handshake: answered, first_frame: 80, last_frame: 90 }]
+    expect: [{ case: capture, node: "b:1", host: a, outcome: unanswered }]

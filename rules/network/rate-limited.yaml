@@ -4,12 +4,15 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
-  SELECT k.node AS node, k.device AS device, k.shaper AS shaper, 'packets' AS rung FROM network_card AS k WHERE k.shaper IS NOT NULL
+  SELECT k.node AS node, k.device AS device, k.shaper AS shaper, 'packets' AS rung
+  FROM network_card AS k
+  WHERE k.shaper IS NOT NULL
 message: "a traffic shaper (tc) on {device} of the machine of {node:node} delays or drops its packets"
 impact: "replies, replication and pings share the limited rate: clients wait and replicas fall behind"
 explain: |
-  A queueing discipline such as tbf, htb or netem limits what an interface sends. It may be left over from a test, or come from the
-  bandwidth limit of a container. It is reported only if packets are waiting in it, or if it has dropped more than one in a hundred.
+  A queueing discipline such as tbf, htb or netem limits what an interface sends. It may be left over from a test, or
+  come from the bandwidth limit of a container. It is reported only if packets are waiting in it, or if it has dropped
+  more than one in a hundred.
 explains:
   - network/way-slow
   - network/packet-loss
@@ -25,8 +28,7 @@ evidence:
   - { source: "tc -s qdisc", text: "{shaper}" }
 falsepositives:
   - "The limit is meant, and applies to other traffic of the machine."
-references:
-  - "https://man7.org/linux/man-pages/man8/tc.8.html"
+references: ["https://man7.org/linux/man-pages/man8/tc.8.html"]
 fix:
   - advice: |
       Raise the limit, or remove it, as root on that machine:

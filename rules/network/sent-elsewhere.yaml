@@ -5,33 +5,43 @@ key: [node]
 subjects: [node]
 sql: |
   WITH wrong AS (
-    SELECT p.node AS node, p.peer AS peer, p.home AS home, p.device AS device, p.route AS route, p.card AS card, k.card AS real_card,
-      CASE WHEN p.device IS NULL AND p.route GLOB '[bputr]* *.*' AND p.route NOT GLOB '*:*' THEN 'a route makes it drop them'
-        WHEN p.device IS NULL THEN 'its routing table has no route to them'
-        WHEN p.device <> p.home THEN 'a route sends them to another interface'
-        WHEN p.near AND p.gateway IS NOT NULL THEN 'a route sends them to a router, though both are on the same network'
-        ELSE 'it has another machine''s MAC address for them' END AS how
+    SELECT p.node AS node, p.peer AS peer, p.home AS home, p.device AS device, p.route AS route, p.card AS card,
+      k.card AS real_card,
+      CASE WHEN p.device IS NULL AND p.route GLOB '[bputr]* *.*' AND p.route NOT GLOB '*:*' THEN 'blackhole'
+        WHEN p.device IS NULL THEN 'no_route'
+        WHEN p.device <> p.home THEN 'interface'
+        WHEN p.near AND p.gateway IS NOT NULL THEN 'router'
+        ELSE 'mac' END AS how
     FROM network_path AS p
     LEFT JOIN network_card AS k ON k.node = p.peer
     WHERE p.device IS NULL OR p.device <> p.home OR p.near AND (p.gateway IS NOT NULL OR p.card <> k.card)
   )
-  SELECT w.node AS node, h.machine AS machine, w.how AS how, w.device AS device, w.home AS home, w.route AS route, COUNT(DISTINCT w.peer) AS peers,
-    MIN(w.peer) AS example, n.host AS host,
-    CASE WHEN w.how LIKE 'it has%' THEN n.host END AS neighbour, CASE WHEN w.how LIKE 'it has%' OR w.route LIKE 'RTNETLINK%' OR w.route LIKE 'local %' THEN NULL ELSE w.route END AS wrong_route,
-    CASE WHEN w.how LIKE 'it has%' THEN w.card END AS card, CASE WHEN w.how LIKE 'it has%' THEN w.real_card END AS real_card
+  SELECT w.node AS node, h.machine AS machine, w.how AS how, w.device AS device, w.home AS home, w.route AS route,
+    COUNT(DISTINCT w.peer) AS peers, MIN(w.peer) AS example, n.host AS host,
+    IIF(w.how = 'mac' OR w.route LIKE 'RTNETLINK%' OR w.route LIKE 'local %', NULL, w.route) AS wrong_route,
+    IIF(w.how = 'mac', n.host, NULL) AS neighbour, IIF(w.how = 'mac', w.card, NULL) AS card,
+    IIF(w.how = 'mac', w.real_card, NULL) AS real_card
   FROM wrong AS w
-  -- A machine may have its reasons for another way, as long as the other node is reached.
-  JOIN broken_contact AS c ON c.rung IN ('packets', 'data') AND (c.origin = w.node AND c.target = w.peer OR c.origin = w.peer AND c.target = w.node)
+  -- Another path may be intended, as long as the other node is reached.
+  JOIN broken_contact AS c ON c.rung IN ('packets', 'data')
+    AND (c.origin = w.node AND c.target = w.peer OR c.origin = w.peer AND c.target = w.node)
   -- A dead node on another address of the same machine has a local route, as it should.
   JOIN node AS n ON n.node = w.peer AND NOT (n.state = 'refused' AND COALESCE(w.route, '') LIKE 'local %')
   LEFT JOIN host_process AS h ON h.node = w.node
   GROUP BY w.node
 message: "{machine} sends packets for {peers:plural(other node)} to the wrong place: {how}"
 impact: "{machine} and these nodes can't reach each other, in either direction: its replies take the same wrong path"
+words:
+  how:
+    blackhole: "a route makes it drop them"
+    no_route: "its routing table has no route to them"
+    interface: "a route sends them to another interface"
+    router: "a route sends them to a router, though both are on the same network"
+    mac: "it has another machine's MAC address for them"
 explain: |
-  A VPN client, a container engine or a virtual switch adds its own networks. If one of them overlaps with that of the cluster, its route
-  is more specific and wins: packets for some nodes vanish in a tunnel or a bridge, while all others are reached. A stale entry in
-  the neighbour table, or two machines with one address, have the same effect.
+  A VPN client, a container engine or a virtual switch adds its own networks. If one of them overlaps with that of the
+  cluster, its route is more specific and wins: packets for some nodes vanish in a tunnel or a bridge, while all others
+  are reached. A stale entry in the neighbour table, or two machines with one address, have the same effect.
   By hand, on that machine: ip route get ADDRESS, ip neigh.
 explains:
   - slots/slot-multiple-owners
@@ -63,11 +73,11 @@ evidence:
   - { source: "{machine} ip neigh, for {example:node}", text: "{card}, but that machine has {real_card}" }
 falsepositives:
   - "Nodes that are reached over a second network on purpose: then the path works, and nothing is reported."
-references:
-  - "https://man7.org/linux/man-pages/man8/ip-route.8.html"
+references: ["https://man7.org/linux/man-pages/man8/ip-route.8.html"]
 fix:
   - advice: |
-      On {machine}, remove what sends them there: the route, or the VPN or bridge that added it, whose network needs another range:
+      On {machine}, remove what sends them there: the route, or the VPN or bridge that added it, whose network needs
+      another range:
         ip route del {wrong_route}
       For a wrong MAC address:
         ip neigh del {neighbour} dev {device}
@@ -77,16 +87,18 @@ tests:
       network_path:
         - { node: "b:7000", peer: "d:7000", device: tun0, home: eth0, near: 1, route: 10.0.0.4/30 dev tun0 }
         - { node: "b:7000", peer: "c:7000", device: eth0, home: eth0, near: 1, route: 10.0.0.0/24 dev eth0 }
-      broken_contact: [{ origin: "d:7000", target: "b:7000", purpose: bus, rung: packets, result: timed_out, source: x }]
+      broken_contact:
+        - { origin: "d:7000", target: "b:7000", purpose: bus, rung: packets, result: timed_out, source: x }
       node: [{ node: "d:7000", host: d }]
       host_process: [{ node: "b:7000", machine: db2 }]
-    expect: [{ node: "b:7000", peers: 1, how: a route sends them to another interface }]
+    expect: [{ node: "b:7000", peers: 1, how: interface }]
   - name: a route that an admin left
     given:
       network_path: [{ node: "b:7000", peer: "d:7000", home: eth0, near: 1, route: blackhole 10.0.0.4 }]
-      broken_contact: [{ origin: "d:7000", target: "b:7000", purpose: bus, rung: packets, result: timed_out, source: x }]
+      broken_contact:
+        - { origin: "d:7000", target: "b:7000", purpose: bus, rung: packets, result: timed_out, source: x }
       node: [{ node: "d:7000", host: d }]
-    expect: [{ node: "b:7000", how: a route makes it drop them, wrong_route: blackhole 10.0.0.4 }]
+    expect: [{ node: "b:7000", how: blackhole, wrong_route: blackhole 10.0.0.4 }]
   - name: two machines have one address
     given:
       network_path: [{ node: "b:7000", peer: "d:7000", device: eth0, home: eth0, near: 1, card: "02:00", route: x }]
@@ -94,12 +106,13 @@ tests:
       broken_contact: [{ origin: "b:7000", target: "d:7000", purpose: bus, rung: data, result: silent, source: x }]
       node: [{ node: "d:7000", host: d }]
     expect: [{ node: "b:7000", card: "02:00", real_card: "02:07" }]
-  - name: another way that works, and a broken one that is right
+  - name: another path that works, and a broken one that is routed correctly
     given:
       network_path:
         - { node: "b:7000", peer: "d:7000", device: eth1, home: eth0, near: 0, route: x }
         - { node: "b:7000", peer: "c:7000", device: eth0, home: eth0, near: 1, card: "02:07", route: x }
       network_card: [{ node: "c:7000", device: eth0, card: "02:07" }]
-      broken_contact: [{ origin: "b:7000", target: "c:7000", purpose: bus, rung: packets, result: timed_out, source: x }]
+      broken_contact:
+        - { origin: "b:7000", target: "c:7000", purpose: bus, rung: packets, result: timed_out, source: x }
       node: [{ node: "d:7000", host: d }, { node: "c:7000", host: c }]
     expect: []

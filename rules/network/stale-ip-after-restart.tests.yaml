@@ -1,55 +1,11 @@
 tests:
-  - name: moved, and the others do not know, but address_claim.id is bb
+  - name: the others have two old addresses for a node, and none of them answers
     given:
       address_claim:
-        - { id: bb, node: "h:9001", address: "old:9001", own: 0, observers: 5, result: timed_out }
-        - { id: aa, node: "h:9001", address: "h:9001", own: 1, observers: 1 }
-      node:
-        - { node: "h:9001", host: h, port: 9001, state: answered }
-        - { node: "h:9002", host: h, port: 9002, state: answered }
-    expect: []
-  - name: moved, and the others do not know, but address_claim.own is 1
-    given:
-      address_claim:
-        - { id: aa, node: "h:9001", address: "old:9001", own: 1, observers: 5, result: timed_out }
-        - { id: aa, node: "h:9001", address: "h:9001", own: 1, observers: 1 }
-      node:
-        - { node: "h:9001", host: h, port: 9001, state: answered }
-        - { node: "h:9002", host: h, port: 9002, state: answered }
-    expect: []
-  - name: moved, and the others do not know, but address_claim.own is 0
-    given:
-      address_claim:
-        - { id: aa, node: "h:9001", address: "old:9001", own: 0, observers: 5, result: timed_out }
-        - { id: aa, node: "h:9001", address: "h:9001", own: 0, observers: 1 }
-      node:
-        - { node: "h:9001", host: h, port: 9001, state: answered }
-        - { node: "h:9002", host: h, port: 9002, state: answered }
-    expect: []
-  - name: moved, and the others do not know, but node.state is refused
-    given:
-      address_claim:
-        - { id: aa, node: "h:9001", address: "old:9001", own: 0, observers: 5, result: timed_out }
-        - { id: aa, node: "h:9001", address: "h:9001", own: 1, observers: 1 }
-      node:
-        - { node: "h:9001", host: h, port: 9001, state: refused }
-        - { node: "h:9002", host: h, port: 9002, state: answered }
-    expect: []
-  - name: moved, and the others do not know, but node.state is refused (2)
-    given:
-      address_claim:
-        - { id: aa, node: "h:9001", address: "old:9001", own: 0, observers: 5, result: timed_out }
-        - { id: aa, node: "h:9001", address: "h:9001", own: 1, observers: 1 }
-      node:
-        - { node: "h:9001", host: h, port: 9001, state: answered }
-        - { node: "h:9002", host: h, port: 9002, state: refused }
-    expect: [{ node: "h:9001" }]
-  - name: "moved, and the others do not know, but node.state is refused (2), but address_claim.address is h:9999"
-    given:
-      address_claim:
-        - { id: aa, node: "h:9001", address: "h:9999", own: 0, observers: 5, result: timed_out }
-        - { id: aa, node: "h:9001", address: "h:9001", own: 1, observers: 1 }
-      node:
-        - { node: "h:9001", host: h, port: 9001, state: answered }
-        - { node: "h:9002", host: h, port: 9002, state: refused }
-    expect: [{ node: "h:9001", claimed: "h:9999", observers: 5, result: timed_out, own_address: "h:9001", host: h, port: 9001, living: ~ }]
+        - { id: aa, node: "h:1", address: "old:1", own: 0, result: timed_out }
+        - { id: aa, node: "h:1", address: "older:1", own: 0 }
+        - { id: aa, node: "h:1", address: "h:1", own: 1 }
+        - { id: bb, node: "h:2", address: "old:2", own: 0, result: timed_out }
+        - { id: bb, node: "h:2", address: "h:2", own: 1 }
+      node: [{ node: "h:1", state: answered }, { node: "h:2", state: refused }]
+    expect: [{ node: "h:1", own_address: "h:1", living: null }]

@@ -5,8 +5,9 @@ key: [node]
 subjects: [node, claimed]
 confirm: 2s
 sql: |
-  SELECT c.node AS node, c.address AS claimed, c.observers AS observers, c.result AS result, o.address AS own_address, n.host AS host,
-    n.port AS port, (SELECT MIN(l.node) FROM node AS l WHERE l.state = 'answered' AND l.node <> n.node) AS living
+  SELECT c.node AS node, c.address AS claimed, c.observers AS observers, c.result AS result,
+    o.address AS own_address, n.host AS host, n.port AS port,
+    (SELECT MIN(l.node) FROM node AS l WHERE l.state = 'answered' AND l.node <> n.node) AS living
   FROM address_claim AS c
   JOIN address_claim AS o ON o.id = c.id AND o.own = 1 AND o.address <> c.address
   JOIN node AS n ON n.node = c.node AND n.state = 'answered'
@@ -19,8 +20,8 @@ message: "{observers:plural(node still looks|nodes still look)} for {node:node} 
 impact: "they can't reach it, redirect clients to the old address, and it is about to be marked fail"
 explain: |
   A node that comes back with another address (a container, a lease, a new machine) tells it to the others over the bus
-  connections that it makes itself. If it knows the others only by addresses that have changed too, as after a restart of a
-  whole cluster of containers, no node finds another.
+  connections that it makes itself. If it knows the others only by addresses that have changed too, as after a restart
+  of a whole cluster of containers, no node finds another.
   By hand: compare the address of the node in CLUSTER NODES of the others with the one at which it answers.
 explains:
   - replication/replica-wrong-master-address
@@ -43,10 +44,7 @@ evidence:
 falsepositives:
   - "It was moved a moment ago, and gossip is on its way."
   - "Both addresses lead to the same node."
-references:
-  - "bitnami/charts#20395"
-  - "bitnami/charts#10774"
-  - "redis/redis#3229"
+references: ["bitnami/charts#20395", "bitnami/charts#10774", "redis/redis#3229"]
 fix:
   - title: "introduce {node} at its new address"
     risk: safe

@@ -1,34 +1,66 @@
 address-balanced:
   title: 一个地址通向多台服务器，其中有主节点
-  message: "到 {node:node} 的连接被负载均衡器、Kubernetes Service 或 DNS 分散到了{servers}上"
-  impact: "{effect}"
-  explain: "每个服务器进程都有自己的 run_id，而到这个地址的新连接得到了不同的值。除非存在复制关系，服务器之间不共享数据，而且只有主节点接受写入。手动查看：多次执行 redis-cli INFO server，比较 run_id。"
+  message: "到 {node:node} 的连接被负载均衡器、Kubernetes Service 或 DNS 分散到了一个主节点及其从节点上"
+  impact: 连接落到从节点上时，写入就会以 READONLY 失败
+  explain: "每个服务器进程都有自己的 run_id，而到这个地址的新连接得到了不同的值。除非存在复制关系，服务器之间不共享\
+    数据，而且只有主节点接受写入。手动查看：多次执行 redis-cli INFO server，比较 run_id。"
   fix:
     - |
-      让这个地址只通向唯一的主节点：按角色选择它，或者让客户端询问 Sentinel。把多个主节点之一改为从节点之前，先保存它的数据：这些数据会被覆盖。
+      让这个地址只通向唯一的主节点：按角色选择它，或者让客户端询问 Sentinel。把多个主节点之一改为从节点之前，
+      先保存它的数据：这些数据会被覆盖。
+  cases:
+    masters:
+      message: "到 {node:node} 的连接被负载均衡器、Kubernetes Service 或 DNS 分散到了互不相关的多个主节点上"
+      impact: 一个连接写入的数据，下一个连接读不到
 address-lost:
   title: 一个活着的节点宣告了错误的地址，谁也找不到它
-  message: "{observers:number} 个节点无法把人引到 {node}（{role}，{slot_count:number} 个槽）：它宣告的是 {address}，{how}"
+  message: "{observers:number} 个节点无法把人引到 {node}（{role}，{slot_count:number} 个槽）：它宣告的是 \
+    {address}，{how}"
   impact: 客户端和从节点被引向错误的地方，而 cluster_state 仍是 ok，也没有人进行故障转移
-  explain: "节点在每条消息中都把自己的地址告诉其他节点，它们再转告客户端。错误的 cluster-announce-ip、复制来的配置文件，或容器下面变了的地址，会把所有人引错。节点自己与其他节点的连接仍在，所以它被视为存活。手动查看：其他节点的 CLUSTER NODES 显示它没有地址（noaddr）或已断开（disconnected）。"
+  words:
+    how:
+      bound_elsewhere: 那里没有人；它的机器上有一个服务器绑定在另一个地址上
+      refused: 那里的两个端口都拒绝连接，而节点还活着：它的 bind 设置缺少这个地址，或者地址有误
+      unreachable: 那里的客户端端口和总线端口都不通：它绑定了别的地址、通告了错误的地址，或防火墙挡住了两者
+      loopback: 每个节点在那里找到的是自己
+      duplicate: 另一个节点的机器也有这个地址
+      other_node: 那里应答的是另一个节点，或者两台机器有这个地址
+      forwarded: 客户端在那里连到的是另一个节点：它的端口被转发了
+    address:
+      unknown_address: 另一个节点的地址
+  explain: "节点在每条消息中都把自己的地址告诉其他节点，它们再转告客户端。错误的 cluster-announce-ip、复制来的配置\
+    文件，或容器下面变了的地址，会把所有人引错。节点自己与其他节点的连接仍在，所以它被视为存活。手动查看：其他节点的 \
+    CLUSTER NODES 显示它没有地址（noaddr）或已断开（disconnected）。"
   fix:
     - |
-      在该节点的机器上（它的 ID 是 {id}）查看它监听哪些地址（ss -ltnp）：缺少的地址应写入配置文件的 bind。然后查看它宣告的地址，并设置其他节点能连到的地址：
+      在该节点的机器上（它的 ID 是 {id}）查看它监听哪些地址（ss -ltnp）：缺少的地址应写入配置文件的 bind。
+      然后查看它宣告的地址，并设置其他节点能连到的地址：
       >
       空值表示：节点实际使用的地址。如果其他节点一分钟内仍找不到它，就介绍它：
       >
-      从 {twin} 上去掉这个地址，它除了自己的地址还有它：
-      >
-      删除转发这个端口的规则，它在该节点的机器上或途中：
-      >
+  cases:
+    duplicate_address:
+      fix:
+        - |
+          从 {twin} 上去掉这个地址，它除了自己的地址还有它：
+          >
+          如果其他节点一分钟内仍找不到该节点，就对它执行 MEET：
+          >
+    forwarded:
+      fix:
+        - |
+          删除转发这个端口的规则，它在该节点的机器上或途中：
+          >
 announce-bus-port-wrong:
   title: 节点没有监听自己宣告的总线端口
   message: "{node:node} 宣告的总线端口是 {announced}，实际监听的是 {listening}"
   impact: 它只靠自己发起的连接留在集群中；新节点无法通过它加入
-  explain: "cluster-announce-bus-port 告诉其他节点用哪个端口访问本节点的集群总线，用于容器和 NAT 等外部端口不同的环境。这里宣告的端口并没有监听。由于它自己发出的 ping 仍能到达，其他节点不会把它标记为 FAIL，cluster_state 仍为 ok。手动查看：在其他节点的 CLUSTER NODES 中，@ 后面的端口号不对，连接状态为 disconnected。"
+  explain: "cluster-announce-bus-port 告诉其他节点用哪个端口访问本节点的集群总线，用于容器和 NAT 等外部端口不同的环\
+    境。这里宣告的端口并没有监听。由于它自己发出的 ping 仍能到达，其他节点不会把它标记为 FAIL，cluster_state 仍为 ok。\
+    手动查看：在其他节点的 CLUSTER NODES 中，@ 后面的端口号不对，连接状态为 disconnected。"
   fix:
-    - 让 {node} 宣告它实际监听的总线端口
-    - 写盘，使 {node} 重启后仍然有效
+    - "让 {node} 宣告它实际监听的总线端口"
+    - "写盘，使 {node} 重启后仍然有效"
     - |
       在容器中或 NAT 之后，不要设为 0，而要设为转发到 {listening} 的端口，并做好转发：
       >
@@ -36,31 +68,45 @@ announce-ip-wrong:
   title: 节点在自己宣告的地址上没有应答
   message: "{node:node} 宣告的是 {claimed}，但它在那里没有应答"
   impact: 客户端会被 MOVED 引到那里而失败，从节点也连不上；cluster_state 仍为 ok
-  explain: "cluster-announce-ip 是节点告诉其他节点的自身地址，其他节点又会把它告诉客户端，用于容器和 NAT 环境。这里，宣告的地址没有应答，或者应答的是另一个节点。已有的总线连接仍然有效，所以没有节点被标记为 FAIL；受影响的是客户端和从节点。手动查看：在宣告的地址上执行 CLUSTER MYID 会失败，或返回另一个 ID。"
+  explain: "cluster-announce-ip 和 cluster-announce-port 是节点告诉其他节点的自身地址，其他节点又会把它告诉客户端，\
+    用于容器和 NAT 环境。从另一台机器复制来的值，或旧网络、旧端口映射留下的值，会指向没有应答或由另一个节点应答的地址。\
+    已有的总线连接仍然有效，所以没有节点被标记为 FAIL；受影响的是客户端和从节点。在抓包中，节点自己的消息显示了它的真实\
+    地址。手动查看：在宣告的地址上执行 CLUSTER MYID 会失败，或返回另一个 ID。"
   fix:
-    - 让 {node} 宣告它实际使用的地址
-    - 写盘，使 {node} 重启后仍然有效
+    - "让 {node} 宣告它实际使用的地址"
+    - "写盘，使 {node} 重启后仍然有效"
     - |
       在容器中或 NAT 之后，要设为客户端能够到达它的地址：
       >
       之后找不到主节点的从节点：用相同的 ID 执行 CLUSTER REPLICATE，会让它重新查找。
-announce-port-wrong:
-  title: 节点在自己宣告的客户端端口上没有应答
-  message: "{node:node} 宣告的是 {claimed}，但它在那里没有应答"
-  impact: 客户端会被 MOVED 引到那里而失败，从节点也连不上；cluster_state 仍为 ok
-  explain: "cluster-announce-port 是节点告诉其他节点的自身端口，其他节点又会把它告诉客户端，用于容器和 NAT 环境。这里，宣告的端口没有应答，或者应答的是另一个节点。已有的总线连接仍然有效，所以没有节点被标记为 FAIL；受影响的是客户端和从节点。手动查看：在宣告的地址上执行 CLUSTER MYID 会失败，或返回另一个 ID。"
-  fix:
-    - 让 {node} 宣告它实际使用的端口
-    - 写盘，使 {node} 重启后仍然有效
-    - |
-      在容器中或 NAT 之后，要设为客户端能够到达它的端口：
-      >
-      之后找不到主节点的从节点：用相同的 ID 执行 CLUSTER REPLICATE，会让它重新查找。
+  cases:
+    port:
+      title: 节点在自己宣告的客户端端口上没有应答
+      fix:
+        - "让 {node} 宣告它实际使用的端口"
+        - "写盘，使 {node} 重启后仍然有效"
+        - |
+          在容器中或 NAT 之后，要设为客户端能够到达它的端口：
+          >
+          之后找不到主节点的从节点：用相同的 ID 执行 CLUSTER REPLICATE，会让它重新查找。
+    capture:
+      message: "{node:node} 宣告 {announced}，{client} 在那里连接不上；节点本身在 {real}：{count:number} 次尝\
+        试，首次在第 {first_frame} 帧"
+      impact: 得知这个地址的节点和客户端都连不上该节点
+      fix:
+        - |
+          在该节点上执行（可在 {real} 到达它）；立即生效，只需修改有误的项：
+          >
 bind-loopback-only:
   title: 节点只监听回环地址，其他机器连不到它
   message: "{node:node} 只监听 {value}，其他机器（例如 {other:node} 所在的机器）连不到它"
   impact: 其他机器连不到它，它自己的总线连接也从回环地址发出而失败
-  explain: "bind 决定服务器监听哪些地址，3.2 起自带的 redis.conf 写的是 127.0.0.1。节点还从其中第一个地址发起总线连接，所以这些连接出不了本机；日志反复出现 “creating socket: Invalid argument”。手动查看：CONFIG GET bind，以及节点的日志。"
+  words:
+    source:
+      sockets: "{machine} 的套接字"
+  explain: "bind 决定服务器监听哪些地址，3.2 起自带的 redis.conf 写的是 127.0.0.1。节点还从其中第一个地址发起总线连\
+    接，所以这些连接出不了本机；日志反复出现 “creating socket: Invalid argument”。手动查看：CONFIG GET bind，以及节点的\
+    日志。"
   fix:
     - |
       在它的配置文件中，把其他机器使用的地址放在最前面，然后重启：
@@ -70,7 +116,9 @@ bus-link-buffer-overflow:
   title: 节点因缓冲区满而断开过总线连接
   message: "{node:node} 断开过 {dropped} 次总线连接：消息（通常是较大的 PUBLISH）超过了 cluster-link-sendbuf-limit"
   impact: 每次断开，两个节点都会失去彼此的消息，可能导致不必要的故障转移
-  explain: "cluster-link-sendbuf-limit（7.0 起）限制等待发送给单个节点的数据量。超过上限的连接会被关闭并重新建立。占满缓冲区的几乎总是 PUBLISH：不使用分片频道时，每条消息都会发给所有节点。手动查看：CLUSTER INFO 中的 total_cluster_links_buffer_limit_exceeded，以及 CLUSTER LINKS 显示的缓冲区。"
+  explain: "cluster-link-sendbuf-limit（7.0 起）限制等待发送给单个节点的数据量。超过上限的连接会被关闭并重新建立。\
+    占满缓冲区的几乎总是 PUBLISH：不使用分片频道时，每条消息都会发给所有节点。手动查看：CLUSTER INFO 中的 \
+    total_cluster_links_buffer_limit_exceeded，以及 CLUSTER LINKS 显示的缓冲区。"
   fix:
     - |
       大流量请使用分片频道（SPUBLISH、SSUBSCRIBE），并检查最慢节点的网络：
@@ -79,7 +127,17 @@ bus-port-blocked:
   title: 节点能应答客户端，但集群总线端口被阻断
   message: "{node:node} 能应答客户端，却不能应答其他节点：总线端口 {bus_port} 被阻断"
   impact: 如果两个方向都断了，健康的节点会被标记为 FAIL 并被取代；新节点无法通过它加入
-  explain: "每个节点有两个端口：一个用于客户端，另一个用于节点之间的通信，即集群总线。未另行设置时，总线端口是客户端端口加 10000；配置文件中不会写出这一规则，配置防火墙时也常常忘记它。每个节点都与其他所有节点建立总线连接，并向它们发送 ping。超过 cluster-node-timeout 仍没有应答，就认为“该节点已失效”。如果只有一个方向被阻断，该节点自己的 ping 仍能到达，其他节点就认为它还活着。所以各处的 cluster_state 仍为 ok，直到别处也出现故障。宣告了错误的总线端口（cluster-announce-bus-port）效果相同：其他节点会连到错误的地方。手动查看：在其他节点的 CLUSTER NODES 中，它的 ping-sent 时间（第五个字段）很旧；从它们的主机执行 nc -vz HOST BUSPORT 会失败。连接状态一列会来回变化，不能只看它。"
+  words:
+    itself:
+      sending: 而它自己仍在发送消息
+      silent: 它自己也没有发出消息
+  explain: "每个节点有两个端口：一个用于客户端，另一个用于节点之间的通信，即集群总线。未另行设置时，总线端口是客户\
+    端端口加 10000；配置文件中不会写出这一规则，配置防火墙时也常常忘记它。每个节点都与其他所有节点建立总线连接，并向它\
+    们发送 ping。超过 cluster-node-timeout 仍没有应答，就认为“该节点已失效”。如果只有一个方向被阻断，该节点自己的 ping \
+    仍能到达，其他节点就认为它还活着。所以各处的 cluster_state 仍为 ok，直到别处也出现故障。宣告了错误的总线端口（\
+    cluster-announce-bus-port）效果相同：其他节点会连到错误的地方。在抓包中，发往总线端口的 SYN 既没有应答也没有被拒\
+    绝。手动查看：在其他节点的 CLUSTER NODES 中，它的 ping-sent 时间（第五个字段）很旧；从它们的主机执行 nc -vz HOST \
+    BUSPORT 会失败。连接状态一列会来回变化，不能只看它。"
   fix:
     - |
       在 {host} 上对其他所有节点的主机开放 TCP 端口 {bus_port}，也要让 {host} 能到达它们的总线端口。选择下面之一：
@@ -88,11 +146,22 @@ bus-port-blocked:
       如果端口在那里是通的，就与节点宣告的值比较：
       >
       0 表示它实际监听的端口；任何其他值都必须能被其他节点访问到。
+  cases:
+    capture:
+      title: 节点的总线端口无法到达
+      message: "{node:node} 的总线端口 {server:node} 没有应答：来自 {hosts:number} 台主机的 {count:number} 个 \
+        SYN，{itself}，首次在第 {first_frame} 帧"
+      impact: 其他节点无法 ping 它；超过 cluster-node-timeout 后就认为它已失效
+      fix:
+        - |
+          在所有节点之间双向开放总线端口（客户端端口加 10000，或 cluster-port）；从 {client} 上测试：nc -vz HOST PORT
 bus-port-out-of-range:
   title: 服务器因总线端口超出范围而没有启动
   message: "{node:node} 没有启动：它的客户端端口加 10000 不是合法端口"
   impact: 集群比计划少一个节点；作为守护进程，服务器只把原因写进了日志
-  explain: "集群总线监听客户端端口 + 10000，而端口号最大为 65535。所以没有 cluster-port（7.0 起）时，大于 55535 的客户端端口无法使用：“port number too high. Cluster communication port is 10,000 port numbers higher”。config/bus-port-collision 会在首次启动之前检查配置文件中的同一问题。"
+  explain: "集群总线监听客户端端口 + 10000，而端口号最大为 65535。所以没有 cluster-port（7.0 起）时，大于 55535 的\
+    客户端端口无法使用：“port number too high. Cluster communication port is 10,000 port numbers higher”。\
+    config/bus-port-collision 会在首次启动之前检查配置文件中的同一问题。"
   fix:
     - |
       选择 55535 或更小的端口。7.0 起也可以直接指定总线端口：
@@ -101,14 +170,23 @@ bus-pubsub-flood:
   title: 集群总线上主要是 PUBLISH
   message: "{node:node} 的总线消息中有 {percent}% 是 PUBLISH（{publish_sent:number} 条）"
   impact: ping 排在它们后面：节点会被无谓地怀疑，总线缓冲区会增长
-  explain: "在集群中，普通的 PUBLISH 会发给所有节点，无论那里是否有订阅者。节点多、消息也多时，本来用于 ping 和投票的总线就成了广播通道。手动查看：对比 CLUSTER INFO 中的 cluster_stats_messages_publish_sent 与 cluster_stats_messages_sent。"
+  explain: "在集群中，普通的 PUBLISH 会发给所有节点，无论那里是否有订阅者，每次还要加上 2.2 kB 的消息头（Valkey 8 \
+    起为 16 字节）。在 50 个节点的集群中，每秒 1000 条消息会变成 49000 条，而总线本来是用于 ping 和投票的。手动查看：对\
+    比 CLUSTER INFO 中的 cluster_stats_messages_publish_sent 与 cluster_stats_messages_sent。"
   fix:
-    - 使用只在一个分片内传播的分片频道（7.0 起）：用 SPUBLISH 和 SSUBSCRIBE 代替 PUBLISH 和 SUBSCRIBE。
+    - "使用只在一个分片内传播的分片频道（7.0 起）：用 SPUBLISH 和 SSUBSCRIBE 代替 PUBLISH 和 SUBSCRIBE。也可以减\
+      少并缩小消息，或者为发布订阅单独建一个集群。"
+  cases:
+    capture:
+      message: "总线上 {percent}% 的字节是 {node:node} 转发的发布消息：{count:number} 条，{bytes:bytes}"
 bus-tls-refused:
   title: 总线端口是开放的，但其他节点通过 TLS 得不到应答
-  message: "{node:node} 与其他 {observers:number} 个节点中的 {peers} 个在总线上无法沟通：端口 {bus_port} 开放，但 TLS 失败"
+  message: "{node:node} 与其他 {observers:number} 个节点中的 {peers} 个在总线上无法沟通：端口 {bus_port} 开放，但 \
+    TLS 失败"
   impact: 该节点和其他节点互相认为对方已失效：主节点会被取代，从节点起不到保障作用
-  explain: "启用 tls-cluster 后，建立每条总线连接都要使用双方的证书。这里端口能接受连接，ping 却得不到应答，而且只有这一个节点如此：它不信任其他节点证书的签发机构，其他节点不信任它的签发机构，或者它的证书已经过期。在多数机器上更换了证书，却漏掉一台，就会这样。手动查看：日志级别为 verbose 时，双方会反复写下 “certificate verify failed”。"
+  explain: "启用 tls-cluster 后，建立每条总线连接都要使用双方的证书。这里端口能接受连接，ping 却得不到应答，而且只\
+    有这一个节点如此：它不信任其他节点证书的签发机构，其他节点不信任它的签发机构，或者它的证书已经过期。在多数机器上更\
+    换了证书，却漏掉一台，就会这样。手动查看：日志级别为 verbose 时，双方会反复写下 “certificate verify failed”。"
   fix:
     - |
       把这个节点的证书和签发机构与其他节点比较：
@@ -118,7 +196,9 @@ bus-way-out-blocked:
   title: 节点连不到其他节点的总线端口，而它们能连到它
   message: "{node:node} 连不上其他 {observers:number} 个节点中 {peers} 个的总线端口，而它们能收到它的消息"
   impact: 现在还没有失败；一旦其他节点自己的连接也断开，健康的节点就会被当成已失效
-  explain: "每个节点都主动与其他所有节点建立自己的总线连接。其他节点到这个节点的连接正常，因此大家都认为彼此活着；它自己发起的连接却得不到应答。所以被阻断的是从这台机器出去的流量：出站过滤规则，或者没有放行总线端口的安全组。手动查看：这个节点的 CLUSTER NODES 中，其他所有节点的 ping-sent 时间都很旧。"
+  explain: "每个节点都主动与其他所有节点建立自己的总线连接。其他节点到这个节点的连接正常，因此大家都认为彼此活着；\
+    它自己发起的连接却得不到应答。所以被阻断的是从这台机器出去的流量：出站过滤规则，或者没有放行总线端口的安全组。手动\
+    查看：这个节点的 CLUSTER NODES 中，其他所有节点的 ping-sent 时间都很旧。"
   fix:
     - |
       在 {node} 的机器上，放行到其他节点总线端口的出站连接（未另行设置时为客户端端口加 10000）：
@@ -127,7 +207,13 @@ clock-skew:
   title: 某个节点的时钟与其他节点不同
   message: "{node:node} 的时钟与多数节点相差 {difference_seconds:duration}（{direction}）"
   impact: "有过期时间的键在它的从节点上以及故障转移之后，会提前或推迟 {difference_seconds:duration} 过期；日志无法比较"
-  explain: "过期时间以时刻的形式保存：中午过期的键，以持有它的节点的时钟为准。故障转移或迁移到时钟偏快的节点之后，键会提前消失。选举和 ping 使用同一时钟的时间差，不受影响；但时钟跳变会使 ping 看起来很旧。手动查看：在两个节点上执行 redis-cli TIME；在主机上执行 timedatectl。"
+  words:
+    direction:
+      ahead: 偏快
+      behind: 偏慢
+  explain: "过期时间以时刻的形式保存：中午过期的键，以持有它的节点的时钟为准。故障转移或迁移到时钟偏快的节点之后，\
+    键会提前消失。选举和 ping 使用同一时钟的时间差，不受影响；但时钟跳变会使 ping 看起来很旧。手动查看：在两个节点上执\
+    行 redis-cli TIME；在主机上执行 timedatectl。"
   fix:
     - |
       在它的主机上用 NTP 校准时钟：
@@ -135,17 +221,26 @@ clock-skew:
 hostname-leads-elsewhere:
   title: 节点的主机名指向另一台机器，或无人应答
   message: "{node:node} 宣告的主机名是 {name}，而{how}"
-  impact: "{effect}"
-  explain: "从 7.0 起，节点会宣告主机名，由客户端自己解析。服务器之间使用地址，所以名字写错、DNS 过时，或解析结果与这里不同，它们都察觉不到。手动查看：getent hosts NAME，再在得到的地址上执行 CLUSTER MYID。"
+  impact: 按主机名连接的客户端（例如使用 TLS 时）会到那里
+  words:
+    how:
+      other_node: 那里应答的是另一个节点
+      no_answer: 那里无人应答
+  explain: "从 7.0 起，节点会宣告主机名，由客户端自己解析。服务器之间使用地址，所以名字写错、DNS 过时，或解析结果与\
+    这里不同，它们都察觉不到。手动查看：getent hosts NAME，再在得到的地址上执行 CLUSTER MYID。"
   fix:
     - |
       在 DNS 或 /etc/hosts 中改正名字，或宣告正确的名字：
       >
+  cases:
+    preferred:
+      impact: 客户端被引向那里，结果失败，或从错误的节点读取
 hostname-missing-or-stale:
   title: 有的节点宣告主机名，有的没有
   message: "{node:node} 没有宣告主机名，而 {named:number} 个节点宣告了"
   impact: 依靠主机名的客户端（例如校验 TLS 证书）无法使用这个节点
-  explain: "cluster-announce-hostname 会与地址一起告诉客户端（7.0 起）。只有每个节点都设置了，它才有用。手动查看：在 CLUSTER NODES 中，有的节点在总线端口后面带有名称，有的没有。"
+  explain: "cluster-announce-hostname 会与地址一起告诉客户端（7.0 起）。只有每个节点都设置了，它才有用。手动查看：\
+    在 CLUSTER NODES 中，有的节点在总线端口后面带有名称，有的没有。"
   fix:
     - |
       像其他节点一样给它一个名字，例如 {example}：
@@ -154,7 +249,9 @@ hostname-unresolvable:
   title: 客户端被引到无法解析的主机名
   message: "{node:node} 对客户端宣告的名称是 {name}，而这个名称没有地址"
   impact: 被重定向到那里、或从 CLUSTER SLOTS 取得地址的客户端连不上；如果名称在 cluster-announce-ip 中，其他节点也连不上
-  explain: "cluster-preferred-endpoint-type 为 hostname 时，节点把客户端引向彼此的 cluster-announce-hostname，而没有人检查这个名称是否存在。也可能在客户端那里能够解析，只是在本机上不能。手动查看：CLUSTER SLOTS 显示名称；getent hosts NAME 说明它能否解析。"
+  explain: "cluster-preferred-endpoint-type 为 hostname 时，节点把客户端引向彼此的 cluster-announce-hostname，而没\
+    有人检查这个名称是否存在。也可能在客户端那里能够解析，只是在本机上不能。手动查看：CLUSTER SLOTS 显示名称；getent \
+    hosts NAME 说明它能否解析。"
   fix:
     - |
       改正名称，或让客户端所用的 DNS 认识它：
@@ -162,44 +259,63 @@ hostname-unresolvable:
       在此之前可以在所有节点上让客户端使用 IP 地址：CONFIG SET cluster-preferred-endpoint-type ip
 link-flapping:
   title: 某个节点的总线连接一再重建
-  message: "{node:node} 的 {links} 条总线连接（{way}）中有 {young} 条建立不到一分钟，而两端都已运行数小时"
+  message: "{node:node} 的 {links} 条总线连接（{direction}）中有 {young} 条建立不到一分钟，而两端都已运行数小时"
   impact: 重建连接期间，两个节点收不到对方的消息；投票和对故障的判断可能丢失
-  explain: "总线连接的寿命本应与两端的进程一样长。如果一个节点的大部分连接都很新，说明有什么在不断切断它们：会断开空闲连接或长连接的防火墙、占满的缓冲区，或者该节点停顿的时间超过 cluster-node-timeout 的一半，其他节点便会重建连接。如果只有连到该节点的连接很新，问题就出在通往它总线端口的途中。手动查看：CLUSTER LINKS 显示每条连接的建立时间。"
+  words:
+    direction:
+      from: 由它建立
+      to: 通往它
+  explain: "总线连接的寿命本应与两端的进程一样长。如果一个节点的大部分连接都很新，说明有什么在不断切断它们：会断开\
+    空闲连接或长连接的防火墙、占满的缓冲区，或者该节点停顿的时间超过 cluster-node-timeout 的一半，其他节点便会重建连\
+    接。如果只有连到该节点的连接很新，问题就出在通往它总线端口的途中。手动查看：CLUSTER LINKS 显示每条连接的建立时间。"
   fix:
-    - 查明是什么断开了 {node} 的连接：防火墙超时、它自己的停顿（LATENCY、慢日志）、丢包的网络。
+    - "查明是什么断开了 {node} 的连接：防火墙超时、它自己的停顿（LATENCY、慢日志）、丢包的网络。"
 moved-empty-host:
   title: 节点在重定向中不告诉客户端地址
   message: "{node:node} 重定向时不带地址（cluster-preferred-endpoint-type unknown-endpoint）"
   impact: 不认识这种形式的客户端会尝试连接空主机名
-  explain: "使用 unknown-endpoint 时，重定向的内容是 “MOVED 3300 :6379”，CLUSTER SLOTS 中也没有地址：客户端应当沿用连接本节点时所用的地址。这只适合每个端口前面都是同一个负载均衡器的情况。许多客户端库很晚才支持这种形式。手动查看：请求一个属于其他节点的键，看它的应答。"
+  explain: "使用 unknown-endpoint 时，重定向的内容是 “MOVED 3300 :6379”，CLUSTER SLOTS 中也没有地址：客户端应当沿用\
+    连接本节点时所用的地址。这只适合每个端口前面都是同一个负载均衡器的情况。许多客户端库很晚才支持这种形式。在抓包中，\
+    收到这种重定向的客户端之后没有连接其他任何地方。手动查看：请求一个属于其他节点的键，看它的应答。"
   fix:
-    - 让 {node} 把地址告诉客户端
-    - 写盘，使 {node} 重启后仍然有效
+    - "让 {node} 把地址告诉客户端"
+    - "写盘，使 {node} 重启后仍然有效"
+  cases:
+    capture:
+      message: "{node:node} 把 {client} 重定向到端口 {port}，没有给出主机：{count:number} 次，首次在第 {first_frame} 帧"
+      impact: 不认识这种形式的客户端无法使用其他节点的槽
+      fix:
+        - |
+          在每个节点上宣告主机名，或者改回使用地址：
+          >
 moved-question-mark:
   title: 客户端被重定向到“?”
   message: "{node:node} 只告诉客户端主机名，而 {nameless:number} 个节点没有主机名，例如 {other:node}"
   impact: 客户端向它请求没有主机名的节点上的键时，会收到主机为问号的 MOVED 而失败
-  explain: "cluster-preferred-endpoint-type 为 hostname 时，节点在重定向和 CLUSTER SLOTS 中用 cluster-announce-hostname 表示其他节点。没有宣告名称的节点显示为 “?”。从别处看不出这个问题：节点之间使用地址通信。手动查看：这个节点的 CLUSTER SLOTS 中，其他节点显示为 “?”。"
+  explain: "cluster-preferred-endpoint-type 为 hostname 时，节点在重定向和 CLUSTER SLOTS 中用 \
+    cluster-announce-hostname 表示其他节点。没有宣告名称的节点显示为 “?”。从别处看不出这个问题：节点之间使用地址通信。\
+    手动查看：这个节点的 CLUSTER SLOTS 中，其他节点显示为 “?”。"
   fix:
-    - 让 {node} 把地址而不是主机名告诉客户端
-    - 写盘，使 {node} 重启后仍然有效
+    - "让 {node} 把地址而不是主机名告诉客户端"
+    - "写盘，使 {node} 重启后仍然有效"
     - |
       如果客户端需要主机名（TLS 证书、在外部解析方式不同的名字），就在每个节点上宣告一个：
       >
-nameless-node:
-  title: 某个节点没有主机名，客户端因此被引向“?”
-  message: "{node:node} 没有宣告主机名，而 {tellers:number} 个节点只告诉客户端主机名：客户端被引向“?”"
-  impact: 向其他节点请求 {node:node} 上的键的客户端，会收到主机为问号的 MOVED 而失败
-  explain: "设置 cluster-preferred-endpoint-type hostname 后，节点告诉客户端的是其他节点宣告的名字。没有宣告名字的节点在 MOVED 和 CLUSTER SLOTS 中成为问号。手动查看：在另一个节点上执行 CLUSTER SLOTS。"
-  fix:
-    - |
-      像其他节点那样，给它一个能解析到它的名字，例如 {example}：
-      >
+  cases:
+    nameless_node:
+      message: "{node:node} 没有宣告主机名，而 {nodes:number} 个节点只告诉客户端主机名：客户端被引向“?”"
+      impact: "向其他节点请求 {node:node} 上的键的客户端，会收到主机为问号的 MOVED 而失败"
+      fix:
+        - |
+          像其他节点那样，给它一个能解析到它的名字，例如 {example}：
+          >
 packet-loss:
   title: 通往某个节点的途中丢失数据包
   message: "往返 {node:node} 的途中丢失数据包"
   impact: 每个丢失的数据包至少耽误 200 毫秒；请求会超时，其他节点可能以为它已失败
-  explain: "机器会立即接受连接，即使它的服务器停住了。这里有些尝试得到应答，有些没有，所以出问题的是途中：坏的网线或端口、占满的链路、云实例的限制、随机丢包的防火墙。手动查看：ping -i 0.2 -c 50，以及两台机器上 nstat 的重传计数。"
+  explain: "机器会立即接受连接，即使它的服务器停住了。这里有些尝试得到应答，有些没有，所以出问题的是途中：坏的网线\
+    或端口、占满的链路、云实例的限制、随机丢包的防火墙。在抓包中，同一条连接上隔了一段时间又出现相同的字节。对局域网来\
+    说，百分之一已经很高了。手动查看：ping -i 0.2 -c 50，以及两台机器上 nstat 的重传计数。"
   fix:
     - |
       从这里和从另一个节点的机器上测量，看看哪一段有问题：
@@ -208,35 +324,74 @@ packet-loss:
       >
       有人让网络接口丢弃数据包，也许是为了测试；在那里以 root 执行：
       >
+  cases:
+    capture:
+      message: "{node:node} 的数据包有 {percent}% 被重传：{packets:number} 个数据包中重传 {count:number} 次"
+      fix:
+        - |
+          检查沿途的错误和丢包：两台机器上的 ip -s link、交换机的计数器、云主机的限额。
 partition:
   title: 集群分裂成互相看不见的几部分
   message: "集群分裂成 {parts} 部分；{cut_off:number} 个节点被隔开：{nodes}"
   impact: 处于少数派一侧的主节点在 cluster-node-timeout 之后停止接受写入，在此之前接受的写入可能会丢失
-  explain: "这些节点都能应答 rcdoctor，但两侧互相怀疑：它们之间的总线连接在两个方向上都断了。拥有超过一半带槽主节点的一侧继续工作，选出接替者，并在网络恢复时胜出。另一侧的主节点那时会让位，它们在此期间接受的写入就会丢失。如果哪一侧都没有多数派，就无法进行任何选举，整个集群都会停止服务。手动查看：比较两侧的 CLUSTER NODES，看哪些节点被标记为 fail 或 fail?。"
+  explain: "这些节点都能应答 rcdoctor，但两侧互相怀疑：它们之间的总线连接在两个方向上都断了。拥有超过一半带槽主节点\
+    的一侧继续工作，选出接替者，并在网络恢复时胜出。另一侧的主节点那时会让位，它们在此期间接受的写入就会丢失。如果哪一\
+    侧都没有多数派，就无法进行任何选举，整个集群都会停止服务。在抓包中，两个主节点都在发送消息，却都报告对方已失效。手\
+    动查看：比较两侧的 CLUSTER NODES，看哪些节点被标记为 fail 或 fail?。"
   fix:
     - |
       打通 {main} 与 {nodes} 之间的网络：总线端口（未另行设置时为客户端端口加 10000），两个方向都要通。
         nc -vz HOST BUSPORT         从两侧分别执行
       在此之前，不要向少数派一侧发送写入。
+  cases:
+    capture:
+      message: "{node:node} 和 {other:node} 都还在运行，却互相认为对方已失效：首次在第 {first_frame} 帧"
+      impact: 网络已分裂；多数派一侧会开始故障转移，另一侧的写入会丢失
+      fix:
+        - |
+          查找 {node} 与 {other} 的机器之间断在哪里：用 nc -vz 测试总线端口，两个方向都要测；检查防火墙、路由、交换机。
 peer-link-broken:
   title: 某个节点连不到另一个正常节点的总线端口
   message: "{observer:node} 连不到 {node:node} 的总线端口，而后者在多数节点看来正常：{how}"
-  impact: "{effect}"
-  explain: "每个节点都通过集群总线向其他所有节点发送 ping，并且各用自己的连接。这两个节点之间的连接不通，但它们都能应答 rcdoctor，也能听到其余大多数节点。如果反方向正常，该节点甚至不会被怀疑，只有那个没有应答的 ping 的时间能说明问题。如果第一个数据包就没有应答，说明这两台机器之间有防火墙或路由问题。如果能建立连接，ping 却仍然没有应答，说明超过一定大小的数据包被丢弃（MTU）：一个 ping 超过 2000 字节。手动查看：第一个节点的 CLUSTER NODES 中，第五个字段就是那个没有应答的 ping 的时间。"
+  impact: 还没有槽下线；如果更多链路这样断开，健康的节点会被取代，投票也会丢失
+  words:
+    how:
+      no_connection: 它发出的数据包没有应答
+      packets_lost: 能建立连接，但之后有数据包丢失，至少是较大的数据包
+      no_pong: 它的 ping 没有应答
+  explain: "每个节点都通过集群总线向其他所有节点发送 ping，并且各用自己的连接。这两个节点之间的连接不通，但它们都能\
+    应答 rcdoctor，也能听到其余大多数节点。如果反方向正常，该节点甚至不会被怀疑，只有那个没有应答的 ping 的时间能说明问\
+    题。如果第一个数据包就没有应答，说明这两台机器之间有防火墙或路由问题。如果能建立连接，ping 却仍然没有应答，说明超过\
+    一定大小的数据包被丢弃（MTU）：一个 ping 超过 2000 字节。手动查看：第一个节点的 CLUSTER NODES 中，第五个字段就是那\
+    个没有应答的 ping 的时间。"
   fix:
     - |
       在 {observer} 的机器上先测试端口，再测试大数据包：
       >
       如果路由指向本机的网桥（docker0、VPN），说明它的网段与集群的网段重叠：给它换一个网段。
-      如果端口不通，就在 {host} 的防火墙或两者之间放行。如果只有大数据包丢失，就修正途中的 MTU（隧道、VPN 和叠加网络需要更小的值），或放行 ICMP "fragmentation needed"。
+      如果端口不通，就在 {host} 的防火墙或两者之间放行。如果只有大数据包丢失，
+      就修正途中的 MTU（隧道、VPN 和叠加网络需要更小的值），或放行 ICMP "fragmentation needed"。
       如果两者都通，说明连接已失效：ss -K dst {host} dport = {bus_port}
+  cases:
+    same_shard:
+      impact: 它们是主节点和从节点，从节点得不到数据
+    capture:
+      title: 两个节点之间的总线只有一个方向是通的
+      message: "{host} 连不上 {node:node} 的总线端口，反方向却是通的：{count:number} 次尝试（{outcome}），首次\
+        在第 {first_frame} 帧"
+      impact: "{host} 认为该节点已失效，而该节点看不出任何异常；如果多数派都这样认为，它就会被判为 FAIL"
+      fix:
+        - |
+          也要对 {host} 开放总线端口；在那里测试：nc -vz HOST PORT
 stale-ip-after-restart:
   title: 其他节点仍用旧地址连接某个节点
   message: "{observers:number} 个节点仍在 {claimed} 寻找 {node:node}"
   impact: 它们连不到它，把客户端重定向到旧地址，它很快会被标记为 FAIL
-  explain: "节点换了地址回来时（容器、DHCP 租约、新机器），会通过自己发起的总线连接告诉其他节点。如果它只知道其他节点的旧地址，而这些地址也变了，例如整个容器集群重启之后，就谁也找不到谁。手动查看：比较其他节点 CLUSTER NODES 中该节点的地址与它实际应答的地址。"
+  explain: "节点换了地址回来时（容器、DHCP 租约、新机器），会通过自己发起的总线连接告诉其他节点。如果它只知道其他节\
+    点的旧地址，而这些地址也变了，例如整个容器集群重启之后，就谁也找不到谁。手动查看：比较其他节点 CLUSTER NODES 中该节\
+    点的地址与它实际应答的地址。"
   fix:
-    - 用 {node} 的新地址重新执行 MEET
+    - "用 {node} 的新地址重新执行 MEET"
     - |
       在任意其他节点上，用新地址对它执行 MEET；其余节点会由此得知：
       >
@@ -247,19 +402,53 @@ unreachable-from-here:
   title: 节点在其他节点看来正常，但从这里无法到达
   message: "{node:node} 在其他 {observers:number} 个节点看来正常，但从这里无法到达：{how}"
   impact: 集群工作正常；与 rcdoctor 处于同一位置的客户端被重定向（MOVED）到那里时，连不上
-  explain: "其他节点能收到它的消息，所以它没有下线，不通的是从这里到它的路径。rcdoctor 会尝试两个端口。总线端口有应答而客户端端口没有，说明客户端端口前有过滤规则。两个都没有应答，说明数据包在途中被丢弃，或者那是内部地址，例如在容器中或 NAT 之后。两个都拒绝连接，说明机器在线，但服务器监听的是另一个地址（bind），或者宣告了不属于自己的地址。手动查看：分别从这里和另一个节点的机器连接这两个端口，然后比较。"
+  words:
+    how:
+      client_port: 它的机器在线，但客户端端口不对本机开放
+      internal: 节点宣告的是内部地址（容器、NAT），从外面只有转发的端口能用
+      refused: 这个地址上没有监听：它绑定了别的地址，或宣告了错误的地址
+      no_answer: 没有数据包返回：途中有防火墙，或者缺少路由
+  explain: "其他节点能收到它的消息，所以它没有下线，不通的是从这里到它的路径。rcdoctor 会尝试两个端口。总线端口有应\
+    答而客户端端口没有，说明客户端端口前有过滤规则。两个都没有应答，说明数据包在途中被丢弃，或者那是内部地址，例如在容\
+    器中或 NAT 之后。两个都拒绝连接，说明机器在线，但服务器监听的是另一个地址（bind），或者宣告了不属于自己的地址。在抓\
+    包中，客户端被重定向（MOVED、ASK）到某个地址，却连接不上；这时该节点也可能已宕机，而故障转移尚未发生。手动查看：分\
+    别从这里和另一个节点的机器连接这两个端口，然后比较。"
   fix:
     - |
       从这里以及从其他节点的机器测试端口；如果只有这里不通，就查找两者之间的防火墙：
       >
       然后在它自己的机器上询问它监听哪里、宣告什么：
       >
-      bind 必须包含其他节点和客户端能到达的地址。在 NAT 之后，把 cluster-announce-ip 和 cluster-announce-port 设为外部地址。客户端也可以改用地址映射；7.0 起可以宣告主机名。
+      bind 必须包含其他节点和客户端能到达的地址。在 NAT 之后，
+      把 cluster-announce-ip 和 cluster-announce-port 设为外部地址。客户端也可以改用地址映射；7.0 起可以宣告主机名。
+  cases:
+    capture:
+      title: 客户端被引到它无法到达的地址
+      message: "{sender:node} 把 {client} 引到 {node:node}，在那里连接失败（{outcome}）：MOVED 在第 \
+        {moved_frame} 帧，SYN 在第 {first_frame} 帧"
+      impact: 这些客户端无法使用那个节点的槽
+      fix:
+        - |
+          把这个地址与节点的实际位置比较，改正它宣告的内容；立即生效：
+            redis-cli -u redis://{sender} CLUSTER NODES
+            CONFIG SET cluster-announce-ip ADDRESS    在宣告 {node} 的节点上执行
 firewall-drops:
   title: 某台机器的防火墙丢弃集群或客户端的数据包
   message: "{machine} 的防火墙为 {node:node} 丢弃{what}"
   impact: 互相听不到的节点会把正常的节点当作失败，被隔开的从节点得不到数据，客户端得不到连接
-  explain: "每个节点都会主动连接其他所有节点的客户端端口和总线端口（客户端端口 + 10000），所以每台机器都必须放行进出两个方向。已经建立的连接往往还能维持一段时间，因此这样的规则要过几小时才会显出影响。"
+  words:
+    what:
+      bus: 集群总线（客户端端口 + 10000）的流量
+      nodes: 它与其他节点之间的数据包
+      limit_here: 超过上限的连接，包括本机的
+      from_here: 来自这里的连接
+      limit_clients: 客户端超过上限的连接
+    machine:
+      unknown_machine: 它的机器
+    source:
+      rule_counter: 规则匹配的数据包
+  explain: "每个节点都会主动连接其他所有节点的客户端端口和总线端口（客户端端口 + 10000），所以每台机器都必须放行进\
+    出两个方向。已经建立的连接往往还能维持一段时间，因此这样的规则要过几小时才会显出影响。"
   fix:
     - |
       在 {machine} 上，在它前面加一条规则，放行其他节点和客户端到客户端端口和总线端口的连接：
@@ -268,7 +457,16 @@ sent-elsewhere:
   title: 某台机器把发给其他节点的数据包送错了地方
   message: "{machine} 把发给其他 {peers:number} 个节点的数据包送错了地方：{how}"
   impact: "{machine} 与这些节点互相听不到，两个方向都不行：应答走的也是这条错误的路"
-  explain: "VPN 客户端、容器引擎或虚拟交换机会带来自己的网络。如果其中一个与集群的网络重叠，它的路由更精确，就会被采用：发给部分节点的数据包消失在隧道或网桥里，而其他节点都能连到。邻居表中过时的条目，或两台机器用了同一个地址，效果相同。手动查看：在那台机器上执行 ip route get ADDRESS、ip neigh。"
+  words:
+    how:
+      blackhole: 一条路由让它丢弃这些数据包
+      no_route: 它的路由表里没有通往它们的路
+      interface: 一条路由把它们引向另一个网络接口
+      router: 一条路由把它们引向路由器，而双方本在同一网络
+      mac: 它记录的是另一台机器的硬件地址
+  explain: "VPN 客户端、容器引擎或虚拟交换机会带来自己的网络。如果其中一个与集群的网络重叠，它的路由更精确，就会被\
+    采用：发给部分节点的数据包消失在隧道或网桥里，而其他节点都能连到。邻居表中过时的条目，或两台机器用了同一个地址，效\
+    果相同。手动查看：在那台机器上执行 ip route get ADDRESS、ip neigh。"
   fix:
     - |
       在 {machine} 上去掉引错路的东西：那条路由，或带来它的 VPN 或网桥（它的网络需要换一个网段）：
@@ -277,31 +475,60 @@ sent-elsewhere:
       >
 large-packets-lost:
   title: 两台机器之间丢失大数据包
-  message: "{node:node} 与 {peer:node} 之间的大数据包丢失（MTU）：{why}"
+  message: "{node:node} 与 {other:node} 之间的大数据包丢失（MTU）：{why}"
   impact: 它们能连上，然后就停住：总线的 ping、从节点的全量复制和大的值永远到不了
-  explain: "网络接口发送的数据包最大为它的 MTU。如果交换机、隧道或对方机器只接受更小的，大的就会被悄悄丢弃。小的仍能通过，所以能建立连接，PING 也有应答。常见的原因是只在部分机器上设置了巨型帧（MTU 9000），或者 VPN、叠加网络需要为自己的包头留出空间。手动查看：ping -s 100 成功，而 ping -M do -s 1472 失败。"
+  words:
+    why:
+      interfaces: 它们的网络接口发送的数据包比其他机器的大
+      path: 中间有什么只放行较小的数据包
+  explain: "网络接口发送的数据包最大为它的 MTU。如果交换机、隧道或对方机器只接受更小的，大的就会被悄悄丢弃。小的仍\
+    能通过，所以能建立连接，PING 也有应答。常见的原因是只在部分机器上设置了巨型帧（MTU 9000），或者 VPN、叠加网络需要为\
+    自己的包头留出空间。在抓包中，握手成功，之后满尺寸的报文段反复重传却没有确认。手动查看：ping -s 100 成功，而 ping \
+    -M do -s 1472 失败。"
   fix:
     - |
       让这两台机器使用与其他机器相同的 MTU，并写进网络配置：
       >
       找出能通过的最大数据包，或者放行 ICMP 的 “fragmentation needed”：
       >
+  cases:
+    from_here:
+      message: "{node:node} 与本机之间的大数据包丢失（MTU）：{why}"
+    capture:
+      message: "{host} 能连接到 {servers:number} 个服务器，之后每个满尺寸的数据包都丢失，例如发往 \
+        {server:node} 的：途中的 MTU 太小"
+      fix:
+        - |
+          从 {host} 找出能通过的最大数据包，并在所有机器上这样设置，或放行 ICMP 类型 3 代码 4：
+          >
 way-slow:
   title: 往返某个节点的数据包耗时很长
   message: "{node:node} 与其他节点之间的往返需要 {ms} 毫秒，其他节点之间不到 {usual_ms} 毫秒"
   impact: 它的客户端和从节点每次都要等这么久；超过 cluster-node-timeout 就会被当作失败
-  explain: "TCP 会测量每条连接上应答所需的时间。这里通往每个其他节点都很慢，所以问题在这台机器进入网络的路上：链路占满或被限速、机器在另一个地区，或者有人为了测试设置了延迟而忘了取消。"
+  explain: "TCP 会测量每条连接上应答所需的时间。这里通往每个其他节点都很慢，所以问题在这台机器进入网络的路上：链路\
+    占满或被限速、机器在另一个地区，或者有人为了测试设置了延迟而忘了取消。在抓包中，从 SYN 到 SYN-ACK 的时间就是网络延\
+    迟，因为内核会立即应答。在同一个数据中心内，它小于一毫秒。只有在客户端一侧抓包才能看到。"
   fix:
     - |
       从另一个节点的机器上看看时间花在哪里：
       >
       有人让网络接口延迟发送数据包；在那里以 root 执行：
       >
+  cases:
+    capture:
+      message: "还没有发出任何请求，从 {client} 到 {server:node} 往返一次就要 {ms} 毫秒：{connections:number} 个连接"
+      impact: 不管节点多快，每个请求至少都要这么久
+      fix:
+        - |
+          让客户端与节点靠近（地域、可用区），使用管道（pipeline）发送请求，
+          或者查明链路为何这么慢（traceroute、VPN、负载）。
 card-loses-link:
   title: 某台机器的网络链路反复断开
   message: "{machine} 的网络链路反复断开：{device} 已断开 {times:number} 次"
-  impact: 每次断开时 {node:node} 都联系不上其他节点和客户端；时间够长就会被取代
-  explain: "网线松动、交换机端口有问题、驱动或虚拟交换机出错时，接口会断开几秒再恢复。TCP 连接在很短的中断中能保持，较长的中断会让其他节点怀疑它。手动查看：ip -s link，/sys/class/net 中的 carrier_changes，以及内核日志中的 Link is Down。"
+  impact: "每次断开时 {node:node} 都联系不上其他节点和客户端；时间够长就会被取代"
+  explain: "网线松动、交换机端口有问题、驱动或虚拟交换机出错时，接口会断开几秒再恢复。TCP 连接在很短的中断中能保\
+    持，较长的中断会让其他节点怀疑它。手动查看：ip -s link，/sys/class/net 中的 carrier_changes，以及内核日志中的 Link \
+    is Down。"
   fix:
     - |
       更换 {machine} 的网线或交换机端口；虚拟机则查看虚拟交换机。期间让它的从节点接管。观察链路：
@@ -309,8 +536,9 @@ card-loses-link:
 rate-limited:
   title: 流量整形拖住了节点的数据包
   message: "{node:node} 所在机器的 {device} 上有流量整形（tc），延迟或丢弃了它的数据包"
-  impact: "应答、复制和 ping 共用受限的带宽：客户端等待，从节点落后"
-  explain: "tbf、htb、netem 等排队规则会限制网卡的发送。它可能是测试后遗留的，也可能来自容器的带宽限制。只有当有数据包在其中排队，或丢包超过百分之一时才会报告。"
+  impact: 应答、复制和 ping 共用受限的带宽：客户端等待，从节点落后
+  explain: "tbf、htb、netem 等排队规则会限制网卡的发送。它可能是测试后遗留的，也可能来自容器的带宽限制。只有当有数\
+    据包在其中排队，或丢包超过百分之一时才会报告。"
   fix:
     - |
       在该机器上以 root 身份提高或删除该限制：

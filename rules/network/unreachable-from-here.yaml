@@ -4,16 +4,19 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 confirm: 2s
+parameters:
+  minimum: { default: 3, unit: "attempts", meaning: "fewer are a restart, if an attempt succeeds after them" }
 sql: |
   SELECT c.target AS node, c.rung AS rung, c.result AS result, c.source AS source, m.observers AS observers,
-    COALESCE(b.result, 'not tried') AS bus, s.host AS host, s.port AS port,
+    b.result AS bus, s.host AS host, s.port AS port,
     CASE
-      WHEN b.result = 'open' THEN 'its machine is up, but the client port is closed to this one'
-      WHEN EXISTS (SELECT 1 FROM probe AS a JOIN node AS t ON t.node = a.node AND t.seed = 1 WHERE a.kind = 'announced-address' AND a.ok = 0)
+      WHEN b.result = 'open' THEN 'client_port'
+      WHEN EXISTS (SELECT 1 FROM probe AS a JOIN node AS t ON t.node = a.node AND t.seed = 1
+          WHERE a.kind = 'announced-address' AND a.ok = 0)
         AND (SELECT COUNT(*) FROM node AS t WHERE t.state = 'answered' AND t.seed IS NOT 1) = 0
-        THEN 'the nodes announce internal addresses (containers, NAT), and only the forwarded port works from outside'
-      WHEN c.result = 'refused' THEN 'nothing listens on this address: it is bound to another one, or announces a wrong one'
-      ELSE 'no packet comes back: a firewall or a missing route between here and there'
+        THEN 'internal'
+      WHEN c.result = 'refused' THEN 'refused'
+      ELSE 'no_answer'
     END AS how
   FROM broken_contact AS c
   JOIN member AS m ON m.node = c.target AND m.elsewhere = 1 AND m.observers > 0
@@ -22,62 +25,130 @@ sql: |
   WHERE c.origin = 'rcdoctor' AND c.purpose = 'client'
 message: "{node:node} looks healthy to {observers:plural(other node)}, but is unreachable from here: {how}"
 impact: "the cluster works; clients located where rcdoctor runs that are redirected there (MOVED) can't connect"
+words:
+  how:
+    client_port: "its machine is up, but the client port is closed to this one"
+    internal: "the nodes announce internal addresses (containers, NAT), and only the forwarded port works from outside"
+    refused: "nothing listens on this address: it is bound to another one, or announces a wrong one"
+    no_answer: "no packet comes back: a firewall or a missing route between here and there"
 explain: |
-  The other nodes hear from this one, so it is not down: the path from here is broken. rcdoctor tries two ports. If the bus port
-  answers and the client port does not, a filter blocks the client port. If both are silent, packets are dropped in transit, or the
-  address is internal, as in containers and behind NAT. If both refuse, the machine is up and the server listens on another
-  address (bind), or announces one that is not its own.
+  The other nodes hear from this one, so it is not down: the path from here is broken. rcdoctor tries two ports. If the
+  bus port answers and the client port does not, a filter blocks the client port. If both are silent, packets are
+  dropped in transit, or the address is internal, as in containers and behind NAT. If both refuse, the machine is up and
+  the server listens on another address (bind), or announces one that is not its own.
+  In a capture a client is redirected to an address (MOVED, ASK) and fails to connect there. The node may then also be
+  down, with no failover yet.
   By hand: connect to both ports from here and from the machine of another node, and compare.
 explains:
   - config/running-differs-from-file
   - topology/orphaned-master
   - topology/no-replica-can-take-over
   - replication/replication-link-down
-replaces: [network/moved-to-unreachable-internal-address]
+replaces: [network/moved-to-unreachable-internal-address, traffic/moved-to-unreachable]
 evidence:
   - { source: "{source}", text: "{result}" }
-  - { source: "trial of its bus port from here", text: "{bus}" }
+  - { source: "probe of its bus port from here", text: "{bus}" }
   - { source: "CLUSTER NODES of {observers:plural(other node)}", text: "it is healthy: no fail, no fail?" }
 falsepositives:
-  - "rcdoctor does not run where the clients are: map the addresses with --map INSIDE=OUTSIDE, or run it where they are."
+  - >-
+    rcdoctor does not run where the clients are: map the addresses with --map INSIDE=OUTSIDE, or run it where they are.
   - "A node that died a moment ago: then its links break at once, or its pings go unanswered."
+  - "A target that is being restarted: the next attempt succeeds."
+  - "A capture at a point that the answers of the target don't pass."
 references:
   - "redis/redis#7460"
   - "redis/redis#5048"
   - "redis/redis#8485"
+  - "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"
 fix:
   - advice: |
-      Test the port from here and from another node's machine; if only this one fails, look for the firewall between them:
+      Test the port from here and from another node's machine; if only this one fails, look for the firewall between
+      them:
         nc -vz {host} {port}
       Then ask the node on its own machine where it listens and what it announces:
         redis-cli -p {port} CONFIG GET bind
         redis-cli -p {port} CONFIG GET "cluster-announce-*"
-      bind must name an address that the others and the clients can reach. Behind NAT, set cluster-announce-ip and cluster-announce-port to the outside address. Clients can map addresses instead (a NAT
-      map in the client library); from 7.0 on a host name can be announced.
+      bind must name an address that the others and the clients can reach. Behind NAT, set cluster-announce-ip and
+      cluster-announce-port to the outside address. Clients can map addresses instead (a NAT map in the client library);
+      from 7.0 on a host name can be announced.
+cases:
+  capture:
+    title: Clients are sent to an address that they can't reach
+    subjects: { node: node, client: about }
+    sql: |
+      SELECT c.server AS node, MIN(r.node) AS sender, MIN(c.client) AS client, COUNT(DISTINCT c.client) AS clients,
+        c.outcome AS outcome, SUM(DISTINCT c.count) AS attempts, MIN(r.first_frame) AS moved_frame,
+        MIN(c.first_frame) AS first_frame
+      FROM connect_failure AS c
+      JOIN redirect AS r ON r.client = c.client AND r.target = c.server
+      WHERE c.last_frame > r.first_frame
+        -- The address is right if other clients are served there meanwhile.
+        AND NOT EXISTS (
+          SELECT 1 FROM traffic_command AS o
+          WHERE o.node = c.server AND o.client <> c.client AND o.writes = 1 AND o.replies > o.errors
+            AND o.first_frame < c.last_frame AND o.last_frame > c.last_frame AND c.server NOT GLOB '127.*'
+        )
+        -- A restart: refused once or twice, and then it was back.
+        AND NOT (c.count < :minimum AND EXISTS (
+          SELECT 1 FROM flow AS f
+          WHERE f.server = c.server AND f.client_host = c.client AND f.handshake = 'answered'
+            AND f.first_frame > c.last_frame
+        ))
+      GROUP BY c.server, c.outcome
+    message: >-
+      {sender:node} sends {client} to {node:node}, where connecting fails ({outcome}): MOVED in frame {moved_frame}, SYN
+      in frame {first_frame}
+    impact: "the slots of that node can't be used by these clients"
+    explains:
+      - traffic/connect-refused
+      - traffic/connect-unanswered
+      - traffic/connection-churn
+    evidence:
+      - { source: "{sender:node} to {client}", text: "MOVED or ASK to {node}: frame {moved_frame}" }
+      - { source: "{client} to {node:node}",
+          text: "SYN {outcome}: first in frame {first_frame}, {attempts:plural(attempt)}" }
+    fix:
+      - advice: |
+          Compare the address with where the node really is, and correct what it announces; it takes effect at once:
+            redis-cli -u redis://{sender} CLUSTER NODES
+            CONFIG SET cluster-announce-ip ADDRESS    on the node that announces {node}
 tests:
   - name: a firewall before the client port
     given:
-      broken_contact: [{ origin: rcdoctor, target: "h:7000", purpose: client, rung: packets, result: timed_out, source: x }]
+      broken_contact:
+        - { origin: rcdoctor, target: "h:7000", purpose: client, rung: packets, result: timed_out, source: x }
       member: [{ node: "h:7000", observers: 5, elsewhere: 1 }]
       node: [{ node: "h:7000", host: h, port: 7000, state: timed_out }]
       probe: [{ kind: bus-port, node: "h:7000", result: open }]
-    expect: [{ node: "h:7000", how: "its machine is up, but the client port is closed to this one" }]
+    expect: [{ node: "h:7000", how: client_port }]
   - name: bound to another address
     given:
-      broken_contact: [{ origin: rcdoctor, target: "h:7000", purpose: client, rung: packets, result: refused, source: x }]
+      broken_contact:
+        - { origin: rcdoctor, target: "h:7000", purpose: client, rung: packets, result: refused, source: x }
       member: [{ node: "h:7000", observers: 5, elsewhere: 1 }]
       node: [{ node: "h:7000", host: h, port: 7000, state: refused }]
-    expect: [{ node: "h:7000", bus: not tried }]
+    expect: [{ node: "h:7000", how: refused }]
   - name: down for the others as well
     given:
-      broken_contact: [{ origin: rcdoctor, target: "h:7000", purpose: client, rung: packets, result: refused, source: x }]
+      broken_contact:
+        - { origin: rcdoctor, target: "h:7000", purpose: client, rung: packets, result: refused, source: x }
       member: [{ node: "h:7000", observers: 5, elsewhere: 0 }]
       node: [{ node: "h:7000", host: h, port: 7000, state: refused }]
     expect: []
   - name: a cluster in containers, scanned through one published port
     given:
-      broken_contact: [{ origin: rcdoctor, target: "in:2", purpose: client, rung: packets, result: timed_out, source: x }]
+      broken_contact:
+        - { origin: rcdoctor, target: "in:2", purpose: client, rung: packets, result: timed_out, source: x }
       member: [{ node: "in:2", elsewhere: 1, observers: 1 }]
       node: [{ node: "in:2", state: timed_out }, { node: "out:1", state: answered, seed: 1 }]
       probe: [{ kind: announced-address, node: "out:1", target: "in:1", ok: 0 }]
-    expect: [{ how: "the nodes announce internal addresses (containers, NAT), and only the forwarded port works from outside" }]
+    expect: [{ how: internal }]
+  - name: in a capture, an internal address
+    given:
+      redirect:
+        - { client: h9, node: "h1:7001", kind: moved, slot: 5, target: "172.17.0.2:7001", count: 3, first_frame: 5 }
+      connect_failure:
+        - { client: h9, server: "172.17.0.2:7001", outcome: unanswered, count: 4, first_frame: 6, last_frame: 12 }
+    expect:
+      - { case: capture, node: "172.17.0.2:7001", sender: "h1:7001", client: h9, clients: 1, outcome: unanswered,
+          attempts: 4 }

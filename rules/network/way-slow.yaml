@@ -3,28 +3,34 @@ severity: warning
 applies: ">=3.0"
 key: [node]
 subjects: [node]
+parameters:
+  milliseconds: { default: 10, unit: "ms", meaning: "time from SYN to SYN-ACK from which the path counts as slow" }
 sql: |
-  WITH way AS (
-    SELECT p.node AS node, p.round_trip_ms AS ms FROM network_path AS p WHERE p.round_trip_ms IS NOT NULL
+  WITH path AS (
+    SELECT p.node AS node, p.round_trip_ms AS ms FROM network_path AS p
     UNION ALL
-    SELECT p.peer, p.round_trip_ms FROM network_path AS p WHERE p.round_trip_ms IS NOT NULL
+    SELECT p.peer, p.round_trip_ms FROM network_path AS p
   ),
-  life AS (SELECT w.node AS node, MIN(w.ms) AS ms, COUNT(*) AS ways FROM way AS w GROUP BY w.node),
-  best AS (SELECT MIN(l.ms) AS ms FROM life AS l)
+  fastest AS (SELECT p.node AS node, MIN(p.ms) AS ms, COUNT(p.ms) AS paths FROM path AS p GROUP BY p.node),
+  best AS (SELECT MIN(l.ms) AS ms FROM fastest AS l)
   SELECT l.node AS node, CAST(l.ms AS INTEGER) AS ms, CAST(b.ms + 1 AS INTEGER) AS usual_ms, k.device AS device,
     CASE WHEN k.queue IN ('netem', 'tbf') THEN k.queue END AS queue,
     CASE WHEN k.queue IN ('netem', 'tbf') THEN k.device END AS shaped, n.host AS host
-  FROM life AS l
+  FROM fastest AS l
   JOIN best AS b
   JOIN node AS n ON n.node = l.node
   LEFT JOIN network_card AS k ON k.node = l.node
-  -- Even its fastest way is slow, while others are near each other.
-  WHERE l.ways > 1 AND l.ms > 50 AND l.ms > 20 * b.ms
-message: "packets between {node:node} and the other nodes take {ms} ms round trip, those between others less than {usual_ms} ms"
+  -- Even its fastest path is slow, while others are near each other.
+  WHERE l.paths > 1 AND l.ms > 50 AND l.ms > 20 * b.ms
+message: >-
+  packets between {node:node} and the other nodes take {ms} ms round trip, those between others less than {usual_ms} ms
 impact: "its clients and replicas wait that long for each reply; beyond cluster-node-timeout it is considered down"
 explain: |
-  TCP measures how long an answer takes on each connection. Here that is long for every other node, so it is this machine's network path:
+  TCP measures how long an answer takes on each connection. Here that is long for every other node, so it is this
+  machine's network path:
   a saturated or throttled link, a machine in another region, a delay that somebody has set for a test and forgotten.
+  In a capture, the time from SYN to SYN-ACK is the latency, because the kernel answers at once. In one data centre it
+  is below a millisecond. It shows only in a capture taken at the client's end.
 explains:
   - topology/node-slow
   - network/link-flapping
@@ -32,13 +38,14 @@ explains:
   - replication/replica-lagging
   - replication/link-flapping
   - topology/node-comes-and-goes
+replaces: [traffic/network-slow]
 evidence:
   - { source: "ss -ti on the machines", text: "{ms} ms" }
   - { source: "queueing discipline of {device}", text: "{queue}, which can delay packets on purpose" }
 falsepositives:
-  - "A node in another region, on purpose: mute it."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
+  - "A node or client in another region, on purpose: mute it."
+  - "An accept queue that is full: only some handshakes are slow then."
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"]
 fix:
   - advice: |
       See where the time goes, from another node's machine:
@@ -46,6 +53,31 @@ fix:
       The interface is configured to delay packets; as root there:
         tc qdisc show dev {shaped}
         tc qdisc del dev {shaped} root
+cases:
+  capture:
+    severity: notice
+    key: [server, client]
+    subjects: { server: node, client: about }
+    sql: |
+      SELECT f.server AS server, f.client_host AS client, COUNT(*) AS connections,
+        CAST(MIN(f.handshake_ms) AS INTEGER) AS ms, MIN(f.first_frame) AS frame
+      FROM flow AS f
+      WHERE f.handshake = 'answered' AND f.handshake_ms IS NOT NULL AND f.kind IN ('resp', 'bus', 'replication', 'tls')
+      GROUP BY f.server, f.client_host
+      HAVING MIN(f.handshake_ms) >= :milliseconds AND (COUNT(*) >= 2
+        -- One handshake is enough if the requests confirm it.
+        OR (SELECT MIN(c.p50_us) FROM traffic_command AS c
+          WHERE c.node = f.server AND c.client = f.client_host AND c.timed >= 10) >= :milliseconds * 1000)
+    message: >-
+      a round trip from {client} to {server:node} takes {ms} ms before any request: {connections:plural(connection)}
+    impact: "every request takes at least that long, however fast the node is"
+    explains: [traffic/slow-command, traffic/noisy-client]
+    evidence:
+      - { source: "{client} to {server:node}", text: "SYN to SYN-ACK {ms} ms at least: frame {frame}" }
+    fix:
+      - advice: |
+          Move client and node closer (region, zone), pipeline requests, or find what adds the latency (traceroute, VPN,
+          load).
 tests:
   - name: a delay that was forgotten
     given:
@@ -58,6 +90,15 @@ tests:
     expect: [{ node: "h:3", ms: 200, queue: netem }]
   - name: all are far from each other
     given:
-      network_path: [{ node: "h:1", peer: "h:2", round_trip_ms: 80.0 }, { node: "h:2", peer: "h:3", round_trip_ms: 90.0 }, { node: "h:3", peer: "h:1", round_trip_ms: 70.0 }]
+      network_path:
+        - { node: "h:1", peer: "h:2", round_trip_ms: 80.0 }
+        - { node: "h:2", peer: "h:3", round_trip_ms: 90.0 }
+        - { node: "h:3", peer: "h:1", round_trip_ms: 70.0 }
       node: [{ node: "h:1" }, { node: "h:2" }, { node: "h:3" }]
     expect: []
+  - name: in a capture, twelve milliseconds
+    given:
+      flow:
+        - { kind: resp, client_host: h9, server: "h1:7001", handshake: answered, handshake_ms: 12.5, first_frame: 4 }
+        - { kind: bus, client_host: h9, server: "h1:7001", handshake: answered, handshake_ms: 14.0, first_frame: 3 }
+    expect: [{ case: capture, server: "h1:7001", client: h9, connections: 2, ms: 12 }]

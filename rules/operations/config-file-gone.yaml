@@ -13,30 +13,31 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM config_file AS f WHERE f.node = n.node)
     -- Files of this machine can be read, and this one is not merely forbidden.
     AND EXISTS (SELECT 1 FROM config_file AS f JOIN host_process AS o ON o.node = f.node AND o.machine = p.machine)
-    AND NOT EXISTS (SELECT 1 FROM collection AS c WHERE c.collector = 'config file' AND c.status <> 'ok' AND c.node = n.node)
+    AND NOT EXISTS (
+      SELECT 1 FROM collection AS c WHERE c.collector = 'config file' AND c.status <> 'ok' AND c.node = n.node
+    )
 message: "{node:node} was started with {path}, which no longer exists"
 impact: "nothing now; the node can't start again, and CONFIG REWRITE has no file to write to"
 explain: |
-  A server reads its config file once, at startup. If the file is deleted or moved afterwards nothing happens until the next restart.
+  A server reads its config file once, at startup. If the file is deleted or moved afterwards nothing happens until the
+  next restart.
   By hand: config_file in INFO server, and ls on that path.
-explains:
-  - config/running-differs-from-file
-evidence:
-  - { node: node, info: config_file }
-falsepositives:
-  - "The server runs in a container, where the path means another file."
-references:
-  - "https://redis.io/docs/latest/commands/config-rewrite/"
+explains: [config/running-differs-from-file]
+evidence: [{ node: node, info: config_file }]
+falsepositives: ["The server runs in a container, where the path means another file."]
+references: ["https://redis.io/docs/latest/commands/config-rewrite/"]
 fix:
   - advice: |
-      Recreate the file from the running server's settings, before it stops. An empty file is enough for CONFIG REWRITE, which adds what
-      differs from the defaults:
+      Recreate the file from the running server's settings, before it stops. An empty file is enough for CONFIG REWRITE,
+      which adds what differs from the defaults:
         touch {path}
         redis-cli -u redis://{node} CONFIG REWRITE
 tests:
   - name: it was deleted
     given:
-      node: [{ node: "h:1", state: answered, config_file: /etc/a.conf }, { node: "h:2", state: answered, config_file: /etc/b.conf }]
+      node:
+        - { node: "h:1", state: answered, config_file: /etc/a.conf }
+        - { node: "h:2", state: answered, config_file: /etc/b.conf }
       host_process: [{ node: "h:1", machine: m }, { node: "h:2", machine: m }]
       config_file: [{ node: "h:2", file: /etc/b.conf }]
     expect: [{ node: "h:1", path: /etc/a.conf }]

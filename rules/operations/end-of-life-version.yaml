@@ -4,32 +4,34 @@ harm: later
 applies: ">=3.0"
 key: [version]
 subjects: [node]
+tables:
+  ended:
+    columns: [low, high, line, last, year]
+    rows:
+      - [20000, 30199, "3.0", "3.0.7", "2016"]
+      - [30200, 39999, "3.2", "3.2.13", "2019"]
+      - [40000, 49999, "4.0", "4.0.14", "2019"]
+      - [50000, 59999, "5.0", "5.0.14", "2021"]
+      - [60000, 60199, "6.0", "6.0.20", "2023"]
+      - [70000, 70199, "7.0", "7.0.15", "2024"]
 sql: |
-  WITH ended(flavour, low, high, line, last, since) AS (
-    VALUES
-      ('redis', 20000, 30199, '3.0', '3.0.7', 'January 2016'),
-      ('redis', 30200, 39999, '3.2', '3.2.13', 'March 2019'),
-      ('redis', 40000, 49999, '4.0', '4.0.14', 'March 2019'),
-      ('redis', 50000, 59999, '5.0', '5.0.14', 'October 2021'),
-      ('redis', 60000, 60199, '6.0', '6.0.20', 'July 2023'),
-      ('redis', 70000, 70199, '7.0', '7.0.15', 'January 2024')
-  )
-  SELECT n.version AS version, e.line AS line, e.last AS last, e.since AS since, COUNT(*) AS nodes, MIN(n.node) AS node
+  SELECT n.version AS version, e.line AS line, e.last AS last, e.year AS since, COUNT(*) AS nodes, MIN(n.node) AS node
   FROM node AS n
-  JOIN ended AS e ON e.flavour = n.flavour AND n.version_num BETWEEN e.low AND e.high
+  JOIN ended AS e ON n.version_num BETWEEN e.low AND e.high AND n.flavour = 'redis'
   -- A practice cluster on loopback may be as old as it likes.
   WHERE EXISTS (SELECT 1 FROM placement AS l WHERE l.loopback = 0)
     -- Cloud services fix their servers without a new number.
     AND n.service IS NULL
   GROUP BY n.version
-message: "{nodes:plural(node runs|nodes run)} Redis {version}, for example {node:node}: the last release of {line} was {last}, {since}"
+message: >-
+  {nodes:plural(node runs|nodes run)} Redis {version}, for example {node:node}: the last release of {line} was {last},
+  in {since}
 impact: "new bugs and vulnerabilities are not fixed in this release line"
 explain: |
-  The project fixes its newest lines only. Distributions may backport fixes to an old version without changing its number: what
-  counts then is the package's version. Valkey is a line of its own, with numbers of its own: its 7.2 is maintained.
-explains: []
-evidence:
-  - { node: node, info: redis_version }
+  The project fixes its newest lines only. Distributions may backport fixes to an old version without changing its
+  number: what counts then is the package's version. Valkey is a line of its own, with numbers of its own: its 7.2 is
+  maintained.
+evidence: [{ node: node, info: redis_version }]
 falsepositives:
   - "A distribution that backports fixes (Debian, Ubuntu, RHEL): see its security tracker."
   - "Valkey, also where it reports redis_version 7.2.4 for the sake of old clients."
@@ -38,27 +40,28 @@ references:
   - "https://github.com/valkey-io/valkey/blob/unstable/SECURITY.md"
 fix:
   - advice: |
-      Upgrade node by node, replicas first: install the new version, restart the replica, wait until its link is up, then on it
-      CLUSTER FAILOVER, and continue with the old master. Newer versions read the files of older ones, not the other way round.
+      Upgrade node by node, replicas first: install the new version, restart the replica, wait until its link is up,
+      then on it CLUSTER FAILOVER, and continue with the old master. Newer versions read the files of older ones, not
+      the other way round.
       From Redis 7.2 on you can also move to Valkey 7.2, 8 or 9; from Redis 7.4 on you can't, because of the RDB format.
 tests:
   - name: two nodes with Redis 7.0
     given:
       node:
-        - { node: "h:9001", flavour: redis, version: 7.0.15, version_num: 70015 }
-        - { node: "h:9002", flavour: redis, version: 7.0.15, version_num: 70015 }
-        - { node: "h:9003", flavour: redis, version: 8.2.3, version_num: 80203 }
-      placement: [{ node: "h:9001", loopback: 0 }]
+        - { node: "h:1", flavour: redis, version: 7.0.15, version_num: 70015 }
+        - { node: "h:2", flavour: redis, version: 7.0.15, version_num: 70015 }
+        - { node: "h:3", flavour: redis, version: 8.2.3, version_num: 80203 }
+      placement: [{ node: "h:1", loopback: 0 }]
     expect: [{ version: 7.0.15, nodes: 2, last: 7.0.15 }]
   - name: maintained lines, Valkey's numbers, a vendor without a number
     given:
       node:
-        - { node: "h:9001", flavour: redis, version: 7.2.11, version_num: 70211 }
-        - { node: "h:9002", flavour: valkey, version: 7.2.5, version_num: 70205 }
-        - { node: "h:9003", flavour: redis, version: 6.2.20, version_num: 60220 }
-        - { node: "h:9004", flavour: redis, version: 255.255.255, version_num: 2575755 }
-        - { node: "h:9005", state: refused }
-      placement: [{ node: "h:9001", loopback: 0 }]
+        - { node: "h:1", flavour: redis, version: 7.2.11, version_num: 70211 }
+        - { node: "h:2", flavour: valkey, version: 7.2.5, version_num: 70205 }
+        - { node: "h:3", flavour: redis, version: 6.2.20, version_num: 60220 }
+        - { node: "h:4", flavour: redis, version: 255.255.255, version_num: 2575755 }
+        - { node: "h:5", state: refused }
+      placement: [{ node: "h:1", loopback: 0 }]
     expect: []
   - name: a practice cluster on loopback
     given:
@@ -67,6 +70,6 @@ tests:
     expect: []
   - name: a cloud service runs it
     given:
-      node: [{ node: "h:9001", flavour: redis, version: 7.0.15, version_num: 70015, service: Amazon ElastiCache }]
-      placement: [{ node: "h:9001", loopback: 0 }]
+      node: [{ node: "h:1", flavour: redis, version: 7.0.15, version_num: 70015, service: Amazon ElastiCache }]
+      placement: [{ node: "h:1", loopback: 0 }]
     expect: []

@@ -5,35 +5,34 @@ applies: ">=3.0"
 for: cluster
 key: [version, bug]
 subjects: [node]
+tables:
+  known:
+    columns: [flavour, low, high, bug, what, fixed]
+    rows:
+      - [redis, 30000, 69999, "redis/redis#3776", slot_map, "7.0"]
+      - [redis, 70200, 70299, "redis/redis#13877", shard_ids, "7.4.3"]
+      - [redis, 70400, 70402, "redis/redis#13877", shard_ids, "7.4.3"]
+      - [valkey, 70200, 80102, "valkey-io/valkey#2174", shard_ids, "8.1.3"]
 sql: |
-  WITH known(flavour, low, high, bug, what, fixed) AS (
-    VALUES
-      ('redis', 30000, 69999, 'redis/redis#3776', 'a slot map that differs on one node does not correct itself', '7.0'),
-      ('redis', 70200, 70299, 'redis/redis#13877', 'shard ids of a replica and its master may differ, and the next restart fails', '7.4.3'),
-      ('redis', 70400, 70402, 'redis/redis#13877', 'shard ids of a replica and its master may differ, and the next restart fails', '7.4.3'),
-      ('valkey', 70200, 80102, 'valkey-io/valkey#2174', 'shard ids of a replica and its master may differ, and the next restart fails', '8.1.3')
-  )
-  SELECT n.version AS version, n.flavour AS flavour, k.bug AS bug, k.what AS what, k.fixed AS fixed, COUNT(*) AS nodes,
-    MIN(n.node) AS node
+  SELECT n.version AS version, n.flavour AS flavour, k.bug AS bug, k.what AS what, k.fixed AS fixed,
+    COUNT(*) AS nodes, MIN(n.node) AS node
   FROM node AS n
   JOIN known AS k ON k.flavour = n.flavour AND n.version_num BETWEEN k.low AND k.high
   WHERE EXISTS (SELECT 1 FROM placement AS l WHERE l.loopback = 0)
   GROUP BY n.version, n.flavour, k.bug
-message: "{nodes:plural(node runs|nodes run)} {flavour} {version}, for example {node:node}: {what} ({bug}, fixed in {fixed})"
+message: >-
+  {nodes:plural(node runs|nodes run)} {flavour} {version}, for example {node:node}: {what} ({bug}, fixed in {fixed})
 impact: "nothing is wrong yet; the bug shows up in a failover, a reshard or a restart"
+words:
+  what:
+    slot_map: a slot map that differs on one node does not correct itself
+    shard_ids: shard ids of a replica and its master may differ, and the next restart fails
 explain: |
-  Some bugs in the cluster code appear only in rare situations. They are listed here by version, so that somebody who has to
-  plan an upgrade anyway knows what it fixes, and what to look out for until then.
-explains: []
-evidence:
-  - { node: node, info: redis_version }
-  - { node: node, info: valkey_version }
-falsepositives:
-  - "A distribution that backports fixes without changing the number."
-references:
-  - "redis/redis#3776"
-  - "redis/redis#13877"
-  - "valkey-io/valkey#2174"
+  Some bugs in the cluster code appear only in rare situations. They are listed here by version, so that somebody who
+  has to plan an upgrade anyway knows what it fixes, and what to look out for until then.
+evidence: [{ node: node, info: redis_version }, { node: node, info: valkey_version }]
+falsepositives: ["A distribution that backports fixes without changing the number."]
+references: ["redis/redis#3776", "redis/redis#13877", "valkey-io/valkey#2174"]
 fix:
   - advice: |
       Upgrade {flavour} to {fixed} or later, replicas first. Keep copies of all nodes.conf before the first restart:
@@ -42,17 +41,17 @@ tests:
   - name: Redis 7.2, and a Valkey that is too old
     given:
       node:
-        - { node: "h:9001", flavour: redis, version: 7.2.6, version_num: 70206 }
-        - { node: "h:9002", flavour: valkey, version: 8.0.1, version_num: 80001 }
-      placement: [{ node: "h:9001", loopback: 0 }]
+        - { node: "h:1", flavour: redis, version: 7.2.6, version_num: 70206 }
+        - { node: "h:2", flavour: valkey, version: 8.0.1, version_num: 80001 }
+      placement: [{ node: "h:1", loopback: 0 }]
     expect: [{ version: 7.2.6, bug: redis/redis#13877 }, { version: 8.0.1, fixed: 8.1.3 }]
-  - name: repaired versions, a vendor without a number
+  - name: fixed versions, a vendor without a number
     given:
       node:
-        - { node: "h:9001", flavour: redis, version: 7.4.3, version_num: 70403 }
-        - { node: "h:9002", flavour: valkey, version: 8.1.8, version_num: 80108 }
-        - { node: "h:9003", flavour: redis, version: 255.255.255, version_num: 2575755 }
-      placement: [{ node: "h:9001", loopback: 0 }]
+        - { node: "h:1", flavour: redis, version: 7.4.3, version_num: 70403 }
+        - { node: "h:2", flavour: valkey, version: 8.1.8, version_num: 80108 }
+        - { node: "h:3", flavour: redis, version: 255.255.255, version_num: 2575755 }
+      placement: [{ node: "h:1", loopback: 0 }]
     expect: []
   - name: a practice cluster on loopback
     given:

@@ -5,19 +5,22 @@ key: [node]
 subjects: [node]
 sql: |
   SELECT p.node AS node, COALESCE(m.allocator, 'unknown') AS allocator, COALESCE(p.word_bits, 64) AS word_bits,
-    m.used_bytes AS used_bytes,
-    CASE WHEN p.word_bits = 32 THEN 'is a 32-bit build' ELSE 'uses the libc allocator' END AS what
+    m.used_bytes AS used_bytes, IIF(p.word_bits = 32, 'bits_32', 'libc') AS what
   FROM process AS p
   JOIN memory AS m ON m.node = p.node
   WHERE (p.word_bits = 32 AND m.used_bytes > 1073741824)
     OR (m.allocator = 'libc' AND m.used_bytes > 1073741824 AND m.rss_bytes > 1.2 * m.used_bytes)
 message: "{node:node} {what} and holds {used_bytes:bytes}"
 impact: "libc's allocator fragments more and has no active defragmentation; a 32-bit build can't go beyond 3 GB"
+words:
+  what:
+    bits_32: is a 32-bit build
+    libc: uses the libc allocator
 explain: |
-  The server is written for jemalloc: it releases memory, reports how much is lost to fragmentation, and lets the server compact data. Builds
-  with MALLOC=libc (many packages for Python and Alpine) lack that. A 32-bit program has 4 GB of address space, partly used by the system.
-explains:
-  - memory/fragmentation-high
+  The server is written for jemalloc: it releases memory, reports how much is lost to fragmentation, and lets the server
+  compact data. Builds with MALLOC=libc (many packages for Python and Alpine) lack that. A 32-bit program has 4 GB of
+  address space, partly used by the system.
+explains: [memory/fragmentation-high]
 evidence:
   - { node: node, info: mem_allocator }
   - { node: node, info: arch_bits }
@@ -25,24 +28,24 @@ evidence:
 falsepositives:
   - "Small nodes, for which it makes no difference."
   - "Little memory is lost to fragmentation."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/memory-optimization/"
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/memory-optimization/"]
 fix:
   - advice: |
-      Install a 64-bit build with jemalloc (the distributions' packages are, or make MALLOC=jemalloc) and restart, replicas first.
+      Install a 64-bit build with jemalloc (the distributions' packages are, or make MALLOC=jemalloc) and restart,
+      replicas first.
 tests:
-  - name: libc with holes, and 32 bits
+  - name: libc with fragmentation, and 32 bits
     given:
-      process: [{ node: "h:9001", word_bits: 64 }, { node: "h:9002", word_bits: 32 }]
+      process: [{ node: "h:1", word_bits: 64 }, { node: "h:2", word_bits: 32 }]
       memory:
-        - { node: "h:9001", allocator: libc, used_bytes: 2000000000, rss_bytes: 3000000000 }
-        - { node: "h:9002", allocator: jemalloc-5.3.0, used_bytes: 2000000000, rss_bytes: 2000000000 }
-    expect: [{ node: "h:9001", word_bits: 64 }, { node: "h:9002", what: is a 32-bit build }]
+        - { node: "h:1", allocator: libc, used_bytes: 2000000000, rss_bytes: 3000000000 }
+        - { node: "h:2", allocator: jemalloc-5.3.0, used_bytes: 2000000000, rss_bytes: 2000000000 }
+    expect: [{ node: "h:1", word_bits: 64 }, { node: "h:2", what: bits_32 }]
   - name: small, compact, or jemalloc
     given:
-      process: [{ node: "h:9001", word_bits: 64 }, { node: "h:9002", word_bits: 64 }, { node: "h:9003", word_bits: 64 }]
+      process: [{ node: "h:1", word_bits: 64 }, { node: "h:2", word_bits: 64 }, { node: "h:3", word_bits: 64 }]
       memory:
-        - { node: "h:9001", allocator: libc, used_bytes: 2000000, rss_bytes: 9000000 }
-        - { node: "h:9002", allocator: libc, used_bytes: 2000000000, rss_bytes: 2100000000 }
-        - { node: "h:9003", allocator: jemalloc-5.3.0, used_bytes: 2000000000, rss_bytes: 3000000000 }
+        - { node: "h:1", allocator: libc, used_bytes: 2000000, rss_bytes: 9000000 }
+        - { node: "h:2", allocator: libc, used_bytes: 2000000000, rss_bytes: 2100000000 }
+        - { node: "h:3", allocator: jemalloc-5.3.0, used_bytes: 2000000000, rss_bytes: 3000000000 }
     expect: []

@@ -5,41 +5,31 @@ for: cluster
 key: []
 subjects: []
 sql: |
-  WITH edit AS (
-    SELECT c.command AS command, COUNT(*) AS nodes, MIN(c.node) AS node,
-      SUM(c.calls - COALESCE(c.rejected, 0) - COALESCE(c.failed, 0)) AS calls
-    FROM command_stat AS c
-    WHERE c.calls > COALESCE(c.rejected, 0) + COALESCE(c.failed, 0)
-      AND c.command IN (
-        'cluster|delslots', 'cluster|delslotsrange', 'cluster|flushslots', 'cluster|forget', 'cluster|reset',
-        'cluster|bumpepoch'
-      )
-      -- Of interest only where something is out of order now: a finished repair leaves the same traces.
-      AND CASE WHEN c.command IN ('cluster|forget', 'cluster|reset')
-        THEN EXISTS (SELECT 1 FROM unknown_member AS u) OR EXISTS (SELECT 1 FROM ghost_member AS g)
-        ELSE EXISTS (SELECT 1 FROM slot_gap AS s) OR EXISTS (SELECT 1 FROM slot_disowned AS d)
-          OR EXISTS (SELECT 1 FROM slot_conflict AS f) OR EXISTS (SELECT 1 FROM slot_dissent AS t)
-      END
-    GROUP BY c.command
-  )
-  SELECT GROUP_CONCAT(e.command || ' on ' || e.nodes || CASE e.nodes WHEN 1 THEN ' node' ELSE ' nodes' END, ', ') AS commands,
-    MIN(e.node) AS node, SUM(e.calls) AS calls
-  FROM edit AS e
+  SELECT REPLACE(GROUP_CONCAT(DISTINCT c.command), ',', ', ') AS commands, COUNT(DISTINCT c.node) AS nodes,
+    MIN(c.node) AS node, SUM(c.calls - COALESCE(c.rejected, 0) - COALESCE(c.failed, 0)) AS calls
+  FROM command_stat AS c
+  WHERE c.calls > COALESCE(c.rejected, 0) + COALESCE(c.failed, 0)
+    AND c.command IN (
+      'cluster|delslots', 'cluster|delslotsrange', 'cluster|flushslots', 'cluster|forget', 'cluster|reset',
+      'cluster|bumpepoch'
+    )
+    -- Of interest only where something is out of order now: a finished repair leaves the same traces.
+    AND CASE WHEN c.command IN ('cluster|forget', 'cluster|reset')
+      THEN EXISTS (SELECT 1 FROM unknown_member AS u) OR EXISTS (SELECT 1 FROM ghost_member AS g)
+      ELSE EXISTS (SELECT 1 FROM slot_gap AS s) OR EXISTS (SELECT 1 FROM slot_disowned AS d)
+        OR EXISTS (SELECT 1 FROM slot_conflict AS f) OR EXISTS (SELECT 1 FROM slot_dissent AS t)
+    END
   HAVING COUNT(*) > 0
-message: "someone ran {commands}, for example on {node:node}"
+message: "someone ran {commands} on {nodes:plural(node)}, for example on {node:node}"
 impact: "that may have caused the inconsistency; whoever did it may do it again"
 explain: |
-  The server counts calls by subcommand (7.0+). DELSLOTS, FLUSHSLOTS, FORGET, RESET and BUMPEPOCH change what one node believes and
-  nobody else is told, except by gossip that may or may not agree. Each must be sent to all affected nodes, in one
-  go. redis-cli --cluster and rcdoctor use them too, which is why this is a hint, not a verdict.
+  The server counts calls by subcommand (7.0+). DELSLOTS, FLUSHSLOTS, FORGET, RESET and BUMPEPOCH change what one node
+  believes and nobody else is told, except by gossip that may or may not agree. Each must be sent to all affected nodes,
+  in one go. redis-cli --cluster and rcdoctor use them too, which is why this is a hint, not a verdict.
   By hand: INFO commandstats.
-explains: []
-evidence:
-  - { source: "INFO commandstats", text: "{commands}, {calls:plural(call)} since startup" }
-falsepositives:
-  - "A repair that went well: then nothing is inconsistent, and this rule is silent."
-references:
-  - "https://redis.io/docs/latest/commands/cluster-delslots/"
+evidence: [{ source: "INFO commandstats", text: "{commands}, {calls:plural(call)} since startup" }]
+falsepositives: ["A repair that went well: then nothing is inconsistent, and this rule is silent."]
+references: ["https://redis.io/docs/latest/commands/cluster-delslots/"]
 fix:
   - advice: |
       Repair the other findings. Who did it: ask around, or look for the connection in a capture (rcdoctor pcap).
@@ -48,25 +38,25 @@ tests:
   - name: slots were deleted, and have no owner now
     given:
       command_stat:
-        - { node: "h:9001", command: cluster|delslots, calls: 2, failed: 1 }
-        - { node: "h:9002", command: cluster|delslots, calls: 1 }
-        - { node: "h:9001", command: cluster|forget, calls: 1 }
-        - { node: "h:9002", command: cluster|addslots, calls: 1 }
-      slot_gap: [{ first_slot: 5, last_slot: 5, slots: "5", slot_count: 1 }]
-    expect: [{ node: "h:9001", commands: cluster|delslots on 2 nodes, calls: 2 }]
+        - { node: "h:1", command: cluster|delslots, calls: 2, failed: 1 }
+        - { node: "h:2", command: cluster|delslots, calls: 1 }
+        - { node: "h:1", command: cluster|forget, calls: 1 }
+        - { node: "h:2", command: cluster|addslots, calls: 1 }
+      slot_gap: [{ slots: "5", slot_count: 1 }]
+    expect: [{ node: "h:1", commands: cluster|delslots, nodes: 2, calls: 2 }]
   - name: forgotten, and not by all
     given:
-      command_stat: [{ node: "h:9002", command: cluster|forget, calls: 1 }]
-      unknown_member: [{ observer: "h:9002", id: aa, node: "h:9004", known_by: 4 }]
-    expect: [{ node: "h:9002", commands: cluster|forget on 1 node }]
+      command_stat: [{ node: "h:2", command: cluster|forget, calls: 1 }]
+      unknown_member: [{ node: "h:4", known_by: 4 }]
+    expect: [{ node: "h:2", commands: cluster|forget, nodes: 1 }]
   - name: a repair that went well
     given:
       command_stat:
-        - { node: "h:9001", command: cluster|delslots, calls: 2 }
-        - { node: "h:9002", command: cluster|forget, calls: 2 }
+        - { node: "h:1", command: cluster|delslots, calls: 2 }
+        - { node: "h:2", command: cluster|forget, calls: 2 }
     expect: []
   - name: the call failed
     given:
-      command_stat: [{ node: "h:9001", command: cluster|delslots, calls: 2, failed: 2 }]
-      slot_gap: [{ first_slot: 5, last_slot: 5, slots: "5", slot_count: 1 }]
+      command_stat: [{ node: "h:1", command: cluster|delslots, calls: 2, failed: 2 }]
+      slot_gap: [{ slots: "5", slot_count: 1 }]
     expect: []

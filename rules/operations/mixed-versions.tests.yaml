@@ -1,25 +1,17 @@
 tests:
-  - name: "needs n.version_num IS NOT NULL (one finding)"
+  - name: three versions, and a node that is down
     given:
       node:
-        - { node: "h:9001", flavour: "redis", version: "7.2.5", version_num: 70205, uptime_seconds: 900000 }
-        - { node: "h:9002", flavour: "valkey", version: "7.2.5", version_num: 70205, uptime_seconds: 600000 }
-        - { node: "h:9001", flavour: "redis", version: "7.2.5", version_num: null, uptime_seconds: 900000 }
-      member: [{ node: "h:9001" }, { node: "h:9002" }]
-    expect: [{ old_version: "redis 7.2.5", old_nodes: 1 }]
-  - name: "needs n.flavour IS NOT NULL (one finding)"
+        - { node: "h:1", flavour: redis, version: 6.2.6, version_num: 60206, uptime_seconds: 900000 }
+        - { node: "h:2", flavour: redis, version: 7.0.15, version_num: 70015, uptime_seconds: 900000 }
+        - { node: "h:3", flavour: redis, version: 7.2.4, version_num: 70204, uptime_seconds: 900000 }
+        - { node: "h:4", state: refused }
+      member: [{ node: "h:1" }, { node: "h:2" }, { node: "h:3" }, { node: "h:4" }]
+    expect: [{ old_node: "h:1", new_node: "h:3", versions: 3 }]
+  - name: one node is old, and another restarted with a new id and knows no other node yet
     given:
-      node:
-        - { node: "h:9001", flavour: "redis", version: "7.2.5", version_num: 70205, uptime_seconds: 900000 }
-        - { node: "h:9002", flavour: "valkey", version: "7.2.5", version_num: 70205, uptime_seconds: 600000 }
-        - { node: "h:9001", flavour: null, version: "7.2.5", version_num: 70205, uptime_seconds: 900000 }
-      member: [{ node: "h:9001" }, { node: "h:9002" }]
-    expect: [{ old_version: "redis 7.2.5", old_nodes: 1 }]
-  - name: "needs (o.number, o.flavour) = (SELECT s.number, s.flavour FROM seen AS s ORDER BY s.number,… (one finding)"
-    given:
-      node:
-        - { node: "h:9001", flavour: "redis", version: "7.2.5", version_num: 70205, uptime_seconds: 900000 }
-        - { node: "h:9002", flavour: "valkey", version: "7.2.5", version_num: 70205, uptime_seconds: 600000 }
-        - { node: "h:9001", flavour: "other", version: "7.2.5", version_num: 70205, uptime_seconds: 900000 }
-      member: [{ node: "h:9001" }, { node: "h:9002" }]
-    expect: [{  }]
+      bus_node:
+        - { node: "h:1", id: a, bus_version: 1, extensions: 1 }
+        - { node: "h:1", id: b, bus_version: 1, extensions: 0 }
+        - { node: "h:2", id: c, bus_version: 1, extensions: 0 }
+    expect: [{ node: "h:2", without_extensions: 1 }]

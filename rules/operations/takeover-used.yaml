@@ -8,30 +8,30 @@ sql: |
   FROM log_event AS e
   WHERE e.kind = 'takeover' AND COALESCE(e.age_seconds, 0) < 2592000
 message: "{node:node} became master by CLUSTER FAILOVER TAKEOVER at {last_at}"
-impact: "nothing now; but no majority agreed to it, so writes of the old master may be lost, and an old master that comes back may claim the same epoch"
+impact: >-
+  nothing now; but no majority agreed to it, so writes of the old master may be lost, and an old master that comes back
+  may claim the same epoch
 explain: |
-  TAKEOVER makes a replica the owner of its master's slots unilaterally: it takes a new config epoch without asking anybody.
-  It is meant for when the majority of masters is gone. This line says when it happened, so that later anomalies
-  (epochs, lost writes) can be traced to it.
-explains:
-  - topology/config-epoch-collision
-  - topology/epoch-view-disagreement
-evidence:
-  - { source: "{log}", text: "{text}" }
-falsepositives:
-  - "A drill, or the switch to another data centre as planned."
-references:
-  - "https://redis.io/docs/latest/commands/cluster-failover/"
+  TAKEOVER makes a replica the owner of its master's slots unilaterally: it takes a new config epoch without asking
+  anybody. It is meant for when the majority of masters is gone. This line says when it happened, so that later
+  anomalies (epochs, lost writes) can be traced to it.
+explains: [topology/config-epoch-collision, topology/epoch-view-disagreement]
+evidence: [{ source: "{log}", text: "{text}" }]
+falsepositives: ["A drill, or the switch to another data centre as planned."]
+references: ["https://redis.io/docs/latest/commands/cluster-failover/"]
 fix:
   - advice: |
       Nothing to repair. Make sure that the old master follows the new one: CLUSTER NODES, from several nodes.
 tests:
   - name: an operator took over
-    given: { log_event: [{ node: "h:9004", file: /l, kind: takeover, count: 1, age_seconds: 600, last_at: "2026-11-25T10:00:00.000", text: Taking over the master (user request). }] }
-    expect: [{ node: "h:9004" }]
+    given:
+      log_event:
+        - { node: "h:4", file: /l, kind: takeover, count: 1, age_seconds: 600, last_at: "2026-11-25T10:00:00.000",
+            text: Taking over the master (user request). }
+    expect: [{ node: "h:4" }]
   - name: an election, or long ago
     given:
       log_event:
-        - { node: "h:9004", file: /l, kind: election-won, count: 1, age_seconds: 600, text: x }
-        - { node: "h:9005", file: /m, kind: takeover, count: 1, age_seconds: 31536000, text: x }
+        - { node: "h:4", file: /l, kind: election-won, count: 1, age_seconds: 600, text: x }
+        - { node: "h:5", file: /m, kind: takeover, count: 1, age_seconds: 31536000, text: x }
     expect: []

@@ -2,25 +2,34 @@ config-file-gone:
   title: 运行中节点的配置文件已被删除
   message: "{node:node} 是用 {path} 启动的，而这个文件已不存在"
   impact: 现在没有影响；但节点无法再次启动，CONFIG REWRITE 也没有文件可写
-  explain: "服务器只在启动时读取一次配置文件。之后文件被删除或移走，在下次重启之前不会有任何影响。手动查看：INFO server 中的 config_file，再对该路径执行 ls。"
+  explain: "服务器只在启动时读取一次配置文件。之后文件被删除或移走，在下次重启之前不会有任何影响。手动查看：INFO \
+    server 中的 config_file，再对该路径执行 ls。"
   fix:
     - |
       在服务器停止之前，用它当前的设置重新写出文件。空文件就足够 CONFIG REWRITE 使用，它会写入与默认值不同的设置：
       >
 end-of-life-version:
   title: 已无人维护的服务器版本
-  message: "{nodes:number} 个节点运行 Redis {version}，例如 {node:node}：{line} 的最后一个版本是 {last}，{since}"
+  message: "{nodes:number} 个节点运行 Redis {version}，例如 {node:node}：{line} 的最后一个版本是 {last}，发布于 \
+    {since} 年"
   impact: 以后发现的缺陷和安全漏洞不会在这个系列中修复
-  explain: "项目只为最新的几个版本系列提供修复。发行版可能把修复移植到旧版本而不改变版本号：这时以软件包的版本为准。Valkey 是独立的项目，有自己的版本号：它的 7.2 仍在维护。"
+  explain: "项目只为最新的几个版本系列提供修复。发行版可能把修复移植到旧版本而不改变版本号：这时以软件包的版本为准。\
+    Valkey 是独立的项目，有自己的版本号：它的 7.2 仍在维护。"
   fix:
     - |
-      逐个节点升级，先升从节点：安装新版本，重启从节点，等到它的连接恢复，再在它上面执行 CLUSTER FAILOVER，然后继续处理原来的主节点。新版本能读旧版本的文件，反过来不行。
+      逐个节点升级，先升从节点：安装新版本，重启从节点，等到它的连接恢复，再在它上面执行 CLUSTER FAILOVER，
+      然后继续处理原来的主节点。新版本能读旧版本的文件，反过来不行。
       从 Redis 7.2 起也可以升级到 Valkey 7.2、8 或 9；从 Redis 7.4 起则不行，因为 RDB 格式不同。
 known-cluster-bug-version:
   title: 服务器版本的集群代码有已知缺陷
   message: "{nodes:number} 个节点运行 {flavour} {version}，例如 {node:node}：{what}（{bug}，已在 {fixed} 中修复）"
   impact: 现在还没有出问题；缺陷会在故障转移、槽迁移或重启时显现
-  explain: "集群代码的一些缺陷只在少见的情况下出现。这里按版本列出，让计划升级的人知道升级有什么好处，以及在此之前要注意什么。"
+  words:
+    what:
+      slot_map: 某个节点上不同的槽映射不会自行修复
+      shard_ids: 从节点与主节点的分片 ID 可能不同，下次重启会失败
+  explain: "集群代码的一些缺陷只在少见的情况下出现。这里按版本列出，让计划升级的人知道升级有什么好处，以及在此之前要注\
+    意什么。"
   fix:
     - |
       把 {flavour} 升级到 {fixed} 或更高版本，先升从节点。第一次重启之前备份所有的 nodes.conf：
@@ -29,55 +38,106 @@ libc-malloc-or-32bit:
   title: 没有使用 jemalloc 或者是 32 位的服务器存放着大量数据
   message: "{node:node} {what}，存放着 {used_bytes:bytes}"
   impact: libc 的分配器碎片更多，也没有主动碎片整理；32 位程序无法超过 3 GB
-  explain: "服务器是为 jemalloc 编写的：它会归还内存，报告碎片浪费了多少，并让服务器整理数据。用 MALLOC=libc 编译的版本（许多 Python 和 Alpine 软件包）没有这些功能。32 位程序只有 4 GB 地址空间，其中一部分属于系统。"
+  words:
+    what:
+      bits_32: 是 32 位程序
+      libc: 使用 libc 的内存分配器
+  explain: "服务器是为 jemalloc 编写的：它会归还内存，报告碎片浪费了多少，并让服务器整理数据。用 MALLOC=libc 编译的版本\
+    （许多 Python 和 Alpine 软件包）没有这些功能。32 位程序只有 4 GB 地址空间，其中一部分属于系统。"
   fix:
     - 安装使用 jemalloc 的 64 位版本（各发行版的软件包都是，或者 make MALLOC=jemalloc）并重启，先重启从节点。
 manual-slot-edit-in-history:
   title: 有人手动修改过槽或成员，而现在各节点并不一致
-  message: "有人执行过 {commands}，例如在 {node:node} 上"
+  message: "有人在 {nodes:number} 个节点上执行过 {commands}，例如在 {node:node} 上"
   impact: 混乱可能就是这样造成的；做过的人可能还会再做
-  explain: "服务器按子命令统计调用（7.0 起）。DELSLOTS、FLUSHSLOTS、FORGET、RESET 和 BUMPEPOCH 只改变一个节点的认识，其他节点只能通过 gossip 得知，而 gossip 不一定一致。每个命令都必须一次性发给所有相关的节点。redis-cli --cluster 和 rcdoctor 也使用它们，所以这只是提示，不是结论。手动查看：INFO commandstats。"
+  explain: "服务器按子命令统计调用（7.0 起）。DELSLOTS、FLUSHSLOTS、FORGET、RESET 和 BUMPEPOCH 只改变一个节点的认识，其\
+    他节点只能通过 gossip 得知，而 gossip 不一定一致。每个命令都必须一次性发给所有相关的节点。redis-cli --cluster 和 \
+    rcdoctor 也使用它们，所以这只是提示，不是结论。手动查看：INFO commandstats。"
   fix:
     - |
       按其他发现所说的修复。是谁做的：问一问，或者在抓包中寻找那条连接（rcdoctor pcap）。
       6.0 起可以不让普通用户执行这些命令：ACL SETUSER NAME -@admin -@dangerous
 mixed-versions:
   title: 各节点运行不同的版本，而且已持续一天
-  message: "{old_nodes:number} 个节点运行 {old_version}（{old_node:node}），{new_nodes} 个运行 {new_version}（{new_node:node}）"
+  message: "{old_nodes:number} 个节点运行 {old_version}（{old_node:node}），{new_nodes} 个运行 {new_version}（\
+    {new_node:node}）"
   impact: 旧版从节点读不了新版主节点的数据，节点会漏掉别人告诉它的信息，有些功能只在部分节点上可用
-  explain: "两个版本的集群只应在滚动升级期间存在。相邻版本的总线协议是兼容的，但 RDB 格式不能向后兼容：故障转移到新版本节点之后，旧版本的从节点无法同步。7.0 与 7.2 之间会丢失分片 ID，新命令和函数在旧版本的节点上会失败。手动查看：每个节点 INFO server 中的 redis_version。"
+  explain: "两个版本的集群只应在滚动升级期间存在。旧版本读不了新的 RDB 格式：故障转移到新版本节点之后，旧版本的从节点无\
+    法同步。7.0 与 7.2 之间会丢失分片 ID，新命令和函数在旧版本的节点上会失败。总线消息的扩展（主机名、分片 ID）是 7.0 \
+    引入的。Redis 7.2.0 到 7.2.6 以及 7.4.0 到 7.4.1 会把它们发给所有节点，而 7.0 之前的节点读不了这样的消息。更新的版\
+    本和 Valkey 会先询问对方。手动查看：每个节点 INFO server 中的 redis_version。"
   fix:
     - |
-      完成升级，先升从节点：在 {old_node} 上安装新版本，重启，等到 master_link_status:up，再在该从节点上执行 CLUSTER FAILOVER，然后继续处理它原来的主节点。在从节点接管之前，绝不要重启主节点。
+      完成升级，先升从节点：在 {old_node} 上安装新版本，重启，等到 master_link_status:up，
+      再在该从节点上执行 CLUSTER FAILOVER，然后继续处理它原来的主节点。在从节点接管之前，绝不要重启主节点。
+  cases:
+    capture:
+      title: 新旧软件的节点共用集群总线
+      message: "{with_extensions:number} 个节点在总线上发送扩展，{without_extensions} 个不发送，其中有 {node:node}"
+      impact: 7.0 之前的版本会把带扩展的 ping 当作损坏的消息丢弃：这样的节点认为其他节点已失效
+      fix:
+        - |
+          尽快升级较旧的节点，先升从节点；如果还有 7.0 之前的节点，就不要使用 7.2.0 至 7.2.6 以及 7.4.0 至 7.4.1。
 takeover-used:
   title: 一个从节点未经投票就成了主节点
   message: "{node:node} 于 {last_at} 通过 CLUSTER FAILOVER TAKEOVER 成为主节点"
   impact: 现在没有影响；但没有多数派同意过，旧主节点的写入可能丢失，回归的旧主节点也可能声称同一个纪元
-  explain: "TAKEOVER 使从节点自行决定成为其主节点的槽的属主：它不询问任何节点就取得新的配置纪元。它是为多数主节点都已消失的情况准备的。这里说明发生的时间，以便为之后的异常（纪元、丢失的写入）找到原因。"
+  explain: "TAKEOVER 使从节点自行决定成为其主节点的槽的属主：它不询问任何节点就取得新的配置纪元。它是为多数主节点都已消\
+    失的情况准备的。这里说明发生的时间，以便为之后的异常（纪元、丢失的写入）找到原因。"
   fix:
     - 无需修复。确认旧主节点跟随新主节点：在几个节点上执行 CLUSTER NODES。
-tool-too-old:
-  title: 这里的命令行工具对这个集群来说太旧
-  message: "{machine} 上的 {tool} {version} 太旧：{need}"
-  impact: 教程和本程序给出的命令在那里会失败，或者挂起
-  explain: "服务器和工具一起发布。较新的 redis-cli 能用于较旧的服务器；较旧的只能在它认识的命令范围内用于较新的服务器。valkey-cli 也能用于 Redis。"
-  fix:
-    - |
-      安装与服务器版本一致的工具，在 Debian 和 Ubuntu 上：
-        apt-get install redis-tools          或          apt-get install valkey-tools
 toolchain:
   title: 这里缺少这个集群需要的工具，或者工具不能用
-  message: "在 {machine} 上：{what}"
+  message: "在 {machine} 上：{problem}"
   impact: 从这台机器搭建或修复集群的下一步会停在那里
-  explain: "建立集群有两种方法。5.0 之前的服务器由 redis-trib.rb 管理，它是随源代码提供的 Ruby 脚本：需要 Ruby 2.2.2 或更高版本和 redis gem，而 Ruby 需要 OpenSSL 和 zlib 才能获取 gem。从 5.0 起，redis-cli --cluster 不用 Ruby 就能完成同样的工作。redis gem 4.0 及以后去掉了 redis-trib 使用的一个调用：create 仍然有效，reshard 和 fix 却会在槽移动到一半时停止。rcdoctor 只查询搜索路径中程序的版本，不会启动被检查的目录中的任何程序。"
+  words:
+    problem:
+      no_client: 搜索路径中既没有 redis-cli，也没有 valkey-cli
+      no_server: 搜索路径和该目录中既没有 redis-server，也没有 valkey-server
+      old_client: 这里的 redis-cli 早于 5.0，没有 --cluster，而 5.0 及以后的服务器需要它
+      old_manager: "{path} 不支持 5.0 及以后的服务器"
+      no_ruby: redis-trib.rb 需要 Ruby，而这里没有安装
+      old_ruby: "Ruby {version} 早于 redis gem 所需的 2.2.2"
+      no_openssl: "编译 Ruby 时没有包含 OpenSSL，所以 gem 无法下载：\"Unable to require openssl\""
+      no_zlib: 编译 Ruby 时没有包含 zlib，所以 gem 无法解压
+      no_gem: "redis-trib.rb 需要 redis gem：\"cannot load such file -- redis\""
+      new_gem: "redis gem {version} 缺少 redis-trib.rb 使用的调用：reshard 和 fix 会中途失败"
+      no_cluster_option: 取代 redis-trib.rb 的 redis-cli --cluster 从 5.0 开始才有
+      no_user_option: default 以外的用户需要 --user 选项，从 6.0 开始才有
+      no_timeout_option: 它的 --cluster 命令会无限等待不应答的节点；-t 选项从 7.4 开始才有
+      only_trib: 它拒绝 5.0 及以后的服务器，也不支持密码
+  explain: "5.0 之前的服务器由 redis-trib.rb 管理，它是随源代码提供的 Ruby 脚本：需要 Ruby 2.2.2 或更高版本和 redis \
+    gem，而 Ruby 需要 OpenSSL 和 zlib 才能获取 gem。redis gem 4.0 去掉了 redis-trib 使用的一个调用：create 仍然有效，\
+    reshard 和 fix 却会在槽移动到一半时停止。从 5.0 起，redis-cli --cluster 不用 Ruby 就能完成同样的工作。较新的 \
+    redis-cli 或 valkey-cli 能用于较旧的服务器；较旧的只能在它认识的命令范围内用于较新的服务器。rcdoctor 只查询搜索路径\
+    中程序的版本，不会启动被检查的目录中的任何程序。"
   fix:
     - "{command}"
+  cases:
+    too_old:
+      title: 这里的命令行工具对这个集群来说太旧
+      message: "{machine} 上的 {tool} 太旧：{problem}"
+      impact: 教程和本程序给出的命令在那里会失败，或者挂起
+      fix:
+        - |
+          安装与服务器版本一致的工具，在 Debian 和 Ubuntu 上：
+            apt-get install redis-tools          或          apt-get install valkey-tools
 unexplained:
   title: 有其他发现未能解释的异常
   message: "{node:node} 的情况与健康的服务器不同：{text}"
   impact: 未知：rcdoctor 没有对应的规则，应由人来查看
-  explain: "规则只认识有人遇到过的故障。没有规则提到、却仍然不正常的情况列在这里：不是 ok 的状态、客户端此刻得到的错误、日志中新的警告。"
+  explain: "规则只认识已知的故障。没有规则提到、却仍然不正常的情况列在这里：不是 ok 的状态、客户端此刻或直到抓包结束都\
+    得到的错误、日志中新的警告。"
   fix:
     - |
       查看该节点在这段时间的日志，并了解有什么变化：
       >
+  cases:
+    capture:
+      title: 其他发现无法解释的错误
+      message: "直到抓包结束，{node:node} 都以 {name} 应答 {command}：{count:number} 次，首次在第 {first_frame} 帧"
+      impact: "这些请求会失败"
+      fix:
+        - |
+          延长抓包时间，或直接检查该节点：
+          >

@@ -1,34 +1,27 @@
 tests:
-  - name: "needs j.needs_ruby"
+  - name: Ruby lacks the gem on one machine, and is missing on another with Alpine
     given:
+      node: [{ node: "h:1", flavour: redis, version_num: 40014 }]
       tool:
-        - { machine: "m", name: "redis-server", path: "/s", version: "4.0.14", version_num: null, works: 1 }
-        - { machine: "m", name: "redis-cli", path: "/c", version: "4.0.14", version_num: 40014, works: 1 }
-        - { machine: "m", name: "ruby", path: "/usr/bin/ruby", version: "2.0.0", version_num: 20000, works: 1 }
-        - { machine: "m", name: "ruby openssl", path: "/usr/bin/ruby", works: 0 }
-        - { machine: "m", name: "ruby zlib", path: "/usr/bin/ruby", works: 0 }
-        - { machine: "m", name: "gem redis", path: "/usr/bin/ruby", works: 0 }
-        - { machine: "m", name: "yum", path: "/usr/bin/yum" }
-    expect: []
-  - name: "needs j.ruby IS NOT NULL (3 findings)"
-    given:
-      tool:
-        - { machine: "m", name: "redis-server", path: "/s", version: "4.0.14", version_num: 40014, works: 1 }
-        - { machine: "m", name: "redis-cli", path: "/c", version: "4.0.14", version_num: 40014, works: 1 }
-        - { machine: "other", name: "ruby", path: "/usr/bin/ruby", version: "2.0.0", version_num: 20000, works: 1 }
-        - { machine: "m", name: "ruby openssl", path: "/usr/bin/ruby", works: 0 }
-        - { machine: "m", name: "ruby zlib", path: "/usr/bin/ruby", works: 0 }
-        - { machine: "m", name: "gem redis", path: "/usr/bin/ruby", works: 0 }
-        - { machine: "m", name: "yum", path: "/usr/bin/yum" }
+        - { machine: a, name: redis-cli, path: /c, version_num: 40014 }
+        - { machine: a, name: ruby, path: /r, version_num: 30102 }
+        - { machine: a, name: gem redis, works: 0 }
+        - { machine: b, name: redis-cli, path: /c, version_num: 40014 }
+        - { machine: b, name: ruby, path: /r, version_num: 30102 }
+        - { machine: c, name: apk, path: /sbin/apk }
+        - { machine: c, name: gem redis, works: 0 }
     expect:
-      - { machine: "m", problem: "no ruby" }
-      - { machine: "other", problem: "old ruby" }
-      - { machine: "other", problem: "no client" }
-  - name: "needs j.needs_ruby (one finding)"
+      - { machine: a, problem: no_gem }
+      - { machine: c, problem: no_ruby, command: apk add ruby }
+      - { machine: c, problem: no_client, command: apk add redis }
+  - name: a current redis-cli, a named user and a frozen node; another machine has only redis-trib.rb
     given:
+      node: [{ node: "h:1", flavour: redis, version_num: 80203, user: admin }, { node: "h:2", state: unresponsive }]
       tool:
-        - { machine: "m", name: "redis-cli", path: "/s", version: "4.0.14", version_num: 40014, works: 1 }
-        - { machine: "m", name: "redis-cli", path: "/c", version: "4.0.14", version_num: 40014, works: 1 }
-        - { machine: "m", name: "ruby", path: "/r", version: "3.1.2", version_num: 30102, works: 1 }
-        - { machine: "m", name: "gem redis", path: "/r", version: "4.8.0", version_num: 40800, works: 1 }
-    expect: [{ machine: "m", problem: "no server" }]
+        - { machine: a, name: redis-cli, path: /c, version_num: 80203 }
+        - { machine: a, name: ruby, path: /r, version_num: 30102 }
+        - { machine: b, name: redis-trib.rb, path: /t }
+    expect: [{ machine: b, problem: only_trib }, { machine: b, problem: no_client }]
+  - name: a server is installed and does not report its version
+    given: { tool: [{ machine: a, name: redis-server, path: /s, works: 0 }, { machine: a, name: redis-cli, path: /c }] }
+    expect: []

@@ -1,110 +1,169 @@
 title: A tool that this cluster needs is missing here, or does not work
 severity: notice
 applies: ">=3.0"
+replaces: [operations/tool-too-old]
 key: [machine, problem]
 subjects: []
+optional: [node]
+tables:
+  installer:
+    columns: [rank, name, install, ruby, openssl, zlib, client, server]
+    rows:
+      - [1, apt-get, apt-get install -y, ruby ruby-redis, libssl-dev, zlib1g-dev, redis-tools, redis-server]
+      - [2, dnf, dnf install -y, ruby, openssl-devel, zlib-devel, redis, redis]
+      - [3, yum, yum install -y, ruby, openssl-devel, zlib-devel, redis, redis]
+      - [4, apk, apk add, ruby, openssl-devel, zlib-devel, redis, redis]
+      - [5, zypper, zypper install -y, ruby, openssl-devel, zlib-devel, redis, redis]
+      - [6, pacman, pacman -S, ruby, openssl-devel, zlib-devel, redis, redis]
+      - [99, unknown, install, ruby, openssl-devel, zlib-devel, redis, redis]
 sql: |
-  WITH live AS (
-    SELECT MIN(n.version_num) AS oldest, MAX(n.version_num) AS newest
-    FROM (SELECT 1 AS one) AS o LEFT JOIN node AS n ON n.version_num IS NOT NULL
-  ), server AS (
-    -- Without a running node the servers that are installed here.
-    SELECT COALESCE(l.oldest, MIN(t.version_num)) AS oldest, COALESCE(l.newest, MAX(t.version_num)) AS newest,
-      l.newest IS NULL AS nothing_runs
-    FROM live AS l LEFT JOIN tool AS t ON t.name IN ('redis-server', 'valkey-server') AND t.version_num IS NOT NULL
-  ), place AS (
-    SELECT t.machine AS machine, CASE
-        WHEN MAX(t.name = 'apt-get') THEN 'apt-get install -y ' WHEN MAX(t.name = 'dnf') THEN 'dnf install -y '
-        WHEN MAX(t.name = 'yum') THEN 'yum install -y ' WHEN MAX(t.name = 'apk') THEN 'apk add '
-        WHEN MAX(t.name = 'zypper') THEN 'zypper install -y ' WHEN MAX(t.name = 'pacman') THEN 'pacman -S '
-        ELSE 'install ' END AS install,
-      MAX(t.name = 'apt-get') AS debian,
-      MAX(CASE WHEN t.name = 'redis-trib.rb' THEN t.path END) AS trib,
-      MAX(CASE WHEN t.name = 'ruby' THEN t.path END) AS ruby,
-      MAX(CASE WHEN t.name = 'ruby' THEN t.version END) AS ruby_version,
-      MAX(CASE WHEN t.name = 'ruby' THEN t.version_num END) AS ruby_num,
-      MAX(CASE WHEN t.name = 'ruby openssl' THEN t.works END) AS openssl,
-      MAX(CASE WHEN t.name = 'ruby zlib' THEN t.works END) AS zlib,
-      MAX(CASE WHEN t.name = 'gem redis' THEN t.works END) AS gem,
-      MAX(CASE WHEN t.name = 'gem redis' THEN t.version END) AS gem_version,
-      MAX(CASE WHEN t.name = 'gem redis' THEN t.version_num END) AS gem_num,
-      MAX(CASE WHEN t.name IN ('redis-cli', 'valkey-cli') THEN t.path END) AS client,
-      MAX(CASE WHEN t.name IN ('redis-cli', 'valkey-cli') THEN t.version_num END) AS client_num,
-      MAX(CASE WHEN t.name IN ('redis-server', 'valkey-server') THEN t.path END) AS server_path
-    FROM tool AS t GROUP BY t.machine
-  ), judged AS (
-    SELECT p.*, s.oldest, s.newest, s.nothing_runs,
-      -- redis-trib is what manages a cluster of servers before 5; from 5 on its work is done by redis-cli.
-      COALESCE(s.oldest < 50000, p.trib IS NOT NULL) AS needs_ruby
-    FROM place AS p CROSS JOIN server AS s
+  WITH installed AS (
+    SELECT MIN(t.version_num) AS oldest, MAX(t.version_num) AS newest
+    FROM tool AS t WHERE t.name IN ('redis-server', 'valkey-server')
+  ),
+  place AS (
+    SELECT t.machine AS machine, COALESCE(MIN(i.rank), 99) AS rank,
+      MAX(IIF(t.name = 'redis-trib.rb', t.path, NULL)) AS trib,
+      MAX(IIF(t.name IN ('redis-cli', 'valkey-cli'), t.path, NULL)) AS client,
+      MAX(IIF(t.name IN ('redis-cli', 'valkey-cli'), t.version_num, NULL)) AS client_num,
+      MAX(IIF(t.name IN ('redis-server', 'valkey-server'), t.path, NULL)) AS server
+    FROM tool AS t LEFT JOIN installer AS i ON i.name = t.name
+    GROUP BY t.machine
+  ),
+  -- If nodes run, the case too_old compares the tools with them, not with the servers that are installed.
+  idle AS (
+    SELECT p.*, s.oldest, s.newest FROM place AS p CROSS JOIN installed AS s
+    WHERE (SELECT MAX(n.version_num) FROM node AS n) IS NULL
+  ),
+  found(machine, rank, problem, path) AS (
+    SELECT p.machine, p.rank, 'no_client', NULL FROM place AS p WHERE p.client IS NULL
+    UNION ALL
+    SELECT d.machine, d.rank, 'old_client', d.client FROM idle AS d WHERE d.client_num < 50000 AND d.newest >= 50000
+    UNION ALL
+    SELECT d.machine, d.rank, 'old_manager', d.trib FROM idle AS d WHERE d.trib IS NOT NULL AND d.oldest >= 50000
+    UNION ALL
+    SELECT d.machine, d.rank, 'no_server', NULL FROM idle AS d WHERE d.server IS NULL AND d.newest IS NULL
   )
-  SELECT j.machine AS machine, 'old manager' AS problem, j.trib || ' does not support servers on 5.0 or later' AS what,
-    'redis-cli --cluster help' AS command
-  -- Beside running nodes operations/tool-too-old says so.
-  FROM judged AS j WHERE j.trib IS NOT NULL AND j.oldest >= 50000 AND j.nothing_runs
-  UNION ALL
-  SELECT j.machine, 'no ruby', 'redis-trib.rb needs Ruby, which is missing',
-    j.install || CASE WHEN j.debian THEN 'ruby ruby-redis' ELSE 'ruby' END
-  FROM judged AS j WHERE j.needs_ruby AND j.ruby IS NULL
-  UNION ALL
-  SELECT j.machine, 'old ruby', 'Ruby ' || j.ruby_version || ' is older than 2.2.2, which the redis gem needs',
-    j.install || 'ruby'
-  FROM judged AS j WHERE j.needs_ruby AND j.ruby_num < 20202
-  UNION ALL
-  SELECT j.machine, 'no openssl', 'Ruby was built without OpenSSL, so gem can''t fetch anything: "Unable to require openssl"',
-    j.install || CASE WHEN j.debian THEN 'libssl-dev' ELSE 'openssl-devel' END || ' && gem pristine openssl || echo rebuild Ruby'
-  FROM judged AS j WHERE j.needs_ruby AND j.ruby IS NOT NULL AND j.openssl = 0
-  UNION ALL
-  SELECT j.machine, 'no zlib', 'Ruby was built without zlib, so gem can''t unpack anything',
-    j.install || CASE WHEN j.debian THEN 'zlib1g-dev' ELSE 'zlib-devel' END || ' && gem pristine zlib || echo rebuild Ruby'
-  FROM judged AS j WHERE j.needs_ruby AND j.ruby IS NOT NULL AND j.zlib = 0
-  UNION ALL
-  SELECT j.machine, 'no gem', 'redis-trib.rb needs the redis gem: "cannot load such file -- redis"',
-    'gem install redis -v 3.3.5'
-  FROM judged AS j WHERE j.needs_ruby AND j.ruby IS NOT NULL AND j.gem = 0
-  UNION ALL
-  SELECT j.machine, 'new gem', 'the redis gem ' || j.gem_version || ' lacks calls that redis-trib.rb makes: reshard and fix break half-way',
-    'gem install redis -v 3.3.5 && gem uninstall redis -v ' || j.gem_version
-  FROM judged AS j WHERE j.needs_ruby AND j.gem_num >= 40000
-  UNION ALL
-  SELECT j.machine, 'no client', 'neither redis-cli nor valkey-cli is in the search path',
-    j.install || CASE WHEN j.debian THEN 'redis-tools' ELSE 'redis' END
-  FROM judged AS j WHERE j.client IS NULL
-  UNION ALL
-  SELECT j.machine, 'old client', 'redis-cli here is older than 5.0 and has no --cluster, which servers of 5.0 or later need',
-    j.install || CASE WHEN j.debian THEN 'redis-tools' ELSE 'redis' END
-  FROM judged AS j WHERE j.client_num < 50000 AND j.newest >= 50000 AND j.nothing_runs
-  UNION ALL
-  SELECT j.machine, 'no server', 'neither redis-server nor valkey-server is in the search path or the folder',
-    j.install || CASE WHEN j.debian THEN 'redis-server' ELSE 'redis' END
-  FROM judged AS j WHERE j.server_path IS NULL AND j.newest IS NULL
-message: "on {machine}: {what}"
+  SELECT f.machine AS machine, f.problem AS problem, f.path AS path, NULL AS version,
+    IIF(f.problem = 'old_manager', 'redis-cli --cluster help',
+      i.install || ' ' || IIF(f.problem = 'no_server', i.server, i.client)) AS command
+  FROM found AS f
+  JOIN installer AS i ON i.rank = f.rank
+message: "on {machine}: {problem}"
 impact: "the next step of setting up or repairing the cluster from this machine stops there"
+words:
+  problem:
+    no_client: neither redis-cli nor valkey-cli is in the search path
+    no_server: neither redis-server nor valkey-server is in the search path or the folder
+    old_client: redis-cli here is older than 5.0 and has no --cluster, which servers of 5.0 or later need
+    old_manager: "{path} does not support servers on 5.0 or later"
+    no_ruby: redis-trib.rb needs Ruby, which is missing
+    old_ruby: "Ruby {version} is older than 2.2.2, which the redis gem needs"
+    no_openssl: "Ruby was built without OpenSSL, so gem can't fetch anything: \"Unable to require openssl\""
+    no_zlib: Ruby was built without zlib, so gem can't unpack anything
+    no_gem: "redis-trib.rb needs the redis gem: \"cannot load such file -- redis\""
+    new_gem: "the redis gem {version} lacks calls that redis-trib.rb makes: reshard and fix break half-way"
+    no_cluster_option: redis-cli --cluster, which replaces redis-trib.rb, came with 5.0
+    no_user_option: users other than default need the option --user, which came with 6.0
+    no_timeout_option: its --cluster commands wait forever for a node that does not answer; the option -t came with 7.4
+    only_trib: it refuses servers from 5.0 on, and has no password support
 explain: |
-  There are two ways to create a cluster. Servers before 5.0 are managed by redis-trib.rb, a Ruby script that came with their source: it needs Ruby
-  2.2.2 or later and the redis gem, and Ruby needs OpenSSL and zlib to fetch a gem at all. From 5.0 on redis-cli --cluster does the same
-  without Ruby. The redis gem 4.0 and later removed a call that redis-trib makes: create works with it, while reshard and fix stop with a
-  slot half moved.
-  rcdoctor asks the programs in the search path for their versions, and starts nothing from an examined folder.
-explains: []
-evidence:
-  - { source: "{machine}", text: "{what}" }
+  Servers before 5.0 are managed by redis-trib.rb, a Ruby script that came with their source: it needs Ruby 2.2.2 or
+  later and the redis gem, and Ruby needs OpenSSL and zlib to fetch a gem. The redis gem 4.0 removed a call that
+  redis-trib makes: create works with it, while reshard and fix stop with a slot half moved. From 5.0 on redis-cli
+  --cluster does the same without Ruby. A newer redis-cli or valkey-cli works with older servers, an older one with
+  newer servers only as far as it knows their commands. rcdoctor asks the programs in the search path for their
+  versions, and starts nothing from an examined folder.
+evidence: [{ source: "{machine}", text: "{problem}" }]
 falsepositives:
   - "The cluster is managed from another machine, or by a Kubernetes operator."
-references:
-  - "redis/redis#4288"
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
+  - "Another, newer tool is first in the operator's PATH."
+references: ["redis/redis#4288", "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
   - advice: |
       {command}
+cases:
+  too_old:
+    title: The command line tool here is too old for what this cluster needs
+    sql: |
+      WITH newest AS (SELECT MAX(n.version_num) AS number FROM node AS n WHERE n.flavour = 'redis'),
+      cli AS (SELECT * FROM tool AS t WHERE t.name = 'redis-cli'),
+      found AS (
+        SELECT t.*, 'no_cluster_option' AS problem FROM cli AS t CROSS JOIN newest AS w
+        WHERE t.version_num < 50000 AND w.number >= 50000
+        UNION ALL
+        SELECT t.*, 'no_user_option' FROM cli AS t
+        WHERE t.version_num < 60000 AND EXISTS (SELECT 1 FROM node AS n WHERE n.user <> 'default')
+        UNION ALL
+        SELECT t.*, 'no_timeout_option' FROM cli AS t
+        WHERE t.version_num BETWEEN 50000 AND 70399
+          AND EXISTS (SELECT 1 FROM node AS n WHERE n.state IN ('timed_out', 'unresponsive'))
+        UNION ALL
+        SELECT t.*, 'only_trib' FROM tool AS t CROSS JOIN newest AS w
+        WHERE t.name = 'redis-trib.rb' AND t.path IS NOT NULL AND w.number >= 50000
+          AND NOT EXISTS (
+            SELECT 1 FROM tool AS c
+            WHERE c.machine = t.machine AND c.name IN ('redis-cli', 'valkey-cli') AND c.version_num >= 50000
+          )
+      )
+      SELECT f.machine AS machine, f.name AS tool, f.path AS path, COALESCE(f.version, 'unknown') AS version,
+        f.problem AS problem
+      FROM found AS f
+    message: "{tool} on {machine} is too old here: {problem}"
+    impact: "commands suggested by guides and rcdoctor fail there, or hang"
+    evidence: [{ source: "{machine} {path}", text: "version {version}" }]
+    fix:
+      - advice: |
+          Install the tool that matches the server's version, on Debian and Ubuntu:
+            apt-get install redis-tools          or          apt-get install valkey-tools
+  ruby:
+    optional: [node]
+    sql: |
+      WITH server AS (
+        SELECT COALESCE(
+          (SELECT MIN(n.version_num) FROM node AS n),
+          (SELECT MIN(t.version_num) FROM tool AS t WHERE t.name IN ('redis-server', 'valkey-server'))
+        ) AS oldest
+      ),
+      place AS (
+        SELECT t.machine AS machine, COALESCE(MIN(i.rank), 99) AS rank,
+          MAX(IIF(t.name = 'ruby', t.path, NULL)) AS ruby
+        FROM tool AS t CROSS JOIN server AS s LEFT JOIN installer AS i ON i.name = t.name
+        GROUP BY t.machine
+        -- redis-trib.rb manages servers before 5.0; from then on redis-cli does.
+        HAVING COALESCE(s.oldest < 50000, MAX(t.name = 'redis-trib.rb' AND t.path IS NOT NULL))
+      ),
+      found(machine, rank, path, version, problem) AS (
+        SELECT p.machine, p.rank, NULL, NULL, 'no_ruby' FROM place AS p WHERE p.ruby IS NULL
+        UNION ALL
+        SELECT p.machine, p.rank, t.path, t.version, CASE
+          WHEN t.name = 'ruby' AND t.version_num < 20202 THEN 'old_ruby'
+          WHEN t.name = 'ruby openssl' AND t.works = 0 THEN 'no_openssl'
+          WHEN t.name = 'ruby zlib' AND t.works = 0 THEN 'no_zlib'
+          WHEN t.name = 'gem redis' AND t.works = 0 THEN 'no_gem'
+          WHEN t.name = 'gem redis' AND t.version_num >= 40000 THEN 'new_gem' END
+        FROM place AS p JOIN tool AS t ON t.machine = p.machine
+        WHERE p.ruby IS NOT NULL
+      )
+      SELECT f.machine AS machine, f.problem AS problem, f.path AS path, f.version AS version, CASE f.problem
+        WHEN 'no_ruby' THEN i.install || ' ' || i.ruby
+        WHEN 'old_ruby' THEN i.install || ' ruby'
+        WHEN 'no_openssl' THEN i.install || ' ' || i.openssl || ' && gem pristine openssl || echo rebuild Ruby'
+        WHEN 'no_zlib' THEN i.install || ' ' || i.zlib || ' && gem pristine zlib || echo rebuild Ruby'
+        WHEN 'no_gem' THEN 'gem install redis -v 3.3.5'
+        ELSE 'gem install redis -v 3.3.5 && gem uninstall redis -v ' || f.version END AS command
+      FROM found AS f
+      JOIN installer AS i ON i.rank = f.rank
+      WHERE f.problem IS NOT NULL
 tests:
   - name: the tutorial's path, Redis 4 without Ruby
     given:
       tool:
-        - { machine: db1, name: redis-server, path: /usr/bin/redis-server, version: 4.0.14, version_num: 40014, works: 1 }
+        - { machine: db1, name: redis-server, path: /usr/bin/redis-server, version: 4.0.14, version_num: 40014,
+            works: 1 }
         - { machine: db1, name: redis-cli, path: /usr/bin/redis-cli, version: 4.0.14, version_num: 40014, works: 1 }
         - { machine: db1, name: apt-get, path: /usr/bin/apt-get }
-    expect: [{ problem: no ruby, command: apt-get install -y ruby ruby-redis }]
+    expect: [{ case: ruby, problem: no_ruby, command: apt-get install -y ruby ruby-redis }]
   - name: Ruby of 2.0 without OpenSSL, zlib and the gem
     given:
       tool:
@@ -115,7 +174,11 @@ tests:
         - { machine: db1, name: ruby zlib, path: /usr/bin/ruby, works: 0 }
         - { machine: db1, name: gem redis, path: /usr/bin/ruby, works: 0 }
         - { machine: db1, name: yum, path: /usr/bin/yum }
-    expect: [{ problem: old ruby, command: yum install -y ruby }, { problem: no openssl }, { problem: no zlib }, { problem: no gem }]
+    expect:
+      - { problem: old_ruby, command: yum install -y ruby }
+      - { problem: no_openssl }
+      - { problem: no_zlib }
+      - { problem: no_gem }
   - name: a gem that breaks reshard
     given:
       tool:
@@ -123,24 +186,29 @@ tests:
         - { machine: db1, name: redis-cli, path: /c, version: 4.0.14, version_num: 40014, works: 1 }
         - { machine: db1, name: ruby, path: /r, version: 3.1.2, version_num: 30102, works: 1 }
         - { machine: db1, name: gem redis, path: /r, version: 4.8.0, version_num: 40800, works: 1 }
-    expect: [{ problem: new gem }]
+    expect: [{ problem: new_gem }]
   - name: redis-trib beside Redis 7, and a redis-cli of 4
     given:
       tool:
         - { machine: db1, name: redis-server, path: /s, version: 7.0.15, version_num: 70015, works: 1 }
         - { machine: db1, name: redis-trib.rb, path: /x/redis-trib.rb }
         - { machine: db1, name: redis-cli, path: /c, version: 4.0.14, version_num: 40014, works: 1 }
-    expect: [{ problem: old manager, command: redis-cli --cluster help }, { problem: old client }]
+    expect: [{ problem: old_manager, command: redis-cli --cluster help }, { problem: old_client }]
   - name: nothing at all
-    given: { tool: [{ machine: db1, name: redis-server }, { machine: db1, name: redis-cli }, { machine: db1, name: apt-get, path: /a }] }
-    expect: [{ problem: no client, command: apt-get install -y redis-tools }, { problem: no server }]
-  - name: beside running nodes another rule speaks about old tools
     given:
-      node: [{ node: "h:9001", version_num: 70015 }]
       tool:
+        - { machine: db1, name: redis-server }
+        - { machine: db1, name: redis-cli }
+        - { machine: db1, name: apt-get, path: /a }
+    expect: [{ problem: no_client, command: apt-get install -y redis-tools }, { problem: no_server }]
+  - name: old tools beside a running Redis 7
+    given:
+      node: [{ node: "h:1", flavour: redis, version_num: 70015, user: admin }]
+      tool:
+        - { machine: db1, name: redis-server, path: /s, version: 7.0.15, version_num: 70015, works: 1 }
         - { machine: db1, name: redis-trib.rb, path: /x/redis-trib.rb }
         - { machine: db1, name: redis-cli, path: /c, version: 4.0.14, version_num: 40014, works: 1 }
-    expect: []
+    expect: [{ problem: no_cluster_option }, { problem: no_user_option }, { problem: only_trib }]
   - name: Redis 7 with its own redis-cli and no Ruby
     given:
       tool:
@@ -160,3 +228,21 @@ tests:
         - { machine: db1, name: ruby zlib, path: /r, works: 1 }
         - { machine: db1, name: gem redis, path: /r, version: 3.3.5, version_num: 30305, works: 1 }
     expect: []
+  - name: it would hang on a frozen node
+    given:
+      tool: [{ machine: m, name: redis-cli, path: /usr/bin/redis-cli, version: 7.0.15, version_num: 70015 }]
+      node: [{ node: "h:1", state: unresponsive }, { node: "h:2", flavour: redis, version_num: 70015 }]
+    expect: [{ case: too_old, problem: no_timeout_option }]
+  - name: redis-trib.rb and nothing newer
+    given:
+      tool: [{ machine: m, name: redis-trib.rb, path: /opt/redis-trib.rb }]
+      node: [{ node: "h:1", flavour: redis, version_num: 60205, state: answered }]
+    expect: [{ problem: only_trib }, { problem: no_client }]
+  - name: "new enough, and a second machine without any tool"
+    given:
+      tool:
+        - { machine: m, name: redis-cli, path: /usr/bin/redis-cli, version: 7.0.15, version_num: 70015 }
+        - { machine: m, name: redis-trib.rb, path: /opt/redis-trib.rb }
+        - { machine: i, name: redis-trib.rb }
+      node: [{ node: "h:1", flavour: redis, version_num: 80203, state: answered, user: default }]
+    expect: [{ machine: i, problem: no_client }]

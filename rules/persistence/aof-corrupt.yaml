@@ -3,40 +3,45 @@ severity: critical
 applies: ">=3.0"
 key: [node, path]
 subjects: [node]
+optional: [log_event]
 sql: |
-  SELECT f.node AS node, f.path AS path, COALESCE(f.problem, f.state) AS problem,
-    CASE f.kind WHEN 'aof' THEN f.path ELSE COALESCE(m.path, f.path) END AS check_path,
-    CASE WHEN n.state = 'answered' AND COALESCE(n.uptime_seconds, 1) > 0 THEN 'it will not restart with it' ELSE 'the server does not start with it' END AS effect,
-    e.text AS text, e.file AS log,
+  WITH running AS (SELECT n.node AS node FROM node AS n WHERE n.state = 'answered' AND n.uptime_seconds IS NOT 0),
+  logged AS (SELECT e.* FROM log_event AS e WHERE e.kind = 'aof-corrupt' AND e.since_start = 1)
+  SELECT f.node AS node, f.path AS path, COALESCE(f.problem, f.state) AS problem, e.text AS text, e.file AS log,
+    IIF(f.kind = 'aof', f.path, COALESCE(m.path, f.path)) AS check_path,
+    IIF(r.node IS NULL, 'no_start', 'no_restart') AS effect,
     -- --fix cuts the file off at the first damage, which may be its first byte.
-    CASE WHEN f.state = 'truncated' THEN COALESCE(m.path, f.path) END AS fix_path
+    IIF(f.state = 'truncated', COALESCE(m.path, f.path), NULL) AS fix_path
   FROM data_file AS f
-  LEFT JOIN node AS n ON n.node = f.node
+  LEFT JOIN running AS r ON r.node = f.node
   LEFT JOIN data_file AS m ON m.node = f.node AND m.kind = 'aof-manifest'
   LEFT JOIN config AS c ON c.node = f.node AND c.name = 'aof-load-truncated'
-  LEFT JOIN log_event AS e ON e.node = f.node AND e.kind = 'aof-corrupt' AND e.since_start = 1
+  LEFT JOIN logged AS e ON e.node = f.node
   WHERE f.kind LIKE 'aof%'
     AND (f.state = 'corrupt'
       OR f.state = 'missing' AND f.kind IN ('aof-base', 'aof-incr')
-      OR f.state = 'truncated' AND c.value = 'no' AND (COALESCE(n.state, '') <> 'answered' OR n.uptime_seconds = 0))
+      OR f.state = 'truncated' AND c.value = 'no' AND r.node IS NULL)
   GROUP BY f.node, f.path
   UNION ALL
-  SELECT e.node, COALESCE(f.path, e.file), 'the server could not load it', COALESCE(f.path, 'FILE'),
-    'the server does not start with it', e.text, e.file, NULL
-  FROM config_file AS k
-  LEFT JOIN log_event AS e ON e.node = k.node AND e.kind = 'aof-corrupt' AND e.since_start = 1
-  LEFT JOIN node AS n ON n.node = k.node
-  LEFT JOIN data_file AS f ON f.node = k.node AND f.kind IN ('aof', 'aof-manifest')
-  WHERE e.kind IS NOT NULL AND e.text NOT LIKE '%permission denied%' AND (COALESCE(n.state, '') <> 'answered' OR n.uptime_seconds = 0)
-    AND NOT EXISTS (SELECT 1 FROM data_file AS d WHERE d.node = e.node AND d.kind LIKE 'aof%' AND d.state IN ('corrupt', 'truncated'))
+  SELECT e.node, COALESCE(f.path, e.file), 'not_loaded', e.text, e.file, COALESCE(f.path, 'FILE'), 'no_start', NULL
+  FROM logged AS e
+  JOIN config_file AS k ON k.node = e.node
+  LEFT JOIN data_file AS f ON f.node = e.node AND f.kind IN ('aof', 'aof-manifest')
+  WHERE e.text NOT LIKE '%permission denied%' AND e.node NOT IN (SELECT r.node FROM running AS r)
+    AND NOT EXISTS (
+      SELECT 1 FROM data_file AS d WHERE d.node = e.node AND d.kind LIKE 'aof%' AND d.state IN ('corrupt', 'truncated')
+    )
 message: "the append-only file {path} of {node:node} is damaged: {problem}"
 impact: "{effect}; writes after the damage are lost on this node"
+words:
+  problem: { not_loaded: the server could not load it }
+  effect: { no_start: the server does not start with it, no_restart: it will not restart with it }
 explain: |
-  The AOF is a list of commands. After a crash its last command may be truncated: with aof-load-truncated yes, the default, the
-  server drops that one and starts. Anything else (zero bytes after a power loss, a full file system, an editor)
-  gives "Bad file format reading the append only file" and the server exits. From 7.0 on the AOF is a folder, and a file that its
-  manifest names must be there.
-  Only the head and the tail of each file are checked; damage in the middle is found by redis-check-aof alone.
+  The AOF is a list of commands. After a crash its last command may be truncated: with aof-load-truncated yes, the
+  default, the server drops that one and starts. Anything else (zero bytes after a power loss, a full file system, an
+  editor) gives "Bad file format reading the append only file" and the server exits. From 7.0 on the AOF is a folder,
+  and a file that its manifest names must be there. Only the head and the tail of each file are checked; damage in the
+  middle is found by redis-check-aof alone.
 explains:
   - topology/failover-stuck
   - topology/orphaned-master
@@ -60,8 +65,9 @@ references:
   - "redis/redis#14058"
 fix:
   - advice: |
-      Restore a missing file from a backup. In a cluster a replica that has taken over has the data: then empty the node's data folder (keep nodes.conf), and let it
-      sync as a replica. If this is the last copy, back up the files first, then:
+      Restore a missing file from a backup. In a cluster a replica that has taken over has the data: then empty the
+      node's data folder (keep nodes.conf), and let it sync as a replica. If this is the last copy, back up the files
+      first, then:
         redis-check-aof {check_path}
         redis-check-aof --fix {fix_path}
       The check reports as "diff" how many bytes --fix would cut off: all that follows the first damage. If that is more
@@ -69,22 +75,26 @@ fix:
 tests:
   - name: junk at the end, nothing running
     given:
-      data_file: [{ node: "h:9001", kind: aof, path: /d/appendonly.aof, state: corrupt, problem: what stands at its end is not a command }]
-    expect: [{ node: "h:9001", path: /d/appendonly.aof, effect: the server does not start with it, check_path: /d/appendonly.aof }]
+      data_file:
+        - { node: "h:9001", kind: aof, path: /d/appendonly.aof, state: corrupt,
+            problem: what stands at its end is not a command }
+    expect: [{ node: "h:9001", path: /d/appendonly.aof, effect: no_start, check_path: /d/appendonly.aof }]
   - name: a part that the manifest names is gone, under a running node
     given:
       node: [{ node: "h:9001", state: answered }]
       data_file:
         - { node: "h:9001", kind: aof-manifest, path: /d/a/x.manifest, state: ok }
         - { node: "h:9001", kind: aof-incr, path: /d/a/x.1.incr.aof, state: missing }
-    expect: [{ path: /d/a/x.1.incr.aof, check_path: /d/a/x.manifest, effect: it will not restart with it }]
+    expect: [{ path: /d/a/x.1.incr.aof, check_path: /d/a/x.manifest, effect: no_restart }]
   - name: by the log alone
     given:
       config_file: [{ node: "h:9001", file: /c }]
-      log_event: [{ node: "h:9001", file: /l, kind: aof-corrupt, count: 1, since_start: 1, text: Bad file format reading the append only file }]
+      log_event:
+        - { node: "h:9001", file: /l, kind: aof-corrupt, count: 1, since_start: 1,
+            text: Bad file format reading the append only file }
       data_file: [{ node: "h:9001", kind: aof, path: /d/appendonly.aof, state: ok }]
     expect: [{ node: "h:9001", path: /d/appendonly.aof }]
-  - name: a cut end that the server may drop, and one that is just being written
+  - name: a truncated tail that the server may drop, and one that is just being written
     given:
       node: [{ node: "h:9002", state: answered }]
       data_file:
@@ -92,7 +102,7 @@ tests:
         - { node: "h:9002", kind: aof, path: /d/2, state: truncated }
       config: [{ node: "h:9002", name: aof-load-truncated, value: "no", origin: live }]
     expect: []
-  - name: in order, or never written
+  - name: intact, or never written
     given:
       data_file:
         - { node: "h:9001", kind: aof, path: /d/1, state: ok }

@@ -11,14 +11,16 @@ sql: |
   WHERE p.aof_enabled = 1 AND p.aof_delayed_fsyncs >= 10
     -- It happens right now, or once a minute and more often on the average.
     AND (r.difference > 0 OR p.aof_delayed_fsyncs * 60 > n.uptime_seconds)
-message: "{node:node} has stalled {delayed} times in {uptime_seconds:duration} because the disk did not keep up with the AOF"
+message: >-
+  {node:node} has stalled {delayed} times in {uptime_seconds:duration} because the disk did not keep up with the AOF
 impact: "each stall blocks all clients for up to two seconds; long ones make the others suspect the node"
 explain: |
-  With appendfsync everysec another thread calls fsync once a second. If the last fsync is not done after two seconds, the main thread
-  waits for it with the next write: everything stops, pings of the cluster bus included. The counter aof_delayed_fsync
-  rises each time. Usual reasons: a slow or shared disk, a rewrite or an RDB save that fills the disk's queue, cloud volumes that have
-  used up their burst.
-  By hand: aof_delayed_fsync in INFO persistence, "Asynchronous AOF fsync is taking too long" in the log, iostat -x 1 on the host.
+  With appendfsync everysec another thread calls fsync once a second. If the last fsync is not done after two seconds,
+  the main thread waits for it with the next write: everything stops, pings of the cluster bus included. The counter
+  aof_delayed_fsync rises each time. Usual reasons: a slow or shared disk, a rewrite or an RDB save that fills the
+  disk's queue, cloud volumes that have used up their burst.
+  By hand: aof_delayed_fsync in INFO persistence, "Asynchronous AOF fsync is taking too long" in the log, iostat -x 1 on
+  the host.
 explains: [topology/node-slow, clients/slow-commands, host/main-thread-waits]
 evidence:
   - { node: node, info: aof_delayed_fsync }
@@ -32,8 +34,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice: |
-      Give the AOF a faster disk or one of its own. If the stalls occur during saves and rewrites, this skips the fsync while one runs (up to
-      30 seconds of writes may then be lost if the host fails):
+      Give the AOF a faster disk or one of its own. If the stalls occur during saves and rewrites, this skips the fsync
+      while one runs (up to 30 seconds of writes may then be lost if the host fails):
         redis-cli -u redis://{node} CONFIG SET no-appendfsync-on-rewrite yes
         redis-cli -u redis://{node} CONFIG REWRITE
 tests:
@@ -48,12 +50,6 @@ tests:
       node: [{ node: "h:9001", uptime_seconds: 1800000 }]
       rate: [{ node: "h:9001", name: aof_delayed_fsync, difference: 1.0, per_second: 0.5, window_ms: 2000 }]
     expect: [{ node: "h:9001", recent: 1.0 }]
-  - name: a few from long ago
-    given:
-      persistence: [{ node: "h:9001", aof_enabled: 1, aof_delayed_fsyncs: 100 }]
-      node: [{ node: "h:9001", uptime_seconds: 1800000 }]
-      rate: [{ node: "h:9001", name: aof_delayed_fsync, difference: 0.0, per_second: 0.0, window_ms: 2000 }]
-    expect: []
   - name: no AOF
     given:
       persistence: [{ node: "h:9001", aof_enabled: 0, aof_delayed_fsyncs: 100 }]

@@ -4,18 +4,20 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
-  SELECT p.node AS node, p.aof_bytes AS aof_bytes, m.dataset_bytes AS dataset_bytes, p.aof_bytes / MAX(m.dataset_bytes, 1) AS times,
-    c.value AS percentage, CASE WHEN c.value = '0' THEN p.node END AS never, CASE WHEN c.value <> '0' THEN p.node END AS late
+  SELECT p.node AS node, p.aof_bytes AS aof_bytes, m.dataset_bytes AS dataset_bytes, c.value AS percentage
   FROM persistence AS p
   JOIN memory AS m ON m.node = p.node
   JOIN config AS c ON c.node = p.node AND c.name = 'auto-aof-rewrite-percentage' AND c.origin = 'live'
   WHERE p.aof_enabled = 1 AND COALESCE(p.aof_rewriting, 0) = 0 AND p.aof_rewrite_status = 'ok'
-    AND p.aof_bytes > 67108864 AND p.aof_bytes > 8 * m.dataset_bytes AND (c.value = '0' OR CAST(c.value AS INTEGER) > 500)
-message: "the AOF of {node:node} is {aof_bytes:bytes} for {dataset_bytes:bytes} of data: it is never rewritten (auto-aof-rewrite-percentage {percentage})"
+    AND p.aof_bytes > 67108864 AND p.aof_bytes > 8 * m.dataset_bytes
+    AND (c.value = '0' OR CAST(c.value AS INTEGER) > 500)
+message: >-
+  the AOF of {node:node} is {aof_bytes:bytes} for {dataset_bytes:bytes} of data: it is never rewritten
+  (auto-aof-rewrite-percentage {percentage})
 impact: "it fills the disk, and after a restart the server reads all of it, minutes instead of seconds"
 explain: |
-  The append-only file gets a line for each write. A rewrite makes a new one from the current data; the server starts it when the file has grown
-  by auto-aof-rewrite-percentage since the last one. With 0 it never does.
+  The append-only file gets a line for each write. A rewrite makes a new one from the current data; the server starts it
+  when the file has grown by auto-aof-rewrite-percentage since the last one. With 0 it never does.
   By hand: aof_current_size in INFO persistence versus used_memory_dataset.
 explains: [host/disk-nearly-full, persistence/loading-long, persistence/disk-full]
 evidence:
@@ -39,9 +41,13 @@ tests:
       memory: [{ node: "h:1", dataset_bytes: 9000000 }]
       config: [{ node: "h:1", name: auto-aof-rewrite-percentage, value: "0", origin: live }]
     expect: [{ node: "h:1", percentage: "0" }]
-  - name: the shipped setting, and a small file
+  - name: the default setting, and a small file
     given:
-      persistence: [{ node: "h:1", aof_enabled: 1, aof_bytes: 100000000, aof_rewrite_status: ok }, { node: "h:2", aof_enabled: 1, aof_bytes: 9000000, aof_rewrite_status: ok }]
+      persistence:
+        - { node: "h:1", aof_enabled: 1, aof_bytes: 100000000, aof_rewrite_status: ok }
+        - { node: "h:2", aof_enabled: 1, aof_bytes: 9000000, aof_rewrite_status: ok }
       memory: [{ node: "h:1", dataset_bytes: 9000000 }, { node: "h:2", dataset_bytes: 9000 }]
-      config: [{ node: "h:1", name: auto-aof-rewrite-percentage, value: "100", origin: live }, { node: "h:2", name: auto-aof-rewrite-percentage, value: "0", origin: live }]
+      config:
+        - { node: "h:1", name: auto-aof-rewrite-percentage, value: "100", origin: live }
+        - { node: "h:2", name: auto-aof-rewrite-percentage, value: "0", origin: live }
     expect: []

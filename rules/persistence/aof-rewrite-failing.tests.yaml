@@ -1,8 +1,6 @@
 tests:
-  - name: "needs d.node = p.node (one finding)"
+  - name: of two disks, that of the failing node is quoted
     given:
-      persistence:
-        - { node: "h:9001", aof_enabled: 1, aof_rewrite_status: "err", aof_rewriting: 0 }
-        - { node: "h:9002", aof_enabled: 1, aof_rewriting: 1, aof_rewrite_status: "ok", aof_base_bytes: 1000000 }
-      disk: [{ node: "h:9002", path: "err", free_bytes: 0 }]
-    expect: [{ node: "h:9001", folder: null, free_bytes: null }]
+      persistence: [{ node: "h:2", aof_enabled: 1, aof_rewrite_status: err }]
+      disk: [{ node: "h:1", path: /1 }, { node: "h:2", path: /2 }]
+    expect: [{ folder: /2 }]

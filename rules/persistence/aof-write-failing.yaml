@@ -5,22 +5,23 @@ key: [node]
 subjects: [node]
 topics: [MISCONF, EXECABORT, ERR]
 sql: |
-  SELECT p.node AS node, n.role AS role, f.value AS fsync,
-    CASE WHEN n.role = 'master' THEN 'refuses every write with MISCONF' ELSE 'cannot persist what its master sends' END AS effect,
-    d.path AS folder, d.free_bytes AS free_bytes
+  SELECT p.node AS node, IIF(n.role = 'master', 'refuses', 'not_persisted') AS effect, d.path AS folder,
+    d.free_bytes AS free_bytes
   FROM persistence AS p
   JOIN node AS n ON n.node = p.node
-  LEFT JOIN config AS f ON f.node = p.node AND f.origin = 'live' AND f.name = 'appendfsync'
   LEFT JOIN disk AS d ON d.node = p.node
   WHERE p.aof_enabled = 1 AND p.aof_write_status = 'err'
 message: "{node:node} cannot append to its AOF and {effect}"
 impact: "it refuses writes, yet the process is alive, so no replica takes over"
+words:
+  effect: { refuses: refuses every write with MISCONF, not_persisted: cannot persist what its master sends }
 explain: |
-  Each write is appended to the AOF before it is acknowledged. If the system refuses (no space, a quota, a file size limit, a read-only
-  or broken file system), the server keeps trying and answers writes with "MISCONF Errors writing to the AOF file". With
-  appendfsync always it does not even stay up: it exits rather than break its guarantee.
-  It recovers by itself with the first append that succeeds.
-  By hand: aof_last_write_status in INFO persistence is err; the log says "Error writing to the AOF file: No space left on device".
+  Each write is appended to the AOF before it is acknowledged. If the system refuses (no space, a quota, a file size
+  limit, a read-only or broken file system), the server keeps trying and answers writes with "MISCONF Errors writing to
+  the AOF file". With appendfsync always it does not even stay up: it exits rather than break its guarantee. It recovers
+  by itself with the first append that succeeds.
+  By hand: aof_last_write_status in INFO persistence is err; the log says "Error writing to the AOF file: No space left
+  on device".
 explains:
   - clients/commands-refused
   - persistence/aof-rewrite-failing
@@ -40,14 +41,14 @@ fix:
       Free space, or raise the quota or file size limit, where the AOF is; the next append repairs it:
         redis-cli -u redis://{node} CONFIG GET dir appenddirname
         df -h DIR; prlimit --pid PID --fsize
-      If that takes long and this is a master with a replica on another disk, let that one take over, in redis-cli at the
-      replica: CLUSTER FAILOVER
+      If that takes long and this is a master with a replica on another disk, let that one take over, in redis-cli at
+      the replica: CLUSTER FAILOVER
 tests:
   - name: no space left
     given:
       persistence: [{ node: "h:9001", aof_enabled: 1, aof_write_status: err }]
       node: [{ node: "h:9001", role: master }]
-    expect: [{ node: "h:9001", effect: "refuses every write with MISCONF" }]
+    expect: [{ node: "h:9001", effect: refuses }]
   - name: the AOF was switched off meanwhile
     given:
       persistence: [{ node: "h:9001", aof_enabled: 0, aof_write_status: err }]

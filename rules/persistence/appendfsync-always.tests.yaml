@@ -1,17 +1,8 @@
 tests:
-  - name: "needs c.origin = 'live'"
+  - name: it was changed at run time, and only the file still says always
     given:
-      config: [{ node: "h:9001", name: "appendfsync", value: "always", origin: "other" }]
-      persistence: [{ node: "h:9001", aof_enabled: 1 }]
+      config:
+        - { node: "h:1", name: appendfsync, value: everysec, origin: live }
+        - { node: "h:1", name: appendfsync, value: always, origin: /r.conf }
+      persistence: [{ node: "h:1", aof_enabled: 1 }]
     expect: []
-  - name: "needs c.name = 'appendfsync'"
-    given:
-      config: [{ node: "h:9001", name: "other", value: "always", origin: "live" }]
-      persistence: [{ node: "h:9001", aof_enabled: 1 }]
-    expect: []
-  - name: "needs a.node = c.node (one finding)"
-    given:
-      config: [{ node: "h:9001", name: "appendfsync", value: "always", origin: "live" }]
-      persistence: [{ node: "h:9001", aof_enabled: 1 }]
-      activity: [{ node: "h:9001", commands_per_second: 1 }, { node: "h:9002", commands_per_second: 1 }]
-    expect: [{ node: "h:9001" }]

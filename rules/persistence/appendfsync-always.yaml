@@ -4,18 +4,17 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
-  SELECT c.node AS node, a.commands_per_second AS commands_per_second
+  SELECT c.node AS node
   FROM config AS c
   JOIN persistence AS p ON p.node = c.node AND p.aof_enabled = 1
-  LEFT JOIN activity AS a ON a.node = c.node
   WHERE c.origin = 'live' AND c.name = 'appendfsync' AND c.value = 'always'
 message: "{node:node} runs with appendfsync always: it calls fsync before it answers a write"
 impact: "writes are as slow as the disk, one slow fsync blocks the whole node, and a full disk kills the process"
 explain: |
-  appendfsync says when appended writes must have reached the disk: always before the answer, everysec by a thread once a second,
-  no when the system likes. always loses nothing when a host fails, but each turn of the event loop waits for an fsync in the
-  one thread that serves everybody, and if the append fails the server exits. In a cluster the other copy of a write is on a
-  replica; everysec and WAIT for the few writes that matter is usually the better trade-off.
+  appendfsync says when appended writes must have reached the disk: always before the answer, everysec by a thread once
+  a second, no when the system likes. always loses nothing when a host fails, but each turn of the event loop waits for
+  an fsync in the one thread that serves everybody, and if the append fails the server exits. In a cluster the other
+  copy of a write is on a replica; everysec and WAIT for the few writes that matter is usually the better trade-off.
 explains:
   - topology/node-slow
 evidence:

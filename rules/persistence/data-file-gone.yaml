@@ -13,10 +13,13 @@ sql: |
   JOIN config AS c ON c.name = 'appendonly' AND c.node = f.node AND c.origin = 'live' AND c.value = 'yes'
   WHERE f.state = 'missing' AND f.kind = CASE WHEN n.version_num >= 70000 THEN 'aof-manifest' ELSE 'aof' END
 message: "{node:node} writes to an append-only file that no longer exists: {path} was deleted while open"
-impact: "everything works until the next restart; then the node comes back without its {keys:plural(key)}, and its replicas are emptied too"
+impact: >-
+  everything works until the next restart; then the node comes back without its {keys:plural(key)}, and its replicas are
+  emptied too
 explain: |
-  A deleted file lives on as long as a process has it open, so the server keeps writing, reports aof_last_write_status:ok, and notices
-  nothing. The name is gone, and with it the data as soon as the process ends. Clean-up scripts and a mount over the data folder do that.
+  A deleted file lives on as long as a process has it open, so the server keeps writing, reports
+  aof_last_write_status:ok, and notices nothing. The name is gone, and with it the data as soon as the process ends.
+  Clean-up scripts and a mount over the data folder do that.
   By hand: ls -l /proc/PID/fd shows "(deleted)" after the file.
 explains: []
 evidence:
@@ -31,8 +34,9 @@ fix:
   - advice: |
       Do not restart the node as it is. If it has a replica, let it take over first, in redis-cli at the replica:
         CLUSTER FAILOVER
-      If the folder itself was deleted, the server can't write any more, not even into a new one of the same name: create it, and restart the
-      node once its replica is the master. If only the file was deleted, let the node rewrite everything:
+      If the folder itself was deleted, the server can't write any more, not even into a new one of the same name:
+      create it, and restart the node once its replica is the master. If only the file was deleted, let the node rewrite
+      everything:
         redis-cli -u redis://{node} CONFIG SET appendonly no
         redis-cli -u redis://{node} BGSAVE
         redis-cli -u redis://{node} CONFIG SET appendonly yes
@@ -52,7 +56,9 @@ tests:
     expect: []
   - name: the manifest came with 7.0
     given:
-      data_file: [{ node: "h:1", kind: aof-manifest, path: /d/a.manifest, state: missing }, { node: "h:1", kind: aof, path: /d/a, state: ok }]
+      data_file:
+        - { node: "h:1", kind: aof-manifest, path: /d/a.manifest, state: missing }
+        - { node: "h:1", kind: aof, path: /d/a, state: ok }
       node: [{ node: "h:1", state: answered, version_num: 60214 }]
       config: [{ node: "h:1", name: appendonly, value: "yes", origin: live }]
     expect: []

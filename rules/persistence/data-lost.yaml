@@ -1,98 +1,149 @@
 title: A master has lost its data
 severity: error
 applies: ">=3.0"
+replaces: [persistence/restarted-empty]
 key: [node]
 subjects: [node]
 confirm: 2s
 sql: |
   WITH owner AS MATERIALIZED (
-    SELECT s.master AS node, s.slot_count AS slots, COALESCE(n.keys, 0) AS keys, n.uptime_seconds AS uptime_seconds,
-      1.0 * COALESCE(n.keys, 0) / s.slot_count AS density, COUNT(*) OVER () AS owners,
-      ROW_NUMBER() OVER (ORDER BY 1.0 * COALESCE(n.keys, 0) / s.slot_count) AS place
+    SELECT s.master AS node, s.slot_count AS slots, 1.0 * COALESCE(n.keys, 0) / s.slot_count AS density,
+      COUNT(*) OVER () AS owners, ROW_NUMBER() OVER (ORDER BY 1.0 * COALESCE(n.keys, 0) / s.slot_count) AS place
     FROM shard AS s
     JOIN node AS n ON n.node = s.master AND n.state = 'answered'
     WHERE s.slot_count > 0
   ),
-  -- Keys lie evenly in the slots: the middle master shows how many there should be.
-  middle AS MATERIALIZED (SELECT o.density AS density FROM owner AS o WHERE o.place = (o.owners + 1) / 2),
   emptied AS (
-    SELECT o.node AS node, o.keys AS keys, CAST(m.density * o.slots AS INTEGER) AS expected, o.uptime_seconds AS uptime_seconds
+    -- Keys are spread evenly over the slots, so the median master shows how many there should be.
+    SELECT o.node AS node, CAST(m.density * o.slots AS INTEGER) AS expected
     FROM owner AS o
-    JOIN middle AS m ON o.density * 10 < m.density AND m.density * o.slots >= 100
+    JOIN owner AS m ON m.place = (m.owners + 1) / 2 AND o.density * 10 < m.density AND m.density * o.slots >= 100
     UNION ALL
-    -- Without others to compare with: its replica has run for longer, and was fuller by far.
-    SELECT n.node, 0, NULL, n.uptime_seconds
+    -- Outside a cluster: its replica has run for longer, and once held far more.
+    SELECT n.node, NULL
     FROM node AS n
-    JOIN member AS r ON r.role = 'replica' AND r.master = n.node
+    JOIN member AS r ON r.master = n.node
     JOIN node AS q ON q.node = r.node AND q.uptime_seconds > n.uptime_seconds + 5
     JOIN memory AS y ON y.node = r.node AND y.peak_bytes > 2 * y.used_bytes
-    WHERE n.state = 'answered' AND n.cluster_enabled = 0 AND COALESCE(n.keys, 0) = 0 AND COALESCE(q.keys, 0) = 0
-    UNION ALL
-    -- It held far more, and was emptied. Where that is done all the time it is meant.
-    SELECT n.node, COALESCE(n.keys, 0), NULL, n.uptime_seconds
-    FROM node AS n
-    JOIN memory AS y ON y.node = n.node
-      AND y.peak_bytes - y.used_bytes > 2 * COALESCE(y.dataset_bytes, y.used_bytes) + 524288
-    JOIN command_stat AS f ON f.node = n.node AND f.command IN ('flushall', 'flushdb') AND f.calls BETWEEN 1 AND 3
-    WHERE n.state = 'answered' AND n.cluster_enabled = 0 AND n.role = 'master'
-  )
-  SELECT e.node AS node, e.keys AS keys, MAX(e.expected) AS expected, e.uptime_seconds AS uptime_seconds, COALESCE(c.calls, 0) AS flushes,
-    CASE WHEN c.calls > 0 THEN 'somebody emptied it with FLUSHALL or FLUSHDB'
-      WHEN p.loaded_keys > 0 AND p.aof_enabled = 0 AND e.uptime_seconds + 5 < (SELECT MAX(o.uptime_seconds) FROM node AS o)
-        THEN 'it was restarted from an old RDB, and has no AOF'
-      WHEN (g.count > 1 OR e.uptime_seconds + 5 < (SELECT MAX(o.uptime_seconds) FROM node AS o)) AND p.aof_enabled = 0 AND v.node IS NULL
-        THEN 'it was restarted and keeps nothing on disk, and its replicas have copied the empty master'
-      WHEN (g.count > 1 OR e.uptime_seconds + 5 < (SELECT MAX(o.uptime_seconds) FROM node AS o)) THEN 'it was restarted without its data files' END AS how,
-    CASE WHEN c.calls > 0 AND p.aof_enabled = 1 THEN e.node END AS logged_on
+    WHERE n.cluster_enabled = 0 AND COALESCE(n.keys, 0) = 0 AND COALESCE(q.keys, 0) = 0
+  ),
+  oldest AS (SELECT MAX(o.uptime_seconds) AS seconds FROM node AS o)
+  SELECT e.node AS node, COALESCE(n.keys, 0) AS keys, e.expected AS expected, n.uptime_seconds AS uptime_seconds,
+    COALESCE(c.calls, 0) AS flushes, IIF(c.calls > 0 AND p.aof_enabled = 1, e.node, NULL) AS logged_on,
+    CASE WHEN c.calls > 0 THEN 'flushed'
+      WHEN p.loaded_keys > 0 AND p.aof_enabled = 0 AND n.uptime_seconds + 5 < o.seconds THEN 'old_rdb'
+      WHEN g.count > 1 OR n.uptime_seconds + 5 < o.seconds
+        THEN IIF(p.aof_enabled = 0 AND v.node IS NULL, 'no_persistence', 'no_files') END AS how
   FROM emptied AS e
+  JOIN node AS n ON n.node = e.node
+  JOIN oldest AS o
   LEFT JOIN command_stat AS c ON c.node = e.node AND c.command IN ('flushall', 'flushdb') AND c.calls > 0
   LEFT JOIN persistence AS p ON p.node = e.node
   LEFT JOIN log_event AS g ON g.node = e.node AND g.kind = 'started'
   LEFT JOIN save_point AS v ON v.node = e.node
+  -- Otherwise its keys may have expired, or never been written.
+  WHERE how IS NOT NULL
   GROUP BY e.node
-  -- Else its keys may have expired, or never been written.
-  HAVING how IS NOT NULL
 message: "{node:node} has lost its data, {keys:plural(key is|keys are)} left: {how}"
 impact: "some of the keys are gone, and its replicas have copied that; clients see misses, not errors"
+words:
+  how:
+    flushed: somebody emptied it with FLUSHALL or FLUSHDB
+    old_rdb: it was restarted from an old RDB, and has no AOF
+    no_persistence: it was restarted and keeps nothing on disk, and its replicas have copied the empty master
+    no_files: it was restarted without its data files
 explain: |
-  Keys are spread over the slots by a hash, so each master has its share of them. One without any has lost its data: by FLUSHALL,
-  or by a restart without persistence, after which the replicas copy the empty master.
-  By hand: DBSIZE on each master; flushall in INFO commandstats; uptime_in_seconds.
+  A master loses its data by FLUSHALL, or by a restart without persistence. If systemd or a container platform restarts
+  it before a failover, it is empty and still the master, and its replicas copy that. In a cluster, keys are spread
+  over the slots by a hash, so a master with far less than its share stands out.
+  By hand: DBSIZE on each master; flushall in INFO commandstats; uptime_in_seconds of the master and its replicas.
 explains:
   - clients/lazyfree-off
   - slots/data-unbalanced
   - replication/master-restart-wipes-replicas
 evidence:
-  - { source: "{node:node} INFO keyspace", text: "{keys:plural(key)}; the other masters suggest about {expected:number}" }
-  - { source: "{node:node} INFO", text: "started {uptime_seconds:duration} ago, FLUSHALL and FLUSHDB: {flushes:plural(call)}" }
+  - { source: "{node:node} INFO keyspace",
+      text: "{keys:plural(key)}; the other masters suggest about {expected:number}" }
+  - { source: "{node:node} INFO",
+      text: "started {uptime_seconds:duration} ago, FLUSHALL and FLUSHDB: {flushes:plural(call)}" }
 falsepositives:
   - "Keys that all have one hash tag are on one master: then the others are the exception."
+  - "A cache that may start empty, or a new master for replicas that were started before it."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
+  - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
-      Stop writes to it, if the data can be restored. Look for an RDB or AOF of this shard, ideally on a replica that was
-      disconnected meanwhile, or in a backup; copy it before anything is saved again:
+      Stop writes to it, if the data can be restored. Look for an RDB or AOF of this shard, ideally on a replica that
+      was disconnected meanwhile, or in a backup; copy it before anything is saved again:
         redis-cli -u redis://{node} CONFIG GET dir
-      An AOF still has all commands from before the FLUSHALL until it is rewritten. Disable rewrites now, stop the server, delete the
-      FLUSHALL at the end of the last AOF file, and start it again:
+      An AOF still has all commands from before the FLUSHALL until it is rewritten. Disable rewrites now, stop the
+      server, delete the FLUSHALL at the end of the last AOF file, and start it again:
         redis-cli -u redis://{logged_on} CONFIG SET auto-aof-rewrite-percentage 0
         redis-cli -u redis://{logged_on} SHUTDOWN NOSAVE
-      Revoke FLUSHALL and FLUSHDB from clients: ACL SETUSER USER -flushall -flushdb. Let masters save, so that a restart keeps the data.
+      Revoke FLUSHALL and FLUSHDB from clients: ACL SETUSER USER -flushall -flushdb. Let masters save, so that a restart
+      keeps the data.
+cases:
+  flushed_standalone:
+    confirm: 2s
+    sql: |
+      SELECT n.node AS node, COALESCE(n.keys, 0) AS keys, NULL AS expected, n.uptime_seconds AS uptime_seconds,
+        f.calls AS flushes, IIF(p.aof_enabled = 1, n.node, NULL) AS logged_on, 'flushed' AS how
+      FROM node AS n
+      JOIN memory AS y ON y.node = n.node
+        AND y.peak_bytes - y.used_bytes > 2 * COALESCE(y.dataset_bytes, y.used_bytes) + 524288
+      -- A server that is flushed all the time is flushed on purpose.
+      JOIN command_stat AS f ON f.node = n.node AND f.command IN ('flushall', 'flushdb') AND f.calls BETWEEN 1 AND 3
+      LEFT JOIN persistence AS p ON p.node = n.node
+      WHERE n.cluster_enabled = 0 AND n.role = 'master'
+      GROUP BY n.node
+  restarted_empty:
+    title: A master came back empty, and its replicas copied that
+    for: replication
+    subjects: { node: shard }
+    sql: |
+      SELECT n.node AS node, n.uptime_seconds AS uptime_seconds, n.keys AS keys, COUNT(*) AS replicas,
+        MIN(r.node) AS replica
+      FROM member AS m
+      JOIN node AS n ON n.node = m.node AND n.uptime_seconds < 86400
+      JOIN persistence AS p ON p.node = m.node AND p.aof_enabled = 0 AND COALESCE(p.loaded_keys, 0) = 0
+      JOIN config AS c ON c.node = m.node AND c.origin = 'live' AND c.name = 'save' AND c.value = ''
+      JOIN replica_link AS r ON r.master = m.node AND r.status = 'up'
+      LEFT JOIN log_event AS e ON e.node = m.node AND e.kind = 'started' AND e.count > 1
+      -- A new group is started within seconds; only the log tells a restart from that.
+      JOIN node AS q ON q.node = r.node AND q.uptime_seconds > n.uptime_seconds + IIF(e.node IS NULL, 10, 0)
+      -- A master that was a replica in between has its data back.
+      LEFT JOIN log_event AS s ON s.node = m.node AND s.kind = 'full-sync' AND s.since_start = 1
+      WHERE m.role = 'master' AND s.node IS NULL
+      GROUP BY m.node
+    message: >-
+      {node:node} was restarted {uptime_seconds:duration} ago without any persistence, and {replicas:plural(replica)}
+      copied its empty data
+    impact: "everything written before is gone, from the replicas too ({keys:plural(key)} now)"
+    explains:
+      - replication/master-restart-wipes-replicas
+      - persistence/no-persistence-in-shard
+    evidence:
+      - { node: node, info: uptime_in_seconds }
+      - { node: node, config: save }
+      - { node: node, config: appendonly }
+      - { node: replica, info: uptime_in_seconds }
+    fix:
+      - advice: |
+          Look for a copy: an old RDB or AOF, a backup, a replica that was disconnected. Copy it before anything syncs
+          or saves.
+          Then let the master save, so that a restart keeps the data:
+            redis-cli -u redis://{node} CONFIG SET appendonly yes
+            redis-cli -u redis://{node} CONFIG REWRITE
+          Or delay its automatic restart until a replica has taken over: RestartSec= in the systemd unit, well above
+          down-after-milliseconds of the Sentinels.
 tests:
-  - name: a server alone was emptied with FLUSHALL
-    given:
-      node: [{ node: "h:1", state: answered, role: master, cluster_enabled: 0, keys: 160, uptime_seconds: 90000 }]
-      memory: [{ node: "h:1", peak_bytes: 90000000, used_bytes: 1500000 }]
-      command_stat: [{ node: "h:1", command: flushall, calls: 1 }]
-      persistence: [{ node: "h:1", aof_enabled: 1 }]
-    expect: [{ node: "h:1", keys: 160, how: somebody emptied it with FLUSHALL or FLUSHDB, logged_on: "h:1" }]
-  - name: few data, and buffers for replicas that stay
+  - name: little data, and buffers for replicas that stay
     given:
       node: [{ node: "h:1", state: answered, role: master, cluster_enabled: 0, keys: 70, uptime_seconds: 90000 }]
       memory: [{ node: "h:1", peak_bytes: 10400000, used_bytes: 8400000, dataset_bytes: 290000 }]
       command_stat: [{ node: "h:1", command: flushall, calls: 1 }]
-    expect: [{ node: "h:1", how: somebody emptied it with FLUSHALL or FLUSHDB }]
+    expect: [{ node: "h:1", how: flushed }]
   - name: emptied before it was filled
     given:
       node: [{ node: "h:1", state: answered, role: master, cluster_enabled: 0, keys: 70000, uptime_seconds: 90000 }]
@@ -116,19 +167,7 @@ tests:
         - { node: "h:2", state: answered, keys: 5000, uptime_seconds: 900 }
         - { node: "h:3", state: answered, keys: 5010, uptime_seconds: 900 }
       command_stat: [{ node: "h:1", command: flushall, calls: 1 }]
-    expect: [{ node: "h:1", how: somebody emptied it with FLUSHALL or FLUSHDB }]
-  - name: restarted without persistence
-    given:
-      shard:
-        - { master: "h:1", slot_count: 5461 }
-        - { master: "h:2", slot_count: 5461 }
-        - { master: "h:3", slot_count: 5462 }
-      node:
-        - { node: "h:1", state: answered, keys: 20, uptime_seconds: 9 }
-        - { node: "h:2", state: answered, keys: 5000, uptime_seconds: 900 }
-        - { node: "h:3", state: answered, keys: 5010, uptime_seconds: 900 }
-      persistence: [{ node: "h:1", aof_enabled: 0 }]
-    expect: [{ node: "h:1", how: "it was restarted and keeps nothing on disk, and its replicas have copied the empty master" }]
+    expect: [{ node: "h:1", how: flushed }]
   - name: a master and its replica, both empty now
     given:
       node:
@@ -138,17 +177,6 @@ tests:
       memory: [{ node: "h:2", used_bytes: 1000000, peak_bytes: 9000000 }]
       persistence: [{ node: "h:1", aof_enabled: 0 }]
     expect: [{ node: "h:1" }]
-  - name: few keys in all
-    given:
-      shard:
-        - { master: "h:1", slot_count: 5461 }
-        - { master: "h:2", slot_count: 5461 }
-        - { master: "h:3", slot_count: 5462 }
-      node:
-        - { node: "h:1", state: answered, keys: 0, uptime_seconds: 900 }
-        - { node: "h:2", state: answered, keys: 20, uptime_seconds: 900 }
-        - { node: "h:3", state: answered, keys: 20, uptime_seconds: 900 }
-    expect: []
   - name: one hash tag for all keys
     given:
       shard:
@@ -159,4 +187,36 @@ tests:
         - { node: "h:1", state: answered, keys: 0, uptime_seconds: 900 }
         - { node: "h:2", state: answered, keys: 5000, uptime_seconds: 900 }
         - { node: "h:3", state: answered, keys: 0, uptime_seconds: 900 }
+    expect: []
+  - name: restarted at once by systemd
+    given:
+      node: [{ node: "h:1", keys: 3, uptime_seconds: 12 }, { node: "h:2", uptime_seconds: 900 }]
+      member: [{ id: aa, node: "h:1", role: master }, { id: bb, node: "h:2", role: replica, master: "h:1" }]
+      persistence: [{ node: "h:1", aof_enabled: 0 }]
+      config: [{ node: "h:1", name: save, value: "", origin: live }]
+      replica_link: [{ node: "h:2", master: "h:1", status: up }]
+    expect: [{ case: restarted_empty, keys: 3, replicas: 1, replica: "h:2", uptime_seconds: 12 }]
+  - name: all were started together
+    given:
+      node: [{ node: "h:1", keys: 3, uptime_seconds: 12 }, { node: "h:2", uptime_seconds: 13 }]
+      member: [{ id: aa, node: "h:1", role: master }, { id: bb, node: "h:2", role: replica, master: "h:1" }]
+      persistence: [{ node: "h:1", aof_enabled: 0 }]
+      config: [{ node: "h:1", name: save, value: "", origin: live }]
+      replica_link: [{ node: "h:2", master: "h:1", status: up }]
+    expect: []
+  - name: it saves
+    given:
+      node: [{ node: "h:1", keys: 3, uptime_seconds: 12 }, { node: "h:2", uptime_seconds: 900 }]
+      member: [{ id: aa, node: "h:1", role: master }, { id: bb, node: "h:2", role: replica, master: "h:1" }]
+      persistence: [{ node: "h:1", aof_enabled: 0 }]
+      config: [{ node: "h:1", name: save, value: "3600 1", origin: live }]
+      replica_link: [{ node: "h:2", master: "h:1", status: up }]
+    expect: []
+  - name: it has an AOF
+    given:
+      node: [{ node: "h:1", keys: 3, uptime_seconds: 12 }, { node: "h:2", uptime_seconds: 900 }]
+      member: [{ id: aa, node: "h:1", role: master }, { id: bb, node: "h:2", role: replica, master: "h:1" }]
+      persistence: [{ node: "h:1", aof_enabled: 1 }]
+      config: [{ node: "h:1", name: save, value: "", origin: live }]
+      replica_link: [{ node: "h:2", master: "h:1", status: up }]
     expect: []

@@ -4,37 +4,49 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 topics: [MISCONF, EXECABORT, ERR]
+optional: [data_file, persistence]
 sql: |
-  SELECT n.node AS node, COALESCE(d.path, c.value, 'its folder') AS folder, d.free_bytes AS free_bytes, d.free_inodes AS free_inodes,
-    e.text AS text, e.file AS log, n.role AS role,
-    CASE WHEN d.free_inodes < 20 THEN 'has no inodes left: there are too many files on it' WHEN e.text LIKE '%quota%' THEN 'has reached its quota'
-      WHEN d.free_bytes * 10 > d.total_bytes * 9 AND p.aof_write_status = 'err' THEN 'has room, but the storage below it (a thin pool) is full'
-      ELSE 'is full' END AS what,
-    CASE WHEN d.largest_holder IS NOT NULL THEN ', used by ' || d.largest_file || ', which was deleted and is still held open by ' || d.largest_holder
-      WHEN (SELECT SUM(t.bytes) FROM run LEFT JOIN data_file AS t WHERE t.node = n.node AND t.kind = 'temp' AND t.age_seconds > 600) * 4 > d.total_bytes
-        THEN ', used by old temp-* files of aborted saves'
-      WHEN d.largest_bytes * 2 > d.total_bytes THEN ', used by ' || d.largest_file ELSE '' END AS hog,
-    CASE WHEN d.largest_holder IS NOT NULL THEN 'ls -l /proc/*/fd 2>/dev/null | grep deleted' END AS open_files,
-    d.largest_file AS largest_file, d.largest_bytes AS largest_bytes,
-    CASE WHEN d.free_inodes < 20 THEN 'du --inodes -xd2 ' || d.path || ' | sort -n | tail; df -i ' || d.path
-      ELSE 'du -xhd1 ' || COALESCE(d.path, c.value, '.') || '; df -h ' || COALESCE(d.path, c.value, '.') END AS command
+  WITH failing AS (
+    SELECT p.* FROM persistence AS p WHERE 'err' IN (p.save_status, p.aof_write_status, p.aof_rewrite_status)
+  )
+  SELECT n.node AS node, COALESCE(d.path, c.value, 'DIR') AS folder, d.free_bytes AS free_bytes,
+    d.free_inodes AS free_inodes, e.text AS text, e.file AS log, d.largest_file AS largest_file,
+    d.largest_bytes AS largest_bytes, d.largest_holder AS holder, IIF(d.free_inodes < 20, '--inodes', '-h') AS option,
+    CASE WHEN d.free_inodes < 20 THEN 'no_inodes' WHEN e.text LIKE '%quota%' THEN 'quota'
+      WHEN d.free_bytes * 10 > d.total_bytes * 9 AND p.aof_write_status = 'err' THEN 'thin_pool'
+      ELSE 'full' END AS what,
+    CASE WHEN d.largest_holder IS NOT NULL THEN 'deleted_file'
+      WHEN d.total_bytes < 4 * (SELECT SUM(t.bytes) FROM data_file AS t
+        WHERE t.node = n.node AND t.kind = 'temp' AND t.age_seconds > 600) THEN 'temp_files'
+      WHEN d.largest_bytes * 2 > d.total_bytes THEN 'large_file' ELSE 'unknown' END AS used_by
   FROM node AS n
-  LEFT JOIN persistence AS p ON p.node = n.node
+  LEFT JOIN failing AS p ON p.node = n.node
   LEFT JOIN disk AS d ON d.node = n.node
   LEFT JOIN config AS c ON c.node = n.node AND c.origin = 'live' AND c.name = 'dir'
-  -- It still fails by its own word: the room that a failed attempt gives back says nothing.
-  LEFT JOIN log_event AS e ON e.node = n.node AND e.kind = 'disk-full' AND e.since_start IS NOT 0
-    AND 'err' IN (COALESCE(p.save_status, ''), COALESCE(p.aof_write_status, ''), COALESCE(p.aof_rewrite_status, ''))
+  -- A failed save frees its space again, so the log counts for as long as saves fail.
+  LEFT JOIN log_event AS e ON e.node = p.node AND e.kind = 'disk-full' AND e.since_start IS NOT 0
   WHERE e.kind IS NOT NULL OR d.free_inodes < 20
     OR d.free_bytes < 65536 AND n.state = 'refused'
     -- A short write names no reason in the log.
-    OR d.free_bytes < 1048576 AND 'err' IN (COALESCE(p.save_status, ''), COALESCE(p.aof_write_status, ''), COALESCE(p.aof_rewrite_status, ''))
+    OR d.free_bytes < 1048576 AND p.node IS NOT NULL
   GROUP BY n.node
-message: "the disk with {folder} {what}{hog}, and {node:node} can't save"
+message: "the disk with {folder} {what}{used_by}, and {node:node} can't save"
 impact: "a master refuses writes until a save succeeds, and what was written since the last one is in memory only"
+words:
+  what:
+    full: is full
+    no_inodes: "has no inodes left: there are too many files on it"
+    quota: has reached its quota
+    thin_pool: has room, but the storage below it (a thin pool) is full
+  used_by:
+    deleted_file: ", used by {largest_file}, which was deleted and is still held open by {holder}"
+    temp_files: ", used by old temp-* files of aborted saves"
+    large_file: ", used by {largest_file}"
+    unknown: ""
 explain: |
-  A save writes a new file next to the old one, so there must be room for both. When it fails, the new one is removed: df then shows
-  free space again, though less than is needed. A disk can also run out of inodes, one for each file, while df still shows plenty of room.
+  A save writes a new file next to the old one, so there must be room for both. When it fails, the new one is removed:
+  df then shows free space again, though less than is needed. A disk can also run out of inodes, one for each file,
+  while df still shows plenty of room.
   By hand: "No space left on device" in the server's log.
 explains:
   - persistence/rdb-save-failing
@@ -59,37 +71,39 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice: |
-      See what fills it, and free space or grow the file system. Never delete the current RDB or AOF. Then save once, after which writes are accepted again:
-        {command}
+      See what fills it, and free space or grow the file system. Never delete the current RDB or AOF. Then save once,
+      after which writes are accepted again:
+        du {option} -xd2 {folder} | sort -h | tail; df {option} {folder}
         redis-cli -u redis://{node} BGSAVE
-      A deleted file's space is freed when the process that holds it open exits:
-        {open_files}
+      The space of the deleted file is freed when {holder} closes it or exits.
 tests:
   - name: an append that was cut short, on a disk without room
     given:
       node: [{ node: "h:9001", role: master, state: answered }]
       persistence: [{ node: "h:9001", aof_enabled: 1, aof_write_status: err }]
       disk: [{ node: "h:9001", path: /data, free_bytes: 0 }]
-    expect: [{ node: "h:9001", folder: /data, what: is full }]
+    expect: [{ node: "h:9001", folder: /data, what: full }]
   - name: no room for a second RDB
     given:
       log_event: [{ node: "h:1", file: /l, kind: disk-full, text: No space left on device, since_start: 1 }]
       persistence: [{ node: "h:1", save_status: err }]
       node: [{ node: "h:1", role: master }]
       disk: [{ node: "h:1", path: /d, free_bytes: 4000000 }]
-    expect: [{ node: "h:1", folder: /d, hog: "" }]
+    expect: [{ node: "h:1", folder: /d, used_by: unknown }]
   - name: somebody's core file, and a log that was deleted and is still written
     given:
       disk:
-        - { node: "h:1", path: /d, total_bytes: 900, free_bytes: 0, free_inodes: 0, largest_file: /d/core, largest_bytes: 800 }
-        - { node: "h:2", path: /d, total_bytes: 900, free_bytes: 0, free_inodes: 0, largest_file: /d/log, largest_bytes: 300, largest_holder: shipper }
+        - { node: "h:1", path: /d, total_bytes: 900, free_bytes: 0, free_inodes: 0, largest_file: /d/core,
+            largest_bytes: 800 }
+        - { node: "h:2", path: /d, total_bytes: 900, free_bytes: 0, free_inodes: 0, largest_file: /d/log,
+            largest_bytes: 300, largest_holder: shipper }
       node: [{ node: "h:1" }, { node: "h:2" }]
-    expect: [{ node: "h:1", hog: ", used by /d/core" }, { node: "h:2", hog: ", used by /d/log, which was deleted and is still held open by shipper" }]
+    expect: [{ node: "h:1", used_by: large_file }, { node: "h:2", used_by: deleted_file }]
   - name: room enough, and no inodes
     given:
       disk: [{ node: "h:1", path: /d, free_bytes: 4000000, free_inodes: 0 }]
       node: [{ node: "h:1", role: master }]
-    expect: [{ node: "h:1", what: "has no inodes left: there are too many files on it" }]
+    expect: [{ node: "h:1", what: no_inodes }]
   - name: it has saved since
     given:
       log_event: [{ node: "h:1", file: /l, kind: disk-full, text: No space left on device, since_start: 1 }]

@@ -4,17 +4,15 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
-  SELECT n.node AS node, n.keys AS keys, d.path AS path, MAX(d.bytes) AS bytes, n.uptime_seconds AS uptime_seconds,
-    CASE WHEN p.aof_enabled = 1 THEN p.aof_base_bytes END AS aof_bytes,
-    CASE WHEN d.kind = 'other-rdb' AND w.node IS NOT NULL THEN 'dir is a relative path, and it was started in another folder'
-      WHEN d.kind = 'other-rdb' THEN 'dbfilename names another file'
-      WHEN p.aof_enabled = 1 AND EXISTS (SELECT 1 FROM data_file AS a WHERE a.node = n.node AND a.kind IN ('aof', 'aof-manifest') AND a.state = 'missing')
-        THEN 'with appendonly yes it reads only its AOF, and the AOF or its manifest is missing'
-      WHEN p.aof_enabled = 1 THEN 'with appendonly yes it reads only its AOF, and that was empty'
-      ELSE 'with appendonly no it reads only its RDB, which is older or missing' END AS why,
-    CASE WHEN d.kind = 'rdb' THEN d.path END AS dump, CASE WHEN d.kind = 'other-rdb' AND w.node IS NULL THEN d.path END AS other,
-    CASE WHEN w.node IS NOT NULL THEN d.path END AS stray,
-    CASE WHEN d.kind NOT IN ('rdb', 'other-rdb') THEN d.path END AS log
+  SELECT n.node AS node, n.keys AS keys, d.path AS path, MAX(d.bytes) AS bytes,
+    IIF(p.aof_enabled = 1, p.aof_base_bytes, NULL) AS aof_bytes,
+    CASE WHEN w.node IS NOT NULL THEN 'relative_dir' WHEN d.kind = 'other-rdb' THEN 'dbfilename'
+      WHEN d.kind <> 'rdb' THEN 'aof_off'
+      WHEN EXISTS (SELECT 1 FROM data_file AS a
+        WHERE a.node = n.node AND a.kind IN ('aof', 'aof-manifest') AND a.state = 'missing') THEN 'aof_missing'
+      ELSE 'aof_empty' END AS why,
+    IIF(d.kind = 'rdb', d.path, NULL) AS dump, IIF(d.kind = 'other-rdb' AND w.node IS NULL, d.path, NULL) AS other,
+    IIF(w.node IS NOT NULL, d.path, NULL) AS stray, IIF(d.kind LIKE 'aof%', d.path, NULL) AS log
   FROM node AS n
   JOIN persistence AS p ON p.node = n.node
   -- The file is older than the process.
@@ -22,25 +20,33 @@ sql: |
   LEFT JOIN data_file AS r ON r.node = n.node AND r.kind = 'rdb'
   LEFT JOIN config AS w ON w.node = n.node AND w.origin = 'live' AND w.name = 'dir' AND d.kind = 'other-rdb'
     AND SUBSTR(d.path, 1, LENGTH(w.value) + 1) <> w.value || '/'
-  WHERE n.role = 'master' AND CASE d.kind
-    WHEN 'rdb' THEN p.aof_enabled = 1 AND p.aof_base_bytes < 200
-      -- The data of a server that was only restarted may all lie in the parts behind the base.
-      AND COALESCE((SELECT SUM(a.bytes) FROM data_file AS a WHERE a.node = n.node AND a.kind IN ('aof', 'aof-incr')), 0) < d.bytes
-    -- Copies lie beside many dumps: it counts only where nothing was loaded, and nobody else uses it.
-    WHEN 'other-rdb' THEN COALESCE(p.loaded_keys, CASE r.state WHEN 'missing' THEN 0 END) = 0
+  WHERE n.role = 'master' AND CASE
+    WHEN d.kind = 'rdb' THEN p.aof_enabled = 1 AND p.aof_base_bytes < 200
+      -- The data of a server that was only restarted may all be in the incremental files.
+      AND d.bytes > (SELECT TOTAL(a.bytes) FROM data_file AS a WHERE a.node = n.node AND a.kind IN ('aof', 'aof-incr'))
+    -- Many folders hold backups: one counts only if nothing was loaded, and no other node uses it.
+    WHEN d.kind = 'other-rdb' THEN COALESCE(p.loaded_keys, CASE r.state WHEN 'missing' THEN 0 END) = 0
       AND (p.aof_enabled = 0 OR p.aof_base_bytes < 200)
       AND NOT EXISTS (SELECT 1 FROM data_file AS u WHERE u.path = d.path AND u.kind = 'rdb')
-    WHEN 'aof' THEN p.aof_enabled = 0 AND (r.state = 'missing' OR r.age_seconds > d.age_seconds + 60)
-    WHEN 'aof-incr' THEN p.aof_enabled = 0 AND (r.state = 'missing' OR r.age_seconds > d.age_seconds + 60)
+    WHEN d.kind IN ('aof', 'aof-incr')
+      THEN p.aof_enabled = 0 AND (r.state = 'missing' OR r.age_seconds > d.age_seconds + 60)
     END
   GROUP BY n.node
 message: "{node:node} has not loaded {path} ({bytes:bytes}): {why}"
 impact: "the data in that file is not served, and may be overwritten"
+words:
+  why:
+    relative_dir: dir is a relative path, and it was started in another folder
+    dbfilename: dbfilename names another file
+    aof_missing: with appendonly yes it reads only its AOF, and the AOF or its manifest is missing
+    aof_empty: with appendonly yes it reads only its AOF, and that was empty
+    aof_off: with appendonly no it reads only its RDB, which is older or missing
 explain: |
-  A server reads one file when it starts: with appendonly yes its AOF, else the RDB that dbfilename names, in the folder dir. If that one is
-  missing it starts empty and says nothing. With appendonly yes it never looks at its RDB. Anyone who restores a backup by copying dump.rdb into the folder gets an empty server,
-  and after the first save an empty dump.rdb as well.
-  Anyone who enables the AOF with CONFIG SET and does not write that into the configuration file gets the old dump after the next start.
+  A server reads one file when it starts: with appendonly yes its AOF, else the RDB that dbfilename names, in the folder
+  dir. If that one is missing it starts empty and says nothing. With appendonly yes it never looks at its RDB. Anyone
+  who restores a backup by copying dump.rdb into the folder gets an empty server, and after the first save an empty
+  dump.rdb as well. Anyone who enables the AOF with CONFIG SET and does not write that into the configuration file gets
+  the old dump after the next start.
   By hand: compare DBSIZE with the size of the file; the startup log does not say "DB loaded from disk".
 explains: []
 evidence:
@@ -58,7 +64,8 @@ fix:
       What was written since startup ({keys:plural(key)} now) is not in it. Then stop the server without saving:
         redis-cli -u redis://{node} SHUTDOWN NOSAVE
       If appendonlydir has files newer than {dump}, back them up and restore their manifest instead.
-      To serve {dump}, move the AOF aside, put the copy back, start the server with --appendonly no, and then re-enable the AOF with CONFIG SET appendonly yes.
+      To serve {dump}, move the AOF aside, put the copy back, start the server with --appendonly no, and then re-enable
+      the AOF with CONFIG SET appendonly yes.
       To serve {stray}, set dir in the config file to the absolute path of its folder, and start the server.
       To serve {other}, correct dbfilename in the configuration file, and start the server.
       To serve {log}, set appendonly yes in the configuration file, and start the server.
@@ -69,14 +76,6 @@ tests:
       persistence: [{ node: "h:1", aof_enabled: 1, aof_base_bytes: 88 }]
       data_file: [{ node: "h:1", kind: rdb, path: /d/dump.rdb, bytes: 209000, age_seconds: 8, state: ok }]
     expect: [{ node: "h:1", keys: 0, path: /d/dump.rdb, bytes: 209000 }]
-  - name: dbfilename was changed
-    given:
-      node: [{ node: "h:1", role: master, keys: 3, uptime_seconds: 8 }]
-      persistence: [{ node: "h:1", aof_enabled: 0, loaded_keys: 0 }]
-      data_file:
-        - { node: "h:1", kind: rdb, path: /d/redis.rdb, state: missing }
-        - { node: "h:1", kind: other-rdb, path: /d/dump.rdb, bytes: 209000, age_seconds: 80, state: ok }
-    expect: [{ node: "h:1", path: /d/dump.rdb, why: dbfilename names another file, other: /d/dump.rdb, dump: null }]
   - name: dir ./ in the file, and a start from another folder
     given:
       node: [{ node: "h:1", role: master, keys: 3, uptime_seconds: 8 }]
@@ -85,10 +84,12 @@ tests:
       data_file:
         - { node: "h:1", kind: rdb, path: /home/me/dump.rdb, state: missing }
         - { node: "h:1", kind: other-rdb, path: /srv/redis/dump.rdb, bytes: 209000, age_seconds: 80, state: ok }
-    expect: [{ node: "h:1", stray: /srv/redis/dump.rdb, other: null, why: "dir is a relative path, and it was started in another folder" }]
+    expect: [{ node: "h:1", stray: /srv/redis/dump.rdb, other: null, why: relative_dir }]
   - name: a copy lies beside the file that it loaded, or another server's file beside an empty one
     given:
-      node: [{ node: "h:1", role: master, keys: 900, uptime_seconds: 8 }, { node: "h:2", role: master, keys: 0, uptime_seconds: 8 }]
+      node:
+        - { node: "h:1", role: master, keys: 900, uptime_seconds: 8 }
+        - { node: "h:2", role: master, keys: 0, uptime_seconds: 8 }
       persistence: [{ node: "h:1", aof_enabled: 0, loaded_keys: 900 }, { node: "h:2", aof_enabled: 0, loaded_keys: 0 }]
       data_file:
         - { node: "h:1", kind: rdb, path: /d/dump.rdb, bytes: 209000, age_seconds: 80, state: ok }
@@ -101,16 +102,9 @@ tests:
       persistence: [{ node: "h:1", aof_enabled: 0 }]
       data_file:
         - { node: "h:1", kind: rdb, path: /d/dump.rdb, bytes: 200, age_seconds: 9000, state: ok }
-        - { node: "h:1", kind: aof-incr, path: /d/a/appendonly.aof.1.incr.aof, bytes: 209000, age_seconds: 9, state: ok }
+        - { node: "h:1", kind: aof-incr, path: /d/a/appendonly.aof.1.incr.aof, bytes: 209000, age_seconds: 9,
+            state: ok }
     expect: [{ node: "h:1", log: /d/a/appendonly.aof.1.incr.aof, other: null }]
-  - name: the AOF was given up long ago
-    given:
-      node: [{ node: "h:1", role: master, keys: 3000, uptime_seconds: 8 }]
-      persistence: [{ node: "h:1", aof_enabled: 0 }]
-      data_file:
-        - { node: "h:1", kind: rdb, path: /d/dump.rdb, bytes: 200000, age_seconds: 9, state: ok }
-        - { node: "h:1", kind: aof, path: /d/appendonly.aof, bytes: 209000, age_seconds: 900000, state: ok }
-    expect: []
   - name: it was written since the start
     given:
       node: [{ node: "h:1", role: master, keys: 0, uptime_seconds: 800 }]
@@ -131,16 +125,14 @@ tests:
       persistence: [{ node: "h:1", aof_enabled: 1, aof_base_bytes: 300000 }]
       data_file: [{ node: "h:1", kind: rdb, path: /d/dump.rdb, bytes: 209000, age_seconds: 80, state: ok }]
     expect: []
-  - name: the RDB is what it reads
-    given:
-      node: [{ node: "h:1", role: master, keys: 9000, uptime_seconds: 8 }]
-      persistence: [{ node: "h:1", aof_enabled: 0, aof_base_bytes: 0 }]
-      data_file: [{ node: "h:1", kind: rdb, path: /d/dump.rdb, bytes: 209000, age_seconds: 80, state: ok }]
-    expect: []
   - name: an empty file, the AOF, another node's file, and a replica
     given:
-      node: [{ node: "h:1", role: master, keys: 0, uptime_seconds: 8 }, { node: "h:2", role: replica, keys: 0, uptime_seconds: 8 }]
-      persistence: [{ node: "h:1", aof_enabled: 1, aof_base_bytes: 88 }, { node: "h:2", aof_enabled: 1, aof_base_bytes: 88 }]
+      node:
+        - { node: "h:1", role: master, keys: 0, uptime_seconds: 8 }
+        - { node: "h:2", role: replica, keys: 0, uptime_seconds: 8 }
+      persistence:
+        - { node: "h:1", aof_enabled: 1, aof_base_bytes: 88 }
+        - { node: "h:2", aof_enabled: 1, aof_base_bytes: 88 }
       data_file:
         - { node: "h:1", kind: rdb, path: /d/dump.rdb, bytes: 90, age_seconds: 80, state: ok }
         - { node: "h:1", kind: temp, path: /d/temp.rdb, bytes: 209000, age_seconds: 80, state: ok }

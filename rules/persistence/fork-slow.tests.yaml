@@ -1,13 +1,7 @@
 tests:
-  - name: "needs m.node = a.node"
+  - name: a large node forks at the usual speed, beside a smaller one with a short timeout
     given:
-      activity: [{ node: "h:9001", fork_us: 1000000 }]
-      memory: [{ node: "h:9002", rss_bytes: 10737418240 }]
-      node: [{ node: "h:9001", node_timeout_ms: 15000 }]
-    expect: []
-  - name: "needs n.node = a.node"
-    given:
-      activity: [{ node: "h:9001", fork_us: 1000000 }]
-      memory: [{ node: "h:9001", rss_bytes: 10737418240 }]
-      node: [{ node: "h:9002", node_timeout_ms: 15000 }]
+      activity: [{ node: "h:1", fork_us: 150000 }]
+      memory: [{ node: "h:1", rss_bytes: 17179869184 }, { node: "h:2", rss_bytes: 1073741824 }]
+      node: [{ node: "h:1", node_timeout_ms: 15000 }, { node: "h:2", node_timeout_ms: 500 }]
     expect: []

@@ -12,11 +12,13 @@ sql: |
     -- 20 ms for each GB is what slow machines need.
     OR (m.rss_bytes >= 1073741824 AND a.fork_us > 50000 AND a.fork_us > 20000.0 * m.rss_bytes / 1073741824)
 message: "the last fork of {node:node} took {fork_ms:number} ms for {rss_bytes:bytes} of memory"
-impact: "nobody is served during a fork; one that nears cluster-node-timeout ({node_timeout_ms:number} ms) makes the others suspect the node with every save"
+impact: >-
+  nobody is served during a fork; one that nears cluster-node-timeout ({node_timeout_ms:number} ms) makes the others
+  suspect the node with every save
 explain: |
-  To save, to rewrite the AOF and to give a replica a full sync, the server forks. The system must copy the page tables, about
-  2 MB for each GB, and the process is blocked meanwhile. Physical machines need about 10 ms per GB; old Xen instances many
-  times that. Transparent huge pages make the fork faster and everything after it slower.
+  To save, to rewrite the AOF and to give a replica a full sync, the server forks. The system must copy the page tables,
+  about 2 MB for each GB, and the process is blocked meanwhile. Physical machines need about 10 ms per GB; old Xen
+  instances many times that. Transparent huge pages make the fork faster and everything after it slower.
   By hand: latest_fork_usec in INFO stats.
 explains:
   - topology/node-slow
@@ -30,7 +32,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice: |
-      Keep nodes smaller (more shards), use machines with hardware virtualisation, save on replicas only, and raise the node timeout:
+      Keep nodes smaller (more shards), use machines with hardware virtualisation, save on replicas only, and raise the
+      node timeout:
         redis-cli -u redis://{node} CONFIG SET cluster-node-timeout 15000
         redis-cli -u redis://{node} CONFIG REWRITE
 tests:
@@ -48,7 +51,10 @@ tests:
     expect: [{ node: "h:9001", fork_ms: 600 }]
   - name: as usual, or never forked
     given:
-      activity: [{ node: "h:9001", fork_us: 100000 }, { node: "h:9002", fork_us: 0 }, { node: "h:9003", fork_us: 30000 }]
+      activity:
+        - { node: "h:9001", fork_us: 100000 }
+        - { node: "h:9002", fork_us: 0 }
+        - { node: "h:9003", fork_us: 30000 }
       memory:
         - { node: "h:9001", rss_bytes: 10737418240 }
         - { node: "h:9002", rss_bytes: 10737418240 }

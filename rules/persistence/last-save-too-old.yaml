@@ -8,17 +8,21 @@ sql: |
     -- The changes are those of the longest one.
     SELECT e.node AS node, MAX(e.seconds) AS seconds, e.changes AS changes FROM save_point AS e GROUP BY e.node
   )
-  SELECT p.node AS node, c.unix_seconds - p.saved_at AS age_seconds, e.seconds AS seconds, p.changes_since_save AS changes
+  SELECT p.node AS node, c.unix_seconds - p.saved_at AS age_seconds, e.seconds AS seconds,
+    p.changes_since_save AS changes
   FROM persistence AS p
   JOIN longest AS e ON e.node = p.node
   JOIN clock AS c ON c.node = p.node
   WHERE p.changes_since_save >= e.changes AND COALESCE(p.saving, 0) = 0 AND p.save_status IS NOT 'err'
     AND c.unix_seconds - p.saved_at > 3 * e.seconds + 3600
-message: "{node:node} saved its RDB {age_seconds:duration} ago, though a save is due after {seconds:duration} ({changes:plural(change)} since)"
+message: >-
+  {node:node} saved its RDB {age_seconds:duration} ago, though a save is due after {seconds:duration}
+  ({changes:plural(change)} since)
 impact: "a restart without an AOF rolls back that far"
 explain: |
-  Each save point (directive save: seconds and changes) starts a background save once both numbers are reached. When one is long overdue
-  and none runs, something is blocking it: an AOF rewrite that never ends, a module's fork, or a clock that jumped.
+  Each save point (directive save: seconds and changes) starts a background save once both numbers are reached. When one
+  is long overdue and none runs, something is blocking it: an AOF rewrite that never ends, a module's fork, or a clock
+  that jumped.
   By hand: rdb_last_save_time and rdb_changes_since_last_save in INFO persistence, CONFIG GET save.
 explains: []
 evidence:

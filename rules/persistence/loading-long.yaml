@@ -1,15 +1,16 @@
 title: A node is still loading its data
 severity: warning
 applies: ">=3.0"
+replaces: [traffic/loading]
 key: [node]
 subjects: [node]
 confirm: 2s
+parameters:
+  seconds: { default: 1, unit: "s", meaning: "time for which a node in a capture may answer LOADING" }
 sql: |
-  SELECT n.node AS node, COALESCE(p.loading_percent, 0) AS percent, p.loading_eta_seconds AS eta_seconds, MIN(s.node) AS sentinel,
-    MIN(s.name) AS name,
-    CASE WHEN s.node IS NOT NULL THEN 'nobody is served meanwhile, and the Sentinels don''t replace it: a LOADING reply counts as alive'
-      WHEN n.role = 'replica' THEN 'this replica serves no reads meanwhile; that is normal after a full sync'
-      ELSE 'nobody is served meanwhile, unless a replica has taken over' END AS effect
+  SELECT n.node AS node, COALESCE(p.loading_percent, 0) AS percent, p.loading_eta_seconds AS eta_seconds,
+    MIN(s.node) AS sentinel, MIN(s.name) AS name,
+    CASE WHEN s.node IS NOT NULL THEN 'sentinel' WHEN n.role = 'replica' THEN 'replica' ELSE 'master' END AS effect
   FROM node AS n
   LEFT JOIN persistence AS p ON p.node = n.node
   LEFT JOIN sentinel_master AS s ON s.master = n.node AND s.down = 0
@@ -17,10 +18,15 @@ sql: |
   GROUP BY n.node
 message: "{node:node} is loading its data from disk and answers LOADING until it is done"
 impact: "{effect}"
+words:
+  effect:
+    sentinel: "nobody is served meanwhile, and the Sentinels don't replace it: a LOADING reply counts as alive"
+    replica: this replica serves no reads meanwhile; that is normal after a full sync
+    master: nobody is served meanwhile, unless a replica has taken over
 explain: |
-  After a start the server reads its RDB or AOF, and a replica that got a full sync reads that; a few seconds per GB. It answers a few
-  commands only, and rarely the cluster bus. If loading takes longer than cluster-node-timeout, the others mark the node fail and
-  its replica takes over, which is as it should be.
+  After a start the server reads its RDB or AOF, and a replica that got a full sync reads that; a few seconds per GB. It
+  answers a few commands only, and rarely the cluster bus. If loading takes longer than cluster-node-timeout, the others
+  mark the node fail and its replica takes over, which is as it should be.
   By hand: loading_loaded_perc and loading_eta_seconds in INFO persistence.
 explains:
   - topology/node-slow
@@ -40,6 +46,22 @@ fix:
       If that takes too long, let a replica take over:
         redis-cli -u redis://{sentinel} SENTINEL FAILOVER {name}
       An AOF with an RDB preamble loads faster: CONFIG SET aof-use-rdb-preamble yes (4.0+), then BGREWRITEAOF.
+cases:
+  capture:
+    sql: |
+      SELECT e.node AS node, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
+        CAST(MAX(e.seconds) AS INTEGER) AS seconds, MIN(e.first_frame) AS first_frame, NULL AS sentinel, NULL AS name
+      FROM traffic_error AS e
+      -- A replica sends PING first; refused replicas have a rule of their own.
+      LEFT JOIN resync AS r ON r.replica = e.client AND r.master = e.node AND e.command = 'PING'
+      WHERE e.code = 'LOADING' AND e.command NOT IN ('PSYNC', 'SYNC') AND r.replica IS NULL
+      GROUP BY e.node
+      HAVING MAX(e.seconds) >= :seconds
+    message: >-
+      {node:node} is loading data for {seconds:duration} or more: {count:plural(refusal)}, first in frame {first_frame}
+    impact: "requests to this node fail until it has read its file"
+    explains: []
+    evidence: [{ source: "{node:node}", text: "-LOADING for {clients:plural(client)}: first in frame {first_frame}" }]
 tests:
   - name: it answers LOADING
     given: { node: [{ node: "h:9001", state: loading }] }
@@ -58,4 +80,28 @@ tests:
     given:
       node: [{ node: "h:9001", state: answered }, { node: "h:9002", state: unresponsive }]
       persistence: [{ node: "h:9001", loading: 0 }]
+    expect: []
+  - name: a capture shows LOADING replies
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: GET, code: LOADING, count: 9, seconds: 2.5,
+            first_frame: 5 }
+    expect: [{ case: capture, count: 9, clients: 1, seconds: 2 }]
+  - name: a moment, a replica's PSYNC, another code
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: GET, code: LOADING, count: 9, seconds: 0.5,
+            first_frame: 5 }
+        - { client: 10.0.0.9, node: "10.0.0.2:7001", command: PSYNC, code: LOADING, count: 9, seconds: 2.5,
+            first_frame: 5 }
+        - { client: 10.0.0.9, node: "10.0.0.2:7001", command: SYNC, code: LOADING, count: 9, seconds: 2.5,
+            first_frame: 5 }
+        - { client: 10.0.0.9, node: "10.0.0.2:7001", command: GET, code: BUSY, count: 9, seconds: 2.5, first_frame: 5 }
+    expect: []
+  - name: the PING of a replica
+    given:
+      traffic_error:
+        - { client: 10.0.0.2, node: "10.0.0.1:7001", command: PING, code: LOADING, count: 2, seconds: 3.0,
+            first_frame: 5 }
+      resync: [{ replica: 10.0.0.2, replica_port: 7001, master: "10.0.0.1:7001", answer: full, frame: 9 }]
     expect: []

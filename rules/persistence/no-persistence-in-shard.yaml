@@ -17,7 +17,7 @@ sql: |
   part AS (
     SELECT s.master AS master, s.replicas AS replicas, s.master AS node FROM shard AS s
     UNION ALL
-    SELECT s.master, s.replicas, m.node FROM shard AS s JOIN member AS m ON m.role = 'replica' AND m.master = s.master
+    SELECT s.master, s.replicas, m.node FROM shard AS s JOIN member AS m ON m.master = s.master
   ),
   by_shard AS MATERIALIZED (
     SELECT a.master AS master, a.replicas AS replicas, MAX(k.keeps) AS keeps, COUNT(*) AS known
@@ -25,7 +25,7 @@ sql: |
     JOIN keeper AS k ON k.node = a.node
     GROUP BY a.master
   )
-  SELECT b.master AS master, n.keys AS keys, COALESCE(y.policy, 'unknown') AS policy,
+  SELECT b.master AS master, n.keys AS keys,
     COALESCE((SELECT SUM(q.expires) FROM keyspace AS q WHERE q.node = b.master), 0) AS expires,
     (SELECT COUNT(*) FROM by_shard AS o WHERE o.keeps = 1) AS shards_that_keep
   FROM by_shard AS b
@@ -35,18 +35,15 @@ sql: |
   WHERE b.keeps = 0 AND b.known = b.replicas + 1
     AND (
       EXISTS (SELECT 1 FROM by_shard AS o WHERE o.keeps = 1)
-      -- Nobody saves: a plan, unless the data looks like none that may be lost.
-      OR (
-        y.policy = 'noeviction' AND n.keys >= 100000
-        AND 2 * COALESCE((SELECT SUM(q.expires) FROM keyspace AS q WHERE q.node = b.master), 0) < n.keys
-      )
+      -- If no shard saves, that is by design, unless the keys do not look like a cache.
+      OR y.policy = 'noeviction' AND n.keys >= 100000 AND 2 * expires < n.keys
     )
 message: "no node of the shard of {master:node} writes an RDB or an AOF ({keys:plural(key)} in memory only)"
 impact: "if all nodes of the shard stop at once (a power cut, a wrong command on all hosts), its data is gone"
 explain: |
-  Replicas protect against the loss of one node, not against the loss of all: a rack without power, or a rolling restart that
-  is too quick. If the data can't be restored from elsewhere, at least one node per shard should save.
-  For a cache it is right to save nothing. Here either other shards of the same cluster do save, or the keys look like data: no
+  Replicas protect against the loss of one node, not against the loss of all: a rack without power, or a rolling restart
+  that is too quick. If the data can't be restored from elsewhere, at least one node per shard should save. For a cache
+  it is right to save nothing. Here either other shards of the same cluster do save, or the keys look like data: no
   eviction, many keys, most of them without a TTL.
 explains:
   - config/critical-config-drift
@@ -97,7 +94,7 @@ tests:
       keyspace: [{ node: "h:9001", database: 0, keys: 1000000, expires: 10 }]
       node: [{ node: "h:9001", keys: 1000000 }]
     expect: [{ master: "h:9001", expires: 10 }]
-  - name: a cache by plan
+  - name: a cache by design
     given:
       shard: [{ master: "h:9001", replicas: 0 }, { master: "h:9002", replicas: 0 }]
       member: [{ node: "h:9001", role: master }, { node: "h:9002", role: master }]

@@ -20,22 +20,24 @@ sql: |
 message: "{node:node} and {other:node} write their data to the same file, {real_path}"
 impact: "each overwrites what the other saved; after a restart a node comes up with the keys of another, or not at all"
 explain: |
-  dir, dbfilename, appendfilename and appenddirname say where a node keeps its data. Two nodes with the same ones overwrite each
-  other: no lock guards an RDB or an AOF, as it does nodes.conf. Each replica that syncs writes its dump there too, so it happens even
-  where nothing is saved by design. In a cluster the slots of the foreign keys are not the node's, and it starts with an error
-  or takes slots that others have.
+  dir, dbfilename, appendfilename and appenddirname say where a node keeps its data. Two nodes with the same ones
+  overwrite each other: no lock guards an RDB or an AOF, as it does nodes.conf. Each replica that syncs writes its dump
+  there too, so it happens even where nothing is saved by design. In a cluster the slots of the foreign keys are not the
+  node's, and it starts with an error or takes slots that others have.
 explains: []
 evidence:
   - { source: "{node:node}", text: "{kind} {path}" }
   - { source: "{other:node}", text: "{kind} {other_path}" }
 falsepositives:
-  - "The files belong to different machines: say so with cluster-announce-ip or an address in bind, and they are told apart."
+  - >-
+    The files belong to different machines: say so with cluster-announce-ip or an address in bind, and they are told
+    apart.
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice: |
-      Give each node a folder of its own (dir), one node at a time: stop it, copy its own files, change dir, start it. If it is a
-      replica, start it with an empty folder and its nodes.conf: it syncs everything from its master.
+      Give each node a folder of its own (dir), one node at a time: stop it, copy its own files, change dir, start it.
+      If it is a replica, start it with an empty folder and its nodes.conf: it syncs everything from its master.
 tests:
   - name: one folder for two
     given:
@@ -56,7 +58,7 @@ tests:
         - { node: "h:7000", kind: rdb, path: /d/dump.rdb, real_path: /d/dump.rdb, state: missing }
       config_file: [{ node: "g:7000", file: /c/g, host: g }, { node: "h:7000", file: /c/h, host: h }]
     expect: []
-  - name: machines that were looked at themselves
+  - name: the scan shows two machines
     given:
       data_file:
         - { node: "g:7000", kind: rdb, path: /d/dump.rdb, real_path: /d/dump.rdb, state: missing }

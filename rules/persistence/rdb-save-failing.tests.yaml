@@ -1,59 +1,21 @@
 tests:
-  - name: "needs n.node = p.node"
+  - name: a master fails for an unknown reason; its log has only old errors, and the full disk is another node's
     given:
-      persistence: [{ node: "h:9001", save_status: "err" }]
-      node: [{ node: "h:9004", role: "replica" }]
-    expect: []
-  - name: "needs s.node = p.node (one finding)"
-    given:
-      persistence: [{ node: "h:9001", save_status: "err", changes_since_save: 12 }]
-      node: [{ node: "h:9001", role: "master" }]
+      persistence: [{ node: "h:1", save_status: err }]
+      node: [{ node: "h:1", role: master }]
+      disk: [{ node: "h:2", path: /2, free_bytes: 0 }]
+      nodes_conf: [{ node: "h:1", state: ok }, { node: "h:2", state: missing }]
       config:
-        - { node: "h:9001", name: "save", value: "3600 1", origin: "live" }
-        - { node: "h:9001", name: "stop-writes-on-bgsave-error", value: "yes", origin: "live" }
-        - { node: "h:9099", name: "stop-writes-on-bgsave-error", value: "yes", origin: "live" }
-      save_point: [{ node: "h:9001", seconds: 3600, changes: 1 }]
-    expect: [{ node: "h:9001" }]
-  - name: "needs s.origin = 'live' (one finding)"
-    given:
-      persistence: [{ node: "h:9001", save_status: "err", changes_since_save: 12 }]
-      node: [{ node: "h:9001", role: "master" }]
-      config:
-        - { node: "h:9001", name: "save", value: "3600 1", origin: "live" }
-        - { node: "h:9001", name: "stop-writes-on-bgsave-error", value: "yes", origin: "live" }
-        - { node: "h:9001", name: "stop-writes-on-bgsave-error", value: "yes", origin: "other" }
-      save_point: [{ node: "h:9001", seconds: 3600, changes: 1 }]
-    expect: [{ node: "h:9001" }]
-  - name: "needs e.node = p.node"
-    given:
-      persistence: [{ node: "h:9001", save_status: "err", changes_since_save: 12 }]
-      node: [{ node: "h:9001", role: "master" }]
-      config:
-        - { node: "h:9001", name: "save", value: "3600 1", origin: "live" }
-        - { node: "h:9001", name: "stop-writes-on-bgsave-error", value: "yes", origin: "live" }
-      save_point: [{ node: "h:9099", seconds: 3600, changes: 1 }]
-    expect: []
-  - name: "needs c.node = p.node (one finding)"
-    given:
-      persistence: [{ node: "h:9001", save_status: "err" }]
-      node: [{ node: "h:9001", role: "master" }]
-      config: [{ node: "h:9099", name: "save", value: "", origin: "live" }]
-    expect: [{ node: "h:9001" }]
-  - name: "needs c.origin = 'live' (one finding)"
-    given:
-      persistence: [{ node: "h:9001", save_status: "err" }]
-      node: [{ node: "h:9001", role: "master" }]
-      config: [{ node: "h:9001", name: "save", value: "", origin: "other" }]
-    expect: [{ node: "h:9001" }]
-  - name: "needs c.name = 'save' (one finding)"
-    given:
-      persistence: [{ node: "h:9001", save_status: "err" }]
-      node: [{ node: "h:9001", role: "master" }]
-      config: [{ node: "h:9001", name: "stop-writes-on-bgsave-error", value: "", origin: "live" }]
-    expect: [{ node: "h:9001" }]
-  - name: "needs d.node = p.node (one finding)"
-    given:
-      persistence: [{ node: "h:9004", save_status: "err" }]
-      node: [{ node: "h:9004", role: "replica" }]
-      disk: [{ node: "h:9001", path: "save", free_bytes: 1 }, { node: "h:9004", free_bytes: 1 }]
-    expect: [{ node: "h:9004" }]
+        - { node: "h:1", name: appendonly, value: "no", origin: live }
+        - { node: "h:1", name: dir, value: /1, origin: /r.conf }
+        - { node: "h:1", name: save, value: "", origin: /r.conf }
+        - { node: "h:1", name: stop-writes-on-bgsave-error, value: "no", origin: /r.conf }
+        - { node: "h:2", name: dir, value: /2, origin: live }
+        - { node: "h:2", name: save, value: "", origin: live }
+        - { node: "h:2", name: stop-writes-on-bgsave-error, value: "no", origin: live }
+      log_event:
+        - { node: "h:1", kind: disk-full, age_seconds: 90000, since_start: 1, text: No space left on device }
+        - { node: "h:1", kind: fork-failed, age_seconds: 600, since_start: 0, text: Cannot allocate memory }
+        - { node: "h:1", kind: save-failed, age_seconds: 5, since_start: 1, text: Background saving error }
+        - { node: "h:2", kind: disk-full, age_seconds: 5, since_start: 1, text: No space left on device }
+    expect: [{ why: unknown, effect: refuses, folder: DIR, text: null }]

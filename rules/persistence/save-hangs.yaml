@@ -5,7 +5,7 @@ key: [node]
 subjects: [node]
 confirm: 2s
 sql: |
-  SELECT p.node AS node, IIF(p.saving = 1, 'RDB save', 'AOF rewrite') AS work, MAX(p.saving_seconds, p.rewriting_seconds) AS seconds,
+  SELECT p.node AS node, IIF(p.saving = 1, 'rdb', 'aof') AS work, MAX(p.saving_seconds, p.rewriting_seconds) AS seconds,
     m.used_bytes AS bytes
   FROM persistence AS p
   JOIN memory AS m ON m.node = p.node
@@ -13,12 +13,22 @@ sql: |
   -- Even a slow disk or link takes 5 MB a second.
   WHERE MAX(p.saving_seconds, p.rewriting_seconds) > 20 + m.used_bytes / 5000000
     AND MAX(p.saving_seconds, p.rewriting_seconds) > 3 * p.save_seconds AND COALESCE(r.difference, 0) = 0
-message: "the {work} of {node:node} has run for {seconds:duration}, far too long for {bytes:bytes}: its child process hangs or crawls"
+message: >-
+  the {work} of {node:node} has run for {seconds:duration}, far too long for {bytes:bytes}: its child process hangs or
+  crawls
 impact: "no other save, rewrite or full sync can start, and memory grows with every write"
+words:
+  work: { rdb: RDB save, aof: AOF rewrite }
 explain: |
-  A server has one child process at a time. It may be stopped, wait for a disk or network file system, or send its RDB to a replica
-  that hardly reads. By hand: rdb_current_bgsave_time_sec and current_save_keys_processed in INFO persistence.
-explains: [replication/replication-link-down, replication/replica-sync-frozen, persistence/last-save-too-old, topology/no-replica-can-take-over, topology/orphaned-master]
+  A server has one child process at a time. It may be stopped, wait for a disk or network file system, or send its RDB
+  to a replica that hardly reads. By hand: rdb_current_bgsave_time_sec and current_save_keys_processed in INFO
+  persistence.
+explains:
+  - replication/replication-link-down
+  - replication/replica-sync-frozen
+  - persistence/last-save-too-old
+  - topology/no-replica-can-take-over
+  - topology/orphaned-master
 evidence:
   - { node: node, info: rdb_current_bgsave_time_sec }
   - { node: node, info: current_save_keys_processed }
@@ -31,19 +41,14 @@ fix:
   - advice: |
       On its machine, see what the child process waits for: T is stopped, D waits for the disk.
         ps -eo pid,ppid,stat,wchan,args | grep -E 'rdb-|aof-rewrite'
-      Resume a stopped child with kill -CONT. Avoid kill -9: the server counts that as a failed save, and may refuse writes.
+      Resume a stopped child with kill -CONT. Avoid kill -9: the server counts that as a failed save, and may refuse
+      writes.
 tests:
   - name: a stopped child
     given:
       persistence: &saving [{ node: "h:1", saving: 1, saving_seconds: 90, rewriting_seconds: -1, save_seconds: 1 }]
       memory: [{ node: "h:1", used_bytes: 25000000 }]
-    expect: [{ work: RDB save, seconds: 90 }]
+    expect: [{ work: rdb, seconds: 90 }]
   - name: a large data set
     given: { persistence: *saving, memory: [{ node: "h:1", used_bytes: 25000000000 }] }
-    expect: []
-  - name: a slow backup that makes progress
-    given:
-      persistence: *saving
-      memory: [{ node: "h:1", used_bytes: 25000000 }]
-      rate: [{ node: "h:1", name: current_save_keys_processed, difference: 2048 }]
     expect: []

@@ -24,11 +24,14 @@ sql: |
   )
   GROUP BY s.machine
   HAVING COUNT(*) >= 2 AND SUM(s.used_bytes) * 4 > MAX(s.host_bytes)
-message: "{nodes:plural(node)} on {machine} save at the same time ({used_bytes:bytes} of data on {host_bytes:bytes} of memory)"
-impact: "all forks copy changed pages at once: memory and disk load peak together, which is when the kernel kills a server"
+message: >-
+  {nodes:plural(node)} on {machine} save at the same time ({used_bytes:bytes} of data on {host_bytes:bytes} of memory)
+impact: >-
+  all forks copy changed pages at once: memory and disk load peak together, which is when the kernel kills a server
 explain: |
-  While a save runs, each page that is written to is copied: in the worst case the data exists twice. Save points count from startup,
-  so nodes that were started together with the same settings save together forever. On one machine their peaks add up.
+  While a save runs, each page that is written to is copied: in the worst case the data exists twice. Save points count
+  from startup, so nodes that were started together with the same settings save together forever. On one machine their
+  peaks add up.
 explains: []
 evidence:
   - { node: node, info: rdb_last_save_time }

@@ -4,8 +4,8 @@ applies: ">=7.0"
 key: [node]
 subjects: [node]
 sql: |
-  SELECT s.node AS node, s.seconds AS seconds, s.changes AS changes, m.dataset_bytes AS dataset_bytes, n.uptime_seconds AS uptime_seconds,
-    c.value AS value, i.value AS saves
+  SELECT s.node AS node, s.seconds AS seconds, s.changes AS changes, m.dataset_bytes AS dataset_bytes,
+    n.uptime_seconds AS uptime_seconds, c.value AS value, i.value AS saves
   FROM save_point AS s
   JOIN memory AS m ON m.node = s.node AND m.dataset_bytes > 8388608
   JOIN node AS n ON n.node = s.node
@@ -18,11 +18,16 @@ sql: |
     -- A save that takes no time may come often.
     AND (s.seconds <= 2 OR p.save_seconds * CAST(i.value AS INTEGER) * 4 > n.uptime_seconds)
   GROUP BY s.node
-message: "{node:node} has written all its {dataset_bytes:bytes} of data to disk {saves} times in {uptime_seconds:duration}: a save point triggers that after {changes:plural(change)} within {seconds:duration}"
-impact: "it forks and writes continuously: clients wait during each fork, pages that change are copied, and the disk is always busy"
+message: >-
+  {node:node} has written all its {dataset_bytes:bytes} of data to disk {saves} times in {uptime_seconds:duration}: a
+  save point triggers that after {changes:plural(change)} within {seconds:duration}
+impact: >-
+  it forks and writes continuously: clients wait during each fork, pages that change are copied, and the disk is always
+  busy
 explain: |
-  A save point "save SECONDS CHANGES" starts a background save when that many writes have occurred within that time. Each save writes everything,
-  not only what has changed. If you can't lose more than a second, use the append-only file, which writes only the changes.
+  A save point "save SECONDS CHANGES" starts a background save when that many writes have occurred within that time.
+  Each save writes everything, not only what has changed. If you can't lose more than a second, use the append-only
+  file, which writes only the changes.
   By hand: CONFIG GET save; rdb_saves in INFO persistence (7.0+).
 explains:
   - persistence/fork-slow
@@ -65,10 +70,15 @@ tests:
       node: [{ node: "h:1", uptime_seconds: 9000 }]
       info: [{ node: "h:1", section: Persistence, field: rdb_saves, value: "9" }]
     expect: []
-  - name: the shipped ones, and few data
+  - name: the default save points, and little data
     given:
-      save_point: [{ node: "h:1", seconds: 60, changes: 10000 }, { node: "h:1", seconds: 3600, changes: 1 }, { node: "h:2", seconds: 1, changes: 1 }]
+      save_point:
+        - { node: "h:1", seconds: 60, changes: 10000 }
+        - { node: "h:1", seconds: 3600, changes: 1 }
+        - { node: "h:2", seconds: 1, changes: 1 }
       memory: [{ node: "h:1", dataset_bytes: 30000000 }, { node: "h:2", dataset_bytes: 30000 }]
       node: [{ node: "h:1", uptime_seconds: 900 }, { node: "h:2", uptime_seconds: 900 }]
-      info: [{ node: "h:1", section: Persistence, field: rdb_saves, value: "600" }, { node: "h:2", section: Persistence, field: rdb_saves, value: "600" }]
+      info:
+        - { node: "h:1", section: Persistence, field: rdb_saves, value: "600" }
+        - { node: "h:2", section: Persistence, field: rdb_saves, value: "600" }
     expect: []

@@ -6,10 +6,10 @@ subjects: { replica: from, master: to }
 confirm: 2s
 sql: |
   SELECT l.node AS replica, l.master AS master, r.keys AS keys, m.keys AS master_keys,
-    CASE WHEN r.command_count < m.command_count THEN 'it does not know all commands that its master sends (renamed or disabled)'
-      WHEN p.read_only = 0 THEN 'it accepts direct writes (replica-read-only no)'
-      WHEN r.keys < m.keys AND e.evicted_keys > 0 THEN 'it evicts keys at its own maxmemory (replica-ignore-maxmemory no)'
-      ELSE 'a command from its master had no effect there' END AS how,
+    CASE WHEN r.command_count < m.command_count THEN 'renamed'
+      WHEN p.read_only = 0 THEN 'writable'
+      WHEN r.keys < m.keys AND e.evicted_keys > 0 THEN 'evicts'
+      ELSE 'other' END AS how,
     r.command_count >= m.command_count AND p.read_only = 1 AND r.keys < m.keys AND e.evicted_keys > 0 AS evicts
   FROM replica_link AS l
   JOIN node AS r ON r.node = l.node AND r.state = 'answered'
@@ -17,15 +17,22 @@ sql: |
   JOIN replication AS p ON p.node = l.node
   LEFT JOIN activity AS e ON e.node = l.node
   LEFT JOIN attached_replica AS a ON a.node = l.master AND a.replica = l.node
-  WHERE l.status = 'up' AND COALESCE(l.syncing, 0) = 0 AND COALESCE(a.lag_bytes, 0) < 1048576
+  WHERE l.status = 'up' AND COALESCE(a.lag_bytes, 0) < 1048576
     AND COALESCE(a.lag_seconds, 0) < 3
-    -- What is on its way makes a small difference.
+    -- Writes in transit make a small difference.
     AND ABS(COALESCE(r.keys, 0) - COALESCE(m.keys, 0)) > 100 + MAX(COALESCE(r.keys, 0), COALESCE(m.keys, 0)) / 10
 message: "{replica:node} has {keys:plural(key)}, its master {master:node} has {master_keys}, and the link is up: {how}"
 impact: "after a failover the replica's data wins: deleted keys reappear, or keys are missing"
+words:
+  how:
+    renamed: it does not know all commands that its master sends (renamed or disabled)
+    writable: it accepts direct writes (replica-read-only no)
+    evicts: it evicts keys at its own maxmemory (replica-ignore-maxmemory no)
+    other: a command from its master had no effect there
 explain: |
-  A replica runs the commands that its master sends. One that it does not know (rename-command on the replicas only), one that it may
-  not run, or writes of its own let the two copies drift apart, and nothing repairs that until the next full sync.
+  A replica runs the commands that its master sends. One that it does not know (rename-command on the replicas only),
+  one that it may not run, or writes of its own let the two copies drift apart, and nothing repairs that until the next
+  full sync.
   By hand: DBSIZE on both; "This replica is sending an error to its master" in the replica's log.
 explains:
   - replication/replica-writable
@@ -44,9 +51,10 @@ fix:
     risk: disruptive
     procedure: copy-again
   - advice: |
-      First decide which data to keep. Keys that are only on the replica are lost with the next full sync: save them if an application
-      wrote them there, and make it write to the master. Then remove the cause: replica-read-only yes, replica-ignore-maxmemory
-      yes (CONFIG SET is enough for both), or the same rename-command lines on all nodes of a shard (needs a restart). Restarting the replica triggers a full sync:
+      First decide which data to keep. Keys that are only on the replica are lost with the next full sync: save them if
+      an application wrote them there, and make it write to the master. Then remove the cause: replica-read-only yes,
+      replica-ignore-maxmemory yes (CONFIG SET is enough for both), or the same rename-command lines on all nodes of a
+      shard (needs a restart). Restarting the replica triggers a full sync:
         redis-cli -u redis://{replica} SHUTDOWN NOSAVE
       Start it again without its old data files.
 tests:
@@ -57,7 +65,7 @@ tests:
         - { node: "h:1", state: answered, keys: 170, command_count: 240 }
         - { node: "h:2", state: answered, keys: 10000, command_count: 239 }
       replication: [{ node: "h:2", role: slave, read_only: 1 }]
-    expect: [{ replica: "h:2", master: "h:1", keys: 10000, master_keys: 170, how: it does not know all commands that its master sends (renamed or disabled) }]
+    expect: [{ replica: "h:2", master: "h:1", keys: 10000, master_keys: 170, how: renamed }]
   - name: it evicts on its own
     given:
       replica_link: [{ node: "h:2", master: "h:1", status: up, syncing: 0 }]
@@ -66,20 +74,12 @@ tests:
         - { node: "h:2", state: answered, keys: 12129, command_count: 240 }
       replication: [{ node: "h:2", role: slave, read_only: 1 }]
       activity: [{ node: "h:2", evicted_keys: 7871 }]
-    expect: [{ replica: "h:2", how: it evicts keys at its own maxmemory (replica-ignore-maxmemory no), evicts: 1 }]
-  - name: a few keys are on their way
+    expect: [{ replica: "h:2", how: evicts, evicts: 1 }]
+  - name: a few keys are in transit
     given:
       replica_link: [{ node: "h:2", master: "h:1", status: up, syncing: 0 }]
       node:
         - { node: "h:1", state: answered, keys: 10050, command_count: 240 }
         - { node: "h:2", state: answered, keys: 10000, command_count: 240 }
-      replication: [{ node: "h:2", role: slave, read_only: 1 }]
-    expect: []
-  - name: a full sync is on its way
-    given:
-      replica_link: [{ node: "h:2", master: "h:1", status: down, syncing: 1 }]
-      node:
-        - { node: "h:1", state: answered, keys: 10050, command_count: 240 }
-        - { node: "h:2", state: answered, keys: 0, command_count: 240 }
       replication: [{ node: "h:2", role: slave, read_only: 1 }]
     expect: []

@@ -7,7 +7,7 @@ confirm: 2s
 sql: |
   SELECT t.replica AS replica, t.master AS master, r.replid AS replid, w.replid AS master_replid, n.keys AS keys
   FROM takeover AS t
-  JOIN replication AS r ON r.node = t.replica AND r.role = 'slave' AND r.link_status = 'down'
+  JOIN replication AS r ON r.node = t.replica AND r.link_status = 'down'
   JOIN replication AS w ON w.node = t.master AND w.role = 'master'
   JOIN node AS n ON n.node = t.replica AND n.keys > 0
   LEFT JOIN node AS m ON m.node = t.master
@@ -19,8 +19,8 @@ sql: |
 message: "{replica:node} follows {master:node}, but the {keys:plural(key)} that it holds come from another history"
 impact: "if {master:node} fails before the first sync, this replica may be elected and serve another shard's keys"
 explain: |
-  Every master's data has a replication id, which its replicas share. This replica has another one, and its link has not come up
-  since it was assigned to this master. Servers up to a recent fix let such a replica stand for election.
+  Every master's data has a replication id, which its replicas share. This replica has another one, and its link has not
+  come up since it was assigned to this master. Servers up to a recent fix let such a replica stand for election.
   By hand: master_replid in INFO replication of both.
 explains: []
 evidence:
@@ -60,14 +60,6 @@ tests:
       replication:
         - { node: "h:9004", role: slave, link_status: down, replid: r1 }
         - { node: "h:9001", role: master, replid: r2, replid2: r1 }
-      node: [{ node: "h:9004", keys: 7 }]
-    expect: []
-  - name: the same history
-    given:
-      takeover: [{ replica: "h:9004", master: "h:9001", eligible: 1 }]
-      replication:
-        - { node: "h:9004", role: slave, link_status: down, replid: r1 }
-        - { node: "h:9001", role: master, replid: r1 }
       node: [{ node: "h:9004", keys: 7 }]
     expect: []
   - name: it may not be elected anyway

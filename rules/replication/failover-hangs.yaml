@@ -9,7 +9,8 @@ sql: |
 message: "a FAILOVER command on {node:node} does not finish ({state}): its target is behind or does not answer"
 impact: "writes hang until it ends; CLIENT UNPAUSE does not help"
 explain: |
-  FAILOVER pauses all writes until the chosen replica has caught up and taken over. Without TIMEOUT it waits indefinitely.
+  FAILOVER pauses all writes until the chosen replica has caught up and taken over. Without TIMEOUT it waits
+  indefinitely.
 explains: [clients/clients-paused]
 evidence:
   - { node: node, info: master_failover_state }
@@ -23,10 +24,8 @@ fix:
         redis-cli -u redis://{node} FAILOVER ABORT
 tests:
   - name: the replica is frozen
-    given:
-      replication: [{ node: "h:1", failover_state: waiting-for-sync }]
+    given: { replication: [{ node: "h:1", failover_state: waiting-for-sync }] }
     expect: [{ node: "h:1" }]
   - name: no failover
-    given:
-      replication: [{ node: "h:1", failover_state: no-failover }]
+    given: { replication: [{ node: "h:1", failover_state: no-failover }] }
     expect: []

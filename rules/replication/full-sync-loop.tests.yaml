@@ -1,36 +1,29 @@
 tests:
-  - name: "twenty in half an hour, but activity.node is h:9999"
+  - name: in a capture, once each, partial ones, other masters
     given:
-      replica_link: [{ node: "h:9004", master: "h:9001", status: down }]
-      activity: [{ node: "h:9999", full_syncs: 20 }]
-      process: [{ node: "h:9001", uptime_seconds: 1800 }]
+      resync:
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: full, frame: 9 }
+        - { replica: d, replica_port: 7005, master: "a:7001", answer: full, frame: 9 }
+        - { replica: d, replica_port: 7004, master: "b:7001", answer: full, frame: 9 }
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: partial, frame: 9 }
     expect: []
-  - name: "twenty in half an hour, but process.node is h:9999"
+  - name: the limits are the master's, and the troubles of another shard and of last week don't count
     given:
-      replica_link: [{ node: "h:9004", master: "h:9001", status: down }]
-      activity: [{ node: "h:9001", full_syncs: 20 }]
-      process: [{ node: "h:9999", uptime_seconds: 1800 }]
-    expect: []
-  - name: "needs o.node = l.master (one finding)"
-    given:
-      replica_link: [{ node: "h:9004", master: "h:9001", status: "down" }]
-      activity: [{ node: "h:9001", full_syncs: 20 }]
-      process: [{ node: "h:9001", uptime_seconds: 1800 }]
-      output_limit: [{ kind: "replica", hard_bytes: 600 }]
-    expect: [{ replica: "h:9004", limit_bytes: null }]
-  - name: "needs o.kind = 'replica' (one finding)"
-    given:
-      replica_link: [{ node: "h:9004", master: "h:9001", status: "down" }]
-      activity: [{ node: "h:9001", full_syncs: 20 }]
-      process: [{ node: "h:9001", uptime_seconds: 1800 }]
+      replica_link: [{ node: "h:2", master: "h:1", status: down }]
+      activity: [{ node: "g:1", full_syncs: 50 }, { node: "h:1", full_syncs: 9 }]
+      process: [{ node: "g:1", uptime_seconds: 70 }, { node: "h:1", uptime_seconds: 60 }]
       output_limit:
-        - { node: "h:9001", kind: "down", hard_bytes: 5 }
-        - { node: "h:9001", kind: "other", hard_bytes: 0 }
-    expect: [{ replica: "h:9004" }]
-  - name: "needs m.node = l.master (one finding)"
-    given:
-      replica_link: [{ node: "h:9004", master: "h:9001", status: "down" }]
-      activity: [{ node: "h:9001", full_syncs: 20 }]
-      process: [{ node: "h:9001", uptime_seconds: 1800 }]
-      memory: [{ node: "down", dataset_bytes: 1000000 }, { node: "replica", dataset_bytes: 0 }]
-    expect: [{ replica: "h:9004" }]
+        - { node: "h:1", kind: pubsub, hard_bytes: 32 }
+        - { node: "h:1", kind: replica, hard_bytes: 256 }
+        - { node: "h:2", kind: replica, hard_bytes: 512 }
+      memory: [{ node: "h:1", dataset_bytes: 900 }, { node: "h:2", dataset_bytes: 0 }]
+      replication: [{ node: "h:1", backlog_bytes: 100 }, { node: "h:2", backlog_bytes: 200 }]
+      broken_contact:
+        - { origin: "h:2", target: "h:1", result: down }
+        - { origin: "h:3", target: "h:1", result: cut_off }
+        - { origin: "g:2", target: "g:1", result: no_room }
+      log_event:
+        - { node: "g:2", kind: disk-full, age_seconds: 1 }
+        - { node: "h:1", kind: fork-failed, age_seconds: 600000 }
+        - { node: "h:1", kind: full-sync, age_seconds: 1 }
+    expect: [{ replica: "h:2", how: repeats, tunable: "h:1", limit_bytes: 256, dataset_bytes: 900, backlog_bytes: 100 }]

@@ -1,14 +1,15 @@
 title: A replica keeps restarting its full sync
 severity: critical
 applies: ">=3.0"
+replaces: [traffic/full-resync-loop]
 key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s
 sql: |
   SELECT l.node AS replica, l.master AS master, a.full_syncs AS full_syncs, a.output_limit_disconnections AS cut_off,
     p.uptime_seconds AS uptime_seconds, c.source AS source, c.text AS text,
-    CASE WHEN c.result IS NULL THEN 'and none lasts'
-      ELSE 'and disconnects it midway because client-output-buffer-limit is too small for writes during the sync' END AS how,
+    CASE WHEN c.result IS NULL THEN 'repeats'
+      ELSE 'cut_off' END AS how,
     o.hard_bytes AS limit_bytes, m.dataset_bytes AS dataset_bytes,
     o.soft_bytes AS soft_bytes, o.soft_seconds AS soft_seconds, r.backlog_bytes AS backlog_bytes,
     -- What is written during one sync is seldom more than the data set itself.
@@ -23,8 +24,8 @@ sql: |
   LEFT JOIN output_limit AS o ON o.node = l.master AND o.kind = 'replica'
   LEFT JOIN memory AS m ON m.node = l.master
   LEFT JOIN replication AS r ON r.node = l.master
-  LEFT JOIN broken_contact AS c ON c.origin = l.node AND c.target = l.master AND c.purpose = 'replication' AND c.result = 'cut_off'
-  LEFT JOIN broken_contact AS d ON d.origin = l.node AND d.purpose = 'replication' AND d.result = 'no_room'
+  LEFT JOIN broken_contact AS c ON c.origin = l.node AND c.target = l.master AND c.result = 'cut_off'
+  LEFT JOIN broken_contact AS d ON d.origin = l.node AND d.result = 'no_room'
   LEFT JOIN log_event AS e ON e.node IN (l.node, l.master) AND e.age_seconds < 300
     AND e.kind IN ('disk-full', 'fork-failed', 'rdb-version-too-old', 'rdb-version-too-new')
   LEFT JOIN node AS n ON n.node = l.node
@@ -33,12 +34,22 @@ sql: |
   WHERE l.status = 'down' AND (c.result IS NOT NULL OR (a.full_syncs >= 5 AND a.full_syncs * 600 > p.uptime_seconds
     -- An older replica can't read what it is sent, whatever the buffer; a master of Valkey 9.1 writes for older ones.
     AND COALESCE(w.rdb_version <= n.rdb_version OR w.flavour = 'valkey' AND w.version_num >= 90100, 1)))
-message: "{replica:node} fails to sync: {master:node} has started {full_syncs:plural(full sync)} in {uptime_seconds:duration}, {how}"
+message: >-
+  {replica:node} fails to sync: {master:node} has started {full_syncs:plural(full sync)} in {uptime_seconds:duration},
+  {how}
 impact: "each round costs the master a fork, the network the whole data set, and this replica has no usable copy"
+words:
+  how:
+    repeats: and none lasts
+    cut_off: and disconnects it midway because client-output-buffer-limit is too small for writes during the sync
+  why:
+    unloadable: >-
+      , and drops each one: it can't load the file, because its version is older than the master or its disk is full
 explain: |
   While a full sync runs, the master keeps all new writes for the replica in a buffer. If the buffer exceeds
-  client-output-buffer-limit for replicas, the master disconnects the replica, and it starts over. With enough writes that
-  never ends. A backlog that is too small does the same after the sync.
+  client-output-buffer-limit for replicas, the master disconnects the replica, and it starts over. With enough writes
+  that never ends. A backlog that is too small does the same after the sync. A sync is also repeated if repl-timeout
+  ends it, if the replica can't load the file, or if the master restarts.
   By hand: sync_full in INFO stats of the master rises, and its log mentions "overcoming of output buffer limits".
 explains:
   - replication/link-flapping
@@ -59,6 +70,7 @@ references:
   - "redis/redis#2315"
   - "redis/redis#14100"
   - "redis/redis#6999"
+  - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - title: "give replicas of {master} enough buffer for one sync"
     risk: safe
@@ -73,10 +85,41 @@ fix:
     check: { gone_within: 90s }
   - { title: "persist the change on {master}", risk: safe, on: tunable, run: [CONFIG, REWRITE] }
   - advice: |
-      Give the replica a larger buffer, at least what is written during one sync (data set {dataset_bytes:bytes}), and a larger backlog:
-        redis-cli -u redis://{master} CONFIG SET client-output-buffer-limit "replica 1gb 512mb 120"     ("slave" before 5.0)
+      Give the replica a larger buffer, at least what is written during one sync (data set {dataset_bytes:bytes}), and a
+      larger backlog:
+        redis-cli -u redis://{master} CONFIG SET client-output-buffer-limit "slave 1gb 512mb 120"
         redis-cli -u redis://{master} CONFIG SET repl-backlog-size 256mb
       If that does not help, write less during one sync.
+cases:
+  capture:
+    severity: error
+    sql: |
+      SELECT r.replica || COALESCE(':' || r.replica_port, '') AS replica, r.master AS master, COUNT(*) AS count,
+        MIN(r.frame) AS first_frame, MAX(r.frame) AS last_frame, SUM(r.closed_by_master = 1) AS by_master,
+        MAX(r.rdb_format) AS format,
+        CASE WHEN MAX(r.closed_by_master) = 0 AND SUM(r.acks) = 0 AND MAX(r.transfer_finished) = 1
+          THEN 'unloadable' ELSE '' END AS why,
+        CASE WHEN MAX(r.closed_by_master) IS NOT 0 OR SUM(r.acks) > 0 THEN r.master END AS tunable
+      FROM resync AS r
+      WHERE r.answer IN ('full', 'sync')
+      GROUP BY r.replica, r.replica_port, r.master
+      HAVING COUNT(*) >= 2
+    message: >-
+      {replica:node} started a full sync from {master:node} {count:plural(time)}{why}; frames {first_frame} to
+      {last_frame}
+    explains:
+      - traffic/masterdown
+      - traffic/replica-lag
+    evidence:
+      - source: "{master:node} to {replica:node}"
+        text: "+FULLRESYNC: frames {first_frame} to {last_frame}, {by_master} of the links closed by the master"
+      - { source: "{master:node}", text: "RDB format {format}" }
+    fix:
+      - advice: |
+          The replica's log says why each sync ends. A replica must not be older than its master. Give the master more
+          room for what replicas miss, and for the sync itself:
+            redis-cli -u redis://{tunable} CONFIG SET repl-backlog-size 256mb
+            redis-cli -u redis://{tunable} CONFIG SET client-output-buffer-limit "replica 512mb 128mb 120"
 tests:
   - name: twenty in half an hour
     given:
@@ -116,3 +159,10 @@ tests:
       process: [{ node: "h:1", uptime_seconds: 60 }]
       log_event: [{ node: "h:2", kind: disk-full, age_seconds: 1 }]
     expect: [{ replica: "h:2", tunable: null }]
+  - name: in a capture, three times
+    given:
+      resync:
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: full, frame: 9, closed_by_master: 1 }
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: sync, frame: 90 }
+    expect:
+      - { case: capture, replica: "d:7004", master: "a:7001", count: 2, first_frame: 9, last_frame: 90, by_master: 1 }

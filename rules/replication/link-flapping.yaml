@@ -1,24 +1,35 @@
 title: Replicas keep disconnecting and reconnecting
 severity: warning
 applies: ">=3.0"
+replaces: [traffic/partial-resync-loop]
 key: [node]
 subjects: [node]
 sql: |
-  SELECT r.node AS node, a.partial_syncs + a.full_syncs AS times, a.full_syncs AS full_syncs, n.uptime_seconds AS uptime_seconds,
-    r.replicas AS replicas, MIN(e.text) AS text, MIN(e.file) AS log
+  SELECT r.node AS node, a.partial_syncs + a.full_syncs AS times, a.full_syncs AS full_syncs,
+    n.uptime_seconds AS uptime_seconds, r.replicas AS replicas, MIN(e.text) AS text, MIN(e.file) AS log
   FROM replication AS r
   JOIN activity AS a ON a.node = r.node
   JOIN node AS n ON n.node = r.node
-  LEFT JOIN log_event AS e ON e.node = r.node AND e.kind IN ('replica-link-lost', 'replica-buffer-overflow') AND e.since_start = 1
+  LEFT JOIN log_event AS e ON e.node = r.node AND e.kind IN ('replica-link-lost', 'replica-buffer-overflow')
+    AND e.since_start = 1
   -- Each replica comes once, and now and then one is restarted; more than one a minute is neither.
   WHERE r.role = 'master' AND r.replicas > 0 AND a.partial_syncs + a.full_syncs >= 8 + 2 * r.replicas
     AND (a.partial_syncs + a.full_syncs) * 60 > n.uptime_seconds
   GROUP BY r.node
 message: "{replicas:plural(replica)} of {node:node} connected {times} times in {uptime_seconds:duration}"
 impact: "each time the replica briefly falls behind, and if the backlog is too small the whole data set is sent again"
+words:
+  why:
+    master: the master disconnects
+    timeout: >-
+      it disconnects while the master is silent, so its repl-timeout is too short for the master's
+      repl-ping-replica-period
+    network: the connection breaks
 explain: |
-  A replication link lasts for months. If it reconnects every minute, something breaks it: a timeout in a firewall or a load balancer,
-  repl-timeout, the output buffer limit for replicas, lost packets, or a script with CLIENT KILL.
+  A replication link lasts for months. If it reconnects every minute, something breaks it: a timeout in a firewall or a
+  load balancer, repl-timeout, the output buffer limit for replicas, lost packets, or a script with CLIENT KILL. One
+  value may exceed that limit. An idle master pings every repl-ping-replica-period seconds (10); a replica with a
+  shorter repl-timeout mistakes the pause for a dead link.
   By hand: sync_partial_ok and sync_full in INFO stats, and the logs of both sides.
 explains:
   - replication/replica-lagging
@@ -28,14 +39,53 @@ evidence:
   - { source: "{log}", text: "{text}" }
 falsepositives:
   - "Tests that restart replicas all the time."
+  - "A link that broke once or twice."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
+  - "redis/redis#11667"
 fix:
   - advice: |
       Check the replica's log for why the link breaks, and the master's for whether it closed it:
         redis-cli -u redis://{node} CONFIG GET logfile
         redis-cli -u redis://{node} CONFIG GET repl-timeout
         redis-cli -u redis://{node} CONFIG GET client-output-buffer-limit
+cases:
+  capture:
+    severity: error
+    key: [replica, master]
+    subjects: { replica: from, master: to }
+    optional: [capture_quality]
+    sql: |
+      SELECT r.replica || COALESCE(':' || r.replica_port, '') AS replica, r.master AS master, COUNT(*) AS count,
+        MIN(r.frame) AS first_frame, MAX(r.frame) AS last_frame, SUM(r.closed_by_master = 1) AS by_master,
+        MAX(r.offset) - MIN(r.offset) AS moved,
+        CASE WHEN SUM(r.closed_by_master = 1) > 0 THEN 'master'
+          -- A ping has 14 bytes.
+          WHEN SUM(r.closed_by_master = 0) >= 2 AND MAX(r.offset) - MIN(r.offset) < COUNT(*) * 100
+            -- No timeout is shorter than a second.
+            AND COUNT(*) <= COALESCE((SELECT q.seconds + 2 FROM capture_quality AS q), 1e9)
+            THEN 'timeout'
+          ELSE 'network' END AS why
+      FROM resync AS r
+      WHERE r.answer = 'partial'
+      GROUP BY r.replica, r.replica_port, r.master
+      HAVING COUNT(*) >= 3
+    message: "{replica:node} resumed replication from {master:node} {count:plural(time)} and lost the link again: {why}"
+    explains:
+      - traffic/replica-lag
+    evidence:
+      - source: "{master:node} to {replica:node}"
+        text: >-
+          +CONTINUE {count:plural(time)}, {moved:bytes} further in all; {by_master} links closed by the master; frames
+          {first_frame} to {last_frame}
+    fix:
+      - advice: |
+          If the replica disconnects, set its timeout above the master's ping interval:
+            redis-cli -u redis://{master} CONFIG GET repl-ping-replica-period
+            redis-cli -u redis://{replica} CONFIG SET repl-timeout 60
+          If the master does, raise its replica buffer limit, and look for large values:
+            redis-cli -u redis://{master} CONFIG SET client-output-buffer-limit "replica 1gb 512mb 300"
+            redis-cli -u redis://{master} --bigkeys
 tests:
   - name: every three seconds
     given:
@@ -55,3 +105,14 @@ tests:
       activity: [{ node: "h:1", partial_syncs: 200, full_syncs: 1 }]
       node: [{ node: "h:1", uptime_seconds: 31000000 }]
     expect: []
+  - name: in a capture, three times
+    given:
+      resync:
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: partial, frame: 9, offset: 100,
+            closed_by_master: 1 }
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: partial, frame: 19, offset: 110,
+            closed_by_master: 1 }
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: partial, frame: 29, offset: 120 }
+    expect:
+      - { case: capture, replica: "d:7004", count: 3, moved: 20, by_master: 2, first_frame: 9, last_frame: 29,
+          why: master }

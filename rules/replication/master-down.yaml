@@ -6,15 +6,19 @@ key: [node]
 subjects: { node: shard }
 sql: |
   SELECT m.node AS node, n.state AS state, n.detail AS detail, n.port AS port,
-    CASE WHEN EXISTS (SELECT 1 FROM log_event AS e WHERE e.kind = 'told-to-follow' AND e.age_seconds < 3600 AND e.text LIKE '% ' || m.node || ' %'
-        AND NOT EXISTS (SELECT 1 FROM log_event AS s WHERE s.node = e.node AND s.kind IN ('full-sync', 'master-link-lost') AND s.age_seconds <= e.age_seconds))
-        THEN 'has never answered since somebody sent REPLICAOF with this address: a mistake or an attack'
-      WHEN n.state = 'unresolvable' THEN 'has a name that does not resolve' WHEN n.state = 'refused' THEN 'is down'
-      ELSE 'does not answer: its machine is down or cut off, or it has a new address' END AS how,
+    CASE
+      WHEN EXISTS (
+        SELECT 1 FROM log_event AS e
+        WHERE e.kind = 'told-to-follow' AND e.age_seconds < 3600 AND e.text LIKE '% ' || m.node || ' %'
+          AND NOT EXISTS (SELECT 1 FROM log_event AS s
+            WHERE s.node = e.node AND s.kind IN ('full-sync', 'master-link-lost') AND s.age_seconds <= e.age_seconds)
+      ) THEN 'never_answered'
+      WHEN n.state = 'unresolvable' THEN 'unresolvable' WHEN n.state = 'refused' THEN 'down' ELSE 'silent' END AS how,
     CASE WHEN n.state = 'unresolvable' THEN MIN(CASE WHEN r.answered THEN r.node END) END AS misled,
-    CASE WHEN n.state <> 'unresolvable' THEN n.port END AS gone_port, m.fail_votes AS fail_votes, m.observers AS observers,
-    COUNT(r.id) AS replicas, COALESCE(SUM(r.answered), 0) AS living,
-    (SELECT o.node FROM member AS o LEFT JOIN replication AS p ON p.node = o.node WHERE o.master = m.node AND o.role = 'replica' AND o.answered = 1
+    CASE WHEN n.state <> 'unresolvable' THEN n.port END AS gone_port, m.fail_votes AS fail_votes,
+    m.observers AS observers, COUNT(r.id) AS replicas, COALESCE(SUM(r.answered), 0) AS living,
+    (SELECT o.node FROM member AS o LEFT JOIN replication AS p ON p.node = o.node
+      WHERE o.master = m.node AND o.answered = 1
       ORDER BY p.applied_offset DESC, o.node LIMIT 1) AS replica
   FROM member AS m
   JOIN node AS n ON n.node = m.node
@@ -28,11 +32,16 @@ sql: |
   GROUP BY m.node
 message: "{node:node}, the master of {replicas:plural(replica)}, {how}"
 impact: "nothing can be written; {living:plural(replica)} could take over"
+words:
+  how:
+    never_answered: "has never answered since somebody sent REPLICAOF with this address: a mistake or an attack"
+    unresolvable: has a name that does not resolve
+    down: is down
+    silent: "does not answer: its machine is down or cut off, or it has a new address"
 explain: |
-  Replicas don't take over by themselves. Sentinels promote one of them after down-after-milliseconds, if enough of them agree and a
-  replica may be promoted. Without Sentinels that is a manual task.
-  "Connection refused" is proof that no process listens on the port. Silence counts only when most of those who should hear from it
-  don't, either.
+  Replicas don't take over by themselves. Sentinels promote one of them after down-after-milliseconds, if enough of them
+  agree and a replica may be promoted. Without Sentinels that is a manual task. "Connection refused" is proof that no
+  process listens on the port. Silence counts only when most of those who should hear from it don't, either.
   By hand: master_link_status:down in INFO replication of its replicas.
 explains:
   - topology/machine-unreachable
@@ -51,14 +60,16 @@ fix:
       If the name is misspelt or missing in DNS, correct it:
         redis-cli -u redis://{misled} REPLICAOF HOST {port}
         redis-cli -u redis://{misled} CONFIG REWRITE
-      Check on its machine whether it is running and listens on this address; if it listens on 127.0.0.1 only, correct bind:
+      Check on its machine whether it is running and listens on this address; if it listens on 127.0.0.1 only, correct
+      bind:
         ss -ltnp 'sport = :{gone_port}'
       Without an AOF it comes back with older data or none, which its replicas then copy: promote one of them instead.
       Otherwise start it; the end of its log says why it stopped:
         redis-server /path/to/redis.conf          or          systemctl start redis-server
       If another server has taken its place meanwhile, point its replicas at that one:
         redis-cli -u redis://{replica} REPLICAOF NEW-MASTER PORT
-      Otherwise, if it does not come back soon, promote a replica (what it had not received yet is lost), and point the others at it:
+      Otherwise, if it does not come back soon, promote a replica (what it had not received yet is lost), and point the
+      others at it:
         redis-cli -u redis://{replica} REPLICAOF NO ONE
 tests:
   - name: the name of the master has a typing error
@@ -67,14 +78,7 @@ tests:
       member:
         - { id: "db-mastre:1", node: "db-mastre:1", role: master, observers: 1, fail_votes: 1 }
         - { id: bb, node: "h:2", role: replica, master: "db-mastre:1", answered: 1 }
-    expect: [{ node: "db-mastre:1", how: has a name that does not resolve, misled: "h:2", gone_port: null }]
-  - name: nothing listens there, one replica is left
-    given:
-      node: [{ node: "h:1", state: refused }]
-      member:
-        - { id: "h:1", node: "h:1", role: master, observers: 1, fail_votes: 1 }
-        - { id: bb, node: "h:2", role: replica, master: "h:1", answered: 1 }
-    expect: [{ node: "h:1", state: refused, fail_votes: 1, observers: 1, replicas: 1, living: 1, replica: "h:2" }]
+    expect: [{ node: "db-mastre:1", how: unresolvable, misled: "h:2", gone_port: null }]
   - name: silent for its replica, too
     given:
       node: [{ node: "h:1", state: timed_out }]

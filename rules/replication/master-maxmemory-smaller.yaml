@@ -10,17 +10,20 @@ sql: |
     CASE WHEN MIN(w.limit_bytes) = 0 THEN 0 ELSE MAX(w.limit_bytes) END AS replica_limit_bytes, m.policy AS policy
   FROM member AS s
   JOIN memory AS m ON m.node = s.node
-  JOIN member AS r ON r.master = s.node AND r.role = 'replica'
+  JOIN member AS r ON r.master = s.node
   JOIN memory AS w ON w.node = r.node AND (w.limit_bytes = 0 OR w.limit_bytes > m.limit_bytes)
   -- A full cache is full by plan.
   WHERE s.role = 'master' AND m.limit_bytes > 0 AND m.policy NOT LIKE 'allkeys%'
     AND m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0) >= m.limit_bytes
   GROUP BY s.node
-message: "{master:node} is full: its maxmemory is {limit_bytes:bytes}, that of its replica {replica:node} is {replica_limit_bytes:bytes} (0 B: no limit)"
+message: >-
+  {master:node} is full: its maxmemory is {limit_bytes:bytes}, that of its replica {replica:node} is
+  {replica_limit_bytes:bytes} (0 B: no limit)
 impact: "it refuses writes with OOM or evicts keys, though the data would fit on its replica"
 explain: |
-  Replicas ignore maxmemory (5.0+), so a limit that is too small shows only after a failover, when the replica has become the master.
-  It is rarely intended: the setting was raised on one server only, or not written into the configuration file.
+  Replicas ignore maxmemory (5.0+), so a limit that is too small shows only after a failover, when the replica has
+  become the master. It is rarely intended: the setting was raised on one server only, or not written into the
+  configuration file.
   By hand: CONFIG GET maxmemory on both, and used_memory in INFO memory.
 explains:
   - memory/oom-noeviction
@@ -50,14 +53,14 @@ fix:
 tests:
   - name: promoted with a tenth of the memory
     given:
-      member: [{ id: aa, node: "h:2", role: master }, { id: bb, node: "h:1", role: replica, master: "h:2" }]
+      member: [{ node: "h:2", role: master }, { node: "h:1", role: replica, master: "h:2" }]
       memory:
         - { node: "h:2", used_bytes: 38000, limit_bytes: 20000, policy: noeviction }
         - { node: "h:1", used_bytes: 38000, limit_bytes: 200000, policy: noeviction }
     expect: [{ master: "h:2", replica: "h:1", replica_limit_bytes: 200000 }]
   - name: the replica has no limit
     given:
-      member: [{ id: aa, node: "h:2", role: master }, { id: bb, node: "h:1", role: replica, master: "h:2" }]
+      member: [{ node: "h:2", role: master }, { node: "h:1", role: replica, master: "h:2" }]
       memory:
         - { node: "h:2", used_bytes: 38000, limit_bytes: 20000, policy: noeviction }
         - { node: "h:1", used_bytes: 38000, limit_bytes: 0, policy: noeviction }
@@ -65,12 +68,12 @@ tests:
   - name: equal limits, or room left, or a cache
     given:
       member:
-        - { id: aa, node: "h:2", role: master }
-        - { id: bb, node: "h:1", role: replica, master: "h:2" }
-        - { id: cc, node: "h:3", role: master }
-        - { id: dd, node: "h:4", role: replica, master: "h:3" }
-        - { id: ee, node: "h:5", role: master }
-        - { id: ff, node: "h:6", role: replica, master: "h:5" }
+        - { node: "h:2", role: master }
+        - { node: "h:1", role: replica, master: "h:2" }
+        - { node: "h:3", role: master }
+        - { node: "h:4", role: replica, master: "h:3" }
+        - { node: "h:5", role: master }
+        - { node: "h:6", role: replica, master: "h:5" }
       memory:
         - { node: "h:2", used_bytes: 38000, limit_bytes: 20000, policy: noeviction }
         - { node: "h:1", used_bytes: 38000, limit_bytes: 20000, policy: noeviction }

@@ -5,10 +5,13 @@ for: replication
 key: [node]
 subjects: { node: node, old: shard }
 confirm: 2s
+optional: [sentinel_master]
 sql: |
   SELECT n.node AS node, MIN(d.node) AS old, n.host AS host, n.port AS port, n.uptime_seconds AS uptime_seconds,
-    (SELECT MIN(r.node) FROM member AS r JOIN node AS k ON k.node = r.node WHERE r.master = d.node HAVING MAX(k.keys) <= COALESCE(n.keys, 0)) AS replica,
-    (SELECT MIN(r.node) FROM member AS r JOIN node AS k ON k.node = r.node WHERE r.master = d.node AND k.keys > COALESCE(n.keys, 0)) AS fuller,
+    (SELECT MIN(r.node) FROM member AS r JOIN node AS k ON k.node = r.node
+      WHERE r.master = d.node HAVING MAX(k.keys) <= COALESCE(n.keys, 0)) AS replica,
+    (SELECT MIN(r.node) FROM member AS r JOIN node AS k ON k.node = r.node WHERE r.master = d.node
+      AND k.keys > COALESCE(n.keys, 0)) AS fuller,
     CASE m.role WHEN 'replica' THEN m.master END AS successor
   FROM node AS n
   JOIN replication AS p ON p.node = n.node AND p.role = 'master' AND p.replicas = 0
@@ -17,14 +20,21 @@ sql: |
   -- It is younger than all others, and nobody knows of it.
   WHERE n.uptime_seconds < (SELECT MIN(o.uptime_seconds) FROM node AS o WHERE o.node <> n.node)
     AND n.node NOT IN (SELECT r.master FROM member AS r WHERE r.master IS NOT NULL)
-    AND NOT EXISTS (SELECT 1 FROM (SELECT 1) LEFT JOIN sentinel_master AS s WHERE s.master = n.node)
+    AND NOT EXISTS (SELECT 1 FROM sentinel_master AS s WHERE s.master = n.node)
   GROUP BY n.node
-message: "{node:node} is probably {old} on a new address: it runs as a master of its own, and the others still look for it at the old one"
+message: >-
+  {node:node} is probably {old} on a new address: it runs as a master of its own, and the others still look for it at
+  the old one
 impact: "it has no replica; what clients write to it is missing on the others"
 explain: |
-  Replicas and Sentinels know a server only by its address. A container that is recreated gets a new one, and nobody tells them.
-  This server started after all others, has the port of one that is missing, and no server follows or watches it.
-explains: [replication/master-down, replication/replica-down, topology/machine-unreachable, replication/replication-link-down]
+  Replicas and Sentinels know a server only by its address. A container that is recreated gets a new one, and nobody
+  tells them. This server started after all others, has the port of one that is missing, and no server follows or
+  watches it.
+explains:
+  - replication/master-down
+  - replication/replica-down
+  - topology/machine-unreachable
+  - replication/replication-link-down
 evidence:
   - { source: "{node:node} INFO", text: "role:master, no replicas, started {uptime_seconds:duration} ago" }
   - { source: "connect to {old}", text: "fails" }
@@ -44,15 +54,15 @@ tests:
   - name: a replica waits for the old address
     given:
       node:
-        - { node: "new:1", host: new, port: 1, state: answered, cluster_enabled: 0, uptime_seconds: 12 }
+        - { node: "new:1", host: new, port: 1, state: answered, uptime_seconds: 12 }
         - &old { node: "old:1", host: old, port: 1, state: timed_out }
-        - &replica { node: "r:1", host: r, port: 1, state: answered, keys: 0, cluster_enabled: 0, uptime_seconds: 900 }
+        - &replica { node: "r:1", host: r, port: 1, state: answered, keys: 0, uptime_seconds: 900 }
       replication: &alone [{ node: "new:1", role: master, replicas: 0 }]
       member: &members [{ node: "old:1", role: master }, { node: "r:1", role: replica, master: "old:1", answered: 1 }]
     expect: [{ node: "new:1", old: "old:1", replica: "r:1" }]
   - name: another server that has always been there
     given:
-      node: [{ node: "new:1", host: new, port: 1, state: answered, cluster_enabled: 0, uptime_seconds: 9000 }, *old, *replica]
+      node: [{ node: "new:1", host: new, port: 1, state: answered, uptime_seconds: 9000 }, *old, *replica]
       replication: *alone
       member: *members
     expect: []

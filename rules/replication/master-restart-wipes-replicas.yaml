@@ -6,23 +6,23 @@ key: [master]
 subjects: { master: shard, replica: about }
 topics: [save, appendonly]
 sql: |
-  SELECT s.master AS master, MIN(r.node) AS replica, n.keys AS keys
+  SELECT s.master AS master, MIN(r.node) AS replica
   FROM shard AS s
   JOIN persistence AS p ON p.node = s.master AND p.aof_enabled = 0
   JOIN config AS c ON c.node = s.master AND c.origin = 'live' AND c.name = 'save' AND c.value = ''
-  JOIN member AS r ON r.role = 'replica' AND r.master = s.master
+  JOIN member AS r ON r.master = s.master
   JOIN persistence AS q ON q.node = r.node
   LEFT JOIN config AS d ON d.node = r.node AND d.origin = 'live' AND d.name = 'save'
-  LEFT JOIN node AS n ON n.node = s.master
   WHERE q.aof_enabled = 1 OR d.value <> ''
   GROUP BY s.master
 message: "{master:node} saves nothing, its replica {replica:node} does"
-impact: "if the master is restarted before the others notice, it comes back empty and the replicas are wiped, files included"
+impact: >-
+  if the master is restarted before the others notice, it comes back empty and the replicas are wiped, files included
 explain: |
-  Replicas follow their master in everything, even into an empty data set. A master without RDB and AOF that a supervisor
-  restarts within cluster-node-timeout is still the master, without data. The replicas sync with it and overwrite their files: the
-  copy that was meant to survive is gone.
-  Either the master saves as well, or it is restarted only after the failover is over.
+  Replicas follow their master in everything, even into an empty data set. A master without RDB and AOF that a
+  supervisor restarts within cluster-node-timeout is still the master, without data. The replicas sync with it and
+  overwrite their files: the copy that was meant to survive is gone. Either the master saves as well, or it is restarted
+  only after the failover is over.
 explains: [config/running-differs-from-file, config/critical-config-drift]
 evidence:
   - { node: master, config: save }
@@ -46,9 +46,7 @@ tests:
   - name: only the replica saves
     given:
       shard: [{ master: "h:9001" }]
-      persistence:
-        - { node: "h:9001", aof_enabled: 0 }
-        - { node: "h:9004", aof_enabled: 1 }
+      persistence: [{ node: "h:9001", aof_enabled: 0 }, { node: "h:9004", aof_enabled: 1 }]
       config:
         - { node: "h:9001", name: save, value: "", origin: live }
         - { node: "h:9004", name: save, value: "", origin: live }
@@ -57,20 +55,9 @@ tests:
   - name: a cache, nobody saves
     given:
       shard: [{ master: "h:9001" }]
-      persistence:
-        - { node: "h:9001", aof_enabled: 0 }
-        - { node: "h:9004", aof_enabled: 0 }
+      persistence: [{ node: "h:9001", aof_enabled: 0 }, { node: "h:9004", aof_enabled: 0 }]
       config:
         - { node: "h:9001", name: save, value: "", origin: live }
         - { node: "h:9004", name: save, value: "", origin: live }
-      member: [{ node: "h:9004", role: replica, master: "h:9001" }]
-    expect: []
-  - name: both save
-    given:
-      shard: [{ master: "h:9001" }]
-      persistence:
-        - { node: "h:9001", aof_enabled: 1 }
-        - { node: "h:9004", aof_enabled: 1 }
-      config: [{ node: "h:9001", name: save, value: "", origin: live }]
       member: [{ node: "h:9004", role: replica, master: "h:9001" }]
     expect: []

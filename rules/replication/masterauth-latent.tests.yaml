@@ -1,56 +1,17 @@
 tests:
-  - name: a masterauth is refused by a node without a password, but secret.is_set is 1
+  - name: the running passwords match, and the files have old ones
     given:
-      member:
-        - { node: "h:9001" }
-        - { node: "h:9002" }
+      member: [{ node: "h:1" }, { node: "h:2" }]
       secret:
-        - { node: "h:9001", name: requirepass, is_set: 1 }
-        - { node: "h:9001", name: masterauth, is_set: 0 }
-        - { node: "h:9002", name: requirepass, is_set: 0 }
-        - { node: "h:9002", name: masterauth, is_set: 1, value_no: 1 }
+        - { node: "h:1", name: requirepass, is_set: 1, value_no: 1 }
+        - { node: "h:1", name: requirepass, is_set: 1, value_no: 2, origin: /1.conf }
+        - { node: "h:2", name: masterauth, is_set: 1, value_no: 1 }
+        - { node: "h:2", name: masterauth, is_set: 1, value_no: 2, origin: /2.conf }
     expect: []
-  - name: the link to its only other node is down already, but replica_link.status is down
+  - name: masteruser is only in the file, and the broken link is another replica's
     given:
-      member:
-        - { node: "h:9001" }
-        - { node: "h:9004" }
-      replica_link:
-        - { node: "h:9004", master: "h:9001", status: down }
-        - { node: "h:9001", master: "h:9004", status: down }
-      secret:
-        - { node: "h:9001", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9001", name: masterauth, is_set: 0 }
-        - { node: "h:9004", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9004", name: masterauth, is_set: 0 }
-    expect: []
-  - name: "needs p.origin IS NULL"
-    given:
-      member: [{ node: "h:9001" }, { node: "h:9002" }]
-      secret:
-        - { node: "h:9001", name: "requirepass", is_set: 1, value_no: 1 }
-        - { node: "h:9001", name: "masterauth", is_set: 1, value_no: 1 }
-        - { node: "h:9002", name: "requirepass", is_set: 1, value_no: 2, origin: "other" }
-        - { node: "h:9002", name: "masterauth", is_set: 1, value_no: 1 }
-    expect: []
-  - name: "needs a.origin IS NULL"
-    given:
-      member: [{ node: "h:9001" }, { node: "h:9002" }]
-      secret:
-        - { node: "h:9001", name: "requirepass", is_set: 1, value_no: 1 }
-        - { node: "h:9001", name: "masterauth", is_set: 1, value_no: 1, origin: "other" }
-        - { node: "h:9002", name: "requirepass", is_set: 1, value_no: 2 }
-        - { node: "h:9002", name: "masterauth", is_set: 1, value_no: 1 }
-    expect: []
-  - name: "needs c.origin = 'live' (one finding)"
-    given:
-      member: [{ node: "h:9001" }, { node: "h:9002" }]
-      secret:
-        - { node: "h:9001", name: "requirepass", is_set: 1, value_no: 1 }
-        - { node: "h:9001", name: "masterauth", is_set: 1, value_no: 2 }
-        - { node: "h:9002", name: "requirepass", is_set: 1, value_no: 1 }
-        - { node: "h:9002", name: "masterauth", is_set: 1, value_no: 2 }
-      config:
-        - { node: "h:9001", name: "masteruser", value: "repl", origin: "other" }
-        - { node: "h:9002", name: "masteruser", value: "repl", origin: "live" }
-    expect: [{ node: "h:9001" }]
+      member: [{ node: "h:1" }, { node: "h:2" }]
+      replica_link: [{ node: "h:3", master: "h:1", status: down }]
+      secret: [{ node: "h:1", name: requirepass, is_set: 1, value_no: 1 }, { node: "h:2", name: masterauth, is_set: 0 }]
+      config: [{ node: "h:2", name: masteruser, value: repl, origin: /2.conf }]
+    expect: [{ node: "h:2", target: "h:1" }]

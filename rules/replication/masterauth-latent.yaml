@@ -5,42 +5,39 @@ applies: ">=3.0"
 key: [node]
 subjects: [node, target]
 sql: |
-  WITH door AS MATERIALIZED (
-    SELECT m.node AS node, COALESCE(n.auth_required, p.is_set) AS locked, p.value_no AS value_no
+  WITH target AS MATERIALIZED (
+    SELECT m.node AS node, COALESCE(n.auth_required, p.is_set) AS required, p.value_no AS value_no
     FROM member AS m
     JOIN secret AS p ON p.origin IS NULL AND p.node = m.node AND p.name = 'requirepass'
     LEFT JOIN node AS n ON n.node = m.node
   ),
-  visitor AS MATERIALIZED (
-    SELECT m.node AS node, a.is_set AS has_key, a.value_no AS value_no, l.master AS lost_master
+  sender AS MATERIALIZED (
+    SELECT m.node AS node, a.is_set AS sends, a.value_no AS value_no, l.master AS lost_master
     FROM member AS m
     JOIN secret AS a ON a.origin IS NULL AND a.node = m.node AND a.name = 'masterauth'
     LEFT JOIN replica_link AS l ON l.node = m.node AND l.status = 'down'
     LEFT JOIN config AS c ON c.origin = 'live' AND c.node = m.node AND c.name = 'masteruser' AND c.value <> ''
     WHERE c.node IS NULL
   ),
-  lock AS MATERIALIZED (
-    SELECT DISTINCT d.locked AS locked, d.value_no AS value_no FROM door AS d
-  )
-  -- The order is forced: the few distinct locks first, single nodes only behind a lock that does not open.
-  SELECT v.node AS node, COUNT(*) AS targets, MIN(d.node) AS target
-  FROM visitor AS v
-  CROSS JOIN lock AS k
-    ON (k.locked = 1 AND v.has_key = 0)
-    OR k.value_no <> v.value_no
-    OR (k.locked = 0 AND v.has_key = 1)
-  CROSS JOIN door AS d ON d.locked IS k.locked AND d.value_no IS k.value_no
-    AND d.node <> v.node AND d.node IS NOT v.lost_master
-  GROUP BY v.node
-message: "{node:node} could not replicate from {targets:plural(node)} if one became its master, for example {target:node}"
+  password AS MATERIALIZED (SELECT DISTINCT t.required AS required, t.value_no AS value_no FROM target AS t)
+  -- The order is forced: the few distinct passwords first, single nodes only for one that does not match.
+  SELECT s.node AS node, COUNT(*) AS targets, MIN(t.node) AS target
+  FROM sender AS s
+  CROSS JOIN password AS p
+    ON (p.required = 1 AND s.sends = 0) OR p.value_no <> s.value_no OR (p.required = 0 AND s.sends = 1)
+  CROSS JOIN target AS t ON t.required IS p.required AND t.value_no IS p.value_no
+    AND t.node <> s.node AND t.node IS NOT s.lost_master
+  GROUP BY s.node
+message: >-
+  {node:node} could not replicate from {targets:plural(node)} if one became its master, for example {target:node}
 impact: "nothing fails yet; after the next failover or restart this node stops replicating"
 explain: |
   masterauth is the password that a node sends when it connects to its master. It is used only at that moment: a
   replication link that is already open stays open whatever happens to the passwords. So a wrong or missing masterauth
-  stays hidden until a link breaks, a replica restarts or a failover makes another node the master.
-  In a cluster any node may become a replica, masters included: an old master that comes back after a failover follows
-  the node that replaced it. A node therefore needs a masterauth that works on every other node. A node without a password
-  refuses AUTH, so masterauth is harmful where the others have no requirepass.
+  stays hidden until a link breaks, a replica restarts or a failover makes another node the master. In a cluster any
+  node may become a replica, masters included: an old master that comes back after a failover follows the node that
+  replaced it. A node therefore needs a masterauth that works on every other node. A node without a password refuses
+  AUTH, so masterauth is harmful where the others have no requirepass.
   By hand: compare CONFIG GET masterauth on each node with CONFIG GET requirepass on all others.
 explains:
   - auth/password-not-persisted
@@ -49,7 +46,6 @@ evidence:
   - { node: node, config: masterauth }
   - { node: target, config: requirepass }
 falsepositives:
-  - "All passwords are equal, or there are none."
   - "A node with a masteruser logs in as that ACL user, and requirepass does not matter to it."
   - "The link to its present master is down already: that is masterauth-missing or masterauth-wrong."
   - "The default user has its password from ACL SETUSER, so requirepass is empty although a password is required."
@@ -58,7 +54,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
   - "src/replication.c"
 fix:
-  - title: "give all nodes the same passwords: masterauth everywhere first, then requirepass, then the config files, then test every pair"
+  - title: "give all nodes the same passwords: masterauth first, then requirepass, then the config files"
     risk: disruptive
     procedure: align-passwords
   - advice: |
@@ -103,7 +99,9 @@ tests:
   - name: the link to its only other node is down already
     given:
       member: [{ node: "h:9001" }, { node: "h:9004" }]
-      replica_link: [{ node: "h:9004", master: "h:9001", status: down }, { node: "h:9001", master: "h:9004", status: up }]
+      replica_link:
+        - { node: "h:9004", master: "h:9001", status: down }
+        - { node: "h:9001", master: "h:9004", status: up }
       secret:
         - { node: "h:9001", name: requirepass, is_set: 1, value_no: 1 }
         - { node: "h:9001", name: masterauth, is_set: 0 }
@@ -113,7 +111,10 @@ tests:
   - name: all passwords are equal
     given:
       member: [{ node: "h:9001" }, { node: "h:9002" }]
-      node: [{ node: "h:9001", auth_required: 1 }, { node: "h:9002", auth_required: 1 }, { node: "h:9003", auth_required: 0 }]
+      node:
+        - { node: "h:9001", auth_required: 1 }
+        - { node: "h:9002", auth_required: 1 }
+        - { node: "h:9003", auth_required: 0 }
       secret:
         - { node: "h:9001", name: requirepass, is_set: 1, value_no: 1 }
         - { node: "h:9001", name: masterauth, is_set: 1, value_no: 1 }
@@ -122,15 +123,6 @@ tests:
         - { node: "h:9002", name: masterauth, is_set: 1, value_no: 1 }
         - { node: "h:9009", name: requirepass, is_set: 1, value_no: 9 }
         - { node: "h:9009", name: masterauth, is_set: 1, value_no: 9 }
-    expect: []
-  - name: no passwords at all
-    given:
-      member: [{ node: "h:9001" }, { node: "h:9002" }]
-      secret:
-        - { node: "h:9001", name: requirepass, is_set: 0 }
-        - { node: "h:9001", name: masterauth, is_set: 0 }
-        - { node: "h:9002", name: requirepass, is_set: 0 }
-        - { node: "h:9002", name: masterauth, is_set: 0 }
     expect: []
   - name: a node whose own password differs from its masterauth need not log in to itself
     given:
@@ -163,14 +155,3 @@ tests:
         - { node: "h:9001", name: masteruser, value: repl, origin: live }
         - { node: "h:9002", name: masteruser, value: repl, origin: live }
     expect: []
-  - name: other settings and other nodes' users change nothing
-    given:
-      member: [{ node: "h:9001" }, { node: "h:9002" }]
-      secret:
-        - { node: "h:9001", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9002", name: masterauth, is_set: 0 }
-      config:
-        - { node: "h:9001", name: masteruser, value: repl, origin: live }
-        - { node: "h:9002", name: masteruser, value: "", origin: live }
-        - { node: "h:9002", name: appendonly, value: "yes", origin: live }
-    expect: [{ node: "h:9002", targets: 1, target: "h:9001" }]

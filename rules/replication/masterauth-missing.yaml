@@ -1,6 +1,7 @@
 title: A replica has no password for its master
 severity: critical
 applies: ">=3.0"
+replaces: [traffic/masterauth-missing]
 key: [replica]
 subjects: { replica: from, master: to }
 sql: |
@@ -18,15 +19,15 @@ impact: "it has stopped replicating from {master:node}; if that master fails, th
 explain: |
   A replica fetches its data over an ordinary client connection to its master. requirepass is the password that a node
   demands from others; masterauth is the password that it sends when it connects to a master itself. Setting only
-  requirepass locks the replicas out. Replication links that are already open stay open, so nothing happens at first: the
-  fault shows when a link breaks or a replica restarts. CLUSTER NODES and cluster_state look healthy all the while,
-  because the cluster bus between the nodes uses no password.
+  requirepass locks the replicas out. Replication links that are already open stay open, so nothing happens at first:
+  the fault shows when a link breaks or a replica restarts. CLUSTER NODES and cluster_state look healthy all the while,
+  because the cluster bus between the nodes uses no password. The replica keeps reconnecting: 7.0.15 without any pause
+  (3,500 connections a second), older ones once a second.
   By hand: INFO replication on the replica says master_link_status:down, CONFIG GET masterauth there is empty, and its
   log repeats "NOAUTH Authentication required". Roles change in a cluster, so every node needs both settings, with one
   password.
 explains:
   - config/passwords-differ-in-files
-  - traffic/masterauth-missing
   - clients/connection-churn
   - auth/password-not-persisted
   - config/masterauth-missing-in-file
@@ -50,33 +51,71 @@ evidence:
 falsepositives:
   - "The link is still up: nothing has failed yet, and masterauth-latent reports it."
   - "The default user of the master is open (ACL nopass) although requirepass has a value."
-  - "No node has a password and the link is down for another reason."
 references:
   - "redis/redis#4667"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
   - "src/replication.c"
 fix:
-  - title: "give all nodes the same passwords: masterauth everywhere first, then requirepass, then the config files, then test every pair"
+  - title: "give all nodes the same passwords: masterauth first, then requirepass, then the config files"
     risk: disruptive
     procedure: align-passwords
   - advice: |
-      A node that was started without a config file forgets the password when it restarts: CONFIG REWRITE answers "ERR The
-      server is running without a config file". "redis-cli -u redis://{replica} INFO server" shows the file as
-      config_file. If that is empty, write these two lines into the file that the node will be started with, for
-      example /etc/redis/redis.conf:
+      A node that was started without a config file forgets the password when it restarts. If "redis-cli -u
+      redis://{replica} INFO server" shows an empty config_file, start it from a file with these lines:
         masterauth PASSWORD
         requirepass PASSWORD
-      and start the node with: redis-server /etc/redis/redis.conf
+cases:
+  capture:
+    sql: |
+      SELECT COALESCE(l.replica, l.client) AS replica, l.node AS master, l.count AS attempts,
+        CAST(l.per_second AS INTEGER) AS per_second, CAST(l.seconds AS INTEGER) AS seconds,
+        l.first_frame AS first_frame, l.first_at AS first_at, l.stream AS stream
+      FROM traffic_login AS l
+      WHERE l.is_replica = 1 AND l.outcome = 'no_password'
+        -- A connection whose start the capture lacks is one more of a replica that is named.
+        AND (l.replica IS NOT NULL OR NOT EXISTS (
+          SELECT 1 FROM traffic_login AS k
+          WHERE k.client = l.client AND k.node = l.node AND k.outcome = l.outcome AND k.replica IS NOT NULL
+        ))
+    message: >-
+      {replica:node} asks {master:node} for its data without a password: {attempts:plural(attempt)}, first in frame
+      {first_frame}
+    explains:
+      - traffic/masterdown
+      - traffic/connection-churn
+      - traffic/noauth
+      - traffic/replica-refused
+      - traffic/retransmissions
+      - traffic/network-slow
+      - traffic/keys-missing
+    evidence:
+      - source: "{replica:node} to {master:node}"
+        text: "{attempts:plural(attempt)} in {seconds:duration}, {per_second} a second"
+      - source: "{replica:node} to {master:node}, {first_at}"
+        text: "PSYNC answered -NOAUTH: frame {first_frame}, tcp.stream eq {stream}"
+    fix:
+      - advice: |
+          Give every node masterauth, since roles change, and persist it; with a scan of the running cluster rcdoctor
+          fix does it:
+            redis-cli -u redis://{replica} CONFIG SET masterauth PASSWORD
+            redis-cli -u redis://{replica} CONFIG REWRITE
 tests:
   - name: the master requires a password, and the replica has none
     given:
-      broken_contact: [{ origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: no_password, since_seconds: 42 }]
+      broken_contact:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: no_password,
+            since_seconds: 42 }
     expect: [{ replica: "h:9004", master: "h:9001" }]
   - name: it has a wrong one, which is masterauth-wrong
     given:
-      broken_contact: [{ origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: wrong_password, since_seconds: 42 }]
+      broken_contact:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: wrong_password,
+            since_seconds: 42 }
     expect: []
-  - name: the link is down for another reason
+  - name: in a capture, it sends PSYNC without AUTH, and one connection began earlier
     given:
-      broken_contact: [{ origin: "h:9004", target: "h:9001", purpose: replication, rung: data, result: down, since_seconds: 42 }]
-    expect: []
+      traffic_login:
+        - { client: r, replica: "r:4", node: "m:1", is_replica: 1, outcome: no_password, count: 70, first_frame: 12 }
+        - { client: r, node: "m:1", is_replica: 1, outcome: no_password, count: 1, first_frame: 2 }
+        - { client: app, node: "m:1", is_replica: 0, outcome: no_password, count: 9, first_frame: 5 }
+    expect: [{ case: capture, replica: "r:4", master: "m:1", attempts: 70, first_frame: 12 }]

@@ -1,31 +1,37 @@
 title: A master refuses its replica's password
 severity: critical
 applies: ">=3.0"
+replaces: [traffic/masterauth-wrong]
 key: [replica]
 subjects: { replica: from, master: to }
 sql: |
   SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.rung AS rung, c.result AS result,
     c.since_seconds AS since_seconds, c.since_seconds AS down_seconds, c.source AS source, c.text AS text,
-    CASE WHEN d.node IS NOT NULL THEN 'refuses its login, as it lacks the masteruser that the other nodes have'
-      WHEN c.result = 'no_password_wanted' THEN 'has no requirepass, and refuses a replica that sends a password'
-      ELSE 'refuses the password in its masterauth' END AS why
+    CASE WHEN d.node IS NOT NULL THEN 'no_masteruser'
+      WHEN c.result = 'no_password_wanted' THEN 'master_is_open'
+      ELSE 'wrong_password' END AS why
   FROM broken_contact AS c
   LEFT JOIN config_drift AS d ON d.node = c.origin AND d.name = 'masteruser' AND d.value = ''
   WHERE c.purpose = 'replication' AND c.result IN ('wrong_password', 'no_password_wanted')
 message: "{replica:node} cannot sync: {master:node} {why}"
 impact: "it has stopped replicating from {master:node}; if that master fails, this replica may not take over"
+words:
+  why:
+    no_masteruser: refuses its login, as it lacks the masteruser that the other nodes have
+    master_is_open: has no requirepass, and refuses a replica that sends a password
+    wrong_password: refuses the password in its masterauth
 explain: |
-  When a replica connects, it first sends AUTH with its masterauth, and gives up if the master answers with an error. The
-  master refuses when the password differs from its own requirepass. It also refuses any password when it has none
-  itself: AUTH on an open node is an error, and the replica does not continue without it.
-  This happens when a password was changed on some nodes only, or mistyped in one file. The cluster bus uses no
-  password, so CLUSTER NODES and cluster_state still look healthy.
+  When a replica connects, it first sends AUTH with its masterauth, and gives up if the master answers with an error.
+  The master refuses when the password differs from its own requirepass. It also refuses any password when it has none
+  itself: AUTH on an open node is an error, and the replica does not continue without it. This happens when a password
+  was changed on some nodes only, or mistyped in one file. The cluster bus uses no password, so CLUSTER NODES and
+  cluster_state still look healthy. In a capture each attempt ends with a RST, since the replica closes while replies
+  are pending.
   By hand: INFO replication on the replica says master_link_status:down, and its log repeats "Unable to AUTH to MASTER"
-  (PRIMARY in Valkey 8 and later) with WRONGPASS, "invalid password" or "no password is set". From Redis 6.0 on the master
-  keeps the refused attempts in ACL LOG.
+  (PRIMARY in Valkey 8 and later) with WRONGPASS, "invalid password" or "no password is set". From Redis 6.0 on the
+  master keeps the refused attempts in ACL LOG.
 explains:
   - config/passwords-differ-in-files
-  - traffic/masterauth-wrong
   - clients/connection-churn
   - auth/password-not-persisted
   - config/masterauth-missing-in-file
@@ -55,27 +61,68 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
   - "src/replication.c"
 fix:
-  - title: "give all nodes the same passwords: masterauth everywhere first, then requirepass, then the config files, then test every pair"
+  - title: "give all nodes the same passwords: masterauth first, then requirepass, then the config files"
     risk: disruptive
     procedure: align-passwords
   - advice: |
       Give {replica} the password of its master. In a config file the last masterauth line wins, included files too:
         masterauth PASSWORD
       A node that was started without a config file can't persist it, and forgets it when it restarts.
+cases:
+  capture:
+    sql: |
+      SELECT COALESCE(l.replica, l.client) AS replica, l.node AS master, l.count AS attempts,
+        CAST(l.seconds AS INTEGER) AS seconds, l.first_frame AS first_frame, l.first_at AS first_at, l.stream AS stream
+      FROM traffic_login AS l
+      WHERE l.is_replica = 1 AND l.outcome = 'wrong_password'
+        -- A connection whose start the capture lacks is one more of a replica that is named.
+        AND (l.replica IS NOT NULL OR NOT EXISTS (
+          SELECT 1 FROM traffic_login AS k
+          WHERE k.client = l.client AND k.node = l.node AND k.outcome = l.outcome AND k.replica IS NOT NULL
+        ))
+    message: >-
+      {replica:node} logs in to {master:node} with the wrong password: {attempts:plural(attempt)}, first in frame
+      {first_frame}
+    explains:
+      - traffic/masterdown
+      - traffic/connection-churn
+      - traffic/wrong-password
+      - traffic/noauth
+      - traffic/replica-refused
+      - traffic/keys-missing
+    evidence:
+      - source: "{replica:node} to {master:node}, {first_at}"
+        text: "AUTH answered with an error: frame {first_frame}, tcp.stream eq {stream}"
+      - { source: "{replica:node} to {master:node}", text: "{attempts:plural(attempt)} in {seconds:duration}" }
+    fix:
+      - advice: |
+          Give the replica the password of its master, on every node since roles change; with a scan of the running
+          cluster rcdoctor fix does it:
+            redis-cli -u redis://{replica} CONFIG SET masterauth PASSWORD
+            redis-cli -u redis://{replica} CONFIG REWRITE
 tests:
   - name: the master refuses the password
     given:
-      broken_contact: [{ origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: wrong_password, since_seconds: 42 }]
+      broken_contact:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: wrong_password,
+            since_seconds: 42 }
     expect: [{ replica: "h:9004", master: "h:9001" }]
   - name: the master has no password, and refuses any
     given:
-      broken_contact: [{ origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: no_password_wanted, since_seconds: 42 }]
+      broken_contact:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: no_password_wanted,
+            since_seconds: 42 }
     expect: [{ replica: "h:9004", master: "h:9001" }]
   - name: it has none, which is masterauth-missing
     given:
-      broken_contact: [{ origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: no_password, since_seconds: 42 }]
+      broken_contact:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: no_password,
+            since_seconds: 42 }
     expect: []
-  - name: the user may not log in, which is replication-user-noperm
+  - name: in a capture, AUTH is refused, and one connection began earlier
     given:
-      broken_contact: [{ origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: user_off, since_seconds: 42 }]
-    expect: []
+      traffic_login:
+        - { client: r, replica: "r:4", node: "m:1", is_replica: 1, outcome: wrong_password, count: 70, first_frame: 12 }
+        - { client: r, node: "m:1", is_replica: 1, outcome: wrong_password, count: 1, first_frame: 2 }
+        - { client: app, node: "m:1", is_replica: 0, outcome: wrong_password, count: 9, first_frame: 5 }
+    expect: [{ case: capture, replica: "r:4", master: "m:1", attempts: 70, first_frame: 12 }]

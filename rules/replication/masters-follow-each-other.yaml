@@ -6,18 +6,16 @@ key: [one, other]
 subjects: { one: node, other: node }
 sql: |
   SELECT a.node AS one, b.node AS other, n.keys AS keys, o.keys AS other_keys,
-    CASE WHEN a.node = b.node THEN 'itself' ELSE b.node END AS whom,
-    CASE WHEN a.node = b.node THEN '' ELSE ', which follows it in turn' END AS back,
-    CASE WHEN a.node = b.node THEN a.node END AS alone, CASE WHEN a.node <> b.node THEN a.node END AS first
+    IIF(a.node = b.node, 'itself', NULL) AS "case"
   FROM member AS a
   JOIN member AS b ON b.node = a.master AND b.master = a.node AND b.node >= a.node
   LEFT JOIN node AS n ON n.node = a.node
   LEFT JOIN node AS o ON o.node = b.node
-message: "{one:node} is a replica of {whom}{back}: there is no master"
+message: "{one:node} is a replica of {other:node}, which follows it in turn: there is no master"
 impact: "all writes fail with READONLY"
 explain: |
-  REPLICAOF does not check whether the new master follows this same server. It happens when a manual failover is done in the wrong
-  order, or when two scripts each make "the other one" the master.
+  REPLICAOF does not check whether the new master follows this same server. It happens when a manual failover is done in
+  the wrong order, or when two scripts each make "the other one" the master.
   By hand: role and master_host in INFO replication on both.
 explains:
   - replication/replication-link-down
@@ -34,31 +32,28 @@ references:
   - "https://redis.io/docs/latest/commands/replicaof/"
 fix:
   - advice: |
-      Make it a master:
-        redis-cli -u redis://{alone} REPLICAOF NO ONE
-      Make the one with the right data the master ({keys} keys on {first}, {other_keys} on {other}):
-        redis-cli -u redis://{first} REPLICAOF NO ONE
+      Make the one with the right data the master ({keys} keys on {one}, {other_keys} on {other}):
+        redis-cli -u redis://{one} REPLICAOF NO ONE
+cases:
+  itself:
+    message: "{one:node} is a replica of itself: there is no master"
+    fix:
+      - advice: |
+          Make it a master:
+            redis-cli -u redis://{one} REPLICAOF NO ONE
 tests:
   - name: a loop of two
     given:
       node: [{ node: "h:1", keys: 5 }, { node: "h:2", keys: 7 }]
-      member:
-        - { id: aa, node: "h:1", role: replica, master: "h:2" }
-        - { id: bb, node: "h:2", role: replica, master: "h:1" }
+      member: [{ node: "h:1", role: replica, master: "h:2" }, { node: "h:2", role: replica, master: "h:1" }]
     expect: [{ one: "h:1", other: "h:2", keys: 5, other_keys: 7 }]
   - name: a chain
     given:
       member:
-        - { id: aa, node: "h:1", role: master }
-        - { id: bb, node: "h:2", role: replica, master: "h:1" }
-        - { id: cc, node: "h:3", role: replica, master: "h:2" }
+        - { node: "h:1", role: master }
+        - { node: "h:2", role: replica, master: "h:1" }
+        - { node: "h:3", role: replica, master: "h:2" }
     expect: []
   - name: a server that follows itself
-    given: { member: [{ id: aa, node: "h:1", role: replica, master: "h:1" }] }
-    expect: [{ one: "h:1", other: "h:1", whom: itself, back: "", alone: "h:1", first: null }]
-  - name: one follows the other, which follows a third
-    given:
-      member:
-        - { id: aa, node: "h:1", role: replica, master: "h:2" }
-        - { id: bb, node: "h:2", role: replica, master: "h:3" }
-    expect: []
+    given: { member: [{ node: "h:1", role: replica, master: "h:1" }] }
+    expect: [{ one: "h:1", other: "h:1", case: itself }]

@@ -1,73 +1,33 @@
 tests:
-  - name: one is wanted, none is in sync, but replication.role is slave
-    given:
-      replication: [{ node: "h:9001", role: slave, good_replicas: 0, replicas: 0 }]
-      config:
-        - { node: "h:9001", name: min-replicas-to-write, value: "1", origin: live }
-        - { node: "h:9001", name: min-replicas-max-lag, value: "10", origin: live }
-      shard: [{ master: "h:9001", slot_count: 5461 }]
+  - name: in a capture, another error
+    given: { traffic_error: [{ client: i, node: "a:7001", command: SET, code: READONLY, count: 3, first_frame: 5 }] }
     expect: []
-  - name: "one is wanted, none is in sync, but config.node is h:9999"
+  - name: the running settings of each master count, and its dead replica is named
     given:
-      replication: [{ node: "h:9001", role: master, good_replicas: 0, replicas: 0 }]
+      replication:
+        - { node: "h:1", role: master, good_replicas: 1 }
+        - { node: "g:1", role: master, good_replicas: 1 }
+        - { node: "demoted:1", role: slave, good_replicas: 0 }
+      shard: [{ master: "h:1" }, { master: "g:1" }, { master: "demoted:1" }]
       config:
-        - { node: "h:9999", name: min-replicas-to-write, value: "1", origin: live }
-        - { node: "h:9001", name: min-replicas-max-lag, value: "10", origin: live }
-      shard: [{ master: "h:9001", slot_count: 5461 }]
-    expect: []
-  - name: one is wanted, none is in sync, but config.origin is 10
+        - { node: "h:1", name: min-replicas-to-write, value: "2", origin: live }
+        - { node: "h:1", name: min-replicas-max-lag, value: "0", origin: /h.conf }
+        - { node: "g:1", name: min-replicas-to-write, value: "2", origin: /g.conf }
+        - { node: "g:1", name: min-replicas-max-lag, value: "5", origin: live }
+        - { node: "demoted:1", name: min-replicas-to-write, value: "2", origin: live }
+      member:
+        - { node: "g:3", master: "g:1", answered: 0 }
+        - { node: "h:2", master: "h:1", answered: 1 }
+        - { node: "h:3", master: "h:1", answered: 0 }
+    expect: [{ node: "h:1", gone: "h:3", max_lag: null }]
+  - name: in a capture, one replica left for good and moved to another master, and one came back
     given:
-      replication: [{ node: "h:9001", role: master, good_replicas: 0, replicas: 0 }]
-      config:
-        - { node: "h:9001", name: min-replicas-to-write, value: "1", origin: "10" }
-        - { node: "h:9001", name: min-replicas-max-lag, value: "10", origin: live }
-      shard: [{ master: "h:9001", slot_count: 5461 }]
-    expect: []
-  - name: "one is wanted, none is in sync, but shard.master is h:9999"
-    given:
-      replication: [{ node: "h:9001", role: master, good_replicas: 0, replicas: 0 }]
-      config:
-        - { node: "h:9001", name: min-replicas-to-write, value: "1", origin: live }
-        - { node: "h:9001", name: min-replicas-max-lag, value: "10", origin: live }
-      shard: [{ master: "h:9999", slot_count: 5461 }]
-    expect: []
-  - name: "one is wanted, none is in sync, but config.node is h:9999 (2)"
-    given:
-      replication: [{ node: "h:9001", role: master, good_replicas: 0, replicas: 0 }]
-      config:
-        - { node: "h:9001", name: min-replicas-to-write, value: "1", origin: live }
-        - { node: "h:9999", name: min-replicas-max-lag, value: "10", origin: live }
-      shard: [{ master: "h:9001", slot_count: 5461 }]
-    expect: [{ node: "h:9001" }]
-  - name: one is wanted, none is in sync, but config.origin is 10 (2)
-    given:
-      replication: [{ node: "h:9001", role: master, good_replicas: 0, replicas: 0 }]
-      config:
-        - { node: "h:9001", name: min-replicas-to-write, value: "1", origin: live }
-        - { node: "h:9001", name: min-replicas-max-lag, value: "10", origin: "10" }
-      shard: [{ master: "h:9001", slot_count: 5461 }]
-    expect: [{ node: "h:9001" }]
-  - name: one is wanted, none is in sync, but config.origin is 10 (2), and one more config with value empty
-    given:
-      replication: [{ node: "h:9001", role: master, good_replicas: 0, replicas: 0 }]
-      config:
-        - { node: "h:9001", name: min-replicas-to-write, value: "1", origin: live }
-        - { node: "h:9001", name: min-replicas-max-lag, value: "10", origin: "10" }
-        - { node: "h:9001", name: min-replicas-max-lag, value: "", origin: live }
-      shard: [{ master: "h:9001", slot_count: 5461 }]
-    expect: []
-  - name: "one is wanted, none is in sync, but config.node is h:9999 (2), and one more config with value empty"
-    given:
-      replication: [{ node: "h:9001", role: master, good_replicas: 0, replicas: 0 }]
-      config:
-        - { node: "h:9001", name: min-replicas-to-write, value: "1", origin: live }
-        - { node: "h:9999", name: min-replicas-max-lag, value: "10", origin: live }
-        - { node: "h:9001", name: min-replicas-max-lag, value: "", origin: live }
-      shard: [{ master: "h:9001", slot_count: 5461 }]
-    expect: []
-  - name: "needs CAST(c.value AS INTEGER) > 0"
-    given:
-      replication: [{ node: "h:9001", role: "master", replicas: 0, good_replicas: -1 }]
-      config: [{ node: "h:9001", name: "min-replicas-to-write", value: "0", origin: "live" }]
-      shard: [{ master: "h:9001", slot_count: 5461 }]
-    expect: []
+      traffic_error: [{ client: app, node: "m:1", code: NOREPLICAS, count: 3 }]
+      flow:
+        - { stream: 1, client_host: left, server: "m:1", kind: replication, closed_by: client, last_frame: 10,
+            last_at: t1 }
+        - { stream: 2, client_host: back, server: "m:1", kind: replication, closed_by: client, last_frame: 20 }
+        - { stream: 3, client_host: back, server: "m:1", kind: replication, last_frame: 90 }
+        - { stream: 4, client_host: left, server: "m:2", kind: replication, closed_by: client, last_frame: 50 }
+        - { stream: 5, client_host: left, server: "m:1", kind: client, closed_by: client, last_frame: 60 }
+    expect: [{ node: "m:1", replica: left, left_at: t1, why: replica_left }]

@@ -15,12 +15,15 @@ sql: |
   FROM setting AS s
   -- 0 is the default and a choice; where most masters have another value it is an omission.
   WHERE s.least = 0 AND (SELECT COUNT(*) FROM setting AS o WHERE o.least > 0) * 2 > (SELECT COUNT(*) FROM setting)
-message: "{node:node} accepts writes without any replica; {masters_with} of {masters} masters require at least {usual:plural(replica)}"
+message: >-
+  {node:node} accepts writes without any replica; {masters_with} of {masters} masters require at least
+  {usual:plural(replica)}
 impact: "in a partition it keeps accepting writes that are lost when the other side promotes its replica"
 explain: |
-  With min-replicas-to-write N a master refuses writes while fewer than N replicas are connected and no more than min-replicas-max-lag
-  seconds behind. It limits what a partition can cost, at the price of availability. It is a policy of the whole cluster: a shard
-  without it, usually after a failover to a replica with another config, breaks the guarantee for its keys.
+  With min-replicas-to-write N a master refuses writes while fewer than N replicas are connected and no more than
+  min-replicas-max-lag seconds behind. It limits what a partition can cost, at the price of availability. It is a policy
+  of the whole cluster: a shard without it, usually after a failover to a replica with another config, breaks the
+  guarantee for its keys.
 explains: []
 evidence:
   - { node: node, config: min-replicas-to-write }
@@ -36,7 +39,7 @@ fix:
         redis-cli -u redis://{node} CONFIG REWRITE
       Undo: CONFIG SET min-replicas-to-write 0
 tests:
-  - name: two of three want a replica
+  - name: two of three require a replica
     given:
       shard: [{ master: "h:9001" }, { master: "h:9002" }, { master: "h:9003" }]
       config:

@@ -5,16 +5,16 @@ key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s
 sql: |
-  SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.rung AS rung, c.source AS source, c.text AS text,
-    c.count AS times, d.path AS folder, d.free_bytes AS free_bytes
+  SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.rung AS rung, c.source AS source,
+    c.text AS text, c.count AS times, d.path AS folder, d.free_bytes AS free_bytes
   FROM broken_contact AS c
   LEFT JOIN disk AS d ON d.node = c.origin
-  WHERE c.purpose = 'replication' AND c.result = 'no_room'
+  WHERE c.result = 'no_room'
 message: "{replica:node} gets a full sync from {master:node} and can't write it to its disk"
 impact: "the replica has no data and retries at once, which costs its master a full sync each time"
 explain: |
-  A full sync is first written to a file in the replica's data folder, and loaded from there. If the disk is full, or the folder is not writable,
-  the replica gives up, and requests another full sync.
+  A full sync is first written to a file in the replica's data folder, and loaded from there. If the disk is full, or
+  the folder is not writable, the replica gives up, and requests another full sync.
   By hand: the replica's log mentions the "DB dump file needed for MASTER <-> REPLICA synchronization".
 explains:
   - replication/link-flapping
@@ -32,16 +32,17 @@ references:
   - "src/replication.c"
 fix:
   - advice: |
-      Free space on the disk of {replica}, or give it another folder (CONFIG SET dir PATH). From 6.0 on a replica can load the RDB without a
-      file, if it has the memory for both:
+      Free space on the disk of {replica}, or give it another folder (CONFIG SET dir PATH). From 6.0 on a replica can
+      load the RDB without a file, if it has the memory for both:
         redis-cli -u redis://{replica} CONFIG SET repl-diskless-load on-empty-db
 tests:
   - name: the disk is full
     given:
-      broken_contact: [{ origin: "h:4", target: "h:1", purpose: replication, rung: data, result: no_room, source: x, text: t, count: 307 }]
-      disk: [{ node: "h:4", path: /d, free_bytes: 0 }]
+      broken_contact:
+        - { origin: "h:4", target: "h:1", purpose: replication, rung: data, result: no_room, source: x, text: t,
+            count: 307 }
+      disk: [{ node: "h:4", path: /d, free_bytes: 0 }, { node: "h:1", path: /m, free_bytes: 9000 }]
     expect: [{ replica: "h:4", folder: /d, times: 307 }]
   - name: the link is down for another reason
-    given:
-      broken_contact: [{ origin: "h:4", target: "h:1", purpose: replication, rung: data, result: down }]
+    given: { broken_contact: [{ origin: "h:4", target: "h:1", purpose: replication, rung: data, result: down }] }
     expect: []

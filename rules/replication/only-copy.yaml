@@ -4,13 +4,14 @@ harm: loss
 applies: ">=3.0"
 key: [replica]
 subjects: { replica: from, master: to }
+confirm: 1s
 sql: |
   SELECT c.node AS replica, c.master AS master, c.keys AS keys, m.keys AS master_keys, c.replid AS replid,
     c.offset AS offset, m.replid AS master_replid, m.offset AS master_offset, m.loaded AS loaded,
     IIF(p.is_proved, NULL, 'warning') AS severity,
-    CASE WHEN NOT p.is_proved THEN 'may hold data that'
-      WHEN c.holds_master IN ('contained', 'presumed') THEN 'holds the only copy of data that'
-      ELSE 'has diverged from its master: it holds data that' END AS how
+    CASE WHEN NOT p.is_proved THEN 'unproved'
+      WHEN c.holds_master IN ('contained', 'presumed') THEN 'only_copy'
+      ELSE 'diverged' END AS how
   FROM copy AS c
   JOIN copy AS m ON m.node = c.master AND m.place = 'memory'
   JOIN replica_link AS l ON l.node = c.node AND l.status = 'down' AND l.syncing = 0
@@ -21,9 +22,13 @@ sql: |
     FROM copy AS a JOIN copy AS b ON b.node = a.master
   ) AS p ON p.node = c.node
   WHERE c.in_master = 'lacking'
-confirm: 1s
 message: "{replica:node} ({keys:plural(key)}) {how} {master:node} ({master_keys:plural(key)}) lacks"
 impact: "only the broken link keeps that data: as soon as the replica reaches its master, a full sync replaces it"
+words:
+  how:
+    unproved: may hold data that
+    only_copy: holds the only copy of data that
+    diverged: "has diverged from its master: it holds data that"
 explain: |
   A replica that reconnects becomes an exact copy of its master, whatever either of them holds. A master that restarts
   empty, or from an older snapshot, does not continue the history that the replica has followed. So repairing the
@@ -56,14 +61,14 @@ tests:
         - { node: "h:1", place: memory, keys: 0 }
         - { node: "h:2", master: "h:1", place: memory, keys: 190, in_master: lacking, holds_master: contained }
       replica_link: [{ node: "h:2", master: "h:1", status: down, syncing: 0 }]
-    expect: [{ replica: "h:2", master: "h:1", keys: 190, how: holds the only copy of data that }]
+    expect: [{ replica: "h:2", master: "h:1", keys: 190, how: only_copy }]
   - name: the master has taken writes since
     given:
       copy:
         - { node: "h:1", place: memory, keys: 5 }
         - { node: "h:2", master: "h:1", place: memory, keys: 190, in_master: lacking, holds_master: lacking }
       replica_link: [{ node: "h:2", master: "h:1", status: down, syncing: 0 }]
-    expect: [{ replica: "h:2", how: "has diverged from its master: it holds data that" }]
+    expect: [{ replica: "h:2", how: diverged }]
   - name: ahead of the master, perhaps only by the messages of Sentinels
     given:
       sentinel: [{ node: "h:26379" }]
@@ -71,7 +76,7 @@ tests:
         - { node: "h:1", place: memory, keys: 200, loaded: rdb }
         - { node: "h:2", master: "h:1", place: memory, keys: 190, in_master: lacking, holds_master: lacking }
       replica_link: [{ node: "h:2", master: "h:1", status: down, syncing: 0 }]
-    expect: [{ replica: "h:2", severity: warning, how: may hold data that }]
+    expect: [{ replica: "h:2", severity: warning, how: unproved }]
   - name: nothing is proved
     given:
       copy:
@@ -81,9 +86,7 @@ tests:
     expect: []
   - name: the master is stopped, and may never come back
     given:
-      copy:
-        - { node: "h:1", place: none }
-        - { node: "h:2", master: "h:1", place: memory, keys: 190, in_master: lacking }
+      copy: [{ node: "h:1", place: none }, { node: "h:2", master: "h:1", place: memory, keys: 190, in_master: lacking }]
       replica_link: [{ node: "h:2", master: "h:1", status: down, syncing: 0 }]
     expect: []
   - name: the sync has begun

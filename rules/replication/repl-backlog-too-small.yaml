@@ -2,28 +2,32 @@ title: The replication backlog is too small for a short interruption
 severity: warning
 harm: later
 applies: ">=3.0"
+replaces: [traffic/backlog-too-small]
 key: [node]
 subjects: [node]
 topics: [repl-backlog-size]
 sql: |
-  SELECT r.node AS node, r.backlog_bytes AS backlog_bytes, a.partial_syncs_refused AS refused, r.offset / p.uptime_seconds AS rate,
-    MAX(1048576, r.offset / p.uptime_seconds * 120) AS wanted
+  SELECT r.node AS node, r.backlog_bytes AS backlog_bytes, a.partial_syncs_refused AS refused,
+    r.offset / p.uptime_seconds AS rate, MAX(1048576, r.offset / p.uptime_seconds * 120) AS wanted
   FROM replication AS r
   JOIN process AS p ON p.node = r.node AND p.uptime_seconds > 0
   LEFT JOIN activity AS a ON a.node = r.node
-  LEFT JOIN log_event AS e ON e.node = r.node AND e.kind = 'backlog-too-short' AND e.age_seconds < 600 AND e.since_start IS NOT 0
+  LEFT JOIN log_event AS e ON e.node = r.node AND e.kind = 'backlog-too-short' AND e.age_seconds < 600
+    AND e.since_start IS NOT 0
   WHERE r.role = 'master' AND r.replicas > 0
     AND (
       -- Less than the servers' default of 1 MB.
       r.backlog_bytes < 1048576
       -- It holds less than a minute of the mean write rate, and replicas have come back too late for it.
-      OR (a.partial_syncs_refused > 2 AND (p.uptime_seconds >= 3600 OR e.recent_count > 2) AND r.offset / p.uptime_seconds * 60 > r.backlog_bytes)
+      OR (a.partial_syncs_refused > 2 AND (p.uptime_seconds >= 3600 OR e.recent_count > 2)
+        AND r.offset / p.uptime_seconds * 60 > r.backlog_bytes)
     )
 message: "{node:node} keeps {backlog_bytes:bytes} of its writes for replicas that were disconnected"
 impact: "after a short interruption a replica needs a full sync, which costs a fork and the transfer of all data"
 explain: |
-  The backlog holds the newest writes. A replica that was away for a moment gets what it missed from there; if it missed more
-  than the backlog holds, all data is sent again. It should hold the writes of at least a minute.
+  The backlog holds the newest writes. A replica that was away for a moment gets what it missed from there; if it missed
+  more than the backlog holds, all data is sent again. It should hold the writes of at least a minute. In a capture, a
+  PSYNC with the master's own replication id is then answered with FULLRESYNC.
   By hand: sync_partial_err in INFO stats counts replicas that came too late.
 explains:
   - config/running-differs-from-file
@@ -34,9 +38,11 @@ evidence:
 falsepositives:
   - "A refused partial sync at the first attachment of a replica."
   - "A small backlog on a master that nobody writes to."
+  - "A master that was restarted: its id has changed."
 references:
   - "redis/redis#13404"
   - "redis/redis#11534"
+  - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - title: "keep {wanted:bytes} of writes on {node}"
     risk: safe
@@ -45,6 +51,27 @@ fix:
     undo: [CONFIG, SET, repl-backlog-size, "{backlog_bytes}"]
     check: { gone_within: 10s }
   - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
+cases:
+  capture:
+    harm: now
+    sql: |
+      SELECT r.master AS node, r.replica || COALESCE(':' || r.replica_port, '') AS replica, COUNT(*) AS count,
+        MIN(r.frame) AS frame, r.offset - r.asked_offset AS missed, r.stream AS stream
+      FROM resync AS r
+      WHERE r.answer = 'full' AND r.asked_replid = r.replid AND r.asked_offset > 0
+      GROUP BY r.master
+    message: >-
+      {replica:node} asked {node:node} to resume but got a full sync: {missed:bytes} were missed, more than the backlog
+      held, frame {frame}
+    explains:
+      - traffic/full-resync-loop
+    evidence:
+      - source: "{replica:node} to {node:node}"
+        text: "PSYNC with the master's own id answered FULLRESYNC: frame {frame}, tcp.stream eq {stream}"
+    fix:
+      - advice: |
+          Size the backlog for the writes of the longest outage, for example a minute:
+            redis-cli -u redis://{node} CONFIG SET repl-backlog-size 256mb
 tests:
   - name: sixteen kilobytes
     given:
@@ -68,8 +95,9 @@ tests:
       replication: [{ node: "h:9001", role: master, replicas: 0, backlog_bytes: 16384, offset: 1000 }]
       process: [{ node: "h:9001", uptime_seconds: 60 }]
     expect: []
-  - name: the default
+  - name: in a capture, the same history
     given:
-      replication: [{ node: "h:9001", role: master, replicas: 1, backlog_bytes: 1048576, offset: 1000 }]
-      process: [{ node: "h:9001", uptime_seconds: 60 }]
-    expect: []
+      resync:
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: full, asked_replid: abc, asked_offset: 100,
+            replid: abc, offset: 90100, frame: 9, stream: 1 }
+    expect: [{ case: capture, replica: "d:7004", node: "a:7001", count: 1, missed: 90000 }]

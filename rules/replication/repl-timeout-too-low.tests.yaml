@@ -1,19 +1,10 @@
 tests:
-  - name: "shorter than the period, but config.node is h:9999"
+  - name: the values conflict only between two nodes, or with a file
     given:
       config:
-        - { node: "h:9999", name: repl-timeout, value: "5", origin: live }
-        - { node: "h:9001", name: repl-ping-replica-period, value: "10", origin: live }
-    expect: []
-  - name: shorter than the period, but config.origin is repl-ping-replica-period
-    given:
-      config:
-        - { node: "h:9001", name: repl-timeout, value: "5", origin: repl-ping-replica-period }
-        - { node: "h:9001", name: repl-ping-replica-period, value: "10", origin: live }
-    expect: []
-  - name: shorter than the period, but config.origin is repl-ping-replica-period (2)
-    given:
-      config:
-        - { node: "h:9001", name: repl-timeout, value: "5", origin: live }
-        - { node: "h:9001", name: repl-ping-replica-period, value: "10", origin: repl-ping-replica-period }
+        - { node: "h:1", name: repl-timeout, value: "8", origin: live }
+        - { node: "h:1", name: repl-timeout, value: "1", origin: /1.conf }
+        - { node: "h:1", name: repl-ping-replica-period, value: "2", origin: live }
+        - { node: "h:1", name: repl-ping-replica-period, value: "10", origin: /1.conf }
+        - { node: "g:1", name: repl-ping-replica-period, value: "10", origin: live }
     expect: []

@@ -9,11 +9,13 @@ sql: |
   FROM config AS t
   JOIN config AS p ON p.node = t.node AND p.origin = 'live' AND p.name = 'repl-ping-replica-period'
   WHERE t.origin = 'live' AND t.name = 'repl-timeout' AND CAST(t.value AS INTEGER) <= CAST(p.value AS INTEGER)
-message: "{node:node} drops a replication link after {timeout_seconds:duration}, but the master pings every {ping_seconds:duration}"
+message: >-
+  {node:node} drops a replication link after {timeout_seconds:duration}, but the master pings every
+  {ping_seconds:duration}
 impact: "on an idle link replication breaks and resumes all the time"
 explain: |
-  A master without writes sends a ping every repl-ping-replica-period seconds. If repl-timeout is not longer, an idle link
-  is considered dead. It should be several times as long.
+  A master without writes sends a ping every repl-ping-replica-period seconds. If repl-timeout is not longer, an idle
+  link is considered dead. It should be several times as long.
 explains:
   - replication/link-flapping
   - config/running-differs-from-file

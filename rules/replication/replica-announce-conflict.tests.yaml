@@ -1,50 +1,13 @@
 tests:
-  - name: another address, but config.origin is empty
+  - name: each node agrees with itself, whatever its file says, and a new node has not joined yet
     given:
       config:
-        - { node: "h:9004", name: replica-announce-ip, value: x, origin: "" }
-        - { node: "h:9004", name: cluster-announce-ip, value: "y", origin: live }
-      node: [{ node: "h:9004", host: h, port: 9004, known_nodes: 6 }]
-    expect: []
-  - name: "another address, but config.node is h:9999"
-    given:
-      config:
-        - { node: "h:9004", name: replica-announce-ip, value: x, origin: live }
-        - { node: "h:9999", name: cluster-announce-ip, value: "y", origin: live }
-      node: [{ node: "h:9004", host: h, port: 9004, known_nodes: 6 }]
-    expect: []
-  - name: another address, but config.name is bind
-    given:
-      config:
-        - { node: "h:9004", name: replica-announce-ip, value: x, origin: live }
-        - { node: "h:9004", name: bind, value: "y", origin: live }
-      node: [{ node: "h:9004", host: h, port: 9004, known_nodes: 6 }]
-    expect: []
-  - name: another address, but config.origin is empty (2)
-    given:
-      config:
-        - { node: "h:9004", name: replica-announce-ip, value: x, origin: live }
-        - { node: "h:9004", name: cluster-announce-ip, value: "y", origin: "" }
-      node: [{ node: "h:9004", host: h, port: 9004, known_nodes: 6 }]
-    expect: []
-  - name: "another address, but node.node is h:9999"
-    given:
-      config:
-        - { node: "h:9004", name: replica-announce-ip, value: x, origin: live }
-        - { node: "h:9004", name: cluster-announce-ip, value: "y", origin: live }
-      node: [{ node: "h:9999", host: h, port: 9004, known_nodes: 6 }]
-    expect: []
-  - name: another address, but node.known_nodes is 0
-    given:
-      config:
-        - { node: "h:9004", name: replica-announce-ip, value: x, origin: live }
-        - { node: "h:9004", name: cluster-announce-ip, value: "y", origin: live }
-      node: [{ node: "h:9004", host: h, port: 9004, known_nodes: 0 }]
-    expect: []
-  - name: another address, but config.name is cluster-announce-ip
-    given:
-      config:
-        - { node: "h:9004", name: cluster-announce-ip, value: x, origin: live }
-        - { node: "h:9004", name: cluster-announce-ip, value: "y", origin: live }
-      node: [{ node: "h:9004", host: h, port: 9004, known_nodes: 6 }]
+        - { node: "h:1", name: replica-announce-ip, value: x, origin: live }
+        - { node: "h:1", name: replica-announce-ip, value: old, origin: /1.conf }
+        - { node: "h:1", name: cluster-announce-ip, value: x, origin: live }
+        - { node: "h:1", name: cluster-announce-ip, value: old, origin: /1.conf }
+        - { node: "h:1", name: cluster-announce-port, value: "7000", origin: live }
+        - { node: "new:1", name: replica-announce-ip, value: x, origin: live }
+        - { node: "new:1", name: cluster-announce-ip, value: z, origin: live }
+      node: [{ node: "h:1", host: h, port: 1, known_nodes: 6 }, { node: "new:1", host: new, port: 1, known_nodes: 1 }]
     expect: []

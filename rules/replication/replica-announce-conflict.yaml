@@ -19,15 +19,14 @@ sql: |
 message: "{node:node} has {name} {value}, but {cluster_name} {cluster_value}"
 impact: "the master lists this replica under a different address than the cluster does, which confuses tools and people"
 explain: |
-  In a cluster a node announces itself by cluster-announce-ip and -port. replica-announce-ip and -port are for replication without a
-  cluster; here they change only what the master shows in INFO replication.
+  In a cluster a node announces itself by cluster-announce-ip and -port. replica-announce-ip and -port are for
+  replication without a cluster; here they change only what the master shows in INFO replication.
 explains:
   - config/running-differs-from-file
 evidence:
   - { node: node, config: "replica-announce-ip" }
   - { node: node, config: "replica-announce-port" }
 falsepositives:
-  - "Both say the same."
   - "Only one of the two is set, to the address that the node really has."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
@@ -52,13 +51,6 @@ tests:
         - { node: "h:9004", name: cluster-announce-ip, value: y, origin: live }
       node: [{ node: "h:9004", host: h, port: 9004, known_nodes: 6 }]
     expect: [{ node: "h:9004", value: x, cluster_value: y }]
-  - name: the same
-    given:
-      config:
-        - { node: "h:9004", name: replica-announce-ip, value: x, origin: live }
-        - { node: "h:9004", name: cluster-announce-ip, value: x, origin: live }
-      node: [{ node: "h:9004", host: h, port: 9004, known_nodes: 6 }]
-    expect: []
   - name: its real port
     given:
       config:

@@ -15,8 +15,9 @@ sql: |
 message: "{node:node} disconnects replicas at {limit_bytes:bytes}, but keeps a backlog of {backlog_bytes:bytes}"
 impact: "a replica is disconnected while it catches up from the backlog, and starts a full sync"
 explain: |
-  client-output-buffer-limit for replicas limits the data queued for one of them. A replica that comes back gets up to a whole
-  backlog at once. If that exceeds the limit it is disconnected and comes back for a full sync, which fills the buffer even more.
+  client-output-buffer-limit for replicas limits the data queued for one of them. A replica that comes back gets up to a
+  whole backlog at once. If that exceeds the limit it is disconnected and comes back for a full sync, which fills the
+  buffer even more.
   By hand: CONFIG GET client-output-buffer-limit and repl-backlog-size.
 explains:
   - replication/link-flapping
@@ -49,7 +50,7 @@ tests:
       output_limit:
         - { node: "h:9001", kind: replica, hard_bytes: 1048576 }
         - { node: "h:9001", kind: pubsub, hard_bytes: 1 }
-      replication: [{ node: "h:9001", backlog_bytes: 268435456 }]
+      replication: [{ node: "h:9001", backlog_bytes: 268435456 }, { node: "h:9002", backlog_bytes: 9000000 }]
     expect: [{ node: "h:9001", limit_bytes: 1048576 }]
   - name: the defaults
     given:

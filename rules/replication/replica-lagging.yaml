@@ -1,9 +1,13 @@
 title: A replica falls behind its master
 severity: warning
 applies: ">=3.0"
+replaces: [traffic/replica-silent, traffic/replica-lag]
 key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s
+parameters:
+  seconds: { default: 5, unit: "s", meaning: "time of silence from which a replica counts as silent" }
+  bytes: { default: 1048576, unit: "B", meaning: "bytes of the stream from which a replica counts as behind" }
 sql: |
   SELECT a.replica AS replica, a.node AS master, a.lag_seconds AS lag_seconds, a.lag_bytes AS lag_bytes
   FROM attached_replica AS a
@@ -13,38 +17,102 @@ sql: |
 message: "{replica:node} is {lag_bytes:bytes} behind {master:node}, last ACK {lag_seconds:duration} ago"
 impact: "if it takes over now, the writes that it has not received are lost"
 explain: |
-  A replica tells its master once a second what its offset is. This one is silent or far behind, in both samples: it is
+  A replica tells its master once a second what its offset is. This one is silent or far behind: it is
   paused (a slow command, a fork, swap), its machine is overloaded, or the network is too slow for the writes.
+  In a capture the lag is known only for a link whose start was seen.
   By hand: slave0: … offset= and lag= in INFO replication of the master.
 explains: []
 evidence:
-  - { source: "{master:node} INFO replication", text: "{replica}: {lag_bytes} bytes behind, {lag_seconds} s since its last ACK" }
+  - source: "{master:node} INFO replication"
+    text: "{replica}: {lag_bytes} bytes behind, {lag_seconds} s since its last ACK"
 falsepositives:
   - "A full sync is running."
   - "One acknowledgement that came late."
+  - "A replica that loads its first sync sends empty lines instead."
+  - "A capture with one direction of the link."
+  - "A second's worth of heavy writing."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
-      Check what the replica is doing: SLOWLOG GET, INFO commandstats, swap and load of its machine, then the network between the two.
+      Check what the replica is doing: SLOWLOG GET, INFO commandstats, swap and load of its machine, then the network
+      between the two.
+cases:
+  silent:
+    title: A replica has stopped sending ACKs
+    severity: error
+    sql: |
+      SELECT r.replica || COALESCE(':' || r.replica_port, '') AS replica, r.master AS master, f.stream AS stream,
+        f.last_frame AS frame, r.acks AS acks,
+        CAST(CASE WHEN r.answer = 'unknown' THEN f.seconds ELSE r.ack_seconds END AS INTEGER) AS seconds
+      FROM resync AS r
+      JOIN flow AS f ON f.stream = r.stream AND f.one_sided = 0 AND f.holes = 0
+      WHERE r.answer IN ('full', 'partial', 'sync', 'unknown') AND COALESCE(r.transfer_finished, 1) = 1
+        -- One ACK a second; less than a third of them is a replica that was stalled for most of the time.
+        -- Where the start was seen, the transfer and the time to load it do not count.
+        AND (
+          CASE WHEN r.answer = 'unknown' THEN f.seconds ELSE r.ack_seconds END >= MAX(:seconds * 2, r.acks * 3 + 0.001)
+          -- It did at first, and then no more.
+          OR r.silent_seconds >= :seconds AND f.closed_by IS NULL
+        )
+    message: >-
+      {replica:node} rarely or no longer acknowledges what {master:node} sends: {acks:plural(time)} in
+      {seconds:duration}, stream {stream}
+    impact: "the master drops it after repl-timeout; it is behind, and may not take over"
+    explains: [traffic/noreplicas, traffic/wait-times-out]
+    evidence:
+      - source: "{replica:node} to {master:node}"
+        text: "REPLCONF ACK {acks:plural(time)} in {seconds:duration}: tcp.stream eq {stream}, last packet {frame}"
+  capture:
+    sql: |
+      SELECT r.replica || COALESCE(':' || r.replica_port, '') AS replica, r.master AS master,
+        MAX(r.lag_last_bytes) AS bytes, MAX(r.lag_max_bytes) AS most, MAX(r.acks) AS acks, MIN(r.stream) AS stream
+      FROM resync AS r
+      WHERE r.lag_last_bytes >= :bytes AND r.acks >= 2
+      GROUP BY r.replica, r.replica_port, r.master
+    message: "{replica:node} is {bytes:bytes} behind {master:node} at its last ACK"
+    explains: [traffic/wait-times-out, traffic/keys-missing]
+    evidence:
+      - source: "{replica:node} to {master:node}"
+        text: >-
+          REPLCONF ACK {acks:plural(time)}: {bytes:bytes} behind at the last, {most:bytes} at most, tcp.stream eq
+          {stream}
 tests:
   - name: silent for half a minute
     given:
-      attached_replica: [{ node: "h:9001", replica: "h:9004", state: online, member: 1, lag_seconds: 30, lag_bytes: 500 }]
+      attached_replica:
+        - { node: "h:9001", replica: "h:9004", state: online, member: 1, lag_seconds: 30, lag_bytes: 500 }
     expect: [{ replica: "h:9004", master: "h:9001", lag_seconds: 30 }]
   - name: far behind
     given:
-      attached_replica: [{ node: "h:9001", replica: "h:9004", state: online, member: 1, lag_seconds: 1, lag_bytes: 90000000 }]
+      attached_replica:
+        - { node: "h:9001", replica: "h:9004", state: online, member: 1, lag_seconds: 1, lag_bytes: 90000000 }
     expect: [{ replica: "h:9004" }]
   - name: a full sync
     given:
-      attached_replica: [{ node: "h:9001", replica: "h:9004", state: send_bulk, member: 1, lag_seconds: 30, lag_bytes: 90000000 }]
+      attached_replica:
+        - { node: "h:9001", replica: "h:9004", state: send_bulk, member: 1, lag_seconds: 30, lag_bytes: 90000000 }
     expect: []
   - name: as usual
     given:
-      attached_replica: [{ node: "h:9001", replica: "h:9004", state: online, member: 1, lag_seconds: 1, lag_bytes: 500 }]
+      attached_replica:
+        - { node: "h:9001", replica: "h:9004", state: online, member: 1, lag_seconds: 1, lag_bytes: 500 }
     expect: []
-  - name: a stranger
+  - name: a replica that is not a member
     given:
-      attached_replica: [{ node: "h:9001", replica: "x:9004", state: online, member: 0, lag_seconds: 30, lag_bytes: 500 }]
+      attached_replica:
+        - { node: "h:9001", replica: "x:9004", state: online, member: 0, lag_seconds: 30, lag_bytes: 500 }
     expect: []
+  - name: in a capture, it stopped six seconds before the end
+    given:
+      resync:
+        - { replica: b, replica_port: 7002, master: "a:7001", answer: full, acks: 9, ack_seconds: 15.0,
+            silent_seconds: 6.0, stream: 1 }
+      flow: [{ stream: 1, one_sided: 0, holes: 0, seconds: 15.0, last_frame: 90 }]
+    expect: [{ case: silent, replica: "b:7002", acks: 9 }]
+  - name: in a capture, two megabytes
+    given:
+      resync:
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: full, lag_last_bytes: 2000000,
+            lag_max_bytes: 3000000, acks: 5, stream: 1 }
+    expect: [{ case: capture, replica: "d:7004", master: "a:7001", bytes: 2000000, most: 3000000 }]

@@ -7,14 +7,17 @@ subjects: { replica: from, master: to }
 topics: [maxmemory]
 sql: |
   SELECT m.node AS replica, m.master AS master, r.limit_bytes AS limit_bytes, w.limit_bytes AS master_limit_bytes,
-    w.used_bytes AS master_used_bytes, i.value AS ignored
+    w.used_bytes AS master_used_bytes
   FROM member AS m
   JOIN memory AS r ON r.node = m.node
   JOIN memory AS w ON w.node = m.master
-  LEFT JOIN config AS i ON i.node = m.node AND i.origin = 'live' AND i.name = 'replica-ignore-maxmemory'
-  WHERE m.role = 'replica' AND r.limit_bytes > 0 AND (w.limit_bytes = 0 OR w.limit_bytes > r.limit_bytes)
-message: "{replica:node} has maxmemory {limit_bytes:bytes}, its master {master:node} has {master_limit_bytes:bytes} (0 B: no limit)"
-impact: "when it takes over it evicts keys or refuses writes at once; before 5.0, or with replica-ignore-maxmemory no, it already evicts keys"
+  WHERE r.limit_bytes > 0 AND (w.limit_bytes = 0 OR w.limit_bytes > r.limit_bytes)
+message: >-
+  {replica:node} has maxmemory {limit_bytes:bytes}, its master {master:node} has {master_limit_bytes:bytes} (0 B: no
+  limit)
+impact: >-
+  when it takes over it evicts keys or refuses writes at once; before 5.0, or with replica-ignore-maxmemory no, it
+  already evicts keys
 explain: |
   A replica ignores maxmemory (5.0+) so that it holds the same keys as its master. The limit applies as soon as
   it becomes the master. If its limit is smaller than the data, the failover is followed by evictions, or by OOM errors.
@@ -47,28 +50,20 @@ tests:
   - name: half of the master's
     given:
       member: [{ node: "h:9004", role: replica, master: "h:9001" }]
-      memory:
-        - { node: "h:9004", limit_bytes: 50 }
-        - { node: "h:9001", limit_bytes: 100 }
+      memory: [{ node: "h:9004", limit_bytes: 50 }, { node: "h:9001", limit_bytes: 100 }]
     expect: [{ replica: "h:9004", limit_bytes: 50, master_limit_bytes: 100 }]
   - name: the master has no limit
     given:
       member: [{ node: "h:9004", role: replica, master: "h:9001" }]
-      memory:
-        - { node: "h:9004", limit_bytes: 50 }
-        - { node: "h:9001", limit_bytes: 0 }
+      memory: [{ node: "h:9004", limit_bytes: 50 }, { node: "h:9001", limit_bytes: 0 }]
     expect: [{ replica: "h:9004" }]
   - name: equal
     given:
       member: [{ node: "h:9004", role: replica, master: "h:9001" }]
-      memory:
-        - { node: "h:9004", limit_bytes: 100 }
-        - { node: "h:9001", limit_bytes: 100 }
+      memory: [{ node: "h:9004", limit_bytes: 100 }, { node: "h:9001", limit_bytes: 100 }]
     expect: []
   - name: the replica has no limit
     given:
       member: [{ node: "h:9004", role: replica, master: "h:9001" }]
-      memory:
-        - { node: "h:9004", limit_bytes: 0 }
-        - { node: "h:9001", limit_bytes: 100 }
+      memory: [{ node: "h:9004", limit_bytes: 0 }, { node: "h:9001", limit_bytes: 100 }]
     expect: []

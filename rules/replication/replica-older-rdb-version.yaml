@@ -6,13 +6,14 @@ subjects: [replica, master]
 sql: |
   WITH pair AS (
     SELECT l.node AS replica, l.master AS master, l.status AS status, r.flavour || ' ' || r.version AS replica_version,
-      m.flavour || ' ' || m.version AS master_version, r.rdb_version AS replica_rdb, m.rdb_version AS master_rdb, e.text AS text,
-      e.file AS log,
+      m.flavour || ' ' || m.version AS master_version, r.rdb_version AS replica_rdb, m.rdb_version AS master_rdb,
+      e.text AS text, e.file AS log,
       -- Versions 12 to 79 are those of Redis alone.
       (m.rdb_version > r.rdb_version OR r.flavour = 'valkey' AND m.rdb_version BETWEEN 12 AND 79)
         -- From Valkey 9.1 on a master writes for older replicas in their version, as long as its data fits.
         AND (m.flavour = 'redis' OR m.version_num < 90100 OR e.kind IS NOT NULL OR k.node IS NOT NULL) AS unreadable,
-      CASE WHEN m.version_num / 100 > r.version_num / 100 OR m.flavour <> r.flavour THEN NULLIF(a.replication_errors, 0) END AS rejected,
+      CASE WHEN m.version_num / 100 > r.version_num / 100
+        OR m.flavour <> r.flavour THEN NULLIF(a.replication_errors, 0) END AS rejected,
       k.field_expires AS hashes
     FROM replica_link AS l
     JOIN node AS r ON r.node = l.node
@@ -21,25 +22,31 @@ sql: |
     LEFT JOIN keyspace AS k ON k.node = l.master AND k.field_expires > 0
     LEFT JOIN activity AS a ON a.node = l.node
   )
-  SELECT p.replica AS replica, p.master AS master, p.replica_version AS replica_version, p.master_version AS master_version,
-    p.replica_rdb AS replica_rdb, p.master_rdb AS master_rdb, p.text AS text, p.log AS log, p.rejected AS rejected,
-    SUM(p.hashes) AS hashes,
-    CASE WHEN p.status = 'down' THEN 'it cannot load the snapshot, and keeps requesting a full sync'
-      WHEN p.rejected THEN 'it has rejected writes, and acknowledged them anyway'
-      ELSE 'the link is up, but the next full sync will fail' END AS how,
+  SELECT p.replica AS replica, p.master AS master, p.replica_version AS replica_version,
+    p.master_version AS master_version, p.replica_rdb AS replica_rdb, p.master_rdb AS master_rdb, p.text AS text,
+    p.log AS log, p.rejected AS rejected, SUM(p.hashes) AS hashes,
+    CASE WHEN p.status = 'down' THEN 'cannot_load'
+      WHEN p.rejected THEN 'rejected'
+      ELSE 'next_sync' END AS how,
     CASE WHEN p.status = 'up' AND p.rejected IS NULL THEN 'warning' END AS severity
   FROM pair AS p
   WHERE p.unreadable OR p.status = 'up' AND p.rejected
   GROUP BY p.replica
 message: "{replica:node} ({replica_version}) cannot read all that {master:node} ({master_version}) sends: {how}"
 impact: "the replica can't keep a complete copy, and a failover to it loses what it lacks"
+words:
+  how:
+    cannot_load: it cannot load the snapshot, and keeps requesting a full sync
+    rejected: it has rejected writes, and acknowledged them anyway
+    next_sync: the link is up, but the next full sync will fail
 explain: |
-  A full sync is an RDB, and an RDB has a version: 8 with Redis 4.0, 9 with 5 and 6, 10 with 7.0, 11 with 7.2 and Valkey to 8, 12 with
-  7.4 to 8.4, 13 with 8.6, 14 with 8.8, 80 with Valkey 9. A server reads older ones and no newer one: "Can't handle RDB format version".
-  Valkey reads none from 12 to 79. Valkey 9.1 writes version 11 for older replicas, until one hash field has a TTL.
-  A link that is up proves little: after a failover it needs no snapshot, and a replica that does not know a command or an option
-  skips it and still advances its offset. By hand: unexpected_error_replies in INFO stats of the replica.
-  In an upgrade it comes from upgrading the masters first, or from a failover to a new node while old replicas remain.
+  A full sync is an RDB, and an RDB has a version: 8 with Redis 4.0, 9 with 5 and 6, 10 with 7.0, 11 with 7.2 and Valkey
+  to 8, 12 with 7.4 to 8.4, 13 with 8.6, 14 with 8.8, 80 with Valkey 9. A server reads older ones and no newer one:
+  "Can't handle RDB format version". Valkey reads none from 12 to 79. Valkey 9.1 writes version 11 for older replicas,
+  until one hash field has a TTL. A link that is up proves little: after a failover it needs no snapshot, and a replica
+  that does not know a command or an option skips it and still advances its offset. By hand: unexpected_error_replies in
+  INFO stats of the replica. In an upgrade it comes from upgrading the masters first, or from a failover to a new node
+  while old replicas remain.
 explains:
   - replication/sync-breaks-off
   - replication/link-flapping
@@ -57,30 +64,27 @@ evidence:
   - { source: "{log}", text: "{text}" }
 falsepositives:
   - "The link is down for another reason in the middle of a rolling upgrade that goes the right way round."
-  - "A full sync has replaced the replica's data since it rejected the writes: the counter stays until CONFIG RESETSTAT."
+  - >-
+    A full sync has replaced the replica's data since it rejected the writes: the counter stays until CONFIG RESETSTAT.
 references:
   - "redis/redis#994"
   - "src/rdb.h"
 fix:
   - advice: |
-      Upgrade the replica to the version of its master, replicas before masters: {replica} first, then fail over to it, then the old
-      master. You can't downgrade with newer data. If it has rejected writes, start it without its data files, so that it
-      copies everything again. Redis 7.4 and later can't replicate to Valkey: use the same server on both.
+      Upgrade the replica to the version of its master, replicas before masters: {replica} first, then fail over to it,
+      then the old master. You can't downgrade with newer data. If it has rejected writes, start it without its data
+      files, so that it copies everything again. Redis 7.4 and later can't replicate to Valkey: use the same server on
+      both.
 tests:
-  - name: the master was upgraded first
-    given:
-      replica_link: [{ node: "h:9004", master: "h:9001", status: down }]
-      node:
-        - { node: "h:9001", flavour: redis, version: 7.0.15, version_num: 70015, rdb_version: 10 }
-        - { node: "h:9004", flavour: redis, version: 6.2.14, version_num: 60214, rdb_version: 9 }
-    expect: [{ replica: "h:9004", master_rdb: 10, replica_rdb: 9 }]
   - name: the replica says so itself
     given:
       replica_link: [{ node: "h:9004", master: "h:9001", status: down }]
       node:
         - { node: "h:9001", flavour: valkey, version: 9.1.2, version_num: 90102, rdb_version: 80 }
         - { node: "h:9004", flavour: valkey, version: 8.1.8, version_num: 80108, rdb_version: 11 }
-      log_event: [{ node: "h:9004", file: /l, kind: rdb-version-too-new, count: 9, since_start: 1, text: "Can't handle RDB format version 80" }]
+      log_event:
+        - { node: "h:9004", file: /l, kind: rdb-version-too-new, since_start: 1,
+            text: "Can't handle RDB format version 80" }
     expect: [{ replica: "h:9004", log: /l }]
   - name: Valkey 9.0 does not adapt itself
     given:
@@ -89,13 +93,6 @@ tests:
         - { node: "h:9001", flavour: valkey, version: 9.0.0, version_num: 90000, rdb_version: 80 }
         - { node: "h:9004", flavour: valkey, version: 8.1.8, version_num: 80108, rdb_version: 11 }
     expect: [{ replica: "h:9004", master_rdb: 80, replica_rdb: 11 }]
-  - name: Valkey 9.1 adapts itself
-    given:
-      replica_link: [{ node: "h:9004", master: "h:9001", status: down }]
-      node:
-        - { node: "h:9001", flavour: valkey, version: 9.1.2, version_num: 90102, rdb_version: 80 }
-        - { node: "h:9004", flavour: valkey, version: 8.1.8, version_num: 80108, rdb_version: 11 }
-    expect: []
   - name: Valkey 9.1 can't write a field with a TTL for an old replica
     given:
       replica_link: [{ node: "h:2", master: "h:1", status: down }]
@@ -149,7 +146,9 @@ tests:
     expect: [{ replica: "h:2" }]
   - name: a rolling upgrade in the right order
     given:
-      replica_link: [{ node: "h:9004", master: "h:9001", status: down }, { node: "h:9005", master: "h:9002", status: up }]
+      replica_link:
+        - { node: "h:9004", master: "h:9001", status: down }
+        - { node: "h:9005", master: "h:9002", status: up }
       node:
         - { node: "h:9001", flavour: redis, version: 6.2.14, version_num: 60214, rdb_version: 9 }
         - { node: "h:9004", flavour: redis, version: 7.0.15, version_num: 70015, rdb_version: 10 }

@@ -1,16 +1,16 @@
 tests:
-  - name: "the link is down, but replica_link.node is h:9999"
+  - name: in a capture, only a first sync that completes in time excuses the errors
     given:
-      replica_link: [{ node: "h:9999", master: "h:9001", status: down, down_seconds: 60 }]
-      config: [{ node: "h:9004", name: replica-serve-stale-data, value: "no", origin: live }]
-    expect: []
-  - name: the link is down, but config.name is bind
-    given:
-      replica_link: [{ node: "h:9004", master: "h:9001", status: down, down_seconds: 60 }]
-      config: [{ node: "h:9004", name: bind, value: "no", origin: live }]
-    expect: []
-  - name: the link is down, but config.origin is down
-    given:
-      replica_link: [{ node: "h:9004", master: "h:9001", status: down, down_seconds: 60 }]
-      config: [{ node: "h:9004", name: replica-serve-stale-data, value: "no", origin: down }]
-    expect: []
+      traffic_error:
+        - { node: "new:1", code: MASTERDOWN, count: 3, seconds: 2.0, last_frame: 9 }
+        - { node: "aborted:1", code: MASTERDOWN, count: 3, seconds: 2.0, last_frame: 9 }
+        - { node: "resumed:1", code: MASTERDOWN, count: 3, seconds: 2.0, last_frame: 9 }
+        - { node: "late:1", code: MASTERDOWN, count: 3, seconds: 2.0, last_frame: 9 }
+        - { node: "slow:1", code: MASTERDOWN, count: 3, seconds: 30.0, last_frame: 9 }
+      resync:
+        - { replica: new, replica_port: 1, answer: full, transfer_finished: 1, frame: 9 }
+        - { replica: aborted, replica_port: 1, answer: full, transfer_finished: 0, frame: 9 }
+        - { replica: resumed, replica_port: 1, answer: partial, transfer_finished: 1, frame: 9 }
+        - { replica: late, replica_port: 1, answer: full, transfer_finished: 1, frame: 10 }
+        - { replica: slow, replica_port: 1, answer: full, transfer_finished: 1, frame: 9 }
+    expect: [{ replica: "aborted:1" }, { replica: "late:1" }, { replica: "resumed:1" }, { replica: "slow:1" }]

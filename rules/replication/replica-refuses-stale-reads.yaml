@@ -1,10 +1,13 @@
 title: A replica without its master refuses reads
 severity: warning
 applies: ">=3.0"
+replaces: [traffic/masterdown]
 key: [replica]
 subjects: { replica: from, master: to }
 topics: [MASTERDOWN, replica-serve-stale-data]
 confirm: 2s
+parameters:
+  seconds: { default: 30, unit: "s", meaning: "time that a first sync may take" }
 sql: |
   SELECT l.node AS replica, l.master AS master, l.down_seconds AS down_seconds
   FROM replica_link AS l
@@ -24,13 +27,33 @@ evidence:
   - { node: replica, config: replica-serve-stale-data }
 falsepositives:
   - "Nobody reads from replicas."
-  - "The link is up."
+  - "The first sync of a new replica, where the capture shows it."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
       Repair the link. If stale values are better than none:
         redis-cli -u redis://{replica} CONFIG SET replica-serve-stale-data yes
+cases:
+  capture:
+    severity: error
+    subjects: [replica]
+    sql: |
+      SELECT e.node AS replica, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
+        MIN(e.first_frame) AS first_frame
+      FROM traffic_error AS e
+      -- A new replica has nothing to show until its first sync is complete.
+      LEFT JOIN resync AS r ON r.replica || ':' || r.replica_port = e.node AND r.answer = 'full'
+        AND r.transfer_finished = 1
+        AND r.frame <= e.last_frame AND e.seconds < :seconds
+      WHERE e.code = 'MASTERDOWN' AND r.replica IS NULL
+      GROUP BY e.node
+    message: >-
+      the replica {replica:node} has lost its master and refuses reads (replica-serve-stale-data no):
+      {count:plural(MASTERDOWN)}, first in frame {first_frame}
+    explains: []
+    evidence:
+      - { source: "{replica:node}", text: "-MASTERDOWN for {clients:plural(client)}: first in frame {first_frame}" }
 tests:
   - name: the link is down
     given:
@@ -42,8 +65,17 @@ tests:
       replica_link: [{ node: "h:9004", master: "h:9001", status: up }]
       config: [{ node: "h:9004", name: replica-serve-stale-data, value: "no", origin: live }]
     expect: []
-  - name: it serves what it has
+  - name: it serves what it has, unlike its file and another replica
     given:
       replica_link: [{ node: "h:9004", master: "h:9001", status: down }]
-      config: [{ node: "h:9004", name: replica-serve-stale-data, value: "yes", origin: live }]
+      config:
+        - { node: "h:9004", name: replica-serve-stale-data, value: "yes", origin: live }
+        - { node: "h:9004", name: replica-serve-stale-data, value: "no", origin: /4.conf }
+        - { node: "h:9005", name: replica-serve-stale-data, value: "no", origin: live }
     expect: []
+  - name: in a capture, the link is down
+    given:
+      traffic_error:
+        - { client: app, node: "r:1", command: GET, code: MASTERDOWN, count: 3, first_frame: 5 }
+        - { client: app, node: "r:2", command: GET, code: CLUSTERDOWN, count: 3, first_frame: 5 }
+    expect: [{ case: capture, replica: "r:1", count: 3, clients: 1 }]

@@ -14,8 +14,8 @@ sql: |
 message: "the full sync of {replica:node} from {master:node} has stalled for {silent_seconds:duration}"
 impact: "the replica has no data until it finishes; after repl-timeout it starts over"
 explain: |
-  The replica is in the middle of a full sync and gets no more bytes. The master is writing to a slow disk, is frozen, or the
-  network between them lets small packets through and drops big ones (MTU).
+  The replica is in the middle of a full sync and gets no more bytes. The master is writing to a slow disk, is frozen,
+  or the network between them lets small packets through and drops big ones (MTU).
   By hand: master_sync_last_io_seconds_ago in INFO replication grows.
 explains:
   - topology/no-replica-can-take-over
@@ -37,7 +37,9 @@ tests:
   - name: no byte for 40 seconds
     given:
       replication: [{ node: "h:9004", syncing: 1, sync_silent_seconds: 40, sync_left_bytes: 1000 }]
-      replica_link: [{ node: "h:9004", master: "h:9001", status: down }]
+      replica_link:
+        - { node: "h:9004", master: "h:9001", status: down }
+        - { node: "h:9005", master: "h:9002", status: up }
     expect: [{ replica: "h:9004", silent_seconds: 40 }]
   - name: bytes come
     given:

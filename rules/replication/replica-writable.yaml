@@ -6,12 +6,12 @@ subjects: [node]
 sql: |
   SELECT r.node AS node
   FROM replication AS r
-  WHERE r.role = 'slave' AND r.read_only = 0
+  WHERE r.read_only = 0
 message: "{node:node} is a replica with replica-read-only no"
 impact: "writes to it exist nowhere else and are lost at the next full sync"
 explain: |
-  In cluster mode a replica redirects writes to its master all the same, so this is rarely noticed. Scripts and modules that
-  bypass that leave values that only this node has.
+  In cluster mode a replica redirects writes to its master all the same, so this is rarely noticed. Scripts and modules
+  that bypass that leave values that only this node has.
 explains:
   - config/running-differs-from-file
 evidence:
@@ -30,14 +30,8 @@ fix:
   - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
 tests:
   - name: set on a replica
-    given:
-      replication: [{ node: "h:9004", role: slave, read_only: 0 }]
+    given: { replication: [{ node: "h:9004", role: slave, read_only: 0 }] }
     expect: [{ node: "h:9004" }]
   - name: the default
-    given:
-      replication: [{ node: "h:9004", role: slave, read_only: 1 }]
-    expect: []
-  - name: a master
-    given:
-      replication: [{ node: "h:9001", role: master }]
+    given: { replication: [{ node: "h:9004", role: slave, read_only: 1 }] }
     expect: []

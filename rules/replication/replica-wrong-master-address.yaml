@@ -2,14 +2,17 @@ title: A replica looks for its master at the wrong address
 severity: error
 applies: ">=3.0"
 for: cluster
+replaces: [traffic/replica-of-wrong-master]
 key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s
+parameters:
+  seconds: { default: 5, unit: "s", meaning: "time that a replica has to change its master after a failover" }
 sql: |
   SELECT l.node AS replica, m.master AS master, v.master_host AS host, v.master_port AS port, m.master_id AS master_id,
     l.down_seconds AS down_seconds, n.host AS real_host, n.port AS real_port
   FROM replica_link AS l
-  JOIN member AS m ON m.node = l.node AND m.role = 'replica'
+  JOIN member AS m ON m.node = l.node
   JOIN node AS n ON n.node = m.master AND n.state = 'answered' AND n.id = m.master_id
   JOIN replication AS v ON v.node = l.node AND (v.master_host <> n.host OR v.master_port <> n.port)
   WHERE l.status = 'down' AND l.syncing = 0 AND l.attached IS NOT 1 AND (l.down_seconds >= 10 OR l.down_seconds IS NULL)
@@ -17,9 +20,11 @@ message: "{replica:node} connects to {host}:{port}, but its master answers at {m
 impact: "replication has stopped, although the master is healthy and the cluster bus works"
 explain: |
   A replica takes its master's address from the cluster's gossip: it is what the master announces. If that is wrong
-  (cluster-announce-ip or -port), or has changed meanwhile, the replica uses the wrong address. The bus has its own connections,
-  so nothing shows in CLUSTER NODES.
-  By hand: master_host and master_port in INFO replication of the replica, versus the address at which the master answers.
+  (cluster-announce-ip or -port), or has changed meanwhile, the replica uses the wrong address. The bus has its own
+  connections, so nothing shows in CLUSTER NODES. If another node answers there (a reused address, a wrong port
+  forward), the replica copies that node's data.
+  By hand: master_host and master_port in INFO replication of the replica, versus the address at which the master
+  answers.
 explains:
   - replication/replication-link-down
   - topology/no-replica-can-take-over
@@ -31,11 +36,15 @@ evidence:
   - { node: replica, info: master_port }
   - { node: replica, info: master_link_status }
 falsepositives:
-  - "Behind NAT the nodes know each other by other addresses than rcdoctor: as long as the link is up, nothing is reported."
+  - >-
+    Behind NAT the nodes know each other by other addresses than rcdoctor: as long as the link is up, nothing is
+    reported.
   - "A full sync is running."
+  - "The seconds around a failover."
 references:
   - "redis/redis#6811"
   - "bitnami/charts#20395"
+  - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - title: "make {replica} look up its master again"
     risk: disruptive
@@ -46,6 +55,29 @@ fix:
       Correct what the master announces ({master}), then make the replica retry:
         redis-cli -u redis://{master} CONFIG GET "cluster-announce-*"
         redis-cli -u redis://{replica} CLUSTER REPLICATE {master_id}
+cases:
+  capture:
+    sql: |
+      SELECT b.node AS replica, r.master AS master, m.node AS rightful, r.frame AS frame, r.stream AS stream
+      FROM resync AS r
+      JOIN bus_node AS b ON b.node = r.replica || ':' || r.replica_port AND b.role = 'replica'
+      JOIN bus_node AS m ON m.id = b.master_id
+      JOIN flow AS f ON f.stream = r.stream AND f.closed_by IS NULL AND f.seconds >= :seconds
+      WHERE r.answer IN ('full', 'partial') AND r.master <> m.node
+        AND NOT EXISTS (SELECT 1 FROM resync AS o WHERE o.replica = r.replica AND o.replica_port = r.replica_port
+          AND o.frame > r.frame)
+    message: >-
+      {replica:node} replicates from {master:node}, but its cluster says that its master is {rightful:node}: frame
+      {frame}
+    impact: "after a failover it would serve the data of another shard"
+    explains: []
+    evidence:
+      - source: "{replica:node} to {master:node}"
+        text: "PSYNC answered here: frame {frame}, tcp.stream eq {stream}"
+    fix:
+      - advice: |
+          Compare where {rightful} really is with what it announces, and correct its cluster-announce-ip and -port:
+            redis-cli -u redis://{replica} INFO replication
 tests:
   - name: the master announces a dead address
     given:
@@ -75,3 +107,12 @@ tests:
       node: [{ node: "h:9001", id: aa, host: h, port: 9001, state: answered }]
       replication: [{ node: "h:9004", master_host: x, master_port: 9001 }]
     expect: []
+  - name: in a capture, another master
+    given:
+      resync: [{ replica: d, replica_port: 7004, master: "b:7001", answer: full, frame: 9, stream: 1 }]
+      bus_node:
+        - { node: "d:7004", id: dd, role: replica, master_id: aa }
+        - { node: "a:7001", id: aa, role: master }
+        - { node: "b:7001", id: bb, role: master }
+      flow: [{ stream: 1, seconds: 9.0 }]
+    expect: [{ case: capture, replica: "d:7004", master: "b:7001", rightful: "a:7001" }]

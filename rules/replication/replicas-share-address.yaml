@@ -12,11 +12,12 @@ sql: |
   WHERE a.state = 'online' AND COALESCE(a.lag_seconds, 0) <= 3
   GROUP BY a.node, a.host, a.port
   HAVING COUNT(*) > 1
-message: "{count} replicas of {master:node} announce one address, {address}: Sentinels and clients know only one of them"
+message: >-
+  {count} replicas of {master:node} announce one address, {address}: Sentinels and clients know only one of them
 impact: "the hidden replica can't be promoted, and requests for it reach the other one"
 explain: |
-  replica-announce-ip and replica-announce-port replace the address under which a master lists a replica. In a configuration file that
-  was copied from another machine they name that machine.
+  replica-announce-ip and replica-announce-port replace the address under which a master lists a replica. In a
+  configuration file that was copied from another machine they name that machine.
   By hand: INFO replication of the master shows two lines with the same ip and port.
 explains:
   - sentinel/replica-address-wrong
@@ -28,7 +29,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
-      Find the replica that is not at {address}: look at each machine that replicates from here, and give it its own address. It takes effect when it reconnects:
+      Find the replica that is not at {address}: look at each machine that replicates from here, and give it its own
+      address. It takes effect when it reconnects:
         redis-cli -u redis://{master} CLIENT LIST TYPE replica
         redis-cli -h REPLICA CONFIG SET replica-announce-ip ""
         redis-cli -h REPLICA CONFIG REWRITE
@@ -39,10 +41,11 @@ tests:
         - { node: "h:1", replica: "h:3", host: h, port: 3, state: online, lag_seconds: 0 }
         - { node: "h:1", replica: "h:3", host: h, port: 3, state: online, lag_seconds: 1 }
     expect: [{ master: "h:1", address: "h:3", count: 2 }]
-  - name: two replicas, and a connection that has ended
+  - name: two replicas, a connection that has ended, and a second one for a sync
     given:
       attached_replica:
         - { node: "h:1", replica: "h:3", host: h, port: 3, state: online, lag_seconds: 0 }
         - { node: "h:1", replica: "h:4", host: h, port: 4, state: online, lag_seconds: 1 }
         - { node: "h:1", replica: "h:4", host: h, port: 4, state: online, lag_seconds: 40 }
+        - { node: "h:1", replica: "h:3", host: h, port: 3, state: send_bulk, lag_seconds: 0 }
     expect: []

@@ -8,31 +8,35 @@ sql: |
   SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.rung AS rung, c.result AS result,
     c.since_seconds AS since_seconds, c.source AS source,
     CASE WHEN c.result <> 'down' THEN c.text END AS text,
-    CASE
-      WHEN c.result = 'timed_out' THEN 'its packets get no answer'
-      WHEN c.result = 'silent' THEN 'nothing passes between them, as when a firewall or the network drops the packets'
-      WHEN c.result = 'refused' THEN 'the connection is refused'
-      WHEN c.result = 'unresponsive' THEN 'the master accepts the connection but does not reply'
-      WHEN c.rung = 'tls' THEN 'their TLS settings differ'
-      WHEN c.result = 'refused_step' THEN 'the master does not know the replication commands (rename-command)'
-      ELSE 'the link is down'
-    END AS how
+    CASE WHEN c.result IN ('timed_out', 'silent', 'refused', 'unresponsive') THEN c.result
+      WHEN c.rung = 'tls' THEN 'tls' WHEN c.result = 'refused_step' THEN c.result ELSE 'down' END AS how
   FROM broken_contact AS c
   WHERE c.purpose = 'replication' AND c.rung NOT IN ('login', 'rights')
     AND (c.since_seconds >= 10 OR c.since_seconds IS NULL
       -- With a known reason there is no need to wait as long.
       OR c.result NOT IN ('down', 'unresponsive') AND c.since_seconds >= 4)
 message: "{replica:node} is not connected to its master {master:node}: {how}"
-impact: "its data goes stale; once it is older than cluster-node-timeout x cluster-replica-validity-factor allows, it may not take over"
+impact: >-
+  its data goes stale; once it is older than cluster-node-timeout x cluster-replica-validity-factor allows, it may not
+  take over
+words:
+  how:
+    timed_out: its packets get no answer
+    silent: nothing passes between them, as when a firewall or the network drops the packets
+    refused: the connection is refused
+    unresponsive: the master accepts the connection but does not reply
+    tls: their TLS settings differ
+    refused_step: the master does not know the replication commands (rename-command)
+    down: the link is down
 explain: |
   A replica holds one long-lived connection to its master and receives every write through it. Here the connection is
   gone and the replica is not in the middle of a full sync. It retries by itself, about once a second or faster, so a
   link that stays down has a persistent cause.
   Frequent causes: the master is down or frozen, a firewall, a wrong announced address, a full sync that keeps failing,
   or a password. Where rcdoctor has found one, this finding appears below it.
-  By hand: INFO replication on the replica says master_link_status:down, INFO replication on the master does not list the
-  replica, and the replica's log names the reason at each attempt. CLUSTER NODES does not show this: it describes the
-  cluster bus, not replication.
+  By hand: INFO replication on the replica says master_link_status:down, INFO replication on the master does not list
+  the replica, and the replica's log names the reason at each attempt. CLUSTER NODES does not show this: it describes
+  the cluster bus, not replication.
 explains:
   - topology/no-replica-can-take-over
   - topology/replica-too-stale-to-fail-over
@@ -60,23 +64,28 @@ fix:
       Check where it connects to, then test that exact address from the replica's host:
         redis-cli -u redis://{replica} INFO replication
         redis-cli -u redis://{master} PING
-      If the log mentions "output buffer limits", the full sync is aborted: raise the replica limit on the master, for
-      example CONFIG SET client-output-buffer-limit "replica 1gb 512mb 120" ("slave" before Redis 5.0).
+      If the log mentions "output buffer limits", raise client-output-buffer-limit for replicas on the master.
       If it mentions a refused or timed-out connection, open the master's client port for the replica's host.
 tests:
   - name: for a minute already
     given:
-      broken_contact: [{ origin: "h:9004", target: "h:9001", purpose: replication, rung: data, result: down, since_seconds: 42 }]
+      broken_contact:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, rung: data, result: down, since_seconds: 42 }
     expect: [{ replica: "h:9004", master: "h:9001" }]
   - name: no answer to its packets
     given:
-      broken_contact: [{ origin: "h:9004", target: "h:9001", purpose: replication, rung: packets, result: timed_out, since_seconds: 42 }]
+      broken_contact:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, rung: packets, result: timed_out,
+            since_seconds: 42 }
     expect: [{ replica: "h:9004", master: "h:9001" }]
   - name: a login that is refused has its own rules
     given:
-      broken_contact: [{ origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: wrong_password, since_seconds: 42 }]
+      broken_contact:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: wrong_password,
+            since_seconds: 42 }
     expect: []
   - name: it broke a moment ago and is being made again
     given:
-      broken_contact: [{ origin: "h:9004", target: "h:9001", purpose: replication, rung: data, result: down, since_seconds: 2 }]
+      broken_contact:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, rung: data, result: down, since_seconds: 2 }
     expect: []

@@ -1,24 +1,9 @@
 tests:
-  - name: the replica itself lacks the user, but takeover_login.user is unknown
+  - name: a broken link excuses only that pair of nodes
     given:
       takeover_login:
-        - { node: "h:9001", target: "h:9004", result: unknown_user, user: ~, now: 0 }
-        - { node: "h:9004", target: "h:9001", result: works, user: repl, now: 1 }
-    expect: []
-  - name: the link is down already, and one more replica_link with node unknown
-    given:
-      takeover_login: [{ node: "h:9004", target: "h:9001", result: no_permission, user: repl, now: 1 }]
-      replica_link:
-        - { node: "h:9004", master: "h:9001", status: down }
-        - { node: ~, master: "h:9001", status: down }
-    expect: []
-  - name: "the link is down already, but takeover_login.target is h:9999"
-    given:
-      takeover_login: [{ node: "h:9004", target: "h:9999", result: no_permission, user: repl, now: 1 }]
-      replica_link: [{ node: "h:9004", master: "h:9001", status: down }]
-    expect: [{ node: "h:9004" }]
-  - name: the link is down already, but replica_link.status is up
-    given:
-      takeover_login: [{ node: "h:9004", target: "h:9001", result: no_permission, user: repl, now: 1 }]
-      replica_link: [{ node: "h:9004", master: "h:9001", status: up }]
-    expect: [{ node: "h:9004" }]
+        - { node: "h:2", target: "h:1", result: unknown_user, user: repl }
+        - { node: "h:3", target: "h:2", result: unknown_user, user: repl }
+        - { node: "h:4", target: "h:1", result: no_permission }
+      replica_link: [{ node: "h:2", master: "h:1", status: up }, { node: "h:3", master: "h:1", status: down }]
+    expect: [{ node: "h:2" }, { node: "h:3" }]

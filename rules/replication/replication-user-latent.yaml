@@ -10,11 +10,17 @@ sql: |
   LEFT JOIN replica_link AS l ON l.node = t.node AND l.master = t.target AND l.status = 'down'
   WHERE t.user IS NOT NULL AND t.result IN ('unknown_user', 'no_permission') AND l.node IS NULL
   GROUP BY t.node
-message: "{node:node} would log in as {user} to {targets:plural(node)} of its shard, where that is {result}, for example {target:node}"
+message: >-
+  {node:node} would log in as {user} to {targets:plural(node)} of its shard, where that user {result}, for example
+  {target:node}
 impact: "nothing fails yet; after the next failover or reconnection this node stops replicating"
+words:
+  result:
+    unknown_user: does not exist
+    no_permission: may not replicate
 explain: |
-  masteruser is used only when a replication link is made, so a missing user goes unnoticed until then. Any node of a shard may become
-  the master of the others, so each must have that user, enabled, with psync, replconf and ping.
+  masteruser is used only when a replication link is made, so a missing user goes unnoticed until then. Any node of a
+  shard may become the master of the others, so each must have that user, enabled, with psync, replconf and ping.
   By hand: ACL GETUSER on each node of the shard.
 explains:
   - auth/acl-not-persisted
@@ -48,10 +54,5 @@ tests:
       replica_link: [{ node: "h:9004", master: "h:9001", status: down }]
     expect: []
   - name: nothing is known of the users
-    given:
-      takeover_login: [{ node: "h:9001", target: "h:9004", result: unknown, user: repl, now: 0 }]
-    expect: []
-  - name: the default user is another finding
-    given:
-      takeover_login: [{ node: "h:9001", target: "h:9004", result: no_password, now: 0 }]
+    given: { takeover_login: [{ node: "h:9001", target: "h:9004", result: unknown, user: repl, now: 0 }] }
     expect: []

@@ -1,22 +1,28 @@
 title: The replication user is missing, disabled, or may not replicate
 severity: critical
 applies: ">=6.0"
+replaces: [traffic/replica-no-permission]
 key: [replica]
 subjects: { replica: from, master: to }
 sql: |
   SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.rung AS rung, c.result AS result,
     c.since_seconds AS since_seconds, c.source AS source, c.text AS text, u.value AS user,
-    COALESCE(u.value, 'default') AS account, COALESCE(NULLIF(u.value, 'default'), 'replicator') AS wanted,
-    CASE c.result WHEN 'unknown_user' THEN 'does not exist' WHEN 'user_off' THEN 'may not log in' ELSE 'may not replicate' END AS how
+    COALESCE(u.value, 'default') AS account, COALESCE(NULLIF(u.value, 'default'), 'replicator') AS wanted
   FROM broken_contact AS c
   LEFT JOIN config AS u ON u.name = 'masteruser' AND u.node = c.origin AND u.origin = 'live' AND u.value <> ''
   WHERE c.purpose = 'replication' AND c.result IN ('unknown_user', 'user_off', 'no_permission')
-message: "{replica:node} logs in to {master:node} as user {account}, which {how} there"
+message: "{replica:node} logs in to {master:node} as user {account}, which {result} there"
 impact: "replication has stopped; the replica goes stale and can't take over safely"
+words:
+  result:
+    unknown_user: does not exist
+    user_off: may not log in
+    no_permission: may not replicate
 explain: |
-  A replica logs in as the ACL user in its masteruser, or as default if that is empty. The user must exist and be enabled on the
-  master, and be allowed psync, replconf and ping. If you disable the default user, give the replicas another one. To a
-  replica the master says WRONGPASS in all these cases, as if the password were wrong; its ACL LOG tells them apart.
+  A replica logs in as the ACL user in its masteruser, or as default if that is empty. The user must exist and be
+  enabled on the master, and be allowed psync, replconf and ping. If you disable the default user, give the replicas
+  another one. The master answers a missing or disabled user with WRONGPASS, as if the password were wrong, and a
+  forbidden command with NOPERM; its ACL LOG tells them apart.
   By hand: ACL LOG and ACL GETUSER on the master.
 explains:
   - clients/commands-refused
@@ -31,13 +37,14 @@ explains:
 evidence:
   - { node: replica, config: masteruser }
   - { node: replica, info: master_link_status }
-  - { source: "{master:node} ACL LIST", text: "{account}: {how}" }
+  - { source: "{master:node} ACL LIST", text: "{account}: {result}" }
 falsepositives:
   - "The link is up: then nothing fails yet, and that is replication-user-latent."
 references:
   - "redis/redis#6985"
   - "redis/redis#7180"
   - "bitnami/bitnami-docker-redis#228"
+  - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"
 fix:
   - title: "let the user replicate on every node"
     risk: safe
@@ -47,23 +54,60 @@ fix:
         redis-cli -u redis://{master} ACL SETUSER {wanted} on '>MASTERAUTH' +psync +replconf +ping
         redis-cli -u redis://{replica} CONFIG SET masteruser {wanted}
         redis-cli -u redis://{master} ACL SAVE         or CONFIG REWRITE where there is no aclfile
+cases:
+  capture:
+    sql: |
+      SELECT COALESCE(l.replica, l.client) AS replica, l.node AS master, l.count AS attempts,
+        l.first_frame AS first_frame, l.first_at AS first_at, l.stream AS stream
+      FROM traffic_login AS l
+      WHERE l.is_replica = 1 AND l.outcome = 'no_permission'
+        -- A connection whose start the capture lacks is one more of a replica that is named.
+        AND (l.replica IS NOT NULL OR NOT EXISTS (
+          SELECT 1 FROM traffic_login AS k
+          WHERE k.client = l.client AND k.node = l.node AND k.outcome = l.outcome AND k.replica IS NOT NULL
+        ))
+    message: >-
+      {replica:node} logs in to {master:node} but may not replicate: {attempts:plural(attempt)}, first in frame
+      {first_frame}
+    explains:
+      - traffic/masterdown
+      - traffic/connection-churn
+      - traffic/acl-denied
+      - traffic/replica-refused
+    evidence:
+      - source: "{replica:node} to {master:node}, {first_at}"
+        text: "answered -NOPERM: frame {first_frame}, tcp.stream eq {stream}"
+    fix:
+      - advice: |
+          Give the user what a replica needs, on every master; NAME is the replica's masteruser:
+            redis-cli -u redis://{master} ACL SETUSER NAME +psync +replconf +ping
+            redis-cli -u redis://{master} ACL SAVE
 tests:
   - name: the master has lost the user
     given:
       broken_contact: [{ origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: unknown_user }]
       config: [{ node: "h:9004", name: masteruser, value: repl, origin: live }]
-    expect: [{ replica: "h:9004", master: "h:9001", user: repl, account: repl, how: does not exist }]
+    expect: [{ replica: "h:9004", master: "h:9001", user: repl, account: repl, result: unknown_user }]
   - name: a command is missing
     given:
-      broken_contact: [{ origin: "h:9004", target: "h:9001", purpose: replication, rung: rights, result: no_permission }]
+      broken_contact:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, rung: rights, result: no_permission }
       config: [{ node: "h:9004", name: masteruser, value: repl, origin: live }]
-    expect: [{ user: repl, how: may not replicate }]
+    expect: [{ user: repl, result: no_permission }]
   - name: the default user is off, and the replica has no other
     given:
       broken_contact: [{ origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: user_off }]
       config: [{ node: "h:9004", name: masteruser, value: "", origin: live }]
-    expect: [{ user: ~, account: default, how: may not log in }]
+    expect: [{ user: ~, account: default, result: user_off }]
   - name: the password is wrong, which is masterauth-wrong
     given:
-      broken_contact: [{ origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: wrong_password }]
+      broken_contact:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: wrong_password }
     expect: []
+  - name: in a capture, PSYNC is refused, and one connection began earlier
+    given:
+      traffic_login:
+        - { client: r, replica: "r:4", node: "m:1", is_replica: 1, outcome: no_permission, count: 70, first_frame: 12 }
+        - { client: r, node: "m:1", is_replica: 1, outcome: no_permission, count: 1, first_frame: 2 }
+        - { client: app, node: "m:1", is_replica: 0, outcome: no_permission, count: 9, first_frame: 5 }
+    expect: [{ case: capture, replica: "r:4", master: "m:1", attempts: 70, first_frame: 12 }]

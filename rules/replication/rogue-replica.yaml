@@ -11,17 +11,19 @@ sql: |
   WHERE a.member = 0 AND a.state = 'online' AND a.port IS NOT 0
     AND EXISTS (SELECT 1 FROM member AS m WHERE m.observers > 0)
 message: "{replica} replicates all data of {node:node}, and is not a member of the cluster"
-impact: "somebody has a full sync of this shard's data, intended or not; it also counts toward min-replicas-to-write"
+impact: "somebody has a copy of this shard's data, intended or not; it also counts toward min-replicas-to-write"
 explain: |
-  Any server that knows the password may attach itself with REPLICAOF and gets all data. The cluster does not know it: it can't
-  take over, and nobody watches it. Migration and capture tools do this on purpose.
+  Any server that knows the password may attach itself with REPLICAOF and gets all data. The cluster does not know it:
+  it can't take over, and nobody watches it. Migration and capture tools do this on purpose.
   By hand: the slave0… lines in INFO replication versus CLUSTER NODES.
 explains:
   - topology/orphaned-master
 evidence:
   - { source: "{node:node} INFO replication", text: "{replica}, {state}" }
 falsepositives:
-  - "A member that was forgotten by all others (from 7.2 on CLUSTER FORGET is passed on to all) does count: introduce it again."
+  - >-
+    A member that was forgotten by all others (from 7.2 on CLUSTER FORGET is passed on to all) does count: introduce it
+    again.
   - "A declared copy for disaster recovery, or a tool that reads changes: mute this finding for it."
   - "Behind NAT a member may be listed with an internal address."
 references:
@@ -31,7 +33,7 @@ fix:
       Find out who owns it. If nobody does, change the password on all nodes first, then disconnect it:
         redis-cli -u redis://{node} CLIENT KILL TYPE replica        the members come back by themselves
 tests:
-  - name: a stranger
+  - name: a foreign replica
     given:
       attached_replica: [{ node: "h:9001", replica: "x:7777", state: online, member: 0 }]
       member: [{ node: "h:9001", observers: 5 }]

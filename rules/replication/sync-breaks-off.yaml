@@ -1,34 +1,40 @@
 title: A replica's syncs never complete
 severity: critical
 applies: ">=3.0"
+replaces: [traffic/transfer-cut]
 key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s
+tables:
+  reason:
+    columns: [kind, side, rank, "case"]
+    rows:
+      - [rdb-version-too-old, master, 1, old_format]
+      - [disk-full, replica, 2, replica_disk]
+      - [disk-full, master, 2, master_disk]
+      - [fork-failed, master, 3, fork]
+      - [replica-buffer-overflow, master, 4, buffer]
+      - [sync-timeout, master, 5, timeout]
+      - [sync-timeout, replica, 5, timeout]
 sql: |
-  WITH reason(kind, side, rank, why, remedy) AS (
-    VALUES
-      ('rdb-version-too-old', 'master', 1, 'it has data (expiring hash fields, for example) that does not fit the format that this replica asks for',
-        'Upgrade Valkey 9.1.0, whose replicas ask for an old format with dual-channel replication, or set dual-channel-replication-enabled no on the replica. An older replica needs the version of its master.'),
-      ('disk-full', 'replica', 2, 'the replica''s disk is full', 'Free space on the replica''s disk.'),
-      ('disk-full', 'master', 2, 'the master''s disk is full', 'Free space on the master''s disk, or set repl-diskless-sync yes.'),
-      ('fork-failed', 'master', 3, 'the master cannot fork', 'Set vm.overcommit_memory to 1 on the master''s machine, or add memory.'),
-      ('replica-buffer-overflow', 'master', 4, 'writes during the sync overflow the replica output buffer',
-        'Raise client-output-buffer-limit for replicas on the master, or write less during one sync.'),
-      ('sync-timeout', 'master', 5, 'it takes longer than repl-timeout allows', 'Raise repl-timeout on both, and look for a slow disk or network.'),
-      ('sync-timeout', 'replica', 5, 'it takes longer than repl-timeout allows', 'Raise repl-timeout on both, and look for a slow disk or network.')
-  )
-  SELECT l.node AS replica, l.master AS master, e.node AS teller, e.file AS file, e.text AS text, e.recent_count AS times,
-    r.why AS why, r.remedy AS remedy, MIN(r.rank) AS rank
+  SELECT l.node AS replica, l.master AS master, e.node AS logged_by, e.file AS file, e.text AS text,
+    e.recent_count AS times, r."case" AS "case", MIN(r.rank) AS rank
   FROM replica_link AS l
   JOIN reason AS r
   JOIN log_event AS e ON e.node = CASE r.side WHEN 'master' THEN l.master ELSE l.node END AND e.kind = r.kind
     AND e.recent_count >= 2 AND e.age_seconds < 300
   WHERE l.status = 'down'
   GROUP BY l.node
-message: "{replica:node} never finishes its sync with {master:node}: {why}"
 impact: "the shard has no usable copy, and each round costs the master a fork and the network the whole data set"
+words:
+  why:
+    no_rdb: ", before any data: the master can't write the RDB file or can't fork"
+    master: ", closed by the master"
+    timeout: ", since the replica waits no longer than its repl-timeout for the first data"
 explain: |
-  A full sync starts over whenever it is interrupted. The reason is in the log of the master or of the replica.
+  A full sync starts over whenever it is interrupted. The reason is in the log of the master or of the replica. The
+  master closes the link when the replica's output buffer overflows or its child process dies; the replica closes it
+  when nothing arrives for repl-timeout.
 explains:
   - replication/replication-link-down
   - replication/full-sync-loop
@@ -39,13 +45,68 @@ evidence:
   - { node: replica, info: master_link_status }
 falsepositives:
   - "The reason is gone, and the current sync will complete."
+  - "A gap in the capture: then the end of the file may be in it."
 references:
   - "valkey-io/valkey#4103"
   - "valkey-io/valkey#3044"
   - "redis/redis#11534"
+  - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
-      {remedy}
+      Check both logs at that time. If they name the buffer limit or a timeout, raise it:
+        redis-cli -u redis://{master} CONFIG SET client-output-buffer-limit "replica 512mb 128mb 120"
+        CONFIG SET repl-timeout 120    on both
+cases:
+  old_format:
+    message: >-
+      {replica:node} never finishes its sync with {master:node}: the master has data (expiring hash fields, for example)
+      that does not fit the format that this replica asks for
+    fix:
+      - advice: |
+          Upgrade Valkey 9.1.0, whose replicas ask for an old format with dual-channel replication, or set
+          dual-channel-replication-enabled no on the replica. An older replica needs the version of its master.
+  replica_disk:
+    message: "{replica:node} never finishes its sync with {master:node}: the replica's disk is full"
+    fix: [{ advice: "Free space on the replica's disk." }]
+  master_disk:
+    message: "{replica:node} never finishes its sync with {master:node}: the master's disk is full"
+    fix: [{ advice: "Free space on the master's disk, or set repl-diskless-sync yes." }]
+  fork:
+    message: "{replica:node} never finishes its sync with {master:node}: the master cannot fork"
+    fix: [{ advice: "Set vm.overcommit_memory to 1 on the master's machine, or add memory." }]
+  buffer:
+    message: >-
+      {replica:node} never finishes its sync with {master:node}: writes during the sync overflow the replica output
+      buffer
+    fix: [{ advice: "Raise client-output-buffer-limit for replicas on the master, or write less during one sync." }]
+  timeout:
+    message: "{replica:node} never finishes its sync with {master:node}: it takes longer than repl-timeout allows"
+    fix: [{ advice: "Raise repl-timeout on both, and look for a slow disk or network." }]
+  capture:
+    title: A full sync to a replica was interrupted
+    severity: error
+    sql: |
+      SELECT r.replica || COALESCE(':' || r.replica_port, '') AS replica, r.master AS master, COUNT(*) AS count,
+        MIN(r.frame) AS frame, MAX(r.transfer_seen) AS seen, MAX(r.transfer_bytes) AS announced,
+        MAX(r.closed_by_master) AS by_master, MIN(r.stream) AS stream,
+        CASE WHEN COUNT(*) >= 3 AND MIN(r.closed_by_master) = 1 AND MAX(r.transfer_seen) = 0 AND MAX(f.seconds) < 1
+            THEN 'no_rdb'
+          WHEN MAX(r.closed_by_master) = 1 THEN 'master'
+          WHEN COUNT(*) >= 2 AND MAX(r.transfer_seen) = 0 AND MIN(f.seconds) >= 2
+            AND MAX(f.seconds) < MIN(f.seconds) + 1
+            THEN 'timeout'
+          ELSE '' END AS why
+      FROM resync AS r
+      JOIN flow AS f ON f.stream = r.stream AND f.holes = 0 AND f.one_sided = 0
+      WHERE r.answer IN ('full', 'sync') AND r.transfer_finished = 0
+      GROUP BY r.replica, r.replica_port, r.master
+    message: "the full sync from {master:node} to {replica:node} ended early{why}: {count:plural(time)}, frame {frame}"
+    explains:
+      - traffic/masterdown
+      - traffic/full-resync-loop
+    evidence:
+      - source: "{master:node} to {replica:node}"
+        text: "the link ended after {seen:bytes} of the file: tcp.stream eq {stream}"
 tests:
   - name: hash fields that expire, and dual-channel replication
     given:
@@ -53,12 +114,12 @@ tests:
       log_event:
         - { node: "h:1", file: /l, kind: rdb-version-too-old, recent_count: 7, age_seconds: 2, text: x }
         - { node: "h:4", file: /m, kind: sync-timeout, recent_count: 2, age_seconds: 2, text: y }
-    expect: [{ replica: "h:4", teller: "h:1", rank: 1 }]
+    expect: [{ replica: "h:4", logged_by: "h:1", case: old_format }]
   - name: the buffer of the master
     given:
       replica_link: [{ node: "h:4", master: "h:1", status: down }]
       log_event: [{ node: "h:1", file: /l, kind: replica-buffer-overflow, recent_count: 3, age_seconds: 9, text: x }]
-    expect: [{ replica: "h:4", rank: 4 }]
+    expect: [{ replica: "h:4", case: buffer }]
   - name: the link is up, it happened once, long ago, or elsewhere
     given:
       replica_link: [{ node: "h:4", master: "h:1", status: up }, { node: "h:5", master: "h:2", status: down }]
@@ -68,3 +129,23 @@ tests:
         - { node: "h:2", file: /l, kind: sync-timeout, recent_count: 9, age_seconds: 900, text: x }
         - { node: "h:5", file: /l, kind: fork-failed, recent_count: 9, age_seconds: 9, text: x }
     expect: []
+  - name: each shard has another reason
+    given:
+      replica_link:
+        - { node: "a:2", master: "a:1", status: down }
+        - { node: "b:2", master: "b:1", status: down }
+        - { node: "c:2", master: "c:1", status: down }
+        - { node: "d:2", master: "d:1", status: down }
+      log_event:
+        - { node: "a:2", kind: disk-full, recent_count: 3, age_seconds: 9 }
+        - { node: "b:1", kind: disk-full, recent_count: 3, age_seconds: 9 }
+        - { node: "c:1", kind: fork-failed, recent_count: 3, age_seconds: 9 }
+        - { node: "d:2", kind: sync-timeout, recent_count: 3, age_seconds: 9 }
+    expect: [{ case: replica_disk }, { case: master_disk }, { case: fork }, { case: timeout }]
+  - name: in a capture, killed in the middle
+    given:
+      resync:
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: full, transfer_finished: 0, transfer_seen: 5000,
+            transfer_bytes: 90000, closed_by_master: 1, frame: 9, stream: 1 }
+      flow: [{ stream: 1, holes: 0, one_sided: 0 }]
+    expect: [{ case: capture, replica: "d:7004", master: "a:7001", count: 1, seen: 5000, announced: 90000 }]

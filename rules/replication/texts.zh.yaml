@@ -2,18 +2,27 @@ copy-differs:
   title: 从节点的数据与主节点不同，而链路正常
   message: "{replica:node} 有 {keys:number} 个键，它的主节点 {master:node} 有 {master_keys} 个，而链路正常：{how}"
   impact: 故障转移之后以另一份数据为准：已删除的键会回来，或者有键缺失
-  explain: "从节点执行主节点发来的命令。它不认识的命令（只在从节点上设置了 rename-command）、不允许执行的命令，或它自己的写入，会让两份数据逐渐不同，直到下一次全量复制才会纠正。手动查看：两边的 DBSIZE；从节点日志中的“This replica is sending an error to its master”。"
+  words:
+    how:
+      renamed: 它不认识主节点发来的全部命令（被改名或去掉）
+      writable: 它接受自己的写入（replica-read-only no）
+      evicts: 它按自己的 maxmemory 丢弃键（replica-ignore-maxmemory no）
+      other: 主节点的某条命令在那里没有生效
+  explain: "从节点执行主节点发来的命令。它不认识的命令（只在从节点上设置了 rename-command）、不允许执行的命令，或它自己的写入，会让两份数据逐渐不同，直到下一次全量复制才会纠正。手动查看：两边的 DBSIZE；\
+    从节点日志中的“This replica is sending an error to its master”。"
   fix:
     - 让它只丢弃主节点丢弃的键，并重新复制全部数据
     - |
-      先确认以哪份数据为准。只在从节点上的键会在下一次全量复制时丢失：如果是应用写在那里的，先保存它们，并让应用写入主节点。然后消除原因：设 replica-read-only yes 或 replica-ignore-maxmemory yes（CONFIG SET 即可），或让同一分片的所有节点使用相同的 rename-command（需要重启）。重启从节点会得到全量复制：
+      先确认以哪份数据为准。只在从节点上的键会在下一次全量复制时丢失：如果是应用写在那里的，先保存它们，并让应用写入主节点。然后消除原因：设 replica-read-only yes 或
+      replica-ignore-maxmemory yes（CONFIG SET 即可），或让同一分片的所有节点使用相同的 rename-command（需要重启）。重启从节点会得到全量复制：
       >
       删除它旧的数据文件后再启动。
 cross-shard-stale-history:
   title: 被移动过的从节点仍持有另一个分片的数据
   message: "{replica:node} 跟随 {master:node}，但它持有的 {keys:number} 个键来自另一段复制历史"
   impact: 如果 {master:node} 在第一次同步之前失效，这个从节点可能会当选，并提供别的分片的键
-  explain: "每个主节点的数据都有一个复制 ID（replid），它的从节点与它相同。这个从节点的复制 ID 却不同，而且自从改为跟随这个主节点以来，复制连接一直没有建立。直到最近的修复之前，服务器仍允许这样的从节点参加选举。手动查看：比较两边 INFO replication 中的 master_replid。"
+  explain: "每个主节点的数据都有一个复制 ID（replid），它的从节点与它相同。这个从节点的复制 ID 却不同，而且自从改为跟随这个主节点以来，复制连接一直没有建立。直到最近的修复之前，服务器仍允许这样的从节点参加选举。\
+    手动查看：比较两边 INFO replication 中的 master_replid。"
   fix:
     - |
       修复复制连接；在第一次同步完成之前，禁止它参加选举：
@@ -22,7 +31,15 @@ full-sync-loop:
   title: 从节点的全量同步一再重新开始
   message: "{replica:node} 无法完成同步：{master:node} 在 {uptime_seconds:duration} 内开始了 {full_syncs:number} 次全量同步，{how}"
   impact: 每一轮都要主节点 fork 一次、网络传输全部数据，而该从节点没有可用的数据
-  explain: "全量同步期间，主节点把新的写入都存放在该从节点的输出缓冲区里。一旦超过 client-output-buffer-limit 为从节点规定的上限，主节点就断开它，同步只能从头再来。写入量足够大时，这会没完没了。复制积压缓冲区太小，同步完成之后也会出现同样的情况。手动查看：主节点 INFO stats 中的 sync_full 不断增加，日志里有 “overcoming of output buffer limits”。"
+  words:
+    how:
+      repeats: 没有一次成功
+      cut_off: 并中途断开它，因为 client-output-buffer-limit 容不下期间写入的内容
+    why:
+      unloadable: ，每次都被它丢弃：它无法加载该文件，因为版本比主节点旧或磁盘已满
+  explain: "全量同步期间，主节点把新的写入都存放在该从节点的输出缓冲区里。一旦超过 client-output-buffer-limit 为从节点规定的上限，主节点就断开它，同步只能从头再来。写入量足够大时，这会没完没了。\
+    复制积压缓冲区太小，同步完成之后也会出现同样的情况。repl-timeout 超时、从节点无法加载文件，或者主节点重启，也会让全量同步重来。手动查看：主节点 INFO stats 中的 sync_full 不断增加，\
+    日志里有 “overcoming of output buffer limits”。"
   fix:
     - 给 {master} 的从节点一次同步所需的余地
     - 并让复制积压缓冲区经得起短暂的中断
@@ -31,20 +48,51 @@ full-sync-loop:
       给从节点更多余地，至少能容纳一次同步期间写入的内容（数据集 {dataset_bytes:bytes}），并加大复制积压缓冲区：
       >
       如果没有效果，就在一次同步的时间内减少写入。
+  cases:
+    capture:
+      message: "{replica:node} 从 {master:node} 开始了 {count:number} 次全量同步{why}；第 {first_frame} 至 {last_frame} 帧"
+      fix:
+        - |
+          从节点的日志会说明每次同步为何结束。从节点的版本不能比主节点旧。让主节点为从节点错过的内容和全量同步本身留出更多余地：
+          >
 link-flapping:
   title: 从节点的链路反复断开又重建
   message: "{node:node} 的 {replicas:number} 个从节点在 {uptime_seconds:duration} 内连接了 {times} 次"
   impact: 每次从节点都会落后片刻；如果积压缓冲区太短，还要重新发送全部数据
-  explain: "复制链路通常能持续几个月。如果每分钟都要重建，说明有什么在切断它：防火墙或负载均衡器的超时、repl-timeout、从节点的输出缓冲区限制、丢包，或执行 CLIENT KILL 的脚本。手动查看：INFO stats 中的 sync_partial_ok 和 sync_full，以及两边的日志。"
+  words:
+    why:
+      master: 主节点断开连接
+      timeout: 主节点没有数据可发时从节点就断开，因为它的 repl-timeout 短于主节点的 repl-ping-replica-period
+      network: 连接中断
+  explain: "复制链路通常能持续几个月。如果每分钟都要重建，说明有什么在切断它：防火墙或负载均衡器的超时、repl-timeout、从节点的输出缓冲区限制、丢包，或执行 CLIENT KILL 的脚本。单个值就可能超过这个限制。\
+    空闲的主节点每隔 repl-ping-replica-period 秒（10）发送一次 ping；repl-timeout 更短的从节点会把这段停顿当作连接已断。手动查看：\
+    INFO stats 中的 sync_partial_ok 和 sync_full，以及两边的日志。"
   fix:
     - |
       在从节点的日志中查看链路断开时它说了什么，在主节点的日志中查看是否由它关闭：
       >
+  cases:
+    capture:
+      message: "{replica:node} 接续 {master:node} 的复制流 {count:number} 次，又一再断开：{why}"
+      fix:
+        - |
+          如果是从节点断开，就让它等待的时间长于主节点两次 ping 的间隔：
+          >
+          如果是主节点断开，就为从节点留出更多余地，并查找很大的值：
+          >
 master-down:
   title: 主节点宕机
   message: "{node:node} {how}，它是 {replicas:number} 个从节点的主节点"
   impact: 无法写入任何数据；{living:number} 个从节点可以接管
-  explain: "从节点不会自行接管。要由 Sentinel 在 down-after-milliseconds 之后提升其中一个，前提是有足够多的 Sentinel 同意，并且有可以提升的从节点。没有 Sentinel 时，只能人工处理。“Connection refused” 说明没有进程监听该端口；如果只是没有回应，则要多数本该收到它消息的节点也收不到，才算宕机。手动查看：从节点 INFO replication 中的 master_link_status:down。"
+  words:
+    how:
+      never_answered: 自从有人用这个地址执行 REPLICAOF 以来从未应答：可能是操作失误，也可能是攻击
+      unresolvable: 的名称无法解析
+      down: 宕机
+      silent: 没有回应：它的机器宕机或断网，或者它换了地址
+  explain: "从节点不会自行接管。要由 Sentinel 在 down-after-milliseconds 之后提升其中一个，前提是有足够多的 Sentinel 同意，并且有可以提升的从节点。没有 Sentinel 时，\
+    只能人工处理。“Connection refused” 说明没有进程监听该端口；如果只是没有回应，则要多数本该收到它消息的节点也收不到，才算宕机。手动查看：从节点 INFO replication 中的 \
+    master_link_status:down。"
   fix:
     - |
       如果名称拼写有误，或者 DNS 中没有它，就改正它：
@@ -59,9 +107,11 @@ master-down:
       >
 master-maxmemory-smaller:
   title: 主节点已满，而它的从节点可以使用更多内存
-  message: "{master:node} 已满：它的 maxmemory 为 {limit_bytes:bytes}，从节点 {replica:node} 为 {replica_limit_bytes:bytes}（0 B 表示不限）"
+  message: "{master:node} 已满：它的 maxmemory 为 {limit_bytes:bytes}，从节点 {replica:node} 为 {replica_limit_bytes:bytes}（0 B \
+    表示不限）"
   impact: 它以 OOM 拒绝写入或丢弃键，而从节点放得下这些数据
-  explain: "从节点忽略 maxmemory（5.0 起），所以过小的上限要到故障转移之后、从节点成为主节点时才显现。这很少是有意的：只在一个服务器上调高过，或者没有写入配置文件。手动查看：两边的 CONFIG GET maxmemory，以及 INFO memory 中的 used_memory。"
+  explain: "从节点忽略 maxmemory（5.0 起），所以过小的上限要到故障转移之后、从节点成为主节点时才显现。这很少是有意的：只在一个服务器上调高过，或者没有写入配置文件。手动查看：\
+    两边的 CONFIG GET maxmemory，以及 INFO memory 中的 used_memory。"
   fix:
     - 让 {master} 的上限与从节点相同
     - 写盘，使 {master} 重启后仍然有效
@@ -72,7 +122,7 @@ master-moved:
   title: 主节点换了地址回来
   message: "{node:node} 很可能就是换了地址的 {old}：它独自作为主节点运行，而其他服务器还在旧地址上找它"
   impact: 它没有从节点；客户端写入它的数据在其他服务器上都没有
-  explain: "从节点和 Sentinel 只按地址认识一台服务器。重新创建的容器会得到新地址，却没有人通知它们。这台服务器比其他所有服务器启动得晚，端口与一台失踪的服务器相同，也没有服务器跟随或监视它。"
+  explain: 从节点和 Sentinel 只按地址认识一台服务器。重新创建的容器会得到新地址，却没有人通知它们。这台服务器比其他所有服务器启动得晚，端口与一台失踪的服务器相同，也没有服务器跟随或监视它。
   fix:
     - |
       确认 {node} 确实就是 {old}。成为从节点的一方会丢失自己的数据，所以先保存它。
@@ -85,7 +135,8 @@ master-restart-wipes-replicas:
   title: 主节点不持久化，而它的从节点持久化
   message: "{master:node} 不保存任何数据，它的从节点 {replica:node} 保存"
   impact: 如果主节点重启得比其他节点察觉得更快，它回来时是空的，从节点会把空数据连同文件一起复制过去
-  explain: "从节点完全照搬主节点的数据，主节点是空的，它们也会变空。既没有 RDB 也没有 AOF 的主节点，如果在 cluster-node-timeout 之内被进程管理程序重新拉起，它仍然是主节点，只是没有了数据。从节点与它同步，并覆盖自己的文件：本该留存的那份副本就没有了。要么让主节点也持久化，要么等故障转移结束之后再重启它。"
+  explain: "从节点完全照搬主节点的数据，主节点是空的，它们也会变空。既没有 RDB 也没有 AOF 的主节点，如果在 cluster-node-timeout 之内被进程管理程序重新拉起，它仍然是主节点，只是没有了数据。\
+    从节点与它同步，并覆盖自己的文件：本该留存的那份副本就没有了。要么让主节点也持久化，要么等故障转移结束之后再重启它。"
   fix:
     - 像它的从节点一样持久化
     - |
@@ -94,11 +145,13 @@ master-restart-wipes-replicas:
       或者推迟它的自动重启，使其明显长于 cluster-node-timeout（systemd 单元中的 RestartSec=）。
 masterauth-latent:
   title: 节点将无法登录到新的主节点
-  message: "如果 {targets:number} 个节点之一成为 {node:node} 的主节点，它将无法复制，例如 {target:node}"
+  message: 如果 {targets:number} 个节点之一成为 {node:node} 的主节点，它将无法复制，例如 {target:node}
   impact: 现在还没有失败；下次故障转移或重启之后，这个节点的副本就不再跟随主节点
-  explain: "masterauth 是节点连接主节点时发送的密码，只在建立连接的那一刻使用：已经建立的复制连接不受之后修改密码的影响。所以 masterauth 错误或缺失时，问题会一直潜伏，直到连接断开、从节点重启，或者故障转移后换了主节点。集群中任何节点都可能成为从节点，主节点也不例外：故障转移后恢复的旧主节点会跟随取代它的节点。因此，每个节点的 masterauth 都必须能登录其他所有节点。没有密码的节点会拒绝 AUTH，所以在其他节点没有设置 requirepass 时，设置 masterauth 反而有害。手动查看：把每个节点的 CONFIG GET masterauth 与其他所有节点的 CONFIG GET requirepass 对比。"
+  explain: "masterauth 是节点连接主节点时发送的密码，只在建立连接的那一刻使用：已经建立的复制连接不受之后修改密码的影响。所以 masterauth 错误或缺失时，问题会一直潜伏，直到连接断开、从节点重启，\
+    或者故障转移后换了主节点。集群中任何节点都可能成为从节点，主节点也不例外：故障转移后恢复的旧主节点会跟随取代它的节点。因此，每个节点的 masterauth 都必须能登录其他所有节点。没有密码的节点会拒绝 AUTH，\
+    所以在其他节点没有设置 requirepass 时，设置 masterauth 反而有害。手动查看：把每个节点的 CONFIG GET masterauth 与其他所有节点的 CONFIG GET requirepass 对比。"
   fix:
-    - 让所有节点使用相同的密码：先在各处设置 masterauth，再设置 requirepass，然后写入配置文件，最后逐对验证
+    - 让所有节点使用相同的密码：先设置 masterauth，再设置 requirepass，然后写入配置文件
     - |
       没有配置文件的节点重启后什么也保留不下来。如果 "redis-cli -u redis://{node} INFO server" 显示的 config_file 为空，就把这两行写进将用来启动该节点的文件：
       >
@@ -106,51 +159,94 @@ masterauth-missing:
   title: 从节点没有主节点的密码
   message: "{replica:node} 无法同步：{master:node} 要求密码，而从节点没有设置 masterauth"
   impact: 它的副本已不再跟随 {master:node}；如果该主节点失效，这个从节点可能无法接管，槽会下线
-  explain: "从节点通过一条普通的客户端连接从主节点获取数据。requirepass 是节点要求别人提供的密码；masterauth 是节点自己连接主节点时发送的密码。只设置 requirepass，就会把从节点挡在门外。已经建立的复制连接不会断开，所以一开始什么也不会发生：等到连接断开或从节点重启，问题才会暴露。在此期间 CLUSTER NODES 和 cluster_state 看起来一切正常，因为节点之间的集群总线不使用密码。手动查看：从节点上 INFO replication 显示 master_link_status:down，CONFIG GET masterauth 为空，日志反复出现 “NOAUTH Authentication required”。集群中角色会变，所以每个节点都要同时设置这两项，并使用同一个密码。"
+  explain: "从节点通过一条普通的客户端连接从主节点获取数据。requirepass 是节点要求别人提供的密码；masterauth 是节点自己连接主节点时发送的密码。只设置 requirepass，就会把从节点挡在门外。\
+    已经建立的复制连接不会断开，所以一开始什么也不会发生：等到连接断开或从节点重启，问题才会暴露。在此期间 CLUSTER NODES 和 cluster_state 看起来一切正常，因为节点之间的集群总线不使用密码。\
+    从节点会不断重连：7.0.15 没有任何停顿（每秒 3500 个连接），更旧的版本每秒一次。手动查看：从节点上 INFO replication 显示 master_link_status:down，\
+    CONFIG GET masterauth 为空，日志反复出现 “NOAUTH Authentication required”。集群中角色会变，所以每个节点都要同时设置这两项，并使用同一个密码。"
   fix:
-    - 让所有节点使用相同的密码：先在各处设置 masterauth，再设置 requirepass，然后写入配置文件，最后逐对验证
+    - 让所有节点使用相同的密码：先设置 masterauth，再设置 requirepass，然后写入配置文件
     - |
-      不带配置文件启动的节点重启后会忘记密码：CONFIG REWRITE 应答 "ERR The server is running without a config file"。"redis-cli -u redis://{replica} INFO server" 中的 config_file 就是配置文件。如果它为空，就把这两行写进将用来启动该节点的文件，例如 /etc/redis/redis.conf：
+      不带配置文件启动的节点重启后会忘记密码。如果 "redis-cli -u redis://{replica} INFO server" 显示的 config_file 为空，就用包含这两行的文件启动它：
       >
-      然后启动节点：redis-server /etc/redis/redis.conf
+  cases:
+    capture:
+      message: "{replica:node} 不带密码向 {master:node} 请求数据：{attempts:number} 次尝试，首次在第 {first_frame} 帧"
+      fix:
+        - |
+          因为角色会变，所以给每个节点设置 masterauth，并写入配置文件；如果能扫描运行中的集群，rcdoctor fix 会这样做：
+          >
 masterauth-wrong:
   title: 从节点的密码登录不了主节点
   message: "{replica:node} 无法同步：{master:node} {why}"
   impact: 它的副本已不再跟随 {master:node}；如果该主节点失效，这个从节点可能无法接管，槽会下线
-  explain: "从节点连接时，先用 masterauth 发送 AUTH；如果主节点返回错误，就放弃连接。密码与主节点的 requirepass 不同时，主节点会拒绝。主节点自己没有密码时，也会拒绝任何密码：对没有密码的节点执行 AUTH 会报错，从节点也就不再继续。这种情况多半是只改了部分节点的密码，或者某个文件里写错了。集群总线不使用密码，所以 CLUSTER NODES 和 cluster_state 仍然看起来正常。手动查看：从节点上 INFO replication 显示 master_link_status:down，日志反复出现 “Unable to AUTH to MASTER”（Valkey 8 起为 PRIMARY），并带有 WRONGPASS、“invalid password” 或 “no password is set”。Redis 6.0 起，主节点的 ACL LOG 中保留着被拒绝的登录。"
+  words:
+    why:
+      no_masteruser: 拒绝它的登录，因为它缺少其他节点都有的 masteruser
+      master_is_open: 没有 requirepass，会拒绝发送密码的从节点
+      wrong_password: 拒绝它 masterauth 中的密码
+  explain: "从节点连接时，先用 masterauth 发送 AUTH；如果主节点返回错误，就放弃连接。密码与主节点的 requirepass 不同时，主节点会拒绝。主节点自己没有密码时，也会拒绝任何密码：\
+    对没有密码的节点执行 AUTH 会报错，从节点也就不再继续。这种情况多半是只改了部分节点的密码，或者某个文件里写错了。集群总线不使用密码，所以 CLUSTER NODES 和 cluster_state 仍然看起来正常。在抓包中，\
+    每次尝试都以 RST 结束，因为从节点在应答还没有收完时就关闭了连接。手动查看：从节点上 INFO replication 显示 master_link_status:down，\
+    日志反复出现 “Unable to AUTH to MASTER”（Valkey 8 起为 PRIMARY），并带有 WRONGPASS、“invalid password” 或 “no password is set”。\
+    Redis 6.0 起，主节点的 ACL LOG 中保留着被拒绝的登录。"
   fix:
-    - 让所有节点使用相同的密码：先在各处设置 masterauth，再设置 requirepass，然后写入配置文件，最后逐对验证
+    - 让所有节点使用相同的密码：先设置 masterauth，再设置 requirepass，然后写入配置文件
     - |
       把主节点的密码交给 {replica}。配置文件（包括 include 的文件）中以最后一行 masterauth 为准：
       >
       没有用配置文件启动的节点无法保存它，重启后就会丢失。
+  cases:
+    capture:
+      message: "{replica:node} 用错误的密码登录 {master:node}：{attempts:number} 次尝试，首次在第 {first_frame} 帧"
+      fix:
+        - |
+          把主节点的密码给从节点，因为角色会变，所以每个节点都要设置；如果能扫描运行中的集群，rcdoctor fix 会这样做：
+          >
 masters-follow-each-other:
   title: 两个服务器互相跟随，都不是主节点
-  message: "{one:node} 是 {whom} 的从节点{back}：没有主节点"
+  message: "{one:node} 是 {other:node} 的从节点，而后者又跟随它：没有主节点"
   impact: 没有节点接受写入，写入都得到 READONLY
-  explain: "REPLICAOF 不检查新的主节点是否正在跟随本服务器。手动故障转移时步骤颠倒，或者两个脚本各自把“对方”设为主节点，就会出现这种情况。手动查看：两边 INFO replication 中的 role 和 master_host。"
+  explain: "REPLICAOF 不检查新的主节点是否正在跟随本服务器。手动故障转移时步骤颠倒，或者两个脚本各自把“对方”设为主节点，就会出现这种情况。手动查看：两边 INFO replication 中的 role 和 \
+    master_host。"
   fix:
     - |
-      让它成为主节点：
+      让数据正确的那一个成为主节点（{one} 上有 {keys} 个键，{other} 上有 {other_keys} 个）：
       >
-      让数据正确的那一个成为主节点（{first} 上有 {keys} 个键，{other} 上有 {other_keys} 个）：
-      >
+  cases:
+    itself:
+      message: "{one:node} 是它自己的从节点：没有主节点"
+      fix:
+        - |
+          让它成为主节点：
+          >
 min-replicas-blocks-writes:
   title: 已同步的从节点太少，主节点拒绝写入
   message: "{node:node} 拒绝所有写入（NOREPLICAS）：min-replicas-to-write 为 {wanted}，而已同步的从节点有 {good:number} 个"
-  impact: "虽然服务器本身正常，但无法写入"
-  explain: "设置了 min-replicas-to-write 后，只有足够多的从节点在 min-replicas-max-lag 秒内确认过，主节点才接受写入。它限制了故障转移可能丢失的数据量，代价是从节点不足时无法写入。手动查看：INFO replication 中的 min_slaves_good_slaves。"
+  impact: 虽然服务器本身正常，但无法写入
+  words:
+    why:
+      replica_left: ，因为一个从节点已离开且没有回来
+  explain: "设置了 min-replicas-to-write 后，只有足够多的从节点在 min-replicas-max-lag 秒内确认过，主节点才接受写入。它限制了故障转移可能丢失的数据量，代价是从节点不足时无法写入。\
+    手动查看：INFO replication 中的 min_slaves_good_slaves。"
   fix:
     - 要求的从节点数与现有的一致
     - |
       重新启动 {gone}。让缺少的从节点恢复，或者新建从节点。如果它们已被永久移除，就把要求的数量改为现有的数量。
       如果要立即接受写入、容忍更少的副本，并清楚最新的写入可能在故障转移中丢失：
       >
+  cases:
+    capture:
+      message: "{node:node} 的正常从节点太少，拒绝写入{why}：{count:number} 次 NOREPLICAS，首次在第 {first_frame} 帧"
+      fix:
+        - |
+          在 {replica} 上查看它的服务器为什么不在了，并重新启动。如果在此期间没有从节点也要写入：
+          >
 min-replicas-unset:
   title: 主节点没有从节点也确认写入，与其他主节点不同
   message: "{node:node} 没有任何从节点也接受写入；{masters} 个主节点中有 {masters_with} 个要求至少 {usual:number} 个从节点"
   impact: 网络分区时它继续接受写入，当另一侧提升了它的从节点，这些写入就会丢失
-  explain: "设置 min-replicas-to-write N 后，如果已连接且落后不超过 min-replicas-max-lag 秒的从节点少于 N 个，主节点就拒绝写入。它以可用性为代价，限制网络分区可能造成的损失。这是整个集群的策略：某个分片没有设置（多半是故障转移到了配置不同的从节点），它的键就得不到这层保障。"
+  explain: "设置 min-replicas-to-write N 后，如果已连接且落后不超过 min-replicas-max-lag 秒的从节点少于 N 个，主节点就拒绝写入。它以可用性为代价，限制网络分区可能造成的损失。\
+    这是整个集群的策略：某个分片没有设置（多半是故障转移到了配置不同的从节点），它的键就得不到这层保障。"
   fix:
     - |
       设置成与其他主节点相同，从节点也要设置，因为角色会变：
@@ -160,7 +256,8 @@ no-room-for-copy:
   title: 从节点存不下主节点发来的副本
   message: "{replica:node} 从 {master:node} 得到完整副本，却无法写入磁盘"
   impact: 从节点没有数据，并立即重新开始；每次都让主节点发送全部数据
-  explain: "从节点先把收到的完整副本写入自己数据目录中的一个文件，再从文件加载。如果磁盘已满，或者目录不可写，从节点就会放弃，然后再次请求全量同步。手动查看：从节点的日志中提到 “DB dump file needed for MASTER <-> REPLICA synchronization”。"
+  explain: "从节点先把收到的完整副本写入自己数据目录中的一个文件，再从文件加载。如果磁盘已满，或者目录不可写，从节点就会放弃，然后再次请求全量同步。手动查看：从节点的日志中提到 “DB dump file needed \
+    for MASTER <-> REPLICA synchronization”。"
   fix:
     - |
       在 {replica} 的磁盘上腾出空间，或换一个目录（CONFIG SET dir PATH）。6.0 起，如果内存足够，从节点可以不经文件直接加载副本：
@@ -169,15 +266,23 @@ repl-backlog-too-small:
   title: 复制积压缓冲区太小，经不起短暂的中断
   message: "{node:node} 为断开的从节点保留 {backlog_bytes:bytes} 的写入"
   impact: 短暂中断之后从节点就需要全量同步，要付出一次 fork 和传输全部数据的代价
-  explain: "复制积压缓冲区保存最新的写入。短暂断开的从节点可以从中补上错过的部分；如果错过的超过了它的容量，就要重新发送全部数据。它至少应当能容纳一分钟的写入。手动查看：INFO stats 中的 sync_partial_err 统计了来得太迟的从节点。"
+  explain: "复制积压缓冲区保存最新的写入。短暂断开的从节点可以从中补上错过的部分；如果错过的超过了它的容量，就要重新发送全部数据。它至少应当能容纳一分钟的写入。在抓包中，这表现为带着主节点自己的复制 ID 的 PSYNC \
+    得到了 FULLRESYNC。手动查看：INFO stats 中的 sync_partial_err 统计了来得太迟的从节点。"
   fix:
     - 在 {node} 上保留 {wanted:bytes} 的写入
     - 写盘，使 {node} 重启后仍然有效
+  cases:
+    capture:
+      message: "{replica:node} 请求 {node:node} 继续复制，得到的却是全部数据：缺了 {missed:bytes}，超过了复制积压缓冲区所保留的，第 {frame} 帧"
+      fix:
+        - |
+          让复制积压缓冲区容得下最长一次中断（例如一分钟）期间写入的内容：
+          >
 repl-timeout-too-low:
   title: 复制连接在下一次 ping 之前就超时
   message: "{node:node} 在 {timeout_seconds:duration}后放弃复制连接，而主节点每 {ping_seconds:duration}才 ping 一次"
   impact: 没有写入时，复制会不停地断开又恢复
-  explain: "没有写入时，主节点每隔 repl-ping-replica-period 秒发送一次 ping。如果 repl-timeout 不比它长，空闲的复制连接就会被当成已断开。repl-timeout 应当是它的好几倍。"
+  explain: 没有写入时，主节点每隔 repl-ping-replica-period 秒发送一次 ping。如果 repl-timeout 不比它长，空闲的复制连接就会被当成已断开。repl-timeout 应当是它的好几倍。
   fix:
     - 在 {node} 上等待 60 秒（默认值）
     - 写盘，使 {node} 重启后仍然有效
@@ -185,7 +290,8 @@ replica-announce-conflict:
   title: 从节点以两种不同的方式宣告自己
   message: "{node:node} 的 {name} 为 {value}，而 {cluster_name} 为 {cluster_value}"
   impact: 主节点列出这个从节点的地址与集群中的不同，工具和人都会被弄糊涂
-  explain: "在集群中，节点通过 cluster-announce-ip 和 cluster-announce-port 宣告自己的地址。replica-announce-ip 和 replica-announce-port 用于非集群的复制；在集群中，它们只影响主节点在 INFO replication 中显示的内容。"
+  explain: "在集群中，节点通过 cluster-announce-ip 和 cluster-announce-port 宣告自己的地址。replica-announce-ip 和 replica-announce-port \
+    用于非集群的复制；在集群中，它们只影响主节点在 INFO replication 中显示的内容。"
   fix:
     - 让 {node} 只宣告一个地址
     - 写盘，使 {node} 重启后仍然有效
@@ -196,35 +302,34 @@ replica-buffer-limit-risky:
   title: 从节点的输出缓冲区上限低于复制积压缓冲区
   message: "{node:node} 在 {limit_bytes:bytes} 处断开从节点，却保留了 {backlog_bytes:bytes} 的复制积压缓冲区"
   impact: 有资格取得积压内容的从节点会在接收途中被断开，然后开始全量同步
-  explain: "client-output-buffer-limit 中 replica 一类限制等待发送给单个从节点的数据量。重新连上的从节点可能一次收到整个复制积压缓冲区的内容。如果超过上限，它就会被断开，再回来时只能做全量同步，缓冲区会占用得更多。手动查看：CONFIG GET client-output-buffer-limit 和 repl-backlog-size。"
+  explain: "client-output-buffer-limit 中 replica 一类限制等待发送给单个从节点的数据量。重新连上的从节点可能一次收到整个复制积压缓冲区的内容。如果超过上限，它就会被断开，\
+    再回来时只能做全量同步，缓冲区会占用得更多。手动查看：CONFIG GET client-output-buffer-limit 和 repl-backlog-size。"
   fix:
     - 在 {node} 上允许从节点落后两倍的复制积压缓冲区
     - 写盘，使 {node} 重启后仍然有效
     - |
       把上限设得明显高于复制积压缓冲区（5.0 之前写 "slave" 而不是 "replica"）：
       >
-replica-down:
-  title: 从节点宕机
-  message: "{node:node} 宕机，它是 {master:node} 的从节点"
-  impact: 少了一个副本；如果它是最后一个从节点，就没有节点可以接替主节点
-  explain: "连接一断，主节点就会忘记这个从节点，所以只有 Sentinel 还记得已经消失的从节点。Sentinel 从不自行忘记，即使它已被永久移除。手动查看：SENTINEL REPLICAS NAME 显示 s_down。"
-  fix:
-    - |
-      在它所在的机器上启动它；日志末尾写着停止的原因。它会自行同步。
-      如果它永远不会回来，让各个 Sentinel 忘记它，一个接一个，间隔 30 秒：
-      >
 replica-lagging:
   title: 从节点落后于主节点
   message: "{replica:node} 落后 {master:node} {lag_bytes:bytes}，最近一次消息在 {lag_seconds:duration}前"
   impact: 如果它现在接管，还没有收到的写入就会丢失
-  explain: "从节点每秒向主节点报告一次自己的复制进度。这个从节点在两次检查中都没有回应，或者落后很多：可能是它停顿了（慢命令、fork、使用交换区），机器过载，或者网络太慢，跟不上写入。手动查看：主节点 INFO replication 中 slave0: … 一行的 offset= 和 lag=。"
-  fix:
-    - 看看从节点在做什么：SLOWLOG GET、INFO commandstats、机器的交换区和负载，然后检查两者之间的网络。
+  explain: "从节点每秒向主节点报告一次自己的复制进度。这个从节点没有回应，或者落后很多：可能是它停顿了（慢命令、fork、使用交换区），机器过载，或者网络太慢，跟不上写入。在抓包中，只有看到了连接的开始，才能知道它落后多少。\
+    手动查看：主节点 INFO replication 中 slave0: … 一行的 offset= 和 lag=。"
+  fix: ["看看从节点在做什么：SLOWLOG GET、INFO commandstats、机器的交换区和负载，然后检查两者之间的网络。"]
+  cases:
+    silent:
+      title: 从节点不再确认
+      message: "{replica:node} 很少或不再确认 {master:node} 发送的数据：{seconds:duration}内 {acks:number} 次，流 {stream}"
+      impact: 超过 repl-timeout 后主节点会断开它；它已落后，可能没有资格接管
+    capture:
+      message: "{replica:node} 最后一次报告时落后 {master:node} {bytes:bytes}"
 replica-maxmemory-smaller:
   title: 从节点可用的内存比主节点少
   message: "{replica:node} 的 maxmemory 为 {limit_bytes:bytes}，它的主节点 {master:node} 为 {master_limit_bytes:bytes}（0 B 表示不限）"
   impact: 它一旦接管，会立即淘汰键或拒绝写入；5.0 之前，或 replica-ignore-maxmemory 为 no 时，现在就已经在丢弃键
-  explain: "从节点忽略 maxmemory（5.0 起），以便与主节点保有相同的键。从它成为主节点的那一刻起，上限才生效。如果上限小于数据量，故障转移之后就会淘汰键，或者出现 OOM 错误。手动查看：两边的 CONFIG GET maxmemory。"
+  explain: "从节点忽略 maxmemory（5.0 起），以便与主节点保有相同的键。从它成为主节点的那一刻起，上限才生效。如果上限小于数据量，故障转移之后就会淘汰键，或者出现 OOM 错误。手动查看：\
+    两边的 CONFIG GET maxmemory。"
   fix:
     - 让 {replica} 的上限与主节点相同
     - 写盘，使 {replica} 重启后仍然有效
@@ -235,24 +340,38 @@ replica-older-rdb-version:
   title: 从节点读不了较新的主节点发来的数据
   message: "{replica:node}（{replica_version}）无法完整读取 {master:node}（{master_version}）发来的数据：{how}"
   impact: 从节点无法保持完整的副本，故障转移到它会丢失它缺少的数据
-  explain: "全量同步传输的是 RDB，而 RDB 有版本号：Redis 4.0 为 8，5 和 6 为 9，7.0 为 10，7.2 和 Valkey 8 及以前为 11，7.4 到 8.4 为 12，8.6 为 13，8.8 为 14，Valkey 9 为 80。服务器能读取更旧的版本，却读不了更新的：“Can't handle RDB format version”。Valkey 读不了 12 到 79。Valkey 9.1 会为较旧的从节点写出版本 11，直到某个哈希字段带有 TTL。链路正常并不能说明问题：故障转移之后不需要快照，而从节点遇到不认识的命令或选项时会跳过它，偏移量照样前进。手动查看：从节点 INFO stats 中的 unexpected_error_replies。升级时先升级了主节点，或者故障转移到新节点时仍有旧的从节点，就会出现这种情况。"
+  words:
+    how:
+      cannot_load: 它无法加载快照，并且一再请求全量同步
+      rejected: 它拒绝了一些写入，却仍然确认了它们
+      next_sync: 链路正常，但下一次全量同步会失败
+  explain: "全量同步传输的是 RDB，而 RDB 有版本号：Redis 4.0 为 8，5 和 6 为 9，7.0 为 10，7.2 和 Valkey 8 及以前为 11，7.4 到 8.4 为 12，8.6 为 13，\
+    8.8 为 14，Valkey 9 为 80。服务器能读取更旧的版本，却读不了更新的：“Can't handle RDB format version”。Valkey 读不了 12 到 79。\
+    Valkey 9.1 会为较旧的从节点写出版本 11，直到某个哈希字段带有 TTL。链路正常并不能说明问题：故障转移之后不需要快照，而从节点遇到不认识的命令或选项时会跳过它，偏移量照样前进。手动查看：\
+    从节点 INFO stats 中的 unexpected_error_replies。升级时先升级了主节点，或者故障转移到新节点时仍有旧的从节点，就会出现这种情况。"
   fix:
     - |
-      把从节点升级到主节点的版本，先从节点后主节点：先升级 {replica}，再故障转移到它，然后升级旧主节点。较新的数据无法退回到旧版本。如果它拒绝过写入，就去掉数据文件再启动，让它重新复制全部数据。Redis 7.4 及以后无法复制到 Valkey：两端要使用同一种服务器。
+      把从节点升级到主节点的版本，先从节点后主节点：先升级 {replica}，再故障转移到它，然后升级旧主节点。较新的数据无法退回到旧版本。如果它拒绝过写入，就去掉数据文件再启动，让它重新复制全部数据。
+      Redis 7.4 及以后无法复制到 Valkey：两端要使用同一种服务器。
 replica-refuses-stale-reads:
   title: 失去主节点的从节点拒绝读取
-  message: "在到达不了 {master:node} 期间，{replica:node} 以 MASTERDOWN 应答读取"
+  message: 在到达不了 {master:node} 期间，{replica:node} 以 MASTERDOWN 应答读取
   impact: 从从节点读取的客户端会从这里得到错误
-  explain: "replica-serve-stale-data 为 no 时，复制连接断开的从节点不返回旧值，而是对几乎所有命令应答 MASTERDOWN。这是一种取舍，受影响的是从从节点读取（READONLY）的客户端。"
+  explain: replica-serve-stale-data 为 no 时，复制连接断开的从节点不返回旧值，而是对几乎所有命令应答 MASTERDOWN。这是一种取舍，受影响的是从从节点读取（READONLY）的客户端。
   fix:
     - |
       修复复制连接。如果返回旧数据比报错更好：
       >
+  cases:
+    capture:
+      message: "从节点 {replica:node} 失去了主节点，拒绝读取（replica-serve-stale-data no）：{count:number} 次 MASTERDOWN，\
+        首次在第 {first_frame} 帧"
 replica-sync-frozen:
   title: 全量同步停住了
   message: "{replica:node} 从 {master:node} 的全量同步已停顿 {silent_seconds:duration}"
   impact: 同步结束之前从节点没有数据；超过 repl-timeout 后会重新开始
-  explain: "从节点正在全量同步，却不再收到数据。可能是主节点正在写慢速磁盘，或者已经僵住，也可能是两者之间的网络放行小包、丢弃大包（MTU）。手动查看：INFO replication 中的 master_sync_last_io_seconds_ago 不断增加。"
+  explain: "从节点正在全量同步，却不再收到数据。可能是主节点正在写慢速磁盘，或者已经僵住，也可能是两者之间的网络放行小包、丢弃大包（MTU）。手动查看：INFO replication 中的 \
+    master_sync_last_io_seconds_ago 不断增加。"
   fix:
     - |
       检查主节点的日志和磁盘，并用大包测试网络：
@@ -261,7 +380,7 @@ replica-writable:
   title: 从节点接受写入
   message: "{node:node} 是从节点，而 replica-read-only 为 no"
   impact: 写在那里的内容不在任何其他副本中，下次全量同步就会消失
-  explain: "在集群模式下，从节点仍会把写入重定向到主节点，所以这个问题很少被发现。绕过重定向写入的脚本和模块，会留下只有这个节点才有的数据。"
+  explain: 在集群模式下，从节点仍会把写入重定向到主节点，所以这个问题很少被发现。绕过重定向写入的脚本和模块，会留下只有这个节点才有的数据。
   fix:
     - 让 {node} 变为只读
     - 写盘，使 {node} 重启后仍然有效
@@ -269,17 +388,28 @@ replica-wrong-master-address:
   title: 从节点到错误的地址去找主节点
   message: "{replica:node} 连接的是 {host}:{port}，而它的主节点在 {master:node} 应答"
   impact: 复制已停止，尽管主节点正常，集群总线也正常
-  explain: "从节点通过集群的 gossip 得知主节点的地址，也就是主节点自己宣告的地址。如果这个地址不对（cluster-announce-ip 或 cluster-announce-port），或者后来变了，从节点就会连到错误的地方。集群总线使用自己的连接，所以在 CLUSTER NODES 中看不出来。手动查看：把从节点 INFO replication 中的 master_host 和 master_port 与主节点实际应答的地址对比。"
+  explain: "从节点通过集群的 gossip 得知主节点的地址，也就是主节点自己宣告的地址。如果这个地址不对（cluster-announce-ip 或 cluster-announce-port），或者后来变了，\
+    从节点就会连到错误的地方。集群总线使用自己的连接，所以在 CLUSTER NODES 中看不出来。如果在那个地址上应答的是另一个节点（地址被重复使用，或者端口转发有误），从节点就会复制那个节点的数据。手动查看：\
+    把从节点 INFO replication 中的 master_host 和 master_port 与主节点实际应答的地址对比。"
   fix:
     - 让 {replica} 重新查找它的主节点
     - |
       改正主节点宣告的地址（{master}），再让从节点重新查找：
       >
+  cases:
+    capture:
+      message: "{replica:node} 从 {master:node} 复制，而它的集群说它的主节点是 {rightful:node}：第 {frame} 帧"
+      impact: 故障转移之后它会提供另一个分片的数据
+      fix:
+        - |
+          把 {rightful} 的实际位置与它宣告的比较，并改正它的 cluster-announce-ip 和 cluster-announce-port：
+          >
 replicas-share-address:
   title: 两个从节点向主节点宣告同一个地址
   message: "{master:node} 有 {count} 个从节点宣告同一个地址 {address}：Sentinel 和客户端只认识其中一个"
   impact: 没有人看得到的副本无法被提升，而询问它的人得到的是另一个
-  explain: "replica-announce-ip 和 replica-announce-port 取代主节点列出从节点时使用的地址。如果配置文件是从另一台机器复制来的，它们就指向那台机器。手动查看：主节点的 INFO replication 中有两行的 ip 和 port 相同。"
+  explain: "replica-announce-ip 和 replica-announce-port 取代主节点列出从节点时使用的地址。如果配置文件是从另一台机器复制来的，它们就指向那台机器。手动查看：\
+    主节点的 INFO replication 中有两行的 ip 和 port 相同。"
   fix:
     - |
       找出不在 {address} 的那个从节点：检查每台从这里复制数据的机器，并给它自己的地址。重新连接后生效：
@@ -288,20 +418,36 @@ replication-link-down:
   title: 从节点失去了主节点
   message: "{replica:node} 没有连上它的主节点 {master:node}：{how}"
   impact: 它的副本越来越旧；一旦超过 cluster-node-timeout × cluster-replica-validity-factor 所允许的时间，就不能接管
-  explain: "从节点与主节点之间有一条长连接，所有写入都通过它传来。现在这条连接已断开，而从节点并不在全量同步途中。它会自行重试，大约每秒一次或更频繁；如果一直连不上，说明原因不会自行消失。常见原因：主节点宕机或僵住、防火墙、宣告的地址错误、全量同步一再中断，或者密码问题。如果 rcdoctor 找到了其中之一，本发现会列在它的下面。手动查看：从节点的 INFO replication 显示 master_link_status:down，主节点的 INFO replication 中没有这个从节点，从节点的日志会写明每次尝试失败的原因。CLUSTER NODES 看不出这个问题：它反映的是集群总线，不是复制。"
+  words:
+    how:
+      timed_out: 它发出的数据包没有应答
+      silent: 两者之间没有任何数据通过，像是防火墙或网络丢弃了数据包
+      refused: 连接被拒绝
+      unresponsive: 主节点接受连接却不应答
+      tls: 双方的 TLS 不一致
+      refused_step: 主节点不认识复制所用的命令（rename-command）
+      down: 连接已断开
+  explain: "从节点与主节点之间有一条长连接，所有写入都通过它传来。现在这条连接已断开，而从节点并不在全量同步途中。它会自行重试，大约每秒一次或更频繁；如果一直连不上，说明原因不会自行消失。常见原因：主节点宕机或僵住、防火墙、\
+    宣告的地址错误、全量同步一再中断，或者密码问题。如果 rcdoctor 找到了其中之一，本发现会列在它的下面。手动查看：从节点的 INFO replication 显示 master_link_status:down，\
+    主节点的 INFO replication 中没有这个从节点，从节点的日志会写明每次尝试失败的原因。CLUSTER NODES 看不出这个问题：它反映的是集群总线，不是复制。"
   fix:
     - |
       在从节点的日志中查看原因；CONFIG GET logfile 会告诉日志在哪里：
       >
       看它连到哪里，再从从节点的主机测试那个地址：
       >
-      如果日志中提到 "output buffer limits"，说明全量同步中途断开：在主节点上提高从节点的上限，例如 CONFIG SET client-output-buffer-limit "replica 1gb 512mb 120"（Redis 5.0 之前写 "slave"）。
+      如果日志中提到 "output buffer limits"，就在主节点上调高从节点的 client-output-buffer-limit。
       如果提到连接被拒绝或超时，就对从节点的主机开放主节点的客户端端口。
 replication-user-latent:
   title: 节点将无法用它的复制用户登录到新的主节点
   message: "{node:node} 会以用户 {user} 登录本分片的 {targets:number} 个节点，而在那里{result}，例如 {target:node}"
   impact: 现在还没有失败；下次故障转移或重连之后，这个节点的副本就不再跟随
-  explain: "只有在建立复制连接时才用到 masteruser，所以用户缺失的问题会一直潜伏到那时。分片中任何节点都可能成为其他节点的主节点，因此每个节点上都必须有这个用户，处于启用状态，并拥有 psync、replconf 和 ping 的权限。手动查看：在分片的每个节点上执行 ACL GETUSER。"
+  words:
+    result:
+      unknown_user: 没有这个用户
+      no_permission: 它无权复制
+  explain: "只有在建立复制连接时才用到 masteruser，所以用户缺失的问题会一直潜伏到那时。分片中任何节点都可能成为其他节点的主节点，因此每个节点上都必须有这个用户，处于启用状态，并拥有 psync、\
+    replconf 和 ping 的权限。手动查看：在分片的每个节点上执行 ACL GETUSER。"
   fix:
     - 让该用户在每个节点上都能复制
     - |
@@ -310,45 +456,103 @@ replication-user-latent:
         redis-cli -u redis://{target} ACL SAVE         没有 aclfile 时用 CONFIG REWRITE
 replication-user-noperm:
   title: 从节点登录所用的用户不存在、被停用或无权复制
-  message: "{replica:node} 以用户 {account} 登录 {master:node}，而该用户在那里{how}"
+  message: "{replica:node} 以用户 {account} 登录 {master:node}，而该用户在那里{result}"
   impact: 复制已停止；副本越来越旧，不能安全地接管
-  explain: "从节点以 masteruser 指定的 ACL 用户登录；没有设置时，使用 default。该用户在主节点上必须存在并已启用，还要有 psync、replconf 和 ping 的权限。停用 default 用户的人，必须给从节点另外准备一个用户。对于从节点，主节点在这些情况下一律返回 WRONGPASS，看起来像是密码错误；主节点的 ACL LOG 才能区分。手动查看：主节点上的 ACL LOG 和 ACL GETUSER。"
+  words:
+    result:
+      unknown_user: 不存在
+      user_off: 被停用
+      no_permission: 无权复制
+  explain: "从节点以 masteruser 指定的 ACL 用户登录；没有设置时，使用 default。该用户在主节点上必须存在并已启用，还要有 psync、replconf 和 ping 的权限。\
+    停用 default 用户的人，必须给从节点另外准备一个用户。用户不存在或被停用时，主节点返回 WRONGPASS，看起来像是密码错误，命令没有权限时返回 NOPERM；主节点的 ACL LOG 才能区分。手动查看：\
+    主节点上的 ACL LOG 和 ACL GETUSER。"
   fix:
     - 让该用户在每个节点上都能复制
     - |
       为复制单独建一个用户，并在 masteruser 中指定。任何节点都可能成为主节点，所以每个节点上都要创建：
       >
+  cases:
+    capture:
+      message: "{replica:node} 能登录 {master:node}，却无权复制：{attempts:number} 次尝试，首次在第 {first_frame} 帧"
+      fix:
+        - |
+          在每个主节点上给该用户复制所需的权限；NAME 是从节点的 masteruser：
+          >
 rogue-replica:
   title: 有集群之外的服务器在复制节点的数据
   message: "{replica} 在复制 {node:node} 的全部数据，而它不是集群成员"
   impact: 有人得到了这个分片数据的完整副本，无论是否有意；它还会被计入 min-replicas-to-write
-  explain: "任何知道密码的服务器都可以用 REPLICAOF 连上来，得到全部数据。集群不认识它：它不能接管，也没有人监控它。迁移和数据捕获工具会有意这样做。手动查看：把 INFO replication 中的 slave0… 各行与 CLUSTER NODES 对比。"
+  explain: "任何知道密码的服务器都可以用 REPLICAOF 连上来，得到全部数据。集群不认识它：它不能接管，也没有人监控它。迁移和数据捕获工具会有意这样做。手动查看：把 INFO replication 中的 \
+    slave0… 各行与 CLUSTER NODES 对比。"
   fix:
     - |
       查明它是谁的。如果没有人认领，先在所有节点上更换密码，再断开它：
         redis-cli -u redis://{node} CLIENT KILL TYPE replica        集群成员会自己重新连上
 sync-breaks-off:
   title: 从节点的同步总是中途中断
-  message: "{replica:node} 始终无法完成与 {master:node} 的同步：{why}"
   impact: 该分片没有可用的副本，每一轮都要主节点 fork 一次，并通过网络传输全部数据
-  explain: "全量同步一旦中断就要从头开始。原因写在主节点或从节点的日志里。"
+  words:
+    why:
+      no_rdb: ，且尚未发送任何数据：主节点无法写入 RDB 文件或无法 fork
+      master: ，由主节点断开
+      timeout: ，因为从节点等待第一批数据的时间不超过它的 repl-timeout
+  explain: 全量同步一旦中断就要从头开始。原因写在主节点或从节点的日志里。从节点的输出缓冲区溢出，或者子进程异常结束时，主节点会关闭连接；超过 repl-timeout 没有收到数据时，从节点会关闭连接。
   fix:
-    - "{remedy}"
+    - |
+      查看双方当时的日志。如果其中提到缓冲区上限或超时，就调高它：
+      >
+  cases:
+    old_format:
+      message: "{replica:node} 始终无法完成与 {master:node} 的同步：主节点有这个从节点所要求的格式无法容纳的数据（例如会过期的哈希字段）"
+      fix: ["升级 Valkey 9.1.0（它的从节点在双通道复制时会请求旧格式），或者在从节点上设置 dual-channel-replication-enabled no。较旧的从节点需要升级到主节点的版本。"]
+    replica_disk:
+      message: "{replica:node} 始终无法完成与 {master:node} 的同步：从节点的磁盘已满"
+      fix: ["在从节点的磁盘上腾出空间。"]
+    master_disk:
+      message: "{replica:node} 始终无法完成与 {master:node} 的同步：主节点的磁盘已满"
+      fix: ["在主节点的磁盘上腾出空间，或者设置 repl-diskless-sync yes。"]
+    fork:
+      message: "{replica:node} 始终无法完成与 {master:node} 的同步：主节点无法 fork"
+      fix: ["在主节点的机器上把 vm.overcommit_memory 设为 1，或者增加内存。"]
+    buffer:
+      message: "{replica:node} 始终无法完成与 {master:node} 的同步：期间写入的数据超过了从节点输出缓冲区的上限"
+      fix: ["在主节点上调高从节点的 client-output-buffer-limit，或者在同步期间减少写入。"]
+    timeout:
+      message: "{replica:node} 始终无法完成与 {master:node} 的同步：耗时超过了 repl-timeout"
+      fix: ["在两端调高 repl-timeout，并检查磁盘或网络是否太慢。"]
+    capture:
+      title: 向从节点的全量同步被中断
+      message: 从 {master:node} 到 {replica:node} 的全量同步没有完成就结束了{why}：{count:number} 次，第 {frame} 帧
 two-masters:
   title: 同一组中有两个服务器接受写入
   message: "{other:node} 原来是 {master:node} 的从节点，现在自己也是主节点，而 {master:node} 仍在接受写入{how}"
   impact: 两边都有写入；当其中一个重新成为另一个的从节点时，它自己的写入会被丢弃
-  explain: "两者中有一个原来是另一个的从节点，现在以主节点的身份延续着同一段复制历史。执行 REPLICAOF NO ONE，重启时缺少 replicaof 一行，或者在联系不上旧主节点时做了故障转移，都会造成这种情况。Sentinel 一旦能连上旧主节点，就会把它变成从节点。手动查看：其中一个的 INFO replication 中的 master_replid2，等于另一个的 master_replid。"
+  words:
+    how:
+      diverged: ，两者的数据已经分叉
+    reason:
+      by_hand: 有人向它发送了 REPLICAOF NO ONE
+      sentinel: Sentinel 把它设为主节点
+  explain: "两者中有一个原来是另一个的从节点，现在以主节点的身份延续着同一段复制历史。执行 REPLICAOF NO ONE，重启时缺少 replicaof 一行，或者在联系不上旧主节点时做了故障转移，都会造成这种情况。\
+    Sentinel 一旦能连上旧主节点，就会把它变成从节点。没有什么会通知旧主节点的客户端：它们的连接仍然可用。手动查看：其中一个的 INFO replication 中的 master_replid2，\
+    等于另一个的 master_replid。"
   fix:
     - |
       如果 {other} 现在属于另一个项目，就保持两者不变，不要让任何一个跟随另一个。
       否则决定以谁的数据为准（{master} 上有 {keys} 个键，{other} 上有 {other_keys} 个），先保存另一个的数据，再让它跟随：
       >
+  cases:
+    capture:
+      message: "{node:node} 在 {at:time} 成为主节点，而它原来的主节点 {other:node} 仍接受写入：两者的数据越来越不一致（{reason}）"
+      fix:
+        - |
+          决定哪一个是主节点。把它的地址告诉所有客户端，保存只在另一个上有的数据，并把那一个变为从节点：
+          >
 failover-hangs:
   title: FAILOVER 在等待从节点，写入被暂停
   message: "{node:node} 上的 FAILOVER 命令迟迟不能完成（{state}）：目标节点落后或没有响应"
-  impact: "写入会一直挂起，直到它结束；CLIENT UNPAUSE 没有用"
-  explain: "FAILOVER 会暂停所有写入，直到选定的从节点追上并接管。不带 TIMEOUT 时它会无限等待。"
+  impact: 写入会一直挂起，直到它结束；CLIENT UNPAUSE 没有用
+  explain: FAILOVER 会暂停所有写入，直到选定的从节点追上并接管。不带 TIMEOUT 时它会无限等待。
   fix:
     - |
       中止它，然后确认目标节点没有也成为主节点。下次给 FAILOVER 加上 TIMEOUT。
@@ -357,7 +561,14 @@ only-copy:
   title: 从节点持有主节点已丢失的数据
   message: "{replica:node}（{keys:number} 个键）{how}，{master:node}（{master_keys:number} 个键）没有这些数据"
   impact: 这些数据只因复制连接中断才得以保留：从节点一旦连上主节点，全量同步就会覆盖它们
-  explain: "从节点重新连接后会成为主节点的完整副本，不管双方各有什么数据。主节点空着重启，或从较旧的快照重启，就不再延续从节点所跟随的复制历史。此时修复密码、地址或防火墙，会删掉最新的数据，甚至全部数据。手动查看：比较双方 INFO replication 中的 master_replid、master_replid2、second_repl_offset 和 master_repl_offset。键的数量不能作为证据，因为键会被删除或过期。"
+  words:
+    how:
+      unproved: 可能持有某些数据
+      only_copy: 持有某些数据的唯一副本
+      diverged: 与主节点各有对方没有的写入
+  explain: "从节点重新连接后会成为主节点的完整副本，不管双方各有什么数据。主节点空着重启，或从较旧的快照重启，就不再延续从节点所跟随的复制历史。此时修复密码、地址或防火墙，会删掉最新的数据，甚至全部数据。手动查看：\
+    比较双方 INFO replication 中的 master_replid、master_replid2、second_repl_offset 和 master_repl_offset。键的数量不能作为证据，\
+    因为键会被删除或过期。"
   fix:
     - 让更完整的副本成为主节点，或者先保存它
     - |

@@ -3,9 +3,12 @@ severity: error
 harm: loss
 applies: ">=3.0"
 for: replication
+replaces: [traffic/two-masters]
 key: [master, other]
 subjects: { master: shard, other: node }
 confirm: 2s
+parameters:
+  seconds: { default: 2, unit: "s", meaning: "time in which clients find the new master" }
 sql: |
   WITH pair AS (
     SELECT a.node AS master, b.node AS other, b.replid2 AS history
@@ -26,17 +29,26 @@ sql: |
     -- Pings raise offsets, too; so the counts must differ as well.
     IIF(c.in_master = 'lacking' AND c.holds_master = 'lacking' AND n.keys <> o.keys, 'critical', NULL) AS severity,
     CASE WHEN c.in_master = 'lacking' AND c.holds_master = 'lacking' AND n.keys <> o.keys
-      THEN ', and they have diverged' ELSE '' END AS how
+      THEN 'diverged' ELSE '' END AS how
   FROM pair AS p
   JOIN node AS n ON n.node = p.master
   JOIN node AS o ON o.node = p.other AND o.role IS NOT 'replica'
   LEFT JOIN copy AS c ON c.node = p.master AND c.master = p.other
   GROUP BY p.master, p.other
-message: "{other:node} was a replica of {master:node} and is now a master, while {master:node} still accepts writes{how}"
+message: >-
+  {other:node} was a replica of {master:node} and is now a master, while {master:node} still accepts writes{how}
 impact: "writes go to both; when one becomes a replica of the other again, its own are discarded"
+words:
+  how:
+    diverged: ", and they have diverged"
+  reason:
+    by_hand: REPLICAOF NO ONE was sent to it
+    sentinel: Sentinel made it the master
 explain: |
-  {other} was a replica of {master} and continues its history as a master of its own. That is what REPLICAOF NO ONE does, a restart
-  without the replicaof line, or a failover while the old master could not be reached. Sentinels turn an old master into a replica as soon as they reach it.
+  One of the two was a replica of the other and continues its history as a master of its own. That is what REPLICAOF NO
+  ONE does, a restart without the replicaof line, or a failover while the old master could not be reached. Sentinels
+  turn an old master into a replica as soon as they reach it. Nothing tells the clients of the old master: their
+  connections keep working.
   By hand: master_replid2 of the one in INFO replication is master_replid of the other.
 explains:
   - sentinel/masters-differ
@@ -48,14 +60,70 @@ evidence:
 falsepositives:
   - "A copy that was detached on purpose, for a test or a migration."
   - "A failover a few seconds ago."
+  - "Clients that switch to the new master within a moment."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
       If {other} serves another project now, leave both as they are: whichever follows the other loses all of its data.
-      Otherwise decide which data to keep ({keys} keys on {master}, {other_keys} on {other}), save the other's, then make that one a replica:
+      Otherwise decide which data to keep ({keys} keys on {master}, {other_keys} on {other}), save the other's, then
+      make that one a replica:
         redis-cli -u redis://LOSER BGSAVE          then copy its RDB file to another folder
         redis-cli -u redis://LOSER REPLICAOF WINNER-IP PORT
+cases:
+  capture:
+    severity: critical
+    harm: now
+    key: [node, other]
+    subjects: { node: node, other: node }
+    sql: |
+      WITH pair AS (
+        SELECT a.node AS node, r.master AS other, a.at AS at, a.seconds AS seconds, a.frame AS frame,
+          'by_hand' AS reason
+        FROM traffic_action AS a
+        -- Of a link that is older than the capture only the host of the replica is known.
+        LEFT JOIN resync AS r ON r.master <> a.node AND (
+          r.replica || ':' || r.replica_port = a.node
+            OR r.replica_port IS NULL AND RTRIM(a.node, '0123456789') = r.replica || ':'
+        )
+        WHERE a.command IN ('REPLICAOF', 'SLAVEOF') AND a.name = 'no one' AND a.by_sentinel IS NOT 1
+          AND a.refusal IS NULL AND r.master IS NOT NULL
+        UNION ALL
+        SELECT s.master, o.master, s.first_at, s.first_s, s.first_frame, 'sentinel'
+        FROM traffic_sentinel AS s JOIN traffic_sentinel AS o ON o.name = s.name AND o.master <> s.master
+          AND o.config_epoch < s.config_epoch
+      ),
+      writes AS (
+        SELECT c.node AS node, c.client AS client, c.last_s AS last_s FROM traffic_command AS c
+        WHERE c.writes = 1 AND c.errors < c.calls
+          AND NOT EXISTS (SELECT 1 FROM traffic_error AS e WHERE e.node = c.node AND e.client = c.client
+            AND e.code = 'READONLY')
+      )
+      SELECT p.node AS node, p.other AS other, p.at AS at, p.frame AS frame, p.reason AS reason, MIN(o.client) AS client
+      FROM pair AS p
+      JOIN writes AS n ON n.node = p.node AND n.last_s > p.seconds
+      JOIN writes AS o ON o.node = p.other AND o.last_s - p.seconds >= :seconds
+      -- Sentinel makes the old one a replica after some seconds.
+      LEFT JOIN resync AS f ON f.master = p.node AND f.frame > p.frame AND (
+        f.replica || ':' || f.replica_port = p.other
+          OR f.replica_port IS NULL AND RTRIM(p.other, '0123456789') = f.replica || ':'
+      )
+      WHERE f.master IS NULL
+      GROUP BY p.node, p.other
+    message: >-
+      {node:node} became a master at {at:time}, and its former master {other:node} still accepts writes, too: their data
+      diverges ({reason})
+    explains: [traffic/readonly-writes, traffic/dangerous-command, traffic/keys-missing]
+    evidence:
+      - { source: "{node:node}, {at}", text: "{reason}: frame {frame}" }
+      - { source: "{client} to {other:node}", text: "writes that still succeed after that" }
+    fix:
+      - advice: |
+          Decide which one is the master. Send its address to all clients, save what only the other one has, and make
+          that one the replica:
+            redis-cli -u redis://{other} BGSAVE
+            redis-cli -u redis://{other} CLIENT KILL TYPE normal
+            REPLICAOF HOST PORT    on the one that is to follow
 tests:
   - name: promoted by hand
     given:
@@ -67,9 +135,7 @@ tests:
   - name: the old master is a replica now
     given:
       node: [{ node: "h:1", keys: 5, uptime_seconds: 900 }, { node: "h:2", keys: 7, uptime_seconds: 900 }]
-      replication:
-        - { node: "h:1", role: slave, replid: aa }
-        - { node: "h:2", role: master, replid: bb, replid2: aa }
+      replication: [{ node: "h:1", role: slave, replid: aa }, { node: "h:2", role: master, replid: bb, replid2: aa }]
     expect: []
   - name: the old master has just come back, and Sentinels see to it
     given:
@@ -98,3 +164,11 @@ tests:
       replication: [{ node: "h:1", role: master, replid: cc }, { node: "h:2", role: master, replid: bb, replid2: aa }]
       copy: [{ node: "h:1", master: "h:2", place: memory, in_master: lacking, holds_master: lacking }]
     expect: [{ master: "h:1", other: "h:2", severity: critical }]
+  - name: in a capture, promoted by hand
+    given:
+      traffic_action: [{ client: e, node: "b:6379", command: REPLICAOF, name: no one, seconds: 12.0, frame: 20 }]
+      resync: [{ replica: b, master: "a:6379", answer: unknown }]
+      traffic_command:
+        - { client: g, node: "b:6379", command: SET, writes: 1, calls: 5, errors: 0, last_s: 20.0 }
+        - { client: h, node: "a:6379", command: SET, writes: 1, calls: 5, errors: 0, last_s: 20.0 }
+    expect: [{ case: capture, node: "b:6379", other: "a:6379", client: h }]

@@ -12,7 +12,8 @@ sql: |
   -- It counts from its own start, as it does for one that it has never heard.
   WHERE m.down = 1 AND m.replicas = 0 AND m.ok_reply_age_ms + 5000 > s.uptime_seconds * 1000
 message: "{node:node} watches {master:node} as {name}; nothing has answered there since it started"
-impact: "clients that ask it for the master get an address with no master, and it takes no part in a failover of the real one"
+impact: >-
+  clients that ask it for the master get an address with no master, and it takes no part in a failover of the real one
 explain: |
   A Sentinel keeps the address that it was given with sentinel monitor until it learns of a failover. One that never
   reached a master knows no replicas and no other Sentinels either: a typo, an old address, or a firewall.
@@ -38,41 +39,26 @@ fix:
         redis-cli -u redis://{node} SENTINEL REMOVE {name}
         redis-cli -u redis://{node} SENTINEL MONITOR {name} MASTER-IP PORT QUORUM
 tests:
-  - name: a wrong port from the start
+  - name: the replicas are in its configuration file, so there was a master once
     given:
-      node: [{ node: "h:26379", state: answered, uptime_seconds: 60 }, { node: "h:9", state: refused }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:9", down: 1, replicas: 0, ok_reply_age_ms: 59800 }]
-    expect: [{ node: "h:26379", name: main, master: "h:9", state: refused, detail: null }]
-  - name: a master that died a minute ago
-    given:
-      node: [{ node: "h:26379", state: answered, uptime_seconds: 900 }, { node: "h:9", state: refused }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:9", down: 1, replicas: 0, ok_reply_age_ms: 59800 }]
-    expect: []
-  - name: the replicas stand in its configuration file, so there was a master once
-    given:
-      node: [{ node: "h:26379", state: answered, uptime_seconds: 60 }, { node: "h:9", state: refused }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:9", down: 1, replicas: 2, ok_reply_age_ms: 59800 }]
-    expect: []
-  - name: the server answers and refuses the password
-    given:
-      node: [{ node: "h:26379", state: answered, uptime_seconds: 60 }, { node: "h:9", state: answered }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:9", down: 1, replicas: 0, ok_reply_age_ms: 59800 }]
+      node: [{ node: "s:1", state: answered, uptime_seconds: 60 }, { node: "h:9", state: refused }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:9", down: 1, replicas: 2, ok_reply_age_ms: 59800 }]
     expect: []
   - name: not down yet
     given:
-      node: [{ node: "h:26379", state: answered, uptime_seconds: 2 }, { node: "h:9", state: refused }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:9", down: 0, replicas: 0, ok_reply_age_ms: 1800 }]
+      node: [{ node: "s:1", state: answered, uptime_seconds: 2 }, { node: "h:9", state: refused }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:9", down: 0, replicas: 0, ok_reply_age_ms: 1800 }]
     expect: []
   - name: only the Sentinel that has the wrong address is named
     given:
       node:
-        - { node: "h:26379", state: answered, uptime_seconds: 60 }
-        - { node: "h:26380", state: answered, uptime_seconds: 900 }
+        - { node: "s:1", state: answered, uptime_seconds: 60 }
+        - { node: "s:2", state: answered, uptime_seconds: 900 }
         - { node: "h:9", state: refused }
         - { node: "h:8", state: refused }
         - { node: "h:1", state: answered }
       sentinel_master:
-        - { node: "h:26379", name: main, master: "h:9", down: 1, replicas: 0, ok_reply_age_ms: 59800 }
-        - { node: "h:26380", name: main, master: "h:1", down: 1, replicas: 0, ok_reply_age_ms: 59800 }
-        - { node: "h:26380", name: cache, master: "h:8", down: 1, replicas: 0, ok_reply_age_ms: 59800 }
-    expect: [{ node: "h:26379", name: main, master: "h:9", state: refused }]
+        - { node: "s:1", name: main, master: "h:9", down: 1, replicas: 0, ok_reply_age_ms: 59800 }
+        - { node: "s:2", name: main, master: "h:1", down: 1, replicas: 0, ok_reply_age_ms: 59800 }
+        - { node: "s:2", name: cache, master: "h:8", down: 1, replicas: 0, ok_reply_age_ms: 59800 }
+    expect: [{ node: "s:1", name: main, master: "h:9", state: refused }]

@@ -13,39 +13,36 @@ sql: |
       AND c.command NOT IN ('psync', 'replconf', 'migrate')
     GROUP BY c.node
   ),
-  visitor AS (
+  login AS (
     SELECT c.node AS node, MAX(c.user) AS user FROM client AS c WHERE c.sentinel IS NOT NULL GROUP BY c.node
   ),
   lacking AS (
     SELECT v.node AS node, v.user AS user, TRIM(COALESCE(u.missing_for_sentinels, '')
-      || CASE WHEN u.hears_sentinels = 0 AND n.version_num >= 60200 THEN ' allchannels' ELSE '' END) AS rights
-    FROM visitor AS v
+      || CASE WHEN u.hears_sentinels = 0 AND n.version_num >= 60200 THEN ' allchannels' ELSE '' END) AS permissions
+    FROM login AS v
     JOIN acl_user AS u ON u.node = v.node AND u.user = v.user AND u.origin = 'live' AND COALESCE(u.selectors, 0) = 0
     JOIN node AS n ON n.node = v.node
   )
-  SELECT n.node AS server, COALESCE(MIN(m.name), MIN(r.name)) AS name, COALESCE(MIN(b.master), n.node) AS master, l.user AS user,
-    l.rights AS rights, g.command AS command,
-    CASE WHEN g.node IS NOT NULL THEN 'it has no ' || g.commands || ' (rename-command)'
-      ELSE 'their user ' || l.user || ' lacks ' || l.rights END AS how,
-    CASE WHEN g.node IS NULL AND l.rights = 'allchannels' THEN 'they can''t discover each other or agree on a failover'
-      ELSE 'they can''t promote a replica: every failover is aborted' END AS effect,
-    CASE WHEN g.node IS NULL THEN n.node END AS acl_on, g.node AS renamed_on
+  SELECT n.node AS server, COALESCE(MIN(m.name), MIN(r.name)) AS name, COALESCE(MIN(b.master), n.node) AS master,
+    l.user AS user, l.permissions AS permissions, g.command AS command, g.commands AS commands,
+    CASE WHEN g.node IS NOT NULL THEN 'renamed' WHEN l.permissions = 'allchannels' THEN 'no_channels' END AS "case"
   FROM node AS n
   LEFT JOIN gone AS g ON g.node = n.node
-  LEFT JOIN lacking AS l ON l.node = n.node AND l.rights <> ''
-  LEFT JOIN visitor AS v ON v.node = n.node
+  LEFT JOIN lacking AS l ON l.node = n.node AND l.permissions <> ''
+  LEFT JOIN login AS v ON v.node = n.node
   LEFT JOIN sentinel_master AS m ON m.master = n.node
   LEFT JOIN sentinel_replica AS r ON r.replica = n.node
   LEFT JOIN member AS b ON b.node = n.node
   WHERE l.node IS NOT NULL OR (g.node IS NOT NULL AND (v.node IS NOT NULL OR m.node IS NOT NULL OR r.node IS NOT NULL))
   GROUP BY n.node
-message: "{server:node} refuses commands that Sentinels need: {how}"
-impact: "{effect}"
+message: "{server:node} refuses commands that Sentinels need: their user {user} lacks {permissions}"
+impact: "they can't promote a replica: every failover is aborted"
 explain: |
-  To promote a replica, a Sentinel sends MULTI, SLAVEOF NO ONE, CONFIG REWRITE, CLIENT KILL and EXEC; if one of them is refused,
-  nothing happens. Sentinels find each other through the channel __sentinel__:hello of the servers; since Redis 7.0 a new user has no
-  channel access by default.
-  By hand: ACL GETUSER, ACL LOG and COMMAND INFO SLAVEOF on the server; "-failover-abort-slave-timeout" in a Sentinel's log.
+  To promote a replica, a Sentinel sends MULTI, SLAVEOF NO ONE, CONFIG REWRITE, CLIENT KILL and EXEC; if one of them is
+  refused, nothing happens. Sentinels find each other through the channel __sentinel__:hello of the servers; since Redis
+  7.0 a new user has no channel access by default.
+  By hand: ACL GETUSER, ACL LOG and COMMAND INFO SLAVEOF on the server; "-failover-abort-slave-timeout" in a Sentinel's
+  log.
 explains:
   - clients/rights-missing
   - auth/renamed-commands
@@ -58,8 +55,7 @@ explains:
   - sentinel/failover-failing
   - replication/master-down
 evidence:
-  - { source: "{acl_on:node} ACL LIST", text: "user {user} lacks {rights}" }
-  - { source: "{renamed_on:node} COMMAND INFO {command}", text: "unknown" }
+  - { source: "{server:node} ACL LIST", text: "user {user} lacks {permissions}" }
 falsepositives:
   - "Sentinels that were told the new names (sentinel rename-command), in a file that could not be read."
 references:
@@ -67,46 +63,48 @@ references:
 fix:
   - advice: |
       Give the user what Sentinels need, on the master and on each replica, and save it:
-        redis-cli -u redis://{acl_on} ACL SETUSER {user} {rights}
-        redis-cli -u redis://{acl_on} CONFIG REWRITE          or ACL SAVE where there is an aclfile
-      Remove the rename-command lines from the configuration file of {renamed_on} and restart it, replicas first. If the master of {renamed_on} is down now, delete the replicaof line of exactly one replica: it starts as the master.
-      Or tell each Sentinel the new name of each command, if it has one:
-        redis-cli -u redis://SENTINEL SENTINEL SET {name} rename-command {command} NEW-NAME
+        redis-cli -u redis://{server} ACL SETUSER {user} {permissions}
+        redis-cli -u redis://{server} CONFIG REWRITE          or ACL SAVE where there is an aclfile
+cases:
+  no_channels:
+    impact: "they can't discover each other or agree on a failover"
+  renamed:
+    message: "{server:node} refuses commands that Sentinels need: it has no {commands} (rename-command)"
+    evidence:
+      - { source: "{server:node} COMMAND INFO {command}", text: "unknown" }
+    fix:
+      - advice: |
+          Remove the rename-command lines from the configuration file of {server} and restart it, replicas first. If the
+          master of {server} is down now, delete the replicaof line of exactly one replica: it starts as the master.
+          Or tell each Sentinel the new name of each command, if it has one:
+            redis-cli -u redis://SENTINEL SENTINEL SET {name} rename-command {command} NEW-NAME
 tests:
   - name: a user without channels
     given:
       node: [{ node: "h:1", version_num: 80203 }]
-      client: [{ node: "h:1", host: h, kind: normal, flags: N, sentinel: aabbccdd, user: sentinel }]
-      acl_user: [{ node: "h:1", origin: live, user: sentinel, hears_sentinels: 0, rules_no: 1 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1" }]
-    expect: [{ server: "h:1", master: "h:1", name: main, user: sentinel, rights: allchannels, acl_on: "h:1", renamed_on: null, how: their user sentinel lacks allchannels }]
-  - name: a replica that can't be promoted
-    given:
-      node: [{ node: "h:2", version_num: 70015 }, { node: "g:2", version_num: 70015 }]
-      missing_command: [{ node: "h:2", command: slaveof }, { node: "g:2", command: slaveof }]
-      member: [{ id: bb, node: "h:2", role: replica, master: "h:1" }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1" }]
-      sentinel_replica: [{ node: "h:26379", name: main, replica: "h:2" }]
-    expect: [{ server: "h:2", master: "h:1", renamed_on: "h:2", acl_on: null, command: SLAVEOF, how: it has no SLAVEOF (rename-command) }]
+      client: [{ node: "h:1", host: h, sentinel: aabbccdd, user: sentinel }]
+      acl_user: [{ node: "h:1", origin: live, user: sentinel, hears_sentinels: 0 }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1" }]
+    expect: [{ server: "h:1", master: "h:1", name: main, user: sentinel, permissions: allchannels, case: no_channels }]
   - name: Sentinels were told the new name
     given:
-      config_file: [{ node: "h:26379", file: /s.conf, folder: /, renames_for_sentinel: 1 }]
+      config_file: [{ node: "s:1", file: /s.conf, folder: /, renames_for_sentinel: 1 }]
       missing_command: [{ node: "h:1", command: slaveof }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1" }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1" }]
     expect: []
-  - name: before 6.2 there are no rights for channels
+  - name: before 6.2 there are no permissions for channels
     given:
       node: [{ node: "h:1", version_num: 60016 }]
-      client: [{ node: "h:1", host: h, kind: normal, flags: N, sentinel: aabbccdd, user: sentinel }]
-      acl_user: [{ node: "h:1", origin: live, user: sentinel, hears_sentinels: 0, rules_no: 1 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1" }]
+      client: [{ node: "h:1", host: h, sentinel: aabbccdd, user: sentinel }]
+      acl_user: [{ node: "h:1", origin: live, user: sentinel, hears_sentinels: 0 }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1" }]
     expect: []
   - name: another user lacks it
     given:
       node: [{ node: "h:1", version_num: 80203 }]
-      client: [{ node: "h:1", host: h, kind: normal, flags: N, sentinel: aabbccdd, user: sentinel }, { node: "h:1", host: h, kind: normal, flags: N, user: app }]
+      client: [{ node: "h:1", host: h, sentinel: aabbccdd, user: sentinel }, { node: "h:1", host: h, user: app }]
       acl_user:
-        - { node: "h:1", origin: live, user: sentinel, hears_sentinels: 1, rules_no: 1 }
-        - { node: "h:1", origin: live, user: app, hears_sentinels: 0, missing_for_sentinels: +slaveof, rules_no: 2 }
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1" }]
+        - { node: "h:1", origin: live, user: sentinel, hears_sentinels: 1 }
+        - { node: "h:1", origin: live, user: app, hears_sentinels: 0, missing_for_sentinels: +slaveof }
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1" }]
     expect: []

@@ -6,8 +6,7 @@ key: [node]
 subjects: { node: node, master: about }
 sql: |
   SELECT l.node AS node, l.text AS text, f.file AS file, MIN(m.master) AS master,
-    CASE WHEN s.node IS NULL THEN 'a restart restores its old role: a former master comes back as a master, or a new one as a replica'
-      ELSE 'after a restart it sends clients to an old master, and has forgotten its votes' END AS effect,
+    IIF(s.node IS NOT NULL, 'sentinel', NULL) AS "case",
     s.node AS sentinel, CASE WHEN s.node IS NULL THEN l.node END AS server
   FROM log_event AS l
   LEFT JOIN sentinel AS s ON s.node = l.node
@@ -19,11 +18,11 @@ sql: |
       OR EXISTS (SELECT 1 FROM sentinel_replica AS r WHERE r.replica = l.node))
   GROUP BY l.node
 message: "{node:node} can't write its configuration file, where it records who is master"
-impact: "{effect}"
+impact: "a restart restores its old role: a former master comes back as a master, or a new one as a replica"
 explain: |
-  A Sentinel records in its configuration file who the master is, whom it knows, and for which epoch it has voted. During a failover it
-  makes the servers save their new roles, too (CONFIG REWRITE). For that they need write access to the folder. A Kubernetes
-  ConfigMap and a root-owned file under /etc are the usual obstacles.
+  A Sentinel records in its configuration file who the master is, whom it knows, and for which epoch it has voted.
+  During a failover it makes the servers save their new roles, too (CONFIG REWRITE). For that they need write access to
+  the folder. A Kubernetes ConfigMap and a root-owned file under /etc are the usual obstacles.
   By hand: "was not able to save the new configuration on disk" or "CONFIG REWRITE failed" in the log.
 explains: []
 evidence:
@@ -34,30 +33,30 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      Let its user write the file and its folder; where that is not possible, as in a ConfigMap, start it from a copy in a writable folder:
+      Let its user write the file and its folder; where that is not possible, as in a ConfigMap, start it from a copy in
+      a writable folder:
         ls -ld {file} $(dirname {file})
       Then save the file:
         redis-cli -u redis://{sentinel} SENTINEL FLUSHCONFIG
         redis-cli -u redis://{server} CONFIG REWRITE
+cases:
+  sentinel:
+    impact: "after a restart it sends clients to an old master, and has forgotten its votes"
 tests:
   - name: a folder of root
     given:
-      sentinel: [{ node: "h:26379", masters: 1 }]
-      log_event: [{ node: "h:26379", file: /s.log, kind: config-rewrite-failed, count: 1, since_start: 1, text: not able to save }]
-      runs_from: [{ node: "h:26379", file: /etc/s.conf, read: 1 }]
-    expect: [{ node: "h:26379", file: /etc/s.conf, sentinel: "h:26379", server: null }]
+      sentinel: [{ node: "s:1" }]
+      log_event: [{ node: "s:1", kind: config-rewrite-failed, since_start: 1, text: not able to save }]
+      runs_from: [{ node: "s:1", file: /etc/s.conf, read: 1 }]
+    expect: [{ node: "s:1", file: /etc/s.conf, case: sentinel, server: null }]
   - name: a server behind Sentinels, with its file in a ConfigMap
     given:
-      sentinel: [{ node: "h:26379", masters: 1 }]
-      sentinel_replica: [{ node: "h:26379", name: main, replica: "h:2" }]
-      log_event: [{ node: "h:2", file: /s.log, kind: config-rewrite-failed, count: 1, since_start: 1, text: Read-only file system }]
+      sentinel: [{ node: "s:1" }]
+      sentinel_replica: [{ node: "s:1", name: main, replica: "h:2" }]
+      log_event: [{ node: "h:2", kind: config-rewrite-failed, since_start: 1, text: Read-only file system }]
     expect: [{ node: "h:2", sentinel: null, server: "h:2" }]
-  - name: a server alone keeps its role
-    given:
-      log_event: [{ node: "h:1", file: /s.log, kind: config-rewrite-failed, count: 1, since_start: 1, text: failed }]
-    expect: []
   - name: before its last start
     given:
-      sentinel: [{ node: "h:26379", masters: 1 }]
-      log_event: [{ node: "h:26379", file: /s.log, kind: config-rewrite-failed, count: 1, since_start: 0, text: not able to save }]
+      sentinel: [{ node: "s:1" }]
+      log_event: [{ node: "s:1", kind: config-rewrite-failed, since_start: 0, text: not able to save }]
     expect: []

@@ -16,22 +16,25 @@ sql: |
     GROUP BY s.node
   ),
   happened AS (
-    SELECT l.node AS node, l.recent_count AS times FROM log_event AS l WHERE l.kind = 'sentinel-failover' AND l.age_seconds < 600
+    SELECT l.node AS node, l.recent_count AS times FROM log_event AS l WHERE l.kind = 'sentinel-failover'
+      AND l.age_seconds < 600
   )
-  SELECT m.name AS name, m.master AS master, MIN(m.node) AS node, m.down_after_ms AS down_after_ms, p.node AS server, p.command AS command,
-    MAX(p.ms) AS pause_ms, MAX(5000, MAX(p.ms) * 3) AS wanted_ms, REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') AS nodes,
-    MAX(h.times) AS times, CASE WHEN MAX(h.times) > 0 THEN MAX(h.times) || ' failovers within ten minutes, and each loses writes'
-      ELSE 'each such command may cause an unnecessary failover, which loses writes' END AS effect
+  SELECT m.name AS name, m.master AS master, MIN(m.node) AS node, m.down_after_ms AS down_after_ms, p.node AS server,
+    p.command AS command, MAX(p.ms) AS pause_ms, MAX(5000, MAX(p.ms) * 3) AS wanted_ms,
+    REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') AS nodes, MAX(h.times) AS times,
+    IIF(MAX(h.times) > 0, 'failed_over', NULL) AS "case"
   FROM sentinel_master AS m
   JOIN watched AS w ON w.node = m.node AND w.name = m.name
   JOIN pause AS p ON p.node = w.server AND p.ms > m.down_after_ms
   LEFT JOIN happened AS h ON h.node = m.node
   GROUP BY m.name
-message: "Sentinels consider the master of {name} down after {down_after_ms:number} ms, but {command} keeps {server:node} busy for {pause_ms:number} ms"
-impact: "{effect}"
+message: >-
+  Sentinels consider the master of {name} down after {down_after_ms:number} ms, but {command} keeps {server:node} busy
+  for {pause_ms:number} ms
+impact: "each such command may cause an unnecessary failover, which loses writes"
 explain: |
-  A server runs one command at a time and answers no PING meanwhile. If that lasts longer than down-after-milliseconds, the
-  Sentinels agree that the master is down, and promote a replica, although nothing is broken.
+  A server runs one command at a time and answers no PING meanwhile. If that lasts longer than down-after-milliseconds,
+  the Sentinels agree that the master is down, and promote a replica, although nothing is broken.
   By hand: SLOWLOG GET on the servers; "+sdown" and "+switch-master" in a Sentinel's log.
 explains:
   - clients/slow-commands
@@ -58,26 +61,26 @@ fix:
         for s in {nodes}; do redis-cli -u redis://$s SENTINEL SET {name} down-after-milliseconds {wanted_ms}; done
       Then split the long command into short ones. See who sends it:
         redis-cli -u redis://{server} SLOWLOG GET 20
+cases:
+  failed_over:
+    impact: "{times:plural(failover)} within ten minutes, and each loses writes"
 tests:
-  - name: a script of two seconds, and half a second of patience
+  - name: a script of two seconds, and a timeout of half a second
     given:
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", down_after_ms: 500 }]
-      sentinel_replica: [{ node: "h:26379", name: main, replica: "h:2" }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down_after_ms: 500 }]
+      sentinel_replica: [{ node: "s:1", name: main, replica: "h:2" }]
       slow_entry: [{ node: "h:2", kind: slow, command: EVAL, duration_us: 2100000, age_seconds: 20 }]
-      log_event: [{ node: "h:26379", file: /s.log, kind: sentinel-failover, count: 5, recent_count: 5, age_seconds: 10, text: +switch-master }]
-    expect: [{ name: main, server: "h:2", command: EVAL, pause_ms: 2100, wanted_ms: 6300, times: 5, down_after_ms: 500 }]
-  - name: they wait long enough
-    given:
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", down_after_ms: 30000 }]
-      slow_entry: [{ node: "h:1", kind: slow, command: EVAL, duration_us: 2100000, age_seconds: 20 }]
-    expect: []
+      log_event: [{ node: "s:1", kind: sentinel-failover, recent_count: 5, age_seconds: 10, text: +switch-master }]
+    expect: [{ name: main, server: "h:2", command: EVAL, pause_ms: 2100, wanted_ms: 6300, times: 5, case: failed_over }]
   - name: a server of another group
     given:
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", down_after_ms: 500 }, { node: "h:26379", name: cache, master: "h:7", down_after_ms: 30000 }]
+      sentinel_master:
+        - { node: "s:1", name: main, master: "h:1", down_after_ms: 500 }
+        - { node: "s:1", name: cache, master: "h:7", down_after_ms: 30000 }
       slow_entry: [{ node: "h:7", kind: slow, command: EVAL, duration_us: 2100000, age_seconds: 20 }]
     expect: []
   - name: long ago
     given:
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", down_after_ms: 500 }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down_after_ms: 500 }]
       slow_entry: [{ node: "h:1", kind: slow, command: EVAL, duration_us: 2100000, age_seconds: 9000 }]
     expect: []

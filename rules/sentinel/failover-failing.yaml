@@ -1,28 +1,46 @@
 title: The Sentinels don't replace a dead master
 severity: error
 applies: ">=3.0"
+replaces: [traffic/sentinel-no-failover]
 key: [name]
 subjects: { master: shard }
 confirm: 2s
+parameters:
+  seconds: { default: 3, unit: "s", meaning: "time for which the master must have been gone" }
 sql: |
   SELECT m.name AS name, m.master AS master, MIN(m.node) AS node, MAX(m.down_ms) / 1000 AS seconds, MAX(l.text) AS text,
-    MAX(m.failover_timeout_ms) / 500 AS pause_seconds, CASE WHEN MAX(m.failover_timeout_ms) > 180000 THEN MIN(m.node) END AS impatient,
-    CASE WHEN MAX(l.text) LIKE '%no-good-slave%' THEN 'no replica can be promoted'
-      WHEN MAX(l.text) LIKE '%slave-timeout%' THEN 'the replica did not become a master when it was told to'
-      WHEN MAX(l.text) LIKE '%not-elected%' THEN 'no Sentinel got the votes of a majority'
-      ELSE 'their logs say why' END AS why,
-    (SELECT o.node FROM member AS o LEFT JOIN replication AS p ON p.node = o.node WHERE o.master = m.master AND o.role = 'replica' AND o.answered = 1
+    MAX(m.failover_timeout_ms) / 500 AS pause_seconds,
+    CASE WHEN MAX(m.failover_timeout_ms) > 180000 THEN MIN(m.node) END AS impatient,
+    CASE WHEN MAX(l.text) LIKE '%no-good-slave%' THEN 'no_replica'
+      WHEN MAX(l.text) LIKE '%slave-timeout%' THEN 'not_promoted'
+      WHEN MAX(l.text) LIKE '%not-elected%' THEN 'not_elected'
+      ELSE 'unknown' END AS why,
+    (SELECT o.node FROM member AS o LEFT JOIN replication AS p ON p.node = o.node
+      WHERE o.master = m.master AND o.answered = 1
       ORDER BY p.applied_offset DESC, o.node LIMIT 1) AS replica
   FROM sentinel_master AS m
   LEFT JOIN log_event AS l ON l.node = m.node AND l.kind = 'sentinel-failover-aborted' AND l.age_seconds < 900
   -- A failover takes a few seconds.
   WHERE m.agreed_down = 1 AND m.down_ms > 10000 + m.down_after_ms / 10
   GROUP BY m.name, m.master
-message: "the Sentinels have agreed for {seconds:duration} that {master:node} is down, and have not replaced it: {why}; they retry only after {pause_seconds:duration}"
+message: >-
+  the Sentinels have agreed for {seconds:duration} that {master:node} is down, and have not replaced it: {why}; they
+  retry only after {pause_seconds:duration}
 impact: "nothing can be written to {name}"
+words:
+  why:
+    no_replica: no replica can be promoted
+    not_promoted: the replica did not become a master when it was told to
+    not_elected: no Sentinel got the votes of a majority
+    unknown: their logs say why
+  reason:
+    no_majority: most Sentinels are gone, too, so there is no majority
+    election: the election got no majority, or no replica may be promoted (replica-priority 0, stale data)
+    no_quorum: too few agree that it is down, so the quorum is not reached
 explain: |
-  One Sentinel is elected, picks a replica, and tells it to become the master. If a step fails it gives up, and the next attempt
-  begins only after twice the failover-timeout.
+  One Sentinel is elected, picks a replica, and tells it to become the master. If a step fails it gives up, and the next
+  attempt begins only after twice the failover-timeout. The election needs more than half of all Sentinels, including
+  those that are down, whatever the quorum is.
   By hand: "-failover-abort-…" in the logs of the Sentinels.
 explains:
   - replication/master-down
@@ -41,18 +59,99 @@ fix:
         redis-cli -u redis://{impatient} SENTINEL SET {name} failover-timeout 60000
       If that fails, too, promote a replica by hand; the Sentinels notice it:
         redis-cli -u redis://{replica} REPLICAOF NO ONE
+cases:
+  capture:
+    severity: critical
+    subjects: [master, sentinel]
+    sql: |
+      WITH failure AS (SELECT c.* FROM connect_failure AS c WHERE c.outcome = 'refused' OR c.syns >= 2),
+      gone AS (
+        SELECT c.server AS server, SUM(c.count) AS attempts, MIN(c.first_frame) AS frame, MIN(c.first_at) AS at
+        FROM failure AS c
+        GROUP BY c.server
+        HAVING MAX(c.seconds) >= :seconds
+      ),
+      -- What a Sentinel can't reach at its own port, or on the master's machine, is a Sentinel and not a replica.
+      lost AS (
+        SELECT s.master AS master, COUNT(DISTINCT c.server) AS count
+        FROM traffic_sentinel AS s
+        JOIN failure AS c ON s.sentinel LIKE c.client || ':%' AND c.server <> s.master
+        WHERE (s.master LIKE c.server_host || ':%'
+            OR s.sentinel LIKE '%' || SUBSTR(c.server, LENGTH(RTRIM(c.server, '0123456789'))))
+          AND NOT EXISTS (SELECT 1 FROM flow AS f
+            WHERE f.server = c.server AND f.handshake = 'answered' AND f.first_frame > c.first_frame)
+        GROUP BY s.master
+      ),
+      few AS (
+        SELECT l.master AS master FROM lost AS l
+        JOIN gone AS g ON g.server = l.master
+        JOIN traffic_sentinel AS s ON s.master = l.master AND s.last_frame > g.frame
+        GROUP BY l.master
+        HAVING COUNT(DISTINCT s.sentinel) <= l.count
+      )
+      SELECT s.master AS master, MIN(s.name) AS name, COUNT(DISTINCT s.sentinel) AS sentinels,
+        MIN(s.sentinel) AS sentinel, MAX(s.epoch) AS epoch, MAX(s.config_epoch) AS config_epoch,
+        CASE WHEN s.master IN (SELECT master FROM few) THEN 'no_majority'
+          WHEN MAX(s.epoch) > MAX(s.config_epoch) THEN 'election' ELSE 'no_quorum' END AS reason,
+        g.attempts AS attempts, g.frame AS frame, g.at AS at, MAX(s.last_frame) AS last_frame
+      FROM traffic_sentinel AS s
+      JOIN gone AS g ON g.server = s.master AND s.last_frame > g.frame
+      -- Each attempt to fail over raises the epoch; one that succeeds, that of the master, too.
+      WHERE (s.epoch > s.config_epoch OR s.down_questions >= 5 AND s.vote_requests = 0
+          OR s.master IN (SELECT master FROM few))
+        AND NOT EXISTS (SELECT 1 FROM traffic_sentinel AS o
+          WHERE o.name = s.name AND o.master <> s.master AND o.last_frame > s.last_frame)
+        AND NOT EXISTS (SELECT 1 FROM flow AS f
+          WHERE f.server = s.master AND f.handshake = 'answered' AND f.first_frame > g.frame)
+      GROUP BY s.master
+    message: >-
+      the master {master:node} is gone and Sentinel does not replace it: {reason}; {sentinels:plural(Sentinel)} seen,
+      {sentinel:node} among them
+    explains:
+      - traffic/server-gone
+      - traffic/connect-refused
+      - traffic/connect-unanswered
+      - traffic/host-unreachable
+      - traffic/connection-churn
+      - traffic/masterdown
+      - traffic/readonly-writes
+    evidence:
+      - source: "{sentinel:node}"
+        text: "names {master} as the master to the end, frame {last_frame}: epoch {epoch}, last failover {config_epoch}"
+      - { source: "{master:node}, {at}", text: "{attempts:plural(attempt)} to connect failed: first in frame {frame}" }
+    fix:
+      - advice: |
+          Start {master} again, and any Sentinel that is down. If that is not possible, promote a replica by hand and
+          tell the Sentinel:
+            redis-cli -u redis://{sentinel} SENTINEL CKQUORUM NAME
+            REPLICAOF NO ONE    on the replica
+          A failover needs a majority of Sentinels, and a replica in SENTINEL REPLICAS; one that announces a host name
+          is listed only with resolve-hostnames yes.
 tests:
   - name: given up
     given:
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", agreed_down: 1, down: 1, down_ms: 40000, down_after_ms: 5000, failover_timeout_ms: 180000 }]
-      log_event: [{ node: "h:26379", file: /s.log, kind: sentinel-failover-aborted, count: 1, age_seconds: 10, text: -failover-abort-not-elected master main h 1 }]
-      member: [{ id: bb, node: "h:2", role: replica, master: "h:1", answered: 1 }]
-    expect: [{ name: main, master: "h:1", seconds: 40, why: no Sentinel got the votes of a majority, replica: "h:2", pause_seconds: 360 }]
+      sentinel_master:
+        - { node: "h:26379", name: main, master: "h:1", agreed_down: 1, down: 1, down_ms: 40000, down_after_ms: 5000,
+            failover_timeout_ms: 180000 }
+      log_event:
+        - { node: "h:26379", kind: sentinel-failover-aborted, age_seconds: 10,
+            text: -failover-abort-not-elected master main h 1 }
+      member: [{ node: "h:2", role: replica, master: "h:1", answered: 1 }]
+    expect: [{ name: main, master: "h:1", seconds: 40, why: not_elected, replica: "h:2", pause_seconds: 360 }]
   - name: it died a moment ago
     given:
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", agreed_down: 1, down: 1, down_ms: 4000, down_after_ms: 5000 }]
+      sentinel_master:
+        - { node: "h:26379", name: main, master: "h:1", agreed_down: 1, down: 1, down_ms: 4000, down_after_ms: 5000 }
     expect: []
   - name: only one Sentinel thinks so
     given:
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", agreed_down: 0, down: 1, down_ms: 40000, down_after_ms: 5000 }]
+      sentinel_master:
+        - { node: "h:26379", name: main, master: "h:1", agreed_down: 0, down: 1, down_ms: 40000, down_after_ms: 5000 }
     expect: []
+  - name: in a capture, the quorum needs a Sentinel that is down
+    given:
+      traffic_sentinel:
+        - { sentinel: "b:26379", name: shop, master: "a:6379", epoch: 0, config_epoch: 0, down_questions: 9,
+            vote_requests: 0, last_frame: 90 }
+      connect_failure: [{ client: b, server: "a:6379", outcome: refused, count: 9, seconds: 9.0, first_frame: 5 }]
+    expect: [{ case: capture, reason: no_quorum }]

@@ -4,7 +4,8 @@ applies: ">=3.0"
 key: [master]
 subjects: { master: shard }
 sql: |
-  SELECT m.master AS master, MIN(m.name) AS name, l.node AS node, MAX(l.recent_count) AS times, m.down_after_ms AS down_after_ms, l.text AS text
+  SELECT m.master AS master, MIN(m.name) AS name, l.node AS node, MAX(l.recent_count) AS times,
+    m.down_after_ms AS down_after_ms, l.text AS text
   FROM log_event AS l
   JOIN sentinel_master AS m ON m.node = l.node
   WHERE l.kind = 'sentinel-failover' AND l.age_seconds < 600 AND l.recent_count >= 3
@@ -12,8 +13,9 @@ sql: |
 message: "the master of {name} has changed {times} times within ten minutes"
 impact: "each failover costs a few seconds of downtime and the writes that were not replicated yet"
 explain: |
-  When failovers keep happening, something makes healthy servers look dead: pauses (slow commands, fork, swapping, a virtual machine that
-  is migrated) longer than down-after-milliseconds, or a network that loses packets. Or a script triggers them.
+  When failovers keep happening, something makes healthy servers look dead: pauses (slow commands, fork, swapping, a
+  virtual machine that is migrated) longer than down-after-milliseconds, or a network that loses packets. Or a script
+  triggers them.
   By hand: grep -e +sdown -e +switch-master in a Sentinel's log.
 explains:
   - replication/two-masters
@@ -32,18 +34,20 @@ fix:
       Give the servers more time, on each Sentinel ({down_after_ms} ms now):
         redis-cli -u redis://{node} SENTINEL SET {name} down-after-milliseconds 30000
 tests:
-  - name: four in ten minutes
+  - name: four in ten minutes, in one of two installations
     given:
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", down_after_ms: 5000 }]
-      log_event: [{ node: "h:26379", file: /s.log, kind: sentinel-failover, count: 9, recent_count: 4, age_seconds: 10, text: +switch-master }]
+      sentinel_master:
+        - { node: "g:26379", name: cache, master: "g:1" }
+        - { node: "s:1", name: main, master: "h:1", down_after_ms: 5000 }
+      log_event: [{ node: "s:1", kind: sentinel-failover, recent_count: 4, age_seconds: 10, text: +switch-master }]
     expect: [{ master: "h:1", name: main, times: 4 }]
   - name: one
     given:
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", down_after_ms: 5000 }]
-      log_event: [{ node: "h:26379", file: /s.log, kind: sentinel-failover, count: 9, recent_count: 1, age_seconds: 10, text: +switch-master }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down_after_ms: 5000 }]
+      log_event: [{ node: "s:1", kind: sentinel-failover, recent_count: 1, age_seconds: 10, text: +switch-master }]
     expect: []
   - name: yesterday
     given:
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", down_after_ms: 5000 }]
-      log_event: [{ node: "h:26379", file: /s.log, kind: sentinel-failover, count: 9, recent_count: 4, age_seconds: 90000, text: +switch-master }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down_after_ms: 5000 }]
+      log_event: [{ node: "s:1", kind: sentinel-failover, recent_count: 4, age_seconds: 90000, text: +switch-master }]
     expect: []

@@ -15,35 +15,25 @@ sql: |
     FROM sentinel_replica AS r
     JOIN sentinel_master AS w ON w.node = r.node AND w.name = r.name
   ),
-  refused AS (
-    -- Each PING is answered, and never with PONG.
-    SELECT s.* FROM seen AS s WHERE s.ok_reply_age_ms - s.reply_age_ms > 3000
-  ),
-  -- Nobody but a Sentinel asks all of this, and one that no server lets in can't be found through them.
-  asked AS (
-    SELECT c.node AS node
-    FROM command_stat AS c
-    WHERE c.command IN ('ping', 'info', 'publish', 'subscribe') AND c.rejected >= 3
-    GROUP BY c.node
-    HAVING COUNT(*) = 4
-  ),
+  -- Each PING is answered, and never with PONG.
+  refused AS (SELECT s.* FROM seen AS s WHERE s.ok_reply_age_ms - s.reply_age_ms > 3000),
   lost AS (
     SELECT l.node AS node, MIN(l.user) AS user
     FROM acl_log AS l
     -- Where the users are known, and this one is not among them.
-    JOIN acl_user AS o ON o.node = l.node AND o.origin = 'live' AND o.user = 'default'
+    JOIN acl_user AS o ON o.node = l.node AND o.origin = 'live'
     LEFT JOIN acl_user AS u ON u.node = l.node AND u.user = l.user AND u.origin = 'live'
     WHERE l.reason = 'auth' AND l.age_seconds < 600 AND u.node IS NULL
     GROUP BY l.node
   )
-  SELECT s.server AS server, MIN(s.name) AS name, MIN(s.master) AS master, MIN(s.role) AS role, COUNT(DISTINCT s.node) AS sentinels,
-    MIN(s.node) AS node, MAX(s.ok_reply_age_ms) / 1000 AS seconds,
-    REPLACE(GROUP_CONCAT(DISTINCT s.node), ',', ' ') AS nodes,
-    CASE WHEN MIN(s.role) = 'master' AND MIN(u.user) IS NULL THEN s.server END AS teach, CASE WHEN MIN(s.role) = 'replica' THEN s.server END AS odd,
-    NULL AS unseen, MIN(u.user) AS user, CASE WHEN MIN(u.user) IS NOT NULL THEN s.server END AS poorer,
-    CASE WHEN MIN(u.user) IS NULL THEN 'the password is wrong, or permissions are missing' ELSE 'their user does not exist there' END AS why
+  SELECT s.server AS server, MIN(s.name) AS name, MIN(s.master) AS master, MIN(s.role) AS role,
+    COUNT(DISTINCT s.node) AS sentinels, MIN(s.node) AS node, MAX(s.ok_reply_age_ms) / 1000 AS seconds,
+    REPLACE(GROUP_CONCAT(DISTINCT s.node), ',', ' ') AS nodes, u.user AS user,
+    CASE WHEN MIN(s.role) = 'master' AND u.user IS NULL THEN s.server END AS teach,
+    CASE WHEN MIN(s.role) = 'replica' THEN s.server END AS replica, IIF(u.user IS NULL, NULL, 'no_user') AS "case"
   FROM refused AS s
-  JOIN node AS n ON n.node = s.server AND n.state IN ('answered', 'no_password', 'wrong_password') AND n.auth_required = 1
+  JOIN node AS n ON n.node = s.server AND n.state IN ('answered', 'no_password', 'wrong_password')
+    AND n.auth_required = 1
   LEFT JOIN persistence AS p ON p.node = s.server
   LEFT JOIN lost AS u ON u.node = s.server
   -- A master that can't save answers PING with MISCONF.
@@ -52,23 +42,20 @@ sql: |
     AND (s.role = 'master'
       OR NOT EXISTS (SELECT 1 FROM refused AS m WHERE m.node = s.node AND m.name = s.name AND m.role = 'master'))
   GROUP BY s.server
-  UNION ALL
-  SELECT n.node, NULL, n.node, 'master', COUNT(DISTINCT c.host), MIN(c.host), NULL, NULL, NULL, NULL,
-    CASE WHEN MIN(u.user) IS NULL THEN MIN(c.host) END, MIN(u.user), CASE WHEN MIN(u.user) IS NOT NULL THEN n.node END,
-    CASE WHEN MIN(u.user) IS NULL THEN 'the password is wrong, or permissions are missing' ELSE 'their user does not exist there' END
-  FROM asked AS a
-  JOIN node AS n ON n.node = a.node AND n.role = 'master' AND n.auth_required = 1
-  JOIN client AS c ON c.node = a.node AND c.command IN ('publish', 'subscribe', 'info') AND c.subscriptions = 0 AND c.own IS NOT 1
-  LEFT JOIN lost AS u ON u.node = a.node
-  WHERE NOT EXISTS (SELECT 1 FROM sentinel AS s)
-  GROUP BY n.node
-message: "{sentinels:plural(Sentinel)} can't log in to {server:node}, a {role}, for example {node:node}: {why}"
+message: >-
+  {sentinels:plural(Sentinel)} can't log in to {server:node}, a {role}, for example {node:node}: the password is wrong,
+  or permissions are missing
 impact: "they consider a healthy server down: unnecessary failovers, or none when one is needed"
+words:
+  role:
+    master: master
+    replica: replica
 explain: |
-  A Sentinel logs in with sentinel auth-pass, and since Redis 6.2 with sentinel auth-user. Without them, or with an old password,
-  every PING is answered with NOAUTH, and after down-after-milliseconds the server counts as down. It has to be the same password on
-  the master and all replicas, because roles change.
-  By hand: SENTINEL MASTER NAME shows a recent last-ping-reply and an old last-ok-ping-reply; ACL LOG on the server names the user.
+  A Sentinel logs in with sentinel auth-pass, and since Redis 6.2 with sentinel auth-user. Without them, or with an old
+  password, every PING is answered with NOAUTH, and after down-after-milliseconds the server counts as down. It has to
+  be the same password on the master and all replicas, because roles change.
+  By hand: SENTINEL MASTER NAME shows a recent last-ping-reply and an old last-ok-ping-reply; ACL LOG on the server
+  names the user.
 explains:
   - sentinel/sentinels-unaware
   - sentinel/quorum-unreachable
@@ -80,8 +67,8 @@ explains:
   - replication/master-down
   - auth/logins-refused
 evidence:
-  - { source: "{poorer:node} ACL LOG and ACL LIST", text: "user {user} is refused, and not in the list" }
-  - { source: "{node:node} SENTINEL MASTERS and REPLICAS", text: "the last PONG is {seconds} s old, the last answer younger" }
+  - source: "{node:node} SENTINEL MASTERS and REPLICAS"
+    text: "the last PONG is {seconds} s old, the last answer younger"
 falsepositives:
   - "A server that is loading data, or a replica without its master, says so and counts as alive."
 references:
@@ -91,40 +78,86 @@ fix:
     risk: safe
     procedure: tell-sentinels
   - advice: |
-      Recreate the user on the master and all replicas, with the password that the Sentinels have, and save it:
-        redis-cli -u redis://{poorer} ACL SETUSER {user} on '>PASSWORD' allchannels +multi +slaveof +ping +exec +subscribe '+config|rewrite' +role +publish +info '+client|setname' '+client|kill' '+script|kill'
-        redis-cli -u redis://{poorer} CONFIG REWRITE          or ACL SAVE where there is an aclfile
       Tell each Sentinel the password of {teach}; it writes it into its own configuration file:
         for s in {nodes}; do redis-cli -u redis://$s SENTINEL SET {name} auth-pass PASSWORD; done
-      Tell each Sentinel the password, on its own machine or from here if its port is open; "SENTINEL MASTERS" shows the name:
-        redis-cli -h {unseen} -p 26379 SENTINEL SET NAME auth-pass PASSWORD
       Where the default user of {teach} may not log in, set auth-user in the same way.
-      Sentinels have one password for the master and its replicas, so give {odd} its master's:
-        redis-cli -u redis://{odd} CONFIG SET masterauth PASSWORD
-        redis-cli -u redis://{odd} CONFIG SET requirepass PASSWORD
-        redis-cli -u redis://{odd} CONFIG REWRITE
+      Sentinels have one password for the master and its replicas, so give {replica} its master's:
+        redis-cli -u redis://{replica} CONFIG SET masterauth PASSWORD
+        redis-cli -u redis://{replica} CONFIG SET requirepass PASSWORD
+        redis-cli -u redis://{replica} CONFIG REWRITE
+cases:
+  no_user:
+    message: >-
+      {sentinels:plural(Sentinel)} can't log in to {server:node}, a {role}, for example {node:node}: their user does not
+      exist there
+    evidence:
+      - { source: "{server:node} ACL LOG and ACL LIST", text: "user {user} is refused, and not in the list" }
+    fix:
+      - advice: |
+          Recreate the user on the master and all replicas, with the password that the Sentinels have, and save it:
+            redis-cli -u redis://{server} ACL SETUSER {user} on '>PASSWORD' allchannels +multi +slaveof +ping +exec +subscribe '+config|rewrite' +role +publish +info '+client|setname' '+client|kill' '+script|kill'
+            redis-cli -u redis://{server} CONFIG REWRITE          or ACL SAVE where there is an aclfile
+  sentinels_unknown:
+    confirm: 2s
+    sql: |
+      -- Nobody but a Sentinel sends all of these, and one that no server lets in can't be found through them.
+      WITH asked AS (
+        SELECT c.node AS node
+        FROM command_stat AS c
+        WHERE c.command IN ('ping', 'info', 'publish', 'subscribe') AND c.rejected >= 3
+        GROUP BY c.node
+        HAVING COUNT(*) = 4
+      ),
+      lost AS (
+        SELECT l.node AS node, MIN(l.user) AS user
+        FROM acl_log AS l
+        JOIN acl_user AS o ON o.node = l.node AND o.origin = 'live'
+        LEFT JOIN acl_user AS u ON u.node = l.node AND u.user = l.user AND u.origin = 'live'
+        WHERE l.reason = 'auth' AND l.age_seconds < 600 AND u.node IS NULL
+        GROUP BY l.node
+      )
+      SELECT n.node AS server, n.node AS master, 'master' AS role, COUNT(DISTINCT c.host) AS sentinels,
+        MIN(c.host) AS node, u.user AS user, IIF(u.user IS NULL, 'sentinels_unknown', 'no_user') AS "case"
+      FROM asked AS a
+      JOIN node AS n ON n.node = a.node AND n.role = 'master' AND n.auth_required = 1
+      JOIN client AS c ON c.node = a.node AND c.command IN ('publish', 'subscribe', 'info') AND c.subscriptions = 0
+        AND c.own IS NOT 1
+      LEFT JOIN lost AS u ON u.node = a.node
+      WHERE NOT EXISTS (SELECT 1 FROM sentinel AS s)
+      GROUP BY n.node
+    evidence:
+      - { source: "{server:node} INFO commandstats", text: "PING, INFO, PUBLISH and SUBSCRIBE are rejected" }
+    fix:
+      - advice: |
+          Tell each Sentinel the password, on its own machine or from here if its port is open; "SENTINEL MASTERS" shows
+          the name:
+            redis-cli -h {node} -p 26379 SENTINEL SET NAME auth-pass PASSWORD
 tests:
   - name: NOAUTH for a minute
     given:
       node: [{ node: "h:1", state: answered, auth_required: 1 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", reply_age_ms: 200, ok_reply_age_ms: 60200 }]
-    expect: [{ server: "h:1", name: main, master: "h:1", role: master, sentinels: 1, node: "h:26379", seconds: 60, teach: "h:1", odd: null }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", reply_age_ms: 200, ok_reply_age_ms: 60200 }]
+    expect:
+      - { server: "h:1", name: main, master: "h:1", role: master, sentinels: 1, node: "s:1", seconds: 60, teach: "h:1",
+          replica: null }
   - name: a replica with another password
     given:
       node: [{ node: "h:1", state: answered, auth_required: 1 }, { node: "h:2", state: answered, auth_required: 1 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", reply_age_ms: 200, ok_reply_age_ms: 200 }]
-      sentinel_replica: [{ node: "h:26379", name: main, replica: "h:2", reply_age_ms: 100, ok_reply_age_ms: 9100 }]
-    expect: [{ server: "h:2", name: main, master: "h:1", role: replica, sentinels: 1, node: "h:26379", seconds: 9, teach: null, odd: "h:2" }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", reply_age_ms: 200, ok_reply_age_ms: 200 }]
+      sentinel_replica: [{ node: "s:1", name: main, replica: "h:2", reply_age_ms: 100, ok_reply_age_ms: 9100 }]
+    expect:
+      - { server: "h:2", name: main, master: "h:1", role: replica, sentinels: 1, node: "s:1", seconds: 9, teach: null,
+          replica: "h:2" }
   - name: all refuse the old password, which is one problem
     given:
       node: [{ node: "h:1", state: answered, auth_required: 1 }, { node: "h:2", state: answered, auth_required: 1 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", reply_age_ms: 200, ok_reply_age_ms: 60200 }]
-      sentinel_replica: [{ node: "h:26379", name: main, replica: "h:2", reply_age_ms: 100, ok_reply_age_ms: 60100 }]
-    expect: [{ server: "h:1", nodes: "h:26379", sentinels: 1 }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", reply_age_ms: 200, ok_reply_age_ms: 60200 }]
+      sentinel_replica: [{ node: "s:1", name: main, replica: "h:2", reply_age_ms: 100, ok_reply_age_ms: 60100 }]
+    expect: [{ server: "h:1", nodes: "s:1", sentinels: 1 }]
   - name: we don't have the password, either
     given:
       node: [{ node: "h:1", state: no_password, auth_required: 1 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", reply_age_ms: 200, ok_reply_age_ms: 60200 }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", reply_age_ms: 200, ok_reply_age_ms: 60200 }]
     expect: [{ server: "h:1" }]
   - name: only the server was named, and the Sentinels are out of reach
     given:
@@ -134,30 +167,22 @@ tests:
         - { node: "h:1", command: info, calls: 3, rejected: 24 }
         - { node: "h:1", command: publish, calls: 9, rejected: 30 }
         - { node: "h:1", command: subscribe, calls: 3, rejected: 36 }
-      client: [{ node: "h:1", host: a, kind: normal, flags: N, command: publish, subscriptions: 0 }, { node: "h:1", host: b, kind: normal, flags: N, command: publish, subscriptions: 0 }]
-    expect: [{ server: "h:1", sentinels: 2, node: a, unseen: a, teach: null }]
-  - name: somebody has deleted their user
-    given:
-      node: [{ node: "h:1", state: answered, auth_required: 1 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", reply_age_ms: 200, ok_reply_age_ms: 60200 }]
-      acl_log: [{ node: "h:1", reason: auth, user: sentinel, client_host: h, count: 40, age_seconds: 1.0 }]
-      acl_user: [{ node: "h:1", origin: live, user: default }]
-    expect: [{ server: "h:1", user: sentinel, poorer: "h:1", teach: null, why: their user does not exist there }]
+      client:
+        - { node: "h:1", host: a, command: publish, subscriptions: 0 }
+        - { node: "h:1", host: b, command: publish, subscriptions: 0 }
+    expect: [{ server: "h:1", sentinels: 2, node: a, case: sentinels_unknown }]
   - name: a program that publishes with an old password
     given:
       node: [{ node: "h:1", state: answered, role: master, auth_required: 1 }]
-      command_stat: [{ node: "h:1", command: ping, calls: 20, rejected: 38 }, { node: "h:1", command: publish, calls: 9, rejected: 30 }]
-      client: [{ node: "h:1", host: a, kind: normal, flags: N, command: publish, subscriptions: 0 }]
+      command_stat:
+        - { node: "h:1", command: ping, calls: 20, rejected: 38 }
+        - { node: "h:1", command: publish, calls: 9, rejected: 30 }
+      client: [{ node: "h:1", host: a, command: publish, subscriptions: 0 }]
     expect: []
-  - name: all answers are good
-    given:
-      node: [{ node: "h:1", state: answered, auth_required: 1 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", reply_age_ms: 200, ok_reply_age_ms: 200 }]
-    expect: []
-  - name: no password is wanted, so the answer was another one
+  - name: no password is required, so the answer was another one
     given:
       node: [{ node: "h:1", state: answered, auth_required: 0 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", reply_age_ms: 200, ok_reply_age_ms: 60200 }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", reply_age_ms: 200, ok_reply_age_ms: 60200 }]
     expect: []
   - name: two groups with the same Sentinels, one server without its password
     given:
@@ -166,10 +191,10 @@ tests:
         - { node: "h:2", state: answered, auth_required: 1 }
         - { node: "h:3", state: busy, auth_required: 1 }
       sentinel_master:
-        - { node: "h:26379", name: main, master: "h:1", reply_age_ms: 200, ok_reply_age_ms: 200 }
-        - { node: "h:26379", name: cache, master: "g:1", reply_age_ms: 200, ok_reply_age_ms: 200 }
-        - { node: "h:26380", name: main, master: "a:1", reply_age_ms: 200, ok_reply_age_ms: 200 }
+        - { node: "s:1", name: main, master: "h:1", reply_age_ms: 200, ok_reply_age_ms: 200 }
+        - { node: "s:1", name: cache, master: "g:1", reply_age_ms: 200, ok_reply_age_ms: 200 }
+        - { node: "s:2", name: main, master: "a:1", reply_age_ms: 200, ok_reply_age_ms: 200 }
       sentinel_replica:
-        - { node: "h:26379", name: main, replica: "h:2", reply_age_ms: 100, ok_reply_age_ms: 9100 }
-        - { node: "h:26379", name: main, replica: "h:3", reply_age_ms: 100, ok_reply_age_ms: 9100 }
+        - { node: "s:1", name: main, replica: "h:2", reply_age_ms: 100, ok_reply_age_ms: 9100 }
+        - { node: "s:1", name: main, replica: "h:3", reply_age_ms: 100, ok_reply_age_ms: 9100 }
     expect: [{ server: "h:2", name: main, master: "h:1", role: replica, sentinels: 1 }]

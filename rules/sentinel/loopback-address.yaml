@@ -7,14 +7,15 @@ sql: |
   SELECT m.node AS node, m.name AS name, m.host AS host, m.port AS port, m.master AS master, MIN(o.node) AS other
   FROM sentinel_master AS m
   -- An address that nobody answers at may be as wrong.
-  JOIN node AS o ON o.state IN ('answered', 'no_password', 'wrong_password', 'protected') AND o.host NOT LIKE '127.%' AND o.host NOT IN ('::1', 'localhost')
+  JOIN node AS o ON o.state IN ('answered', 'no_password', 'wrong_password', 'protected') AND o.host NOT LIKE '127.%'
+    AND o.host NOT IN ('::1', 'localhost')
   WHERE m.host LIKE '127.%' OR m.host IN ('::1', 'localhost')
   GROUP BY m.node, m.name
 message: "{node:node} tells clients that the master of {name} is {host}:{port}, which is each client's own machine"
 impact: "clients elsewhere find no master; other Sentinels and replicas can't follow it either"
 explain: |
-  A Sentinel gives clients the exact address that it was set up with. sentinel monitor with a loopback address works only where all
-  servers, Sentinels and clients share a machine.
+  A Sentinel gives clients the exact address that it was set up with. sentinel monitor with a loopback address works
+  only where all servers, Sentinels and clients share a machine.
   By hand: SENTINEL GET-MASTER-ADDR-BY-NAME NAME.
 explains:
   - sentinel/masters-differ
@@ -41,15 +42,13 @@ tests:
     given:
       node: [{ node: "127.0.0.1:1", host: 127.0.0.1 }, { node: "10.0.0.2:1", host: 10.0.0.2, state: answered }]
       sentinel_master: [{ node: "10.0.0.1:26379", name: main, host: 127.0.0.1, port: 1, master: "127.0.0.1:1" }]
-    expect: [{ node: "10.0.0.1:26379", name: main, host: 127.0.0.1, port: 1, master: "127.0.0.1:1", other: "10.0.0.2:1" }]
+    expect:
+      - { node: "10.0.0.1:26379", name: main, host: 127.0.0.1, port: 1, master: "127.0.0.1:1", other: "10.0.0.2:1" }
   - name: a replica announces an address where nobody answers
     given:
-      node: [{ node: "127.0.0.1:1", host: 127.0.0.1, state: refused }, { node: "172.17.0.2:1", host: 172.17.0.2, state: timed_out }]
-      sentinel_master: [{ node: "127.0.0.1:26379", name: main, host: 127.0.0.1, port: 1, master: "127.0.0.1:1" }]
-    expect: []
-  - name: all on one machine
-    given:
-      node: [{ node: "127.0.0.1:1", host: 127.0.0.1 }]
+      node:
+        - { node: "127.0.0.1:1", host: 127.0.0.1, state: refused }
+        - { node: "172.17.0.2:1", host: 172.17.0.2, state: timed_out }
       sentinel_master: [{ node: "127.0.0.1:26379", name: main, host: 127.0.0.1, port: 1, master: "127.0.0.1:1" }]
     expect: []
   - name: the real address
@@ -59,6 +58,6 @@ tests:
     expect: []
   - name: all on one machine, by either name of it
     given:
-      node: [{ node: "localhost:1", host: localhost }]
+      node: [{ node: "localhost:1", host: localhost, state: answered }]
       sentinel_master: [{ node: "localhost:26379", name: main, host: 127.0.0.1, port: 1, master: "127.0.0.1:1" }]
     expect: []

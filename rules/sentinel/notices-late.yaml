@@ -4,17 +4,18 @@ applies: ">=3.0"
 key: [name]
 subjects: { master: shard }
 sql: |
-  SELECT m.name AS name, m.master AS master, MIN(m.node) AS node, MAX(m.down_after_ms) / 1000 AS seconds, n.state AS state,
-    REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') AS nodes,
-    CASE WHEN n.state = 'refused' THEN 'it is down now, and they are still waiting' ELSE 'nothing can be written for that long' END AS effect
+  SELECT m.name AS name, m.master AS master, MIN(m.node) AS node, MAX(m.down_after_ms) / 1000 AS seconds,
+    n.state AS state, REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') AS nodes,
+    IIF(n.state = 'refused', 'master_down', NULL) AS "case"
   FROM sentinel_master AS m
   LEFT JOIN node AS n ON n.node = m.master
   WHERE m.down_after_ms > 120000 OR (m.down_after_ms > 30000 AND n.state = 'refused' AND m.down = 0)
   GROUP BY m.name, m.master
 message: "the Sentinels of {name} consider {master:node} down only after {seconds:duration} of silence"
-impact: "{effect}"
+impact: "nothing can be written for that long"
 explain: |
-  down-after-milliseconds is the time without a reply after which a server counts as down; the default is 30 seconds, and many use 5.
+  down-after-milliseconds is the time without a reply after which a server counts as down; the default is 30 seconds,
+  and many use 5.
   By hand: SENTINEL MASTER NAME.
 explains:
   - replication/master-down
@@ -29,22 +30,27 @@ fix:
   - advice: |
       Set it on each Sentinel; if the master is down now, they begin at once:
         for s in {nodes}; do redis-cli -u redis://$s SENTINEL SET {name} down-after-milliseconds 10000; done
+cases:
+  master_down:
+    impact: "it is down now, and they are still waiting"
 tests:
-  - name: ten minutes
-    given: { sentinel_master: [{ node: "h:26379", name: main, master: "h:1", down_after_ms: 600000, down: 0 }] }
-    expect: [{ name: main, master: "h:1", seconds: 600, nodes: "h:26379" }]
+  - name: ten minutes, and only a replica is down
+    given:
+      node: [{ node: "h:2", state: refused }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down_after_ms: 600000, down: 0 }]
+    expect: [{ name: main, master: "h:1", seconds: 600, state: null, nodes: "s:1" }]
   - name: a minute, and the master is gone
     given:
       node: [{ node: "h:1", state: refused }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", down_after_ms: 60000, down: 0 }]
-    expect: [{ name: main, effect: "it is down now, and they are still waiting" }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down_after_ms: 60000, down: 0 }]
+    expect: [{ name: main, case: master_down }]
   - name: the default
     given:
       node: [{ node: "h:1", state: refused }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", down_after_ms: 30000, down: 0 }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down_after_ms: 30000, down: 0 }]
     expect: []
   - name: a minute, and they have noticed
     given:
       node: [{ node: "h:1", state: refused }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", down_after_ms: 60000, down: 1 }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down_after_ms: 60000, down: 1 }]
     expect: []

@@ -6,15 +6,16 @@ key: [name]
 subjects: { master: shard }
 sql: |
   WITH seen AS (
-    SELECT n.node AS node, COALESCE(h.machine, n.host) AS machine, h.node IS NOT NULL AS is_found, MAX(h.node IS NOT NULL) OVER () AS any_found
+    SELECT n.node AS node, COALESCE(h.machine, n.host) AS machine, h.node IS NOT NULL AS is_found,
+      MAX(h.node IS NOT NULL) OVER () AS any_found
     FROM node AS n
     LEFT JOIN host_process AS h ON h.node = n.node
     WHERE n.state IS NOT 'refused'
   ),
-  -- Where machines were looked at, a server that was not found there can't be compared.
+  -- Where machines were scanned, a server that was not found there can't be compared.
   place AS (SELECT s.node AS node, s.machine AS machine FROM seen AS s WHERE s.is_found = s.any_found)
-  SELECT m.name AS name, m.master AS master, MAX(m.sentinels) AS sentinels, SUM(p.machine = q.machine) AS here, q.machine AS machine,
-    MIN(m.node) AS node
+  SELECT m.name AS name, m.master AS master, MAX(m.sentinels) AS sentinels, SUM(p.machine = q.machine) AS here,
+    q.machine AS machine, MIN(m.node) AS node
   FROM sentinel_master AS m
   JOIN place AS p ON p.node = m.node
   JOIN place AS q ON q.node = m.master
@@ -26,7 +27,8 @@ sql: |
 message: "{here} of {sentinels:plural(Sentinel)} of {name} run on {machine}, the master's machine"
 impact: "if that machine is lost, the rest have no majority, and no replica is promoted"
 explain: |
-  Sentinels have to survive what they watch. More than half of them must run on machines other than the master's, wherever it is.
+  Sentinels have to survive what they watch. More than half of them must run on machines other than the master's,
+  wherever it is.
   By hand: compare the addresses of SENTINEL SENTINELS NAME and SENTINEL GET-MASTER-ADDR-BY-NAME NAME.
 explains: []
 evidence:
@@ -37,10 +39,11 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      Move Sentinels to other machines, one at a time: start a new one there, stop an old one, then make the others forget it:
+      Move Sentinels to other machines, one at a time: start a new one there, stop an old one, then make the others
+      forget it:
         redis-cli -u redis://{node} SENTINEL RESET {name}
 tests:
-  - name: all three beside the master, a replica elsewhere
+  - name: all three on the master's machine, a replica elsewhere
     given:
       node:
         - { node: "a:1", host: a }
@@ -64,11 +67,6 @@ tests:
         - { node: "a:26379", name: main, master: "a:1", sentinels: 3 }
         - { node: "b:26379", name: main, master: "a:1", sentinels: 3 }
         - { node: "c:26379", name: main, master: "a:1", sentinels: 3 }
-    expect: []
-  - name: all on one machine for practice
-    given:
-      node: [{ node: "a:1", host: a }, { node: "a:26379", host: a }]
-      sentinel_master: [{ node: "a:26379", name: main, master: "a:1", sentinels: 1 }]
     expect: []
   - name: three on one machine for practice
     given:

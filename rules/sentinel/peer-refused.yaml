@@ -7,20 +7,27 @@ confirm: 2s
 sql: |
   SELECT p.peer AS node, MIN(m.name) AS name, MIN(m.master) AS master, COUNT(DISTINCT p.node) AS observers,
     MIN(p.node) AS observer,
-    IIF(n.state IN ('timed_out', 'unreachable'), 'runs, but a firewall blocks its port, or it announces a wrong address', 'requires another password') AS why,
-    IIF(n.state IN ('timed_out', 'unreachable'), n.port, NULL) AS blocked, IIF(n.auth_required = 1, MIN(p.node), NULL) AS refused
+    IIF(n.state IN ('timed_out', 'unreachable'), 'blocked', 'password') AS why,
+    IIF(n.state IN ('timed_out', 'unreachable'), n.port, NULL) AS blocked,
+    IIF(n.auth_required = 1, MIN(p.node), NULL) AS refused
   FROM sentinel_peer AS p
   JOIN sentinel_master AS m ON m.node = p.node AND m.name = p.name
-  JOIN node AS n ON n.node = p.peer AND (n.state IN ('answered', 'no_password', 'wrong_password') AND n.auth_required = 1
+  JOIN node AS n ON n.node = p.peer
+    AND (n.state IN ('answered', 'no_password', 'wrong_password') AND n.auth_required = 1
     -- Its hellos still arrive, through the servers that both watch.
-    OR n.state IN ('timed_out', 'unreachable') AND p.hello_age_ms < 5000 AND NOT EXISTS (SELECT 1 FROM sentinel AS s WHERE s.id = p.peer_id))
+    OR n.state IN ('timed_out', 'unreachable') AND p.hello_age_ms < 5000
+    AND NOT EXISTS (SELECT 1 FROM sentinel AS s WHERE s.id = p.peer_id))
   WHERE p.down = 1
   GROUP BY p.peer
 message: "{observers:plural(other Sentinel)} can't talk to {node:node}: it {why}"
 impact: "they consider it down and don't count its vote: they may not agree on a failover"
+words:
+  why:
+    blocked: runs, but a firewall blocks its port, or it announces a wrong address
+    password: requires another password
 explain: |
-  A Sentinel with its own requirepass asks the other Sentinels for it, too. They use sentinel sentinel-pass (and sentinel-user), or
-  without that their own requirepass: so the simple way is one password on all Sentinels.
+  A Sentinel with its own requirepass asks the other Sentinels for it, too. They use sentinel sentinel-pass (and
+  sentinel-user), or without that their own requirepass: so the simple way is one password on all Sentinels.
   By hand: SENTINEL SENTINELS NAME on another one shows s_down for a running Sentinel.
 explains:
   - sentinel/sentinel-down
@@ -38,42 +45,31 @@ references:
 fix:
   - advice: |
       Open port {blocked} between the machines of all Sentinels, and check the address that this one announces.
-      Give all Sentinels the same requirepass, or tell the others, such as {refused}, the password (Redis 6.2 and later):
+      Give all Sentinels the same requirepass, or tell the others, such as {refused}, the password (Redis 6.2 and
+      later):
         redis-cli -u redis://{refused} SENTINEL CONFIG SET sentinel-pass PASSWORD
 tests:
-  - name: it answers us, who have the password
-    given:
-      node: [{ node: "h:26381", state: answered, auth_required: 1 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1" }]
-      sentinel_peer: [{ node: "h:26379", name: main, peer: "h:26381", down: 1 }]
-    expect: [{ node: "h:26381", name: main, master: "h:1", observers: 1, observer: "h:26379" }]
   - name: the others reach it
     given:
-      node: [{ node: "h:26381", state: answered, auth_required: 1 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1" }]
-      sentinel_peer: [{ node: "h:26379", name: main, peer: "h:26381", down: 0 }]
+      node: [{ node: "s:3", state: answered, auth_required: 1 }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1" }]
+      sentinel_peer: [{ node: "s:1", name: main, peer: "s:3", down: 0 }]
     expect: []
-  - name: it wants none
-    given:
-      node: [{ node: "h:26381", state: answered, auth_required: 0 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1" }]
-      sentinel_peer: [{ node: "h:26379", name: main, peer: "h:26381", down: 1 }]
-    expect: []
-  - name: only those that want it are named, ours or not, with the group that they share
+  - name: only those that require it are named, ours or not, with the group that they share
     given:
       node:
-        - { node: "h:26381", state: answered, auth_required: 1 }
-        - { node: "h:26382", state: no_password, auth_required: 1 }
-        - { node: "h:26383", state: answered, auth_required: 0 }
+        - { node: "s:3", state: answered, auth_required: 1 }
+        - { node: "s:4", state: no_password, auth_required: 1 }
+        - { node: "s:5", state: answered, auth_required: 0 }
       sentinel_master:
-        - { node: "h:26379", name: main, master: "h:1" }
-        - { node: "h:26379", name: cache, master: "a:1" }
-        - { node: "h:26380", name: main, master: "b:1" }
+        - { node: "s:1", name: main, master: "h:1" }
+        - { node: "s:1", name: cache, master: "a:1" }
+        - { node: "s:2", name: main, master: "b:1" }
       sentinel_peer:
-        - { node: "h:26379", name: main, peer: "h:26381", down: 1 }
-        - { node: "h:26379", name: main, peer: "h:26382", down: 1 }
-        - { node: "h:26379", name: main, peer: "h:26383", down: 1 }
-    expect: [{ node: "h:26381", name: main, master: "h:1" }, { node: "h:26382", name: main, master: "h:1" }]
+        - { node: "s:1", name: main, peer: "s:3", down: 1 }
+        - { node: "s:1", name: main, peer: "s:4", down: 1 }
+        - { node: "s:1", name: main, peer: "s:5", down: 1 }
+    expect: [{ node: "s:3", name: main, master: "h:1" }, { node: "s:4", name: main, master: "h:1" }]
   - name: a firewall drops its port, and its hellos still arrive
     given:
       sentinel_peer: [{ node: "s:1", name: m, peer: "t:2", down: 1, hello_age_ms: 900 }]

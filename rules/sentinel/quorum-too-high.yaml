@@ -15,8 +15,8 @@ sql: |
 message: "{name} has a quorum of {quorum}, but only {sentinels:plural(Sentinel)} to reach it"
 impact: "if {master:node} dies, no replica will ever be promoted"
 explain: |
-  The quorum is the number of Sentinels that must see a master down before a failover begins. It is set with SENTINEL MONITOR
-  and does not adjust when Sentinels are removed or were never added.
+  The quorum is the number of Sentinels that must see a master down before a failover begins. It is set with SENTINEL
+  MONITOR and does not adjust when Sentinels are removed or were never added.
   By hand: SENTINEL CKQUORUM NAME on any Sentinel.
 explains:
   - sentinel/quorum-unreachable
@@ -34,22 +34,16 @@ fix:
       Start the missing Sentinels, or lower the quorum on every Sentinel to more than half of them:
         redis-cli -u redis://{node} SENTINEL SET {name} quorum 2
 tests:
-  - name: a quorum of three for two Sentinels
-    given:
-      sentinel_master:
-        - { node: "h:26379", name: main, master: "h:1", quorum: 3, sentinels: 2 }
-        - { node: "h:26380", name: main, master: "h:1", quorum: 3, sentinels: 2 }
-    expect: [{ name: main, master: "h:1", quorum: 3, sentinels: 2, node: "h:26379" }]
   - name: as many as there are will do
-    given: { sentinel_master: [{ node: "h:26379", name: main, master: "h:1", quorum: 3, sentinels: 3 }] }
+    given: { sentinel_master: [{ node: "s:1", name: main, master: "h:1", quorum: 3, sentinels: 3 }] }
     expect: []
   - name: it hears of nobody, since the master refuses its password
     given:
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", quorum: 2, sentinels: 1 }]
-      broken_contact: [{ origin: "h:26379", target: "h:1", purpose: watch, rung: login, result: no_password }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", quorum: 2, sentinels: 1 }]
+      broken_contact: [{ origin: "s:1", target: "h:1", purpose: watch, rung: login, result: no_password }]
     expect: []
   - name: another Sentinel is refused
     given:
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", quorum: 4, sentinels: 3 }]
-      broken_contact: [{ origin: "h:26380", target: "h:1", purpose: watch, rung: login, result: no_password }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", quorum: 4, sentinels: 3 }]
+      broken_contact: [{ origin: "s:2", target: "h:1", purpose: watch, rung: login, result: no_password }]
     expect: [{ name: main, quorum: 4, sentinels: 3 }]

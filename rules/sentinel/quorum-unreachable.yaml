@@ -6,43 +6,53 @@ subjects: { master: shard }
 confirm: 2s
 sql: |
   WITH lost AS (
-    SELECT p.node AS node, p.name AS name, SUM(p.down) AS down, GROUP_CONCAT(CASE WHEN p.down THEN p.peer END, ', ') AS peers
+    SELECT p.node AS node, p.name AS name, SUM(p.down) AS down,
+      GROUP_CONCAT(CASE WHEN p.down THEN p.peer END, ', ') AS peers
     FROM sentinel_peer AS p
     GROUP BY p.node, p.name
   ),
-  heir AS (
+  successor AS (
     SELECT r.master AS master, r.node AS node, MAX(COALESCE(p.applied_offset, 0)) AS offset
     FROM member AS r
     LEFT JOIN replication AS p ON p.node = r.node
-    WHERE r.role = 'replica' AND r.answered = 1
+    WHERE r.answered = 1
     GROUP BY r.master
   )
-  SELECT m.name AS name, m.master AS master, MIN(m.node) AS node, MAX(m.quorum_word) AS answer, MAX(m.sentinels) AS sentinels,
-    MIN(m.sentinels - COALESCE(l.down, 0)) AS usable, MAX(MAX(m.quorum, m.sentinels / 2 + 1)) AS needed,
-    CASE WHEN MIN(m.sentinels - COALESCE(l.down, 0)) * 2 > MAX(m.sentinels) AND MAX(l.down) > 0 THEN 'a majority would do, but the quorum is higher'
-      WHEN MAX(m.sentinels) = 2 THEN 'with two Sentinels, both are needed'
-      WHEN MAX(l.down) > 0 THEN 'those that are down or unreachable still count'
-      ELSE 'too few know each other' END AS why,
-    COALESCE(MAX(l.peers), 'none of those that it knows') AS missing, MIN(m.sentinels - COALESCE(l.down, 0)) / 2 + 1 AS quorum,
-    CASE WHEN MIN(m.sentinels - COALESCE(l.down, 0)) * 2 > MAX(m.sentinels) AND MAX(l.down) > 0 THEN REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') END AS willing,
-    MAX(m.sentinels) / 2 + 1 AS majority,
-    CASE WHEN MAX(m.down) THEN 'the master is down, and is not being replaced'
-      ELSE 'if the master dies, it stays down until somebody promotes a replica by hand' END AS effect,
+  SELECT m.name AS name, m.master AS master, MIN(m.node) AS node, MAX(m.quorum_word) AS answer,
+    MAX(m.sentinels) AS sentinels, MIN(m.sentinels - COALESCE(l.down, 0)) AS usable,
+    MAX(MAX(m.quorum, m.sentinels / 2 + 1)) AS needed,
+    CASE WHEN MIN(m.sentinels - COALESCE(l.down, 0)) * 2 > MAX(m.sentinels) AND MAX(l.down) > 0 THEN 'quorum'
+      WHEN MAX(m.sentinels) = 2 THEN 'two' WHEN MAX(l.down) > 0 THEN 'down' ELSE 'unaware' END AS why,
+    COALESCE(MAX(l.peers), 'none') AS missing, MIN(m.sentinels - COALESCE(l.down, 0)) / 2 + 1 AS quorum,
+    CASE WHEN MIN(m.sentinels - COALESCE(l.down, 0)) * 2 > MAX(m.sentinels) AND MAX(l.down) > 0
+      THEN REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') END AS willing,
+    MAX(m.sentinels) / 2 + 1 AS majority, IIF(MAX(m.down), 'master_down', NULL) AS "case",
     -- What Sentinels know of the replicas comes from the master: without it a reset forgets them.
     CASE WHEN MAX(m.down) = 0 THEN MIN(m.node) END AS reset_on,
     CASE WHEN MAX(m.down) AND h.node IS NOT NULL THEN MIN(m.node) END AS renew_on,
     CASE WHEN MAX(m.down) THEN h.node END AS replica, n.host AS host, n.port AS port
   FROM sentinel_master AS m
   LEFT JOIN lost AS l ON l.node = m.node AND l.name = m.name
-  LEFT JOIN heir AS h ON h.master = m.master
+  LEFT JOIN successor AS h ON h.master = m.master
   LEFT JOIN node AS n ON n.node = h.node
   WHERE m.has_quorum = 0
   GROUP BY m.name, m.master
-message: "{name} can't be failed over: {usable} of its {sentinels:plural(Sentinel)} can be reached, and {needed} are needed; {why}"
-impact: "{effect}"
+message: >-
+  {name} can't be failed over: {usable} of its {sentinels:plural(Sentinel)} can be reached, and {needed} are needed;
+  {why}
+impact: "if the master dies, it stays down until somebody promotes a replica by hand"
+words:
+  why:
+    quorum: a majority would do, but the quorum is higher
+    two: with two Sentinels, both are needed
+    down: those that are down or unreachable still count
+    unaware: too few know each other
+  missing:
+    none: none of those that it knows
 explain: |
-  A failover needs two majorities: the quorum of Sentinels that see the master down, and more than half of all known Sentinels
-  to elect the one that carries it out. Sentinels that are gone for good still count until the others forget them.
+  A failover needs two majorities: the quorum of Sentinels that see the master down, and more than half of all known
+  Sentinels to elect the one that carries it out. Sentinels that are gone for good still count until the others forget
+  them.
   By hand: SENTINEL CKQUORUM NAME on each Sentinel.
 explains:
   - sentinel/sentinel-down
@@ -63,42 +73,55 @@ fix:
       Start the missing Sentinels, or restore connectivity: the others do the rest by themselves.
       If they are gone for good, promote a replica by hand, and make the other replicas follow it:
         redis-cli -u redis://{replica} REPLICAOF NO ONE
-      Then give each remaining Sentinel the new master, which makes it forget the lost ones (set auth-pass again, if there was one):
+      Then give each remaining Sentinel the new master, which makes it forget the lost ones (set auth-pass again, if
+      there was one):
         redis-cli -u redis://{renew_on} SENTINEL REMOVE {name}
         redis-cli -u redis://{renew_on} SENTINEL MONITOR {name} {host} {port} {quorum}
       If they are gone for good, make the others forget them while the master is up, one at a time, 30 seconds apart:
         redis-cli -u redis://{reset_on} SENTINEL RESET {name}
+cases:
+  master_down:
+    impact: "the master is down, and is not being replaced"
 tests:
   - name: three of six are gone for good, and the master dies
     given:
       sentinel_master:
-        - { node: "h:26379", name: main, master: "h:1", sentinels: 6, quorum: 2, down: 1, has_quorum: 0, quorum_word: NOQUORUM }
+        - { node: "s:1", name: main, master: "h:1", sentinels: 6, quorum: 2, down: 1, has_quorum: 0,
+            quorum_word: NOQUORUM }
       sentinel_peer:
-        - { node: "h:26379", name: main, peer: "h:26380", down: 0 }
-        - { node: "h:26379", name: main, peer: "h:26381", down: 0 }
-        - { node: "h:26379", name: main, peer: "h:26382", down: 1 }
-        - { node: "h:26379", name: main, peer: "h:26383", down: 1 }
-        - { node: "h:26379", name: main, peer: "h:26384", down: 1 }
-      member: [{ id: bb, node: "h:2", role: replica, master: "h:1", answered: 1 }]
+        - { node: "s:1", name: main, peer: "s:2", down: 0 }
+        - { node: "s:1", name: main, peer: "s:3", down: 0 }
+        - { node: "s:1", name: main, peer: "s:4", down: 1 }
+        - { node: "s:1", name: main, peer: "s:5", down: 1 }
+        - { node: "s:1", name: main, peer: "s:6", down: 1 }
+      member: [{ node: "h:2", role: replica, master: "h:1", answered: 1 }]
       node: [{ node: "h:2", host: h, port: 2 }]
     expect:
-      - { name: main, master: "h:1", usable: 3, needed: 4, sentinels: 6, why: those that are down or unreachable still count, replica: "h:2", host: h, port: 2, renew_on: "h:26379", reset_on: null }
+      - { name: main, master: "h:1", usable: 3, needed: 4, sentinels: 6, why: down, replica: "h:2", host: h, port: 2,
+          renew_on: "s:1", reset_on: null, case: master_down }
   - name: one of two has no majority
     given:
       sentinel_master:
-        - { node: "h:26379", name: main, master: "h:1", sentinels: 2, quorum: 1, down: 0, has_quorum: 0, quorum_word: NOQUORUM }
-        - { node: "h:26380", name: main, master: "h:1", sentinels: 2, quorum: 1, down: 0, has_quorum: 1, quorum_word: OK }
+        - { node: "s:1", name: main, master: "h:1", sentinels: 2, quorum: 1, down: 0, has_quorum: 0,
+            quorum_word: NOQUORUM }
+        - { node: "s:2", name: main, master: "h:1", sentinels: 2, quorum: 1, down: 0, has_quorum: 1, quorum_word: OK }
       sentinel_peer:
-        - { node: "h:26379", name: main, peer: "h:26380", down: 1 }
-        - { node: "h:26380", name: main, peer: "h:26379", down: 0 }
-        - { node: "h:26379", name: cache, peer: "h:26380", down: 1 }
-      member: [{ id: bb, node: "h:2", role: replica, master: "h:1", answered: 1 }, { id: cc, node: "h:1", role: master, master: "h:1", answered: 1 }]
-    expect: [{ name: main, master: "h:1", node: "h:26379", usable: 1, needed: 2, why: "with two Sentinels, both are needed", answer: NOQUORUM, replica: null, reset_on: "h:26379" }]
+        - { node: "s:1", name: main, peer: "s:2", down: 1 }
+        - { node: "s:2", name: main, peer: "s:1", down: 0 }
+        - { node: "s:1", name: cache, peer: "s:2", down: 1 }
+      member: [{ node: "h:2", role: replica, master: "h:1", answered: 1 }]
+    expect:
+      - { name: main, master: "h:1", node: "s:1", usable: 1, needed: 2, why: two, answer: NOQUORUM, replica: null,
+          reset_on: "s:1" }
   - name: the quorum is as high as the number of Sentinels
     given:
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", sentinels: 3, quorum: 3, down: 1, has_quorum: 0, quorum_word: NOQUORUM }]
-      sentinel_peer: [{ node: "h:26379", name: main, peer: "h:26380", down: 0 }, { node: "h:26379", name: main, peer: "h:26381", down: 1 }]
-    expect: [{ name: main, usable: 2, needed: 3, why: "a majority would do, but the quorum is higher", willing: "h:26379", majority: 2 }]
+      sentinel_master:
+        - { node: "s:1", name: main, master: "h:1", sentinels: 3, quorum: 3, down: 1, has_quorum: 0,
+            quorum_word: NOQUORUM }
+      sentinel_peer:
+        - { node: "s:1", name: main, peer: "s:2", down: 0 }
+        - { node: "s:1", name: main, peer: "s:3", down: 1 }
+    expect: [{ name: main, usable: 2, needed: 3, why: quorum, willing: "s:1", majority: 2 }]
   - name: all have one
-    given: { sentinel_master: [{ node: "h:26379", name: main, master: "h:1", has_quorum: 1 }] }
+    given: { sentinel_master: [{ node: "s:1", name: main, master: "h:1", has_quorum: 1 }] }
     expect: []

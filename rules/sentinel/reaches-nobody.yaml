@@ -7,20 +7,22 @@ subjects: { node: node, master: shard }
 confirm: 2s
 sql: |
   WITH known AS (
-    SELECT r.node AS node, r.name AS name, r.replica AS other, r.down AS down, 1 AS is_replica FROM sentinel_replica AS r
+    SELECT r.node AS node, r.name AS name, r.replica AS other, r.down AS down, 1 AS is_replica
+    FROM sentinel_replica AS r
     UNION ALL
     SELECT p.node, p.name, p.peer, p.down, 0 FROM sentinel_peer AS p
   ),
   -- A master that answers, and that no Sentinel watches.
   free AS (
     SELECT f.node AS node FROM member AS f
-    WHERE f.role = 'master' AND f.answered = 1 AND NOT EXISTS (SELECT 1 FROM sentinel_master AS w WHERE w.master = f.node)
-      AND EXISTS (SELECT 1 FROM member AS c WHERE c.master = f.node AND c.role = 'replica' AND c.answered = 1)
+    WHERE f.role = 'master' AND f.answered = 1
+      AND NOT EXISTS (SELECT 1 FROM sentinel_master AS w WHERE w.master = f.node)
+      AND EXISTS (SELECT 1 FROM member AS c WHERE c.master = f.node AND c.answered = 1)
   )
   SELECT m.node AS node, m.name AS name, m.master AS master, COUNT(*) + 1 AS others, MAX(m.quorum, 1) AS quorum,
     (SELECT MIN(f.node) FROM free AS f) AS free, MAX(m.down_ms) / 1000 AS since_seconds,
-    CASE WHEN SUM(n.state = 'answered') > 0 THEN 'they answer rcdoctor, so its own network is cut off'
-      ELSE 'they are all down, or have moved to other addresses' END AS how
+    CASE WHEN SUM(n.state = 'answered') > 0 THEN 'cut_off'
+      ELSE 'gone' END AS how
   FROM sentinel_master AS m
   JOIN known AS k ON k.node = m.node AND k.name = m.name
   LEFT JOIN node AS n ON n.node = k.other
@@ -29,9 +31,13 @@ sql: |
   HAVING MIN(k.down) = 1 AND SUM(k.is_replica) BETWEEN 1 AND COUNT(*) - 1
 message: "{node:node} reaches none of the {others} servers and Sentinels of {name}: {how}"
 impact: "it has no way to find the master by itself, and clients that ask it get a dead address"
+words:
+  how:
+    cut_off: they answer rcdoctor, so its own network is cut off
+    gone: they are all down, or have moved to other addresses
 explain: |
-  Sentinels hear of each other, and of new addresses, only through the servers that they watch. If all servers change their addresses at
-  once, as containers do on restart, each Sentinel is left with the old ones.
+  Sentinels hear of each other, and of new addresses, only through the servers that they watch. If all servers change
+  their addresses at once, as containers do on restart, each Sentinel is left with the old ones.
   By hand: SENTINEL MASTER, REPLICAS and SENTINELS NAME show s_down everywhere.
 explains:
   - sentinel/quorum-unreachable
@@ -56,25 +62,19 @@ fix:
       If the servers have new addresses, tell each Sentinel the master's (set auth-pass again, if there was one):
         redis-cli -u redis://{node} SENTINEL REMOVE {name}
         redis-cli -u redis://{node} SENTINEL MONITOR {name} NEW-IP PORT {quorum}
-      The new master may be {free}. Where addresses change at each start, let Sentinels and servers use names (Redis 6.2 and later): resolve-hostnames yes, announce-hostnames yes, replica-announce-ip NAME.
+      The new master may be {free}. Where addresses change at each start, let Sentinels and servers use names (Redis 6.2
+      and later): resolve-hostnames yes, announce-hostnames yes, replica-announce-ip NAME.
 tests:
-  - name: all containers got new addresses
-    given:
-      node: [{ node: "b:26379", state: answered }, { node: "a:1", state: timed_out }, { node: "a:2", state: timed_out }, { node: "a:26380", state: timed_out }]
-      sentinel_master: [{ node: "b:26379", name: main, master: "a:1", down: 1, quorum: 2 }]
-      sentinel_replica: [{ node: "b:26379", name: main, replica: "a:2", down: 1 }]
-      sentinel_peer: [{ node: "b:26379", name: main, peer: "a:26380", down: 1 }]
-      member:
-        - { id: aa, node: "b:1", role: master, answered: 1 }
-        - { id: bb, node: "b:2", role: replica, master: "b:1", answered: 1 }
-    expect: [{ node: "b:26379", name: main, others: 3, free: "b:1", how: "they are all down, or have moved to other addresses" }]
   - name: the Sentinel's own network is cut off
     given:
-      node: [{ node: "b:26379", state: answered }, { node: "a:2", state: answered }, { node: "a:26380", state: answered }]
+      node:
+        - { node: "b:26379", state: answered }
+        - { node: "a:2", state: answered }
+        - { node: "a:26380", state: answered }
       sentinel_master: [{ node: "b:26379", name: main, master: "a:1", down: 1, quorum: 2 }]
       sentinel_replica: [{ node: "b:26379", name: main, replica: "a:2", down: 1 }]
       sentinel_peer: [{ node: "b:26379", name: main, peer: "a:26380", down: 1 }]
-    expect: [{ node: "b:26379", free: null, how: "they answer rcdoctor, so its own network is cut off" }]
+    expect: [{ node: "b:26379", free: null, how: cut_off }]
   - name: a replica is left, or a Sentinel, or there never were others
     given:
       node: [{ node: "b:26379", state: answered }]

@@ -8,7 +8,7 @@ sql: |
   SELECT r.replica AS address, MIN(m.master) AS master, MIN(r.name) AS name, COUNT(DISTINCT r.node) AS sentinels,
     MIN(r.node) AS node, n.state AS state, MAX(CASE WHEN a.replica IS NOT NULL THEN m.master END) AS fed_by,
     CASE WHEN MAX(m.down) = 0 THEN MIN(r.node) END AS reset_on,
-    CASE WHEN MAX(r.replica = m.master) THEN 'which is the address of its master' ELSE 'where no Sentinel has ever reached it' END AS how,
+    CASE WHEN MAX(r.replica = m.master) THEN 'of_master' ELSE 'unreachable' END AS how,
     CASE WHEN MAX(r.replica = m.master) = 0 THEN MIN(r.node) END AS unheard_by
   FROM sentinel_replica AS r
   JOIN sentinel_master AS m ON m.node = r.node AND m.name = r.name
@@ -18,12 +18,17 @@ sql: |
   WHERE r.down = 1 OR r.replica = m.master
   GROUP BY r.replica
   -- The master had it from a replica that was connected, so it ran then. After a failover it may be the old master.
-  HAVING MAX(r.replica = m.master) OR MAX(a.replica) IS NOT NULL OR (MAX(COALESCE(r.heard, 1)) = 0 AND MAX(COALESCE(m.config_epoch, 0)) = 0)
+  HAVING MAX(r.replica = m.master) OR MAX(a.replica) IS NOT NULL
+    OR (MAX(COALESCE(r.heard, 1)) = 0 AND MAX(COALESCE(m.config_epoch, 0)) = 0)
 message: "a replica of {master:node} announces {address}, {how}"
 impact: "it is never promoted, and clients that read from replicas don't find it"
+words:
+  how:
+    of_master: which is the address of its master
+    unreachable: where no Sentinel has ever reached it
 explain: |
-  Sentinels learn the addresses of replicas from the master's INFO replication, which shows what a replica announces, or the address
-  that its connection comes from. Behind NAT or in a container both may be unreachable.
+  Sentinels learn the addresses of replicas from the master's INFO replication, which shows what a replica announces, or
+  the address that its connection comes from. Behind NAT or in a container both may be unreachable.
   By hand: the slave0 line of INFO replication on the master.
 explains:
   - network/unreachable-from-here
@@ -37,58 +42,55 @@ evidence:
   - { source: "{unheard_by:node} SENTINEL REPLICAS {name}", text: "{address}, s_down, it has never answered" }
   - { source: "connect to {address}", text: "{state}" }
 falsepositives:
-  - "A network that only the Sentinels can reach: look from one of their machines."
+  - "A network that only the Sentinels can reach: scan from one of their machines."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      Correct replica-announce-ip and replica-announce-port on the replica, at its real address, to values that others can reach:
+      Correct replica-announce-ip and replica-announce-port on the replica, at its real address, to values that others
+      can reach:
         CONFIG SET replica-announce-ip REAL-IP
         CONFIG SET replica-announce-port REAL-PORT
         CONFIG REWRITE
-      If the master is down, start it again first: the Sentinels learn the new address from it. Or promote the replica there by hand: REPLICAOF NO ONE.
+      If the master is down, start it again first: the Sentinels learn the new address from it. Or promote the replica
+      there by hand: REPLICAOF NO ONE.
       Then make each Sentinel forget the wrong one:
         redis-cli -u redis://{reset_on} SENTINEL RESET {name}
 tests:
   - name: the configuration file of the master was copied, with its replica-announce-ip
     given:
       node: [{ node: "h:1", state: refused }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", down: 1 }]
-      sentinel_replica: [{ node: "h:26379", name: main, replica: "h:1", down: 1, heard: 1 }]
-    expect: [{ address: "h:1", master: "h:1", how: which is the address of its master }]
-  - name: online for the master, out of reach for others
-    given:
-      node: [{ node: "g:2", state: timed_out }]
-      attached_replica: [{ node: "h:1", replica: "g:2", state: online }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1" }]
-      sentinel_replica: [{ node: "h:26379", name: main, replica: "g:2", down: 1 }]
-    expect: [{ address: "g:2", master: "h:1", name: main, sentinels: 1, node: "h:26379", state: timed_out }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down: 1 }]
+      sentinel_replica: [{ node: "s:1", name: main, replica: "h:1", down: 1, heard: 1 }]
+    expect: [{ address: "h:1", master: "h:1", how: of_master }]
   - name: the Sentinels reach it
     given:
       node: [{ node: "g:2", state: timed_out }]
       attached_replica: [{ node: "h:1", replica: "g:2", state: online }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1" }]
-      sentinel_replica: [{ node: "h:26379", name: main, replica: "g:2", down: 0 }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1" }]
+      sentinel_replica: [{ node: "s:1", name: main, replica: "g:2", down: 0 }]
     expect: []
   - name: it is down, and no longer connected to the master
     given:
       node: [{ node: "g:2", state: refused }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1" }]
-      sentinel_replica: [{ node: "h:26379", name: main, replica: "g:2", down: 1, heard: 1 }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1" }]
+      sentinel_replica: [{ node: "s:1", name: main, replica: "g:2", down: 1, heard: 1 }]
     expect: []
   - name: the old master, which died before the failover
     given:
       node: [{ node: "h:1", state: refused }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:2", config_epoch: 1 }]
-      sentinel_replica: [{ node: "h:26379", name: main, replica: "h:1", down: 1, heard: 0 }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:2", config_epoch: 1 }]
+      sentinel_replica: [{ node: "s:1", name: main, replica: "h:1", down: 1, heard: 0 }]
     expect: []
   - name: no Sentinel has ever heard it, and the master is dead
     given:
       node: [{ node: "g:2", state: refused }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", down: 1 }, { node: "h:26380", name: main, master: "h:1", down: 1 }]
+      sentinel_master:
+        - { node: "s:1", name: main, master: "h:1", down: 1 }
+        - { node: "s:2", name: main, master: "h:1", down: 1 }
       sentinel_replica:
-        - { node: "h:26379", name: main, replica: "g:2", down: 1, heard: 0 }
-        - { node: "h:26380", name: main, replica: "g:2", down: 1, heard: 0 }
+        - { node: "s:1", name: main, replica: "g:2", down: 1, heard: 0 }
+        - { node: "s:2", name: main, replica: "g:2", down: 1, heard: 0 }
     expect: [{ address: "g:2", master: "h:1", sentinels: 2, fed_by: null, reset_on: null }]
   - name: of several replicas only the one is named, with its own master
     given:
@@ -99,18 +101,18 @@ tests:
         - { node: "h:1", replica: "g:4", state: send_bulk }
         - { node: "a:1", replica: "g:2", state: online }
       sentinel_master:
-        - { node: "h:26379", name: main, master: "h:1" }
-        - { node: "h:26379", name: cache, master: "a:1" }
-        - { node: "h:26380", name: main, master: "a:1" }
+        - { node: "s:1", name: main, master: "h:1" }
+        - { node: "s:1", name: cache, master: "a:1" }
+        - { node: "s:2", name: main, master: "a:1" }
       sentinel_replica:
-        - { node: "h:26379", name: main, replica: "g:2", down: 1 }
-        - { node: "h:26379", name: main, replica: "h:3", down: 1 }
-        - { node: "h:26379", name: main, replica: "g:4", down: 1 }
+        - { node: "s:1", name: main, replica: "g:2", down: 1 }
+        - { node: "s:1", name: main, replica: "h:3", down: 1 }
+        - { node: "s:1", name: main, replica: "g:4", down: 1 }
     expect: [{ address: "g:2", master: "h:1", name: main, sentinels: 1 }]
   - name: the master of another group feeds a server of that address
     given:
       node: [{ node: "g:2", state: timed_out }]
       attached_replica: [{ node: "a:1", replica: "g:2", state: online }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1" }, { node: "h:26380", name: main, master: "a:1" }]
-      sentinel_replica: [{ node: "h:26379", name: main, replica: "g:2", down: 1 }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1" }, { node: "s:2", name: main, master: "a:1" }]
+      sentinel_replica: [{ node: "s:1", name: main, replica: "g:2", down: 1 }]
     expect: []

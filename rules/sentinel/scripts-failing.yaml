@@ -6,16 +6,19 @@ subjects: [node]
 confirm: 2s
 sql: |
   SELECT s.node AS node, s.queued_scripts AS queued, s.running_scripts AS running,
-    COALESCE(MAX(m.notification_script), MAX(m.reconfiguration_script), 'a script') AS script
+    COALESCE(MAX(m.notification_script), MAX(m.reconfiguration_script), 'unknown') AS script
   FROM sentinel AS s
   LEFT JOIN sentinel_master AS m ON m.node = s.node
   WHERE s.queued_scripts > s.running_scripts
   GROUP BY s.node
 message: "{script} fails on {node:node}: {queued:plural(call)} queued for retry"
 impact: "people or clients that rely on them to learn of a new master are notified late or never"
+words:
+  script:
+    unknown: a script
 explain: |
-  A Sentinel calls a notification or reconfiguration script for each event. One that exits with status 1 is retried up to ten
-  times, with growing delays; one that runs for longer than a minute is killed.
+  A Sentinel calls a notification or reconfiguration script for each event. One that exits with status 1 is retried up
+  to ten times, with growing delays; one that runs for longer than a minute is killed.
   By hand: sentinel_scripts_queue_length in INFO sentinel, SENTINEL PENDING-SCRIPTS.
 explains: []
 evidence:
@@ -32,14 +35,14 @@ fix:
 tests:
   - name: one waits for its next try
     given:
-      sentinel: [{ node: "h:26379", masters: 1, queued_scripts: 1, running_scripts: 0 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", notification_script: /n.sh }]
-    expect: [{ node: "h:26379", queued: 1, running: 0, script: /n.sh }]
+      sentinel: [{ node: "s:1", queued_scripts: 1, running_scripts: 0 }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", notification_script: /n.sh }]
+    expect: [{ node: "s:1", queued: 1, running: 0, script: /n.sh }]
   - name: one runs
-    given: { sentinel: [{ node: "h:26379", masters: 1, queued_scripts: 1, running_scripts: 1 }] }
+    given: { sentinel: [{ node: "s:1", queued_scripts: 1, running_scripts: 1 }] }
     expect: []
   - name: the script is its own
     given:
-      sentinel: [{ node: "h:26379", masters: 1, queued_scripts: 1, running_scripts: 0 }]
-      sentinel_master: [{ node: "h:26380", name: main, master: "h:1", notification_script: /n.sh }]
-    expect: [{ node: "h:26379", queued: 1, script: a script }]
+      sentinel: [{ node: "s:1", queued_scripts: 1, running_scripts: 0 }]
+      sentinel_master: [{ node: "s:2", name: main, master: "h:1", notification_script: /n.sh }]
+    expect: [{ node: "s:1", queued: 1, script: unknown }]

@@ -14,7 +14,8 @@ message: "{node:node} is known to the other Sentinels as {address}, where they c
 impact: "its vote does not count: the others have one fewer Sentinel for a failover"
 explain: |
   Sentinels learn of each other from messages that each of them publishes on the master every two seconds, with its
-  address: sentinel announce-ip and announce-port, or the address of the machine. Inside a container that is an internal one.
+  address: sentinel announce-ip and announce-port, or the address of the machine. Inside a container that is an internal
+  one.
   By hand: SENTINEL SENTINELS NAME on another Sentinel shows ip and port, with s_down.
 explains:
   - sentinel/quorum-unreachable
@@ -33,30 +34,24 @@ fix:
         sentinel announce-ip ADDRESS-THAT-OTHERS-REACH
         sentinel announce-port PORT
 tests:
-  - name: announced with an address that leads nowhere
-    given:
-      sentinel: [{ node: "h:26381", id: cc, masters: 1 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1" }]
-      sentinel_peer: [{ node: "h:26379", name: main, peer: "g:26381", peer_id: cc, down: 1 }]
-    expect: [{ node: "h:26381", address: "g:26381", name: main, master: "h:1", observers: 1, observer: "h:26379" }]
   - name: another address that works, too
     given:
-      sentinel: [{ node: "h:26381", id: cc, masters: 1 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1" }]
-      sentinel_peer: [{ node: "h:26379", name: main, peer: "g:26381", peer_id: cc, down: 0 }]
+      sentinel: [{ node: "s:3", id: cc }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1" }]
+      sentinel_peer: [{ node: "s:1", name: main, peer: "g:26381", peer_id: cc, down: 0 }]
     expect: []
   - name: the right address, and down
     given:
-      sentinel: [{ node: "h:26381", id: cc, masters: 1 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1" }]
-      sentinel_peer: [{ node: "h:26379", name: main, peer: "h:26381", peer_id: cc, down: 1 }]
+      sentinel: [{ node: "s:3", id: cc }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1" }]
+      sentinel_peer: [{ node: "s:1", name: main, peer: "s:3", peer_id: cc, down: 1 }]
     expect: []
   - name: only the one that announces it is named, with the group that they share
     given:
-      sentinel: [{ node: "h:26381", id: cc, masters: 1 }, { node: "h:26382", id: dd, masters: 1 }]
+      sentinel: [{ node: "s:3", id: cc }, { node: "s:4", id: dd }]
       sentinel_master:
-        - { node: "h:26379", name: main, master: "h:1" }
-        - { node: "h:26379", name: cache, master: "a:1" }
-        - { node: "h:26380", name: main, master: "b:1" }
-      sentinel_peer: [{ node: "h:26379", name: main, peer: "g:26381", peer_id: cc, down: 1 }]
-    expect: [{ node: "h:26381", address: "g:26381", name: main, master: "h:1" }]
+        - { node: "s:1", name: main, master: "h:1" }
+        - { node: "s:1", name: cache, master: "a:1" }
+        - { node: "s:2", name: main, master: "b:1" }
+      sentinel_peer: [{ node: "s:1", name: main, peer: "g:26381", peer_id: cc, down: 1 }]
+    expect: [{ node: "s:3", address: "g:26381", name: main, master: "h:1" }]

@@ -18,8 +18,8 @@ sql: |
 message: "{node:node} is down, one of {sentinels:plural(Sentinel)} of {name}"
 impact: "the others still count it, so they lose the majority for a failover sooner"
 explain: |
-  Sentinels never forget each other by themselves. A dead one counts as a vote against every failover: of three Sentinels one may
-  be missing, of four also only one.
+  Sentinels never forget each other by themselves. A dead one counts as a vote against every failover: of three
+  Sentinels one may be missing, of four also only one.
   By hand: SENTINEL SENTINELS NAME on another one shows s_down.
 explains:
   - sentinel/too-few-sentinels
@@ -37,38 +37,32 @@ fix:
       If it is gone for good, make the others forget it, one at a time, 30 seconds apart:
         redis-cli -u redis://{reset_on} SENTINEL RESET {name}
 tests:
-  - name: nothing listens at its port
-    given:
-      node: [{ node: "h:26381", state: refused }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", sentinels: 3 }]
-      sentinel_peer: [{ node: "h:26379", name: main, peer: "h:26381", peer_id: cc, down: 1 }]
-    expect: [{ node: "h:26381", name: main, master: "h:1", observers: 1, observer: "h:26379", state: refused, sentinels: 3 }]
   - name: the others hear from it
     given:
-      node: [{ node: "h:26381", state: refused }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", sentinels: 3 }]
-      sentinel_peer: [{ node: "h:26379", name: main, peer: "h:26381", peer_id: cc, down: 0 }]
+      node: [{ node: "s:3", state: refused }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", sentinels: 3 }]
+      sentinel_peer: [{ node: "s:1", name: main, peer: "s:3", peer_id: cc, down: 0 }]
     expect: []
   - name: it answers, and the others lack the password
     given:
-      node: [{ node: "h:26381", state: answered }, { node: "h:2", state: refused }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", sentinels: 3 }]
-      sentinel_peer: [{ node: "h:26379", name: main, peer: "h:26381", peer_id: cc, down: 1 }]
+      node: [{ node: "s:3", state: answered }, { node: "h:2", state: refused }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", sentinels: 3 }]
+      sentinel_peer: [{ node: "s:1", name: main, peer: "s:3", peer_id: cc, down: 1 }]
     expect: []
   - name: it lives at another address
     given:
       node: [{ node: "g:26381", state: refused }]
-      sentinel: [{ node: "h:26381", id: cc, masters: 1 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", sentinels: 3 }]
-      sentinel_peer: [{ node: "h:26379", name: main, peer: "g:26381", peer_id: cc, down: 1 }]
+      sentinel: [{ node: "s:3", id: cc }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", sentinels: 3 }]
+      sentinel_peer: [{ node: "s:1", name: main, peer: "g:26381", peer_id: cc, down: 1 }]
     expect: []
   - name: another Sentinel answers, and a server is down as well
     given:
-      node: [{ node: "h:26381", state: refused }, { node: "h:7", state: unreachable }]
-      sentinel: [{ node: "h:26379", id: aa, masters: 1 }]
+      node: [{ node: "s:3", state: refused }, { node: "h:7", state: unreachable }]
+      sentinel: [{ node: "s:1", id: aa }]
       sentinel_master:
-        - { node: "h:26379", name: main, master: "h:1", sentinels: 3 }
-        - { node: "h:26379", name: cache, master: "a:1", sentinels: 5 }
-        - { node: "h:26380", name: main, master: "b:1", sentinels: 5 }
-      sentinel_peer: [{ node: "h:26379", name: main, peer: "h:26381", peer_id: cc, down: 1 }]
-    expect: [{ node: "h:26381", name: main, master: "h:1", state: refused, sentinels: 3 }]
+        - { node: "s:1", name: main, master: "h:1", sentinels: 3 }
+        - { node: "s:1", name: cache, master: "a:1", sentinels: 5 }
+        - { node: "s:2", name: main, master: "b:1", sentinels: 5 }
+      sentinel_peer: [{ node: "s:1", name: main, peer: "s:3", peer_id: cc, down: 1 }]
+    expect: [{ node: "s:3", name: main, master: "h:1", state: refused, sentinels: 3 }]

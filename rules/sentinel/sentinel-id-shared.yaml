@@ -1,6 +1,7 @@
 title: Sentinels share an id
 severity: error
 applies: ">=3.0"
+replaces: [traffic/same-sentinel-id]
 key: [id]
 subjects: { node: node, master: shard }
 sql: |
@@ -11,16 +12,19 @@ sql: |
     GROUP BY s.id
     HAVING COUNT(*) > 1
   )
-  SELECT s.id AS id, s.sentinels AS sentinels, s.node AS node, s.places AS places, MIN(m.master) AS master, MIN(m.name) AS name
+  SELECT s.id AS id, s.sentinels AS sentinels, s.node AS node, s.places AS places, MIN(m.master) AS master,
+    MIN(m.name) AS name
   FROM shared AS s
   LEFT JOIN sentinel_master AS m ON m.node = s.node
   GROUP BY s.id
 message: "{sentinels:plural(Sentinel has|Sentinels have)} the same id and count as one: {places}"
 impact: "they ignore each other's votes, so none performs a failover"
 explain: |
-  A Sentinel generates its id at its first start and writes it into its configuration file. Copying the file or the machine copies the
-  id. Sentinels with the same id mistake each other for themselves, and others believe that one Sentinel keeps moving.
-  By hand: SENTINEL MYID on each; CLIENT LIST of a server shows connections named sentinel-ID-cmd, one for each Sentinel.
+  A Sentinel generates its id at its first start and writes it into its configuration file. Copying the file or the
+  machine copies the id. Sentinels with the same id mistake each other for themselves, and others believe that one
+  Sentinel keeps moving.
+  By hand: SENTINEL MYID on each; CLIENT LIST of a server shows connections named sentinel-ID-cmd, one for each
+  Sentinel.
 explains:
   - sentinel/sentinels-unaware
   - sentinel/sentinel-address-wrong
@@ -33,25 +37,53 @@ evidence:
   - { source: "SENTINEL MYID of each", text: "{id}" }
 falsepositives:
   - "One Sentinel that answers at two addresses."
+  - "A Sentinel that was given another address: it speaks from the new one only."
 references:
   - "redis/redis#4819"
+  - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      On all but one: stop it, delete the line "sentinel myid" from its configuration file, and start it again; it generates a new id.
+      On all but one: stop it, delete the line "sentinel myid" from its configuration file, and start it again; it
+      generates a new id.
+cases:
+  capture:
+    severity: critical
+    subjects: [master, sentinel]
+    sql: |
+      SELECT s.run_id AS id, s.master AS master, MIN(s.name) AS name, COUNT(DISTINCT s.sentinel) AS sentinels,
+        MIN(s.sentinel) AS sentinel, REPLACE(GROUP_CONCAT(DISTINCT s.sentinel), ',', ', ') AS places,
+        MIN(s.first_frame) AS frame
+      FROM traffic_sentinel AS s
+      -- One that has moved to another address does not go back.
+      WHERE s.twin IS NOT NULL
+      GROUP BY s.run_id
+      HAVING COUNT(DISTINCT s.sentinel) >= 2
+    explains:
+      - traffic/sentinel-no-failover
+      - traffic/server-gone
+      - traffic/host-unreachable
+      - traffic/connect-refused
+      - traffic/connect-unanswered
+      - traffic/connection-churn
+      - traffic/masterdown
+    evidence:
+      - { source: "messages of the Sentinels", text: "{places} say that they are {id}: first in frame {frame}" }
 tests:
-  - name: a configuration file that was copied twice
-    given:
-      sentinel: [{ node: "h:26379", id: cc, masters: 1 }, { node: "h:26380", id: cc, masters: 1 }, { node: "h:26381", id: cc, masters: 1 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1" }]
-    expect: [{ node: "h:26379", sentinels: 3, places: "h:26379, h:26380, h:26381", id: cc, master: "h:1", name: main }]
   - name: each has its own
-    given: { sentinel: [{ node: "h:26379", id: cc, masters: 1 }, { node: "h:26380", id: dd, masters: 1 }] }
+    given: { sentinel: [{ node: "h:26379", id: cc }, { node: "h:26380", id: dd }] }
     expect: []
   - name: two that did not tell theirs
-    given: { sentinel: [{ node: "h:26379", masters: 1 }, { node: "h:26380", masters: 1 }] }
+    given: { sentinel: [{ node: "h:26379" }, { node: "h:26380" }] }
     expect: []
-  - name: it is told with its own group
+  - name: a configuration file was copied, and only its group is named
     given:
-      sentinel: [{ node: "h:26379", id: cc, masters: 1 }, { node: "h:26380", id: cc, masters: 1 }]
+      sentinel: [{ node: "h:26379", id: cc }, { node: "h:26380", id: cc }]
       sentinel_master: [{ node: "h:26379", name: main, master: "h:1" }, { node: "g:1", name: cache, master: "a:1" }]
-    expect: [{ node: "h:26379", sentinels: 2, master: "h:1", name: main }]
+    expect: [{ node: "h:26379", sentinels: 2, places: "h:26379, h:26380", master: "h:1", name: main }]
+  - name: in a capture, three from one image
+    given:
+      traffic_sentinel:
+        - { sentinel: "e:26379", run_id: aa, twin: "g:26379", name: shop, master: "a:6379", first_frame: 4 }
+        - { sentinel: "f:26379", run_id: aa, twin: "e:26379", name: shop, master: "a:6379", first_frame: 5 }
+        - { sentinel: "g:26379", run_id: aa, twin: "f:26379", name: shop, master: "a:6379", first_frame: 6 }
+    expect: [{ case: capture, id: aa, sentinels: 3, master: "a:6379", frame: 4 }]

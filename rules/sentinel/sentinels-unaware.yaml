@@ -5,9 +5,8 @@ key: [node, name]
 subjects: { node: node, master: shard }
 confirm: 2s
 sql: |
-  SELECT a.node AS node, a.name AS name, a.master AS master, COUNT(*) AS unknown, MIN(b.node) AS other, MIN(b.name) AS other_name,
-    CASE WHEN MIN(b.name) <> a.name THEN 'they call it by different names: ' || a.name || ' and ' || MIN(b.name)
-      ELSE 'no hello message gets through' END AS why
+  SELECT a.node AS node, a.name AS name, a.master AS master, COUNT(*) AS unknown, MIN(b.node) AS other,
+    MIN(b.name) AS other_name, IIF(MIN(b.name) <> a.name, 'names', 'no_hello') AS why
   FROM sentinel_master AS a
   JOIN sentinel_master AS b ON b.master = a.master AND b.node <> a.node
   JOIN sentinel AS s ON s.node = b.node
@@ -17,9 +16,14 @@ sql: |
   GROUP BY a.node, a.name, a.master
 message: "{node:node} watches {master:node} and does not know {other:node}, which also watches it: {why}"
 impact: "they count votes separately: they may never agree on a failover, or perform it twice"
+words:
+  why:
+    names: "they call it by different names: {name} and {other_name}"
+    no_hello: no hello message gets through
 explain: |
-  Every two seconds each Sentinel publishes a hello on the channel __sentinel__:hello of the master and its replicas, with its address
-  and the name of the master. One that has the master under another name, may not use the channel, or can't log in stays unknown.
+  Every two seconds each Sentinel publishes a hello on the channel __sentinel__:hello of the master and its replicas,
+  with its address and the name of the master. One that has the master under another name, may not use the channel, or
+  can't log in stays unknown.
   By hand: SENTINEL SENTINELS NAME on both, and ACL LOG on the master.
 explains:
   - sentinel/quorum-unreachable
@@ -36,45 +40,35 @@ references:
 fix:
   - advice: |
       Use one name on all Sentinels (sentinel monitor NAME …), and let their user publish and subscribe:
-        ACL SETUSER sentinel on >PASSWORD allchannels +multi +slaveof +ping +exec +subscribe +config|rewrite +role +publish +info
-          +client|setname +client|kill +script|kill
+        ACL SETUSER sentinel on >PASSWORD allchannels +multi +slaveof +ping +exec +subscribe +config|rewrite
+          +role +publish +info +client|setname +client|kill +script|kill
 tests:
   - name: two names for one master
     given:
-      sentinel: [{ node: "h:26379", id: aa, masters: 1 }, { node: "h:26380", id: bb, masters: 1 }]
-      sentinel_master:
-        - { node: "h:26379", name: main, master: "h:1" }
-        - { node: "h:26380", name: cache, master: "h:1" }
-      sentinel_peer: [{ node: "h:26380", name: cache, peer: "h:26379", peer_id: aa }]
-    expect:
-      - { node: "h:26379", name: main, master: "h:1", unknown: 1, other: "h:26380", other_name: cache, why: "they call it by different names: main and cache" }
-  - name: the same name, and no hello
-    given:
-      sentinel: [{ node: "h:26379", id: aa, masters: 1 }, { node: "h:26380", id: bb, masters: 1 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1" }, { node: "h:26380", name: main, master: "h:1" }]
-      sentinel_peer: [{ node: "h:26380", name: main, peer: "g:1", peer_id: aa }]
-    expect:
-      - { node: "h:26379", name: main, master: "h:1", unknown: 1, other: "h:26380", other_name: main, why: no hello message gets through }
+      sentinel: [{ node: "s:1", id: aa }, { node: "s:2", id: bb }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1" }, { node: "s:2", name: cache, master: "h:1" }]
+      sentinel_peer: [{ node: "s:2", name: cache, peer: "s:1", peer_id: aa }]
+    expect: [{ node: "s:1", name: main, master: "h:1", unknown: 1, other: "s:2", other_name: cache, why: names }]
   - name: they watch different masters
     given:
-      sentinel: [{ node: "h:26379", id: aa, masters: 1 }, { node: "h:26380", id: bb, masters: 1 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1" }, { node: "h:26380", name: main, master: "h:2" }]
+      sentinel: [{ node: "s:1", id: aa }, { node: "s:2", id: bb }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1" }, { node: "s:2", name: main, master: "h:2" }]
     expect: []
   - name: each knows the other
     given:
-      sentinel: [{ node: "h:26379", id: aa, masters: 1 }, { node: "h:26380", id: bb, masters: 1 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1" }, { node: "h:26380", name: main, master: "h:1" }]
+      sentinel: [{ node: "s:1", id: aa }, { node: "s:2", id: bb }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1" }, { node: "s:2", name: main, master: "h:1" }]
       sentinel_peer:
-        - { node: "h:26379", name: main, peer: "h:26380", peer_id: bb }
-        - { node: "h:26380", name: main, peer: "g:1", peer_id: aa }
+        - { node: "s:1", name: main, peer: "s:2", peer_id: bb }
+        - { node: "s:2", name: main, peer: "g:1", peer_id: aa }
     expect: []
   - name: they know each other for another master, and one knows a third one
     given:
-      sentinel: [{ node: "h:26379", id: aa, masters: 1 }, { node: "h:26380", id: bb, masters: 1 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1" }, { node: "h:26380", name: main, master: "h:1" }]
+      sentinel: [{ node: "s:1", id: aa }, { node: "s:2", id: bb }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1" }, { node: "s:2", name: main, master: "h:1" }]
       sentinel_peer:
-        - { node: "h:26379", name: cache, peer: "h:26380", peer_id: bb }
-        - { node: "h:26381", name: main, peer: "h:26380", peer_id: bb }
-        - { node: "h:26379", name: main, peer: "h:26381", peer_id: cc }
-        - { node: "h:26380", name: main, peer: "h:26379", peer_id: aa }
-    expect: [{ node: "h:26379", other: "h:26380" }]
+        - { node: "s:1", name: cache, peer: "s:2", peer_id: bb }
+        - { node: "s:3", name: main, peer: "s:2", peer_id: bb }
+        - { node: "s:1", name: main, peer: "s:3", peer_id: cc }
+        - { node: "s:2", name: main, peer: "s:1", peer_id: aa }
+    expect: [{ node: "s:1", other: "s:2", why: no_hello }]

@@ -6,19 +6,20 @@ key: [server]
 subjects: { server: node, master: about, watched: shard }
 confirm: 2s
 sql: |
-  SELECT c.target AS server, COUNT(DISTINCT c.origin) AS sentinels, MIN(c.origin) AS node, MIN(m.master) AS master, MIN(m.name) AS name,
+  SELECT c.target AS server, COUNT(DISTINCT c.origin) AS sentinels, MIN(c.origin) AS node, MIN(m.master) AS master,
+    MIN(m.name) AS name,
     -- Sentinels that can't reach each other replace no master.
     CASE WHEN n.role = 'sentinel' THEN MIN(m.master) END AS watched,
     c.purpose AS purpose, c.rung AS rung, MAX(c.since_seconds) AS since_seconds, c.source AS source,
-    CASE WHEN n.state = 'tls' THEN 'it speaks TLS only, and they do not'
-      WHEN c.result = 'silent' AND n.host LIKE '127.%' THEN 'they get no answer at this loopback address, which in a container is the Sentinel itself'
-      WHEN c.result = 'silent' THEN 'their packets get no answer'
-      WHEN c.result = 'protected' THEN 'it is in protected mode' ELSE 'it answers them with errors' END AS how,
+    CASE WHEN n.state = 'tls' THEN 'tls'
+      WHEN c.result = 'silent' AND n.host LIKE '127.%' THEN 'loopback'
+      WHEN c.result = 'silent' THEN 'silent'
+      WHEN c.result = 'protected' THEN 'protected' ELSE 'errors' END AS how,
     CASE WHEN n.state = 'tls' THEN n.node END AS encrypted, CASE WHEN n.state <> 'tls' THEN n.node END AS plain,
-    CASE WHEN c.result = 'silent' AND n.state <> 'tls' THEN MIN(c.origin) END AS way,
+    CASE WHEN c.result = 'silent' AND n.state <> 'tls' THEN MIN(c.origin) END AS blocked,
     CASE WHEN c.result = 'silent' AND n.state <> 'tls' THEN n.host END AS host, n.port AS port,
     CASE WHEN n.role = 'master' AND MAX(m.master = c.target) = 0 THEN c.target END AS deposed,
-    CASE WHEN n.role = 'master' AND MAX(m.master = c.target) = 0 THEN '; they have replaced it, and now two masters accept writes' ELSE '' END AS split
+    CASE WHEN n.role = 'master' AND MAX(m.master = c.target) = 0 THEN 'replaced' ELSE '' END AS split
   FROM broken_contact AS c
   JOIN node AS n ON n.node = c.target AND n.state IN ('answered', 'tls')
   LEFT JOIN sentinel_master AS m ON m.node = c.origin
@@ -27,9 +28,18 @@ sql: |
   GROUP BY c.target
 message: "{server:node} is up, but {sentinels:plural(Sentinel)} can't reach it: {how}{split}"
 impact: "they consider it down: an unnecessary failover, or none when one is needed"
+words:
+  how:
+    tls: it speaks TLS only, and they do not
+    loopback: they get no answer at this loopback address, which in a container is the Sentinel itself
+    silent: their packets get no answer
+    protected: it is in protected mode
+    errors: it answers them with errors
+  split:
+    replaced: ; they have replaced it, and now two masters accept writes
 explain: |
-  Sentinels judge by their own connections. A firewall between their machines and the server, a bind address that leaves them out,
-  protected mode, or TLS on one side only makes a healthy server look dead to them, while others are served.
+  Sentinels judge by their own connections. A firewall between their machines and the server, a bind address that leaves
+  them out, protected mode, or TLS on one side only makes a healthy server look dead to them, while others are served.
   By hand: SENTINEL MASTER NAME shows s_down, and redis-cli PING from the machine of the Sentinel fails.
 explains:
   - sentinel/failover-failing
@@ -48,10 +58,13 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      First move clients away from {deposed} and save its data, since it discards its own writes once the Sentinels reach it:
+      First move clients away from {deposed} and save its data, since it discards its own writes once the Sentinels
+      reach it:
         redis-cli -u redis://{deposed} --rdb old-master.rdb
-      Make the Sentinels use TLS to {encrypted}, too: tls-replication yes, tls-port, tls-cert-file, tls-key-file and tls-ca-cert-file in the configuration file of each, then restart it. Until then give {encrypted} a plain port again.
-      Try the port from the machine of {way}, and open it in the firewall:
+      Make the Sentinels use TLS to {encrypted}, too: tls-replication yes, tls-port, tls-cert-file, tls-key-file and
+      tls-ca-cert-file in the configuration file of each, then restart it. Until then give {encrypted} a plain port
+      again.
+      Try the port from the machine of {blocked}, and open it in the firewall:
         redis-cli -h {host} -p {port} PING
       Check where the server listens, and whether it requires TLS:
         redis-cli -u redis://{plain} CONFIG GET bind protected-mode tls-port
@@ -59,15 +72,17 @@ tests:
   - name: a firewall before the Sentinel's machine
     given:
       node: [{ node: "h:1", host: h, port: 1, state: answered }]
-      broken_contact: [{ origin: "s:26379", target: "h:1", purpose: watch, rung: data, result: silent, since_seconds: 40 }]
+      broken_contact:
+        - { origin: "s:26379", target: "h:1", purpose: watch, rung: data, result: silent, since_seconds: 40 }
       sentinel_master: [{ node: "s:26379", name: main, master: "h:1" }]
-    expect: [{ server: "h:1", sentinels: 1, node: "s:26379", master: "h:1", how: their packets get no answer, way: "s:26379" }]
+    expect: [{ server: "h:1", sentinels: 1, node: "s:26379", master: "h:1", how: silent, blocked: "s:26379" }]
   - name: the servers were switched to TLS
     given:
       node: [{ node: "h:1", host: h, port: 1, state: tls }]
-      broken_contact: [{ origin: "s:26379", target: "h:1", purpose: watch, rung: data, result: silent, since_seconds: 40 }]
+      broken_contact:
+        - { origin: "s:26379", target: "h:1", purpose: watch, rung: data, result: silent, since_seconds: 40 }
       sentinel_master: [{ node: "s:26379", name: main, master: "h:1" }]
-    expect: [{ server: "h:1", how: "it speaks TLS only, and they do not", encrypted: "h:1", way: null }]
+    expect: [{ server: "h:1", how: tls, encrypted: "h:1", blocked: null }]
   - name: it is down
     given:
       node: [{ node: "h:1", host: h, port: 1, state: refused }]

@@ -6,7 +6,8 @@ key: [name, setting]
 subjects: { master: shard }
 sql: |
   WITH held AS (
-    SELECT m.name AS name, m.master AS master, m.node AS node, 'down-after-milliseconds' AS setting, m.down_after_ms AS value
+    SELECT m.name AS name, m.master AS master, m.node AS node, 'down-after-milliseconds' AS setting,
+      m.down_after_ms AS value
     FROM sentinel_master AS m
     UNION ALL
     SELECT m.name, m.master, m.node, 'quorum', m.quorum FROM sentinel_master AS m
@@ -14,20 +15,22 @@ sql: |
     SELECT m.name, m.master, m.node, 'failover-timeout', m.failover_timeout_ms FROM sentinel_master AS m
   ),
   counted AS (
-    SELECT h.name AS name, h.master AS master, h.setting AS setting, h.value AS value, COUNT(*) AS sentinels, MIN(h.node) AS node,
-      ROW_NUMBER() OVER (PARTITION BY h.name, h.master, h.setting ORDER BY COUNT(*) DESC, h.value) AS place
+    SELECT h.name AS name, h.master AS master, h.setting AS setting, h.value AS value, COUNT(*) AS sentinels,
+      MIN(h.node) AS node, ROW_NUMBER() OVER (PARTITION BY h.name, h.master, h.setting ORDER BY COUNT(*) DESC,
+        h.value) AS place
     FROM held AS h
     GROUP BY h.name, h.master, h.setting, h.value
   )
-  SELECT o.name AS name, o.master AS master, o.setting AS setting, o.node AS node, o.value AS value, u.value AS usual, u.node AS other
+  SELECT o.name AS name, o.master AS master, o.setting AS setting, o.node AS node, o.value AS value, u.value AS usual,
+    u.node AS other
   FROM counted AS o
   JOIN counted AS u ON u.name = o.name AND u.master = o.master AND u.setting = o.setting AND u.place = 1
   WHERE o.place = 2
 message: "{node:node} has {setting} {value} for {name}, {other:node} has {usual}"
 impact: "a failover begins later than expected or not at all, depending on who notices first"
 explain: |
-  SENTINEL SET changes one Sentinel; the others are not told. With different timeouts one Sentinel sees the master down long
-  before another agrees.
+  SENTINEL SET changes one Sentinel; the others are not told. With different timeouts one Sentinel sees the master down
+  long before another agrees.
   By hand: SENTINEL MASTER NAME on each.
 explains: []
 evidence:
@@ -47,22 +50,23 @@ tests:
   - name: one of three was left out
     given:
       sentinel_master:
-        - { node: "h:26379", name: main, master: "h:1", down_after_ms: 5000, quorum: 2, failover_timeout_ms: 180000 }
-        - { node: "h:26380", name: main, master: "h:1", down_after_ms: 5000, quorum: 2, failover_timeout_ms: 180000 }
-        - { node: "h:26381", name: main, master: "h:1", down_after_ms: 60000, quorum: 2, failover_timeout_ms: 180000 }
+        - { node: "s:1", name: main, master: "h:1", down_after_ms: 5000, quorum: 2, failover_timeout_ms: 180000 }
+        - { node: "s:2", name: main, master: "h:1", down_after_ms: 5000, quorum: 2, failover_timeout_ms: 180000 }
+        - { node: "s:3", name: main, master: "h:1", down_after_ms: 60000, quorum: 2, failover_timeout_ms: 180000 }
     expect:
-      - { name: main, master: "h:1", setting: down-after-milliseconds, node: "h:26381", value: 60000, usual: 5000, other: "h:26379" }
+      - { name: main, master: "h:1", setting: down-after-milliseconds, node: "s:3", value: 60000, usual: 5000,
+          other: "s:1" }
   - name: all alike
     given:
       sentinel_master:
-        - { node: "h:26379", name: main, master: "h:1", down_after_ms: 5000, quorum: 2, failover_timeout_ms: 180000 }
-        - { node: "h:26380", name: main, master: "h:1", down_after_ms: 5000, quorum: 2, failover_timeout_ms: 180000 }
+        - { node: "s:1", name: main, master: "h:1", down_after_ms: 5000, quorum: 2, failover_timeout_ms: 180000 }
+        - { node: "s:2", name: main, master: "h:1", down_after_ms: 5000, quorum: 2, failover_timeout_ms: 180000 }
     expect: []
   - name: another master may have other settings
     given:
       sentinel_master:
-        - { node: "h:26379", name: main, master: "h:1", down_after_ms: 5000, quorum: 2, failover_timeout_ms: 180000 }
-        - { node: "h:26380", name: main, master: "h:1", down_after_ms: 9000, quorum: 2, failover_timeout_ms: 180000 }
-        - { node: "h:26379", name: cache, master: "h:1", down_after_ms: 1000, quorum: 2, failover_timeout_ms: 180000 }
-        - { node: "h:26379", name: main, master: "a:1", down_after_ms: 2000, quorum: 2, failover_timeout_ms: 180000 }
+        - { node: "s:1", name: main, master: "h:1", down_after_ms: 5000, quorum: 2, failover_timeout_ms: 180000 }
+        - { node: "s:2", name: main, master: "h:1", down_after_ms: 9000, quorum: 2, failover_timeout_ms: 180000 }
+        - { node: "s:1", name: cache, master: "h:1", down_after_ms: 1000, quorum: 2, failover_timeout_ms: 180000 }
+        - { node: "s:1", name: main, master: "a:1", down_after_ms: 2000, quorum: 2, failover_timeout_ms: 180000 }
     expect: [{ name: main, master: "h:1", setting: down-after-milliseconds, value: 9000, usual: 5000 }]

@@ -2,50 +2,80 @@ address-wrong:
   title: Sentinel 监视的地址上从未有主节点应答
   message: "{node:node} 把 {master:node} 当作 {name} 监视，但自它启动以来，那里从未有过应答"
   impact: 向它查询主节点的客户端会得到一个没有主节点的地址；真正的主节点故障转移时，它也不参与
-  explain: "Sentinel 一直使用 sentinel monitor 指定的地址，直到得知某次故障转移改变了它。从未连上主节点的 Sentinel，也不认识任何从节点和其他 Sentinel：可能是输错了地址，地址已过时，或者被防火墙阻断。手动查看：SENTINEL MASTER NAME 显示 num-slaves 为 0，并带有 s_down。"
+  explain: "Sentinel 一直使用 sentinel monitor 指定的地址，直到得知某次故障转移改变了它。从未连上主节点的 Sentinel，也不认识任何从节点和其他 Sentinel：可能是输错了地址，地址已过时，\
+    或者被防火墙阻断。手动查看：SENTINEL MASTER NAME 显示 num-slaves 为 0，并带有 s_down。"
   fix:
     - |
       把主节点的地址告诉它：
       >
 commands-refused:
   title: 服务器拒绝 Sentinel 必须执行的操作
-  message: "{server:node} 拒绝 Sentinel 必须执行的操作：{how}"
-  impact: "{effect}"
-  explain: "要提升从节点，Sentinel 会发送 MULTI、SLAVEOF NO ONE、CONFIG REWRITE、CLIENT KILL 和 EXEC；其中一个被拒绝，就什么也不会发生。Sentinel 通过服务器的 __sentinel__:hello 频道找到彼此；从 Redis 7.0 起，新用户默认不能使用任何频道。手动查看：服务器上的 ACL GETUSER、ACL LOG 和 COMMAND INFO SLAVEOF；Sentinel 日志中的 “-failover-abort-slave-timeout”。"
+  message: "{server:node} 拒绝 Sentinel 必须执行的操作：它们的用户 {user} 缺少 {permissions}"
+  impact: 它们无法把从节点变成主节点：每次故障转移都会中止
+  explain: "要提升从节点，Sentinel 会发送 MULTI、SLAVEOF NO ONE、CONFIG REWRITE、CLIENT KILL 和 EXEC；其中一个被拒绝，就什么也不会发生。\
+    Sentinel 通过服务器的 __sentinel__:hello 频道找到彼此；从 Redis 7.0 起，新用户默认不能使用任何频道。手动查看：服务器上的 ACL GETUSER、\
+    ACL LOG 和 COMMAND INFO SLAVEOF；Sentinel 日志中的 “-failover-abort-slave-timeout”。"
   fix:
     - |
       在主节点和每个从节点上，给该用户 Sentinel 所需的权限，并保存：
       >
-      从 {renamed_on} 的配置文件中删除 rename-command 行并重启，从节点先行。如果 {renamed_on} 的主节点现在已宕机，只删除一个从节点的 replicaof 行，不要删除更多：它会作为主节点启动。
-      如果这些命令有新名称，也可以把新名称告诉每个 Sentinel：
-      >
+  cases:
+    no_channels:
+      impact: 它们互不相识，无法就故障转移达成一致
+    renamed:
+      message: "{server:node} 拒绝 Sentinel 必须执行的操作：它没有 {commands}（rename-command）"
+      fix:
+        - |
+          从 {server} 的配置文件中删除 rename-command 行并重启，从节点先行。如果 {server} 的主节点现在已宕机，只删除一个从节点的 replicaof 行，不要删除更多：它会作为主节点启动。
+          如果这些命令有新名称，也可以把新名称告诉每个 Sentinel：
+          >
 config-not-saved:
   title: 服务器无法写入配置文件
   message: "{node:node} 无法写入它的配置文件，而它在其中记录谁是主节点"
-  impact: "{effect}"
-  explain: "Sentinel 在配置文件中记录谁是主节点、认识哪些 Sentinel，以及为哪个纪元投过票。故障转移时，它也让各服务器写下新的角色（CONFIG REWRITE）。为此它们需要写入所在目录的权限。常见的障碍是 Kubernetes 的 ConfigMap，以及 /etc 下属于 root 的文件。手动查看：日志中的 “was not able to save the new configuration on disk” 或 “CONFIG REWRITE failed”。"
+  impact: 重启之后以文件为准：旧的主节点又成为主节点，或者新的主节点成为从节点
+  explain: "Sentinel 在配置文件中记录谁是主节点、认识哪些 Sentinel，以及为哪个纪元投过票。故障转移时，它也让各服务器写下新的角色（CONFIG REWRITE）。为此它们需要写入所在目录的权限。\
+    常见的障碍是 Kubernetes 的 ConfigMap，以及 /etc 下属于 root 的文件。手动查看：日志中的 “was not able to save the new configuration on disk” \
+    或 “CONFIG REWRITE failed”。"
   fix:
     - |
       让运行它的用户可以写入该文件及其目录；如果做不到（例如 ConfigMap），就用可写目录中的副本启动：
       >
       然后让它写入：
       >
+  cases:
+    sentinel:
+      impact: 重启之后，它会把客户端引向旧的主节点，也忘记了自己投过的票
 down-after-too-short:
   title: Sentinel 把繁忙的主节点当作已宕机
-  message: "Sentinel 在 {down_after_ms:number} 毫秒后就认为 {name} 的主节点已宕机，而 {command} 会让 {server:node} 忙上 {pause_ms:number} 毫秒"
-  impact: "{effect}"
-  explain: "服务器一次只执行一个命令，期间不应答 PING。如果超过 down-after-milliseconds，Sentinel 就会一致认为主节点已下线并提升从节点，尽管什么也没有坏。手动查看：服务器上的 SLOWLOG GET；Sentinel 日志中的 “+sdown” 和 “+switch-master”。"
+  message: Sentinel 在 {down_after_ms:number} 毫秒后就认为 {name} 的主节点已宕机，而 {command} 会让 {server:node} 忙上 {pause_ms:number} 毫秒
+  impact: 每个这样的命令都可能引起不必要的故障转移，并丢失写入
+  explain: "服务器一次只执行一个命令，期间不应答 PING。如果超过 down-after-milliseconds，Sentinel 就会一致认为主节点已下线并提升从节点，尽管什么也没有坏。手动查看：\
+    服务器上的 SLOWLOG GET；Sentinel 日志中的 “+sdown” 和 “+switch-master”。"
   fix:
     - |
       在所有 Sentinel 上给主节点更多时间：
       >
       然后把耗时的命令拆成较短的命令。查看是谁发送的：
       >
+  cases:
+    failed_over:
+      impact: 十分钟内发生了 {times:number} 次故障转移，每次都会丢失写入
 failover-failing:
   title: Sentinel 没有替换已宕机的主节点
   message: "{seconds:duration}以来，Sentinel 一致认为 {master:node} 已下线，却没有替换它：{why}；要等 {pause_seconds:duration}才会再次尝试"
   impact: "{name} 无法写入"
-  explain: "选出的 Sentinel 会挑选一个从节点，并让它成为主节点。如果某一步失败，它就放弃，要等两倍的 failover-timeout 之后才再次尝试。手动查看：Sentinel 日志中的 “-failover-abort-…”。"
+  words:
+    why:
+      no_replica: 没有可以提升的从节点
+      not_promoted: 从节点没有按要求成为主节点
+      not_elected: 没有 Sentinel 得到多数票
+      unknown: 原因见它们的日志
+    reason:
+      no_majority: 大多数 Sentinel 也已消失，所以没有多数
+      election: 选举没有获得多数票，或者没有可以提升的从节点（replica-priority 0、数据过旧）
+      no_quorum: 认为它已下线的 Sentinel 太少，达不到 quorum
+  explain: "选出的 Sentinel 会挑选一个从节点，并让它成为主节点。如果某一步失败，它就放弃，要等两倍的 failover-timeout 之后才再次尝试。选举需要全部 Sentinel 中过半数的投票，\
+    已宕机的也计算在内，与 quorum 无关。手动查看：Sentinel 日志中的 “-failover-abort-…”。"
   fix:
     - |
       让它们立即重试：
@@ -54,11 +84,20 @@ failover-failing:
       >
       如果仍然失败，手动提升一个从节点；Sentinel 会察觉到：
       >
+  cases:
+    capture:
+      message: 主节点 {master:node} 已消失，而 Sentinel 没有替换它：{reason}；有 {sentinels:number} 个 Sentinel 发言，其中有 {sentinel:node}
+      fix:
+        - |
+          重新启动 {master} 以及所有已宕机的 Sentinel。如果做不到，就手动把一个从节点变为主节点，并告诉 Sentinel：
+          >
+          故障转移需要多数 Sentinel，以及 SENTINEL REPLICAS 中的一个从节点；通告主机名的从节点只有在 resolve-hostnames yes 时才会列出。
 failovers-often:
   title: Sentinel 一再更换主节点
   message: "{name} 的主节点在十分钟内更换了 {times} 次"
   impact: 每次故障转移都会有几秒无法服务，并丢失尚未复制的写入
-  explain: "如果故障转移接连发生，说明有什么让正常的服务器看起来已宕机：停顿（慢命令、fork、交换内存、虚拟机迁移）超过 down-after-milliseconds，或者网络丢包。也可能是脚本在发起它们。手动查看：在 Sentinel 的日志中查找 +sdown 和 +switch-master。"
+  explain: "如果故障转移接连发生，说明有什么让正常的服务器看起来已宕机：停顿（慢命令、fork、交换内存、虚拟机迁移）超过 down-after-milliseconds，或者网络丢包。也可能是脚本在发起它们。手动查看：\
+    在 Sentinel 的日志中查找 +sdown 和 +switch-master。"
   fix:
     - |
       看看每次是怎样开始的，并检查那个服务器的停顿：
@@ -67,35 +106,51 @@ failovers-often:
       >
 login-refused:
   title: 服务器拒绝监视它的 Sentinel 登录
-  message: "{sentinels:number} 个 Sentinel 无法登录 {server:node}（{role}），例如 {node:node}：{why}"
+  message: "{sentinels:number} 个 Sentinel 无法登录 {server:node}（{role}），例如 {node:node}：密码错误，或者缺少权限"
   impact: 它们会把正常的服务器当作已宕机：发起不必要的故障转移，而真正需要时却无法进行
-  explain: "Sentinel 用 sentinel auth-pass 登录，Redis 6.2 起还可以设置 sentinel auth-user。没有设置或密码已过时，每个 PING 都会得到 NOAUTH，超过 down-after-milliseconds 后，服务器就被认为已宕机。主节点和所有从节点的密码必须相同，因为角色会变。手动查看：SENTINEL MASTER NAME 中 last-ping-reply 很新，而 last-ok-ping-reply 很旧；服务器的 ACL LOG 会指明用户。"
+  words:
+    role:
+      master: 主节点
+      replica: 从节点
+  explain: "Sentinel 用 sentinel auth-pass 登录，Redis 6.2 起还可以设置 sentinel auth-user。没有设置或密码已过时，每个 PING 都会得到 NOAUTH，\
+    超过 down-after-milliseconds 后，服务器就被认为已宕机。主节点和所有从节点的密码必须相同，因为角色会变。手动查看：SENTINEL MASTER NAME 中 last-ping-reply 很新，\
+    而 last-ok-ping-reply 很旧；服务器的 ACL LOG 会指明用户。"
   fix:
     - 把主节点的密码告诉 Sentinel
     - |
-      在主节点和所有从节点上重新创建该用户，使用 Sentinel 所用的密码，并保存：
-      >
       把 {teach} 的密码告诉每个 Sentinel；它会写入自己的配置文件：
       >
-      把密码告诉每个 Sentinel，在它自己的机器上执行，如果端口开放也可以在这里执行；“SENTINEL MASTERS” 会显示名称：
-      >
       如果 {teach} 的 default 用户无权登录，用同样的方法设置 auth-user。
-      Sentinel 对主节点及其从节点使用同一个密码，所以让 {odd} 的密码与主节点相同：
+      Sentinel 对主节点及其从节点使用同一个密码，所以让 {replica} 的密码与主节点相同：
       >
+  cases:
+    no_user:
+      message: "{sentinels:number} 个 Sentinel 无法登录 {server:node}（{role}），例如 {node:node}：它们的用户在那里不存在"
+      fix:
+        - |
+          在主节点和所有从节点上重新创建该用户，使用 Sentinel 所用的密码，并保存：
+          >
+    sentinels_unknown:
+      fix:
+        - |
+          把密码告诉每个 Sentinel，在它自己的机器上执行，如果端口开放也可以在这里执行；“SENTINEL MASTERS” 会显示名称：
+          >
 loopback-address:
   title: Sentinel 把客户端引向它们自己的机器
   message: "{node:node} 告诉客户端 {name} 的主节点是 {host}:{port}，而那是每个客户端自己的机器"
   impact: 其他机器上的客户端找不到主节点；其他 Sentinel 和从节点也无法跟随它
-  explain: "Sentinel 告诉客户端的，就是设置它时所用的地址。在 sentinel monitor 中使用回环地址，只适合所有服务器、Sentinel 和客户端都在同一台机器上的情况。手动查看：SENTINEL GET-MASTER-ADDR-BY-NAME NAME。"
+  explain: "Sentinel 告诉客户端的，就是设置它时所用的地址。在 sentinel monitor 中使用回环地址，只适合所有服务器、Sentinel 和客户端都在同一台机器上的情况。手动查看：\
+    SENTINEL GET-MASTER-ADDR-BY-NAME NAME。"
   fix:
     - |
       改用所有机器都能访问的地址重新设置：
       >
 masters-differ:
   title: 多个 Sentinel 用同一个名称监视不同的服务器
-  message: "各个 Sentinel 对 {name} 的主节点看法不一：{views}"
+  message: 各个 Sentinel 对 {name} 的主节点看法不一：{views}
   impact: 客户端有的被引到这个，有的被引到那个；写到错误一方的数据会丢失
-  explain: "Sentinel 会从其他 Sentinel 得知故障转移，并在几秒之内采用配置纪元较高的结果。一直使用另一个地址的 Sentinel，要么设置时就是如此（sentinel monitor 指定了不属于这一组的服务器），要么收不到其他 Sentinel 的消息。手动查看：在每个 Sentinel 上执行 SENTINEL GET-MASTER-ADDR-BY-NAME NAME。"
+  explain: "Sentinel 会从其他 Sentinel 得知故障转移，并在几秒之内采用配置纪元较高的结果。一直使用另一个地址的 Sentinel，要么设置时就是如此（sentinel monitor \
+    指定了不属于这一组的服务器），要么收不到其他 Sentinel 的消息。手动查看：在每个 Sentinel 上执行 SENTINEL GET-MASTER-ADDR-BY-NAME NAME。"
   fix:
     - |
       如果这是两套同名的部署，就保留两个主节点：给其中一套改名，并重置所有 Sentinel。
@@ -103,9 +158,24 @@ masters-differ:
       >
 no-replica-to-promote:
   title: 没有可以提升的从节点
-  message: "Sentinel 认为 {name} 没有能够接替 {master:node} 的从节点：{why}"
+  message: Sentinel 认为 {name} 没有能够接替 {master:node} 的从节点：{why}
   impact: 如果主节点宕机，在它自己恢复之前会一直不可用
-  explain: "Sentinel 提升的从节点必须有应答，不久前还与主节点保持连接，并且 replica-priority 不为 0：0 表示“从不提升”。它用于远处的副本，却很容易随配置文件复制到所有从节点。手动查看：SENTINEL REPLICAS NAME 中的 slave-priority、flags 和 master-link-status。"
+  words:
+    why:
+      unannounced: 已连接的从节点没有宣告自己（replica-announced no）
+      none: 它没有从节点
+      priority: 所有从节点的 replica-priority 都为 0
+      running_priority: 正在运行的从节点 replica-priority 都是 0
+      stale: 所有从节点早就失去了它，副本太旧
+      mixed: 每个从节点要么已宕机，要么没有数据，要么 replica-priority 为 0
+      wrong_password: 它们的副本太旧：主节点拒绝了 masterauth 中的密码
+      master_was_open: 它们的副本太旧：主节点没有密码，而它们发送了密码
+      no_password: 它们的副本太旧：主节点要求密码，而它们没有设置 masterauth
+      no_permission: 它们的副本太旧：它们的用户没有复制的权限
+      protected: 它们的副本太旧：主节点的保护模式把它们挡在外面
+      newer_version: 它们的副本太旧：它们读不了更新版本的数据
+  explain: "Sentinel 提升的从节点必须有应答，不久前还与主节点保持连接，并且 replica-priority 不为 0：0 表示“从不提升”。它用于远处的副本，却很容易随配置文件复制到所有从节点。手动查看：\
+    SENTINEL REPLICAS NAME 中的 slave-priority、flags 和 master-link-status。"
   fix:
     - |
       允许其中一个从节点接管：
@@ -120,26 +190,36 @@ no-replica-to-promote:
 notices-late:
   title: Sentinel 很晚才发现主节点宕机
   message: "{name} 的 Sentinel 要在 {seconds:duration}没有应答之后，才认为 {master:node} 已宕机"
-  impact: "{effect}"
-  explain: "down-after-milliseconds 是服务器多久没有应答就算下线；默认 30 秒，很多人用 5 秒。手动查看：SENTINEL MASTER NAME。"
+  impact: 在此期间无法写入
+  explain: down-after-milliseconds 是服务器多久没有应答就算下线；默认 30 秒，很多人用 5 秒。手动查看：SENTINEL MASTER NAME。
   fix:
     - |
       在每个 Sentinel 上设置；如果主节点现在已宕机，它们会立即开始：
       >
+  cases:
+    master_down:
+      impact: 它现在已宕机，而它们仍在等待
 on-masters-machine:
   title: 主节点的机器失效时，多数 Sentinel 也会一起失效
   message: "{name} 的 {sentinels:number} 个 Sentinel 中，有 {here} 个与主节点一样运行在 {machine} 上"
   impact: 如果失去这台机器，剩下的 Sentinel 不够多数，就无法提升从节点
-  explain: "Sentinel 必须在它所监视的服务器失效后仍能工作。无论主节点在哪里，都要有超过半数的 Sentinel 运行在其他机器上。手动查看：比较 SENTINEL SENTINELS NAME 和 SENTINEL GET-MASTER-ADDR-BY-NAME NAME 中的地址。"
+  explain: "Sentinel 必须在它所监视的服务器失效后仍能工作。无论主节点在哪里，都要有超过半数的 Sentinel 运行在其他机器上。手动查看：比较 SENTINEL SENTINELS NAME 和 SENTINEL \
+    GET-MASTER-ADDR-BY-NAME NAME 中的地址。"
   fix:
     - |
       把 Sentinel 逐个移到其他机器：在那里启动一个新的，停止一个旧的，然后让其他 Sentinel 忘掉旧的：
       >
 peer-refused:
   title: 一个 Sentinel 拒绝其他 Sentinel 登录
-  message: "其他 {observers:number} 个 Sentinel 无法与 {node:node} 通信：它{why}"
+  message: 其他 {observers:number} 个 Sentinel 无法与 {node:node} 通信：它{why}
   impact: 它们认为它已宕机，不计入它的投票：可能无法就故障转移达成一致
-  explain: "设置了 requirepass 的 Sentinel 也会要求其他 Sentinel 提供密码。它们使用 sentinel sentinel-pass（以及 sentinel-user）；没有设置时，则使用自己的 requirepass。所以最简单的办法是让所有 Sentinel 使用同一个密码。手动查看：另一个 Sentinel 的 SENTINEL SENTINELS NAME 把正在运行的 Sentinel 显示为 s_down。"
+  words:
+    why:
+      blocked: 在运行，但端口被防火墙阻断，或者它通告了错误的地址
+      password: 要求另一个密码
+  explain: "设置了 requirepass 的 Sentinel 也会要求其他 Sentinel 提供密码。它们使用 sentinel sentinel-pass（以及 sentinel-user）；没有设置时，\
+    则使用自己的 requirepass。所以最简单的办法是让所有 Sentinel 使用同一个密码。手动查看：另一个 Sentinel 的 SENTINEL SENTINELS NAME 把正在运行的 Sentinel 显示为 \
+    s_down。"
   fix:
     - |
       在所有 Sentinel 的机器之间放行端口 {blocked}，并检查这个 Sentinel 通告的地址。
@@ -149,7 +229,8 @@ quorum-too-high:
   title: quorum 大于 Sentinel 的数量
   message: "{name} 的 quorum 为 {quorum}，而 Sentinel 只有 {sentinels:number} 个"
   impact: 如果 {master:node} 宕机，永远不会有从节点被提升
-  explain: "quorum 是开始故障转移之前，必须认定主节点已下线的 Sentinel 数量。它由 SENTINEL MONITOR 设置；移除了 Sentinel，或者从未全部加入，它都不会随之改变。手动查看：在任意 Sentinel 上执行 SENTINEL CKQUORUM NAME。"
+  explain: "quorum 是开始故障转移之前，必须认定主节点已下线的 Sentinel 数量。它由 SENTINEL MONITOR 设置；移除了 Sentinel，或者从未全部加入，它都不会随之改变。手动查看：\
+    在任意 Sentinel 上执行 SENTINEL CKQUORUM NAME。"
   fix:
     - |
       启动缺少的 Sentinel，或者在每个 Sentinel 上把 quorum 降到刚好超过半数：
@@ -157,8 +238,17 @@ quorum-too-high:
 quorum-unreachable:
   title: Sentinel 无法就故障转移达成一致
   message: "{name} 无法进行故障转移：它的 {sentinels:number} 个 Sentinel 中只有 {usable} 个可用，需要 {needed} 个；{why}"
-  impact: "{effect}"
-  explain: "故障转移需要两个条件：认定主节点已下线的 Sentinel 达到 quorum，并且超过半数的已知 Sentinel 投票选出由谁执行。永远不会回来的 Sentinel 仍然计算在内，直到其他 Sentinel 忘掉它们。手动查看：在每个 Sentinel 上执行 SENTINEL CKQUORUM NAME。"
+  impact: 如果主节点宕机，在有人手动提升从节点之前会一直不可用
+  words:
+    why:
+      quorum: 多数已经足够，但 quorum 更高
+      two: 两个 Sentinel 缺一不可
+      down: 已不在的 Sentinel 仍然计算在内
+      unaware: 互相认识的 Sentinel 太少
+    missing:
+      none: 它所知道的 Sentinel 中没有
+  explain: "故障转移需要两个条件：认定主节点已下线的 Sentinel 达到 quorum，并且超过半数的已知 Sentinel 投票选出由谁执行。永远不会回来的 Sentinel 仍然计算在内，\
+    直到其他 Sentinel 忘掉它们。手动查看：在每个 Sentinel 上执行 SENTINEL CKQUORUM NAME。"
   fix:
     - |
       只要求多数即可；等待中的故障转移会立即开始：
@@ -170,21 +260,35 @@ quorum-unreachable:
       >
       如果它们永远不会回来，趁主节点还在，让其他 Sentinel 忘掉它们，逐个执行，间隔 30 秒：
       >
+  cases:
+    master_down:
+      impact: 主节点已宕机，没有从节点接替
 reaches-nobody:
   title: 一个 Sentinel 连不上它所知道的任何服务器
   message: "{node:node} 连不上 {name} 的 {others} 个服务器和 Sentinel 中的任何一个：{how}"
   impact: 它无法自己找到主节点，向它查询的客户端得到的是没有应答的地址
-  explain: "Sentinel 只能通过它监视的服务器得知彼此和新的地址。如果所有服务器同时更换地址（例如容器重新启动），每个 Sentinel 就只剩下旧地址。手动查看：SENTINEL MASTER、REPLICAS 和 SENTINELS NAME 全部显示 s_down。"
+  words:
+    how:
+      cut_off: 它们对 rcdoctor 有应答，所以是它自己的网络不通
+      gone: 它们全部宕机，或者换了地址
+  explain: "Sentinel 只能通过它监视的服务器得知彼此和新的地址。如果所有服务器同时更换地址（例如容器重新启动），每个 Sentinel 就只剩下旧地址。手动查看：SENTINEL MASTER、\
+    REPLICAS 和 SENTINELS NAME 全部显示 s_down。"
   fix:
     - |
       如果服务器有了新地址，把主节点的新地址告诉每个 Sentinel（如果设置过 auth-pass，请重新设置）：
       >
-      新的主节点可能是 {free}。如果每次启动都会更换地址，让 Sentinel 和服务器使用主机名（Redis 6.2 及以后）：resolve-hostnames yes，announce-hostnames yes，replica-announce-ip NAME。
+      新的主节点可能是 {free}。如果每次启动都会更换地址，让 Sentinel 和服务器使用主机名（Redis 6.2 及以后）：resolve-hostnames yes，announce-hostnames yes，
+      replica-announce-ip NAME。
 replica-address-wrong:
   title: 从节点宣告的地址上没有应答
   message: "{master:node} 的一个从节点自称 {address}，{how}"
   impact: 它永远不会被提升，从从节点读取的客户端也找不到它
-  explain: "Sentinel 从主节点的 INFO replication 中得知从节点的地址：那是从节点宣告的地址，或者是它的连接的来源地址。在 NAT 之后或容器中，两者都可能无法访问。手动查看：主节点 INFO replication 中的 slave0 一行。"
+  words:
+    how:
+      of_master: 而这是它的主节点的地址
+      unreachable: 而没有 Sentinel 连上过这个地址
+  explain: "Sentinel 从主节点的 INFO replication 中得知从节点的地址：那是从节点宣告的地址，或者是它的连接的来源地址。在 NAT 之后或容器中，两者都可能无法访问。手动查看：\
+    主节点 INFO replication 中的 slave0 一行。"
   fix:
     - |
       在该从节点的真实地址上，把 replica-announce-ip 和 replica-announce-port 改成其他机器能够访问的值：
@@ -192,31 +296,25 @@ replica-address-wrong:
       如果主节点已宕机，先重新启动它：Sentinel 会从它那里得知新地址。或者在从节点上手动提升：REPLICAOF NO ONE。
       然后让每个 Sentinel 忘掉错误的地址：
       >
-replica-in-two-groups:
-  title: 两组 Sentinel 都认为一个从节点属于自己
-  message: "{replica:node} 同时算作 {first_name} 和 {second_name} 的从节点，Sentinel 让它在两者之间来回切换"
-  impact: 每次切换都会用一次全量复制替换它的数据；如果它被提升，一组会得到另一组的数据
-  explain: "Sentinel 从主节点得知从节点，并且从不自己忘记它们。交给另一个主节点的从节点会被要求重新跟随原来的主节点，而新主节点的 Sentinel 又把它要回来。手动查看：SENTINEL REPLICAS 在两个名称下都列出它；日志中有“+fix-slave-config”。"
-  fix:
-    - |
-      先决定它属于谁。如果属于 {second_name}，让它跟随 {second_master}，然后让 {first_name} 的 Sentinel 逐个忘记它：
-      >
-      如果属于 {first_name}，对另一组做同样的事：
-      >
 scripts-failing:
   title: Sentinel 的脚本执行失败，正在重试
   message: "{script} 在 {node:node} 上执行失败：{queued:number} 次调用在等待重试"
   impact: 依赖这些脚本的人，以及等待新主节点的客户端，很晚才会得到通知，甚至永远得不到
-  explain: "每当发生事件，Sentinel 都会调用通知脚本或重新配置脚本。以状态 1 退出的脚本最多重试十次，间隔越来越长；运行超过一分钟的会被终止。手动查看：INFO sentinel 中的 sentinel_scripts_queue_length，以及 SENTINEL PENDING-SCRIPTS。"
+  words:
+    script:
+      unknown: 脚本
+  explain: "每当发生事件，Sentinel 都会调用通知脚本或重新配置脚本。以状态 1 退出的脚本最多重试十次，间隔越来越长；运行超过一分钟的会被终止。手动查看：INFO sentinel 中的 \
+    sentinel_scripts_queue_length，以及 SENTINEL PENDING-SCRIPTS。"
   fix:
     - |
       看看是哪个调用在等待，并以运行 Sentinel 的用户手动执行它：
       >
 sentinel-address-wrong:
   title: Sentinel 宣告的地址上没有应答
-  message: "其他 Sentinel 记录的 {node:node} 的地址是 {address}，而它们连不上那里"
+  message: 其他 Sentinel 记录的 {node:node} 的地址是 {address}，而它们连不上那里
   impact: 它的投票不算数：其他 Sentinel 进行故障转移时少了一个同伴
-  explain: "每个 Sentinel 每两秒在主节点上发布一条消息，其中有自己的地址，其他 Sentinel 由此得知它：这个地址来自 sentinel announce-ip 和 sentinel announce-port，没有设置时则是机器的地址。在容器中，那是内部地址。手动查看：另一个 Sentinel 的 SENTINEL SENTINELS NAME 显示它的 ip 和 port，并带有 s_down。"
+  explain: "每个 Sentinel 每两秒在主节点上发布一条消息，其中有自己的地址，其他 Sentinel 由此得知它：这个地址来自 sentinel announce-ip 和 sentinel announce-port，\
+    没有设置时则是机器的地址。在容器中，那是内部地址。手动查看：另一个 Sentinel 的 SENTINEL SENTINELS NAME 显示它的 ip 和 port，并带有 s_down。"
   fix:
     - |
       在 {node} 的配置文件中设置这两项，并重启它：
@@ -225,7 +323,8 @@ sentinel-down:
   title: Sentinel 宕机
   message: "{node:node} 宕机，它是 {name} 的 {sentinels:number} 个 Sentinel 之一"
   impact: 其他 Sentinel 仍把它计算在内，所以更容易失去故障转移所需的多数
-  explain: "Sentinel 从不自行忘掉对方。宕机的 Sentinel 相当于在每次故障转移中投反对票：三个 Sentinel 可以缺一个，四个也只能缺一个。手动查看：另一个 Sentinel 的 SENTINEL SENTINELS NAME 显示 s_down。"
+  explain: "Sentinel 从不自行忘掉对方。宕机的 Sentinel 相当于在每次故障转移中投反对票：三个 Sentinel 可以缺一个，四个也只能缺一个。手动查看：另一个 Sentinel 的 SENTINEL \
+    SENTINELS NAME 显示 s_down。"
   fix:
     - |
       在它的机器上，用它自己的配置文件启动它：
@@ -236,15 +335,19 @@ sentinel-id-shared:
   title: 多个 Sentinel 的 ID 相同
   message: "{sentinels:number} 个 Sentinel 的 ID 相同，被当作同一个：{places}"
   impact: 它们忽略彼此的投票，所以没有 Sentinel 能执行故障转移
-  explain: "Sentinel 第一次启动时生成自己的 ID，并写入配置文件。复制这个文件或整台机器，ID 也会一起复制。ID 相同的 Sentinel 把对方当作自己，其他 Sentinel 则以为同一个 Sentinel 在来回移动。手动查看：在每个 Sentinel 上执行 SENTINEL MYID；服务器的 CLIENT LIST 中，每个 Sentinel 有一个名为 sentinel-ID-cmd 的连接。"
-  fix:
-    - |
-      只保留一个不变，其余的逐个停止，从配置文件中删除 "sentinel myid" 一行，再启动：它会生成新的 ID。
+  explain: "Sentinel 第一次启动时生成自己的 ID，并写入配置文件。复制这个文件或整台机器，ID 也会一起复制。ID 相同的 Sentinel 把对方当作自己，其他 Sentinel 则以为同一个 Sentinel \
+    在来回移动。手动查看：在每个 Sentinel 上执行 SENTINEL MYID；服务器的 CLIENT LIST 中，每个 Sentinel 有一个名为 sentinel-ID-cmd 的连接。"
+  fix: ["只保留一个不变，其余的逐个停止，从配置文件中删除 \"sentinel myid\" 一行，再启动：它会生成新的 ID。"]
 sentinels-unaware:
   title: 监视同一个主节点的 Sentinel 互不相识
   message: "{node:node} 监视 {master:node}，却不认识同样监视它的 {other:node}：{why}"
   impact: 它们各自计票：可能永远无法就故障转移达成一致，也可能重复执行
-  explain: "每个 Sentinel 每两秒在主节点及其从节点的 __sentinel__:hello 频道上发布一条消息，其中有自己的地址和主节点的名称。如果某个 Sentinel 给主节点用了另一个名称，无权使用该频道，或者无法登录，其他 Sentinel 就不会认识它。手动查看：两者的 SENTINEL SENTINELS NAME，以及主节点的 ACL LOG。"
+  words:
+    why:
+      names: 它们给它用了不同的名称：{name} 和 {other_name}
+      no_hello: hello 消息没有送达
+  explain: "每个 Sentinel 每两秒在主节点及其从节点的 __sentinel__:hello 频道上发布一条消息，其中有自己的地址和主节点的名称。如果某个 Sentinel 给主节点用了另一个名称，无权使用该频道，\
+    或者无法登录，其他 Sentinel 就不会认识它。手动查看：两者的 SENTINEL SENTINELS NAME，以及主节点的 ACL LOG。"
   fix:
     - |
       在所有 Sentinel 上使用同一个名称（sentinel monitor NAME …），并允许它们的用户发布和订阅：
@@ -253,13 +356,24 @@ server-out-of-reach:
   title: Sentinel 连不上正在运行的服务器
   message: "{server:node} 正在运行，但 {sentinels:number} 个 Sentinel 连不上它：{how}{split}"
   impact: 它们把它当作已宕机：发起不必要的故障转移，而真正需要时却无法进行
-  explain: "Sentinel 只根据自己的连接判断。它们的机器与服务器之间的防火墙、没有包括它们的 bind 地址、保护模式，或者只有一方使用 TLS，都会让正常的服务器看起来已宕机，而其他客户端不受影响。手动查看：SENTINEL MASTER NAME 显示 s_down，并且在 Sentinel 的机器上 redis-cli PING 失败。"
+  words:
+    how:
+      tls: 它只使用 TLS，而它们不用
+      loopback: 它们在这个回环地址上得不到应答；在容器里，这个地址就是 Sentinel 自己
+      silent: 它们的数据包没有应答
+      protected: 它处于保护模式
+      errors: 它对它们应答错误
+    split:
+      replaced: ；它已被替换，现在有两个主节点在接受写入
+  explain: "Sentinel 只根据自己的连接判断。它们的机器与服务器之间的防火墙、没有包括它们的 bind 地址、保护模式，或者只有一方使用 TLS，都会让正常的服务器看起来已宕机，而其他客户端不受影响。手动查看：\
+    SENTINEL MASTER NAME 显示 s_down，并且在 Sentinel 的机器上 redis-cli PING 失败。"
   fix:
     - |
       先让客户端离开 {deposed} 并保存它的数据，因为 Sentinel 一旦连上它，它就会丢弃自己的写入：
       >
-      让 Sentinel 对 {encrypted} 也使用 TLS：在每个 Sentinel 的配置文件中设置 tls-replication yes、tls-port、tls-cert-file、tls-key-file 和 tls-ca-cert-file，然后重启它。在此之前，让 {encrypted} 重新开放普通端口。
-      在 {way} 的机器上测试端口，并在防火墙中放行：
+      让 Sentinel 对 {encrypted} 也使用 TLS：在每个 Sentinel 的配置文件中设置 tls-replication yes、tls-port、tls-cert-file、
+      tls-key-file 和 tls-ca-cert-file，然后重启它。在此之前，让 {encrypted} 重新开放普通端口。
+      在 {blocked} 的机器上测试端口，并在防火墙中放行：
       >
       查看服务器监听哪些地址，以及是否要求 TLS：
       >
@@ -267,23 +381,24 @@ settings-differ:
   title: 各个 Sentinel 对同一个主节点的设置不同
   message: "{name} 的 {setting} 在 {node:node} 上为 {value}，在 {other:node} 上为 {usual}"
   impact: 故障转移比预期的晚，或者根本不会开始，取决于哪个 Sentinel 先发现
-  explain: "SENTINEL SET 只改变一个 Sentinel，不会通知其他 Sentinel。如果判定下线的时间不同，一个 Sentinel 认为主节点已下线，另一个要过很久才会同意。手动查看：在每个 Sentinel 上执行 SENTINEL MASTER NAME。"
-  fix:
-    - 把 {node} 改成与其他 Sentinel 相同的值
+  explain: "SENTINEL SET 只改变一个 Sentinel，不会通知其他 Sentinel。如果判定下线的时间不同，一个 Sentinel 认为主节点已下线，另一个要过很久才会同意。手动查看：\
+    在每个 Sentinel 上执行 SENTINEL MASTER NAME。"
+  fix: ["把 {node} 改成与其他 Sentinel 相同的值"]
 tilt:
   title: Sentinel 只监视，不采取行动
   message: "{node:node} 处于 TILT 模式：它不信任自己的时钟"
   impact: 它不会发起故障转移，对其他 Sentinel 的询问一律回答“否”；只有三个 Sentinel 时，下一次故障可能得不到处理
-  explain: "如果 Sentinel 的定时器两次触发之间相隔超过两秒，或者时间倒退，它就会怀疑时钟或机器有问题，并在 30 秒内不采取任何行动。偶尔一次属于意外；一再发生，则说明时钟跳变，机器被暂停或过载，或者虚拟机被迁移。手动查看：INFO sentinel 中的 sentinel_tilt；日志中的 “+tilt”。"
+  explain: "如果 Sentinel 的定时器两次触发之间相隔超过两秒，或者时间倒退，它就会怀疑时钟或机器有问题，并在 30 秒内不采取任何行动。偶尔一次属于意外；一再发生，则说明时钟跳变，机器被暂停或过载，或者虚拟机被迁移。\
+    手动查看：INFO sentinel 中的 sentinel_tilt；日志中的 “+tilt”。"
   fix:
     - |
       看看发生的次数，再检查机器的时钟和负载：
       >
 too-few-sentinels:
   title: Sentinel 太少，一个也不能缺
-  message: "监视 {name} 的 Sentinel 有 {sentinels:number} 个；至少要有三个，才经得起一次故障"
+  message: 监视 {name} 的 Sentinel 有 {sentinels:number} 个；至少要有三个，才经得起一次故障
   impact: 如果失去一个 Sentinel（常常是与主节点的机器一起），就没有 Sentinel 能执行故障转移
-  explain: "执行故障转移的 Sentinel 需要超过半数的 Sentinel 投票。只有两个时，两个都不能缺。手动查看：SENTINEL CKQUORUM NAME。"
+  explain: 执行故障转移的 Sentinel 需要超过半数的 Sentinel 投票。只有两个时，两个都不能缺。手动查看：SENTINEL CKQUORUM NAME。
   fix:
     - |
       在另一台机器上启动第三个；放在客户端旁边就很合适：
@@ -292,7 +407,8 @@ two-groups:
   title: Sentinel 把一个服务器算在两个主节点名下
   message: "{server:node} 是 {name} 的主节点，而 Sentinel 仍把它算在 {old_name} 中：它们把它变成 {old_master:node} 的从节点"
   impact: 每次发生时，{name} 的数据都会被丢弃，并换成 {old_master} 的副本
-  explain: "Sentinel 从不自行忘掉从节点。如果把一个从节点取出来，用作别的主节点，Sentinel 一看到它自称主节点，就会让它重新跟随原来的主节点。手动查看：旧 Sentinel 上的 SENTINEL REPLICAS NAME 仍然列出它；日志中有 “+convert-to-slave”。"
+  explain: "Sentinel 从不自行忘掉从节点。如果把一个从节点取出来，用作别的主节点，Sentinel 一看到它自称主节点，就会让它重新跟随原来的主节点。交给另一个主节点的从节点则会被两组 Sentinel \
+    来回争夺（“+fix-slave-config”）。手动查看：旧 Sentinel 上的 SENTINEL REPLICAS NAME 仍然列出它；日志中有 “+convert-to-slave”。"
   fix:
     - |
       如果这个服务器是从 {old_name} 中取出、用来保存自己的数据的，停止 {name} 的客户端，并在任何同步或保存之前复制剩下的数据：{server} 及其从节点的 RDB 和 AOF 文件。
@@ -301,11 +417,27 @@ two-groups:
       之后才恢复 {name} 的数据。
       如果它从来没有自己的数据，{name} 就是误加的，因为 Sentinel 会自己找到从节点：
       >
+  cases:
+    replica:
+      title: 两组 Sentinel 都认为一个从节点属于自己
+      message: "{replica:node} 同时算作 {first_name} 和 {second_name} 的从节点，Sentinel 让它在两者之间来回切换"
+      impact: 每次切换都会用一次全量复制替换它的数据；如果它被提升，一组会得到另一组的数据
+      fix:
+        - |
+          先决定它属于谁。如果属于 {second_name}，让它跟随 {second_master}，然后让 {first_name} 的 Sentinel 逐个忘记它：
+          >
+          如果属于 {first_name}，对另一组做同样的事：
+          >
 watches-replica:
   title: Sentinel 监视的是从节点
   message: "{node:node} 把 {server:node} 当作主节点 {name} 监视，而它是 {master:node} 的从节点：{how}"
   impact: 向它查询主节点的客户端会得到一个拒绝写入的从节点
-  explain: "SENTINEL MONITOR 需要主节点的地址，从节点由它自己查找。如果 Sentinel 以最初的配置文件启动（例如没有卷的容器），它知道的是历次故障转移之前的主节点。也可能是有人绕过 Sentinel 把主节点变成了从节点：某个脚本，或一再设置 replicaof 的配置管理工具。手动查看：SENTINEL MASTER NAME 中的 role-reported。"
+  words:
+    how:
+      wrong_address: 它的地址已过时或有误
+      demoted: 是某个客户端而不是 Sentinel 让它变成从节点的
+  explain: "SENTINEL MONITOR 需要主节点的地址，从节点由它自己查找。如果 Sentinel 以最初的配置文件启动（例如没有卷的容器），它知道的是历次故障转移之前的主节点。\
+    也可能是有人绕过 Sentinel 把主节点变成了从节点：某个脚本，或一再设置 replicaof 的配置管理工具。手动查看：SENTINEL MASTER NAME 中的 role-reported。"
   fix:
     - |
       查明是什么向 {told} 发送 REPLICAOF（脚本或配置管理工具），并停止它。然后让该服务器重新成为主节点；以后由 Sentinel 更换主节点（SENTINEL FAILOVER {name}）：

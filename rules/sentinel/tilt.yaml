@@ -10,11 +10,13 @@ sql: |
   WHERE s.tilt = 1
   GROUP BY s.node
 message: "{node:node} is in TILT mode: it does not trust its clock"
-impact: "it starts no failover and answers the others' queries with no; in a group of three the next failure may go without a failover"
+impact: >-
+  it starts no failover and answers the others' queries with no; in a group of three the next failure may go without a
+  failover
 explain: |
-  A Sentinel that measures more than two seconds, or a negative time, between two ticks of its timer suspects its clock or the machine,
-  and stops acting for 30 seconds. Once is an accident; if it recurs, suspect a clock that jumps, a machine that is paused or
-  overloaded, or a virtual machine that is migrated.
+  A Sentinel that measures more than two seconds, or a negative time, between two ticks of its timer suspects its clock
+  or the machine, and stops acting for 30 seconds. Once is an accident; if it recurs, suspect a clock that jumps, a
+  machine that is paused or overloaded, or a virtual machine that is migrated.
   By hand: sentinel_tilt in INFO sentinel; "+tilt" in its log.
 explains:
   - sentinel/quorum-unreachable
@@ -32,16 +34,11 @@ fix:
         grep -c +tilt LOGFILE
         chronyc tracking
 tests:
-  - name: it keeps still
-    given:
-      sentinel: [{ node: "h:26379", masters: 1, tilt: 1, tilt_seconds: 7 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1" }]
-    expect: [{ node: "h:26379", seconds: 7, name: main, master: "h:1" }]
   - name: it works
-    given: { sentinel: [{ node: "h:26379", masters: 1, tilt: 0 }] }
+    given: { sentinel: [{ node: "s:1", tilt: 0 }] }
     expect: []
-  - name: it is told with its own group
+  - name: it is reported with its own group
     given:
-      sentinel: [{ node: "h:26379", masters: 1, tilt: 1, tilt_seconds: 7 }]
-      sentinel_master: [{ node: "g:1", name: cache, master: "a:1" }, { node: "h:26379", name: main, master: "h:1" }]
-    expect: [{ node: "h:26379", name: main, master: "h:1" }]
+      sentinel: [{ node: "s:1", tilt: 1, tilt_seconds: 7 }]
+      sentinel_master: [{ node: "g:1", name: cache, master: "a:1" }, { node: "s:1", name: main, master: "h:1" }]
+    expect: [{ node: "s:1", name: main, master: "h:1" }]

@@ -12,7 +12,8 @@ sql: |
 message: "{name} is watched by {sentinels:plural(Sentinel)}; it takes three to survive a failure"
 impact: "if one Sentinel is lost, often with the master's machine, no failover happens"
 explain: |
-  The Sentinel that carries out a failover needs the votes of more than half of all Sentinels. With two, that means both.
+  The Sentinel that carries out a failover needs the votes of more than half of all Sentinels. With two, that means
+  both.
   By hand: SENTINEL CKQUORUM NAME.
 explains: []
 evidence:
@@ -27,8 +28,8 @@ fix:
         sentinel monitor {name} MASTER-IP PORT 2
 tests:
   - name: two
-    given: { sentinel_master: [{ node: "h:26379", name: main, master: "h:1", sentinels: 2 }] }
-    expect: [{ name: main, master: "h:1", sentinels: 2, node: "h:26379" }]
+    given: { sentinel_master: [{ node: "s:1", name: main, master: "h:1", sentinels: 2 }] }
+    expect: [{ name: main, master: "h:1", sentinels: 2, node: "s:1" }]
   - name: three
-    given: { sentinel_master: [{ node: "h:26379", name: main, master: "h:1", sentinels: 3 }] }
+    given: { sentinel_master: [{ node: "s:1", name: main, master: "h:1", sentinels: 3 }] }
     expect: []

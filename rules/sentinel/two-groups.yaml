@@ -1,12 +1,13 @@
 title: Sentinels claim one server for two masters
 severity: critical
 applies: ">=3.0"
+replaces: [sentinel/replica-in-two-groups]
 key: [server]
 subjects: { server: node, master: shard, old_master: shard }
 confirm: 2s
 sql: |
-  SELECT r.replica AS server, r.name AS old_name, m.master AS old_master, b.name AS name, b.master AS master, MIN(r.node) AS old_node,
-    MIN(b.node) AS node, REPLACE(GROUP_CONCAT(DISTINCT r.node), ',', ' ') AS old_nodes,
+  SELECT r.replica AS server, r.name AS old_name, m.master AS old_master, b.name AS name, b.master AS master,
+    MIN(r.node) AS old_node, MIN(b.node) AS node, REPLACE(GROUP_CONCAT(DISTINCT r.node), ',', ' ') AS old_nodes,
     REPLACE(GROUP_CONCAT(DISTINCT b.node), ',', ' ') AS nodes
   FROM sentinel_replica AS r
   JOIN sentinel_master AS m ON m.node = r.node AND m.name = r.name AND m.master <> r.replica
@@ -15,11 +16,14 @@ sql: |
   -- Those who know each other only have not agreed yet.
   WHERE NOT EXISTS (SELECT 1 FROM sentinel_peer AS p WHERE p.node = r.node AND p.name = r.name AND p.peer = b.node)
   GROUP BY r.replica
-message: "{server:node} is the master of {name}, but the Sentinels still list it under {old_name}: they make it a replica of {old_master:node}"
+message: >-
+  {server:node} is the master of {name}, but the Sentinels still list it under {old_name}: they make it a replica of
+  {old_master:node}
 impact: "each time that happens, the data of {name} is discarded and replaced by a copy of {old_master}"
 explain: |
-  Sentinels never forget a replica by themselves. One that is taken out and used as the master of something else is told to follow its
-  former master again, as soon as they see that it reports "master".
+  Sentinels never forget a replica by themselves. One that is taken out and used as the master of something else is told
+  to follow its former master again, as soon as they see that it reports "master". One that was given to another master
+  is claimed by both groups, and moved back and forth ("+fix-slave-config").
   By hand: SENTINEL REPLICAS NAME on the old Sentinels still lists it; their log says "+convert-to-slave".
 explains:
   - sentinel/watches-replica
@@ -37,19 +41,54 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      If the server was taken from {old_name} to hold data of its own, stop the clients of {name}, and copy what is left of its data before anything syncs or saves again: the RDB and AOF files of {server} and of its replicas.
+      If the server was taken from {old_name} to hold data of its own, stop the clients of {name}, and copy what is left
+      of its data before anything syncs or saves again: the RDB and AOF files of {server} and of its replicas.
       Then detach the server, and within eight seconds make all Sentinels of {old_name} forget it:
         redis-cli -u redis://{server} REPLICAOF NO ONE
         for s in {old_nodes}; do redis-cli -u redis://$s SENTINEL RESET {old_name}; done
       Only then restore the data of {name}.
       If it never had data of its own, {name} was added by mistake, since Sentinels find replicas by themselves:
         for s in {nodes}; do redis-cli -u redis://$s SENTINEL REMOVE {name}; done
+cases:
+  replica:
+    title: Two groups of Sentinels claim one replica
+    severity: error
+    key: [replica]
+    subjects: { replica: node, first_master: shard, second_master: shard }
+    confirm: 2s
+    sql: |
+      WITH claim AS (
+        SELECT r.replica AS replica, r.name AS name, m.master AS master, MIN(r.node) AS node,
+          REPLACE(GROUP_CONCAT(DISTINCT r.node), ',', ' ') AS nodes
+        FROM sentinel_replica AS r
+        JOIN sentinel_master AS m ON m.node = r.node AND m.name = r.name AND m.master <> r.replica
+        GROUP BY r.replica, r.name, m.master
+      )
+      SELECT a.replica AS replica, a.name AS first_name, a.master AS first_master, a.node AS first_node,
+        a.nodes AS first_nodes, b.name AS second_name, b.master AS second_master, b.node AS second_node,
+        b.nodes AS second_nodes
+      FROM claim AS a
+      JOIN claim AS b ON b.replica = a.replica AND b.name > a.name AND b.master <> a.master
+    message: >-
+      {replica:node} counts as a replica of {first_name} and of {second_name}, and the Sentinels move it from one to the
+      other
+    impact: "each move replaces its data with a full sync; if it is promoted, one group gets the data of the other"
+    explains:
+      - sentinel/watches-replica
+      - replication/link-flapping
+      - replication/replica-lagging
+    evidence:
+      - { source: "{first_node:node} SENTINEL REPLICAS {first_name}", text: "{replica}" }
+      - { source: "{second_node:node} SENTINEL REPLICAS {second_name}", text: "{replica}" }
+    fix:
+      - advice: |
+          Decide where it belongs. If that is {second_name}, make it follow {second_master}, then make the Sentinels of
+          {first_name} forget it, one at a time:
+            redis-cli -u redis://{replica} REPLICAOF HOST PORT
+            for s in {first_nodes}; do redis-cli -u redis://$s SENTINEL RESET {first_name}; sleep 30; done
+          If it belongs to {first_name}, do the same with the other group:
+            for s in {second_nodes}; do redis-cli -u redis://$s SENTINEL RESET {second_name}; sleep 30; done
 tests:
-  - name: a former replica serves another project
-    given:
-      sentinel_master: [{ node: "a:26379", name: main, master: "h:1" }, { node: "b:26379", name: sessions, master: "h:3" }]
-      sentinel_replica: [{ node: "a:26379", name: main, replica: "h:3" }]
-    expect: [{ server: "h:3", name: sessions, old_name: main, old_master: "h:1", old_nodes: "a:26379", node: "b:26379" }]
   - name: Sentinels of one group have not agreed yet
     given:
       sentinel_master: [{ node: "a:26379", name: main, master: "h:1" }, { node: "b:26379", name: main, master: "h:3" }]
@@ -63,9 +102,21 @@ tests:
         - { node: "a:26379", name: copy, master: "h:3" }
         - { node: "b:26379", name: copy, master: "h:3" }
       sentinel_replica: [{ node: "a:26379", name: main, replica: "h:3" }]
-    expect: [{ server: "h:3", name: copy, old_name: main, old_master: "h:1", old_nodes: "a:26379", nodes: "a:26379 b:26379" }]
+    expect:
+      - { server: "h:3", name: copy, old_name: main, old_master: "h:1", old_nodes: "a:26379", nodes: "a:26379 b:26379" }
   - name: two groups with servers of their own
     given:
-      sentinel_master: [{ node: "a:26379", name: main, master: "h:1" }, { node: "b:26379", name: sessions, master: "h:3" }]
+      sentinel_master:
+        - { node: "a:26379", name: main, master: "h:1" }
+        - { node: "b:26379", name: sessions, master: "h:3" }
       sentinel_replica: [{ node: "a:26379", name: main, replica: "h:2" }]
     expect: []
+  - name: given to another master, and not forgotten
+    given:
+      sentinel_master: [{ node: "s:1", name: cache, master: "h:1" }, { node: "s:1", name: sessions, master: "h:5" }]
+      sentinel_replica:
+        - { node: "s:1", name: cache, replica: "h:4" }
+        - { node: "s:1", name: cache, replica: "h:3" }
+        - { node: "s:1", name: sessions, replica: "h:4" }
+        - { node: "s:1", name: sessions, replica: "h:6" }
+    expect: [{ case: replica, replica: "h:4", first_name: cache, second_name: sessions }]

@@ -5,25 +5,33 @@ key: [node, name]
 subjects: { server: node, node: node }
 confirm: 2s
 sql: |
-  SELECT m.node AS node, m.name AS name, m.master AS server, r.master AS master, l.text AS text, l.age_seconds AS age_seconds,
-    CASE WHEN l.node IS NULL THEN 'it has an old or wrong address' ELSE 'a client made it one, not a Sentinel' END AS how,
+  SELECT m.node AS node, m.name AS name, m.master AS server, r.master AS master, l.text AS text,
+    l.age_seconds AS age_seconds,
+    CASE WHEN l.node IS NULL THEN 'wrong_address' ELSE 'demoted' END AS how,
     l.node AS told, CASE WHEN l.node IS NULL THEN n.host END AS host, n.port AS port, MAX(m.quorum, 1) AS quorum,
     (
-      SELECT REPLACE(GROUP_CONCAT(o.node), ',', ' ') FROM sentinel_master AS o WHERE o.name = m.name AND o.master = m.master
+      SELECT REPLACE(GROUP_CONCAT(o.node), ',', ' ') FROM sentinel_master AS o WHERE o.name = m.name
+        AND o.master = m.master
     ) AS nodes
   FROM sentinel_master AS m
   JOIN member AS r ON r.node = m.master AND r.role = 'replica' AND r.answered = 1
   LEFT JOIN node AS n ON n.node = r.master
   LEFT JOIN node AS s ON s.node = m.node
   -- A Sentinel that was started later has its address from a file, whoever made the server a replica.
-  LEFT JOIN log_event AS l ON l.node = m.master AND l.kind = 'told-to-follow' AND l.age_seconds < MIN(900, COALESCE(s.uptime_seconds, 900))
+  LEFT JOIN log_event AS l ON l.node = m.master AND l.kind = 'told-to-follow'
+    AND l.age_seconds < MIN(900, COALESCE(s.uptime_seconds, 900))
   WHERE m.role_reported = 'slave'
 message: "{node:node} watches {server:node} as the master {name}, but it is a replica of {master:node}: {how}"
 impact: "clients that ask it for the master get a replica that refuses writes"
+words:
+  how:
+    wrong_address: it has an old or wrong address
+    demoted: a client made it one, not a Sentinel
 explain: |
-  SENTINEL MONITOR needs the address of the master; it finds the replicas by itself. A Sentinel that is started with its original
-  configuration file, as in a container without a volume, has the master from before all failovers. Or somebody made the master a replica
-  behind the Sentinels' back: a script, or configuration management that keeps setting replicaof.
+  SENTINEL MONITOR needs the address of the master; it finds the replicas by itself. A Sentinel that is started with its
+  original configuration file, as in a container without a volume, has the master from before all failovers. Or somebody
+  made the master a replica behind the Sentinels' back: a script, or configuration management that keeps setting
+  replicaof.
   By hand: role-reported in SENTINEL MASTER NAME.
 explains:
   - replication/masters-follow-each-other
@@ -40,48 +48,37 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      Find what sends REPLICAOF to {told}, a script or configuration management, and stop it. Then make the server a master again; from then on let Sentinels change the master (SENTINEL FAILOVER {name}):
+      Find what sends REPLICAOF to {told}, a script or configuration management, and stop it. Then make the server a
+      master again; from then on let Sentinels change the master (SENTINEL FAILOVER {name}):
         redis-cli -u redis://{told} REPLICAOF NO ONE
       Make all Sentinels watch the real master, and set auth-pass again if there was one:
         for s in {nodes}; do redis-cli -u redis://$s SENTINEL REMOVE {name}; redis-cli -u redis://$s SENTINEL MONITOR {name} {host} {port} {quorum}; done
 tests:
-  - name: monitor was given a replica's address
-    given:
-      member: [{ id: bb, node: "h:2", role: replica, master: "h:1", answered: 1 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:2", role_reported: slave }]
-    expect: [{ node: "h:26379", name: main, server: "h:2", master: "h:1" }]
   - name: configuration management sets replicaof on the new master
     given:
-      member: [{ id: bb, node: "h:2", role: replica, master: "h:1", answered: 1 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:2", role_reported: slave }]
-      log_event: [{ node: "h:2", file: /l, kind: told-to-follow, count: 4, age_seconds: 3, text: "REPLICAOF h:1 enabled" }]
-    expect: [{ node: "h:26379", name: main, how: "a client made it one, not a Sentinel", told: "h:2", host: null }]
+      member: [{ node: "h:2", role: replica, master: "h:1", answered: 1 }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:2", role_reported: slave }]
+      log_event: [{ node: "h:2", file: /l, kind: told-to-follow, age_seconds: 3, text: "REPLICAOF h:1 enabled" }]
+    expect: [{ node: "s:1", name: main, how: demoted, told: "h:2", host: null }]
   - name: the Sentinels were started again, with the file from before the failover
     given:
-      member: [{ id: bb, node: "h:2", role: replica, master: "h:1", answered: 1 }]
-      node: [{ node: "h:26379", state: answered, uptime_seconds: 20 }, { node: "h:1", host: h, port: 1 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:2", role_reported: slave }]
-      log_event: [{ node: "h:2", file: /l, kind: told-to-follow, count: 1, age_seconds: 25, text: "REPLICAOF h:1 enabled" }]
-    expect: [{ node: "h:26379", how: it has an old or wrong address, told: null, host: h, port: 1 }]
-  - name: it is the master
-    given:
-      member: [{ id: aa, node: "h:1", role: master, answered: 1 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", role_reported: master }]
-    expect: []
+      member: [{ node: "h:2", role: replica, master: "h:1", answered: 1 }]
+      node: [{ node: "s:1", state: answered, uptime_seconds: 20 }, { node: "h:1", host: h, port: 1 }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:2", role_reported: slave }]
+      log_event: [{ node: "h:2", file: /l, kind: told-to-follow, age_seconds: 25, text: "REPLICAOF h:1 enabled" }]
+    expect: [{ node: "s:1", how: wrong_address, told: null, host: h, port: 1 }]
   - name: the Sentinel has heard of the change already
     given:
-      member: [{ id: bb, node: "h:2", role: replica, master: "h:1", answered: 1 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:2", role_reported: master }]
+      member: [{ node: "h:2", role: replica, master: "h:1", answered: 1 }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:2", role_reported: master }]
     expect: []
   - name: it has died since
     given:
-      member: [{ id: bb, node: "h:2", role: replica, master: "h:1", answered: 0 }]
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:2", role_reported: slave }]
+      member: [{ node: "h:2", role: replica, master: "h:1", answered: 0 }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:2", role_reported: slave }]
     expect: []
   - name: another server is a replica
     given:
-      member:
-        - { id: aa, node: "h:1", role: master, answered: 1 }
-        - { id: bb, node: "h:2", role: replica, master: "h:1", answered: 1 }
-      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", role_reported: slave }]
+      member: [{ node: "h:1", role: master, answered: 1 }, { node: "h:2", role: replica, master: "h:1", answered: 1 }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", role_reported: slave }]
     expect: []

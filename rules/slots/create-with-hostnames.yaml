@@ -13,18 +13,16 @@ sql: |
 message: "CLUSTER MEET has failed on {node:node}, and it still knows no other node"
 impact: "the node is not in a cluster; redis-cli --cluster create waits forever for it to join"
 explain: |
-  CLUSTER MEET requires an IP address and a port. A host name is refused with "ERR Invalid node address specified", and so is a port out of
-  range. Names can be announced to clients (cluster-announce-hostname, since 7.0), but nodes meet by address.
+  CLUSTER MEET requires an IP address and a port. A host name is refused with "ERR Invalid node address specified", and
+  so is a port out of range. Names can be announced to clients (cluster-announce-hostname, since 7.0), but nodes meet by
+  address.
   By hand: INFO commandstats shows failed_calls of cluster|meet.
 explains: []
 evidence:
   - { source: "{node:node} INFO commandstats", text: "cluster|meet failed_calls={failed}" }
 falsepositives:
   - "The node has joined since then."
-references:
-  - "redis/redis#2410"
-  - "redis/redis#4015"
-  - "redis/redis#11148"
+references: ["redis/redis#2410", "redis/redis#4015", "redis/redis#11148"]
 fix:
   - advice: |
       Resolve the names first, and meet by address:

@@ -5,21 +5,20 @@ for: cluster
 key: [node]
 subjects: [node]
 sql: |
-  SELECT s.master AS node, n.keys AS keys, t.keys AS total, n.keys * 100 / t.keys AS percent, s.slot_count * 100 / 16384 AS slot_percent,
-    m.dataset_bytes AS dataset_bytes
+  SELECT s.master AS node, n.keys AS keys, t.keys AS total, n.keys * 100 / t.keys AS percent,
+    s.slot_count * 100 / 16384 AS slot_percent
   FROM shard AS s
   JOIN node AS n ON n.node = s.master
   JOIN (SELECT SUM(o.keys) AS keys, COUNT(o.keys) AS owners FROM node AS o JOIN shard AS p ON p.master = o.node) AS t
-  LEFT JOIN memory AS m ON m.node = s.master
-  -- Its share of the keys is twice its share of the slots, and there are enough keys for that to mean something. What keys
-  -- there are in all is only known where every owner has answered.
-  WHERE t.owners > 1 AND t.owners = (SELECT COUNT(*) FROM shard) AND t.keys >= 1000 AND n.keys * 16384 >= t.keys * s.slot_count * 2
-    AND n.keys * t.owners > t.keys
+  -- The total is known only if every owner has answered, and says little if it is small.
+  WHERE t.owners = (SELECT COUNT(*) FROM shard) AND t.keys >= 1000
+    -- Its share of the keys is twice its share of the slots, and above the mean.
+    AND n.keys * 16384 >= t.keys * s.slot_count * 2 AND n.keys * t.owners > t.keys
 message: "{node:node} holds {percent} % of all keys with {slot_percent} % of the slots"
 impact: "it fills up first, and resharding won't help while the keys share a slot"
 explain: |
-  Keys with the same hash tag, the part in braces, fall into one slot. That is what tags are for, but a tag that most keys have puts
-  most of the data on one master. Slots can be moved; one slot can't be split.
+  Keys with the same hash tag, the part in braces, fall into one slot. That is what tags are for, but a tag that most
+  keys have puts most of the data on one master. Slots can be moved; one slot can't be split.
   By hand: DBSIZE on each master; CLUSTER COUNTKEYSINSLOT for its slots finds the heavy one.
 explains:
   - memory/oom-noeviction
@@ -30,54 +29,38 @@ evidence:
 falsepositives:
   - "Fewer than a thousand keys."
   - "The slots themselves are uneven: that is slots-unbalanced."
-references:
-  - "redis/redis#2566"
+references: ["redis/redis#2566"]
 fix:
   - advice: |
-      Look at the hash tags in your key names, and give big groups finer tags. To find the slot (since 8.2 and Valkey 8):
+      Look at the hash tags in your key names, and give big groups finer tags. To find the slot (since 8.2 and Valkey
+      8):
         redis-cli -u redis://{node} CLUSTER SLOT-STATS ORDERBY KEY-COUNT LIMIT 5
 tests:
   - name: all keys have one tag
     given:
-      shard:
-        - { master: "h:9001", slot_count: 5461 }
-        - { master: "h:9002", slot_count: 10923 }
-      node:
-        - { node: "h:9001", keys: 2000 }
-        - { node: "h:9002", keys: 10 }
-        - { node: "h:9004", keys: 2000 }
+      shard: [{ master: "h:9001", slot_count: 5461 }, { master: "h:9002", slot_count: 10923 }]
+      node: [{ node: "h:9001", keys: 2000 }, { node: "h:9002", keys: 10 }, { node: "h:9004", keys: 2000 }]
     expect: [{ node: "h:9001", keys: 2000, total: 2010, percent: 99, slot_percent: 33 }]
   - name: even
     given:
-      shard:
-        - { master: "h:9001", slot_count: 8192 }
-        - { master: "h:9002", slot_count: 8192 }
-      node:
-        - { node: "h:9001", keys: 2000 }
-        - { node: "h:9002", keys: 1900 }
+      shard: [{ master: "h:9001", slot_count: 8192 }, { master: "h:9002", slot_count: 8192 }]
+      node: [{ node: "h:9001", keys: 2000 }, { node: "h:9002", keys: 1900 }]
     expect: []
   - name: a handful of keys
     given:
-      shard:
-        - { master: "h:9001", slot_count: 5461 }
-        - { master: "h:9002", slot_count: 10923 }
-      node:
-        - { node: "h:9001", keys: 90 }
-        - { node: "h:9002", keys: 0 }
+      shard: [{ master: "h:9001", slot_count: 5461 }, { master: "h:9002", slot_count: 10923 }]
+      node: [{ node: "h:9001", keys: 90 }, { node: "h:9002", keys: 0 }]
     expect: []
   - name: one owner, of some of the slots
     given:
       shard: [{ master: "h:9001", slot_count: 5461 }]
       node: [{ node: "h:9001", keys: 2000 }]
     expect: []
-  - name: some owners were not asked to the end
+  - name: the keys of one owner were not counted
     given:
       shard:
         - { master: "h:9001", slot_count: 100 }
         - { master: "h:9002", slot_count: 100 }
         - { master: "h:9003", slot_count: 16184 }
-      node:
-        - { node: "h:9001", keys: 2000 }
-        - { node: "h:9002", keys: 2000 }
-        - { node: "h:9003", keys: null }
+      node: [{ node: "h:9001", keys: 2000 }, { node: "h:9002", keys: 2000 }, { node: "h:9003", keys: null }]
     expect: []

@@ -5,20 +5,23 @@ key: [node, slots]
 subjects: { node: node, slots: slots }
 confirm: 2s
 sql: |
-  SELECT k.node AS node, k.slots AS slots, k.slot_count AS slot_count, k.keys AS keys, k.owner AS owner, w.host AS owner_host,
-    w.port AS owner_port
+  SELECT k.node AS node, k.slots AS slots, k.slot_count AS slot_count, k.keys AS keys, k.owner AS owner,
+    w.host AS owner_host, w.port AS owner_port
   FROM stray_keys AS k
   LEFT JOIN node AS w ON w.node = k.owner
   WHERE k.importing = 0 AND k.keys > 0
-    -- Slots that it has dropped, or that nobody owns, are findings of their own, and the keys are at home there.
+    -- Slots that it has dropped, or that nobody owns, are findings of their own, and the keys belong there.
     AND NOT EXISTS (SELECT 1 FROM slot_disowned AS d WHERE d.node = k.node)
     AND NOT EXISTS (SELECT 1 FROM slot_gap AS g WHERE g.owner = k.node)
-    -- Hidden keys may be those of a slot that is on its way.
-    AND NOT (k.hidden IS 1 AND EXISTS (SELECT 1 FROM open_slot AS o WHERE o.direction = 'migrating' AND o.partner_open IS NOT 1))
+    -- Hidden keys may be those of a slot that is being migrated.
+    AND NOT (k.hidden IS 1
+      AND EXISTS (SELECT 1 FROM open_slot AS o WHERE o.direction = 'migrating' AND o.partner_open IS NOT 1))
 message: "{node:node} holds {keys:plural(key)} of slots that belong to others: {slots:slots}"
-impact: "clients can't reach these keys, they use memory, and they would come back as stale values if the slot ever returned"
+impact: >-
+  clients can't reach these keys, they use memory, and they would come back as stale values if the slot ever returned
 explain: |
-  A reshard that was interrupted, or a slot that was given away by SETSLOT NODE while it still held keys, leaves keys behind.
+  A reshard that was interrupted, or a slot that was given away by SETSLOT NODE while it still held keys, leaves keys
+  behind.
   Nobody is redirected to them. The owner may have newer keys with the same names.
   redis-cli --cluster check passes; only --cluster-search-multiple-owners looks for this.
   By hand: CLUSTER COUNTKEYSINSLOT for a slot that the node does not own.
@@ -28,10 +31,7 @@ evidence:
   - { source: "owner of these slots", text: "{owner}" }
 falsepositives:
   - "The slot is being imported now."
-references:
-  - "valkey-io/valkey#539"
-  - "redis/redis#11589"
-  - "redis/redis#115"
+references: ["valkey-io/valkey#539", "redis/redis#11589", "redis/redis#115"]
 fix:
   - title: "move the keys to the owners of their slots"
     risk: disruptive
@@ -51,8 +51,7 @@ tests:
       node: [{ node: "h:9001", host: h, port: 9001 }]
     expect: [{ node: "h:9002", slots: "42", keys: 3, owner: "h:9001", owner_port: 9001 }]
   - name: being imported
-    given:
-      stray_keys: [{ node: "h:9002", slots: "42", slot_count: 1, keys: 3, owner: "h:9001", importing: 1 }]
+    given: { stray_keys: [{ node: "h:9002", slots: "42", slot_count: 1, keys: 3, owner: "h:9001", importing: 1 }] }
     expect: []
   - name: the owner itself dropped the slot
     given:

@@ -14,16 +14,15 @@ sql: |
 message: "{node:node} is importing {slots:plural(slot)}, but reports cluster_state:fail itself"
 impact: "clients that are sent there (ASK) get CLUSTERDOWN"
 explain: |
-  A node that has just joined, or has just started, reports fail until it has heard from a majority of masters for a while. A
-  reshard that begins at once sends clients to it too early.
+  A node that has just joined, or has just started, reports fail until it has heard from a majority of masters for a
+  while. A reshard that begins at once sends clients to it too early.
   By hand: CLUSTER INFO on the target.
 explains: []
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "cluster_state:{state}, {slots_assigned} slots assigned" }
 falsepositives:
   - "The whole cluster is down: then the cause is elsewhere."
-references:
-  - "redis/redis#3774"
+references: ["redis/redis#3774"]
 fix:
   - advice: |
       Wait until the target reports cluster_state:ok, then continue the move:
@@ -32,21 +31,15 @@ tests:
   - name: the target has just joined
     given:
       open_slot: [{ node: "h:9007", slot: 42, direction: importing }]
-      cluster_info:
-        - { node: "h:9007", state: fail, slots_assigned: 16384 }
-        - { node: "h:9001", state: ok }
+      cluster_info: [{ node: "h:9007", state: fail, slots_assigned: 16384 }, { node: "h:9001", state: ok }]
     expect: [{ node: "h:9007", slots: 1, slot: 42 }]
   - name: the target is ready
     given:
       open_slot: [{ node: "h:9007", slot: 42, direction: importing }]
-      cluster_info:
-        - { node: "h:9007", state: ok }
-        - { node: "h:9001", state: ok }
+      cluster_info: [{ node: "h:9007", state: ok }, { node: "h:9001", state: ok }]
     expect: []
   - name: the whole cluster is down
     given:
       open_slot: [{ node: "h:9007", slot: 42, direction: importing }]
-      cluster_info:
-        - { node: "h:9007", state: fail }
-        - { node: "h:9001", state: fail }
+      cluster_info: [{ node: "h:9007", state: fail }, { node: "h:9001", state: fail }]
     expect: []

@@ -1,11 +1,8 @@
 tests:
-  - name: "a restore of ten seconds, but slow_entry.node is h:9999"
+  - name: its own node timeout is long enough, and the other entry is a large request
     given:
-      slow_entry: [{ node: "h:9999", kind: slow, command: restore, duration_us: 10000000, age_seconds: 60 }]
-      node: [{ node: "h:9001", node_timeout_ms: 15000 }]
-    expect: []
-  - name: a restore of ten seconds, but slow_entry.kind is large-request
-    given:
-      slow_entry: [{ node: "h:9001", kind: large-request, command: restore, duration_us: 10000000, age_seconds: 60 }]
-      node: [{ node: "h:9001", node_timeout_ms: 15000 }]
+      slow_entry:
+        - { node: "h:1", kind: slow, command: restore, duration_us: 10000000, age_seconds: 60 }
+        - { node: "h:2", kind: large-request, command: restore, duration_us: 10000000, age_seconds: 60 }
+      node: [{ node: "h:1", node_timeout_ms: 60000 }, { node: "h:2", node_timeout_ms: 15000 }]
     expect: []

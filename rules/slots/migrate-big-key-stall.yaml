@@ -5,30 +5,29 @@ for: cluster
 key: [node, command]
 subjects: [node]
 sql: |
-  SELECT s.node AS node, s.command AS command, MAX(s.duration_us) / 1000 AS longest_ms, COUNT(*) AS count, MIN(s.age_seconds) AS age_seconds,
-    n.node_timeout_ms AS timeout_ms
+  SELECT s.node AS node, s.command AS command, MAX(s.duration_us) / 1000 AS longest_ms, COUNT(*) AS count,
+    MIN(s.age_seconds) AS age_seconds, n.node_timeout_ms AS timeout_ms
   FROM slow_entry AS s
   JOIN node AS n ON n.node = s.node
   WHERE s.kind = 'slow' AND s.command IN ('migrate', 'restore', 'restore-asking', 'dump')
     -- Half of the node timeout: the others begin to suspect the node then.
     AND s.duration_us / 1000 * 2 > n.node_timeout_ms AND s.age_seconds < 86400
   GROUP BY s.node, s.command
-message: "{node:node} was busy with one {command} for {longest_ms:number} ms; its node timeout is {timeout_ms:number} ms"
+message: >-
+  {node:node} was busy with one {command} for {longest_ms:number} ms; its node timeout is {timeout_ms:number} ms
 impact: "a node that is unresponsive for that long is marked fail, causing a failover in the middle of a reshard"
 explain: |
-  A key is moved as a whole: the source serializes it, the target restores it, and both block meanwhile. With millions of
-  members in one key that takes seconds. MIGRATE gives up after its own timeout (60 s in redis-cli, less with --cluster-timeout), and
-  the key may then exist on both sides.
+  A key is moved as a whole: the source serializes it, the target restores it, and both block meanwhile. With millions
+  of members in one key that takes seconds. MIGRATE gives up after its own timeout (60 s in redis-cli, less with
+  --cluster-timeout), and the key may then exist on both sides.
   By hand: SLOWLOG GET on both nodes of a reshard, and MEMORY USAGE of big keys.
 explains: []
 evidence:
-  - { source: "{node:node} SLOWLOG", text: "{command}, {count} times, the longest {longest_ms} ms, the last {age_seconds:duration} ago" }
+  - { source: "{node:node} SLOWLOG",
+      text: "{command}, {count} times, the longest {longest_ms} ms, the last {age_seconds:duration} ago" }
 falsepositives:
   - "More than a day ago."
-references:
-  - "redis/redis#3396"
-  - "redis/redis#6999"
-  - "redis/redis#13122"
+references: ["redis/redis#3396", "redis/redis#6999", "redis/redis#13122"]
 fix:
   - advice: |
       Before the reshard continues, raise the node timeout on all nodes for its duration, and the migration timeout:

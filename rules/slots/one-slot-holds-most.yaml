@@ -2,19 +2,27 @@ title: One slot holds most keys of a master
 severity: warning
 applies: ">=3.0"
 for: cluster
-key: [node]
+key: [node, slot]
 subjects: [node]
+parameters:
+  requests: { default: 1000, unit: "requests", meaning: "fewer of them say nothing about a share" }
+  rate: { default: 1000, unit: "requests/s", meaning: "what burdens no node, whatever its share" }
+  percent: { default: 25, unit: "%", meaning: "share of one tag from which it counts as too common" }
 sql: |
-  SELECT c.node AS node, c.fullest_slot AS slot, c.fullest_keys AS slot_keys, c.keys AS keys, c.fullest_keys * 100 / c.keys AS percent
+  SELECT c.node AS node, c.fullest_slot AS slot, c.fullest_keys AS slot_keys, c.keys AS keys,
+    c.fullest_keys * 100 / c.keys AS percent
   FROM key_census AS c
   WHERE c.keys >= 1000 AND c.fullest_keys * 2 > c.keys AND c.owned_slots >= 10
-    -- Where each master has such a slot somebody meant it so, as redis-benchmark does.
-    AND (SELECT COUNT(*) FROM key_census AS o WHERE o.keys >= 1000 AND o.fullest_keys * 2 > o.keys) * 2 <= (SELECT COUNT(*) FROM shard)
+    -- Where each master has such a slot it is intended, as with redis-benchmark.
+    AND (SELECT COUNT(*) FROM key_census AS o WHERE o.keys >= 1000 AND o.fullest_keys * 2 > o.keys) * 2
+      <= (SELECT COUNT(*) FROM shard)
 message: "slot {slot} has {percent} % of all keys of {node:node} ({slot_keys:number}): their names share one hash tag"
 impact: "a slot can't be split: neither more shards nor a reshard takes load or memory off this node"
 explain: |
-  Only the text between the first braces of a name decides the slot, so keys with the same tag always stay together. Hash
-  tags are for a few keys that must change together, one user's for example. A tag that all keys have turns the cluster into one server.
+  Only the text between the first braces of a name decides the slot, so keys with the same tag always stay together.
+  Hash tags are for a few keys that must change together, one user's for example. A tag that all keys have turns the
+  cluster into one server.
+  In a capture, nearly every request for the slot has a tag; key names are not kept.
   By hand: CLUSTER KEYSLOT for some keys; CLUSTER COUNTKEYSINSLOT.
 explains:
   - slots/data-unbalanced
@@ -25,21 +33,48 @@ explains:
   - clients/hot-key-or-slot
   - clients/cpu-saturated
   - clients/hot-node
+replaces: [traffic/hash-tag]
 evidence:
   - { source: "{node:node} CLUSTER COUNTKEYSINSLOT {slot}", text: "{slot_keys:number} of {keys:number}" }
 falsepositives:
   - "One tag for each master, as redis-benchmark --cluster uses: then no master stands out."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
+  - "A hot key without a tag: hot-slot covers it."
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
   - advice: |
       Sample some of the names, then give big groups finer tags, for example one for each user:
         redis-cli -u redis://{node} CLUSTER GETKEYSINSLOT {slot} 10
       Until then only more memory for this node, or fewer keys, helps.
+cases:
+  capture:
+    title: One hash tag holds most of the requested keys
+    subjects: { slots: slots, node: node }
+    sql: |
+      SELECT s.slot AS slot, CAST(s.slot AS TEXT) AS slots, MIN(s.node) AS node, SUM(s.tagged) AS requests,
+        SUM(s.tagged) * 100 / t.total AS percent
+      FROM traffic_slot AS s
+      JOIN (SELECT SUM(reads + writes) AS total FROM traffic_slot) AS t
+      LEFT JOIN (SELECT DISTINCT e.node AS node FROM traffic_error AS e WHERE e.code = 'OOM') AS filled
+        ON filled.node = s.node
+      WHERE t.total >= :requests OR filled.node IS NOT NULL
+      GROUP BY s.slot
+      -- Nearly all of the slot: two tags, or a tag and a key without one, meet in a slot by chance only.
+      HAVING SUM(s.tagged) * 100 >= t.total * :percent AND SUM(s.tagged) * 10 >= SUM(s.reads + s.writes) * 9
+        -- A low rate does no harm, unless the node is full or the other masters get next to nothing.
+        AND (MAX(filled.node) IS NOT NULL OR SUM(s.tagged) * 10 >= t.total * 8
+          OR SUM(s.tagged) >= :rate * COALESCE((SELECT MAX(c.last_s) FROM traffic_command AS c), 0))
+    message: >-
+      {percent} % of all requests with a key are for keys with a hash tag in slot {slot} of {node:node}:
+      {requests:plural(request)}
+    explains: [traffic/hot-slot, traffic/hot-node, traffic/out-of-memory, traffic/memory-filled]
+    evidence:
+      - { source: "{node:node}",
+          text: "{requests:plural(request)} for keys with a tag in slot {slot}, {percent} % of all" }
 tests:
   - name: all keys have one tag
     given:
-      key_census: [{ node: "h:1", keys: 74299, owned_keys: 74299, owned_slots: 5461, fullest_slot: 7, fullest_keys: 74290 }]
+      key_census:
+        - { node: "h:1", keys: 74299, owned_keys: 74299, owned_slots: 5461, fullest_slot: 7, fullest_keys: 74290 }
       shard: [{ master: "h:1" }, { master: "h:2" }, { master: "h:3" }]
     expect: [{ node: "h:1", slot: 7, percent: 99 }]
   - name: a tag for each master
@@ -52,5 +87,9 @@ tests:
   - name: spread evenly
     given:
       shard: [{ master: "h:1" }, { master: "h:2" }, { master: "h:3" }]
-      key_census: [{ node: "h:1", keys: 74299, owned_keys: 74299, owned_slots: 5461, fullest_slot: 7, fullest_keys: 30 }]
+      key_census:
+        - { node: "h:1", keys: 74299, owned_keys: 74299, owned_slots: 5461, fullest_slot: 7, fullest_keys: 30 }
     expect: []
+  - name: in a capture, a tag for everything
+    given: { traffic_slot: [{ node: "h1:7001", slot: 5, reads: 900, writes: 100, tagged: 1000 }] }
+    expect: [{ case: capture, slot: 5, node: "h1:7001", requests: 1000, percent: 100 }]

@@ -1,38 +1,14 @@
 tests:
-  - name: the cluster stops, as it should by default, but cluster_info.state is ok
+  - name: nodes that report fail, only suspect a master, or require full coverage and have not noticed yet
     given:
-      cluster_info: [{ node: "h:9001", state: ok, slots_ok: 16383, slots_pfail: 0, size: 3 }]
-      config: [{ node: "h:9001", name: cluster-require-full-coverage, value: "yes", origin: live }]
+      cluster_info:
+        - { node: "h:1", state: fail, slots_ok: 5461, slots_pfail: 0, size: 3 }
+        - { node: "h:2", state: ok, slots_ok: 10923, slots_pfail: 5461, size: 3 }
+        - { node: "h:3", state: ok, slots_ok: 16383, slots_pfail: 0, size: 3 }
+      config:
+        - { node: "h:1", name: cluster-require-full-coverage, value: "no", origin: live }
+        - { node: "h:2", name: cluster-require-full-coverage, value: "no", origin: live }
+        - { node: "h:3", name: cluster-require-full-coverage, value: "yes", origin: live }
+        - { node: "h:3", name: cluster-require-full-coverage, value: "no", origin: /redis.conf }
+        - { node: "h:3", name: appendonly, value: "no", origin: live }
     expect: []
-  - name: the cluster stops, as it should by default, but config.value is no
-    given:
-      cluster_info: [{ node: "h:9001", state: fail, slots_ok: 16383, slots_pfail: 0, size: 3 }]
-      config: [{ node: "h:9001", name: cluster-require-full-coverage, value: "no", origin: live }]
-    expect: []
-  - name: one slot is missing, but cluster_info.slots_pfail is 1
-    given:
-      cluster_info:
-        - { node: "h:9001", state: ok, slots_ok: 16383, slots_pfail: 1, size: 3 }
-        - { node: "h:9002", state: ok, slots_ok: 16383, slots_pfail: 0, size: 3 }
-      config:
-        - { node: "h:9001", name: cluster-require-full-coverage, value: "no", origin: live }
-        - { node: "h:9002", name: cluster-require-full-coverage, value: "no", origin: live }
-    expect: [{ nodes: 1, slots_ok: 16383, missing: 1, node: "h:9002" }]
-  - name: one slot is missing, but config.name is bind
-    given:
-      cluster_info:
-        - { node: "h:9001", state: ok, slots_ok: 16383, slots_pfail: 0, size: 3 }
-        - { node: "h:9002", state: ok, slots_ok: 16383, slots_pfail: 0, size: 3 }
-      config:
-        - { node: "h:9001", name: bind, value: "no", origin: live }
-        - { node: "h:9002", name: cluster-require-full-coverage, value: "no", origin: live }
-    expect: [{ nodes: 1, slots_ok: 16383, missing: 1, node: "h:9002" }]
-  - name: one slot is missing, but config.origin is cluster-require-full-coverage
-    given:
-      cluster_info:
-        - { node: "h:9001", state: ok, slots_ok: 16383, slots_pfail: 0, size: 3 }
-        - { node: "h:9002", state: ok, slots_ok: 16383, slots_pfail: 0, size: 3 }
-      config:
-        - { node: "h:9001", name: cluster-require-full-coverage, value: "no", origin: cluster-require-full-coverage }
-        - { node: "h:9002", name: cluster-require-full-coverage, value: "no", origin: live }
-    expect: [{ nodes: 1, slots_ok: 16383, missing: 1, node: "h:9002" }]

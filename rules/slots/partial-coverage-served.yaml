@@ -7,13 +7,14 @@ confirm: 2s
 sql: |
   SELECT COUNT(*) AS nodes, MIN(i.slots_ok) AS slots_ok, 16384 - MIN(i.slots_ok) AS missing, MIN(i.node) AS node
   FROM cluster_info AS i
-  JOIN config AS c ON c.node = i.node AND c.origin = 'live' AND c.name = 'cluster-require-full-coverage' AND c.value = 'no'
-  WHERE i.state = 'ok' AND i.slots_ok < 16384 AND i.size > 0 AND i.slots_pfail = 0
+  JOIN config AS c ON c.node = i.node AND c.origin = 'live' AND c.name = 'cluster-require-full-coverage'
+  WHERE c.value = 'no' AND i.state = 'ok' AND i.slots_ok < 16384 AND i.size > 0 AND i.slots_pfail = 0
   HAVING COUNT(*) > 0
 message: "{nodes:plural(node reports|nodes report)} cluster_state:ok with {slots_ok} of 16384 slots"
 impact: "monitoring that looks at cluster_state sees nothing; clients get errors for the keys of {missing:plural(slot)}"
 explain: |
-  cluster-require-full-coverage no means that nodes keep serving what they have while other slots are down. That is often right:
+  cluster-require-full-coverage no means that nodes keep serving what they have while other slots are down. That is
+  often right:
   most of the data stays available. But cluster_state is ok then, whatever is missing, so the missing slots have to be
   monitored separately: cluster_slots_ok in CLUSTER INFO.
 explains:
@@ -22,10 +23,8 @@ evidence:
   - { source: "{node:node} CLUSTER INFO", text: "cluster_state:ok, cluster_slots_ok:{slots_ok}" }
   - { node: node, config: cluster-require-full-coverage }
 falsepositives:
-  - "All slots are served."
   - "A failover is running (slots of a master that is only suspected)."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
   - advice: |
       Bring back the missing slots: see the finding about slots without an owner, or about a shard that is down. Watch

@@ -6,15 +6,15 @@ key: [node]
 subjects: [node]
 confirm: 2s
 sql: |
-  SELECT n.node AS node, n.slots_owned AS slots_owned, n.keys AS keys,
-    (SELECT COUNT(*) FROM node AS o WHERE o.state = 'answered' AND o.known_nodes = 1) AS lonely
+  SELECT n.node AS node, n.slots_owned AS slots_owned, n.keys AS keys
   FROM node AS n
   WHERE n.state = 'answered' AND n.known_nodes = 1 AND n.slots_owned BETWEEN 1 AND 16383
 message: "{node:node} knows no other node, but claims {slots_owned:plural(slot)}"
 impact: "creating a cluster with it, or adding it to one, fails: slot is already busy, or the node is not empty"
 explain: |
-  CLUSTER ADDSLOTS was run on it by hand, an earlier attempt to create a cluster was interrupted, or it started with an old nodes.conf or
-  dump: a node that finds keys in its data claims their slots. redis-cli --cluster create refuses such a node.
+  CLUSTER ADDSLOTS was run on it by hand, an earlier attempt to create a cluster was interrupted, or it started with an
+  old nodes.conf or dump: a node that finds keys in its data claims their slots. redis-cli --cluster create refuses such
+  a node.
   By hand: CLUSTER INFO says cluster_known_nodes:1 and cluster_slots_assigned above 0.
 explains:
   - slots/slot-multiple-owners
@@ -24,11 +24,7 @@ evidence:
 falsepositives:
   - "A cluster of one node that owns all 16384 slots is complete."
   - "A script is assigning slots right now."
-references:
-  - "redis/redis#1952"
-  - "redis/redis#1085"
-  - "redis/redis#3154"
-  - "redis/redis#3904"
+references: ["redis/redis#1952", "redis/redis#1085", "redis/redis#3154", "redis/redis#3904"]
 fix:
   - title: "clear its leftover slots"
     risk: disruptive
@@ -36,20 +32,19 @@ fix:
   - advice: |
       Does it hold data that is needed ({keys} keys)? Save it first. To clear an empty node:
         redis-cli -u redis://{node} CLUSTER RESET HARD
-      This fails as long as there are keys. FLUSHALL removes them for good, and from every replica that still follows this node. If the
-      node was a member that lost its nodes.conf, its replica must take over first: CLUSTER FAILOVER FORCE, sent to the replica.
+      This fails as long as there are keys. FLUSHALL removes them for good, and from every replica that still follows
+      this node. If the node was a member that lost its nodes.conf, its replica must take over first: CLUSTER FAILOVER
+      FORCE, sent to the replica.
 tests:
   - name: left from an attempt
     given:
       node:
         - { node: "h:9001", state: answered, known_nodes: 1, slots_owned: 5461, keys: 0 }
         - { node: "h:9002", state: answered, known_nodes: 1, slots_owned: 0 }
-    expect: [{ node: "h:9001", slots_owned: 5461, lonely: 2 }]
+    expect: [{ node: "h:9001", slots_owned: 5461 }]
   - name: a cluster of one
-    given:
-      node: [{ node: "h:9001", state: answered, known_nodes: 1, slots_owned: 16384 }]
+    given: { node: [{ node: "h:9001", state: answered, known_nodes: 1, slots_owned: 16384 }] }
     expect: []
   - name: a member of a cluster
-    given:
-      node: [{ node: "h:9001", state: answered, known_nodes: 6, slots_owned: 5461 }]
+    given: { node: [{ node: "h:9001", state: answered, known_nodes: 6, slots_owned: 5461 }] }
     expect: []

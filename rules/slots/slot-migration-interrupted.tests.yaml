@@ -1,28 +1,20 @@
 tests:
-  - name: both halves open, but open_slot.keys_here is unknown
+  - name: a replica repeats the open slot, and errors, ASKING and renamed commands are unrelated
     given:
       open_slot:
-        - { node: "h:9001", slot: 42, direction: migrating, peer_id: bb, peer: "h:9002", partner_open: 1, keys_here: ~, keys_there: 7 }
-        - { node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", partner_open: 1, keys_here: 7, keys_there: 5 }
-      node:
-        - { node: "h:9001", id: aa, role: master, host: h, port: 9001 }
-        - { node: "h:9002", id: bb, role: master, host: h, port: 9002 }
-    expect: []
-  - name: both halves open, but open_slot.keys_there is unknown
+        - { node: "h:1", slot: 42, direction: migrating, peer: "h:2", partner_open: 1, keys_here: 5, keys_there: 7 }
+        - { node: "h:4", slot: 42, direction: migrating, peer: "h:2", partner_open: 1, keys_here: 5, keys_there: 7 }
+      node: [{ node: "h:1", role: master }, { node: "h:4", role: replica }]
+      missing_command: [{ node: "h:1", command: flushall }, { node: "h:3", command: migrate }]
+      rate:
+        - { node: "h:1", name: errorstat_MOVED, difference: 9 }
+        - { node: "h:3", name: errorstat_TRYAGAIN, difference: 9 }
+      command_stat: [{ node: "h:3", command: asking, calls: 9 }]
+    expect: [{ node: "h:1", keys_there: 7, severity: null, case: null }]
+  - name: the keys could be counted on one side only
     given:
       open_slot:
-        - { node: "h:9001", slot: 42, direction: migrating, peer_id: bb, peer: "h:9002", partner_open: 1, keys_here: 5, keys_there: ~ }
-        - { node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", partner_open: 1, keys_here: 7, keys_there: 5 }
-      node:
-        - { node: "h:9001", id: aa, role: master, host: h, port: 9001 }
-        - { node: "h:9002", id: bb, role: master, host: h, port: 9002 }
-    expect: []
-  - name: both halves open, but node.role is replica
-    given:
-      open_slot:
-        - { node: "h:9001", slot: 42, direction: migrating, peer_id: bb, peer: "h:9002", partner_open: 1, keys_here: 5, keys_there: 7 }
-        - { node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", partner_open: 1, keys_here: 7, keys_there: 5 }
-      node:
-        - { node: "h:9001", id: aa, role: replica, host: h, port: 9001 }
-        - { node: "h:9002", id: bb, role: master, host: h, port: 9002 }
+        - { node: "h:1", slot: 42, direction: migrating, partner_open: 1, keys_here: 5 }
+        - { node: "h:1", slot: 43, direction: migrating, partner_open: 1, keys_there: 5 }
+      node: [{ node: "h:1", role: master }]
     expect: []

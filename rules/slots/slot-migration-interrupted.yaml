@@ -9,21 +9,21 @@ sql: |
     -- Redirected clients create keys at the target, whether or not anything moves.
     IIF(a.calls > 0, NULL, o.keys_there) AS keys_there, o.keys_there AS target_keys,
     s.id AS node_id, p.host AS peer_host, p.port AS peer_port, IIF(t.difference > 0, 'error', NULL) AS severity,
-    CASE WHEN c.node IS NULL THEN '' ELSE ': MIGRATE is disabled there (rename-command)' END AS why
+    IIF(c.node IS NULL, NULL, 'migrate_disabled') AS "case"
   FROM open_slot AS o
   JOIN node AS s ON s.node = o.node AND s.role = 'master'
   LEFT JOIN missing_command AS c ON c.node = o.node AND c.command = 'migrate'
   LEFT JOIN rate AS t ON t.node = o.node AND t.name = 'errorstat_TRYAGAIN'
   LEFT JOIN command_stat AS a ON a.node = o.peer AND a.command = 'asking'
   LEFT JOIN node AS p ON p.node = o.peer
-  -- The numbers of keys are part of the identity: a move that goes on is another row at the second look.
+  -- The key counts are part of the key: a move that continues is another finding in the second scan.
   WHERE o.direction = 'migrating' AND o.partner_open = 1 AND o.keys_here IS NOT NULL AND o.keys_there IS NOT NULL
-message: "slot {slot} is migrating from {node:node} to {peer:node}, but no keys are moving{why}"
+message: "slot {slot} is migrating from {node:node} to {peer:node}, but no keys are moving"
 impact: "clients pay a second round trip for its keys (ASK), and multi-key commands on it fail with TRYAGAIN"
 explain: |
-  Both halves of a move are open: the source is migrating, the target is importing. During a reshard that is normal, and keys flow
-  from one to the other. Here the key counts on both sides were the same two seconds later: whoever moved them is
-  gone, or is busy with one very big key.
+  Both halves of a move are open: the source is migrating, the target is importing. During a reshard that is normal, and
+  keys flow from one to the other. Here the key counts on both sides were the same two seconds later: whoever moved them
+  is gone, or is busy with one very big key.
   By hand: CLUSTER COUNTKEYSINSLOT on both sides, twice.
 explains:
   - clients/ask-tryagain-storm
@@ -33,17 +33,14 @@ evidence:
 falsepositives:
   - "A reshard is running: the numbers change between samples."
   - "A very big key is in transit, which takes seconds."
-references:
-  - "redis/redis#1616"
-  - "redis/redis#3796"
-  - "redis/redis#5528"
+references: ["redis/redis#1616", "redis/redis#3796", "redis/redis#5528"]
 fix:
   - title: "finish the move: the remaining keys, then the slot itself"
     risk: disruptive
     procedure: finish-move
   - advice: |
-      Is a reshard still running somewhere? If not, finish the move. List the remaining keys, move them, then tell both sides, the
-      target first:
+      Is a reshard still running somewhere? If not, finish the move. List the remaining keys, move them, then tell both
+      sides, the target first:
         redis-cli -u redis://{node} CLUSTER GETKEYSINSLOT {slot} 100
         redis-cli -u redis://{node} MIGRATE {peer_host} {peer_port} "" 0 5000 KEYS KEY1 KEY2 …
         redis-cli -u redis://{peer} CLUSTER SETSLOT {slot} NODE {peer_id}
@@ -51,19 +48,28 @@ fix:
       Or undo it; the {target_keys} keys on the target must move back first:
         redis-cli -u redis://{peer} CLUSTER SETSLOT {slot} STABLE
         redis-cli -u redis://{node} CLUSTER SETSLOT {slot} STABLE
+cases:
+  migrate_disabled:
+    message: >-
+      slot {slot} is migrating from {node:node} to {peer:node}, but no keys are moving: MIGRATE is disabled there
+      (rename-command)
 tests:
   - name: both halves open
     given:
       open_slot:
-        - { node: "h:9001", slot: 42, direction: migrating, peer_id: bb, peer: "h:9002", partner_open: 1, keys_here: 5, keys_there: 7 }
-        - { node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", partner_open: 1, keys_here: 7, keys_there: 5 }
+        - { node: "h:9001", slot: 42, direction: migrating, peer_id: bb, peer: "h:9002", partner_open: 1, keys_here: 5,
+            keys_there: 7 }
+        - { node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", partner_open: 1, keys_here: 7,
+            keys_there: 5 }
       node:
         - { node: "h:9001", id: aa, role: master, host: h, port: 9001 }
         - { node: "h:9002", id: bb, role: master, host: h, port: 9002 }
     expect: [{ node: "h:9001", slot: 42, keys_here: 5, keys_there: 7, peer_port: 9002 }]
   - name: one half only, which is another finding
     given:
-      open_slot: [{ node: "h:9001", slot: 42, direction: migrating, peer_id: bb, peer: "h:9002", partner_open: 0, keys_here: 5, keys_there: 0 }]
+      open_slot:
+        - { node: "h:9001", slot: 42, direction: migrating, peer_id: bb, peer: "h:9002", partner_open: 0, keys_here: 5,
+            keys_there: 0 }
       node: [{ node: "h:9001", id: aa, role: master }]
     expect: []
   - name: the keys could not be counted
@@ -71,3 +77,9 @@ tests:
       open_slot: [{ node: "h:9001", slot: 42, direction: migrating, peer_id: bb, peer: "h:9002", partner_open: 1 }]
       node: [{ node: "h:9001", id: aa, role: master }]
     expect: []
+  - name: MIGRATE was renamed on the source
+    given:
+      open_slot: [{ node: "h:9001", slot: 42, direction: migrating, partner_open: 1, keys_here: 5, keys_there: 0 }]
+      node: [{ node: "h:9001", role: master }]
+      missing_command: [{ node: "h:9001", command: migrate }]
+    expect: [{ case: migrate_disabled }]

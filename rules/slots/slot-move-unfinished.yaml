@@ -5,18 +5,21 @@ key: [node, slot]
 subjects: { node: node, slots: slots }
 confirm: 2s
 sql: |
-  SELECT o.node AS node, o.slot AS slot, CAST(o.slot AS TEXT) AS slots, o.peer AS peer, n.id AS node_id, o.peer_id AS peer_id,
-    o.keys_here AS keys_here, o.keys_there AS keys_there
+  SELECT o.node AS node, o.slot AS slot, CAST(o.slot AS TEXT) AS slots, o.peer AS peer, n.id AS node_id,
+    o.peer_id AS peer_id, o.keys_here AS keys_here, o.keys_there AS keys_there
   FROM open_slot AS o
   JOIN node AS n ON n.node = o.node AND n.role = 'master'
   -- The source has let it go already, and the target was never told that it is its own.
   WHERE o.handed_over = 1 AND o.partner_open = 0 AND o.owner IS NULL
-message: "slot {slot} has no owner: its move from {peer:node} to {node:node} stopped before the target was told to own it"
-impact: "clients are redirected in a loop between the two: {peer:node} redirects to {node:node}, which still considers the other the owner"
+message: >-
+  slot {slot} has no owner: its move from {peer:node} to {node:node} stopped before the target was told to own it
+impact: >-
+  clients are redirected in a loop between the two: {peer:node} redirects to {node:node}, which still considers the
+  other the owner
 explain: |
-  The last step of moving a slot is CLUSTER SETSLOT with NODE and the id of the new owner, given to the target first, then to the
-  source. The target takes the slot with a new epoch, and that is what all others hear. Here only the source got the command: it has
-  dropped the slot, and nobody claims it.
+  The last step of moving a slot is CLUSTER SETSLOT with NODE and the id of the new owner, given to the target first,
+  then to the source. The target takes the slot with a new epoch, and that is what all others hear. Here only the source
+  got the command: it has dropped the slot, and nobody claims it.
   By hand: the target still shows the slot as importing, the source doesn't show it at all.
 explains:
   - slots/slot-owner-dropped
@@ -34,8 +37,7 @@ evidence:
   - { source: "CLUSTER COUNTKEYSINSLOT {slot}", text: "{keys_here} on {node}, {keys_there} on {peer}" }
 falsepositives:
   - "A reshard is at this very step: the second sample finds the slot with its new owner."
-references:
-  - "https://redis.io/docs/latest/commands/cluster-setslot/"
+references: ["https://redis.io/docs/latest/commands/cluster-setslot/"]
 fix:
   - title: "assign slot {slot} to {node}"
     risk: disruptive
@@ -45,21 +47,29 @@ fix:
 tests:
   - name: only the source got the last command
     given:
-      open_slot: [{ node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", partner_open: 0, handed_over: 1, keys_here: 20, keys_there: 0 }]
+      open_slot:
+        - { node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", partner_open: 0,
+            handed_over: 1, keys_here: 20, keys_there: 0 }
       node: [{ node: "h:9001", id: aa, role: master }, { node: "h:9002", id: bb, role: master }]
     expect: [{ node: "h:9002", slot: 42, peer: "h:9001", node_id: bb }]
   - name: the source has it still
     given:
-      open_slot: [{ node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", partner_open: 0, handed_over: 0, owner: "h:9001" }]
+      open_slot:
+        - { node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", partner_open: 0,
+            handed_over: 0, owner: "h:9001" }
       node: [{ node: "h:9001", id: aa, role: master }, { node: "h:9002", id: bb, role: master }]
     expect: []
   - name: the source moves keys
     given:
-      open_slot: [{ node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", partner_open: 1, handed_over: 1 }]
+      open_slot:
+        - { node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", partner_open: 1,
+            handed_over: 1 }
       node: [{ node: "h:9001", id: aa, role: master }, { node: "h:9002", id: bb, role: master }]
     expect: []
   - name: somebody owns it
     given:
-      open_slot: [{ node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", partner_open: 0, handed_over: 1, owner: "h:9003" }]
+      open_slot:
+        - { node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", partner_open: 0,
+            handed_over: 1, owner: "h:9003" }
       node: [{ node: "h:9001", id: aa, role: master }, { node: "h:9002", id: bb, role: master }]
     expect: []

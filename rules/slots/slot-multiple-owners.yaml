@@ -4,51 +4,91 @@ applies: ">=3.0"
 key: [node, other, slots]
 subjects: { node: node, other: node, slots: slots }
 confirm: 2s
+parameters:
+  seconds: { default: 2, unit: "s", meaning: "time for which two may claim a slot while it moves" }
 sql: |
-  SELECT c.node AS node, c.other AS other, c.slots AS slots, c.slot_count AS slot_count, c.epoch AS epoch, c.other_epoch AS other_epoch,
-    c.keys AS keys, c.other_keys AS other_keys, n.id AS node_id, o.id AS other_id
+  SELECT c.node AS node, c.other AS other, c.slots AS slots, c.slot_count AS slot_count, c.epoch AS epoch,
+    c.other_epoch AS other_epoch, c.keys AS keys, c.other_keys AS other_keys,
+    n.id AS node_id, o.id AS other_id
   FROM slot_conflict AS c
   LEFT JOIN node AS n ON n.node = c.node
   LEFT JOIN node AS o ON o.node = c.other
 message: "{node:node} and {other:node} both claim {slot_count:plural(slot)}: {slots:slots}"
 impact: "both accept writes for these slots; one side's writes are lost when the conflict is resolved"
 explain: |
-  Each of the two has the slots in its own line of CLUSTER NODES. As soon as they hear each other the one with the lower config
-  epoch yields and drops the slots. If it persists, they do not hear each other (a partition, two clusters that were merged), or
-  their epochs are equal.
+  Each of the two has the slots in its own line of CLUSTER NODES. As soon as they hear each other the one with the lower
+  config epoch yields and drops the slots. If it persists, they do not hear each other (a partition, two clusters that
+  were merged), or their epochs are equal.
   Before it is settled, check where the keys are: the higher epoch is right unless only the other one holds keys.
   By hand: CLUSTER NODES on both, the lines marked myself.
 explains:
   - slots/slot-view-disagreement
   - slots/keys-in-unowned-slot
+replaces: [traffic/slot-claimed-twice]
 evidence:
   - { source: "{node:node}, own line", text: "{slots}, config epoch {epoch}, {keys} keys" }
   - { source: "{other:node}, own line", text: "{slots}, config epoch {other_epoch}, {other_keys} keys" }
 falsepositives:
   - "A failover is running: the old master steps down at the first message from the new one."
-  - "A reshard: the target claims a slot first, the source gives it up with the next ping; in the second sample it is another slot."
+  - >-
+    A reshard: the target claims a slot first, the source gives it up with the next ping; in the second sample it is
+    another slot.
 references:
   - "redis/redis#5681"
   - "redis/redis#1799"
+  - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - title: "decide who owns the slots: the higher epoch, unless only the other holds keys"
     risk: disruptive
     procedure: settle-owners
   - advice: |
-      {other} has the higher epoch, or {node} has been removed from the cluster. If it holds the keys, or neither does, take the slots from {node}, after moving keys that only it holds:
+      {other} has the higher epoch, or {node} has been removed from the cluster. If it holds the keys, or neither does,
+      take the slots from {node}, after moving keys that only it holds:
         redis-cli -u redis://{node} CLUSTER SETSLOT SLOT NODE {other_id}
       If only {node} holds keys, raise its epoch instead, and the other yields:
         redis-cli -u redis://{node} CLUSTER BUMPEPOCH
       If both hold keys, compare them before either copy is dropped (CLUSTER GETKEYSINSLOT SLOT 100).
+cases:
+  capture:
+    sql: |
+      SELECT c.node AS node, c.other AS other, c.slots AS slots, c.slot_count AS slot_count,
+        c.config_epoch AS epoch, c.other_epoch AS other_epoch,
+        CAST(c.seconds AS INTEGER) AS seconds, c.frame AS frame
+      FROM bus_slot_claim AS c
+      WHERE c.seconds >= :seconds
+    message: >-
+      {node:node} (epoch {epoch}) and {other:node} (epoch {other_epoch}) both claim {slot_count:plural(slot)}:
+      {slots:slots}, frame {frame}
+    explains:
+      - traffic/moved-loop
+    evidence:
+      - { source: "{node:node} and {other:node}",
+          text: "both claimed {slots} for {seconds:duration} at least: frame {frame}" }
+    fix:
+      - advice: |
+          Stop writes to these slots. See who has the keys, and let the other one give the slots up; rcdoctor fix does
+          it with evidence:
+            redis-cli --cluster check {node}
 tests:
   - name: two claims
     given:
-      slot_conflict: [{ node: "h:9001", other: "h:9002", slots: "42", slot_count: 1, epoch: 5, other_epoch: 7, keys: 3, other_keys: 0 }]
-      node:
-        - { node: "h:9001", id: aa }
-        - { node: "h:9002", id: bb }
+      slot_conflict:
+        - { node: "h:9001", other: "h:9002", slots: "42", slot_count: 1, epoch: 5, other_epoch: 7, keys: 3,
+            other_keys: 0 }
+      node: [{ node: "h:9001", id: aa }, { node: "h:9002", id: bb }]
     expect: [{ node: "h:9001", other: "h:9002", slots: "42", keys: 3, other_id: bb }]
   - name: one claim for each slot
+    given: { member: [{ node: "h:9001", slots: "0-16383" }] }
+    expect: []
+  - name: in a capture, the same range on two nodes
     given:
-      member: [{ node: "h:9001", slots: "0-16383" }]
+      bus_slot_claim:
+        - { node: "h1:7001", other: "h2:7001", slots: "0-5", slot_count: 6, config_epoch: 1, other_epoch: 2,
+            seconds: 2.5, frame: 9 }
+    expect: [{ case: capture, node: "h1:7001", other: "h2:7001", slots: "0-5", slot_count: 6, seconds: 2 }]
+  - name: in a capture, the end of a move
+    given:
+      bus_slot_claim:
+        - { node: "h1:7001", other: "h2:7001", slots: "0-5", slot_count: 6, config_epoch: 1, other_epoch: 2,
+            seconds: 1.5, frame: 9 }
     expect: []

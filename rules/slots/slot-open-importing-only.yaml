@@ -12,7 +12,9 @@ sql: |
   LEFT JOIN node AS w ON w.node = COALESCE(o.owner, o.peer)
   WHERE o.direction = 'importing' AND o.partner_open = 0 AND o.peer IS NOT NULL
     -- Hundreds at once come from a data file that belongs elsewhere.
-    AND (SELECT COUNT(*) FROM (SELECT 1 FROM open_slot AS a WHERE a.node = o.node AND a.direction = 'importing' LIMIT 200)) < 200
+    AND (SELECT COUNT(*) FROM (
+      SELECT 1 FROM open_slot AS a WHERE a.node = o.node AND a.direction = 'importing' LIMIT 200
+    )) < 200
 message: "slot {slot} on {node:node} is half open: importing from {peer:node}, which is not migrating it"
 impact: "keys of the slot on {node:node} are unreachable for clients; resharding stops at this slot"
 explain: |
@@ -21,8 +23,8 @@ explain: |
   Here only the importing half is left. The owner knows of no move and never redirects, so keys already on the
   importing node are there but invisible. This is what an interrupted reshard leaves behind; redis-trib.rb with a recent
   Ruby gem aborts like this at the first slot that holds a key.
-  By hand: CLUSTER NODES on the importing node shows, say, [42-<-ID] at the end of its own line, and CLUSTER COUNTKEYSINSLOT
-  there tells whether it holds keys. With none, closing it changes nothing else.
+  By hand: CLUSTER NODES on the importing node shows, say, [42-<-ID] at the end of its own line, and CLUSTER
+  COUNTKEYSINSLOT there tells whether it holds keys. With none, closing it changes nothing else.
 explains:
   - clients/ask-tryagain-storm
 evidence:
@@ -54,16 +56,22 @@ fix:
 tests:
   - name: the importing half is left over
     given:
-      open_slot: [{ node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", partner_open: 0, keys_here: 0, keys_there: 3, owner: "h:9003" }]
+      open_slot:
+        - { node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", partner_open: 0, keys_here: 0,
+            keys_there: 3, owner: "h:9003" }
       node:
         - { node: "h:9001", id: aa, role: master, host: h, port: 9001 }
         - { node: "h:9002", id: bb, role: master, host: h, port: 9002 }
         - { node: "h:9003", id: cc, role: master, host: h, port: 9003 }
-    expect: [{ node: "h:9002", slot: 42, peer: "h:9001", owner: "h:9003", owner_host: h, owner_port: 9003, keys_here: 0 }]
+    expect:
+      - { node: "h:9002", slot: 42, peer: "h:9001", owner: "h:9003", owner_host: h, owner_port: 9003, keys_here: 0 }
   - name: nobody claims the slot, so the source of the move stands as its owner
     given:
-      open_slot: [{ node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", partner_open: 0, keys_here: 7 }]
-      node: [{ node: "h:9001", role: master, host: h, port: 9001 }, { node: "h:9002", role: master, host: h, port: 9002 }]
+      open_slot:
+        - { node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", partner_open: 0, keys_here: 7 }
+      node:
+        - { node: "h:9001", role: master, host: h, port: 9001 }
+        - { node: "h:9002", role: master, host: h, port: 9002 }
     expect: [{ node: "h:9002", owner: "h:9001", owner_port: 9001, keys_here: 7 }]
   - name: a reshard is running, both sides are open
     given:

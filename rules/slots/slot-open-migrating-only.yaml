@@ -11,15 +11,15 @@ sql: |
   JOIN node AS n ON n.node = o.node AND n.role = 'master'
   WHERE o.direction = 'migrating' AND o.partner_open = 0 AND o.peer IS NOT NULL
 message: "slot {slot} on {node:node} is half open: migrating to {peer:node}, which is not importing it"
-impact: "requests for keys missing here get ASK and then fail at {peer:node}; resharding and redis-cli --cluster fix stop at this slot"
+impact: >-
+  requests for keys missing here get ASK and then fail at {peer:node}; resharding and redis-cli --cluster fix stop at
+  this slot
 explain: |
-  To move a slot, the target is first set to importing and the source to migrating. Then the keys are moved one by one,
-  and at the end the slot is given to the target. While the slot is open, the source sends clients that ask for a key it
-  no longer has to the target with an ASK redirection.
-  Here only the source is open: the target does not expect the slot, so it sends these clients back. Usually the program
-  that moved the slot died, or somebody typed CLUSTER SETSLOT on one side only. It does not resolve by itself.
-  By hand: CLUSTER NODES on the source shows, say, [42->-ID] at the end of its own line. Open slots show on that line only,
-  so every node has to be asked. CLUSTER COUNTKEYSINSLOT on both sides tells where the keys are.
+  During a move the source is migrating and the target importing. The source sends clients that ask for a key it no
+  longer has to the target with ASK. Here only the source is open, so the target sends these clients back. Usually the
+  program that moved the slot died, or CLUSTER SETSLOT was run on one side only. It does not resolve by itself.
+  By hand: CLUSTER NODES on the source shows, say, [42->-ID] at the end of its own line. Open slots show on that line
+  only, so every node has to be asked. CLUSTER COUNTKEYSINSLOT on both sides tells where the keys are.
 explains:
   - clients/ask-tryagain-storm
 evidence:
@@ -50,7 +50,9 @@ fix:
 tests:
   - name: somebody set one side only
     given:
-      open_slot: [{ node: "h:9001", slot: 42, direction: migrating, peer_id: bb, peer: "h:9002", partner_open: 0, keys_here: 3, keys_there: 0 }]
+      open_slot:
+        - { node: "h:9001", slot: 42, direction: migrating, peer_id: bb, peer: "h:9002", partner_open: 0, keys_here: 3,
+            keys_there: 0 }
       node: [{ node: "h:9001", id: aa, role: master }, { node: "h:9002", id: bb, role: master }]
     expect: [{ node: "h:9001", slot: 42, peer: "h:9002", node_id: aa, keys_here: 3, keys_there: 0 }]
   - name: two slots, keys not counted

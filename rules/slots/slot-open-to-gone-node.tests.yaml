@@ -1,29 +1,9 @@
 tests:
-  - name: "the target was removed, but open_slot.node is h:9999"
+  - name: the other side is alive, a third node is down, and a replica shows a slot of a removed node
     given:
-      open_slot: [{ node: "h:9999", slot: 42, direction: migrating, peer_id: zz, keys_here: 5, owner: "h:9001" }]
-      node: [{ node: "h:9001", role: master }]
+      open_slot:
+        - { node: "h:2", slot: 42, direction: importing, peer_id: aa, peer: "h:1" }
+        - { node: "h:4", slot: 43, direction: importing, peer_id: zz }
+      node: [{ node: "h:2", role: master }, { node: "h:3", state: refused }, { node: "h:4", role: replica }]
+      member: [{ id: cc, node: "h:3", answered: 0, fail_votes: 5, observers: 5 }]
     expect: []
-  - name: the target was removed, but node.role is replica
-    given:
-      open_slot: [{ node: "h:9001", slot: 42, direction: migrating, peer_id: zz, keys_here: 5, owner: "h:9001" }]
-      node: [{ node: "h:9001", role: replica }]
-    expect: []
-  - name: "the source died, but open_slot.peer is h:9999"
-    given:
-      open_slot: [{ node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9999", keys_here: 5, owner: "h:9001" }]
-      node:
-        - { node: "h:9001", state: refused }
-        - { node: "h:9002", role: master, state: answered }
-      member: [{ id: aa, node: "h:9001", answered: 0, fail_votes: 0, observers: 5 }]
-    expect: []
-  - name: the source died, and one more member with id dd
-    given:
-      open_slot: [{ node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", keys_here: 5, owner: "h:9001" }]
-      node:
-        - { node: "h:9001", state: refused }
-        - { node: "h:9002", role: master, state: answered }
-      member:
-        - { id: aa, node: "h:9001", answered: 0, fail_votes: 0, observers: 5 }
-        - { id: dd, node: "h:9001", answered: 0, fail_votes: 0, observers: 5 }
-    expect: [{ node: "h:9002", slot: 42 }]

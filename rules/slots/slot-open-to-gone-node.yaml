@@ -5,8 +5,8 @@ key: [node, slot]
 subjects: { node: node, peer: node }
 confirm: 2s
 sql: |
-  SELECT o.node AS node, o.slot AS slot, o.direction AS direction, o.peer_id AS peer_id, o.peer AS peer, o.keys_here AS keys_here,
-    o.owner AS owner, p.state AS peer_state
+  SELECT o.node AS node, o.slot AS slot, o.direction AS direction, o.peer_id AS peer_id, o.peer AS peer,
+    o.keys_here AS keys_here, o.owner AS owner, p.state AS peer_state
   FROM open_slot AS o
   JOIN node AS n ON n.node = o.node AND n.role = 'master'
   LEFT JOIN node AS p ON p.node = o.peer
@@ -15,8 +15,8 @@ sql: |
 message: "slot {slot} on {node:node} is {direction}, and the other side, {peer_id}, is gone"
 impact: "keys that had moved are unreachable, and resharding stops at this slot"
 explain: |
-  A slot was being moved when the other node died or was removed. redis-cli --cluster fix refuses to touch it. What to do depends
-  on where the keys are: those that were already moved are on the dead node.
+  A slot was being moved when the other node died or was removed. redis-cli --cluster fix refuses to touch it. What to
+  do depends on where the keys are: those that were already moved are on the dead node.
   By hand: the end of the node's own line in CLUSTER NODES shows the slot in square brackets.
 explains:
   - clients/ask-tryagain-storm
@@ -26,9 +26,7 @@ evidence:
 falsepositives:
   - "The other side is alive and refuses rcdoctor's password: then it is not gone."
   - "A failover of the other side is running."
-references:
-  - "redis/redis#6339"
-  - "valkey-io/valkey#245"
+references: ["redis/redis#6339", "valkey-io/valkey#245"]
 fix:
   - title: "close the slot if no key had moved"
     risk: safe
@@ -45,25 +43,20 @@ tests:
     expect: [{ node: "h:9001", slot: 42, peer_id: zz, keys_here: 5 }]
   - name: the source died
     given:
-      open_slot: [{ node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", keys_here: 5, owner: "h:9001" }]
-      node:
-        - { node: "h:9001", state: refused }
-        - { node: "h:9002", role: master, state: answered }
+      open_slot:
+        - { node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", keys_here: 5, owner: "h:9001" }
+      node: [{ node: "h:9001", state: refused }, { node: "h:9002", role: master, state: answered }]
       member: [{ id: aa, node: "h:9001", answered: 0, fail_votes: 0, observers: 5 }]
     expect: [{ node: "h:9002", peer: "h:9001", peer_state: refused }]
   - name: it refuses our password
     given:
       open_slot: [{ node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001" }]
-      node:
-        - { node: "h:9001", state: wrong_password }
-        - { node: "h:9002", role: master, state: answered }
+      node: [{ node: "h:9001", state: wrong_password }, { node: "h:9002", role: master, state: answered }]
       member: [{ id: aa, node: "h:9001", answered: 1, fail_votes: 0, observers: 5 }]
     expect: []
   - name: the other side is alive
     given:
       open_slot: [{ node: "h:9002", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", partner_open: 1 }]
-      node:
-        - { node: "h:9001", state: answered, role: master }
-        - { node: "h:9002", role: master, state: answered }
+      node: [{ node: "h:9001", state: answered, role: master }, { node: "h:9002", role: master, state: answered }]
       member: [{ id: aa, node: "h:9001", answered: 1, fail_votes: 0, observers: 5 }]
     expect: []

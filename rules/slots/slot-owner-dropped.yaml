@@ -7,11 +7,14 @@ confirm: 2s
 sql: |
   SELECT d.node AS node, d.slots AS slots, d.slot_count AS slot_count, d.observers AS observers, d.keys AS keys
   FROM slot_disowned AS d
-message: "{node:node} does not claim {slot_count:plural(slot)} ({slots:slots}) that {observers:plural(other node assigns|other nodes assign)} to it"
+message: >-
+  {node:node} does not claim {slot_count:plural(slot)} ({slots:slots}) that {observers:plural(other node assigns|other
+  nodes assign)} to it
 impact: "keys in these slots get CLUSTERDOWN or a redirect loop; no other node has them"
 explain: |
-  Somebody ran CLUSTER DELSLOTS on the owner alone, or a repair was interrupted. The owner dropped the slots in its own view; the others
-  heard nothing, because a node announces what it has and not what it gave up. It stays like this until somebody acts.
+  Somebody ran CLUSTER DELSLOTS on the owner alone, or a repair was interrupted. The owner dropped the slots in its own
+  view; the others heard nothing, because a node announces what it has and not what it gave up. It stays like this until
+  somebody acts.
   redis-cli --cluster check says only that nodes do not agree, and its fix would give the slots to a random node.
   By hand: the slots are missing from the "myself" line of this node and present in its line on all others.
 explains:
@@ -27,9 +30,7 @@ evidence:
 falsepositives:
   - "A reshard or failover is running: another node claims the slots."
   - "No node lists an owner for the slots: that is slot-uncovered."
-references:
-  - "redis/redis#2055"
-  - "redis/redis#9463"
+references: ["redis/redis#2055", "redis/redis#9463"]
 fix:
   - title: "make the owner claim its slots again"
     risk: safe
@@ -40,10 +41,8 @@ fix:
       Scan again after its next failover: a replica that was promoted afterwards has been seen without the slot.
 tests:
   - name: a slot was deleted at its owner
-    given:
-      slot_disowned: [{ node: "h:9001", slots: "42", slot_count: 1, observers: 5, keys: 3 }]
+    given: { slot_disowned: [{ node: "h:9001", slots: "42", slot_count: 1, observers: 5, keys: 3 }] }
     expect: [{ node: "h:9001", slots: "42", observers: 5, keys: 3 }]
   - name: all agree
-    given:
-      member: [{ node: "h:9001", slots: "0-16383" }]
+    given: { member: [{ node: "h:9001", slots: "0-16383" }] }
     expect: []

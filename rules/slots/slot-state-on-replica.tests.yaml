@@ -1,39 +1,13 @@
 tests:
-  - name: "left over on the replica, but open_slot.node is h:9999"
+  - name: its master has another slot open
     given:
-      open_slot: [{ node: "h:9999", slot: 42, direction: importing, peer_id: bb }]
-      member: [{ id: dd, node: "h:9004", role: replica, master: "h:9001" }]
-      node: [{ node: "h:9001", state: answered, role: master }]
+      open_slot: [{ node: "h:4", slot: 42, direction: importing }, { node: "h:1", slot: 43, direction: importing }]
+      member: [{ node: "h:4", role: replica, master: "h:1" }]
+      node: [{ node: "h:1", state: answered, role: master }, { node: "h:2", state: answered, role: master }]
+    expect: [{ node: "h:4", slot: 42 }]
+  - name: its master is loading, or has become a replica
+    given:
+      open_slot: [{ node: "h:4", slot: 42, direction: importing }, { node: "h:5", slot: 43, direction: importing }]
+      member: [{ node: "h:4", role: replica, master: "h:1" }, { node: "h:5", role: replica, master: "h:2" }]
+      node: [{ node: "h:1", state: loading, role: master }, { node: "h:2", state: answered, role: replica }]
     expect: []
-  - name: left over on the replica, but member.role is master
-    given:
-      open_slot: [{ node: "h:9004", slot: 42, direction: importing, peer_id: bb }]
-      member: [{ id: dd, node: "h:9004", role: master, master: "h:9001" }]
-      node: [{ node: "h:9001", state: answered, role: master }]
-    expect: []
-  - name: "left over on the replica, but member.master is h:9999"
-    given:
-      open_slot: [{ node: "h:9004", slot: 42, direction: importing, peer_id: bb }]
-      member: [{ id: dd, node: "h:9004", role: replica, master: "h:9999" }]
-      node: [{ node: "h:9001", state: answered, role: master }]
-    expect: []
-  - name: left over on the replica, but node.state is refused
-    given:
-      open_slot: [{ node: "h:9004", slot: 42, direction: importing, peer_id: bb }]
-      member: [{ id: dd, node: "h:9004", role: replica, master: "h:9001" }]
-      node: [{ node: "h:9001", state: refused, role: master }]
-    expect: []
-  - name: left over on the replica, but node.role is replica
-    given:
-      open_slot: [{ node: "h:9004", slot: 42, direction: importing, peer_id: bb }]
-      member: [{ id: dd, node: "h:9004", role: replica, master: "h:9001" }]
-      node: [{ node: "h:9001", state: answered, role: replica }]
-    expect: []
-  - name: the master shows it too, but open_slot.slot is 41
-    given:
-      open_slot:
-        - { node: "h:9004", slot: 41, direction: importing, peer_id: bb }
-        - { node: "h:9001", slot: 42, direction: importing, peer_id: bb }
-      member: [{ id: dd, node: "h:9004", role: replica, master: "h:9001" }]
-      node: [{ node: "h:9001", state: answered, role: master }]
-    expect: [{ node: "h:9004", slot: 41 }]

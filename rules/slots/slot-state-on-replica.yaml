@@ -13,8 +13,8 @@ sql: |
 message: "{node:node} shows slot {slot} as {direction}, but its master {master:node} does not"
 impact: "if this replica takes over, the slot is half open"
 explain: |
-  Since Valkey 8 the state of slots is replicated, so that a reshard survives a failover. A replica that missed the end of one
-  keeps the slot open. Its master is right.
+  Since Valkey 8 the state of slots is replicated, so that a reshard survives a failover. A replica that missed the end
+  of one keeps the slot open. Its master is right.
   By hand: compare the ends of their own lines in CLUSTER NODES.
 explains: []
 evidence:
@@ -23,9 +23,7 @@ evidence:
 falsepositives:
   - "A reshard is running: the replica is a moment behind."
   - "The master shows it too: then the problem is on the master."
-references:
-  - "valkey-io/valkey#1664"
-  - "valkey-io/valkey#998"
+references: ["valkey-io/valkey#1664", "valkey-io/valkey#998"]
 fix:
   - advice: |
       Repeat the last step of the move on the master, which tells its replicas:

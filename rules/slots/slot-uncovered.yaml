@@ -9,22 +9,27 @@ sql: |
   FROM slot_gap AS g
   WHERE EXISTS (SELECT 1 FROM member AS m WHERE m.slot_count > 0)
 message: "{slot_count:plural(slot)} without an owner: {slots:slots}"
-impact: "keys of these slots can be neither read nor written; unless cluster-require-full-coverage is no, the whole cluster answers CLUSTERDOWN"
+impact: >-
+  keys of these slots can be neither read nor written; unless cluster-require-full-coverage is no, the whole cluster
+  answers CLUSTERDOWN
 explain: |
   A cluster divides all keys into 16384 slots, and each slot must belong to one master. No node lists these
   slots, so no node may serve them. By default one missing slot is enough to stop the whole cluster, because
   cluster-require-full-coverage is yes.
-  Slots lose their owner when a reshard or CLUSTER DELSLOTS is interrupted, or when a master with its slots is forgotten.
-  The keys are not necessarily gone: a master keeps the keys of a slot that it no longer claims. So the slot must go back to the
-  node that holds its keys. Giving it to any other node hides them.
+  Slots lose their owner when a reshard or CLUSTER DELSLOTS is interrupted, or when a master with its slots is
+  forgotten.
+  The keys are not necessarily gone: a master keeps the keys of a slot that it no longer claims. So the slot must go
+  back to the node that holds its keys. Giving it to any other node hides them.
+  In a capture the slots are missing from the bus messages of all live masters, as they also are while a failed master
+  has no successor, or clients get "CLUSTERDOWN Hash slot not served".
   By hand: CLUSTER INFO says cluster_slots_assigned below 16384 on every node, and CLUSTER COUNTKEYSINSLOT on each
   master tells which of them holds keys of the slot.
 explains:
-  - traffic/slots-uncovered
   - slots/partial-coverage-served
   - slots/keys-in-unowned-slot
   - clients/clusterdown-errors
   - operations/manual-slot-edit-in-history
+replaces: [traffic/slots-uncovered, traffic/slot-not-served]
 evidence:
   - { source: "CLUSTER NODES of all nodes", text: "slots {slots}: in nobody's list" }
   - { source: "best evidence for an owner ({owner_reason})", text: "{owner}" }
@@ -32,6 +37,7 @@ falsepositives:
   - "No node owns any slot: the cluster has not been formed yet."
   - "An owner that is down still owns its slots: that is shard-down or node-down."
   - "A reshard is running: a slot changes hands within one round of gossip."
+  - "A master that is not in the capture: then this can't be determined."
 references:
   - "redis/redis#4375"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
@@ -46,6 +52,52 @@ fix:
       Also look at stopped masters: if one of their nodes.conf files lists these slots, start that node.
       If nobody has the keys, give the slots to the master with the fewest slots, one command for each slot:
         redis-cli -u redis://MASTER CLUSTER ADDSLOTS SLOT
+cases:
+  capture:
+    subjects: []
+    sql: |
+      SELECT c.missing AS slots, c.missing_count AS slot_count, c.masters AS masters, c.frame AS frame
+      FROM bus_coverage AS c
+      -- Only if every master that any node names was heard.
+      WHERE c.missing_count > 0 AND c.unheard = 0 AND c.masters > 0
+    message: >-
+      {slot_count:plural(slot belongs|slots belong)} to no live master: {slots:slots} ({masters:plural(master)} heard,
+      frame {frame})
+    explains:
+      - traffic/cluster-state-down
+      - traffic/clusterdown
+    evidence:
+      - { source: "the messages of {masters:plural(master)}", text: "nobody claims {slots}: frame {frame}" }
+    fix:
+      - advice: |
+          Bring the master back, or give the slots to a node (rcdoctor fix does it with evidence):
+            redis-cli --cluster check HOST:PORT
+  not_served:
+    key: [node]
+    subjects: [node]
+    sql: |
+      SELECT e.node AS node, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
+        MIN(e.first_frame) AS first_frame
+      FROM traffic_error AS e
+      WHERE e.code = 'CLUSTERDOWN' AND e.reason = 'Hash slot not served'
+        -- A cluster that is being created: the slots were assigned afterwards.
+        AND NOT EXISTS (
+          SELECT 1 FROM traffic_command AS c
+          WHERE c.node = e.node AND c.command IN ('CLUSTER ADDSLOTS', 'CLUSTER ADDSLOTSRANGE')
+            AND c.last_frame > e.last_frame
+        )
+      GROUP BY e.node
+    message: >-
+      {node:node} knows no owner for slots that clients ask for: {count:plural(refusal)} for {clients:plural(client)},
+      first in frame {first_frame}
+    explains: []
+    evidence:
+      - { source: "{node:node}", text: "-CLUSTERDOWN Hash slot not served: first in frame {first_frame}" }
+    fix:
+      - advice: |
+          See which slots are missing, and give them back to the node with their keys; rcdoctor fix does it with
+          evidence:
+            redis-cli --cluster check {node}
 tests:
   - name: one slot was taken from its owner
     given:
@@ -65,6 +117,14 @@ tests:
       member: [{ node: "h:9001", slot_count: 0 }]
     expect: []
   - name: all slots have an owner
-    given:
-      member: [{ node: "h:9001", slot_count: 16384 }]
+    given: { member: [{ node: "h:9001", slot_count: 16384 }] }
     expect: []
+  - name: in a capture, a deleted slot
+    given: { bus_coverage: [{ missing: "5", missing_count: 1, masters: 3, unheard: 0, frame: 9 }] }
+    expect: [{ case: capture, slots: "5", slot_count: 1, masters: 3 }]
+  - name: in a capture, clients ask for a deleted slot
+    given:
+      traffic_error:
+        - { client: h9, node: "h1:7001", command: GET, code: CLUSTERDOWN, reason: Hash slot not served, count: 2,
+            first_frame: 5 }
+    expect: [{ case: not_served, node: "h1:7001", count: 2, clients: 1 }]

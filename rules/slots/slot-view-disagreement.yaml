@@ -5,8 +5,9 @@ key: [observer, owner, slots]
 subjects: { observer: node, owner: node, slots: slots }
 confirm: 2s
 sql: |
-  SELECT d.observer AS observer, d.owner AS owner, GROUP_CONCAT(d.slots, ',') AS slots, SUM(d.slot_count) AS slot_count,
-    MIN(d.seen_owner) AS seen_owner, MAX(d.seen_epoch) AS seen_epoch, MAX(d.owner_epoch) AS owner_epoch, n.id AS owner_id
+  SELECT d.observer AS observer, d.owner AS owner, GROUP_CONCAT(d.slots, ',') AS slots,
+    SUM(d.slot_count) AS slot_count, MIN(d.seen_owner) AS seen_owner, MAX(d.seen_epoch) AS seen_epoch,
+    MAX(d.owner_epoch) AS owner_epoch, n.id AS owner_id
   FROM slot_dissent AS d
   LEFT JOIN node AS n ON n.node = d.owner
   WHERE NOT EXISTS (SELECT 1 FROM unknown_member AS u WHERE u.observer = d.observer AND u.node = d.owner)
@@ -14,9 +15,9 @@ sql: |
 message: "{observer:node} does not assign {slots:slots} to {owner:node}, which claims them"
 impact: "clients that ask {observer:node} are sent to the wrong node or refused, and may hit a redirect loop"
 explain: |
-  The owner of a slot announces it with each ping, and all nodes accept that unless they know a claim with a higher config
-  epoch. Here a node sticks to another owner, or to none, after more than one round of gossip. Usually its epoch for the other
-  owner is higher or equal, so it does not believe the true one. Raising the owner's epoch settles it.
+  The owner of a slot announces it with each ping, and all nodes accept that unless they know a claim with a higher
+  config epoch. Here a node sticks to another owner, or to none, after more than one round of gossip. Usually its epoch
+  for the other owner is higher or equal, so it does not believe the true one. Raising the owner's epoch settles it.
   redis-cli --cluster check says only "Nodes don't agree about configuration".
   By hand: compare CLUSTER SLOTS of the two nodes.
 explains:
@@ -27,11 +28,7 @@ evidence:
 falsepositives:
   - "A failover or a reshard is running: one or two rounds of gossip, a second or two."
   - "The node does not know the owner at all: that is membership-asymmetric."
-references:
-  - "redis/redis#3776"
-  - "redis/redis#2969"
-  - "redis/redis#12336"
-  - "redis/redis#10729"
+references: ["redis/redis#3776", "redis/redis#2969", "redis/redis#12336", "redis/redis#10729"]
 fix:
   - title: "give the owner a new epoch, and tell the nodes that disagree"
     risk: disruptive
@@ -44,7 +41,9 @@ fix:
 tests:
   - name: an old owner in one view
     given:
-      slot_dissent: [{ observer: "h:9003", slots: "42", slot_count: 1, seen_owner: "h:9002", owner: "h:9001", seen_epoch: 7, owner_epoch: 5 }]
+      slot_dissent:
+        - { observer: "h:9003", slots: "42", slot_count: 1, seen_owner: "h:9002", owner: "h:9001", seen_epoch: 7,
+            owner_epoch: 5 }
       node: [{ node: "h:9001", id: aa }]
     expect: [{ observer: "h:9003", owner: "h:9001", slots: "42", seen_owner: "h:9002", owner_id: aa }]
   - name: nobody in one view, two ranges are one finding
@@ -59,6 +58,5 @@ tests:
       unknown_member: [{ observer: "h:9003", id: aa, node: "h:9001", known_by: 4 }]
     expect: []
   - name: all agree
-    given:
-      member: [{ node: "h:9001", slots: "0-16383" }]
+    given: { member: [{ node: "h:9001", slots: "0-16383" }] }
     expect: []

@@ -10,26 +10,25 @@ sql: |
   -- Each range is a row in every answer to CLUSTER SLOTS.
   WHERE s.ranges > 50
 message: "the {slot_count:plural(slot)} of {node:node} are in {ranges} ranges"
-impact: "CLUSTER SLOTS replies, CLUSTER NODES replies and nodes.conf grow, and with them the work of every client that refreshes its map"
+impact: >-
+  CLUSTER SLOTS replies, CLUSTER NODES replies and nodes.conf grow, and with them the work of every client that
+  refreshes its map
 explain: |
-  Many small reshards leave slots scattered. It does no harm to data, but a client library reads the whole map when it connects
-  and after a MOVED.
+  Many small reshards leave slots scattered. It does no harm to data, but a client library reads the whole map when it
+  connects and after a MOVED.
 explains: []
 evidence:
   - { source: "CLUSTER NODES", text: "{ranges} ranges" }
 falsepositives:
   - "Up to a few dozen ranges go unnoticed."
-references:
-  - "redis/redis#10478"
+references: ["redis/redis#10478"]
 fix:
   - advice: |
       Next time you move slots, choose adjacent ones. It is hardly worth a reshard of its own.
 tests:
   - name: many
-    given:
-      shard: [{ master: "h:9001", ranges: 400, slot_count: 5461 }]
+    given: { shard: [{ master: "h:9001", ranges: 400, slot_count: 5461 }] }
     expect: [{ node: "h:9001", ranges: 400 }]
   - name: few
-    given:
-      shard: [{ master: "h:9001", ranges: 3, slot_count: 5461 }]
+    given: { shard: [{ master: "h:9001", ranges: 3, slot_count: 5461 }] }
     expect: []

@@ -5,12 +5,13 @@ for: cluster
 key: []
 subjects: [most]
 sql: |
-  SELECT COUNT(*) AS owners, MAX(s.slot_count) AS most_slots, MIN(s.slot_count) AS least_slots, 16384 / COUNT(*) AS share,
+  SELECT COUNT(*) AS owners, MAX(s.slot_count) AS most_slots, MIN(s.slot_count) AS least_slots,
+    16384 / COUNT(*) AS share,
     (SELECT o.master FROM shard AS o ORDER BY o.slot_count DESC, o.master LIMIT 1) AS most,
     (SELECT o.master FROM shard AS o ORDER BY o.slot_count, o.master LIMIT 1) AS least
   FROM shard AS s
   -- A fifth more than an equal share. redis-cli moves slots from 2 % on, which is hardly worth a reshard.
-  HAVING COUNT(*) > 1 AND MAX(s.slot_count) * 5 * COUNT(*) > 16384 * 6 AND SUM(s.slot_count) = 16384
+  HAVING MAX(s.slot_count) * 5 * COUNT(*) > 16384 * 6 AND SUM(s.slot_count) = 16384
     AND NOT EXISTS (SELECT 1 FROM open_slot AS o)
 message: "{most:node} owns {most_slots:plural(slot)}; an equal share would be {share}"
 impact: "it carries more keys and load than the others, and fills up first"
@@ -23,9 +24,7 @@ evidence:
 falsepositives:
   - "A reshard is running."
   - "Masters of different sizes, weighted on purpose."
-references:
-  - "redis/redis#2566"
-  - "redis/redis#4941"
+references: ["redis/redis#2566", "redis/redis#4941"]
 fix:
   - title: "give every master an equal share of the slots"
     risk: disruptive
@@ -51,8 +50,6 @@ tests:
     expect: []
   - name: a reshard is running
     given:
-      shard:
-        - { master: "h:9001", slot_count: 12288 }
-        - { master: "h:9002", slot_count: 4096 }
+      shard: [{ master: "h:9001", slot_count: 12288 }, { master: "h:9002", slot_count: 4096 }]
       open_slot: [{ node: "h:9001", slot: 1, direction: migrating }]
     expect: []

@@ -1,41 +1,164 @@
 title: The target of a slot migration refuses the keys
 severity: error
 applies: ">=3.0"
-key: [node]
-subjects: { node: node, source: node }
 for: cluster
+key: [source, target, reason]
+subjects: [source, target]
 sql: |
-  SELECT o.node AS node, o.peer AS source, MIN(o.slot) AS slot, c.failed AS failed, t.version AS version, s.version AS source_version
+  SELECT o.node AS target, o.peer AS source, 'format' AS reason, MIN(o.slot) AS slot, c.failed AS failed,
+    t.version AS version, s.version AS source_version
   FROM open_slot AS o
   JOIN command_stat AS c ON c.node = o.node AND c.command = 'restore-asking' AND c.failed > 0
   JOIN node AS t ON t.node = o.node
   JOIN node AS s ON s.node = o.peer AND s.rdb_version > t.rdb_version
   GROUP BY o.node
-message: "{node:node} ({version}) can't read the keys of {source:node} ({source_version}): their RDB format is too new for it"
+message: >-
+  {target:node} ({version}) can't read the keys of {source:node} ({source_version}): their RDB format is too new for it
 impact: "slot {slot} stays open, and every attempt to move it fails"
+words:
+  reason:
+    busy_key: "the target already has the key"
+    memory: "the target has reached maxmemory"
+    login: "the target requires a password"
+    io: "the target is unreachable, or a key is too large for the timeout"
+    other: "the target refuses the keys"
 explain: |
-  MIGRATE sends each key in the RDB format of the source. A server refuses a format that is newer than its own with "DUMP
-  payload version or checksum are wrong". Slots can move to newer servers, but not back.
+  A reshard moves keys with MIGRATE: the source connects to the target as a client, and sends each key with
+  RESTORE-ASKING. Tools stop at the first error and leave the slot open on both nodes. The target's reply tells why.
+  "DUMP payload version or checksum are wrong": the RDB format of the source is too new. Slots can move to newer
+  servers, but not back.
+  NOAUTH, WRONGPASS, NOPERM: MIGRATE needs a login (AUTH, or AUTH2 with a user since 6.0) that may run RESTORE.
+  redis-trib.rb sends none, and redis-cli before 6.0 no user.
+  BUSYKEY: both sides hold a key of that name, usually because an earlier move was interrupted between the copy and the
+  deletion.
+  By hand: failed_calls of migrate in INFO commandstats of the source, and INFO errorstats of the target.
 explains: [slots/slot-migration-interrupted, slots/slot-move-unfinished, clients/ask-tryagain-storm]
+replaces: [slots/migrate-auth, slots/migrate-busykey, traffic/migration-fails]
 evidence:
-  - { source: "{node:node} INFO commandstats", text: "restore-asking: failed_calls={failed}" }
+  - { source: "{target:node} INFO commandstats", text: "restore-asking: failed_calls={failed}" }
 falsepositives:
   - "Different versions with the same RDB format."
+  - "No slot is open: then the errors are old."
+  - "The migration was finished after the capture."
 references:
   - "https://redis.io/docs/latest/commands/restore/"
+  - "redis/redis#7166"
+  - "redis/redis#7175"
+  - "redis/redis#2866"
+  - "redis/redis#6999"
+  - "redis/redis#1765"
+  - "valkey-io/valkey#867"
+  - "https://redis.io/docs/latest/commands/migrate/"
 fix:
   - advice: |
-      Upgrade {node} to {source_version}, then finish the migration with rcdoctor fix.
+      Upgrade {target} to {source_version}, then finish the migration with rcdoctor fix.
+cases:
+  login:
+    title: Keys can't be moved, because MIGRATE does not log in to the target
+    severity: warning
+    sql: |
+      SELECT o.node AS source, o.peer AS target, 'login' AS reason, COUNT(*) AS slots, MIN(o.slot) AS slot,
+        c.failed AS failed, GROUP_CONCAT(DISTINCT e.error) AS errors, p.host AS target_host, p.port AS target_port
+      FROM open_slot AS o
+      JOIN command_stat AS c ON c.node = o.node AND c.command = 'migrate' AND c.failed > 0
+      JOIN node AS p ON p.node = o.peer AND p.auth_required = 1
+      JOIN error_stat AS e ON e.node = o.peer AND e.error IN ('NOAUTH', 'WRONGPASS', 'NOPERM') AND e.count > 0
+      WHERE o.direction = 'migrating' AND o.keys_here IS NOT 0
+      GROUP BY o.node, o.peer
+    message: >-
+      MIGRATE from {source:node} to {target:node} failed {failed} times, and the target refuses logins ({errors}); slot
+      {slot} is still open
+    impact: "the reshard can't continue: {slots:plural(slot stays|slots stay)} half moved"
+    explains: [slots/slot-migration-interrupted, slots/slot-open-migrating-only, auth/logins-refused]
+    evidence:
+      - { source: "{source:node} INFO commandstats", text: "migrate failed_calls={failed}" }
+      - { node: target, info: errorstat_NOAUTH }
+      - { node: target, info: errorstat_WRONGPASS }
+      - { node: target, info: errorstat_NOPERM }
+    fix:
+      - advice: |
+          Move the rest with a login, then close the slot on both sides (redis-cli --cluster fix does both):
+            redis-cli -u redis://{source} MIGRATE {target_host} {target_port} "" 0 5000 AUTH2 USER PASSWORD KEYS KEY1 KEY2 …
+            redis-cli --user USER -a PASSWORD --cluster fix {source}
+  busy_key:
+    title: Keys could not be moved, because they already exist on the target
+    severity: warning
+    subjects: [target]
+    sql: |
+      SELECT e.node AS target, MIN(o.peer) AS source, 'busy_key' AS reason, e.count AS count, MIN(o.slot) AS slot
+      FROM error_stat AS e
+      JOIN open_slot AS o ON o.node = e.node AND o.direction = 'importing'
+      WHERE e.error = 'BUSYKEY' AND e.count > 0
+      GROUP BY e.node
+    message: "{target:node} has refused {count:plural(key)} with BUSYKEY, and slot {slot} is still open"
+    impact: "the reshard stops at these keys; two copies of them exist"
+    explains:
+      - slots/slot-migration-interrupted
+    evidence:
+      - { source: "{target:node} INFO errorstats", text: "errorstat_BUSYKEY {count}" }
+    fix:
+      - advice: |
+          Compare the copies on {source} and {target} (DUMP KEY). If they are equal, move with REPLACE; otherwise keep
+          the one that clients wrote last.
+  capture:
+    title: A slot migration is stuck because MIGRATE fails
+    sql: |
+      SELECT e.node AS source, t.node AS target, e.count AS count, e.first_frame AS first_frame,
+        COALESCE(t.code, e.code) AS code,
+        CASE COALESCE(t.code, e.code) WHEN 'BUSYKEY' THEN 'busy_key' WHEN 'OOM' THEN 'memory' WHEN 'NOAUTH' THEN 'login'
+          WHEN 'IOERR' THEN 'io' ELSE 'other' END AS reason
+      FROM traffic_error AS e
+      JOIN traffic_command AS c ON c.client = e.client AND c.node = e.node AND c.command = 'MIGRATE'
+      LEFT JOIN traffic_error AS t ON t.command = 'RESTORE-ASKING'
+        AND t.last_frame BETWEEN c.first_frame AND e.last_frame
+      -- The last attempt failed.
+      WHERE e.command = 'MIGRATE' AND e.last_frame >= c.last_frame
+      GROUP BY e.node
+    message: >-
+      {source:node} can't migrate keys: {reason} ({code}); {count:plural(attempt)}, first in frame {first_frame}
+    impact: "the slot stays half moved: clients get ASK, and commands with several keys fail with TRYAGAIN"
+    explains: [traffic/tryagain, traffic/ask-stuck, traffic/commands-fail, traffic/noauth, traffic/out-of-memory]
+    evidence:
+      - { source: "{source:node}", text: "MIGRATE answered with an error: first in frame {first_frame}" }
+      - { source: "{target:node}", text: "RESTORE-ASKING answered -{code}" }
+    fix:
+      - advice: |
+          Remove the obstacle, then finish the migration. This compares keys that both nodes have, and shows the plan:
+            rcdoctor fix {source}
 tests:
   - name: an older target
     given:
       open_slot: [{ node: "h:2", peer: "h:1", slot: 0 }]
       command_stat: [{ node: "h:2", command: restore-asking, failed: 3 }]
       node: [{ node: "h:1", rdb_version: 12 }, { node: "h:2", rdb_version: 10 }]
-    expect: [{ node: "h:2" }]
+    expect: [{ target: "h:2" }]
   - name: the same format
     given:
       open_slot: [{ node: "h:2", peer: "h:1", slot: 0 }]
       command_stat: [{ node: "h:2", command: restore-asking, failed: 3 }]
       node: [{ node: "h:1", rdb_version: 12 }, { node: "h:2", rdb_version: 12 }]
+    expect: []
+  - name: moved without a password
+    given:
+      open_slot: [{ node: "h:9001", slot: 42, direction: migrating, peer: "h:9002", partner_open: 1, keys_here: 5 }]
+      command_stat: [{ node: "h:9001", command: migrate, calls: 3, failed: 3 }]
+      node: [{ node: "h:9002", auth_required: 1, host: h, port: 9002 }]
+      error_stat: [{ node: "h:9002", error: NOAUTH, count: 3 }]
+    expect: [{ case: login, source: "h:9001", target: "h:9002", errors: NOAUTH, failed: 3, slot: 42 }]
+  - name: the target has a key already
+    given:
+      error_stat: [{ node: "h:9002", error: BUSYKEY, count: 3 }]
+      open_slot: [{ node: "h:9002", slot: 42, direction: importing, peer: "h:9001" }]
+    expect: [{ case: busy_key, target: "h:9002", count: 3, slot: 42, source: "h:9001" }]
+  - name: in a capture, a leftover key on the target
+    given:
+      traffic_error: &errors
+        - { client: c, node: "h:1", command: MIGRATE, code: ERR, count: 1, first_frame: 9, last_frame: 9 }
+        - { client: h, node: "h:2", command: RESTORE-ASKING, code: BUSYKEY, last_frame: 8 }
+      traffic_command: [{ client: c, node: "h:1", command: MIGRATE, first_frame: 5, last_frame: 5 }]
+    expect: [{ case: capture, source: "h:1", target: "h:2", code: BUSYKEY }]
+  - name: in a capture, a second attempt succeeded
+    given:
+      traffic_error: *errors
+      traffic_command: [{ client: c, node: "h:1", command: MIGRATE, first_frame: 5, last_frame: 12 }]
     expect: []

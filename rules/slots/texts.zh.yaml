@@ -2,7 +2,9 @@ create-with-hostnames:
   title: 对主机名执行了 CLUSTER MEET，而它只接受 IP 地址
   message: "{node:node} 上的 CLUSTER MEET 失败过，它仍然不认识任何节点"
   impact: 这个节点不在任何集群中；redis-cli --cluster create 会永远等它加入
-  explain: "CLUSTER MEET 需要 IP 地址和端口。主机名会以 “ERR Invalid node address specified” 被拒绝，超出范围的端口也一样。可以向客户端公布名称（cluster-announce-hostname，7.0 起），但节点之间用地址联系。手动查看：INFO commandstats 中 cluster|meet 的 failed_calls。"
+  explain: "CLUSTER MEET 需要 IP 地址和端口。主机名会以 “ERR Invalid node address specified” 被拒绝，超出范围的端口\
+    也一样。可以向客户端公布名称（cluster-announce-hostname，7.0 起），但节点之间用地址联系。手动查看：INFO \
+    commandstats 中 cluster|meet 的 failed_calls。"
   fix:
     - |
       先解析名字，再用地址执行 MEET：
@@ -13,7 +15,9 @@ data-unbalanced:
   title: 一个主节点持有大部分键，尽管槽是均匀的
   message: "{node:node} 以 {slot_percent}% 的槽持有全部键的 {percent}%"
   impact: 它会最先被填满；只要这些键在同一个槽中，怎么迁移都没有用
-  explain: "哈希标签（花括号中的部分）相同的键落在同一个槽中。标签就是为此而设的，但如果大多数键都有同一个标签，大部分数据就在一个主节点上。槽可以移动，但一个槽不能拆分。手动查看：每个主节点的 DBSIZE；对它的槽执行 CLUSTER COUNTKEYSINSLOT 可以找到最重的。"
+  explain: "哈希标签（花括号中的部分）相同的键落在同一个槽中。标签就是为此而设的，但如果大多数键都有同一个标签，大\
+    部分数据就在一个主节点上。槽可以移动，但一个槽不能拆分。手动查看：每个主节点的 DBSIZE；对它的槽执行 CLUSTER \
+    COUNTKEYSINSLOT 可以找到最重的。"
   fix:
     - |
       看看键名中的哈希标签，给大的分组更细的标签。找出是哪个槽（8.2 和 Valkey 8 起）：
@@ -22,7 +26,9 @@ keys-in-unowned-slot:
   title: 主节点持有不属于自己的槽的键
   message: "{node:node} 持有属于他人的槽中的 {keys:number} 个键：{slots:slots}"
   impact: 客户端访问不到这些键，它们白占内存；如果槽有一天回来，它们会以旧值重新出现
-  explain: "中断的 reshard，或还有键时就用 SETSLOT NODE 交出的槽，会留下键。没有人会被重定向到它们。槽的主节点可能有同名而更新的键。redis-cli --cluster check 认为没有问题，只有 --cluster-search-multiple-owners 会查找它们。手动查看：对节点不拥有的槽执行 CLUSTER COUNTKEYSINSLOT。"
+  explain: "中断的 reshard，或还有键时就用 SETSLOT NODE 交出的槽，会留下键。没有人会被重定向到它们。槽的主节点可能\
+    有同名而更新的键。redis-cli --cluster check 认为没有问题，只有 --cluster-search-multiple-owners 会查找它们。手动查\
+    看：对节点不拥有的槽执行 CLUSTER COUNTKEYSINSLOT。"
   fix:
     - 把这些键迁移给槽的属主
     - |
@@ -31,65 +37,91 @@ keys-in-unowned-slot:
       把属主没有的键迁过去。为此槽必须处于打开状态，所以之后要再关闭：
       >
       BUSYKEY 表示属主有同名的键：要决定以哪个为准。
-migrate-auth:
-  title: 键无法迁移，因为迁移方没有在目标节点登录
-  message: "从 {node:node} 到 {peer:node} 的 MIGRATE 失败了 {failed} 次，目标节点拒绝登录（{errors}）；槽 {slot} 停留在迁移状态"
-  impact: 迁移无法继续：{slots:number} 个槽停在半途
-  explain: "MIGRATE 使源节点以客户端的身份连接目标节点。如果目标要求密码，就必须把密码告诉 MIGRATE（AUTH，6.0 起还有带用户的 AUTH2）。redis-trib.rb 不发送密码，6.0 之前的 redis-cli 不支持用户，没有 RESTORE 权限的用户也会被拒绝：“ERR Target instance replied with error: NOAUTH Authentication required”。手动查看：源节点 INFO commandstats 中 migrate 的 failed_calls，目标节点的 errorstat_NOAUTH。"
-  fix:
-    - |
-      带上登录信息迁移剩下的键，然后在两侧关闭槽（redis-cli --cluster fix 会一并完成）：
-      >
 migrate-before-target-ready:
   title: 正在把槽迁到一个尚未就绪的节点
   message: "{node:node} 正在导入 {slots:number} 个槽，但它自己的 cluster_state 是 fail"
   impact: 被（ASK）引到那里的客户端会收到 CLUSTERDOWN
-  explain: "刚加入或刚启动的节点，在听到多数主节点一段时间之前，状态一直是 fail。立即开始的 reshard 会过早地把客户端引向它。手动查看：目标节点上的 CLUSTER INFO。"
+  explain: "刚加入或刚启动的节点，在听到多数主节点一段时间之前，状态一直是 fail。立即开始的 reshard 会过早地把客户\
+    端引向它。手动查看：目标节点上的 CLUSTER INFO。"
   fix:
     - |
       等到目标节点的 cluster_state 为 ok，再继续迁移：
       >
 migrate-big-key-stall:
   title: 迁移大键使节点长时间停顿
-  message: "{node:node} 执行一次 {command} 用了 {longest_ms:number} 毫秒，而它的 cluster-node-timeout 为 {timeout_ms:number} 毫秒"
+  message: "{node:node} 执行一次 {command} 用了 {longest_ms:number} 毫秒，而它的 cluster-node-timeout 为 \
+    {timeout_ms:number} 毫秒"
   impact: 那么久不应答任何人的节点会被标记为 FAIL，于是在迁移途中发生故障转移
-  explain: "键是整体移动的：源节点打包，目标节点解包，期间两者都不做别的事。一个键有数百万个成员时需要几秒钟。MIGRATE 有自己的超时（redis-cli 为 60 秒，使用 --cluster-timeout 时更短），超时后键可能在两边都存在。手动查看：参与 reshard 的两个节点上的 SLOWLOG GET，以及大键的 MEMORY USAGE。"
+  explain: "键是整体移动的：源节点打包，目标节点解包，期间两者都不做别的事。一个键有数百万个成员时需要几秒钟。\
+    MIGRATE 有自己的超时（redis-cli 为 60 秒，使用 --cluster-timeout 时更短），超时后键可能在两边都存在。手动查看：参\
+    与 reshard 的两个节点上的 SLOWLOG GET，以及大键的 MEMORY USAGE。"
   fix:
     - |
       在继续迁移之前，在所有节点上临时调大 cluster-node-timeout，也调大迁移工具的超时：
       >
       更好的办法：在应用中拆分这个键。在从节点上用 redis-cli --bigkeys 可以找到这样的键。
-migrate-busykey:
-  title: 键无法迁移，因为目标节点有同名的键
-  message: "{node:node} 以 BUSYKEY 拒绝了 {count:number} 个键，槽 {slot} 仍处于迁移状态"
-  impact: 迁移停在这些键上；它们存在两份
-  explain: "MIGRATE 不会覆盖目标上已有的键：两边都有同名的键，多半是因为之前的移动在复制之后、删除之前中断。相同的副本可以覆盖，不同的需要人来决定。手动查看：比较两个节点上该键的 DUMP。"
-  fix:
-    - 比较 {peer} 和 {node} 上的两份（DUMP KEY）。如果相同，就用 REPLACE 迁移；否则保留客户端最后写入的那份。
 migration-failed:
   title: 服务器之间的槽迁移失败
-  message: "槽 {slots:slots} 无法从 {source:node} 迁移到 {target:node}：{why}"
-  impact: "{effect}"
-  explain: "Valkey 9（CLUSTER MIGRATESLOTS）和 Redis 8.4（CLUSTER MIGRATION）自行迁移槽，过程类似从节点同步。出错时两端都放弃这次尝试，不会丢失数据；Redis 随后会重试。两端都记得原因，主动放弃的一端更准确。手动查看：在两个节点上执行 CLUSTER GETSLOTMIGRATIONS（Valkey）或 CLUSTER MIGRATION STATUS ALL（Redis）。"
+  message: "槽 {slots:slots} 无法从 {source:node} 迁移到 {target:node}：{cause}"
+  impact: 这些槽和其中的所有键留在原处；重新分片无法继续
+  words:
+    cause:
+      unreachable: 那里没有程序接受连接
+      silent: 它没有及时应答
+      login: 它拒绝另一个节点登录
+      version: 源节点不支持 CLUSTER MIGRATION
+      right: 另一个节点的用户在那里缺少权限
+      secret: 两者的内部密钥不同
+      command: 其中一个不认识 CLUSTER SYNCSLOTS
+      memory: 它的内存不足
+      stream: 它无法读取收到的数据
+      ownership: 槽或角色在此期间发生了变化
+      disconnected: 连接断开了
+      other: 连接断开了
+    remedy:
+      login: 在所有节点上设置相同的 masterauth（和 masteruser）：服务器用它登录。
+      version: 把源节点升级到 Redis 8.4 或更高版本，或者取消导入并使用 redis-cli --cluster reshard。密码没有问题。
+      right: 允许 masteruser 的用户在每个节点上执行 CLUSTER SYNCSLOTS，以及目标节点 ACL LOG 中列出的命令。
+      secret: 修复两者之间的集群总线，密钥是通过总线共享的。
+      command: 升级较旧的节点，或删除针对 CLUSTER 的 rename-command。
+      memory: 提高那里的 maxmemory，或减少一次迁移的槽。
+      stream: 迁移期间减少对这些槽的写入，或在源节点上把 io-threads 设为 1：否则 9.1.1 及以前的 Valkey 会破坏数据流。
+      ownership: 查看 CLUSTER NODES，从现在的所有者迁移这些槽。
+      connection: 确认该节点在运行，并且另一个节点能连接到它的客户端端口。
+  explain: "Valkey 9（CLUSTER MIGRATESLOTS）和 Redis 8.4（CLUSTER MIGRATION）自行迁移槽，过程类似从节点同步。出错时\
+    两端都放弃这次尝试，不会丢失数据；Redis 随后会重试。两端都记得原因，主动放弃的一端更准确。手动查看：在两个节点上执\
+    行 CLUSTER GETSLOTMIGRATIONS（Valkey）或 CLUSTER MIGRATION STATUS ALL（Redis）。"
   fix:
-    - |
-      {remedy}{sequel}要停止重试：
-      >
+    - "{remedy}然后再次迁移这些槽。"
+  cases:
+    retrying:
+      impact: 目标节点会不断重试，因此这些槽随时可能迁移；在此之前键留在源节点
+      fix:
+        - |
+          {remedy}目标节点会自行重试。要停止重试：
+          >
 one-slot-holds-most:
   title: 一个槽占了主节点的大部分键
   message: "槽 {slot} 中有 {node:node} 全部键的 {percent} %（{slot_keys:number} 个）：它们的名字有相同的哈希标签"
   impact: 槽不能拆分：增加分片或 reshard 都不能减轻这个节点的负载或内存
-  explain: "只有名字中第一对花括号之间的部分决定槽，所以标签相同的键永远在一起。哈希标签是给少数必须一起修改的键用的，例如同一个用户的键。所有键都带的标签会把集群变成一台服务器。手动查看：对几个键执行 CLUSTER KEYSLOT；CLUSTER COUNTKEYSINSLOT。"
+  explain: "只有名字中第一对花括号之间的部分决定槽，所以标签相同的键永远在一起。哈希标签是给少数必须一起修改的键用\
+    的，例如同一个用户的键。所有键都带的标签会把集群变成一台服务器。在抓包中，对这个槽的请求几乎都带有标签；键名不会保\
+    存。手动查看：对几个键执行 CLUSTER KEYSLOT；CLUSTER COUNTKEYSINSLOT。"
   fix:
     - |
       看看其中一些名字，然后给大的组更细的标签，例如每个用户一个：
       >
       在那之前，只有给这个节点更多内存，或减少键，才有帮助。
+  cases:
+    capture:
+      title: 一个哈希标签占了被访问键的大部分
+      message: "所有带键请求中有 {percent}% 针对 {node:node} 的槽 {slot} 中带哈希标签的键：{requests:number} 个请求"
 partial-coverage-served:
   title: 有槽下线，而各节点若无其事地继续服务
   message: "{nodes:number} 个节点在 16384 个槽中只有 {slots_ok} 个正常时仍报 cluster_state:ok"
-  impact: 只看 cluster_state 的监控什么也看不到；客户端访问 {missing:number} 个槽的键会出错
-  explain: "cluster-require-full-coverage no 表示其他槽下线时，节点继续服务自己的槽。这常常是对的：大部分数据仍然可用。但这时无论缺什么，cluster_state 都是 ok，所以必须单独监控缺失的槽：CLUSTER INFO 中的 cluster_slots_ok。"
+  impact: "只看 cluster_state 的监控什么也看不到；客户端访问 {missing:number} 个槽的键会出错"
+  explain: "cluster-require-full-coverage no 表示其他槽下线时，节点继续服务自己的槽。这常常是对的：大部分数据仍然可\
+    用。但这时无论缺什么，cluster_state 都是 ok，所以必须单独监控缺失的槽：CLUSTER INFO 中的 cluster_slots_ok。"
   fix:
     - |
       恢复缺失的槽：见关于无主的槽或分片下线的发现。要监控 cluster_slots_ok，而不是 cluster_state。
@@ -97,25 +129,32 @@ slot-already-busy:
   title: 不属于任何集群的节点已经声称拥有槽
   message: "{node:node} 不认识任何其他节点，却声称拥有 {slots_owned:number} 个槽"
   impact: 用它创建集群或把它加入集群会失败：slot is already busy，或者提示节点不为空
-  explain: "可能有人手动执行过 CLUSTER ADDSLOTS，之前创建集群的尝试中断了，或者节点启动时带着旧的 nodes.conf 或转储：节点发现数据中有键，就会声称拥有它们的槽。redis-cli --cluster create 会拒绝这样的节点。手动查看：CLUSTER INFO 显示 cluster_known_nodes:1，而 cluster_slots_assigned 大于 0。"
+  explain: "可能有人手动执行过 CLUSTER ADDSLOTS，之前创建集群的尝试中断了，或者节点启动时带着旧的 nodes.conf 或转\
+    储：节点发现数据中有键，就会声称拥有它们的槽。redis-cli --cluster create 会拒绝这样的节点。手动查看：CLUSTER INFO \
+    显示 cluster_known_nodes:1，而 cluster_slots_assigned 大于 0。"
   fix:
     - 清除它以前遗留的槽
     - |
       它有需要的数据吗（{keys} 个键）？先保存下来。空节点这样释放：
       >
-      只要还有键它就会拒绝。FLUSHALL 会永久删除它们，仍然跟随该节点的从节点也会被清空。如果该节点是丢失了 nodes.conf 的成员，必须先让它的从节点接管：向从节点发送 CLUSTER FAILOVER FORCE。
+      只要还有键它就会拒绝。FLUSHALL 会永久删除它们，仍然跟随该节点的从节点也会被清空。
+      如果该节点是丢失了 nodes.conf 的成员，必须先让它的从节点接管：向从节点发送 CLUSTER FAILOVER FORCE。
 slot-move-unfinished:
   title: 槽的迁移在最后一步之前停止
   message: "槽 {slot} 不属于任何节点：从 {peer:node} 到 {node:node} 的迁移在告诉目标节点它是所有者之前停止了"
   impact: "客户端在两者之间来回转圈：{peer:node} 重定向到 {node:node}，后者仍把对方当作所有者"
-  explain: "迁移一个槽的最后一步是 CLUSTER SETSLOT，带 NODE 和新所有者的 ID，先发给目标节点，再发给源节点。目标节点以新的 epoch 接管该槽，其他节点由此得知。这里只有源节点收到了命令：它已放弃该槽，而没有节点声明拥有它。手动查看：目标节点仍把该槽显示为 importing，源节点完全不再显示它。"
+  explain: "迁移一个槽的最后一步是 CLUSTER SETSLOT，带 NODE 和新所有者的 ID，先发给目标节点，再发给源节点。目标节点\
+    以新的 epoch 接管该槽，其他节点由此得知。这里只有源节点收到了命令：它已放弃该槽，而没有节点声明拥有它。手动查看：目\
+    标节点仍把该槽显示为 importing，源节点完全不再显示它。"
   fix:
-    - 让 {node} 拥有槽 {slot}
+    - "让 {node} 拥有槽 {slot}"
 slot-migration-interrupted:
   title: 一个槽的迁移停住了
-  message: "槽 {slot} 正从 {node:node} 迁往 {peer:node}，但没有键在移动{why}"
+  message: "槽 {slot} 正从 {node:node} 迁往 {peer:node}，但没有键在移动"
   impact: 客户端访问它的键要多一次往返（ASK），涉及其中多个键的命令会以 TRYAGAIN 失败
-  explain: "移动的两半都处于打开状态：源节点为 migrating，目标节点为 importing。在 reshard 期间这是正常的，键会从一边流向另一边。这里两边的键数在两秒后没有变化：执行移动的程序已经不在，或正忙于一个非常大的键。手动查看：在两边两次执行 CLUSTER COUNTKEYSINSLOT。"
+  explain: "移动的两半都处于打开状态：源节点为 migrating，目标节点为 importing。在 reshard 期间这是正常的，键会从一\
+    边流向另一边。这里两边的键数在两秒后没有变化：执行移动的程序已经不在，或正忙于一个非常大的键。手动查看：在两边两次\
+    执行 CLUSTER COUNTKEYSINSLOT。"
   fix:
     - 完成迁移：先迁剩下的键，再迁槽本身
     - |
@@ -123,11 +162,16 @@ slot-migration-interrupted:
       >
       或者撤回；目标节点上有 {target_keys} 个键，要先迁回来：
       >
+  cases:
+    migrate_disabled:
+      message: "槽 {slot} 正从 {node:node} 迁往 {peer:node}，但没有键在移动：那里禁用了 MIGRATE（rename-command）"
 slot-multiple-owners:
   title: 两个主节点声称拥有相同的槽
   message: "{node:node} 和 {other:node} 都声称拥有 {slot_count:number} 个槽：{slots:slots}"
   impact: 两者都接受这些槽的写入；争执解决之后，其中一方接受的写入会丢失
-  explain: "两个节点都在 CLUSTER NODES 自己的行中声称拥有这些槽。它们一旦能互相通信，配置纪元较低的一方就会让出。如果一直这样，说明它们听不到对方（分区，或两个集群被连在一起），或者纪元相同。解决之前，先看键在哪里：除非只有另一方有键，否则纪元较高的一方是对的。手动查看：两个节点上 CLUSTER NODES 中标有 myself 的行。"
+  explain: "两个节点都在 CLUSTER NODES 自己的行中声称拥有这些槽。它们一旦能互相通信，配置纪元较低的一方就会让出。如\
+    果一直这样，说明它们听不到对方（分区，或两个集群被连在一起），或者纪元相同。解决之前，先看键在哪里：除非只有另一方\
+    有键，否则纪元较高的一方是对的。手动查看：两个节点上 CLUSTER NODES 中标有 myself 的行。"
   fix:
     - 裁定槽归谁：配置纪元高的一方，除非只有另一方持有键
     - |
@@ -136,11 +180,23 @@ slot-multiple-owners:
       如果只有 {node} 持有键，就提高它的纪元，另一方会让步：
       >
       如果两边都有键，在丢弃任何一份之前先比较（CLUSTER GETKEYSINSLOT SLOT 100）。
+  cases:
+    capture:
+      message: "{node:node}（纪元 {epoch}）和 {other:node}（纪元 {other_epoch}）都声称拥有 {slot_count:number} \
+        个槽：{slots:slots}，第 {frame} 帧"
+      fix:
+        - |
+          停止对这些槽的写入。看看键在谁那里，让另一方放弃这些槽；rcdoctor fix 会依据证据这样做：
+          >
 slot-open-importing-only:
   title: 一个槽半开：有节点在等待导入，却没有节点在迁出
   message: "{node:node} 上的槽 {slot} 半开：正从 {peer:node} 导入，而对方并没有迁出"
-  impact: 该槽在 {node:node} 上的键，客户端访问不到；迁移会停在这个槽上
-  explain: "移动槽时，目标设为 importing，源设为 migrating，然后逐个移动键。两半都打开时，源节点用 ASK 把客户端重定向到目标，所以已移走的键仍能找到。这里只剩下 importing 的一半：槽的属主不知道槽在迁移，从不重定向，所以已在目标节点上的键虽然存在，却访问不到。中断的 reshard 会留下这种状态；redis-trib.rb 配合较新的 Ruby gem 时，会在第一个有键的槽上这样中断。手动查看：目标节点的 CLUSTER NODES 在自己那一行的末尾显示例如 [42-<-ID]；在那里执行 CLUSTER COUNTKEYSINSLOT，可以知道它是否有键。如果没有，关闭这个槽不会有其他影响。"
+  impact: "该槽在 {node:node} 上的键，客户端访问不到；迁移会停在这个槽上"
+  explain: "移动槽时，目标设为 importing，源设为 migrating，然后逐个移动键。两半都打开时，源节点用 ASK 把客户端重定\
+    向到目标，所以已移走的键仍能找到。这里只剩下 importing 的一半：槽的属主不知道槽在迁移，从不重定向，所以已在目标节点\
+    上的键虽然存在，却访问不到。中断的 reshard 会留下这种状态；redis-trib.rb 配合较新的 Ruby gem 时，会在第一个有键的槽\
+    上这样中断。手动查看：目标节点的 CLUSTER NODES 在自己那一行的末尾显示例如 [42-<-ID]；在那里执行 CLUSTER \
+    COUNTKEYSINSLOT，可以知道它是否有键。如果没有，关闭这个槽不会有其他影响。"
   fix:
     - 在本节点没有该槽的键时关闭这个槽
     - |
@@ -150,20 +206,26 @@ slot-open-importing-only:
 slot-open-migrating-only:
   title: 一个槽半开：有节点在迁出，却没有节点在导入
   message: "{node:node} 上的槽 {slot} 半开：正迁往 {peer:node}，而对方并没有导入"
-  impact: 这里没有的键会应答 ASK，然后在 {peer:node} 处失败；迁移和 redis-cli --cluster fix 会停在这个槽上
-  explain: "移动槽时，先把目标设为 importing，再把源设为 migrating，然后逐个移动键，最后把槽交给目标。槽打开期间，客户端请求已移走的键时，源节点用 ASK 把它引向目标。这里只有源节点打开：目标并不等待这个槽，所以会把客户端送回去。通常是移动槽的程序退出了，或者有人只在一边执行了 CLUSTER SETSLOT。它不会自行恢复。手动查看：源节点的 CLUSTER NODES 在自己那一行的末尾显示例如 [42->-ID]。打开的槽只显示在这一行，所以必须查询每个节点。在两边执行 CLUSTER COUNTKEYSINSLOT，可以知道键在哪里。"
+  impact: "这里没有的键会应答 ASK，然后在 {peer:node} 处失败；迁移和 redis-cli --cluster fix 会停在这个槽上"
+  explain: "移动槽时，先把目标设为 importing，再把源设为 migrating，然后逐个移动键，最后把槽交给目标。槽打开期间，\
+    客户端请求已移走的键时，源节点用 ASK 把它引向目标。这里只有源节点打开：目标并不等待这个槽，所以会把客户端送回去。通\
+    常是移动槽的程序退出了，或者有人只在一边执行了 CLUSTER SETSLOT。它不会自行恢复。手动查看：源节点的 CLUSTER NODES 在\
+    自己那一行的末尾显示例如 [42->-ID]。打开的槽只显示在这一行，所以必须查询每个节点。在两边执行 CLUSTER \
+    COUNTKEYSINSLOT，可以知道键在哪里。"
   fix:
     - 在另一侧没有该槽的键时关闭这个槽
     - |
       如果 {peer} 持有该槽的键，关闭会把它们藏起来。应打开另一半并完成迁移：
       >
-      第二条命令把剩下的键迁到 {peer} 并把槽交给它。手动做法是在 {node} 上执行 CLUSTER GETKEYSINSLOT {slot} 100，对这些键执行 MIGRATE，直到没有剩余，然后
+      第二条命令把剩下的键迁到 {peer} 并把槽交给它。手动做法是在 {node} 上执行 CLUSTER GETKEYSINSLOT {slot} 100，
+      对这些键执行 MIGRATE，直到没有剩余，然后
       >
 slot-open-to-gone-node:
   title: 一个槽半开，另一侧的节点已不存在
   message: "{node:node} 上的槽 {slot} 处于 {direction}，而另一侧 {peer_id} 已不存在"
   impact: 已迁走的键访问不到，迁移会停在这个槽上
-  explain: "移动槽的过程中，另一个节点死亡或被移除了。redis-cli --cluster fix 拒绝处理它。怎么办取决于键在哪里：已经移走的键在死亡的节点上。手动查看：节点自己在 CLUSTER NODES 中的行末，方括号中显示这个槽。"
+  explain: "移动槽的过程中，另一个节点死亡或被移除了。redis-cli --cluster fix 拒绝处理它。怎么办取决于键在哪里：已\
+    经移走的键在死亡的节点上。手动查看：节点自己在 CLUSTER NODES 中的行末，方括号中显示这个槽。"
   fix:
     - 如果没有键被迁走，就关闭这个槽
     - |
@@ -172,9 +234,13 @@ slot-open-to-gone-node:
       >
 slot-owner-dropped:
   title: 属主不再声称拥有其他节点都认为属于它的槽
-  message: "{node:node} 没有声称拥有 {slot_count:number} 个槽（{slots:slots}），而其他 {observers:number} 个节点都认为属于它"
+  message: "{node:node} 没有声称拥有 {slot_count:number} 个槽（{slots:slots}），而其他 {observers:number} 个节点都\
+    认为属于它"
   impact: 访问这些槽的键会得到 CLUSTERDOWN 或来回重定向；没有其他节点拥有它们
-  explain: "有人只在槽的主节点上执行了 CLUSTER DELSLOTS，或者修复中断了。主节点在自己的视图中放弃了这些槽；其他节点没有听到，因为节点只宣布它拥有什么，不宣布它放弃了什么。在有人处理之前，会一直这样。redis-cli --cluster check 只说节点意见不一致，它的 fix 想把槽交给随机的节点。手动查看：在该节点的 myself 行中没有这些槽，在其他所有节点上它的行中却有。"
+  explain: "有人只在槽的主节点上执行了 CLUSTER DELSLOTS，或者修复中断了。主节点在自己的视图中放弃了这些槽；其他节点\
+    没有听到，因为节点只宣布它拥有什么，不宣布它放弃了什么。在有人处理之前，会一直这样。redis-cli --cluster check 只说\
+    节点意见不一致，它的 fix 想把槽交给随机的节点。手动查看：在该节点的 myself 行中没有这些槽，在其他所有节点上它的行中\
+    却有。"
   fix:
     - 让属主重新声称拥有它的槽
     - |
@@ -185,7 +251,8 @@ slot-state-on-replica:
   title: 从节点显示有槽处于迁移状态，而它的主节点没有
   message: "{node:node} 显示槽 {slot} 处于 {direction}，它的主节点 {master:node} 没有"
   impact: 如果这个从节点接管，该槽就是半开的
-  explain: "从 Valkey 8 起，槽的状态会被复制，所以 reshard 能经受故障转移。错过了结束消息的从节点会让槽保持打开。以主节点为准。手动查看：比较 CLUSTER NODES 中各自行的末尾。"
+  explain: "从 Valkey 8 起，槽的状态会被复制，所以 reshard 能经受故障转移。错过了结束消息的从节点会让槽保持打开。以\
+    主节点为准。手动查看：比较 CLUSTER NODES 中各自行的末尾。"
   fix:
     - |
       在主节点上重复迁移的最后一步，它会告诉自己的从节点：
@@ -195,7 +262,12 @@ slot-uncovered:
   title: 有槽不属于任何节点
   message: "{slot_count:number} 个槽没有属主：{slots:slots}"
   impact: 这些槽的键既不能读也不能写；除非 cluster-require-full-coverage 为 no，否则整个集群都应答 CLUSTERDOWN
-  explain: "集群把所有键分成 16384 个槽，每个槽必须属于一个主节点。这些槽不在任何节点的列表中，所以没有节点可以服务它们。默认情况下，缺少一个槽就会使整个集群停止，因为 cluster-require-full-coverage 为 yes。中断的 reshard 或 CLUSTER DELSLOTS，或者忘记（FORGET）了拥有槽的主节点，都会使槽失去主节点。键不一定丢失：主节点会保留它不再声称拥有的槽中的键，所以槽必须回到有键的节点，交给别的节点会使键看不见。手动查看：每个节点的 CLUSTER INFO 中 cluster_slots_assigned 小于 16384；在每个主节点上执行 CLUSTER COUNTKEYSINSLOT 可以知道键在哪里。"
+  explain: "集群把所有键分成 16384 个槽，每个槽必须属于一个主节点。这些槽不在任何节点的列表中，所以没有节点可以服务\
+    它们。默认情况下，缺少一个槽就会使整个集群停止，因为 cluster-require-full-coverage 为 yes。中断的 reshard 或 \
+    CLUSTER DELSLOTS，或者忘记（FORGET）了拥有槽的主节点，都会使槽失去主节点。键不一定丢失：主节点会保留它不再声称拥有\
+    的槽中的键，所以槽必须回到有键的节点，交给别的节点会使键看不见。在抓包中，所有存活主节点的总线消息里都没有这些槽（\
+    主节点失效而无人接管时也是如此），或者客户端收到 “CLUSTERDOWN Hash slot not served”。手动查看：每个节点的 CLUSTER \
+    INFO 中 cluster_slots_assigned 小于 16384；在每个主节点上执行 CLUSTER COUNTKEYSINSLOT 可以知道键在哪里。"
   fix:
     - 把槽还给证据所指的节点
     - |
@@ -204,11 +276,29 @@ slot-uncovered:
       也要看已停止的主节点：如果其中一个的 nodes.conf 列有这些槽，就启动那个节点。
       如果谁都没有这些键，就把槽交给槽最少的主节点，每个槽一条命令：
       >
+  cases:
+    capture:
+      message: "{slot_count:number} 个槽不属于任何存活的主节点：{slots:slots}（流量中有 {masters:number} 个主节\
+        点，第 {frame} 帧）"
+      fix:
+        - |
+          让主节点恢复，或者把这些槽分配给某个节点（rcdoctor fix 会依据证据这样做）：
+          >
+    not_served:
+      message: "{node:node} 不知道客户端所请求的槽归谁所有：拒绝了 {clients:number} 个客户端共 {count:number} \
+        次，首次在第 {first_frame} 帧"
+      fix:
+        - |
+          看看缺了哪些槽，并把它们还给持有其键的节点；rcdoctor fix 会依据证据这样做：
+          >
 slot-view-disagreement:
   title: 某个节点认为的槽属主与属主自己所说的不同
   message: "{observer:node} 不认为 {slots:slots} 属于 {owner:node}，而后者声称拥有它们"
-  impact: 向 {observer:node} 请求的客户端会被引到错误的节点或被拒绝，还可能来回打转
-  explain: "槽的属主在每次 ping 中都会宣布，其他节点都会接受，除非知道配置纪元更高的声明。这里有一个节点在超过一轮 gossip 之后，仍坚持另一个主节点，或认为没有主节点。多半是它为另一个主节点记录的纪元较高或相等，所以不承认真正的主节点。提高主节点的纪元可以解决。redis-cli --cluster check 只说 “Nodes don't agree about configuration”。手动查看：比较两个节点的 CLUSTER SLOTS。"
+  impact: "向 {observer:node} 请求的客户端会被引到错误的节点或被拒绝，还可能来回打转"
+  explain: "槽的属主在每次 ping 中都会宣布，其他节点都会接受，除非知道配置纪元更高的声明。这里有一个节点在超过一轮 \
+    gossip 之后，仍坚持另一个主节点，或认为没有主节点。多半是它为另一个主节点记录的纪元较高或相等，所以不承认真正的主节\
+    点。提高主节点的纪元可以解决。redis-cli --cluster check 只说 “Nodes don't agree about configuration”。手动查看：比\
+    较两个节点的 CLUSTER SLOTS。"
   fix:
     - 给属主一个新的配置纪元，并通知不承认它的节点
     - |
@@ -220,14 +310,15 @@ slots-fragmented:
   title: 主节点的槽分散成非常多的区间
   message: "{node:node} 的 {slot_count:number} 个槽分散在 {ranges} 个区间"
   impact: CLUSTER SLOTS、CLUSTER NODES 的应答和 nodes.conf 会变大，每个刷新槽映射的客户端的负担也随之增加
-  explain: "多次小规模的 reshard 会使槽分散。这对数据无害，但客户端库在连接时和收到 MOVED 后要读取整个映射。"
+  explain: 多次小规模的 reshard 会使槽分散。这对数据无害，但客户端库在连接时和收到 MOVED 后要读取整个映射。
   fix:
     - 下次迁移槽时选择相邻的槽。不值得为此专门迁移。
 slots-unbalanced:
   title: 槽分配不均
   message: "{most:node} 拥有 {most_slots:number} 个槽，均分应为 {share} 个"
   impact: 它比其他节点承担更多的键和负载，并且最先被填满
-  explain: "键均匀地落入各个槽，所以除了哈希标签的影响，主节点的槽的比例就是它的数据和工作的比例。手动查看：redis-cli --cluster info。"
+  explain: "键均匀地落入各个槽，所以除了哈希标签的影响，主节点的槽的比例就是它的数据和工作的比例。手动查看：\
+    redis-cli --cluster info。"
   fix:
     - 让每个主节点分得相同数量的槽
     - |
@@ -237,7 +328,14 @@ wrong-data-file:
   title: 主节点启动时用了另一个节点的数据
   message: "{node:node} 的数据中有属于其他主节点的 {slots:number} 个槽中的键：{how}"
   impact: 客户端在别处查找这些键而找不到，但没有键丢失
-  explain: "节点的槽记在 nodes.conf 中，键在旁边的 RDB 或 AOF 中。如果恢复或复制时把一个主节点的文件放进了另一个的目录，它启动后持有的键就没有客户端会去那里找。5.0 到 7.0 的服务器随后会把数千个槽标记为 importing。手动查看：在它上面对另一方的槽执行 CLUSTER COUNTKEYSINSLOT。"
+  words:
+    how:
+      swapped: 两者各有对方的数据文件：它们被对调了
+      foreign: 它启动时用的是另一个服务器的数据文件
+      deleted: 它在启动时删除了它们
+  explain: "节点的槽记在 nodes.conf 中，键在旁边的 RDB 或 AOF 中。如果恢复或复制时把一个主节点的文件放进了另一个的\
+    目录，它启动后持有的键就没有客户端会去那里找。5.0 到 7.0 的服务器随后会把数千个槽标记为 importing。手动查看：在它上\
+    面对另一方的槽执行 CLUSTER COUNTKEYSINSLOT。"
   fix:
     - |
       停止写入并备份数据文件。只停止数据不对的服务器，换回它自己的文件后再启动。
@@ -246,9 +344,45 @@ wrong-data-file:
       文件在 CONFIG GET dir 给出的目录中：dump.rdb 或 appendonlydir，而不是 nodes.conf。之后从节点会复制正确的数据。
 target-refuses-keys:
   title: 槽迁移的目标节点拒绝接收键
-  message: "{node:node}（{version}）无法读取 {source:node}（{source_version}）的键：RDB 格式对它来说太新"
+  message: "{target:node}（{version}）无法读取 {source:node}（{source_version}）的键：RDB 格式对它来说太新"
   impact: "槽 {slot} 一直处于迁移状态，每次迁移都会失败"
-  explain: "MIGRATE 以源节点的 RDB 格式发送每个键。服务器会拒绝比自己更新的格式。槽可以迁到更新的服务器，但不能迁回。"
+  words:
+    reason:
+      busy_key: 目标节点已有该键
+      memory: 目标节点已达到 maxmemory
+      login: 目标节点要求密码
+      io: 目标节点不可达，或某个键太大而超时
+      other: 目标节点拒绝接收这些键
+  explain: "reshard 用 MIGRATE 迁移键：源节点以客户端的身份连接目标节点，用 RESTORE-ASKING 发送每个键。工具遇到第一\
+    个错误就会停止，使该槽在两个节点上都保持打开。目标节点的应答说明了原因。“DUMP payload version or checksum are \
+    wrong”：源节点的 RDB 格式太新；槽可以迁到更新的服务器，但不能迁回。NOAUTH、WRONGPASS、NOPERM：MIGRATE 需要有 \
+    RESTORE 权限的登录信息（AUTH，6.0 起还有带用户的 AUTH2）；redis-trib.rb 不发送密码，6.0 之前的 redis-cli 不支持用\
+    户。BUSYKEY：两边都有同名的键，多半是因为之前的迁移在复制之后、删除之前中断。手动查看：源节点 INFO commandstats 中 \
+    migrate 的 failed_calls，以及目标节点的 INFO errorstats。"
   fix:
     - |
-      把 {node} 升级到 {source_version}，然后用 rcdoctor fix 完成迁移。
+      把 {target} 升级到 {source_version}，然后用 rcdoctor fix 完成迁移。
+  cases:
+    login:
+      title: 键无法迁移，因为迁移方没有在目标节点登录
+      message: "从 {source:node} 到 {target:node} 的 MIGRATE 失败了 {failed} 次，目标节点拒绝登录（{errors}）；\
+        槽 {slot} 停留在迁移状态"
+      impact: "迁移无法继续：{slots:number} 个槽停在半途"
+      fix:
+        - |
+          带上登录信息迁移剩下的键，然后在两侧关闭槽（redis-cli --cluster fix 会一并完成）：
+          >
+    busy_key:
+      title: 键无法迁移，因为目标节点有同名的键
+      message: "{target:node} 以 BUSYKEY 拒绝了 {count:number} 个键，槽 {slot} 仍处于迁移状态"
+      impact: 迁移停在这些键上；它们存在两份
+      fix:
+        - "比较 {source} 和 {target} 上的两份（DUMP KEY）。如果相同，就用 REPLACE 迁移；否则保留客户端最后写入的那份。"
+    capture:
+      title: MIGRATE 失败，槽迁移卡住
+      message: "{source:node} 无法迁移键：{reason}（{code}）；尝试了 {count:number} 次，首次在第 {first_frame} 帧"
+      impact: 该槽停留在迁移一半的状态：客户端收到 ASK，多键命令以 TRYAGAIN 失败
+      fix:
+        - |
+          先排除障碍，再完成迁移。下面的命令会比较两个节点都有的键，并显示计划：
+          >

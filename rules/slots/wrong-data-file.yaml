@@ -15,8 +15,7 @@ sql: |
     SELECT k.node, k.owner, k.slot_count, k.keys FROM stray_keys AS k WHERE k.importing = 0 AND k.owner IS NOT NULL
   )
   SELECT a.node AS node, a.owner AS other, MAX(a.slots) AS slots,
-    CASE WHEN MAX(b.slots) >= 200 THEN 'each has the data file of the other: they were swapped'
-      ELSE 'it was started with the data file of another server' END AS how
+    IIF(MAX(b.slots) >= 200, 'swapped', 'foreign') AS how
   FROM half AS a
   LEFT JOIN half AS b ON b.node = a.owner AND b.owner = a.node
   -- A reshard moves one slot after the other; hundreds at once come from a file.
@@ -24,15 +23,20 @@ sql: |
   GROUP BY a.node, a.owner
   UNION ALL
   -- Valkey deletes them at its start, and says so.
-  SELECT e.node, NULL, e.count, 'it deleted them at startup'
+  SELECT e.node, NULL, e.count, 'deleted'
   FROM log_event AS e
   WHERE e.kind = 'keys-of-foreign-slot' AND e.since_start = 1 AND e.count >= 200 AND e.text LIKE '%deleting%'
 message: "the data of {node:node} had keys of {slots:plural(slot)} that belong to other masters: {how}"
 impact: "clients look for these keys elsewhere and don't find them, though none is lost"
+words:
+  how:
+    swapped: "each has the data file of the other: they were swapped"
+    foreign: "it was started with the data file of another server"
+    deleted: "it deleted them at startup"
 explain: |
-  A node's slots are in its nodes.conf, its keys in the RDB or AOF beside it. If a restore or a copy puts the files of one master
-  into the folder of another, each starts with keys that no client looks for there. From 5.0 to 7.0 servers then mark thousands of
-  slots as importing.
+  A node's slots are in its nodes.conf, its keys in the RDB or AOF beside it. If a restore or a copy puts the files of
+  one master into the folder of another, each starts with keys that no client looks for there. From 5.0 to 7.0 servers
+  then mark thousands of slots as importing.
   By hand: CLUSTER COUNTKEYSINSLOT on each for a slot of the other.
 explains:
   - slots/slot-open-importing-only
@@ -44,26 +48,27 @@ evidence:
   - { source: "{node:node} CLUSTER COUNTKEYSINSLOT or log", text: "keys in {slots:plural(slot)} of others" }
 falsepositives:
   - "Keys that an interrupted reshard left behind: these span few slots."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"]
 fix:
   - advice: |
-      Stop all writes, and back up the data files. Stop only servers that have the wrong data, give each its own file, and start it again.
+      Stop all writes, and back up the data files. Stop only servers that have the wrong data, give each its own file,
+      and start it again.
       What they have accepted since startup is lost:
         redis-cli -u redis://{node} SHUTDOWN NOSAVE
-      The files are in the folder that CONFIG GET dir names: dump.rdb or appendonlydir, not nodes.conf. Replicas copy the right data afterwards.
+      The files are in the folder that CONFIG GET dir names: dump.rdb or appendonlydir, not nodes.conf. Replicas copy
+      the right data afterwards.
 tests:
-  - name: dumps were put back the wrong way round
+  - name: dumps were restored to the wrong masters
     given:
       stray_keys:
         - { node: "h:1", owner: "h:2", slots: "5000-5999", slot_count: 1000, keys: 3000, importing: 0 }
         - { node: "h:2", owner: "h:1", slots: "0-999", slot_count: 1000, keys: 3000, importing: 0 }
-    expect: [{ node: "h:1", other: "h:2", slots: 1000, how: "each has the data file of the other: they were swapped" }]
+    expect: [{ node: "h:1", other: "h:2", slots: 1000, how: swapped }]
   - name: deleted at the start
     given:
-      log_event: [{ node: "h:1", kind: keys-of-foreign-slot, since_start: 1, count: 5461, text: Deleting keys in the slot. }]
-    expect: [{ node: "h:1", slots: 5461, how: it deleted them at startup }]
+      log_event:
+        - { node: "h:1", kind: keys-of-foreign-slot, since_start: 1, count: 5461, text: Deleting keys in the slot. }
+    expect: [{ node: "h:1", slots: 5461, how: deleted }]
   - name: some keys of a broken move
-    given:
-      stray_keys: [{ node: "h:1", owner: "h:2", slots: "5000", slot_count: 1, keys: 30, importing: 0 }]
+    given: { stray_keys: [{ node: "h:1", owner: "h:2", slots: "5000", slot_count: 1, keys: 30, importing: 0 }] }
     expect: []

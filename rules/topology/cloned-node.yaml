@@ -5,26 +5,16 @@ key: [node, clone]
 subjects: [node, clone]
 sql: |
   -- Which of the two was met first differs from scan to scan.
-  SELECT MIN(c.target, p.target) AS node, MAX(c.target, p.target) AS clone, MAX(c.target, p.target) AS other, p.detail AS id,
-    c.rung AS rung, 'CLUSTER MYID of both' AS source, p.detail AS text
+  SELECT MIN(c.target, p.target) AS node, MAX(c.target, p.target) AS clone, p.detail AS id,
+    c.rung AS rung
   FROM broken_contact AS c
-  JOIN probe AS p ON p.kind = 'announced-address' AND p.node = c.target AND p.result = 'clone'
-  WHERE c.purpose = 'redirect' AND c.result = 'clone'
-  UNION ALL
-  -- Only one was reached, but the others log another address for it with every ping.
-  SELECT n.node, NULL, 'another server', n.id, 'address', e.file, e.text || ' (' || MAX(e.recent_count) || 'x)'
-  FROM node AS n
-  LEFT JOIN log_event AS e ON e.subject_id = n.id AND e.kind = 'address-changed'
-  WHERE e.recent_count >= 10 AND e.age_seconds < 30
-    AND NOT EXISTS (SELECT 1 FROM probe AS p WHERE p.result = 'clone' AND p.detail = n.id)
-    -- Two nodes that claim one address confuse the others in the same way.
-    AND NOT EXISTS (SELECT 1 FROM address_claim AS a WHERE a.address = n.node AND a.own = 1 AND a.id <> n.id)
-  GROUP BY n.node
-message: "{node:node} and {other:node} have the same node id: one is a copy of the other"
+  JOIN probe AS p ON p.node = c.target AND p.result = 'clone'
+  WHERE c.result = 'clone'
+message: "{node:node} and {clone:node} have the same node id: one is a copy of the other"
 impact: "the cluster treats them as one node that keeps moving: clients are sent to either one, and their data diverges"
 explain: |
-  A node is known by the id in its nodes.conf, not by its address. Copying a machine, an image or a data folder copies the id, too.
-  Both servers then use the same identity on the bus, and the others believe whoever spoke last.
+  A node is known by the id in its nodes.conf, not by its address. Copying a machine, an image or a data folder copies
+  the id, too. Both servers then use the same identity on the bus, and the others believe whoever spoke last.
   By hand: CLUSTER MYID is the same on both, run_id in INFO server is not.
 explains:
   - replication/rogue-replica
@@ -44,28 +34,78 @@ explains:
   - replication/replication-link-down
   - topology/node-down
   - topology/replica-node-down
+replaces: [traffic/same-node-id]
 evidence:
-  - { source: "{source}", text: "{text}" }
+  - { source: "CLUSTER MYID of both", text: "{id}" }
   - { node: node, info: run_id }
 falsepositives:
   - "One server with two addresses: its run_id is the same at both."
+  - "A node that was given a new address: it changes once."
+  - "A capture on both sides of a NAT, which shows each message twice."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
       Make sure that two servers answer with this id; two machines with one address look similar. Then stop the copy:
         redis-cli -u redis://{node} INFO server
-      If it is to become a separate node, move nodes.conf, AOF and RDB out of its folder before it starts again, then introduce it with
-      redis-cli --cluster add-node.
+      If it is to become a separate node, move nodes.conf, AOF and RDB out of its folder before it starts again, then
+      introduce it with redis-cli --cluster add-node.
+cases:
+  logged:
+    optional: [log_event]
+    sql: |
+      -- Only one was reached, but the others log another address for it with every ping.
+      SELECT n.node AS node, NULL AS clone, n.id AS id, 'address' AS rung, e.file AS file, e.text AS text,
+        MAX(e.recent_count) AS times
+      FROM node AS n
+      JOIN log_event AS e ON e.subject_id = n.id AND e.kind = 'address-changed'
+      WHERE e.recent_count >= 10 AND e.age_seconds < 30
+        AND NOT EXISTS (SELECT 1 FROM probe AS p WHERE p.result = 'clone' AND p.detail = n.id)
+        -- Two nodes that claim one address confuse the others in the same way.
+        AND NOT EXISTS (SELECT 1 FROM address_claim AS a WHERE a.address = n.node AND a.own = 1 AND a.id <> n.id)
+      GROUP BY n.node
+    message: "{node:node} and another server have the same node id: one is a copy of the other"
+    evidence:
+      - { source: "{file}", text: "{text} ({times}x)" }
+      - { node: node, info: run_id }
+  capture:
+    sql: |
+      SELECT c.id AS id, MIN(c.node, c.other_node) AS node, MAX(c.node, c.other_node) AS clone, c.since_at AS at,
+        c.since_frame AS frame
+      FROM bus_collision AS c
+      WHERE c.kind = 'node_id'
+    explains:
+      - traffic/clusterdown
+      - traffic/cluster-state-down
+      - traffic/pfail
+      - traffic/lonely-suspicion
+      - traffic/node-failed
+      - traffic/flapping
+      - traffic/bus-slow
+      - traffic/bus-update
+      - traffic/half-open-link
+      - traffic/handshake-stuck
+      - traffic/epoch-collision
+      - traffic/epoch-lag
+      - traffic/slot-claimed-twice
+      - traffic/slots-uncovered
+      - traffic/moved-loop
+      - traffic/wrong-node
+      - traffic/moved-no-refresh
+      - traffic/no-candidate
+      - traffic/announced-address-wrong
+      - traffic/full-resync-loop
+    evidence:
+      - { source: "the cluster bus, {at}", text: "messages of {id} from {node} and {clone} in turn: frame {frame}" }
 tests:
   - name: a machine was copied
     given:
-      broken_contact: [{ origin: rcdoctor, target: "h:7000", purpose: redirect, rung: address, result: clone }]
+      broken_contact: [{ target: "h:7000", rung: address, result: clone }]
       probe: [{ kind: announced-address, node: "h:7000", target: "i:7000", result: clone, detail: aa }]
     expect: [{ node: "h:7000", clone: "i:7000", id: aa }]
   - name: another node answers there
     given:
-      broken_contact: [{ origin: rcdoctor, target: "h:7000", purpose: redirect, rung: address, result: other_node }]
+      broken_contact: [{ target: "h:7000", rung: address, result: other_node }]
       probe: [{ kind: announced-address, node: "h:7000", target: "i:7000", result: other_node, detail: bb }]
     expect: []
   - name: one address keeps changing, another changed once
@@ -74,4 +114,12 @@ tests:
       log_event:
         - { kind: address-changed, subject_id: aa, recent_count: 207, age_seconds: 0 }
         - { kind: address-changed, subject_id: bb, recent_count: 1, age_seconds: 0 }
-    expect: [{ node: "h:1", other: another server }]
+    expect: [{ node: "h:1", case: logged, times: 207 }]
+  - name: in a capture, a cloned machine
+    given:
+      bus_collision: [{ kind: node_id, node: "h1:7001", id: a1, other_node: "h9:7001", since_frame: 7 }]
+    expect: [{ case: capture, id: a1, node: "h1:7001", clone: "h9:7001", frame: 7 }]
+  - name: in a capture, two masters that share only an epoch
+    given:
+      bus_collision: [{ kind: config_epoch, node: "h1:7001", id: a1, other_node: "h9:7001", since_frame: 7 }]
+    expect: []

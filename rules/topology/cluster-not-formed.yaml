@@ -6,7 +6,7 @@ key: []
 subjects: []
 sql: |
   SELECT COUNT(*) AS nodes, SUM(COALESCE(a.keys, 0) > 0) AS with_keys, GROUP_CONCAT(a.node, ' ') AS addresses,
-    IIF(COUNT(*) = 1, '; if it belongs to a running cluster, it has lost its nodes.conf: name another member, too', '') AS alone
+    IIF(COUNT(*) = 1, 'alone', NULL) AS "case"
   FROM (
     SELECT n.node AS node, n.keys AS keys, n.cluster_enabled AS cluster_enabled, n.known_nodes AS known_nodes,
       n.slots_owned AS slots_owned
@@ -15,14 +15,13 @@ sql: |
     ORDER BY n.host, n.port
   ) AS a
   HAVING SUM(COALESCE(a.cluster_enabled = 1 AND a.known_nodes = 1 AND a.slots_owned = 0, 0)) = COUNT(*)
-    AND COUNT(*) > 0
-message: "no cluster yet: {nodes:plural(node)} in cluster mode, unknown to each other and without slots{alone}"
+message: "no cluster yet: {nodes:plural(node)} in cluster mode, unknown to each other and without slots"
 impact: "every command that names a key is answered with CLUSTERDOWN Hash slot not served"
 explain: |
-  cluster-enabled yes only prepares a server for a cluster. Each node starts alone: it generates an id, knows no other node and owns
-  no slots. A cluster is formed when the nodes are introduced to each other (CLUSTER MEET), the 16384 slots are
-  divided among the masters (CLUSTER ADDSLOTS), and replicas are assigned (CLUSTER REPLICATE).
-  redis-cli --cluster create does all three, redis-trib.rb create did so before Redis 5. Both require a typed "yes", and exit
+  cluster-enabled yes only prepares a server for a cluster. Each node starts alone: it generates an id, knows no other
+  node and owns no slots. A cluster is formed when the nodes are introduced to each other (CLUSTER MEET), the 16384
+  slots are divided among the masters (CLUSTER ADDSLOTS), and replicas are assigned (CLUSTER REPLICATE). redis-cli
+  --cluster create does all three, redis-trib.rb create did so before Redis 5. Both require a typed "yes", and exit
   without a cluster if they do not get it. Three masters are the minimum, as a majority must be able to replace one.
   By hand: CLUSTER NODES shows a single line, marked myself, and CLUSTER INFO shows cluster_known_nodes:1 and
   cluster_slots_assigned:0.
@@ -33,7 +32,9 @@ evidence:
   - { source: "CLUSTER INFO of {addresses}", text: "cluster_known_nodes:1, cluster_slots_assigned:0" }
 falsepositives:
   - "A fresh spare node beside a cluster: the others know each other."
-  - "A lost node of a formed cluster, asked alone, looks the same: name a second node of that cluster to see the difference."
+  - >-
+    A lost node of a formed cluster, asked alone, looks the same: name a second node of that cluster to see the
+    difference.
   - "A node that found keys in its append-only file has taken their slots, and is no longer without slots."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
@@ -48,12 +49,19 @@ fix:
       Or by hand, with one replica for each master (six nodes or more; leave the last option out with fewer):
         redis-cli --cluster create {addresses} --cluster-replicas 1
       A node that holds keys is refused ("is not empty"). If nobody needs its keys, FLUSHALL on it first.
+cases:
+  alone:
+    message: >-
+      no cluster yet: one node in cluster mode, without slots; if it belongs to a running cluster, it has lost its
+      nodes.conf: name another member, too
 tests:
   - name: six fresh nodes
     given:
       node:
-        - { node: "h:9002", host: h, port: 9002, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0, keys: 2 }
-        - { node: "h:9001", host: h, port: 9001, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0, keys: 0 }
+        - { node: "h:9002", host: h, port: 9002, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0,
+            keys: 2 }
+        - { node: "h:9001", host: h, port: 9001, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0,
+            keys: 0 }
         - { node: "h:9003", host: h, port: 9003, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }
         - { node: "h:9004", host: h, port: 9004, state: refused }
     expect: [{ nodes: 3, with_keys: 1, addresses: "h:9001 h:9002 h:9003" }]
@@ -89,3 +97,7 @@ tests:
     given:
       node: [{ node: "h:9001", state: refused, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }]
     expect: []
+  - name: a single node was named
+    given:
+      node: [{ node: "h:9001", state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }]
+    expect: [{ case: alone }]

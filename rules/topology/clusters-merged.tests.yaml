@@ -1,80 +1,54 @@
 tests:
-  - name: "needs c.command IN ('cluster|addslots', 'cluster|addslotsrange', 'cluster|reset')"
+  - name: ADDSLOTS was refused on the replicas
     given:
-      shard: [{ master: "h:9011" }, { master: "h:9012" }]
-      member:
-        - { node: "h:9011", role: "master", slot_count: 8192 }
-        - { node: "h:9012", role: "master", slot_count: 8192 }
-        - { node: "h:9001", role: "replica", master: "h:9011" }
-        - { node: "h:9002", role: "replica", master: "h:9012" }
-        - { node: "h:9004", role: "replica", master: "h:9011" }
+      shard: [{ master: "h:1" }, { master: "h:2" }]
+      member: [{ node: "h:3", role: replica, master: "h:1" }, { node: "h:4", role: replica, master: "h:2" }]
       command_stat:
-        - { node: "h:9001", command: "other", calls: 1 }
-        - { node: "h:9002", command: "cluster|addslots", calls: 1 }
-        - { node: "h:9011", command: "cluster|addslotsrange", calls: 1 }
-        - { node: "h:9012", command: "cluster|addslotsrange", calls: 1 }
+        - { node: "h:1", command: cluster|addslots, calls: 1 }
+        - { node: "h:2", command: cluster|addslots, calls: 1 }
+        - { node: "h:3", command: cluster|addslots, calls: 1, failed: 1 }
+        - { node: "h:4", command: cluster|addslots, calls: 1, failed: 1 }
     expect: []
-  - name: "needs c.calls > COALESCE(c.rejected, 0) + COALESCE(c.failed, 0)"
+  - name: one empty master has stray keys; so have an owner, a replica and the target of a first migration
     given:
-      shard: [{ master: "h:9011" }, { master: "h:9012" }]
       member:
-        - { node: "h:9011", role: "master", slot_count: 8192 }
-        - { node: "h:9012", role: "master", slot_count: 8192 }
-        - { node: "h:9001", role: "replica", master: "h:9011" }
-        - { node: "h:9002", role: "replica", master: "h:9012" }
-        - { node: "h:9004", role: "replica", master: "h:9011" }
-      command_stat:
-        - { node: "h:9001", command: "cluster|addslots", calls: 0 }
-        - { node: "h:9002", command: "cluster|addslots", calls: 1 }
-        - { node: "h:9011", command: "cluster|addslotsrange", calls: 1 }
-        - { node: "h:9012", command: "cluster|addslotsrange", calls: 1 }
-    expect: []
-  - name: "needs m.role = 'replica'"
-    given:
-      shard: [{ master: "h:9011" }, { master: "h:9012" }]
-      member:
-        - { node: "h:9011", role: "master", slot_count: 8192 }
-        - { node: "h:9012", role: "master", slot_count: 8192 }
-        - { node: "h:9001", role: "master", master: "h:9011" }
-        - { node: "h:9002", role: "replica", master: "h:9012" }
-        - { node: "h:9004", role: "replica", master: "h:9011" }
-      command_stat:
-        - { node: "h:9001", command: "cluster|addslots", calls: 1 }
-        - { node: "h:9002", command: "cluster|addslots", calls: 1 }
-        - { node: "h:9011", command: "cluster|addslotsrange", calls: 1 }
-        - { node: "h:9012", command: "cluster|addslotsrange", calls: 1 }
-    expect: []
-  - name: "needs m.node = s.node"
-    given:
-      shard: [{ master: "h:9011" }]
-      member: [{ node: "h:9011", role: "master", slot_count: 0 }, { node: "h:9002", role: "master", slot_count: 0 }]
+        - { node: "h:1", role: master, slot_count: 0 }
+        - { node: "h:2", role: master, slot_count: 9 }
+        - { node: "h:3", role: replica, slot_count: 0 }
+        - { node: "h:4", role: master, slot_count: 0 }
       stray_keys:
-        - { node: "h:9001", slots: "0-5460", slot_count: 5461, keys: 900 }
-        - { node: "h:9002", slots: "5461-10922", slot_count: 5462, keys: 900 }
+        - { node: "h:1", keys: 5 }
+        - { node: "h:2", keys: 5 }
+        - { node: "h:3", keys: 5 }
+        - { node: "h:4", keys: 5, importing: 1 }
     expect: []
-  - name: "needs m.role = 'master'"
+  - name: a master follows a foreign node after a MEET
     given:
-      shard: [{ master: "h:9011" }]
-      member: [{ node: "h:9001", role: "replica", slot_count: 0 }, { node: "h:9002", role: "master", slot_count: 0 }]
-      stray_keys:
-        - { node: "h:9001", slots: "0-5460", slot_count: 5461, keys: 900 }
-        - { node: "h:9002", slots: "5461-10922", slot_count: 5462, keys: 900 }
+      bus_node: [{ node: "x:1", slot_count: 8192, first_at: "2026-12-17T10:00:05Z" }]
+      traffic_event: [{ node: "h:1", kind: demoted, subject: "x:1", frame: 50 }]
+      traffic_action: [{ node: "h:1", command: CLUSTER MEET, target: "x:1", frame: 10, at: "2026-12-17T10:00:04Z" }]
+    expect: [{ node: "h:1", case: capture, other: "x:1" }]
+  - name: a master was told to follow the node that it had met
+    given:
+      bus_node: [{ node: "x:1", slot_count: 8192, first_at: "2026-12-17T10:00:05Z" }]
+      traffic_event: [{ node: "h:1", kind: demoted, subject: "x:1", frame: 50 }]
+      traffic_action:
+        - { node: "h:1", command: CLUSTER MEET, target: "x:1", frame: 10, at: "2026-12-17T10:00:04Z" }
+        - { node: "h:1", command: CLUSTER REPLICATE, frame: 40 }
     expect: []
-  - name: "needs m.slot_count = 0"
+  - name: a new master is met, and a failover elsewhere follows
     given:
-      shard: [{ master: "h:9011" }]
-      member:
-        - { node: "h:9001", role: "master", slot_count: 8192 }
-        - { node: "h:9002", role: "master", slot_count: 0 }
-      stray_keys:
-        - { node: "h:9001", slots: "0-5460", slot_count: 5461, keys: 900 }
-        - { node: "h:9002", slots: "5461-10922", slot_count: 5462, keys: 900 }
+      bus_node: [{ node: "x:1", slot_count: 8192, first_at: "2026-12-17T10:00:05Z" }]
+      traffic_event:
+        - { node: "h:1", kind: meet, subject: "x:1", frame: 20 }
+        - { node: "h:2", kind: demoted, subject: "h:5", frame: 50 }
+      traffic_action: [{ node: "h:1", command: CLUSTER MEET, target: "x:1", frame: 10, at: "2026-12-17T10:00:04Z" }]
     expect: []
-  - name: "needs COALESCE(s.importing, 0) = 0"
+  - name: after a failover, a script meets the new master again; earlier it met a new node
     given:
-      shard: [{ master: "h:9011" }]
-      member: [{ node: "h:9001", role: "master", slot_count: 0 }, { node: "h:9002", role: "master", slot_count: 0 }]
-      stray_keys:
-        - { node: "h:9001", slots: "0-5460", slot_count: 5461, keys: 900, importing: 1 }
-        - { node: "h:9002", slots: "5461-10922", slot_count: 5462, keys: 900 }
+      bus_node: [{ node: "x:1", slot_count: 8192, first_at: "2026-12-17T10:00:05Z" }]
+      traffic_event: [{ node: "h:1", kind: demoted, subject: "x:1", frame: 50 }]
+      traffic_action:
+        - { node: "h:1", command: CLUSTER MEET, target: "x:1", frame: 40, at: "2026-12-17T10:00:09Z" }
+        - { node: "h:1", command: CLUSTER MEET, target: "h:7", frame: 5, at: "2026-12-17T10:00:01Z" }
     expect: []

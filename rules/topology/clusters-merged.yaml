@@ -14,44 +14,40 @@ sql: |
     GROUP BY c.node
     HAVING SUM(c.command = 'cluster|reset') = 0
   ),
-  doubled AS MATERIALIZED (
+  pair AS MATERIALIZED (
     SELECT m.master AS master, MIN(m.node) AS other
     FROM member AS m
     JOIN creator AS a ON a.node = m.node
     JOIN creator AS b ON b.node = m.master
-    WHERE m.role = 'replica'
     GROUP BY m.master
   ),
   lost AS MATERIALIZED (
-    SELECT s.node AS master, s.node AS other, SUM(s.keys) AS keys
+    SELECT DISTINCT s.node AS node
     FROM stray_keys AS s
     JOIN member AS m ON m.node = s.node AND m.role = 'master' AND m.slot_count = 0
     WHERE COALESCE(s.importing, 0) = 0
-    GROUP BY s.node
   )
-  SELECT (SELECT COUNT(*) FROM doubled) AS doubled, (SELECT COUNT(*) FROM shard) AS shards,
-    (SELECT COALESCE(SUM(c.slot_count), 0) FROM slot_conflict AS c) AS contested,
-    (SELECT COUNT(*) FROM lost) AS ousted,
-    COALESCE(
-      (SELECT MIN(d.other) FROM doubled AS d), (SELECT MIN(c.node) FROM slot_conflict AS c), (SELECT MIN(l.other) FROM lost AS l)
-    ) AS one,
-    COALESCE(
-      (SELECT d.master FROM doubled AS d ORDER BY d.other LIMIT 1), (SELECT c.other FROM slot_conflict AS c ORDER BY c.node LIMIT 1),
-      (SELECT MIN(s.master) FROM shard AS s)
-    ) AS two,
-    (SELECT MAX(i.current_epoch) FROM cluster_info AS i) AS epoch
+  SELECT (SELECT COUNT(*) FROM pair) AS doubled, (SELECT COUNT(*) FROM shard) AS shards,
+    (SELECT COALESCE(SUM(c.slot_count), 0) FROM slot_conflict AS c) AS contested, (SELECT COUNT(*) FROM lost) AS ousted,
+    COALESCE((SELECT MIN(d.other) FROM pair AS d), (SELECT MIN(c.node) FROM slot_conflict AS c),
+      (SELECT MIN(l.node) FROM lost AS l)) AS one,
+    COALESCE((SELECT d.master FROM pair AS d ORDER BY d.other LIMIT 1),
+      (SELECT c.other FROM slot_conflict AS c ORDER BY c.node LIMIT 1), (SELECT MIN(s.master) FROM shard AS s)) AS two
   -- One shard may have such a past; most of them can't.
-  WHERE ((SELECT COUNT(*) FROM doubled) >= 2 AND (SELECT COUNT(*) FROM doubled) * 2 > (SELECT COUNT(*) FROM shard))
+  WHERE ((SELECT COUNT(*) FROM pair) >= 2 AND (SELECT COUNT(*) FROM pair) * 2 > (SELECT COUNT(*) FROM shard))
     OR ((SELECT COUNT(*) FROM slot_conflict) >= 2 AND (SELECT SUM(c.slot_count) FROM slot_conflict AS c) >= 1000)
     OR (SELECT COUNT(*) FROM lost) >= 2
 message: "two clusters were merged: nodes such as {one:node} and {two:node} were each master of the same slots"
-impact: "for each slot the side with the higher config epoch has won; the losing masters become replicas and drop all their data"
+impact: >-
+  for each slot the side with the higher config epoch has won; the losing masters become replicas and drop all their
+  data
 explain: |
-  One CLUSTER MEET from a node of one cluster to a node of another is enough, or an address that a container of another cluster has taken
-  over: gossip introduces all nodes to all. Both sides claim the same slots, the higher config epoch wins, and a master that
-  has lost its last slot becomes a replica of the winner and discards its keys. Within seconds everything looks healthy, and half of the
-  data is gone. Nothing in CLUSTER NODES shows it afterwards; the counters of ADDSLOTS on a master and on its own replica do (since 7.0).
-  The bus checks no password. Different networks or ports for different clusters prevent it; TLS with different CAs rules it out.
+  One CLUSTER MEET from a node of one cluster to a node of another is enough, or an address that a container of another
+  cluster has taken over: gossip introduces all nodes to all. Both sides claim the same slots, the higher config epoch
+  wins, and a master that has lost its last slot becomes a replica of the winner and discards its keys. Within seconds
+  everything looks healthy, and half of the data is gone. Nothing in CLUSTER NODES shows it afterwards; the counters of
+  ADDSLOTS on a master and on its own replica do (since 7.0). The bus checks no password. Different networks or ports
+  for different clusters prevent it; TLS with different CAs rules it out.
 explains:
   - slots/slot-multiple-owners
   - slots/slot-view-disagreement
@@ -63,26 +59,66 @@ explains:
   - topology/uneven-replicas
   - operations/mixed-versions
   - auth/password-differs-between-nodes
+replaces: [traffic/clusters-joined]
 evidence:
-  - { source: "INFO commandstats", text: "ADDSLOTS was given to a master and to a replica of it in {doubled} of {shards} shards" }
+  - { source: "INFO commandstats",
+      text: "ADDSLOTS was given to a master and to a replica of it in {doubled} of {shards} shards" }
   - { source: "CLUSTER NODES", text: "{contested} slots claimed twice, {ousted} empty masters with keys" }
 falsepositives:
   - "A failover: then the old master was given its slots, the new one was not."
   - "A gap that was closed with ADDSLOTS in one shard."
   - "Nodes of an old cluster that were reset before they were added."
+  - "A new node that is met: it belongs to no cluster."
 references:
   - "redis/redis#6174"
   - "OT-CONTAINER-KIT/redis-operator#1782"
+  - "redis/redis#7287"
 fix:
   - advice: |
-      Stop all writes now. Copy the data files of all nodes before anything else: what the losers had may still be in their RDB or AOF
-      (appendonlydir, dump.rdb), or in a backup:
+      Stop all writes now. Copy the data files of all nodes before anything else: what the losers had may still be in
+      their RDB or AOF (appendonlydir, dump.rdb), or in a backup:
         cp -a DIR DIR.saved
-      Then separate the clusters. CLUSTER FORGET alone is not enough: masters that lost their slots follow the other side by now. On each node of the losing
-      side run CLUSTER RESET HARD, which empties it; within a minute, make each node of the other side forget all of these (CLUSTER FORGET with their old
-      ids).
+      Then separate the clusters. CLUSTER FORGET alone is not enough: masters that lost their slots follow the other
+      side by now. On each node of the losing side run CLUSTER RESET HARD, which empties it; within a minute, make each
+      node of the other side forget all of these (CLUSTER FORGET with their old ids).
       Recreate the losing cluster (redis-cli --cluster create), and load its data from the saved files or the backup.
       Give the two different networks or ports, so that it can't happen again.
+cases:
+  capture:
+    sql: |
+      SELECT e.node AS node, e.subject AS other, MIN(e.frame) AS frame, MIN(e.at) AS at, MIN(e.stream) AS stream,
+        a.slot_count AS slot_count, b.slot_count AS other_slot_count
+      FROM traffic_event AS e
+      JOIN bus_node AS a ON a.node = e.node
+      JOIN bus_node AS b ON b.node = e.subject
+      WHERE e.kind = 'clusters_joined'
+        -- Members without slots bring nothing that the others could lose.
+        AND EXISTS (SELECT 1 FROM bus_node AS o WHERE o.cluster = a.cluster AND o.role = 'master' AND o.slot_count > 0)
+      GROUP BY e.node, e.subject
+      UNION ALL
+      -- The other cluster is not in the capture: after the MEET a master follows the foreign node, though nobody
+      -- changed slots or roles.
+      SELECT m.node, m.target, MIN(m.frame), MIN(m.at), MIN(m.stream), 0, b.slot_count
+      FROM bus_node AS b
+      JOIN traffic_event AS e ON e.kind = 'demoted' AND e.subject = b.node
+      LEFT JOIN traffic_action AS m ON m.command = 'CLUSTER MEET' AND m.target = b.node AND m.frame < e.frame
+        AND m.at < b.first_at
+      LEFT JOIN traffic_action AS o ON o.command IN ('CLUSTER REPLICATE', 'CLUSTER SETSLOT', 'CLUSTER FAILOVER')
+      WHERE m.node IS NOT NULL AND o.node IS NULL AND b.slot_count > 0
+      GROUP BY m.node, m.target
+    message: "{node:node} of one cluster met {other:node} of another in frame {frame}: they are one cluster now"
+    explains:
+      - traffic/bus-update
+      - traffic/slot-claimed-twice
+      - traffic/epoch-collision
+      - traffic/epoch-lag
+      - traffic/moved-loop
+      - traffic/clusterdown
+      - traffic/cluster-state-down
+      - traffic/slots-uncovered
+    evidence:
+      - { source: "{node:node} and {other:node}, {at}",
+          text: "MEET and its answer: frame {frame}, tcp.stream eq {stream}" }
 tests:
   - name: all shards have a master and a replica that were masters once
     given:
@@ -110,8 +146,8 @@ tests:
       shard: [{ master: "h:9011" }]
       member: [{ node: "h:9001", role: master, slot_count: 0 }, { node: "h:9002", role: master, slot_count: 0 }]
       stray_keys:
-        - { node: "h:9001", slots: "0-5460", slot_count: 5461, keys: 900 }
-        - { node: "h:9002", slots: 5461-10922, slot_count: 5462, keys: 900 }
+        - { node: "h:9001", slots: "0-5460", slot_count: 5461 }
+        - { node: "h:9002", slots: 5461-10922, slot_count: 5462 }
     expect: [{ ousted: 2 }]
   - name: every shard has failed over once
     given:
@@ -128,9 +164,7 @@ tests:
   - name: nodes of an old cluster that were reset first
     given:
       shard: [{ master: "h:9011" }, { master: "h:9012" }]
-      member:
-        - { node: "h:9001", role: replica, master: "h:9011" }
-        - { node: "h:9002", role: replica, master: "h:9012" }
+      member: [{ node: "h:9001", role: replica, master: "h:9011" }, { node: "h:9002", role: replica, master: "h:9012" }]
       command_stat:
         - { node: "h:9001", command: cluster|addslots, calls: 1 }
         - { node: "h:9002", command: cluster|addslots, calls: 1 }
@@ -147,4 +181,28 @@ tests:
         - { node: "h:9001", command: cluster|addslots, calls: 1 }
         - { node: "h:9004", command: cluster|addslots, calls: 1 }
       slot_conflict: [{ node: "h:9001", other: "h:9002", slot_count: 1 }]
+    expect: []
+  - name: in a capture, two clusters with slots
+    given:
+      traffic_event:
+        - { kind: clusters_joined, node: "h1:7001", subject: "h5:7001", frame: 40, at: "2026-11-26T02:00:00Z",
+            stream: 3 }
+      bus_node:
+        - { node: "h1:7001", cluster: 1, role: master, slot_count: 8192 }
+        - { node: "h5:7001", cluster: 1, role: replica, slot_count: 0 }
+    expect: [{ case: capture, node: "h1:7001", other: "h5:7001", frame: 40, slot_count: 8192, other_slot_count: 0 }]
+  - name: in a capture, nodes that have no slots, and another cluster that has
+    given:
+      traffic_event: [{ kind: clusters_joined, node: "h1:7001", subject: "h5:7001", frame: 40, stream: 3 }]
+      bus_node:
+        - { node: "h1:7001", cluster: 1, role: master, slot_count: 0 }
+        - { node: "h5:7001", cluster: 1, role: replica, slot_count: 8192 }
+        - { node: "h9:7001", cluster: 2, role: master, slot_count: 8192 }
+    expect: []
+  - name: in a capture, a new node is met
+    given:
+      traffic_event: [{ kind: meet, node: "h1:7001", subject: "h5:7001", frame: 40, stream: 3 }]
+      bus_node:
+        - { node: "h1:7001", cluster: 1, role: master, slot_count: 8192 }
+        - { node: "h5:7001", cluster: 1, role: master, slot_count: 0 }
     expect: []

@@ -1,43 +1,21 @@
 tests:
-  - name: two owners, but belief.role is replica
+  - name: emptied masters keep the epoch, and others remember an old epoch of a master
     given:
       belief:
-        - { subject_id: aa, subject: "h:9001", role: replica, slots: "0-9", config_epoch: 5, own: 1 }
-        - { subject_id: bb, subject: "h:9002", role: master, slots: "10-19", config_epoch: 5, own: 1 }
-        - { subject_id: bb, subject: "h:9002", role: master, slots: "10-19", config_epoch: 5, own: 0 }
+        - { role: master, config_epoch: 5, own: 1, subject_id: aa, slots: "" }
+        - { role: master, config_epoch: 5, own: 0, subject_id: bb, slots: "0-9" }
+        - { role: master, config_epoch: 5, own: 1, subject_id: cc, slots: "10-19" }
+        - { role: master, config_epoch: 5, own: 1, subject_id: dd, slots: "" }
     expect: []
-  - name: two owners, but belief.slots is empty
+  - name: of four stopped nodes two collide, while another node runs
     given:
-      belief:
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "", config_epoch: 5, own: 1 }
-        - { subject_id: bb, subject: "h:9002", role: master, slots: "10-19", config_epoch: 5, own: 1 }
-        - { subject_id: bb, subject: "h:9002", role: master, slots: "10-19", config_epoch: 5, own: 0 }
-    expect: []
-  - name: two owners, but belief.config_epoch is 4
-    given:
-      belief:
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 4, own: 1 }
-        - { subject_id: bb, subject: "h:9002", role: master, slots: "10-19", config_epoch: 5, own: 1 }
-        - { subject_id: bb, subject: "h:9002", role: master, slots: "10-19", config_epoch: 5, own: 0 }
-    expect: []
-  - name: two owners, but belief.own is 0
-    given:
-      belief:
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 5, own: 0 }
-        - { subject_id: bb, subject: "h:9002", role: master, slots: "10-19", config_epoch: 5, own: 1 }
-        - { subject_id: bb, subject: "h:9002", role: master, slots: "10-19", config_epoch: 5, own: 0 }
-    expect: []
-  - name: two owners, but belief.role is replica (2)
-    given:
-      belief:
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 5, own: 1 }
-        - { subject_id: bb, subject: "h:9002", role: replica, slots: "10-19", config_epoch: 5, own: 1 }
-        - { subject_id: bb, subject: "h:9002", role: master, slots: "10-19", config_epoch: 5, own: 0 }
-    expect: []
-  - name: two owners, but belief.slots is empty (2)
-    given:
-      belief:
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 5, own: 1 }
-        - { subject_id: bb, subject: "h:9002", role: master, slots: "", config_epoch: 5, own: 1 }
-        - { subject_id: bb, subject: "h:9002", role: master, slots: "10-19", config_epoch: 5, own: 0 }
-    expect: []
+      node: [{ node: "h:1", id: aa, state: refused }, { node: "h:9", id: zz, state: answered }]
+      nodes_conf_member:
+        - { node: "h:1", file: a, id: aa, is_self: 1, slots: "0-9", config_epoch: 5 }
+        - { node: "h:1", file: a, id: bb, is_self: 0 }
+        - { node: "h:1", file: a, id: cc, is_self: 0 }
+        - { node: "h:1", file: a, id: dd, is_self: 0 }
+        - { node: "h:2", file: b, id: bb, is_self: 1, slots: "10-19", config_epoch: 5 }
+        - { node: "h:3", file: c, id: cc, is_self: 1, slots: "20-29", config_epoch: 6 }
+        - { node: "h:4", file: d, id: dd, is_self: 1, slots: "", config_epoch: 5 }
+    expect: [{ node: "h:1", case: at_rest, other: "h:2" }]

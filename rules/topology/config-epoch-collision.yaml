@@ -4,30 +4,37 @@ applies: ">=3.0"
 key: [node, other]
 subjects: [node, other]
 confirm: 2s
+parameters:
+  seconds: { default: 2, unit: "s", meaning: "time that both must have been heard for" }
 sql: |
   SELECT a.subject AS node, b.subject AS other, a.config_epoch AS epoch
   FROM belief AS a
-  JOIN belief AS b ON b.own = 1 AND b.role = 'master' AND b.slots <> '' AND b.config_epoch = a.config_epoch
+  JOIN belief AS b ON b.own = 1 AND b.slots <> '' AND b.config_epoch = a.config_epoch
     AND b.subject_id > a.subject_id
-  WHERE a.own = 1 AND a.role = 'master' AND a.slots <> ''
+  WHERE a.own = 1 AND a.slots <> ''
 message: "{node:node} and {other:node} both have config epoch {epoch}"
 impact: "nothing fails yet; if both claim a slot later, the conflict can't be resolved"
 explain: |
-  The config epoch is the version number of a master's claims: where two claim a slot, the higher epoch wins. So it must be
-  unique. Nodes that meet with equal epochs settle it within a second: the one with the smaller id takes a new one. If it persists,
-  the two do not hear each other.
-  Since 6.0 a replica shows the epoch of its master, before that its own; only masters are compared here.
+  The config epoch is the version number of a master's claims: where two claim a slot, the higher epoch wins. So it must
+  be unique. Nodes that meet with equal epochs settle it within a second: the one with the smaller id takes a new one.
+  If it persists, the two do not hear each other. Since 6.0 a replica shows the epoch of its master, before that its
+  own; only masters are compared here. Equal epochs come from CLUSTER SET-CONFIG-EPOCH, a takeover in two places, or a
+  nodes.conf that was edited or restored. Nothing is lost as long as their slots differ.
 explains: []
+replaces: [topology/config-epoch-collision-at-rest, traffic/epoch-collision]
 evidence:
   - { source: "CLUSTER NODES of {node}, own line", text: "config epoch {epoch}" }
   - { source: "CLUSTER NODES of {other}, own line", text: "config epoch {epoch}" }
 falsepositives:
   - "Right after create, for a second."
   - "A replica shows the epoch of its master."
+  - "Masters without slots have epoch 0 until they claim some."
+  - "Two clusters in one folder or capture: their epochs are unrelated."
 references:
   - "redis/redis#1799"
   - "redis/redis#3442"
   - "valkey-io/valkey#974"
+  - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - title: "give {node} a new config epoch"
     risk: safe
@@ -35,6 +42,53 @@ fix:
     run: [CLUSTER, BUMPEPOCH]
     undo: []
     check: { gone_within: 5s }
+cases:
+  at_rest:
+    severity: notice
+    for: cluster
+    sql: |
+      -- There are as many lines as the square of the nodes: the owners' own are picked out once.
+      WITH own AS MATERIALIZED (
+        SELECT s.node AS node, s.file AS file, s.id AS id, s.config_epoch AS epoch FROM nodes_conf_member AS s
+        WHERE s.is_self = 1 AND s.slots <> ''
+      )
+      SELECT a.node AS node, b.node AS other, a.epoch AS epoch, a.file AS file, b.file AS other_file
+      FROM own AS a
+      JOIN own AS b ON b.epoch = a.epoch AND b.id > a.id
+      -- While one of them runs its file may be old: then its own CLUSTER NODES counts.
+      LEFT JOIN node AS n ON n.state = 'answered' AND (n.id = a.id OR n.id = b.id)
+      -- Of one cluster: the one knows the other.
+      WHERE n.node IS NULL AND EXISTS (SELECT 1 FROM nodes_conf_member AS k WHERE k.file = a.file AND k.id = b.id)
+    message: "{node:node} and {other:node} both have config epoch {epoch} in their nodes.conf"
+    impact: "if both claim a slot when they start, their ids decide which of them keeps it, not which was right"
+    evidence:
+      - { source: "{file}, own line", text: "config epoch {epoch}" }
+      - { source: "{other_file}, own line", text: "config epoch {epoch}" }
+    fix:
+      - advice: |
+          Compare the slots in both files first. If they differ, just start the nodes and scan again.
+          If both claim the same slots, start the one with the right data alone, and let it take a new epoch before the
+          other starts:
+            redis-cli -u redis://{node} CLUSTER BUMPEPOCH
+  capture:
+    severity: error
+    sql: |
+      SELECT a.node AS node, b.node AS other, a.config_epoch AS epoch, a.last_frame AS frame
+      FROM bus_node AS a
+      JOIN bus_node AS b ON b.cluster = a.cluster AND b.config_epoch = a.config_epoch AND b.role = 'master'
+        AND a.id < b.id
+      WHERE a.role = 'master' AND a.config_epoch > 0 AND a.failed + b.failed = 0
+        AND MIN(a.messages, b.messages) >= 3
+        AND MIN(a.last_s, b.last_s) >= :seconds AND ABS(a.last_s - b.last_s) < :seconds
+    message: "{node:node} and {other:node} are masters with the same config epoch {epoch}: frame {frame}"
+    explains:
+      - traffic/slot-claimed-twice
+    evidence:
+      - { source: "{node:node} and {other:node}", text: "both say config epoch {epoch} to the end: frame {frame}" }
+    fix:
+      - advice: |
+          Give one of them a new epoch; if slots are disputed, settle those first:
+            redis-cli -u redis://{node} CLUSTER BUMPEPOCH
 tests:
   - name: two owners
     given:
@@ -54,4 +108,69 @@ tests:
       belief:
         - { subject_id: aa, subject: "h:9001", role: master, slots: "", config_epoch: 0, own: 1 }
         - { subject_id: bb, subject: "h:9002", role: master, slots: "", config_epoch: 0, own: 1 }
+    expect: []
+  - name: at rest, two stopped masters
+    given:
+      nodes_conf_member:
+        - { node: "h:9001", file: "a/nodes.conf", id: aa, is_self: 1, role: master, slots: "0-9", config_epoch: 5 }
+        - { node: "h:9002", file: "b/nodes.conf", id: bb, is_self: 1, role: master, slots: "10-19", config_epoch: 5 }
+        - { node: "h:9001", file: "a/nodes.conf", id: bb, is_self: 0, role: master, slots: "10-19", config_epoch: 5 }
+    expect: [{ case: at_rest, node: "h:9001", other: "h:9002", epoch: 5 }]
+  - name: at rest, the files are old, the nodes run and have settled it
+    given:
+      node: [{ node: "h:9001", id: aa, state: answered }, { node: "h:9002", id: bb, state: answered }]
+      nodes_conf_member:
+        - { node: "h:9001", file: "a/nodes.conf", id: aa, is_self: 1, role: master, slots: "0-9", config_epoch: 5 }
+        - { node: "h:9002", file: "b/nodes.conf", id: bb, is_self: 1, role: master, slots: "10-19", config_epoch: 5 }
+        - { node: "h:9001", file: "a/nodes.conf", id: bb, is_self: 0, role: master, slots: "10-19", config_epoch: 5 }
+    expect: []
+  - name: at rest, nodes of two clusters whose files lie below one folder
+    given:
+      nodes_conf_member:
+        - { node: "h:9001", file: "a/nodes.conf", id: aa, is_self: 1, role: master, slots: "0-9", config_epoch: 5 }
+        - { node: "h:9002", file: "b/nodes.conf", id: bb, is_self: 1, role: master, slots: "10-19", config_epoch: 5 }
+    expect: []
+  - name: at rest, a master and its replica
+    given:
+      nodes_conf_member:
+        - { node: "h:9001", file: "a/nodes.conf", id: aa, is_self: 1, role: master, slots: "0-9", config_epoch: 5 }
+        - { node: "h:9004", file: "b/nodes.conf", id: dd, is_self: 1, role: replica, slots: "", config_epoch: 5 }
+    expect: []
+  - name: in a capture, both say 5
+    given:
+      bus_node:
+        - { node: "h1:7001", cluster: 1, id: aa, role: master, config_epoch: 5, failed: 0, messages: 30, last_s: 9.0,
+            last_frame: 90 }
+        - { node: "h2:7001", cluster: 1, id: bb, role: master, config_epoch: 5, failed: 0, messages: 30, last_s: 8.9,
+            last_frame: 89 }
+    expect: [{ case: capture, node: "h1:7001", other: "h2:7001", epoch: 5 }]
+  - name: in a capture, others, zero, a replica, a dead one, too few, too early, long ago
+    given:
+      bus_node:
+        - { node: "h1:7001", cluster: 1, id: aa, role: master, config_epoch: 5, failed: 0, messages: 30, last_s: 9.0,
+            last_frame: 90 }
+        - { node: "h2:7001", cluster: 1, id: bb, role: replica, config_epoch: 5, failed: 0, messages: 30, last_s: 9.0,
+            last_frame: 89 }
+        - { node: "h3:7001", cluster: 1, id: cc, role: master, config_epoch: 5, failed: 1, messages: 30, last_s: 9.0,
+            last_frame: 89 }
+        - { node: "h4:7001", cluster: 1, id: dd, role: master, config_epoch: 0, failed: 0, messages: 30, last_s: 9.0,
+            last_frame: 89 }
+        - { node: "h5:7001", cluster: 1, id: ee, role: master, config_epoch: 0, failed: 0, messages: 30, last_s: 9.0,
+            last_frame: 89 }
+        - { node: "h6:7001", cluster: 1, id: ff, role: master, config_epoch: 5, failed: 0, messages: 2, last_s: 9.0,
+            last_frame: 89 }
+        - { node: "h7:7001", cluster: 1, id: gg, role: master, config_epoch: 5, failed: 0, messages: 30, last_s: 6.0,
+            last_frame: 89 }
+        - { node: "h8:7001", cluster: 1, id: hh, role: master, config_epoch: 8, failed: 0, messages: 30, last_s: 1.0,
+            last_frame: 89 }
+        - { node: "h9:7001", cluster: 1, id: ii, role: master, config_epoch: 8, failed: 0, messages: 30, last_s: 1.0,
+            last_frame: 89 }
+    expect: []
+  - name: in a capture, two clusters
+    given:
+      bus_node:
+        - { node: "h1:7001", cluster: 1, id: aa, role: master, config_epoch: 5, failed: 0, messages: 30, last_s: 9.0,
+            last_frame: 90 }
+        - { node: "h2:7001", cluster: 2, id: bb, role: master, config_epoch: 5, failed: 0, messages: 30, last_s: 8.9,
+            last_frame: 89 }
     expect: []

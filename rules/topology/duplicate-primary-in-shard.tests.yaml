@@ -1,60 +1,22 @@
 tests:
-  - name: two masters online, but told_endpoint.role is replica
+  - name: the old master has the higher id and is marked fail
     given:
       told_endpoint:
-        - { source: "CLUSTER SHARDS", id: aa, node: "h:9001", role: replica, health: online, shard_no: 1, observer: "h:9002" }
-        - { source: "CLUSTER SHARDS", id: dd, node: "h:9004", role: master, health: online, shard_no: 1, observer: "h:9002" }
-      member:
-        - { id: aa, config_epoch: 1 }
-        - { id: dd, config_epoch: 7 }
+        - { node: "h:1", source: CLUSTER SHARDS, role: master, health: online, shard_no: 1, observer: "h:9", id: aa }
+        - { node: "h:4", source: CLUSTER SHARDS, role: master, health: fail, shard_no: 1, observer: "h:9", id: dd }
     expect: []
-  - name: "two masters online, but told_endpoint.observer is h:9999"
+  - name: two masters in one shard, and an empty master elsewhere
     given:
       told_endpoint:
-        - { source: "CLUSTER SHARDS", id: aa, node: "h:9001", role: master, health: online, shard_no: 1, observer: "h:9999" }
-        - { source: "CLUSTER SHARDS", id: dd, node: "h:9004", role: master, health: online, shard_no: 1, observer: "h:9002" }
-      member:
-        - { id: aa, config_epoch: 1 }
-        - { id: dd, config_epoch: 7 }
-    expect: []
-  - name: two masters online, but told_endpoint.source is master
+        - { node: "h:1", source: CLUSTER SHARDS, role: master, health: online, shard_no: 1, observer: "h:9", id: bb }
+        - { node: "h:4", source: CLUSTER SHARDS, role: master, health: online, shard_no: 1, observer: "h:9", id: dd }
+      node: [{ node: "h:1", slots_owned: 9 }, { node: "h:7", slots_owned: 0 }]
+      member: [{ id: aa, config_epoch: 1 }, { id: bb, config_epoch: 7 }]
+    expect: [{ node: "h:1", epoch: 7 }]
+  - name: CLUSTER SLOTS numbers the shards differently
     given:
       told_endpoint:
-        - { source: "CLUSTER SHARDS", id: aa, node: "h:9001", role: master, health: online, shard_no: 1, observer: "h:9002" }
-        - { source: master, id: dd, node: "h:9004", role: master, health: online, shard_no: 1, observer: "h:9002" }
-      member:
-        - { id: aa, config_epoch: 1 }
-        - { id: dd, config_epoch: 7 }
-    expect: []
-  - name: two masters online, but told_endpoint.health is fail
-    given:
-      told_endpoint:
-        - { source: "CLUSTER SHARDS", id: aa, node: "h:9001", role: master, health: online, shard_no: 1, observer: "h:9002" }
-        - { source: "CLUSTER SHARDS", id: dd, node: "h:9004", role: master, health: fail, shard_no: 1, observer: "h:9002" }
-      member:
-        - { id: aa, config_epoch: 1 }
-        - { id: dd, config_epoch: 7 }
-    expect: []
-  - name: two masters online, but told_endpoint.id is bb
-    given:
-      told_endpoint:
-        - { source: "CLUSTER SHARDS", id: bb, node: "h:9001", role: master, health: online, shard_no: 1, observer: "h:9002" }
-        - { source: "CLUSTER SHARDS", id: dd, node: "h:9004", role: master, health: online, shard_no: 1, observer: "h:9002" }
-      member:
-        - { id: aa, config_epoch: 1 }
-        - { id: dd, config_epoch: 7 }
-    expect: [{ node: "h:9001", other: "h:9004" }]
-  - name: "needs m.id = a.id (one finding)"
-    given:
-      told_endpoint:
-        - { source: "CLUSTER SHARDS", id: "bb", node: "h:9001", role: "master", health: "online", shard_no: 1, observer: "h:9002" }
-        - { source: "CLUSTER SHARDS", id: "dd", node: "h:9004", role: "master", health: "online", shard_no: 1, observer: "h:9002" }
-      member: [{ id: "aa", config_epoch: 1 }, { id: "dd", config_epoch: 7 }]
-    expect: [{ node: "h:9001", other: "h:9004", epoch: null }]
-  - name: "needs a.source = 'CLUSTER SHARDS'"
-    given:
-      told_endpoint:
-        - { source: "master", id: "aa", node: "h:9001", role: "master", health: "online", shard_no: 1, observer: "h:9002" }
-        - { source: "master", id: "dd", node: "h:9004", role: "master", health: "online", shard_no: 1, observer: "h:9002" }
-      member: [{ id: "aa", config_epoch: 1 }, { id: "dd", config_epoch: 7 }]
+        - { node: "h:1", source: CLUSTER SHARDS, role: master, health: online, shard_no: 1, observer: "h:9", id: aa }
+        - { node: "h:2", source: CLUSTER SLOTS, role: master, health: online, shard_no: 1, observer: "h:9", id: bb }
+        - { node: "h:3", source: CLUSTER SLOTS, role: master, health: online, shard_no: 1, observer: "h:9", id: cc }
     expect: []

@@ -19,9 +19,9 @@ sql: |
 message: "{node:node} and {other:node} are both master of one shard"
 impact: "both may accept writes for the same slots, and one side's will be lost"
 explain: |
-  Since 7.2 nodes of one shard share one shard id. Two of them that call themselves master at the same time are left over from
-  a failover that one of them missed, or from a shard id that was copied with nodes.conf.
-  The one with the lower config epoch is the one that was replaced.
+  Since 7.2 nodes of one shard share one shard id. Two of them that call themselves master at the same time are left
+  over from a failover that one of them missed, or from a shard id that was copied with nodes.conf. The one with the
+  lower config epoch is the one that was replaced.
   By hand: CLUSTER SHARDS shows one entry with two nodes whose role is master.
 explains: []
 evidence:
@@ -34,34 +34,40 @@ references:
   - "valkey-io/valkey#2279"
 fix:
   - advice: |
-      Compare the config epochs ({node}: {epoch}, {other}: {other_epoch}); the lower one was replaced. Save its data first (BGSAVE),
-      then make it a replica of the other:
+      Compare the config epochs ({node}: {epoch}, {other}: {other_epoch}); the lower one was replaced. Save its data
+      first (BGSAVE), then make it a replica of the other:
         redis-cli -u redis://LOWER CLUSTER REPLICATE ID-OF-THE-OTHER
 tests:
   - name: two masters online
     given:
       told_endpoint:
-        - { source: CLUSTER SHARDS, id: aa, node: "h:9001", role: master, health: online, shard_no: 1, observer: "h:9002" }
-        - { source: CLUSTER SHARDS, id: dd, node: "h:9004", role: master, health: online, shard_no: 1, observer: "h:9002" }
-      member:
-        - { id: aa, config_epoch: 1 }
-        - { id: dd, config_epoch: 7 }
+        - { source: CLUSTER SHARDS, id: aa, node: "h:9001", role: master, health: online, shard_no: 1,
+            observer: "h:9002" }
+        - { source: CLUSTER SHARDS, id: dd, node: "h:9004", role: master, health: online, shard_no: 1,
+            observer: "h:9002" }
+      member: [{ id: aa, config_epoch: 1 }, { id: dd, config_epoch: 7 }]
     expect: [{ node: "h:9001", other: "h:9004", epoch: 1, other_epoch: 7 }]
   - name: the old master is marked fail
     given:
       told_endpoint:
-        - { source: CLUSTER SHARDS, id: aa, node: "h:9001", role: master, health: fail, shard_no: 1, observer: "h:9002" }
-        - { source: CLUSTER SHARDS, id: dd, node: "h:9004", role: master, health: online, shard_no: 1, observer: "h:9002" }
+        - { source: CLUSTER SHARDS, id: aa, node: "h:9001", role: master, health: fail, shard_no: 1,
+            observer: "h:9002" }
+        - { source: CLUSTER SHARDS, id: dd, node: "h:9004", role: master, health: online, shard_no: 1,
+            observer: "h:9002" }
     expect: []
   - name: a master and its replica
     given:
       told_endpoint:
-        - { source: CLUSTER SHARDS, id: aa, node: "h:9001", role: master, health: online, shard_no: 1, observer: "h:9002" }
-        - { source: CLUSTER SHARDS, id: dd, node: "h:9004", role: replica, health: online, shard_no: 1, observer: "h:9002" }
+        - { source: CLUSTER SHARDS, id: aa, node: "h:9001", role: master, health: online, shard_no: 1,
+            observer: "h:9002" }
+        - { source: CLUSTER SHARDS, id: dd, node: "h:9004", role: replica, health: online, shard_no: 1,
+            observer: "h:9002" }
     expect: []
   - name: masters of two shards
     given:
       told_endpoint:
-        - { source: CLUSTER SHARDS, id: aa, node: "h:9001", role: master, health: online, shard_no: 1, observer: "h:9002" }
-        - { source: CLUSTER SHARDS, id: bb, node: "h:9002", role: master, health: online, shard_no: 2, observer: "h:9002" }
+        - { source: CLUSTER SHARDS, id: aa, node: "h:9001", role: master, health: online, shard_no: 1,
+            observer: "h:9002" }
+        - { source: CLUSTER SHARDS, id: bb, node: "h:9002", role: master, health: online, shard_no: 2,
+            observer: "h:9002" }
     expect: []

@@ -1,44 +1,20 @@
 tests:
-  - name: "added and forgotten, but member.node is h:9999"
+  - name: "only one is an idle master: not a replica, an owner, a node that claims slots or one that has not joined"
     given:
-      member: [{ id: gg, node: "h:9999", role: master, slot_count: 0, observers: 6 }]
-      node: [{ node: "h:9007", state: answered, slots_owned: 0, uptime_seconds: 4000 }]
-      shard: [{ master: "h:9001", master_id: aa, live_replicas: 1 }]
-    expect: []
-  - name: added and forgotten, but member.role is replica
-    given:
-      member: [{ id: gg, node: "h:9007", role: replica, slot_count: 0, observers: 6 }]
-      node: [{ node: "h:9007", state: answered, slots_owned: 0, uptime_seconds: 4000 }]
-      shard: [{ master: "h:9001", master_id: aa, live_replicas: 1 }]
-    expect: []
-  - name: added and forgotten, but member.slot_count is 1
-    given:
-      member: [{ id: gg, node: "h:9007", role: master, slot_count: 1, observers: 6 }]
-      node: [{ node: "h:9007", state: answered, slots_owned: 0, uptime_seconds: 4000 }]
-      shard: [{ master: "h:9001", master_id: aa, live_replicas: 1 }]
-    expect: []
-  - name: added and forgotten, but member.observers is 0
-    given:
-      member: [{ id: gg, node: "h:9007", role: master, slot_count: 0, observers: 0 }]
-      node: [{ node: "h:9007", state: answered, slots_owned: 0, uptime_seconds: 4000 }]
-      shard: [{ master: "h:9001", master_id: aa, live_replicas: 1 }]
-    expect: []
-  - name: added and forgotten, but node.state is refused
-    given:
-      member: [{ id: gg, node: "h:9007", role: master, slot_count: 0, observers: 6 }]
-      node: [{ node: "h:9007", state: refused, slots_owned: 0, uptime_seconds: 4000 }]
-      shard: [{ master: "h:9001", master_id: aa, live_replicas: 1 }]
-    expect: []
-  - name: added and forgotten, but node.slots_owned is 1
-    given:
-      member: [{ id: gg, node: "h:9007", role: master, slot_count: 0, observers: 6 }]
-      node: [{ node: "h:9007", state: answered, slots_owned: 1, uptime_seconds: 4000 }]
-      shard: [{ master: "h:9001", master_id: aa, live_replicas: 1 }]
-    expect: []
-  - name: "slots are on their way to it, but open_slot.node is h:9999"
-    given:
-      member: [{ id: gg, node: "h:9007", role: master, slot_count: 0, observers: 6 }]
-      node: [{ node: "h:9007", state: answered, slots_owned: 0, uptime_seconds: 4000 }]
-      shard: [{ master: "h:9001", live_replicas: 1 }]
-      open_slot: [{ node: "h:9999", slot: 1, direction: importing, peer: "h:9001" }]
-    expect: [{ node: "h:9007" }]
+      member:
+        - { node: "h:1", role: master, slot_count: 0, observers: 5 }
+        - { node: "h:2", role: replica, slot_count: 0, observers: 5 }
+        - { node: "h:3", role: master, slot_count: 9, observers: 5 }
+        - { node: "h:4", role: master, slot_count: 0, observers: 5 }
+        - { node: "h:5", role: master, slot_count: 0, observers: 0 }
+        - { node: "h:6", role: master, slot_count: 0, observers: 5 }
+      node:
+        - { node: "h:1", state: answered, slots_owned: 0, uptime_seconds: 900 }
+        - { node: "h:2", state: answered, slots_owned: 0, uptime_seconds: 900 }
+        - { node: "h:3", state: answered, slots_owned: 0, uptime_seconds: 900 }
+        - { node: "h:4", state: answered, slots_owned: 9, uptime_seconds: 900 }
+        - { node: "h:5", state: answered, slots_owned: 0, uptime_seconds: 900 }
+        - { node: "h:6", state: loading, slots_owned: 0, uptime_seconds: 900 }
+      shard: [{ master: "h:3" }]
+      open_slot: [{ node: "h:3", peer: "h:4", slot: 1 }]
+    expect: [{ node: "h:1" }]

@@ -18,8 +18,8 @@ sql: |
 message: "{node:node} is a master without slots"
 impact: "it serves no keys, has no vote and protects no shard"
 explain: |
-  A node that joins a cluster is a master without slots until it is given some, or is made a replica. An old master that was
-  emptied by a reshard ends up the same.
+  A node that joins a cluster is a master without slots until it is given some, or is made a replica. An old master that
+  was emptied by a reshard ends up the same.
   By hand: its line in CLUSTER NODES says master and ends after "connected".
 explains: []
 evidence:
@@ -44,25 +44,25 @@ fix:
 tests:
   - name: added and forgotten
     given:
-      member: [{ id: gg, node: "h:9007", role: master, slot_count: 0, observers: 6 }]
+      member: [{ node: "h:9007", role: master, slot_count: 0, observers: 6 }]
       node: [{ node: "h:9007", state: answered, slots_owned: 0, uptime_seconds: 4000 }]
       shard: [{ master: "h:9001", master_id: aa, live_replicas: 1 }]
     expect: [{ node: "h:9007", neediest: "h:9001" }]
   - name: added five minutes ago
     given:
-      member: [{ id: gg, node: "h:9007", role: master, slot_count: 0, observers: 6 }]
+      member: [{ node: "h:9007", role: master, slot_count: 0, observers: 6 }]
       node: [{ node: "h:9007", state: answered, slots_owned: 0, uptime_seconds: 300 }]
       shard: [{ master: "h:9001", live_replicas: 1 }]
     expect: []
-  - name: slots are on their way to it
+  - name: slots are being moved to it
     given:
-      member: [{ id: gg, node: "h:9007", role: master, slot_count: 0, observers: 6 }]
+      member: [{ node: "h:9007", role: master, slot_count: 0, observers: 6 }]
       node: [{ node: "h:9007", state: answered, slots_owned: 0, uptime_seconds: 4000 }]
       shard: [{ master: "h:9001", live_replicas: 1 }]
-      open_slot: [{ node: "h:9007", slot: 1, direction: importing, peer: "h:9001" }]
+      open_slot: [{ node: "h:9007", peer: "h:9001" }]
     expect: []
   - name: no cluster yet
     given:
-      member: [{ id: gg, node: "h:9007", role: master, slot_count: 0, observers: 6 }]
+      member: [{ node: "h:9007", role: master, slot_count: 0, observers: 6 }]
       node: [{ node: "h:9007", state: answered, slots_owned: 0, uptime_seconds: 4000 }]
     expect: []

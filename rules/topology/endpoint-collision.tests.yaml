@@ -1,28 +1,16 @@
 tests:
-  - name: an announced port was copied, but address_claim.id is answered
+  - name: dead nodes had the addresses before, and two machines both see themselves at loopback
     given:
       address_claim:
-        - { id: answered, node: "h:9001", address: "h:9001", own: 1, observers: 0 }
-        - { id: bb, node: "h:9002", address: "h:9001", own: 0, observers: 5 }
+        - { id: aa, address: "h:1" }
+        - { id: bb, address: "h:1" }
+        - { id: cc, address: "h:2" }
+        - { id: dd, address: "h:2" }
+        - { id: bb, address: "127.0.0.1:1" }
+        - { id: cc, address: "127.0.0.1:1" }
       node:
-        - { node: "h:9001", id: aa, state: answered }
-        - { node: "h:9002", id: bb, state: answered }
-    expect: []
-  - name: an announced port was copied, but node.state is refused
-    given:
-      address_claim:
-        - { id: aa, node: "h:9001", address: "h:9001", own: 1, observers: 0 }
-        - { id: bb, node: "h:9002", address: "h:9001", own: 0, observers: 5 }
-      node:
-        - { node: "h:9001", id: aa, state: refused }
-        - { node: "h:9002", id: bb, state: answered }
-    expect: []
-  - name: an announced port was copied, but node.state is refused (2)
-    given:
-      address_claim:
-        - { id: aa, node: "h:9001", address: "h:9001", own: 1, observers: 0 }
-        - { id: bb, node: "h:9002", address: "h:9001", own: 0, observers: 5 }
-      node:
-        - { node: "h:9001", id: aa, state: answered }
-        - { node: "h:9002", id: bb, state: refused }
+        - { node: "h:8", host: h, id: aa, state: refused }
+        - { node: "h:1", host: h, id: bb, state: answered }
+        - { node: "h:2", host: h, id: cc, state: answered }
+        - { node: "h:9", host: h, id: dd, state: refused }
     expect: []

@@ -15,8 +15,8 @@ sql: |
 message: "{node:node} and {other:node} both announce {address}"
 impact: "clients that look for one of them reach the other, and the rest of the cluster keeps losing one of the two"
 explain: |
-  Every node tells the others at which address it can be reached. Here two live nodes with different ids announce the same
-  one. The others connect there, find one id, and drop the address of the other; its next message restores it.
+  Every node tells the others at which address it can be reached. Here two live nodes with different ids announce the
+  same one. The others connect there, find one id, and drop the address of the other; its next message restores it.
   Usually cluster-announce-port or cluster-announce-ip was copied with a config file.
   By hand: CLUSTER MYID at that address gives one of the ids only.
 explains:
@@ -48,25 +48,21 @@ tests:
   - name: an announced port was copied
     given:
       address_claim:
-        - { id: aa, node: "h:9001", address: "h:9001", own: 1, observers: 0 }
-        - { id: bb, node: "h:9002", address: "h:9001", own: 0, observers: 5 }
-      node:
-        - { node: "h:9001", id: aa, state: answered }
-        - { node: "h:9002", id: bb, state: answered }
+        - { id: aa, node: "h:9001", address: "h:9001", own: 1 }
+        - { id: bb, node: "h:9002", address: "h:9001", own: 0 }
+      node: [{ node: "h:9001", id: aa, state: answered }, { node: "h:9002", id: bb, state: answered }]
     expect: [{ address: "h:9001", node: "h:9001", other: "h:9002" }]
   - name: each has its own
     given:
       address_claim:
         - { id: aa, node: "h:9001", address: "h:9001", own: 1 }
         - { id: bb, node: "h:9002", address: "h:9002", own: 1 }
-      node:
-        - { node: "h:9001", id: aa, state: answered }
-        - { node: "h:9002", id: bb, state: answered }
+      node: [{ node: "h:9001", id: aa, state: answered }, { node: "h:9002", id: bb, state: answered }]
     expect: []
   - name: the other id is dead
     given:
       address_claim:
         - { id: aa, node: "h:9001", address: "h:9001", own: 1 }
-        - { id: bb, node: "h:9001", address: "h:9001", own: 0, observers: 3 }
+        - { id: bb, node: "h:9001", address: "h:9001", own: 0 }
       node: [{ node: "h:9001", id: aa, state: answered }]
     expect: []

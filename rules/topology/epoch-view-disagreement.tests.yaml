@@ -1,43 +1,17 @@
 tests:
-  - name: two nodes are behind, but belief.subject_id is bb
+  - name: the old epoch belongs to a view of it as a replica, as failed, or to an empty master
     given:
       belief:
-        - { subject_id: bb, subject: "h:9001", role: master, slots: "0-9", config_epoch: 7, own: 1, observers: 1 }
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 5, own: 0, observers: 2, health: ok }
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 7, own: 0, observers: 3, health: ok }
+        - { subject_id: aa, role: master, own: 1, config_epoch: 7, health: ok, slots: "0-9" }
+        - { subject_id: aa, role: replica, own: 0, config_epoch: 5, health: ok }
+        - { subject_id: aa, role: master, own: 0, config_epoch: 5, health: fail }
+        - { subject_id: bb, role: master, own: 1, config_epoch: 7, health: ok, slots: "" }
+        - { subject_id: bb, role: master, own: 0, config_epoch: 5, health: ok }
     expect: []
-  - name: two nodes are behind, but belief.role is replica
+  - name: a newer epoch appeared a moment ago
     given:
-      belief:
-        - { subject_id: aa, subject: "h:9001", role: replica, slots: "0-9", config_epoch: 7, own: 1, observers: 1 }
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 5, own: 0, observers: 2, health: ok }
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 7, own: 0, observers: 3, health: ok }
-    expect: []
-  - name: two nodes are behind, but belief.slots is empty
-    given:
-      belief:
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "", config_epoch: 7, own: 1, observers: 1 }
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 5, own: 0, observers: 2, health: ok }
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 7, own: 0, observers: 3, health: ok }
-    expect: []
-  - name: two nodes are behind, but belief.role is replica (2)
-    given:
-      belief:
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 7, own: 1, observers: 1 }
-        - { subject_id: aa, subject: "h:9001", role: replica, slots: "0-9", config_epoch: 5, own: 0, observers: 2, health: ok }
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 7, own: 0, observers: 3, health: ok }
-    expect: []
-  - name: two nodes are behind, but belief.own is unknown
-    given:
-      belief:
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 7, own: 1, observers: 1 }
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 5, own: ~, observers: 2, health: ok }
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 7, own: 0, observers: 3, health: ok }
-    expect: []
-  - name: two nodes are behind, but belief.health is handshake
-    given:
-      belief:
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 7, own: 1, observers: 1 }
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 5, own: 0, observers: 2, health: handshake }
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 7, own: 0, observers: 3, health: ok }
+      bus_node:
+        - { node: "h:1", cluster: 1, last_s: 9.0, current_epoch: 5, epoch_s: 0.0 }
+        - { node: "h:2", cluster: 1, last_s: 9.0, current_epoch: 6, epoch_s: 1.0 }
+        - { node: "h:3", cluster: 1, last_s: 9.0, current_epoch: 7, epoch_s: 8.0 }
     expect: []

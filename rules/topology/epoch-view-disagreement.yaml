@@ -4,27 +4,34 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 confirm: 2s
+parameters:
+  seconds: { default: 5, unit: "s", meaning: "time in which an epoch reaches everybody" }
 sql: |
   SELECT a.subject AS node, a.config_epoch AS epoch, o.config_epoch AS seen_epoch, SUM(o.observers) AS observers
   FROM belief AS a
-  JOIN belief AS o ON o.subject_id = a.subject_id AND o.own = 0 AND o.role = 'master' AND o.config_epoch <> a.config_epoch
+  JOIN belief AS o ON o.subject_id = a.subject_id AND o.role = 'master' AND o.config_epoch <> a.config_epoch
     AND o.health IN ('ok', 'pfail')
-  WHERE a.own = 1 AND a.role = 'master' AND a.slots <> ''
+  WHERE a.own = 1 AND a.slots <> ''
   GROUP BY a.subject_id
 message: "{node:node} has config epoch {epoch}, but {observers:plural(node still has|nodes still have)} {seen_epoch}"
 impact: "nothing fails; these nodes would resolve a conflict over its slots with a stale epoch"
 explain: |
-  A master sends its config epoch with every ping, so a new one is known everywhere after a second or two. Nodes that keep an
-  old one have not heard from the master since: look for findings about bus ports and links.
+  A master sends its config epoch with every ping, so a new one is known everywhere after a second or two. Nodes that
+  keep an old one have not heard from the master since: look for findings about bus ports and links. The same holds for
+  the current epoch, which every message on the bus carries. A node that stays behind hears nobody: its bus is cut in
+  one direction, or it belongs to another cluster.
 explains: []
+replaces: [traffic/epoch-lag]
 evidence:
   - { source: "CLUSTER NODES of {node}, own line", text: "config epoch {epoch}" }
   - { source: "CLUSTER NODES of {observers:plural(other node)}", text: "config epoch {seen_epoch}" }
 falsepositives:
   - "A failover or a reshard happened a moment ago."
+  - "Two clusters in one capture, each with an epoch of its own."
 references:
   - "redis/redis#4335"
   - "redis/redis#10798"
+  - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - title: "give {node} a new config epoch"
     risk: safe
@@ -34,23 +41,85 @@ fix:
   - advice: |
       First repair the links between the nodes. If it persists, give the master a new epoch, which all must accept:
         redis-cli -u redis://{node} CLUSTER BUMPEPOCH
+cases:
+  capture:
+    title: A node has not learned the newest epoch
+    severity: warning
+    sql: |
+      SELECT b.node AS node, b.current_epoch AS epoch, m.current_epoch AS newest, MIN(m.node) AS other,
+        CAST(b.last_s - m.epoch_s AS INTEGER) AS seconds, b.last_frame AS frame
+      FROM bus_node AS b
+      JOIN bus_node AS m ON m.cluster = b.cluster AND m.current_epoch > b.current_epoch
+      WHERE b.last_s - m.epoch_s >= :seconds
+        AND m.current_epoch = (SELECT MAX(x.current_epoch) FROM bus_node AS x WHERE x.cluster = b.cluster)
+      GROUP BY b.node
+    message: >-
+      {node:node} still reports epoch {epoch} while {other:node} reported {newest} {seconds:duration} earlier: frame
+      {frame}
+    impact: "its vote in an election does not count, and it does not see what the others have agreed on"
+    evidence:
+      - { source: "{node:node}", text: "current epoch {epoch} in its last message, frame {frame}" }
+    fix:
+      - advice: |
+          Check whether it receives what others send (CLUSTER LINKS, since 7.0), and whether it is in the same cluster:
+            redis-cli -u redis://{node} CLUSTER NODES
 tests:
   - name: two nodes are behind
     given:
       belief:
         - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 7, own: 1, observers: 1 }
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 5, own: 0, observers: 2, health: ok }
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 7, own: 0, observers: 3, health: ok }
+        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 5, own: 0, observers: 2,
+            health: ok }
+        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 7, own: 0, observers: 3,
+            health: ok }
     expect: [{ node: "h:9001", epoch: 7, seen_epoch: 5, observers: 2 }]
   - name: all agree
     given:
       belief:
         - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 7, own: 1 }
-        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 7, own: 0, observers: 5, health: ok }
+        - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 7, own: 0, observers: 5,
+            health: ok }
     expect: []
   - name: a replica's epoch means nothing
     given:
       belief:
         - { subject_id: dd, subject: "h:9004", role: replica, slots: "", config_epoch: 7, own: 1 }
-        - { subject_id: dd, subject: "h:9004", role: replica, slots: "", config_epoch: 1, own: 0, observers: 5, health: ok }
+        - { subject_id: dd, subject: "h:9004", role: replica, slots: "", config_epoch: 1, own: 0, observers: 5,
+            health: ok }
+    expect: []
+  - name: in a capture, six seconds behind
+    given:
+      bus_node:
+        - { node: "h1:7001", cluster: 1, current_epoch: 5, epoch_s: 0.0, last_s: 9.0, last_frame: 90 }
+        - { node: "h2:7001", cluster: 1, current_epoch: 7, epoch_s: 3.0, last_s: 9.0, last_frame: 91 }
+        - { node: "h3:7001", cluster: 1, current_epoch: 6, epoch_s: 8.0, last_s: 9.0, last_frame: 91 }
+    expect:
+      - { case: capture, node: "h1:7001", epoch: 5, newest: 7, other: "h2:7001", seconds: 6 }
+      - { node: "h3:7001", epoch: 6 }
+  - name: in a capture, not heard since, or equal
+    given:
+      bus_node:
+        - { node: "h1:7001", cluster: 1, current_epoch: 5, epoch_s: 0.0, last_s: 7.0, last_frame: 90 }
+        - { node: "h2:7001", cluster: 1, current_epoch: 7, epoch_s: 3.0, last_s: 9.0, last_frame: 91 }
+        - { node: "h3:7001", cluster: 1, current_epoch: 7, epoch_s: 3.5, last_s: 7.5, last_frame: 91 }
+    expect: []
+  - name: in a capture, two clusters
+    given:
+      bus_node:
+        - { node: "h1:7001", cluster: 1, current_epoch: 5, epoch_s: 0.0, last_s: 9.0, last_frame: 90 }
+        - { node: "h2:7001", cluster: 2, current_epoch: 7, epoch_s: 3.0, last_s: 9.0, last_frame: 91 }
+    expect: []
+  - name: in a capture, the newest of the own cluster counts
+    given:
+      bus_node:
+        - { node: "h1:7001", cluster: 1, current_epoch: 5, epoch_s: 0.0, last_s: 9.0, last_frame: 90 }
+        - { node: "h2:7001", cluster: 1, current_epoch: 7, epoch_s: 3.0, last_s: 9.0, last_frame: 91 }
+        - { node: "h3:7001", cluster: 2, current_epoch: 9, epoch_s: 3.0, last_s: 9.0, last_frame: 91 }
+    expect: [{ case: capture, node: "h1:7001", newest: 7 }]
+  - name: in a capture, the same epoch, but in another cluster since long
+    given:
+      bus_node:
+        - { node: "h1:7001", cluster: 1, current_epoch: 5, epoch_s: 0.0, last_s: 9.0, last_frame: 90 }
+        - { node: "h2:7001", cluster: 1, current_epoch: 7, epoch_s: 8.0, last_s: 9.0, last_frame: 91 }
+        - { node: "h3:7001", cluster: 2, current_epoch: 7, epoch_s: 1.0, last_s: 9.0, last_frame: 91 }
     expect: []

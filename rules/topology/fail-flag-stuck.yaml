@@ -6,8 +6,8 @@ key: [node]
 subjects: [node]
 confirm: 2s
 sql: |
-  SELECT m.node AS node, m.id AS id, m.fail_votes AS fail_votes, m.observers AS observers, n.uptime_seconds AS uptime_seconds,
-    n.host AS host, n.port AS port,
+  SELECT m.node AS node, m.id AS id, m.fail_votes AS fail_votes, m.observers AS observers,
+    n.uptime_seconds AS uptime_seconds, n.host AS host, n.port AS port,
     (SELECT MIN(b.observer) FROM blind_spot AS b WHERE b.node = m.node AND b.health = 'fail') AS observer
   FROM member AS m
   JOIN node AS n ON n.node = m.node AND n.id = m.id AND n.state = 'answered'
@@ -21,9 +21,9 @@ sql: |
 message: "{node:node} answers and sees all nodes, but {fail_votes} of {observers} still mark it fail"
 impact: "those nodes do not count it as a replica, redirect no reads to it and may start a needless failover"
 explain: |
-  A fail mark is cleared as soon as the node answers a ping again. Here it answers, its bus port is open, and it has good links
-  to all others, yet the mark stays. This is known from old versions and from nodes whose mark arrived by gossip after they
-  were back.
+  A fail mark is cleared as soon as the node answers a ping again. Here it answers, its bus port is open, and it has
+  good links to all others, yet the mark stays. This is known from old versions and from nodes whose mark arrived by
+  gossip after they were back.
   By hand: CLUSTER NODES on another node says fail for this node, and PING on it is answered.
 explains: []
 evidence:

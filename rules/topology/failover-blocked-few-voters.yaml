@@ -10,7 +10,8 @@ sql: |
     (SELECT COUNT(*) FROM shard AS o) AS owners
   FROM shard AS s
   WHERE s.master_alive = 0 AND s.live_replicas > 0 AND (SELECT COUNT(*) FROM shard AS o) < 3
-message: "{master:node} has failed and can't be replaced: a cluster with {owners:plural(slot owner)} has no majority without it"
+message: >-
+  {master:node} has failed and can't be replaced: a cluster with {owners:plural(slot owner)} has no majority without it
 impact: "{slot_count:plural(slot)} ({slots:slots}) stay down until it returns, although a replica is alive"
 explain: |
   A replica is elected by more than half of the masters that own slots, and the failed one still counts. With one or two
@@ -24,7 +25,8 @@ explains:
   - topology/too-few-masters
   - replication/replication-link-down
 evidence:
-  - { source: "CLUSTER NODES", text: "{master} is gone, {live_replicas:plural(replica)} alive, {owners:plural(owner)} of slots" }
+  - { source: "CLUSTER NODES",
+      text: "{master} is gone, {live_replicas:plural(replica)} alive, {owners:plural(owner)} of slots" }
 falsepositives:
   - "A third owner exists: then the election is just slow."
 references:
@@ -32,7 +34,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Start {master} again. If it is gone for good, promote its replica without a vote, which may lose the newest writes:
+      Start {master} again. If it is gone for good, promote its replica without a vote, which may lose the newest
+      writes:
         redis-cli -u redis://REPLICA CLUSTER FAILOVER TAKEOVER
       Afterwards spread the slots over at least three masters, so that the next failover is automatic:
         redis-cli --cluster add-node NEWHOST:PORT {master}

@@ -8,10 +8,10 @@ sql: |
   WITH part AS (
     SELECT s.master AS master, s.master AS node FROM shard AS s
     UNION ALL
-    SELECT s.master, m.node FROM shard AS s JOIN member AS m ON m.role = 'replica' AND m.master = s.master
+    SELECT s.master, m.node FROM shard AS s JOIN member AS m ON m.master = s.master
   ),
   stood AS (
-    -- Who stands for election asks all others for their vote, one message each.
+    -- A candidate asks all others for their vote, one message each.
     SELECT p.master AS master, SUM(CAST(ROUND(1.0 * i.votes_asked / MAX(1, n.known_nodes - 1)) AS INTEGER)) AS times,
       MAX(n.uptime_seconds) AS seconds
     FROM part AS p
@@ -20,7 +20,7 @@ sql: |
     GROUP BY p.master
   ),
   seen AS (
-    -- Three in ten minutes, on the average since the start.
+    -- Three in ten minutes, on average since the start.
     SELECT t.master AS master, t.times AS times, t.seconds AS seconds FROM stood AS t
     WHERE t.times >= 3 AND t.seconds <= t.times * 200
     UNION ALL
@@ -37,11 +37,12 @@ sql: |
 message: "the nodes of the shard of {master:node} have started an election {times} times within {seconds:duration}"
 impact: "each one costs a few seconds of downtime and the writes that were not replicated yet"
 explain: |
-  A failover repairs one failure; when they keep happening, something makes healthy nodes look dead, or somebody triggers them: a
-  cluster-node-timeout below the longest pause of a node (slow commands, fork, swapping), a network that drops packets, virtual machines
-  that are migrated, or two controllers that each want a different master.
+  A failover repairs one failure; when they keep happening, something makes healthy nodes look dead, or somebody
+  triggers them: a cluster-node-timeout below the longest pause of a node (slow commands, fork, swapping), a network
+  that drops packets, virtual machines that are migrated, or two controllers that each want a different master.
   By hand: cluster_stats_messages_auth-req_sent in CLUSTER INFO counts the requests for votes, one to each other node;
-  cluster_current_epoch rises with each election; the log says "Starting a failover election" and "Failover election won".
+  cluster_current_epoch rises with each election; the log says "Starting a failover election" and "Failover election
+  won".
 explains:
   - network/link-flapping
 evidence:
@@ -64,15 +65,15 @@ tests:
     given:
       shard: [{ master: "h:9001" }, { master: "h:9002" }]
       member:
-        - { node: "h:9001", role: master }
-        - { node: "h:9002", role: master }
-        - { node: "h:9004", role: replica, master: "h:9001" }
-        - { node: "h:9005", role: replica, master: "h:9002" }
+        - { node: "h:9001" }
+        - { node: "h:9002" }
+        - { node: "h:9004", master: "h:9001" }
+        - { node: "h:9005", master: "h:9002" }
       cluster_info:
-        - { node: "h:9001", state: ok, votes_asked: 6, current_epoch: 12 }
-        - { node: "h:9002", state: ok, votes_asked: 3, current_epoch: 12 }
-        - { node: "h:9004", state: ok, votes_asked: 6, current_epoch: 12 }
-        - { node: "h:9005", state: ok, votes_asked: 0, current_epoch: 12 }
+        - { node: "h:9001", votes_asked: 6, current_epoch: 12 }
+        - { node: "h:9002", votes_asked: 3, current_epoch: 12 }
+        - { node: "h:9004", votes_asked: 6, current_epoch: 12 }
+        - { node: "h:9005", votes_asked: 0, current_epoch: 12 }
       node:
         - { node: "h:9001", known_nodes: 4, uptime_seconds: 300 }
         - { node: "h:9002", known_nodes: 4, uptime_seconds: 300 }
@@ -82,24 +83,24 @@ tests:
   - name: the logs show five lately
     given:
       shard: [{ master: "h:9001" }]
-      member: [{ node: "h:9001", role: master }, { node: "h:9004", role: replica, master: "h:9001" }]
+      member: [{ node: "h:9001" }, { node: "h:9004", master: "h:9001" }]
       log_event:
-        - { node: "h:9001", kind: election-won, count: 9, recent_count: 3, age_seconds: 60 }
-        - { node: "h:9004", kind: election-won, count: 9, recent_count: 2, age_seconds: 90 }
+        - { node: "h:9001", kind: election-won, recent_count: 3, age_seconds: 60 }
+        - { node: "h:9004", kind: election-won, recent_count: 2, age_seconds: 90 }
     expect: [{ master: "h:9001", times: 5 }]
   - name: a rolling upgrade, one failover and back for each shard
     given:
       shard: [{ master: "h:9001" }, { master: "h:9002" }]
       member:
-        - { node: "h:9001", role: master }
-        - { node: "h:9002", role: master }
-        - { node: "h:9004", role: replica, master: "h:9001" }
-        - { node: "h:9005", role: replica, master: "h:9002" }
+        - { node: "h:9001" }
+        - { node: "h:9002" }
+        - { node: "h:9004", master: "h:9001" }
+        - { node: "h:9005", master: "h:9002" }
       cluster_info:
-        - { node: "h:9001", state: ok, votes_asked: 3, current_epoch: 12 }
-        - { node: "h:9002", state: ok, votes_asked: 3, current_epoch: 12 }
-        - { node: "h:9004", state: ok, votes_asked: 3, current_epoch: 12 }
-        - { node: "h:9005", state: ok, votes_asked: 3, current_epoch: 12 }
+        - { node: "h:9001", votes_asked: 3, current_epoch: 12 }
+        - { node: "h:9002", votes_asked: 3, current_epoch: 12 }
+        - { node: "h:9004", votes_asked: 3, current_epoch: 12 }
+        - { node: "h:9005", votes_asked: 3, current_epoch: 12 }
       node:
         - { node: "h:9001", known_nodes: 4, uptime_seconds: 300 }
         - { node: "h:9002", known_nodes: 4, uptime_seconds: 300 }
@@ -109,8 +110,8 @@ tests:
   - name: many in a year, or a log that ended long ago
     given:
       shard: [{ master: "h:9001" }]
-      member: [{ node: "h:9001", role: master }]
-      cluster_info: [{ node: "h:9001", state: ok, votes_asked: 30, current_epoch: 60 }]
+      member: [{ node: "h:9001" }]
+      cluster_info: [{ node: "h:9001", votes_asked: 30, current_epoch: 60 }]
       node: [{ node: "h:9001", known_nodes: 4, uptime_seconds: 30000000 }]
-      log_event: [{ node: "h:9001", kind: election-won, count: 90, recent_count: 5, age_seconds: 600000 }]
+      log_event: [{ node: "h:9001", kind: election-won, recent_count: 5, age_seconds: 600000 }]
     expect: []

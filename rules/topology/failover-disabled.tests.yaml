@@ -1,21 +1,8 @@
 tests:
-  - name: the only replica, but takeover.master is unknown
+  - name: a dead replica beside the one that may not, and a second such shard
     given:
       takeover:
-        - { replica: "h:9004", master: ~, eligible: 0, obstacle: failover-disabled }
-        - { replica: "h:9005", master: "h:9002", eligible: 1 }
-    expect: []
-  - name: the only replica, and one more takeover with obstacle not-answering
-    given:
-      takeover:
-        - { replica: "h:9004", master: "h:9001", eligible: 0, obstacle: failover-disabled }
-        - { replica: "h:9005", master: "h:9002", eligible: 1 }
-        - { replica: "h:9004", master: "h:9001", eligible: 0, obstacle: not-answering }
-    expect: [{ replica: "h:9004" }]
-  - name: the only replica, and one more takeover with obstacle not-answering (2)
-    given:
-      takeover:
-        - { replica: "h:9004", master: "h:9001", eligible: 0, obstacle: failover-disabled }
-        - { replica: "h:9005", master: "h:9002", eligible: 1 }
-        - { replica: "h:9004", master: "h:9001", eligible: 0, obstacle: not-answering }
-    expect: [{ replica: "h:9004", master: "h:9001", disabled: 1 }]
+        - { eligible: 0, obstacle: failover-disabled, replica: "h:4", master: "h:1" }
+        - { eligible: 0, obstacle: not-answering, replica: "h:5", master: "h:1" }
+        - { eligible: 0, obstacle: failover-disabled, replica: "h:6", master: "h:2" }
+    expect: [{ replica: "h:4", disabled: 1 }, { replica: "h:6", disabled: 1 }]

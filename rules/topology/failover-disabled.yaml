@@ -8,16 +8,16 @@ sql: |
   FROM takeover AS t
   JOIN takeover AS o ON o.master = t.master AND o.obstacle = 'failover-disabled'
   WHERE t.obstacle = 'failover-disabled'
-    -- Another replica that may stand for election makes this one a copy by plan.
+    -- Another replica that may stand for election makes this one a copy by design.
     AND NOT EXISTS (SELECT 1 FROM takeover AS e WHERE e.master = t.master
       AND (e.eligible = 1 OR e.obstacle IN ('syncing', 'no-data', 'too-old', 'no-majority')))
   GROUP BY t.replica
 message: "{replica:node} may not take over from {master:node}, and no other replica of it may"
 impact: "nothing fails yet; if {master:node} fails, its slots are down until someone intervenes"
 explain: |
-  cluster-replica-no-failover yes stops a replica from starting an election. That is meant for copies in a distant data centre or
-  for backups, alongside at least one replica that may. Here it is set on every replica of the shard. Often it was set for maintenance and
-  forgotten.
+  cluster-replica-no-failover yes stops a replica from starting an election. That is meant for copies in a distant data
+  centre or for backups, alongside at least one replica that may. Here it is set on every replica of the shard. Often it
+  was set for maintenance and forgotten.
   By hand: CLUSTER NODES shows the flag nofailover, and CONFIG GET cluster-replica-no-failover says yes.
 explains:
   - config/running-differs-from-file
@@ -48,9 +48,7 @@ tests:
       takeover:
         - { replica: "h:9004", master: "h:9001", eligible: 0, obstacle: failover-disabled }
         - { replica: "h:9007", master: "h:9001", eligible: 0, obstacle: failover-disabled }
-    expect:
-      - { replica: "h:9004", disabled: 2 }
-      - { replica: "h:9007" }
+    expect: [{ replica: "h:9004", disabled: 2 }, { replica: "h:9007" }]
   - name: a distant copy beside a replica that may
     given:
       takeover:

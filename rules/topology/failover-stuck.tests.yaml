@@ -1,11 +1,30 @@
 tests:
-  - name: "its replica is forbidden to, but shard.master is h:9999"
+  - name: its link was cut, while other logins fail and another shard is healthy
     given:
-      shard: [{ master: "h:9999", slots: "0-9", slot_count: 10, master_alive: 0, live_replicas: 1 }]
-      takeover: [{ replica: "h:9004", master: "h:9001", eligible: 0, obstacle: failover-disabled }]
-    expect: []
-  - name: its replica is forbidden to, but shard.live_replicas is 0
+      shard: [{ master: "h:1", master_id: aa, master_alive: 0, live_replicas: 1 }]
+      takeover:
+        - { replica: "h:4", master: "h:1", eligible: 0, obstacle: too-old }
+        - { replica: "h:3", master: "h:2", eligible: 1 }
+      contact:
+        - { origin: "h:4", target: "h:1", purpose: replication, rung: packets }
+        - { origin: "h:5", target: "h:1", purpose: replication, rung: login }
+        - { origin: "h:4", target: "h:2", purpose: replication, rung: login }
+        - { origin: "h:4", target: "h:1", purpose: migrate, rung: login }
+    expect: [{ replica: "h:4", why: too_old }]
+  - name: no election starts, and it is another node that was forgotten
     given:
-      shard: [{ master: "h:9001", slots: "0-9", slot_count: 10, master_alive: 0, live_replicas: 0 }]
-      takeover: [{ replica: "h:9004", master: "h:9001", eligible: 0, obstacle: failover-disabled }]
-    expect: []
+      shard: [{ master: "h:1", master_id: aa, master_alive: 0, live_replicas: 1 }]
+      takeover: [{ replica: "h:4", master: "h:1", eligible: 0, obstacle: no-election }]
+      unknown_member: [{ id: zz }]
+    expect: [{ why: no_election }]
+  - name: the first election comes minutes after the failure
+    given:
+      traffic_event:
+        - { kind: fail, subject: "h:1", frame: 5, seconds: 1 }
+        - { kind: fail, subject: "h:3", frame: 6, seconds: 1 }
+        - { node: "h:2", kind: election, frame: 900, seconds: 200 }
+      bus_node:
+        - { node: "h:1", role: master, id: aa, slot_count: 9, last_s: 0 }
+        - { node: "h:3", role: master, id: cc, slot_count: 0, last_s: 0 }
+        - { node: "h:2", role: replica, id: bb, master_id: aa, last_s: 210 }
+    expect: [{ case: capture, master: "h:1" }]

@@ -4,21 +4,25 @@ applies: ">=3.0"
 key: [master]
 subjects: { master: shard, replica: about }
 confirm: 2s
+parameters:
+  seconds: { default: 3, unit: "s", meaning: "time after FAIL within which a replica must have asked for votes" }
 sql: |
   SELECT s.master AS master, s.slots AS slots, s.slot_count AS slot_count,
     -- The others will copy the replica that is promoted, so it must have the newest data.
     (SELECT o.replica FROM takeover AS o LEFT JOIN replication AS p ON p.node = o.replica WHERE o.master = s.master
       ORDER BY p.applied_offset DESC, o.replica LIMIT 1) AS replica,
     GROUP_CONCAT(t.replica || ' ' || t.obstacle, ', ') AS obstacles,
-    CASE COALESCE(MIN(NULLIF(t.obstacle, 'no-data')), 'no-data') WHEN 'failover-disabled' THEN 'cluster-replica-no-failover forbids it' WHEN 'too-old' THEN
-        CASE WHEN MAX(EXISTS (
-          SELECT 1 FROM contact AS c
-          WHERE c.origin = t.replica AND c.target = s.master AND c.purpose = 'replication' AND c.rung IN ('login', 'rights')
-        )) THEN 'its data is stale, since its master refused its login for a long time'
-        ELSE 'its link was down for too long' END
-      WHEN 'no-data' THEN 'it has never synced' WHEN 'no-majority' THEN 'too few masters are left to vote'
-      WHEN 'failed-in-view' THEN 'the others consider it failed'
-      ELSE IIF(MAX(u.id) IS NULL, 'no election starts', 'other nodes have forgotten it (CLUSTER FORGET), and so do not vote') END AS why
+    CASE COALESCE(MIN(NULLIF(t.obstacle, 'no-data')), 'no-data')
+      WHEN 'failover-disabled' THEN 'disabled'
+      WHEN 'too-old' THEN IIF(MAX(EXISTS (
+        SELECT 1 FROM contact AS c
+        WHERE c.origin = t.replica AND c.target = s.master AND c.purpose = 'replication'
+          AND c.rung IN ('login', 'rights')
+      )), 'login_refused', 'too_old')
+      WHEN 'no-data' THEN 'no_data'
+      WHEN 'no-majority' THEN 'no_majority'
+      WHEN 'failed-in-view' THEN 'marked_failed'
+      ELSE IIF(MAX(u.id) IS NULL, 'no_election', 'forgotten') END AS why
   FROM shard AS s
   JOIN takeover AS t ON t.master = s.master
   LEFT JOIN (SELECT DISTINCT k.id AS id FROM unknown_member AS k) AS u ON u.id = s.master_id
@@ -27,11 +31,26 @@ sql: |
   HAVING SUM(t.eligible) = 0
 message: "{master:node} is down, and no replica of it can take over: {why}"
 impact: "{slot_count:plural(slot)} ({slots:slots}) are down until someone intervenes"
+words:
+  why:
+    disabled: "cluster-replica-no-failover forbids it"
+    login_refused: "its data is stale, since its master refused its login for a long time"
+    too_old: "its link was down for too long"
+    no_data: "it has never synced"
+    no_majority: "too few masters are left to vote"
+    marked_failed: "the others consider it failed"
+    no_election: "no election starts"
+    forgotten: "other nodes have forgotten it (CLUSTER FORGET), and so do not vote"
+    no_replica: "it has no live replica"
+    all_disabled: "its replicas have cluster-replica-no-failover yes"
+    never_synced: "its replicas have never synced"
+    probably_too_old: "its replicas probably consider their data too old (cluster-replica-validity-factor)"
 explain: |
-  The replicas of this master are alive, but each is blocked by something, so the election that should have followed never
-  starts: failover-disabled (cluster-replica-no-failover), too-old (its link was down for too long), no-data (it never synced),
-  no-majority (too few masters are left to vote), failed-in-view (the others do not see it), no-election (it may, but the master has
-  been gone a long time with no election: as something else answers at its address, nobody marks it fail).
+  The replicas of this master are alive, but each is blocked by something, so the election that should have followed
+  never starts: failover-disabled (cluster-replica-no-failover), too-old (its link was down for too long), no-data (it
+  never synced), no-majority (too few masters are left to vote), failed-in-view (the others do not see it), no-election
+  (it may, but the master has been gone a long time with no election: as something else answers at its address, nobody
+  marks it fail).
   By hand: the log of a replica says why it does not start an election.
 explains:
   - topology/node-down
@@ -41,11 +60,13 @@ explains:
   - topology/failover-disabled
   - topology/replica-too-stale-to-fail-over
   - clients/clusterdown-errors
+replaces: [traffic/no-candidate]
 evidence:
   - { source: "the nodes that answered", text: "{master} owns {slots} and is gone" }
-  - { source: "rehearsal", text: "{obstacles}" }
+  - { source: "simulated failover", text: "{obstacles}" }
 falsepositives:
   - "An eligible replica is about to be elected: that takes a little longer than cluster-node-timeout."
+  - "A capture that ends a moment after the failure, or that does not see the replicas."
 references:
   - "redis/redis#2875"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
@@ -59,6 +80,46 @@ fix:
         redis-cli -u redis://{replica} CLUSTER FAILOVER FORCE          asks the other masters for their votes
         redis-cli -u redis://{replica} CLUSTER FAILOVER TAKEOVER       without votes, if there is no majority
       What that replica does not have is lost.
+cases:
+  capture:
+    title: A master failed and no replica asks to take over
+    subjects: { master: node, slots: slots }
+    sql: |
+      SELECT f.subject AS master, MIN(f.frame) AS frame, MIN(f.at) AS at, b.slot_count AS slot_count, b.slots AS slots,
+        COUNT(DISTINCT r.id) AS replicas, MIN(r.node) AS replica,
+        MIN(CASE WHEN r.replication_offset > 1 THEN r.node END) AS heir,
+        CASE WHEN COUNT(r.id) = 0 THEN 'no_replica'
+          WHEN MIN(r.no_failover) = 1 THEN 'all_disabled'
+          WHEN MAX(r.replication_offset) <= 1 THEN 'never_synced'
+          ELSE 'probably_too_old' END AS why
+      FROM traffic_event AS f
+      JOIN bus_node AS b ON b.node = f.subject AND b.slot_count > 0
+      LEFT JOIN bus_node AS r ON r.master_id = b.id AND r.last_s > f.seconds
+      WHERE f.kind = 'fail'
+        AND NOT EXISTS (
+          SELECT 1 FROM traffic_event AS e
+          WHERE e.kind IN ('election', 'manual_failover', 'promoted', 'back') AND e.frame > f.frame
+            AND e.seconds - f.seconds <= :seconds + 60
+            AND (e.kind <> 'back' OR e.node = f.subject)
+        )
+        -- The rest of the cluster must have been heard long enough for its silence to mean something.
+        AND (SELECT MAX(n.last_s) FROM bus_node AS n) - f.seconds >= :seconds
+      GROUP BY f.subject
+    message: >-
+      {master:node} failed in frame {frame} and no replica asked to take over its {slot_count:plural(slot)}: {why}
+    explains:
+      - traffic/cluster-state-down
+      - traffic/clusterdown
+      - traffic/slots-uncovered
+    evidence:
+      - { source: "{master:node}, {at}",
+          text: "FAIL: frame {frame}; {replicas:plural(replica)} of it heard after that" }
+      - { source: "{replica:node}", text: "a live replica; it asked for no votes" }
+    fix:
+      - advice: |
+          Restart {master} only if its files are current: its replicas copy whatever it loads. Otherwise promote a
+          replica first (writes may be lost):
+            redis-cli -u redis://{heir} CLUSTER FAILOVER FORCE
 tests:
   - name: its replica is forbidden to
     given:
@@ -69,14 +130,16 @@ tests:
     given:
       shard: [{ master: "h:9001", slots: "0-9", slot_count: 10, master_alive: 0, live_replicas: 1 }]
       takeover: [{ replica: "h:9004", master: "h:9001", eligible: 0, obstacle: too-old }]
-      contact: [{ origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: wrong_password }]
-    expect: [{ why: "its data is stale, since its master refused its login for a long time" }]
+      contact: [{ origin: "h:9004", target: "h:9001", purpose: replication, rung: login }]
+    expect: [{ why: login_refused }]
   - name: the first of two replicas has no data
     given:
       shard: [{ master: "h:1", slots: "0-9", slot_count: 10, master_alive: 0, live_replicas: 2 }]
-      takeover: [{ replica: "h:4", master: "h:1", eligible: 0, obstacle: no-data }, { replica: "h:5", master: "h:1", eligible: 0, obstacle: too-old }]
+      takeover:
+        - { replica: "h:4", master: "h:1", eligible: 0, obstacle: no-data }
+        - { replica: "h:5", master: "h:1", eligible: 0, obstacle: too-old }
       replication: [{ node: "h:4", applied_offset: 1 }, { node: "h:5", applied_offset: 900 }]
-    expect: [{ replica: "h:5", why: its link was down for too long }]
+    expect: [{ replica: "h:5", why: too_old }]
   - name: a replica is about to be elected
     given:
       shard: [{ master: "h:9001", slot_count: 10, master_alive: 0, live_replicas: 1 }]
@@ -87,3 +150,44 @@ tests:
       shard: [{ master: "h:9001", slot_count: 10, master_alive: 1, live_replicas: 1 }]
       takeover: [{ replica: "h:9004", master: "h:9001", eligible: 0, obstacle: failover-disabled }]
     expect: []
+  - name: in a capture, a live replica asks for no votes
+    given:
+      traffic_event:
+        - { kind: fail, node: "h1:7001", subject: "h2:7001", frame: 50, seconds: 3.0, at: "2026-01-01T00:00:00Z" }
+        - { kind: election, node: "h9:7001", frame: 9, seconds: 0.1 }
+        - { kind: back, node: "h9:7001", frame: 99, seconds: 4.1 }
+      bus_node:
+        - { node: "h2:7001", id: bb, slot_count: 5461, slots: "0-5460", last_s: 1.0 }
+        - { node: "h1:7001", id: aa, slot_count: 5461, slots: "5461-9000", last_s: 9.0 }
+        - { node: "h5:7001", id: cc, master_id: bb, slot_count: 0, slots: "", last_s: 9.0 }
+        - { node: "h6:7001", id: dd, master_id: aa, slot_count: 0, slots: "", last_s: 9.0 }
+        - { node: "h7:7001", id: ee, master_id: bb, slot_count: 0, slots: "", last_s: 2.0 }
+    expect: [{ case: capture, master: "h2:7001", frame: 50, slot_count: 5461, replicas: 1 }]
+  - name: in a capture, an election, a capture that ends, one that comes back, a replica
+    given:
+      traffic_event:
+        - { kind: fail, node: "h1:7001", subject: "h2:7001", frame: 50, seconds: 3.0 }
+        - { kind: back, node: "h2:7001", frame: 70, seconds: 5.0 }
+        - { kind: fail, node: "h1:7001", subject: "h5:7001", frame: 60, seconds: 3.5 }
+        - { kind: fail, node: "h1:7001", subject: "h3:7001", frame: 90, seconds: 7.0 }
+      bus_node:
+        - { node: "h2:7001", id: bb, slot_count: 5461, slots: "0-5460", last_s: 6.0 }
+        - { node: "h3:7001", id: ff, slot_count: 5461, slots: "6000-9000", last_s: 9.0 }
+        - { node: "h5:7001", id: cc, master_id: bb, slot_count: 0, slots: "", last_s: 3.0 }
+    expect: []
+  - name: in a capture, an election follows
+    given:
+      traffic_event:
+        - { kind: fail, node: "h1:7001", subject: "h2:7001", frame: 50, seconds: 3.0 }
+        - { kind: election, node: "h5:7001", frame: 70, seconds: 3.5 }
+      bus_node:
+        - { node: "h2:7001", id: bb, slot_count: 5461, slots: "0-5460", last_s: 1.0 }
+        - { node: "h1:7001", id: aa, slot_count: 5461, slots: "5461-9000", last_s: 9.0 }
+    expect: []
+  - name: in a capture, its replica is not allowed to fail over
+    given:
+      traffic_event: [{ kind: fail, subject: "h:1", frame: 5, seconds: 1, at: "2026-12-24T10:00:00Z" }]
+      bus_node:
+        - { node: "h:1", id: a, slots: "0-9", slot_count: 10, last_s: 0 }
+        - { node: "h:2", id: b, master_id: a, no_failover: 1, last_s: 9 }
+    expect: [{ case: capture, replica: "h:2", why: all_disabled }]

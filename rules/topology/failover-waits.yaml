@@ -1,9 +1,9 @@
 title: A dead master is not replaced before a very long node timeout
 severity: critical
 applies: ">=3.0"
+for: cluster
 key: [node]
 subjects: { node: shard }
-for: cluster
 sql: |
   SELECT m.node AS node, r.node AS replica, n.node_timeout_ms AS timeout_ms, n.node_timeout_ms / 1000 AS seconds
   FROM broken_contact AS c
@@ -11,7 +11,8 @@ sql: |
   JOIN member AS r ON r.node = c.origin AND r.master = m.node
   JOIN node AS n ON n.node = r.node AND n.node_timeout_ms > 60000
   GROUP BY m.node
-message: "{node:node} is down, and its replica waits {seconds:duration} to take over: cluster-node-timeout is {timeout_ms}"
+message: >-
+  {node:node} is down, and its replica waits {seconds:duration} to take over: cluster-node-timeout is {timeout_ms}
 impact: "its slots are not served until then, while cluster_state stays ok"
 explain: |
   Nodes suspect a peer only after cluster-node-timeout, even if it refuses connections. The timeout is often raised for

@@ -3,6 +3,8 @@ severity: warning
 applies: ">=7.0"
 key: [node]
 subjects: [node]
+parameters:
+  seconds: { default: 60, unit: "s", meaning: "time for which CLUSTER FORGET holds" }
 sql: |
   WITH forgot AS (
     SELECT c.node AS node FROM command_stat AS c
@@ -12,7 +14,7 @@ sql: |
     SELECT b.peer AS node, MAX(b.age_ms) FILTER (WHERE b.direction = 'to') / 1000 AS seconds,
       MAX(b.age_ms) / 1000 AS oldest_seconds
     FROM bus_link AS b
-    -- Who was not told to forget it has kept its link.
+    -- A node that was not told to forget it has kept its link.
     WHERE b.observer IN (SELECT f.node FROM forgot AS f)
     GROUP BY b.peer
   )
@@ -30,30 +32,55 @@ sql: |
     -- It knew the others all the time, so its own links are older than theirs; who is met again makes both at once.
     AND l.oldest_seconds > l.seconds + 30
     AND m.observers > 0
-message: "{node:node} rejoined {back_seconds:duration} ago, after {forgetters:plural(node)} had been told to forget a member"
-impact: "a node that was removed on purpose is a member again: as a replica or an empty master it takes part in elections and reshards"
+message: >-
+  {node:node} rejoined {back_seconds:duration} ago, after {forgetters:plural(node)} had been told to forget a member
+impact: >-
+  a node that was removed on purpose is a member again: as a replica or an empty master it takes part in elections and
+  reshards
 explain: |
-  CLUSTER FORGET makes a node drop another one and ignore it for a minute (Valkey: cluster-blacklist-ttl). If the removed node
-  still runs, it knows the others and pings them; after the minute the next gossip brings it back. Valkey 8.1 lets it
-  return on its own. To remove a node: stop it or CLUSTER RESET it first, then make all others forget it.
+  CLUSTER FORGET makes a node drop another one and ignore it for a minute (Valkey: cluster-blacklist-ttl). If the
+  removed node still runs, it knows the others and pings them; after the minute the next gossip brings it back. Valkey
+  8.1 lets it return on its own. To remove a node: stop it or CLUSTER RESET it first, then make all others forget it.
   By hand: in CLUSTER LINKS of a node that forgot it, the link to it is newer than the one from it.
 explains: []
+replaces: [traffic/forgotten-node-returns]
 evidence:
-  - { source: "CLUSTER LINKS of the others", text: "the oldest link to {node} is {back_seconds:duration} old, its process {uptime_seconds:duration}" }
+  - { source: "CLUSTER LINKS of the others",
+      text: "the oldest link to {node} is {back_seconds:duration} old, its process {uptime_seconds:duration}" }
   - { source: "{forgetter:node} INFO commandstats", text: "cluster|forget was called" }
 falsepositives:
   - "Another node was meant by FORGET, and this one was interrupted for other reasons."
   - "A node that was added on purpose after it had run for a while."
+  - "A node that was stopped within the minute."
 references:
   - "valkey-io/valkey#2788"
   - "valkey-io/valkey#4090"
   - "redis/redis#3948"
+  - "https://redis.io/docs/latest/commands/cluster-forget/"
 fix:
   - advice: |
       If it was added on purpose, nothing is wrong.
-      Only if it should leave: reset it (it loses its data and its cluster state), then make all others forget it within a minute:
+      Only if it should leave: reset it (it loses its data and its cluster state), then make all others forget it within
+      a minute:
         redis-cli -u redis://{node} CLUSTER RESET HARD
         redis-cli --cluster call {forgetter} CLUSTER FORGET {id}
+cases:
+  capture:
+    title: A forgotten node is still active
+    subjects: { node: node, forgetter: about }
+    sql: |
+      SELECT b.node AS node, b.id AS id, e.node AS forgetter, e.frame AS frame, b.last_frame AS last_frame,
+        CAST(b.last_s - e.seconds AS INTEGER) AS seconds
+      FROM traffic_event AS e
+      JOIN bus_node AS b ON b.node = e.subject
+      WHERE e.kind = 'forgotten' AND b.last_s - e.seconds >= :seconds
+    message: >-
+      {forgetter:node} told the others to forget {node:node} in frame {frame}; {seconds:duration} later it is still
+      sending
+    impact: "it rejoins the cluster as soon as the one-minute ban of CLUSTER FORGET expires on any node"
+    evidence:
+      - { source: "{forgetter:node}", text: "CLUSTER FORGET passed on: frame {frame}" }
+      - { source: "{node:node}", text: "its last message: frame {last_frame}" }
 tests:
   - name: told to go, and back after two minutes
     given:
@@ -68,11 +95,11 @@ tests:
         - { node: "h:9001", command: cluster|forget, calls: 1 }
         - { node: "h:9002", command: cluster|forget, calls: 1, failed: 0 }
       bus_link:
-        - { observer: "h:9001", peer_id: ff, peer: "h:9007", direction: to, age_ms: 120000 }
-        - { observer: "h:9001", peer_id: ff, peer: "h:9007", direction: from, age_ms: 180000 }
-        - { observer: "h:9002", peer_id: ff, peer: "h:9007", direction: to, age_ms: 110000 }
-        - { observer: "h:9002", peer_id: aa, peer: "h:9001", direction: to, age_ms: 8000000 }
-        - { observer: "h:9002", peer_id: aa, peer: "h:9001", direction: from, age_ms: 8060000 }
+        - { observer: "h:9001", peer: "h:9007", direction: to, age_ms: 120000 }
+        - { observer: "h:9001", peer: "h:9007", direction: from, age_ms: 180000 }
+        - { observer: "h:9002", peer: "h:9007", direction: to, age_ms: 110000 }
+        - { observer: "h:9002", peer: "h:9001", direction: to, age_ms: 8000000 }
+        - { observer: "h:9002", peer: "h:9001", direction: from, age_ms: 8060000 }
     expect: [{ node: "h:9007", back_seconds: 120, forgetters: 2 }]
   - name: another one was forgotten, and this one was here all the time
     given:
@@ -84,7 +111,7 @@ tests:
       command_stat:
         - { node: "h:9001", command: cluster|forget, calls: 1 }
         - { node: "h:9002", command: cluster|forget, calls: 1 }
-      bus_link: [{ observer: "h:9001", peer_id: ff, peer: "h:9007", direction: to, age_ms: 5000000 }]
+      bus_link: [{ observer: "h:9001", peer: "h:9007", direction: to, age_ms: 5000000 }]
     expect: []
   - name: one node was not told to forget it, and has kept its link
     given:
@@ -98,10 +125,10 @@ tests:
         - { node: "h:9001", command: cluster|forget, calls: 1 }
         - { node: "h:9002", command: cluster|forget, calls: 1 }
       bus_link:
-        - { observer: "h:9001", peer_id: ff, peer: "h:9007", direction: to, age_ms: 120000 }
-        - { observer: "h:9001", peer_id: ff, peer: "h:9007", direction: from, age_ms: 8900000 }
-        - { observer: "h:9002", peer_id: ff, peer: "h:9007", direction: to, age_ms: 110000 }
-        - { observer: "h:9003", peer_id: ff, peer: "h:9007", direction: to, age_ms: 8900000 }
+        - { observer: "h:9001", peer: "h:9007", direction: to, age_ms: 120000 }
+        - { observer: "h:9001", peer: "h:9007", direction: from, age_ms: 8900000 }
+        - { observer: "h:9002", peer: "h:9007", direction: to, age_ms: 110000 }
+        - { observer: "h:9003", peer: "h:9007", direction: to, age_ms: 8900000 }
     expect: [{ node: "h:9007", forgetters: 2 }]
   - name: it was reset, forgotten, and met again on purpose, as a repair of a lost identity does
     given:
@@ -114,8 +141,8 @@ tests:
         - { node: "h:9001", command: cluster|forget, calls: 1 }
         - { node: "h:9002", command: cluster|forget, calls: 1 }
       bus_link:
-        - { observer: "h:9001", peer_id: ff, peer: "h:9007", direction: to, age_ms: 120000 }
-        - { observer: "h:9001", peer_id: ff, peer: "h:9007", direction: from, age_ms: 121000 }
+        - { observer: "h:9001", peer: "h:9007", direction: to, age_ms: 120000 }
+        - { observer: "h:9001", peer: "h:9007", direction: from, age_ms: 121000 }
     expect: []
   - name: a fresh node was added, or nobody was forgotten
     given:
@@ -131,8 +158,20 @@ tests:
         - { node: "h:9001", command: cluster|forget, calls: 1 }
         - { node: "h:9002", command: cluster|forget, calls: 1 }
       bus_link:
-        - { observer: "h:9001", peer_id: ff, peer: "h:9007", direction: to, age_ms: 120000 }
-        - { observer: "h:9001", peer_id: ff, peer: "h:9007", direction: from, age_ms: 180000 }
-        - { observer: "h:9001", peer_id: ee, peer: "h:9008", direction: to, age_ms: 120000 }
-        - { observer: "h:9001", peer_id: ee, peer: "h:9008", direction: from, age_ms: 180000 }
+        - { observer: "h:9001", peer: "h:9007", direction: to, age_ms: 120000 }
+        - { observer: "h:9001", peer: "h:9007", direction: from, age_ms: 180000 }
+        - { observer: "h:9001", peer: "h:9008", direction: to, age_ms: 120000 }
+        - { observer: "h:9001", peer: "h:9008", direction: from, age_ms: 180000 }
+    expect: []
+  - name: in a capture, seventy seconds later
+    given:
+      traffic_event: [{ kind: forgotten, node: "h1:7001", subject: "h2:7001", frame: 9, seconds: 1.0 }]
+      bus_node: [{ node: "h2:7001", last_s: 71.0, last_frame: 900 }]
+    expect: [{ case: capture, node: "h2:7001", forgetter: "h1:7001", seconds: 70, last_frame: 900 }]
+  - name: in a capture, within the minute, other events
+    given:
+      traffic_event:
+        - { kind: forgotten, node: "h1:7001", subject: "h2:7001", frame: 9, seconds: 20.0 }
+        - { kind: fail, node: "h1:7001", subject: "h2:7001", frame: 9, seconds: 1.0 }
+      bus_node: [{ node: "h2:7001", last_s: 71.0, last_frame: 900 }]
     expect: []

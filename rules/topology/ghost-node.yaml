@@ -4,8 +4,9 @@ applies: ">=3.0"
 key: [id]
 subjects: { address: node, master: shard }
 sql: |
-  SELECT g.id AS id, g.address AS address, g.observers AS observers, g.flags AS flags, g.new_id AS new_id, g.role AS role,
-    m.master AS master, (SELECT MIN(n.node) FROM node AS n WHERE n.state = 'answered' AND n.known_nodes > 1) AS living
+  SELECT g.id AS id, g.address AS address, g.observers AS observers, g.flags AS flags, g.new_id AS new_id,
+    g.role AS role, m.master AS master,
+    (SELECT MIN(n.node) FROM node AS n WHERE n.state = 'answered' AND n.known_nodes > 1) AS living
   FROM ghost_member AS g
   LEFT JOIN member AS m ON m.id = g.id
   -- One that still owns slots is a lost master, which is shard-down.
@@ -13,10 +14,10 @@ sql: |
 message: "{observers:plural(node still lists|nodes still list)} {id} ({flags}), a node that no longer exists"
 impact: "tools and clients that read the list keep trying a dead node, and it counts as a replica that doesn't exist"
 explain: |
-  A node's identity is its id, kept in nodes.conf. When a node is reset (CLUSTER RESET HARD) or starts without its nodes.conf
-  it gets a new id, and the others notice at the next ping that another node answers: they drop the address of the old id and
-  keep the entry, with the flag noaddr. It never goes away by itself.
-  redis-cli --cluster check says nothing about it. By hand: CLUSTER NODES shows an entry with noaddr or ":0@0".
+  A node's identity is its id, kept in nodes.conf. When a node is reset (CLUSTER RESET HARD) or starts without its
+  nodes.conf it gets a new id, and the others notice at the next ping that another node answers: they drop the address
+  of the old id and keep the entry, with the flag noaddr. It never goes away by itself. redis-cli --cluster check says
+  nothing about it. By hand: CLUSTER NODES shows an entry with noaddr or ":0@0".
 explains:
   - topology/orphaned-master
   - operations/manual-slot-edit-in-history
@@ -43,9 +44,7 @@ tests:
   - name: a replica that was reset
     given:
       ghost_member: [{ id: dd, observers: 5, flags: noaddr, role: replica, slot_count: 0 }]
-      node:
-        - { node: "h:9001", state: answered, known_nodes: 6 }
-        - { node: "h:9000", state: answered, known_nodes: 1 }
+      node: [{ node: "h:9001", state: answered, known_nodes: 6 }, { node: "h:9000", state: answered, known_nodes: 1 }]
     expect: [{ id: dd, living: "h:9001", address: null }]
   - name: another id lives at its address
     given:

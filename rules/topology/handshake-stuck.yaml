@@ -4,22 +4,24 @@ applies: ">=3.0"
 key: [address]
 subjects: [address]
 confirm: 2s
+parameters:
+  seconds: { default: 3, unit: "s", meaning: "time for which a handshake may last" }
 sql: |
-  SELECT b.subject AS address, SUM(b.observers) AS observers, p.result AS probe
+  SELECT b.subject AS address, SUM(b.observers) AS observers
   FROM belief AS b
-  LEFT JOIN probe AS p ON p.kind = 'bus-port' AND p.node = b.subject
   WHERE b.health = 'handshake'
   GROUP BY b.subject
 message: "{observers:plural(node)} can't complete a handshake with {address:node}"
 impact: "the node does not join; the attempts fill the node list with entries whose ids keep changing"
 explain: |
-  CLUSTER MEET, or gossip about a node that is unknown, starts a handshake: a connection to the bus port of the other, under a
-  temporary id, until the other sends its real one. It takes a fraction of a second. If nobody answers, it is dropped after
-  cluster-node-timeout and, if something keeps asking for it, starts again.
-  Either the bus port can't be reached (by default the client port plus 10000), or somebody still introduces a node that was
-  removed: an operator's loop, or a forgotten node that still runs.
+  CLUSTER MEET, or gossip about a node that is unknown, starts a handshake: a connection to the bus port of the other,
+  under a temporary id, until the other sends its real one. It takes a fraction of a second. If nobody answers, it is
+  dropped after cluster-node-timeout and, if something keeps asking for it, starts again. Either the bus port can't be
+  reached (by default the client port plus 10000), or somebody still introduces a node that was removed: an operator's
+  loop, or a forgotten node that still runs. CLUSTER MEET answers OK before any of this has happened.
   By hand: CLUSTER NODES shows the flag handshake for this address, each time with another id.
 explains: []
+replaces: [traffic/handshake-stuck, traffic/meet-unanswered]
 evidence:
   - { source: "CLUSTER NODES of {observers:plural(node)}", text: "{address} handshake" }
 falsepositives:
@@ -29,22 +31,111 @@ references:
   - "redis/redis#5881"
   - "redis/redis#13268"
   - "valkey-io/valkey#1247"
+  - "valkey-io/valkey#1251"
+  - "https://redis.io/docs/latest/commands/cluster-meet/"
 fix:
   - advice: |
       If {address} should join: is it running in cluster mode, and is its bus port open for the other nodes?
         redis-cli -u redis://{address} CLUSTER INFO
         nc -vz HOST BUSPORT        from the hosts of the others
-      If it should not: find out who meets it (command statistics of CLUSTER MEET, scripts, operators), and stop or reset the node:
+      If it should not: find out who meets it (command statistics of CLUSTER MEET, scripts, operators), and stop or
+      reset the node:
         redis-cli -u redis://{address} CLUSTER RESET HARD
+cases:
+  capture:
+    subjects: { address: node, reporter: about }
+    sql: |
+      SELECT g.subject AS address, MIN(g.reporter) AS reporter, COUNT(DISTINCT g.reporter) AS reporters,
+        g.state AS state, CAST(MAX(g.seconds) AS INTEGER) AS seconds, MIN(g.first_frame) AS first_frame
+      FROM bus_gossip AS g
+      WHERE g.state LIKE '%handshake%' AND g.seconds >= :seconds
+      GROUP BY g.subject, g.state
+    message: >-
+      {reporter:node} reports {address:node} as still in handshake for {seconds:duration}: first in frame {first_frame}
+    evidence:
+      - { source: "{reporter:node}", text: "gossip about {address}: {state}, first in frame {first_frame}" }
+  meet:
+    title: CLUSTER MEET to an unreachable address
+    key: [client, node]
+    subjects: { node: node, server: node, client: about }
+    sql: |
+      SELECT m.client AS client, m.node AS node, c.server AS server, c.outcome AS outcome, c.count AS count,
+        c.first_frame AS first_frame, m.first_frame AS meet_frame
+      FROM traffic_command AS m
+      JOIN bus_node AS b ON b.node = m.node
+      JOIN connect_failure AS c ON c.client = b.host AND c.bus = 0 AND c.count >= 5 AND c.first_frame > m.first_frame
+      WHERE m.command = 'CLUSTER MEET'
+        -- A client on the machine of the node that looks for the client port of a member is not a MEET.
+        AND NOT EXISTS (SELECT 1 FROM bus_node AS o WHERE o.node = c.server)
+        AND NOT EXISTS (SELECT 1 FROM traffic_peer AS p WHERE p.node = c.server)
+    message: >-
+      {client} told {node:node} to meet a node, but {server:node} does not answer on its bus port:
+      {count:plural(attempt)} ({outcome}), first in frame {first_frame}
+    impact: "the new node does not join; CLUSTER MEET still returned OK"
+    explains:
+      - traffic/connect-refused
+      - traffic/connect-unanswered
+    evidence:
+      - { source: "{client} to {node:node}", text: "CLUSTER MEET: frame {meet_frame}" }
+      - { source: "{node:node} to {server:node}",
+          text: "SYN {outcome}: first in frame {first_frame}, {count:plural(attempt)}" }
+    fix:
+      - advice: |
+          Check whether the new node runs with cluster-enabled yes and listens on the bus port, then retry. Add the bus
+          port if it is not PORT + 10000:
+            redis-cli -u redis://{node} CLUSTER MEET HOST PORT
 tests:
   - name: somebody met a closed port
     given:
       belief:
-        - { subject_id: x1, subject: "h:9999", health: handshake, observers: 1 }
-        - { subject_id: x2, subject: "h:9999", health: handshake, observers: 2 }
-        - { subject_id: aa, subject: "h:9001", health: ok, observers: 5 }
+        - { subject: "h:9999", health: handshake, observers: 1 }
+        - { subject: "h:9999", health: handshake, observers: 2 }
+        - { subject: "h:9001", health: ok, observers: 5 }
     expect: [{ address: "h:9999", observers: 3 }]
-  - name: all are well acquainted
+  - name: all handshakes are complete
     given:
-      belief: [{ subject_id: aa, subject: "h:9001", health: ok, observers: 5 }]
+      belief: [{ subject: "h:9001", health: ok, observers: 5 }]
+    expect: []
+  - name: in a capture, ten seconds
+    given:
+      bus_gossip: [{ reporter: "h1:7001", subject: "h7:7001", state: handshake, seconds: 10.0, first_frame: 5 }]
+    expect: [{ case: capture, address: "h7:7001", reporter: "h1:7001", reporters: 1, seconds: 10 }]
+  - name: in a capture, a second, another state
+    given:
+      bus_gossip:
+        - { reporter: "h1:7001", subject: "h7:7001", state: handshake, seconds: 1.0, first_frame: 5 }
+        - { reporter: "h1:7001", subject: "h7:7001", state: "fail?", seconds: 10.0, first_frame: 5 }
+    expect: []
+  - name: in a capture, an unused port
+    given:
+      traffic_command: [{ client: h9, node: "h1:7001", command: CLUSTER MEET, first_frame: 5 }]
+      bus_node: [{ node: "h1:7001", host: h1 }, { node: "h2:7001", host: h2 }]
+      connect_failure: [{ client: h1, server: "h7:17001", outcome: refused, bus: 0, count: 10, first_frame: 6 }]
+      traffic_peer: [{ client: h9, node: "h1:7001" }]
+    expect: [{ case: meet, client: h9, node: "h1:7001", server: "h7:17001", outcome: refused, count: 10 }]
+  - name: in a capture, a member, before, few, by another host, no MEET
+    given:
+      traffic_command:
+        - { client: h9, node: "h1:7001", command: CLUSTER MEET, first_frame: 5 }
+        - { client: h9, node: "h3:7001", command: CLUSTER NODES, first_frame: 5 }
+      bus_node: [{ node: "h1:7001", host: h1 }, { node: "h3:7001", host: h3 }]
+      connect_failure:
+        - { client: h1, server: "h7:17001", outcome: refused, bus: 1, count: 10, first_frame: 6 }
+        - { client: h1, server: "h7:17002", outcome: refused, bus: 0, count: 10, first_frame: 4 }
+        - { client: h1, server: "h7:17003", outcome: refused, bus: 0, count: 4, first_frame: 6 }
+        - { client: h2, server: "h7:17004", outcome: refused, bus: 0, count: 10, first_frame: 6 }
+        - { client: h3, server: "h7:17005", outcome: refused, bus: 0, count: 10, first_frame: 6 }
+    expect: []
+  - name: in a capture, a client on the same machine looks for a member that is gone
+    given:
+      traffic_command: [{ client: h9, node: "h1:7001", command: CLUSTER MEET, first_frame: 5 }]
+      bus_node: [{ node: "h1:7001", host: h1 }, { node: "h1:7002", host: h1 }]
+      connect_failure: [{ client: h1, server: "h1:7002", outcome: refused, bus: 0, count: 10, first_frame: 6 }]
+    expect: []
+  - name: in a capture, a client on the same machine looks for a server that it spoke to before
+    given:
+      traffic_command: [{ client: h9, node: "h1:7001", command: CLUSTER MEET, first_frame: 5 }]
+      bus_node: [{ node: "h1:7001", host: h1 }]
+      traffic_peer: [{ client: h1, node: "h1:7009" }, { client: h9, node: "h1:7001" }]
+      connect_failure: [{ client: h1, server: "h1:7009", outcome: refused, bus: 0, count: 10, first_frame: 6 }]
     expect: []

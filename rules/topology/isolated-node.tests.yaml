@@ -1,65 +1,13 @@
 tests:
-  - name: a node beside a cluster, but node.state is refused
+  - name: a spare beside a cluster of one node, nodes that are loading, a replica and a ghost of another address
     given:
       node:
-        - { node: "h:9001", state: refused, cluster_enabled: 1, known_nodes: 3, slots_owned: 16384 }
-        - { node: "h:9009", id: ee, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }
-    expect: []
-  - name: a node beside a cluster, but node.known_nodes is 0
-    given:
-      node:
-        - { node: "h:9001", state: answered, cluster_enabled: 1, known_nodes: 0, slots_owned: 16384 }
-        - { node: "h:9009", id: ee, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }
-    expect: []
-  - name: a node beside a cluster, but node.slots_owned is 0
-    given:
-      node:
-        - { node: "h:9001", state: answered, cluster_enabled: 1, known_nodes: 3, slots_owned: 0 }
-        - { node: "h:9009", id: ee, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }
-    expect: []
-  - name: a node beside a cluster, but node.state is refused (2)
-    given:
-      node:
-        - { node: "h:9001", state: answered, cluster_enabled: 1, known_nodes: 3, slots_owned: 16384 }
-        - { node: "h:9009", id: ee, state: refused, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }
-    expect: []
-  - name: a node beside a cluster, but node.known_nodes is 0 (2)
-    given:
-      node:
-        - { node: "h:9001", state: answered, cluster_enabled: 1, known_nodes: 3, slots_owned: 16384 }
-        - { node: "h:9009", id: ee, state: answered, cluster_enabled: 1, known_nodes: 0, slots_owned: 0 }
-    expect: []
-  - name: a node beside a cluster, but node.slots_owned is 1
-    given:
-      node:
-        - { node: "h:9001", state: answered, cluster_enabled: 1, known_nodes: 3, slots_owned: 16384 }
-        - { node: "h:9009", id: ee, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 1 }
-    expect: []
-  - name: a member that lost its identity, but ghost_member.address is answered
-    given:
-      node:
-        - { node: "h:9001", state: answered, cluster_enabled: 1, known_nodes: 3, slots_owned: 16384 }
-        - { node: "h:9009", id: ee, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }
-      ghost_member: [{ id: dd, observers: 2, address: answered }]
-    expect: [{ node: "h:9009" }]
-  - name: a node beside a cluster, and one more node with node answered
-    given:
-      node:
-        - { node: "h:9001", state: answered, cluster_enabled: 1, known_nodes: 3, slots_owned: 16384 }
-        - { node: "h:9009", id: ee, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }
-        - { node: answered, state: refused, cluster_enabled: 1, known_nodes: 3, slots_owned: 16384 }
-    expect: [{ node: "h:9009", keys: ~, living: "h:9001" }]
-  - name: a node beside a cluster, and one more node with node answered (2)
-    given:
-      node:
-        - { node: "h:9001", state: answered, cluster_enabled: 1, known_nodes: 3, slots_owned: 16384 }
-        - { node: "h:9009", id: ee, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }
-        - { node: answered, state: answered, cluster_enabled: 1, known_nodes: 0, slots_owned: 16384 }
-    expect: [{ node: "h:9009", keys: ~, living: "h:9001" }]
-  - name: a node beside a cluster, and one more node with node answered (3)
-    given:
-      node:
-        - { node: "h:9001", state: answered, cluster_enabled: 1, known_nodes: 3, slots_owned: 16384 }
-        - { node: "h:9009", id: ee, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }
-        - { node: answered, state: answered, cluster_enabled: 1, known_nodes: 3, slots_owned: 0 }
-    expect: [{ node: "h:9009", keys: ~, living: "h:9001" }]
+        - { node: "h:1", state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 9 }
+        - { node: "h:2", state: loading, cluster_enabled: 1, known_nodes: 3, slots_owned: 9 }
+        - { node: "h:3", state: answered, cluster_enabled: 1, known_nodes: 3, slots_owned: 0 }
+        - { node: "h:4", state: answered, cluster_enabled: 1, known_nodes: 3, slots_owned: 9 }
+        - { node: "h:8", state: loading, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }
+        - { node: "h:9", state: answered, cluster_enabled: 1, id: ee, known_nodes: 1, slots_owned: 0 }
+      member: [{ id: ee, observers: 1 }]
+      ghost_member: [{ id: dd, address: "h:3", new_id: cc }]
+    expect: [{ node: "h:9", living: "h:4", how: never_met }]

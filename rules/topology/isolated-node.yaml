@@ -6,23 +6,29 @@ key: [node]
 subjects: { node: node, former: shard }
 confirm: 2s
 sql: |
-  SELECT n.node AS node, n.keys AS keys,
-    (SELECT MIN(o.node) FROM node AS o WHERE o.state = 'answered' AND o.known_nodes > 1 AND o.slots_owned > 0) AS living,
-    CASE WHEN m.id IS NULL THEN 'it has never met them' ELSE 'they still list it, so it was reset (CLUSTER RESET)' END AS how,
+  WITH formed AS (
+    SELECT MIN(o.node) AS node FROM node AS o WHERE o.state = 'answered' AND o.known_nodes > 1 AND o.slots_owned > 0
+  )
+  SELECT n.node AS node, n.keys AS keys, f.node AS living, IIF(m.id IS NULL, 'never_met', 'reset') AS how,
     -- The others keep the epoch of the master that it had.
-    (SELECT MIN(s.master) FROM shard AS s JOIN member AS o ON o.id = s.master_id WHERE s.live_replicas = 0 AND o.config_epoch = m.config_epoch) AS former
+    (SELECT MIN(s.master) FROM shard AS s JOIN member AS o ON o.id = s.master_id
+      WHERE s.live_replicas = 0 AND o.config_epoch = m.config_epoch) AS former
   FROM node AS n
+  JOIN formed AS f ON f.node IS NOT NULL
   LEFT JOIN member AS m ON m.id = n.id AND m.observers > 1
   WHERE n.state = 'answered' AND n.cluster_enabled = 1 AND n.known_nodes = 1 AND n.slots_owned = 0
-    AND EXISTS (SELECT 1 FROM node AS o WHERE o.state = 'answered' AND o.known_nodes > 1 AND o.slots_owned > 0)
     AND NOT EXISTS (SELECT 1 FROM ghost_member AS g WHERE g.new_id = n.id OR g.address IS NULL)
 message: "{node:node} knows no other node, while the cluster next to it works: {how}"
 impact: "it serves nothing and protects nothing; clients that are sent to it get CLUSTERDOWN"
+words:
+  how:
+    never_met: "it has never met them"
+    reset: "they still list it, so it was reset (CLUSTER RESET)"
 explain: |
-  CLUSTER RESET makes a node forget all others, and a replica becomes an empty master. The others still list it, but it no longer answers them. Otherwise
-  this node was named as a target together with nodes of a working cluster, but it has never met them. Either it is a spare, or
-  it was meant to join and the introduction was forgotten or did not get through: CLUSTER MEET answers OK at once, and only
-  then tries to reach the other node's bus port.
+  CLUSTER RESET makes a node forget all others, and a replica becomes an empty master. The others still list it, but it
+  no longer answers them. Otherwise this node was named as a target together with nodes of a working cluster, but it has
+  never met them. Either it is a spare, or it was meant to join and the introduction was forgotten or did not get
+  through: CLUSTER MEET answers OK at once, and only then tries to reach the other node's bus port.
   By hand: CLUSTER INFO says cluster_known_nodes:1 here and more on the others.
 explains:
   - topology/orphaned-master
@@ -56,7 +62,7 @@ tests:
       node:
         - { node: "h:9001", state: answered, cluster_enabled: 1, known_nodes: 3, slots_owned: 16384 }
         - { node: "h:9009", id: ee, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }
-    expect: [{ node: "h:9009", living: "h:9001", how: it has never met them }]
+    expect: [{ node: "h:9009", living: "h:9001", how: never_met }]
   - name: a replica that was reset
     given:
       node:
@@ -67,8 +73,10 @@ tests:
         - { id: aa, node: "h:9001", config_epoch: 1, observers: 2 }
         - { id: bb, node: "h:9002", config_epoch: 2, observers: 2 }
         - { id: ee, node: "h:9009", config_epoch: 2, observers: 3 }
-      shard: [{ master: "h:9001", master_id: aa, live_replicas: 0 }, { master: "h:9002", master_id: bb, live_replicas: 0 }]
-    expect: [{ node: "h:9009", former: "h:9002", how: "they still list it, so it was reset (CLUSTER RESET)" }]
+      shard:
+        - { master: "h:9001", master_id: aa, live_replicas: 0 }
+        - { master: "h:9002", master_id: bb, live_replicas: 0 }
+    expect: [{ node: "h:9009", former: "h:9002", how: reset }]
   - name: nobody has met anybody
     given:
       node:

@@ -1,13 +1,5 @@
 tests:
-  - name: "one node was added by 127.0.0.1, but placement.node is h:9999"
+  - name: the example is a real address, although the loopback address sorts first
     given:
-      placement:
-        - { node: "127.0.0.1:7000", machine: "127.0.0.1", loopback: 1 }
-        - { node: "h:9999", machine: "10.0.0.2", loopback: 0 }
-    expect: [{ node: "127.0.0.1:7000" }]
-  - name: "one node was added by 127.0.0.1, but placement.node is h:9999, but placement.node is 10.0.0.2:7000"
-    given:
-      placement:
-        - { node: "10.0.0.2:7000", machine: "127.0.0.1", loopback: 1 }
-        - { node: "h:9999", machine: "10.0.0.2", loopback: 0 }
-    expect: [{ node: "10.0.0.2:7000", other: "h:9999" }]
+      placement: [{ node: "127.0.0.1:1", loopback: 1 }, { node: "192.168.0.2:1", loopback: 0 }]
+    expect: [{ other: "192.168.0.2:1" }]

@@ -11,8 +11,9 @@ sql: |
 message: "{node:node} is announced by a loopback address, others by real ones such as {other:node}"
 impact: "clients and nodes on other machines are sent to themselves instead of to this node"
 explain: |
-  127.0.0.1 means "this machine", a different one for everybody. A node learns its own address from the first node that meets it:
-  when the cluster was created with 127.0.0.1 for one node, that is what it announces and what clients are told in MOVED.
+  127.0.0.1 means "this machine", a different one for everybody. A node learns its own address from the first node that
+  meets it: when the cluster was created with 127.0.0.1 for one node, that is what it announces and what clients are
+  told in MOVED.
   By hand: CLUSTER NODES shows 127.0.0.1 for this node next to routable addresses.
 explains: []
 evidence:
@@ -34,19 +35,13 @@ fix:
 tests:
   - name: one node was added by 127.0.0.1
     given:
-      placement:
-        - { node: "127.0.0.1:7000", machine: "127.0.0.1", loopback: 1 }
-        - { node: "10.0.0.2:7000", machine: "10.0.0.2", loopback: 0 }
+      placement: [{ node: "127.0.0.1:7000", loopback: 1 }, { node: "10.0.0.2:7000", loopback: 0 }]
     expect: [{ node: "127.0.0.1:7000", other: "10.0.0.2:7000" }]
   - name: a lab, all on loopback
     given:
-      placement:
-        - { node: "127.0.0.1:7000", machine: "127.0.0.1", loopback: 1 }
-        - { node: "127.0.0.1:7001", machine: "127.0.0.1", loopback: 1 }
+      placement: [{ node: "127.0.0.1:7000", loopback: 1 }, { node: "127.0.0.1:7001", loopback: 1 }]
     expect: []
   - name: rcdoctor came by loopback, the others know a real address
     given:
-      placement:
-        - { node: "127.0.0.1:7000", machine: "10.0.0.1", loopback: 0 }
-        - { node: "10.0.0.2:7000", machine: "10.0.0.2", loopback: 0 }
+      placement: [{ node: "127.0.0.1:7000", loopback: 0 }, { node: "10.0.0.2:7000", loopback: 0 }]
     expect: []

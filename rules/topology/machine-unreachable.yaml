@@ -4,13 +4,12 @@ applies: ">=3.0"
 key: [node]
 subjects: { node: node, heir: shard }
 sql: |
-  SELECT c.target AS node, c.purpose AS purpose, c.rung AS rung, c.result AS result, c.source AS source, m.id AS id, m.role AS role,
-    m.slot_count AS slot_count, m.fail_votes + m.pfail_votes AS votes, m.observers AS observers,
-    m.observers - m.fail_votes - m.pfail_votes AS seeing, COALESCE(b.result, 'not tried') AS bus, n.host AS host,
-    CASE WHEN m.slot_count = 0 THEN 'its shard has one fewer copy until it is back'
-      ELSE 'its slots are not served until a replica takes over' END AS effect,
+  SELECT c.target AS node, c.purpose AS purpose, c.rung AS rung, c.result AS result, c.source AS source, m.id AS id,
+    m.role AS role, m.slot_count AS slot_count, m.fail_votes + m.pfail_votes AS votes, m.observers AS observers,
+    m.observers - m.fail_votes - m.pfail_votes AS seeing, COALESCE(b.result, 'not_tried') AS bus, n.host AS host,
+    IIF(m.slot_count = 0, 'copy_lost', 'slots_down') AS effect,
     (SELECT MIN(a.node) FROM node AS a WHERE a.state = 'answered') AS living,
-    IIF(c.target IN (SELECT p.node FROM host_process AS p), '; its shell answers and the server runs, so the fault is on the path to its address', '') AS alive,
+    IIF(c.target IN (SELECT p.node FROM host_process AS p), 'running', 'unknown') AS alive,
     -- A former master was replaced, and now its successor lacks a replica.
     CASE WHEN m.role = 'master' AND m.slot_count = 0 THEN
       (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) END AS heir
@@ -20,11 +19,23 @@ sql: |
   LEFT JOIN probe AS b ON b.kind = 'bus-port' AND b.node = c.target
   WHERE c.origin = 'rcdoctor' AND c.purpose = 'client' AND c.result IN ('timed_out', 'unreachable')
     AND (m.fail_votes + m.pfail_votes) * 2 > m.observers
-message: "the machine of {node:node} ({role}) can't be reached: no packet comes back, and {votes} of {observers:plural(node)} have lost it, too{alive}"
+message: >-
+  the machine of {node:node} ({role}) can't be reached: no packet comes back, and {votes} of {observers:plural(node)}
+  have lost it, too{alive}
 impact: "{effect}"
+words:
+  effect:
+    copy_lost: "its shard has one fewer copy until it is back"
+    slots_down: "its slots are not served until a replica takes over"
+  alive:
+    running: "; its shell answers and the server runs, so the fault is on the path to its address"
+    unknown: ""
+  bus:
+    not_tried: "not tried"
 explain: |
-  A machine that is up without its server refuses connections at once. This one does not respond at all: it is off, disconnected from the
-  network, or behind a firewall that drops packets. Its server may be running, and may even serve clients that still reach it.
+  A machine that is up without its server refuses connections at once. This one does not respond at all: it is off,
+  disconnected from the network, or behind a firewall that drops packets. Its server may be running, and may even serve
+  clients that still reach it.
   By hand: ping the machine, and try the port from the machine of another node.
 explains:
   - traffic/node-failed
@@ -36,37 +47,125 @@ explains:
   - topology/no-replica-can-take-over
   - topology/replica-follows-dead-or-replica
   - clients/clusterdown-errors
+replaces: [traffic/host-unreachable]
 evidence:
   - { source: "{source}", text: "{result}; its bus port: {bus}" }
   - { source: "CLUSTER NODES of the others", text: "{votes} of {observers} have lost it, {seeing} still hear it" }
 falsepositives:
   - "The process is down, but its machine is up: then connections are refused, and that is node-down."
   - "Only this machine can't reach it: that is unreachable-from-here."
+  - "A firewall that drops one port only."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
       Look at the machine itself: power, console, network, firewall, the switch or the zone that it is in.
         ping {host}
-      Once it is back the node rejoins automatically and follows the master that replaced it. If it is gone for good, add a new replica
-      and make all nodes forget the old id:
+      Once it is back the node rejoins automatically and follows the master that replaced it. If it is gone for good,
+      add a new replica and make all nodes forget the old id:
         redis-cli --cluster call {living} CLUSTER FORGET {id}
+cases:
+  capture:
+    title: A machine has stopped responding
+    subjects: { node: node, client: about }
+    sql: |
+      SELECT t.* FROM (
+        SELECT COALESCE(c.node, c.server) AS node, c.server_host AS host, COUNT(DISTINCT c.client) AS hosts,
+          MIN(c.client) AS client, SUM(c.syns) AS count, COUNT(DISTINCT c.server) AS ports, MIN(c.first_at) AS at,
+          MIN(c.first_frame) AS first_frame, MIN(c.stream) AS stream
+        FROM connect_failure AS c
+        WHERE c.outcome = 'unanswered' AND c.syns >= 2
+          -- Answers pass elsewhere: whoever tries reaches others.
+          AND EXISTS (SELECT 1 FROM flow AS f
+            WHERE f.client_host = c.client AND f.server_bytes > 0 AND f.one_sided = 0 AND f.last_frame > c.first_frame)
+        GROUP BY COALESCE(c.node, c.server)
+        -- Neither the client port nor the bus port.
+        HAVING COUNT(DISTINCT c.server) >= 2
+      ) AS t
+      WHERE NOT EXISTS (SELECT 1 FROM flow AS f
+        WHERE f.server = t.node AND f.handshake = 'answered' AND f.first_frame > t.first_frame)
+    message: >-
+      the machine of {node:node} has not responded since {at:time}: {count:plural(SYN)} from {hosts:plural(host)} to
+      {ports} of its ports, first in frame {first_frame}
+    impact: "everything on this machine is unreachable; it may still be running, unaware that it is cut off"
+    explains:
+      - traffic/connect-unanswered
+      - traffic/bus-port-blocked
+      - traffic/dead-peer
+      - traffic/half-open-link
+      - traffic/node-failed
+      - traffic/pfail
+      - traffic/lonely-suspicion
+      - traffic/failover
+      - traffic/no-candidate
+      - traffic/slots-uncovered
+      - traffic/cluster-state-down
+      - traffic/clusterdown
+      - traffic/bus-slow
+      - traffic/bus-update
+      - traffic/server-stall
+      - traffic/replica-silent
+      - traffic/masterdown
+      - traffic/noreplicas
+      - traffic/moved-to-unreachable
+      - traffic/retransmissions
+    evidence:
+      - { source: "{client} to {node:node}, {at}",
+          text: "SYN without an answer: frame {first_frame}, tcp.stream eq {stream}" }
+    fix:
+      - advice: |
+          Check the machine {host}: is it up, and does ping reach it from {client}? Then routes, switches and firewalls
+          on the path.
 tests:
   - name: a master's machine is cut off
     given:
-      broken_contact: [{ origin: rcdoctor, target: "h:7000", purpose: client, rung: packets, result: timed_out, source: x }]
+      broken_contact:
+        - { origin: rcdoctor, target: "h:7000", purpose: client, rung: packets, result: timed_out, source: x }
       member: [{ node: "h:7000", id: aa, role: master, slot_count: 0, observers: 5, fail_votes: 5, pfail_votes: 0 }]
       node: [{ node: "h:7000", host: h, state: timed_out }, { node: "i:7000", state: answered }]
     expect: [{ node: "h:7000", votes: 5, seeing: 0, living: "i:7000" }]
   - name: the others hear it
     given:
-      broken_contact: [{ origin: rcdoctor, target: "h:7000", purpose: client, rung: packets, result: timed_out, source: x }]
+      broken_contact:
+        - { origin: rcdoctor, target: "h:7000", purpose: client, rung: packets, result: timed_out, source: x }
       member: [{ node: "h:7000", observers: 5, fail_votes: 0, pfail_votes: 1 }]
       node: [{ node: "h:7000", host: h, state: timed_out }]
     expect: []
   - name: the machine is there, its server is not
     given:
-      broken_contact: [{ origin: rcdoctor, target: "h:7000", purpose: client, rung: packets, result: refused, source: x }]
+      broken_contact:
+        - { origin: rcdoctor, target: "h:7000", purpose: client, rung: packets, result: refused, source: x }
       member: [{ node: "h:7000", observers: 5, fail_votes: 5, pfail_votes: 0 }]
       node: [{ node: "h:7000", host: h, state: refused }]
+    expect: []
+  - name: in a capture, neither port answers
+    given:
+      connect_failure:
+        - { client: h9, server: "h1:7001", server_host: h1, outcome: unanswered, syns: 4, first_frame: 50,
+            first_at: "2026-12-17T17:40:13Z", stream: 3 }
+        - { client: h2, server: "h1:17001", server_host: h1, node: "h1:7001", outcome: unanswered, syns: 5,
+            first_frame: 40, first_at: "2026-12-17T17:40:12Z", stream: 2 }
+      flow:
+        - { client_host: h9, server: "h2:7001", server_bytes: 9, one_sided: 0, last_frame: 90 }
+        - { client_host: h2, server: "h3:17001", server_bytes: 9, one_sided: 0, last_frame: 90 }
+    expect: [{ case: capture, node: "h1:7001", host: h1, hosts: 2, ports: 2, count: 9, first_frame: 40 }]
+  - name: in a capture, one port only, others get through, refused, who tries is cut off
+    given:
+      connect_failure:
+        - { client: h9, server: "h1:17001", server_host: h1, node: "h1:7001", outcome: unanswered, syns: 4,
+            first_frame: 50 }
+        - { client: h9, server: "h2:7001", server_host: h2, outcome: unanswered, syns: 4, first_frame: 50 }
+        - { client: h9, server: "h2:17001", server_host: h2, node: "h2:7001", outcome: unanswered, syns: 4,
+            first_frame: 50 }
+        - { client: h9, server: "h3:7001", server_host: h3, outcome: refused, syns: 4, first_frame: 50 }
+        - { client: h9, server: "h3:17001", server_host: h3, node: "h3:7001", outcome: refused, syns: 4,
+            first_frame: 50 }
+        - { client: h4, server: "h5:7001", server_host: h5, outcome: unanswered, syns: 4, first_frame: 50 }
+        - { client: h4, server: "h5:17001", server_host: h5, node: "h5:7001", outcome: unanswered, syns: 4,
+            first_frame: 50 }
+      flow:
+        - { client_host: h9, server: "h8:7001", server_bytes: 9, one_sided: 0, last_frame: 90 }
+        - { client_host: h8, server: "h2:7001", server_bytes: 9, one_sided: 0, handshake: answered, first_frame: 60,
+            last_frame: 90 }
+        - { client_host: h4, server: "h8:7001", server_bytes: 9, one_sided: 0, last_frame: 45 }
     expect: []

@@ -9,15 +9,15 @@ sql: |
   WHERE e.kind = 'manual-failover-timeout' AND e.since_start = 1 AND COALESCE(e.age_seconds, 0) < 86400
     AND NOT EXISTS (
       SELECT 1 FROM log_event AS w
-      WHERE w.node = e.node AND w.file = e.file AND w.last_at > e.last_at AND w.kind IN ('election-won', 'became-replica', 'takeover')
+      WHERE w.file = e.file AND w.last_at > e.last_at AND w.kind IN ('election-won', 'became-replica', 'takeover')
     )
 message: "a manual failover that {node:node} took part in was aborted at {last_at}"
 impact: "the roles are unchanged, although a change was requested; clients were paused for five seconds"
 explain: |
-  CLUSTER FAILOVER asks the master to stop taking writes until the replica has caught up, and then has it elected. If that is not
-  done within five seconds (Valkey 9: cluster-manual-failover-timeout) everything is undone. The cause is a lagging replica,
-  a stuck master, or a majority that does not vote. Operators and charts that fail over before each restart hit
-  this under load.
+  CLUSTER FAILOVER asks the master to stop taking writes until the replica has caught up, and then has it elected. If
+  that is not done within five seconds (Valkey 9: cluster-manual-failover-timeout) everything is undone. The cause is a
+  lagging replica, a stuck master, or a majority that does not vote. Operators and charts that fail over before each
+  restart hit this under load.
 explains: []
 evidence:
   - { source: "{log}", text: "{text}" }
@@ -33,17 +33,23 @@ fix:
 tests:
   - name: it timed out an hour ago
     given:
-      log_event: [{ node: "h:9004", file: /l, kind: manual-failover-timeout, count: 1, since_start: 1, age_seconds: 3600, last_at: "2026-11-25T10:00:00.000", text: Manual failover timed out. }]
+      log_event:
+        - { node: "h:9004", file: /l, kind: manual-failover-timeout, count: 1, since_start: 1, age_seconds: 3600,
+            last_at: "2026-11-25T10:00:00.000", text: Manual failover timed out. }
     expect: [{ node: "h:9004", count: 1 }]
   - name: the second try succeeded
     given:
       log_event:
-        - { node: "h:9004", file: /l, kind: manual-failover-timeout, count: 1, since_start: 1, age_seconds: 3600, last_at: "2026-11-25T10:00:00.000", text: x }
-        - { node: "h:9004", file: /l, kind: election-won, count: 1, since_start: 1, age_seconds: 3000, last_at: "2026-11-25T10:10:00.000", text: x }
+        - { node: "h:9004", file: /l, kind: manual-failover-timeout, count: 1, since_start: 1, age_seconds: 3600,
+            last_at: "2026-11-25T10:00:00.000", text: x }
+        - { node: "h:9004", file: /l, kind: election-won, count: 1, since_start: 1, age_seconds: 3000,
+            last_at: "2026-11-25T10:10:00.000", text: x }
     expect: []
   - name: last month, or before the last start
     given:
       log_event:
-        - { node: "h:9004", file: /l, kind: manual-failover-timeout, count: 1, since_start: 1, age_seconds: 2592000, last_at: "2026-10-25T10:00:00.000", text: x }
-        - { node: "h:9005", file: /m, kind: manual-failover-timeout, count: 1, since_start: 0, age_seconds: 60, last_at: "2026-11-25T10:00:00.000", text: x }
+        - { node: "h:9004", file: /l, kind: manual-failover-timeout, count: 1, since_start: 1, age_seconds: 2592000,
+            last_at: "2026-10-25T10:00:00.000", text: x }
+        - { node: "h:9005", file: /m, kind: manual-failover-timeout, count: 1, since_start: 0, age_seconds: 60,
+            last_at: "2026-11-25T10:00:00.000", text: x }
     expect: []

@@ -8,7 +8,7 @@ sql: |
   SELECT s.master AS master, p.machine AS machine, COUNT(r.id) AS replicas, p.certain AS certain
   FROM shard AS s
   JOIN placement AS p ON p.node = s.master
-  JOIN member AS r ON r.role = 'replica' AND r.master_id = s.master_id AND r.answered = 1
+  JOIN member AS r ON r.master_id = s.master_id AND r.answered = 1
   JOIN placement AS q ON q.node = r.node
   WHERE (SELECT COUNT(DISTINCT o.machine) FROM placement AS o) > 1
   GROUP BY s.master
@@ -16,8 +16,8 @@ sql: |
 message: "{master:node} and its {replicas:plural(replica)} are all on {machine}"
 impact: "nothing fails yet; if that machine fails, the slots of this shard are down and may be lost"
 explain: |
-  A replica protects against the loss of its master's machine only if it is on another one. redis-cli --cluster create tries to
-  arrange that; nodes that were added or failed over later may end up together.
+  A replica protects against the loss of its master's machine only if it is on another one. redis-cli --cluster create
+  tries to arrange that; nodes that were added or failed over later may end up together.
   By hand: compare the hosts of a master and its replicas in CLUSTER NODES.
 explains: []
 evidence:
@@ -33,35 +33,26 @@ fix:
     risk: disruptive
     procedure: swap-replicas
   - advice: |
-      Swap replicas between shards, one at a time, so that each shard keeps a synced replica. On a replica on another machine:
+      Swap replicas between shards, one at a time, so that each shard keeps a synced replica. On a replica on another
+      machine:
         redis-cli -u redis://REPLICA CLUSTER REPLICATE ID-OF-{master}
       Wait until its link is up, then move the replica on {machine} to the other shard in the same way.
 tests:
   - name: both on one of two machines
     given:
       shard: [{ master: "a:1", master_id: aa }]
-      member: [{ id: dd, node: "a:2", role: replica, master_id: aa, answered: 1 }]
-      placement:
-        - { node: "a:1", machine: a }
-        - { node: "a:2", machine: a }
-        - { node: "b:1", machine: b }
+      member: [{ id: dd, node: "a:2", master_id: aa, answered: 1 }]
+      placement: [{ node: "a:1", machine: a }, { node: "a:2", machine: a }, { node: "b:1", machine: b }]
     expect: [{ master: "a:1", machine: a, replicas: 1 }]
   - name: one of two replicas is elsewhere
     given:
       shard: [{ master: "a:1", master_id: aa }]
-      member:
-        - { id: dd, node: "a:2", role: replica, master_id: aa, answered: 1 }
-        - { id: ee, node: "b:1", role: replica, master_id: aa, answered: 1 }
-      placement:
-        - { node: "a:1", machine: a }
-        - { node: "a:2", machine: a }
-        - { node: "b:1", machine: b }
+      member: [{ id: dd, node: "a:2", master_id: aa, answered: 1 }, { id: ee, node: "b:1", master_id: aa, answered: 1 }]
+      placement: [{ node: "a:1", machine: a }, { node: "a:2", machine: a }, { node: "b:1", machine: b }]
     expect: []
   - name: all on one machine, a lab
     given:
       shard: [{ master: "a:1", master_id: aa }]
-      member: [{ id: dd, node: "a:2", role: replica, master_id: aa, answered: 1 }]
-      placement:
-        - { node: "a:1", machine: a }
-        - { node: "a:2", machine: a }
+      member: [{ id: dd, node: "a:2", master_id: aa, answered: 1 }]
+      placement: [{ node: "a:1", machine: a }, { node: "a:2", machine: a }]
     expect: []

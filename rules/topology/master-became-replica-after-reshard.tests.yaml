@@ -1,150 +1,31 @@
 tests:
-  - name: "needs c.calls > 0"
+  - name: of the replicas that once moved keys, only one gave keys away to its present master
     given:
       member:
-        - { node: "h:9003", role: "replica", master: "h:9001" }
-        - { node: "h:9004", role: "replica", master: "h:9001" }
-      shard: [{ master: "h:9001", replicas: 2 }]
+        - { node: "h:3", master: "h:1" }
+        - { node: "h:4", master: "h:1" }
+        - { node: "h:5", master: "h:2" }
+        - { node: "h:7", master: "h:6" }
+      shard: [{ master: "h:1", replicas: 2 }, { master: "h:2", replicas: 2 }, { master: "h:6", replicas: 1 }]
       command_stat:
-        - { node: "h:9003", command: "migrate", calls: 0 }
-        - { node: "h:9003", command: "cluster|setslot", calls: 100, failed: 1 }
-        - { node: "h:9001", command: "restore-asking", calls: 90 }
-        - { node: "h:9004", command: "ping", calls: 90 }
-    expect: []
-  - name: "needs g.gave > 0"
+        - { node: "h:3", calls: 9, command: migrate }
+        - { node: "h:5", calls: 9, command: migrate }
+        - { node: "h:7", calls: 9, command: migrate }
+        - { node: "h:2", calls: 9, command: migrate }
+        - { node: "h:1", calls: 9, command: restore-asking }
+        - { node: "h:4", calls: 9, command: restore-asking }
+        - { node: "h:6", calls: 9, command: restore-asking }
+        - { node: "h:4", calls: 0, command: migrate }
+        - { node: "h:4", calls: 9, command: cluster|setslot, failed: 3 }
+      config:
+        - { node: "h:4", name: cluster-allow-replica-migration, origin: live, value: "no" }
+        - { node: "h:3", name: cluster-allow-replica-migration, origin: file, value: "no" }
+        - { node: "h:3", name: appendonly, origin: live, value: "no" }
+    expect: [{ node: "h:3", refused: 0 }]
+  - name: replica migration is off, so it was made a replica on purpose
     given:
-      member:
-        - { node: "h:9003", role: "replica", master: "h:9001" }
-        - { node: "h:9004", role: "replica", master: "h:9001" }
-      shard: [{ master: "h:9001", replicas: 2 }]
-      command_stat:
-        - { node: "h:9003", command: "restore-asking", calls: 90 }
-        - { node: "h:9003", command: "cluster|setslot", calls: 100, failed: 1 }
-        - { node: "h:9001", command: "restore-asking", calls: 90 }
-        - { node: "h:9004", command: "ping", calls: 90 }
-    expect: []
-  - name: "needs t.node = m.master"
-    given:
-      member:
-        - { node: "h:9003", role: "replica", master: "h:9001" }
-        - { node: "h:9004", role: "replica", master: "h:9001" }
-      shard: [{ master: "h:9001", replicas: 2 }]
-      command_stat:
-        - { node: "h:9003", command: "migrate", calls: 90 }
-        - { node: "h:9003", command: "cluster|setslot", calls: 100, failed: 1 }
-        - { node: "h:9003", command: "restore-asking", calls: 90 }
-        - { node: "h:9004", command: "ping", calls: 90 }
-    expect: []
-  - name: "needs t.took > 0"
-    given:
-      member:
-        - { node: "h:9003", role: "replica", master: "h:9001" }
-        - { node: "h:9004", role: "replica", master: "h:9001" }
-      shard: [{ master: "h:9001", replicas: 2 }]
-      command_stat:
-        - { node: "h:9003", command: "migrate", calls: 90 }
-        - { node: "h:9003", command: "cluster|setslot", calls: 100, failed: 1 }
-        - { node: "h:9001", command: "migrate", calls: 90 }
-        - { node: "h:9004", command: "ping", calls: 90 }
-    expect: []
-  - name: "needs s.master = m.master"
-    given:
-      member:
-        - { node: "h:9003", role: "replica", master: "h:9001" }
-        - { node: "h:9004", role: "replica", master: "h:9001" }
-      shard: [{ master: "h:9006", replicas: 2 }]
-      command_stat:
-        - { node: "h:9003", command: "migrate", calls: 90 }
-        - { node: "h:9003", command: "cluster|setslot", calls: 100, failed: 1 }
-        - { node: "h:9001", command: "restore-asking", calls: 90 }
-        - { node: "h:9004", command: "ping", calls: 90 }
-    expect: []
-  - name: "needs s.replicas >= 2"
-    given:
-      member:
-        - { node: "h:9003", role: "replica", master: "h:9001" }
-        - { node: "h:9004", role: "replica", master: "h:9001" }
-      shard: [{ master: "h:9001", replicas: 1 }]
-      command_stat:
-        - { node: "h:9003", command: "migrate", calls: 90 }
-        - { node: "h:9003", command: "cluster|setslot", calls: 100, failed: 1 }
-        - { node: "h:9001", command: "restore-asking", calls: 90 }
-        - { node: "h:9004", command: "ping", calls: 90 }
-    expect: []
-  - name: "needs f.node = m.node (one finding)"
-    given:
-      member:
-        - { node: "h:9003", role: "replica", master: "h:9001" }
-        - { node: "h:9004", role: "replica", master: "h:9001" }
-      shard: [{ master: "h:9001", replicas: 2 }]
-      command_stat:
-        - { node: "h:9004", command: "migrate", calls: 90 }
-        - { node: "h:9003", command: "cluster|setslot", calls: 100, failed: 1 }
-        - { node: "h:9001", command: "restore-asking", calls: 90 }
-        - { node: "h:9004", command: "ping", calls: 90 }
-    expect: [{ node: "h:9004", refused: 0 }]
-  - name: "needs m.role = 'replica'"
-    given:
-      member:
-        - { node: "h:9003", role: "master", master: "h:9001" }
-        - { node: "h:9004", role: "replica", master: "h:9001" }
-      shard: [{ master: "h:9001", replicas: 2 }]
-      command_stat:
-        - { node: "h:9003", command: "migrate", calls: 90 }
-        - { node: "h:9003", command: "cluster|setslot", calls: 100, failed: 1 }
-        - { node: "h:9001", command: "restore-asking", calls: 90 }
-        - { node: "h:9004", command: "ping", calls: 90 }
-    expect: []
-  - name: "needs c.node = m.node (one finding)"
-    given:
-      member:
-        - { node: "h:9003", role: "replica", master: "h:9001" }
-        - { node: "h:9004", role: "replica", master: "h:9001" }
-      shard: [{ master: "h:9001", replicas: 2 }]
-      command_stat:
-        - { node: "h:9003", command: "migrate", calls: 90 }
-        - { node: "h:9003", command: "cluster|setslot", calls: 100, failed: 1 }
-        - { node: "h:9001", command: "restore-asking", calls: 90 }
-        - { node: "h:9004", command: "ping", calls: 90 }
-      config: [{ node: "migrate", name: "cluster-allow-replica-migration", value: "replica", origin: "live" }]
-    expect: [{ node: "h:9003" }]
-  - name: "needs c.origin = 'live' (one finding)"
-    given:
-      member:
-        - { node: "h:9003", role: "replica", master: "h:9001" }
-        - { node: "h:9004", role: "replica", master: "h:9001" }
-        - { node: "h:9099", role: "replica", master: "replica" }
-      shard: [{ master: "h:9001", replicas: 2 }]
-      command_stat:
-        - { node: "h:9003", command: "migrate", calls: 90 }
-        - { node: "h:9003", command: "cluster|setslot", calls: 100, failed: 1 }
-        - { node: "h:9001", command: "restore-asking", calls: 90 }
-        - { node: "h:9004", command: "ping", calls: 90 }
-      config: [{ node: "h:9003", name: "cluster-allow-replica-migration", value: "other", origin: "cluster|setslot" }]
-    expect: [{ node: "h:9003" }]
-  - name: "needs c.name = 'cluster-allow-replica-migration' (one finding)"
-    given:
-      member:
-        - { node: "h:9003", role: "replica", master: "h:9001" }
-        - { node: "h:9004", role: "replica", master: "h:9001" }
-      shard: [{ master: "h:9001", replicas: 2 }]
-      command_stat:
-        - { node: "h:9004", command: "migrate", calls: 90 }
-        - { node: "h:9003", command: "cluster|setslot", calls: 100, failed: 1 }
-        - { node: "h:9001", command: "restore-asking", calls: 90 }
-        - { node: "h:9004", command: "ping", calls: 90 }
-      config: [{ node: "h:9004", name: "migrate", value: "replica", origin: "live" }]
-    expect: [{ node: "h:9004" }]
-  - name: "needs COALESCE(c.value, 'yes') = 'yes'"
-    given:
-      member:
-        - { node: "h:9003", role: "replica", master: "h:9001" }
-        - { node: "h:9004", role: "replica", master: "h:9001" }
-      shard: [{ master: "h:9001", replicas: 2 }]
-      command_stat:
-        - { node: "h:9004", command: "migrate", calls: 90 }
-        - { node: "h:9003", command: "cluster|setslot", calls: 100, failed: 1 }
-        - { node: "h:9001", command: "restore-asking", calls: 90 }
-        - { node: "h:9004", command: "ping", calls: 90 }
-      config: [{ node: "h:9004", name: "cluster-allow-replica-migration", value: "restore-asking", origin: "live" }]
+      member: [{ node: "h:3", master: "h:1" }]
+      shard: [{ master: "h:1", replicas: 2 }]
+      command_stat: [{ node: "h:3", calls: 9, command: migrate }, { node: "h:1", calls: 9, command: restore-asking }]
+      config: [{ node: "h:3", name: cluster-allow-replica-migration, origin: live, value: "no" }]
     expect: []

@@ -19,13 +19,17 @@ sql: |
   -- It came from elsewhere: the other replicas of this shard never moved a key.
   LEFT JOIN command_stat AS f ON f.node = m.node AND f.command = 'cluster|setslot'
   LEFT JOIN config AS c ON c.node = m.node AND c.origin = 'live' AND c.name = 'cluster-allow-replica-migration'
-  WHERE m.role = 'replica' AND COALESCE(c.value, 'yes') = 'yes'
-message: "{node:node} was a master until its last slot was moved away; now it is one of {replicas} replicas of {master:node}"
-impact: "a node that was to be removed, or to get other slots, follows another master; SETSLOT on it fails with \"only with masters\""
+  WHERE COALESCE(c.value, 'yes') = 'yes'
+message: >-
+  {node:node} was a master until its last slot was moved away; now it is one of {replicas} replicas of {master:node}
+impact: >-
+  a node that was to be removed, or to get other slots, follows another master; SETSLOT on it fails with "only with
+  masters"
 explain: |
-  A master that loses its last slot to another node becomes a replica of that node, with its own replicas, so that no empty masters
-  stay behind. That is cluster-allow-replica-migration yes, the default. Tools that empty a master in order to remove it, or to give it
-  other slots afterwards, find a replica instead, and their next SETSLOT fails (eased in Valkey 8).
+  A master that loses its last slot to another node becomes a replica of that node, with its own replicas, so that no
+  empty masters stay behind. That is cluster-allow-replica-migration yes, the default. Tools that empty a master in
+  order to remove it, or to give it other slots afterwards, find a replica instead, and their next SETSLOT fails (eased
+  in Valkey 8).
   By hand: INFO commandstats of the replica shows that it ran MIGRATE as a master.
 explains: []
 evidence:
@@ -47,7 +51,7 @@ fix:
 tests:
   - name: emptied by a reshard
     given:
-      member: [{ node: "h:9003", role: replica, master: "h:9001" }, { node: "h:9004", role: replica, master: "h:9001" }]
+      member: [{ node: "h:9003", master: "h:9001" }, { node: "h:9004", master: "h:9001" }]
       shard: [{ master: "h:9001", replicas: 2 }]
       command_stat:
         - { node: "h:9003", command: migrate, calls: 90 }
@@ -57,9 +61,7 @@ tests:
     expect: [{ node: "h:9003", master: "h:9001", refused: 1 }]
   - name: it was replaced by its own replica in a failover, or it stays a master
     given:
-      member:
-        - { node: "h:9003", role: replica, master: "h:9006" }
-        - { node: "h:9002", role: master }
+      member: [{ node: "h:9003", master: "h:9006" }, { node: "h:9002" }]
       shard: [{ master: "h:9006", replicas: 1 }, { master: "h:9002", replicas: 2 }]
       command_stat:
         - { node: "h:9003", command: migrate, calls: 90 }

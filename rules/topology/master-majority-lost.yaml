@@ -5,15 +5,18 @@ for: cluster
 key: []
 subjects: []
 confirm: 2s
+parameters:
+  seconds: { default: 3, unit: "s", meaning: "silence of a master from which it counts as gone" }
 sql: |
   WITH owner AS (
     SELECT m.node AS node,
       -- A machine that answers without its server. Silence may be a split network: that is minority-side.
-      COALESCE(n.state = 'refused' OR s.node IS NOT NULL OR (n.state = 'unresponsive' AND (m.fail_votes + m.pfail_votes) * 2 > m.observers), 0) AS gone
+      COALESCE(n.state = 'refused' OR s.node IS NOT NULL
+        OR (n.state = 'unresponsive' AND (m.fail_votes + m.pfail_votes) * 2 > m.observers), 0) AS gone
     FROM member AS m
     LEFT JOIN node AS n ON n.node = m.node
     LEFT JOIN stopped_server AS s ON s.node = m.node AND s.pid IS NOT NULL
-    WHERE m.role = 'master' AND m.slot_count > 0
+    WHERE m.slot_count > 0
   )
   SELECT COUNT(*) AS owners, SUM(o.gone) AS lost, COUNT(*) / 2 + 1 AS needed,
     GROUP_CONCAT(CASE WHEN o.gone THEN o.node END, ' ') AS nodes
@@ -21,14 +24,19 @@ sql: |
   -- One or two owners can never outvote a failed one: that is failover-blocked-few-voters.
   HAVING COUNT(*) >= 3 AND COUNT(*) - SUM(o.gone) < COUNT(*) / 2 + 1
 message: "{lost} of {owners} masters are gone, {needed} must be alive to replace one"
-impact: "no failover can happen and no node is even marked fail; the slots of the lost masters stay down until masters come back"
+impact: >-
+  no failover can happen and no node is even marked fail; the slots of the lost masters stay down until masters come
+  back
+words:
+  nodes:
+    unheard: "not heard at all"
 explain: |
-  A master is marked fail, and its replica elected, only with the votes of more than half of the masters that own slots. Here
-  fewer are left. The survivors suspect the others (fail?) and wait, however many good replicas there are.
-  Masters without slots have no vote and do not count. A majority on one machine or in one zone is lost as a whole: this is
-  why masters are spread over three or more.
-  By hand: CLUSTER NODES on a survivor shows several masters with fail? and none with fail, and CLUSTER INFO shows a large
-  cluster_slots_pfail.
+  A master is marked fail, and its replica elected, only with the votes of more than half of the masters that own slots.
+  Here fewer are left. The survivors suspect the others (fail?) and wait, however many good replicas there are. Masters
+  without slots have no vote and do not count. A majority on one machine or in one zone is lost as a whole: this is why
+  masters are spread over three or more.
+  By hand: CLUSTER NODES on a survivor shows several masters with fail? and none with fail, and CLUSTER INFO shows a
+  large cluster_slots_pfail.
 explains:
   - topology/node-down
   - topology/machine-unreachable
@@ -38,11 +46,13 @@ explains:
   - topology/orphaned-master
   - replication/replication-link-down
   - clients/clusterdown-errors
+replaces: [traffic/majority-lost]
 evidence:
   - { source: "CLUSTER NODES of those that answer", text: "gone, and owners of slots: {nodes}" }
 falsepositives:
   - "The masters are silent rather than gone: that is minority-side."
   - "Masters that refuse the password or are busy are alive."
+  - "A capture that ends at the same moment."
 references:
   - "bitnami/charts#15698"
   - "redis/redis#6424"
@@ -52,62 +62,133 @@ fix:
     risk: destructive
     procedure: promote-replica
   - advice: |
-      Start the lost masters again with their old folders ({nodes}). As soon as {needed} of them are back, failovers resume
-      automatically.
-      If they are gone for good and no other part of the cluster is alive anywhere, promote one replica of each lost master without
-      a vote, which may lose the newest writes:
+      Start the lost masters again with their old folders ({nodes}). As soon as {needed} of them are back, failovers
+      resume automatically.
+      If they are gone for good and no other part of the cluster is alive anywhere, promote one replica of each lost
+      master without a vote, which may lose the newest writes:
         redis-cli -u redis://REPLICA CLUSTER FAILOVER TAKEOVER
       Never do this while the other side of a network partition may still be serving clients.
+cases:
+  capture:
+    sql: |
+      WITH ending AS (SELECT MAX(n.last_s) AS s FROM bus_node AS n),
+      master AS (
+        SELECT b.node AS node, e.s - b.last_s >= :seconds AS gone, b.last_frame AS frame, b.last_at AS at
+        FROM bus_node AS b JOIN ending AS e
+        WHERE b.slot_count > 0
+          -- One that was replaced no longer counts.
+          AND NOT EXISTS (SELECT 1 FROM bus_node AS o WHERE o.slots = b.slots AND o.config_epoch > b.config_epoch)
+      )
+      SELECT SUM(m.gone) + c.unheard AS lost, COUNT(*) + c.unheard AS owners,
+        COALESCE(GROUP_CONCAT(CASE WHEN m.gone THEN m.node END, ', '), 'unheard') AS nodes,
+        MIN(CASE WHEN m.gone THEN m.frame END) AS frame, MIN(CASE WHEN m.gone THEN m.at END) AS at
+      FROM master AS m JOIN bus_coverage AS c
+      -- Those that are left say so.
+      WHERE EXISTS (SELECT 1 FROM bus_node AS n JOIN ending AS e WHERE n.cluster_down = 1 AND e.s - n.last_s < :seconds)
+      HAVING (SUM(m.gone) + c.unheard) * 2 >= COUNT(*) + c.unheard AND SUM(m.gone) + c.unheard >= 2
+    message: >-
+      {lost} of {owners} masters are gone ({nodes}): without a majority no node is declared failed and no replica takes
+      over
+    impact: "the whole cluster refuses requests until enough masters are back"
+    explains:
+      - traffic/cluster-state-down
+      - traffic/clusterdown
+      - traffic/slots-uncovered
+      - traffic/pfail
+      - traffic/lonely-suspicion
+      - traffic/node-failed
+      - traffic/no-candidate
+      - traffic/election-failed
+      - traffic/host-unreachable
+      - traffic/server-gone
+      - traffic/connect-refused
+      - traffic/connect-unanswered
+      - traffic/bus-port-blocked
+      - traffic/bus-port-refused
+      - traffic/dead-peer
+      - traffic/half-open-link
+      - traffic/replica-silent
+      - traffic/server-stall
+      - traffic/moved-to-unreachable
+    evidence:
+      - { source: "the cluster bus, {at}", text: "not heard any more: {nodes}, the first after frame {frame}" }
+    fix:
+      - advice: |
+          Bring the lost masters back; that fixes it. If their machines are gone for good, their replicas can take over
+          without votes, and writes may be lost:
+            CLUSTER FAILOVER TAKEOVER    on one replica of each
+          Then keep masters on separate machines.
 tests:
   - name: two of three are gone, the survivor only suspects them
     given:
       member:
-        - { node: "h:9001", role: master, slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 4 }
-        - { node: "h:9002", role: master, slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 4 }
-        - { node: "h:9003", role: master, slot_count: 5462, answered: 1, observers: 3, fail_votes: 0, pfail_votes: 0 }
-      node:
-        - { node: "h:9001", state: unresponsive }
-        - { node: "h:9002", state: refused }
+        - { node: "h:9001", slot_count: 5461, observers: 4, fail_votes: 0, pfail_votes: 4 }
+        - { node: "h:9002", slot_count: 5461, observers: 4, fail_votes: 0, pfail_votes: 4 }
+        - { node: "h:9003", slot_count: 5462, observers: 3, fail_votes: 0, pfail_votes: 0 }
+      node: [{ node: "h:9001", state: unresponsive }, { node: "h:9002", state: refused }]
     expect: [{ owners: 3, lost: 2, needed: 2, nodes: "h:9001 h:9002" }]
   - name: one of three is gone, which the others can replace
     given:
       member:
-        - { node: "h:9001", role: master, slot_count: 5461, answered: 0, observers: 4, fail_votes: 4, pfail_votes: 0 }
-        - { node: "h:9002", role: master, slot_count: 5461, answered: 1, observers: 4, fail_votes: 0, pfail_votes: 0 }
-        - { node: "h:9003", role: master, slot_count: 5462, answered: 1, observers: 4, fail_votes: 0, pfail_votes: 0 }
+        - { node: "h:9001", slot_count: 5461, observers: 4, fail_votes: 4, pfail_votes: 0 }
+        - { node: "h:9002", slot_count: 5461, observers: 4, fail_votes: 0, pfail_votes: 0 }
+        - { node: "h:9003", slot_count: 5462, observers: 4, fail_votes: 0, pfail_votes: 0 }
     expect: []
   - name: masters without slots have no vote
     given:
       member:
-        - { node: "h:9001", role: master, slot_count: 0, answered: 0, observers: 4, fail_votes: 4, pfail_votes: 0 }
-        - { node: "h:9002", role: master, slot_count: 0, answered: 0, observers: 4, fail_votes: 4, pfail_votes: 0 }
-        - { node: "h:9003", role: master, slot_count: 9, answered: 1, observers: 4, fail_votes: 0, pfail_votes: 0 }
+        - { node: "h:9001", slot_count: 0, observers: 4, fail_votes: 4, pfail_votes: 0 }
+        - { node: "h:9002", slot_count: 0, observers: 4, fail_votes: 4, pfail_votes: 0 }
+        - { node: "h:9003", slot_count: 9, observers: 4, fail_votes: 0, pfail_votes: 0 }
     expect: []
   - name: silent machines may serve clients on the other side of a split
     given:
       member:
-        - { node: "h:9001", role: master, slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 4 }
-        - { node: "h:9002", role: master, slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 4 }
-        - { node: "h:9003", role: master, slot_count: 5462, answered: 1, observers: 3, fail_votes: 0, pfail_votes: 0 }
-      node:
-        - { node: "h:9001", state: timed_out }
-        - { node: "h:9002", state: refused }
+        - { node: "h:9001", slot_count: 5461, observers: 4, fail_votes: 0, pfail_votes: 4 }
+        - { node: "h:9002", slot_count: 5461, observers: 4, fail_votes: 0, pfail_votes: 4 }
+        - { node: "h:9003", slot_count: 5462, observers: 3, fail_votes: 0, pfail_votes: 0 }
+      node: [{ node: "h:9001", state: timed_out }, { node: "h:9002", state: refused }]
     expect: []
   - name: a frozen server that the others still hear is not gone
     given:
       member:
-        - { node: "h:9001", role: master, slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 2 }
-        - { node: "h:9002", role: master, slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 4 }
-        - { node: "h:9003", role: master, slot_count: 5462, answered: 1, observers: 3, fail_votes: 0, pfail_votes: 0 }
-      node:
-        - { node: "h:9001", state: unresponsive }
-        - { node: "h:9002", state: refused }
+        - { node: "h:9001", slot_count: 5461, observers: 4, fail_votes: 0, pfail_votes: 2 }
+        - { node: "h:9002", slot_count: 5461, observers: 4, fail_votes: 0, pfail_votes: 4 }
+        - { node: "h:9003", slot_count: 5462, observers: 3, fail_votes: 0, pfail_votes: 0 }
+      node: [{ node: "h:9001", state: unresponsive }, { node: "h:9002", state: refused }]
     expect: []
-  - name: out of reach for rcdoctor alone
+  - name: unreachable only for rcdoctor
     given:
       member:
-        - { node: "h:9001", role: master, slot_count: 9, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 1 }
-        - { node: "h:9002", role: master, slot_count: 9, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 0 }
-        - { node: "h:9003", role: master, slot_count: 9, answered: 1, observers: 4, fail_votes: 0, pfail_votes: 0 }
+        - { node: "h:9001", slot_count: 9, observers: 4, fail_votes: 0, pfail_votes: 1 }
+        - { node: "h:9002", slot_count: 9, observers: 4, fail_votes: 0, pfail_votes: 0 }
+        - { node: "h:9003", slot_count: 9, observers: 4, fail_votes: 0, pfail_votes: 0 }
       node: [{ node: "h:9001", state: timed_out }]
+    expect: []
+  - name: in a capture, two of three
+    given:
+      bus_node:
+        - { node: "h1:7001", slot_count: 5000, last_s: 3.0, last_frame: 40 }
+        - { node: "h2:7001", slot_count: 5000, last_s: 3.1, last_frame: 41 }
+        - { node: "h3:7001", slot_count: 5000, last_s: 12.0, last_frame: 90, cluster_down: 1 }
+        - { node: "h4:7001", last_s: 12.0, last_frame: 91, cluster_down: 1 }
+      bus_coverage: [{ masters: 3, unheard: 0 }]
+    expect: [{ case: capture, lost: 2, owners: 3, nodes: "h1:7001, h2:7001", frame: 40 }]
+  - name: in a capture, two that were gone before the capture began
+    given:
+      bus_node: [{ node: "h3:7001", slot_count: 5000, last_s: 12.0, last_frame: 90, cluster_down: 1 }]
+      bus_coverage: [{ masters: 1, unheard: 2 }]
+    expect: [{ case: capture, lost: 2, owners: 3 }]
+  - name: in a capture, one of three
+    given:
+      bus_node:
+        - { node: "h1:7001", slot_count: 5000, last_s: 3.0, last_frame: 40 }
+        - { node: "h2:7001", slot_count: 5000, last_s: 12.0, last_frame: 89, cluster_down: 1 }
+        - { node: "h3:7001", slot_count: 5000, last_s: 12.0, last_frame: 90, cluster_down: 1 }
+      bus_coverage: [{ masters: 3, unheard: 0 }]
+    expect: []
+  - name: in a capture, a capture on one machine, all is well
+    given:
+      bus_node: [{ node: "h3:7001", slot_count: 5000, last_s: 12.0, last_frame: 90, cluster_down: 0 }]
+      bus_coverage: [{ masters: 1, unheard: 2 }]
     expect: []

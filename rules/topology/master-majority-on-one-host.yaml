@@ -12,9 +12,11 @@ sql: |
   WHERE p.owner = 1 AND (SELECT COUNT(DISTINCT o.machine) FROM placement AS o) > 1
   GROUP BY p.machine
   HAVING (SELECT COUNT(*) FROM placement AS o WHERE o.owner = 1) >= 3
-    AND COUNT(*) >= (SELECT COUNT(*) FROM placement AS o WHERE o.owner = 1) - (SELECT COUNT(*) FROM placement AS o WHERE o.owner = 1) / 2
+    AND COUNT(*) >= (SELECT COUNT(*) FROM placement AS o WHERE o.owner = 1) - (SELECT COUNT(*) FROM placement AS o
+      WHERE o.owner = 1) / 2
 message: "{here} of {owners} masters are on {machine}"
-impact: "nothing fails yet; if that machine fails no majority is left to elect replacements, and the whole cluster stops"
+impact: >-
+  nothing fails yet; if that machine fails no majority is left to elect replacements, and the whole cluster stops
 explain: |
   A failed master is replaced by the vote of more than half of the masters that own slots. If so many of them are on one
   machine that the rest is not a majority, no number of replicas elsewhere can make up for losing it.

@@ -5,18 +5,18 @@ for: cluster
 key: [node]
 subjects: [node]
 sql: |
-  SELECT n.node AS node, m.role AS role, m.slot_count AS slot_count, m.fail_votes AS fail_votes, m.observers AS observers,
-    n.detail AS detail
+  SELECT n.node AS node, m.role AS role, m.slot_count AS slot_count, m.fail_votes AS fail_votes,
+    m.observers AS observers, n.detail AS detail
   FROM node AS n
   JOIN member AS m ON m.node = n.node AND m.observers > 0
   WHERE n.state = 'not_cluster'
 message: "{node:node} is a member of the cluster ({role}), but runs as a standalone server"
 impact: "the cluster has lost it, and clients that reach it read and write outside the cluster"
 explain: |
-  The process was started without cluster-enabled yes: with another config file, or without any. It takes no part in the bus,
-  so the others mark it fail. At the same time it answers clients as a plain master: it serves all keys it has and takes
-  writes for slots that belong to others. These writes are unknown to the cluster.
-  redis-cli --cluster check prints an error line about it and exits with code 0.
+  The process was started without cluster-enabled yes: with another config file, or without any. It takes no part in the
+  bus, so the others mark it fail. At the same time it answers clients as a plain master: it serves all keys it has and
+  takes writes for slots that belong to others. These writes are unknown to the cluster. redis-cli --cluster check
+  prints an error line about it and exits with code 0.
   By hand: CLUSTER INFO on it answers "ERR This instance has cluster support disabled".
 explains:
   - config/cluster-mode-off
@@ -27,7 +27,8 @@ explains:
   - replication/replication-link-down
 evidence:
   - { source: "{node:node}", text: "{detail}" }
-  - { source: "CLUSTER NODES of the others", text: "{role} with {slot_count:plural(slot)}; {fail_votes} of {observers} mark it fail" }
+  - { source: "CLUSTER NODES of the others",
+      text: "{role} with {slot_count:plural(slot)}; {fail_votes} of {observers} mark it fail" }
 falsepositives:
   - "A server that no cluster knows: then it was named as a target by mistake."
 references:
@@ -37,20 +38,20 @@ fix:
   - advice: |
       Check whether it has accepted writes meanwhile, since they will be lost or out of place:
         redis-cli -u redis://{node} INFO keyspace
-      Then stop it, put "cluster-enabled yes" into its config file, and start it with that file in its old folder, so that it finds
-      its nodes.conf.
+      Then stop it, put "cluster-enabled yes" into its config file, and start it with that file in its old folder, so
+      that it finds its nodes.conf.
 tests:
   - name: restarted without its file
     given:
       node: [{ node: "h:9004", state: not_cluster, detail: ERR }]
-      member: [{ id: dd, node: "h:9004", role: replica, slot_count: 0, fail_votes: 5, observers: 5 }]
+      member: [{ node: "h:9004", role: replica, slot_count: 0, fail_votes: 5, observers: 5 }]
     expect: [{ node: "h:9004", role: replica, fail_votes: 5 }]
-  - name: a stranger
+  - name: a server that no cluster lists
     given:
       node: [{ node: "h:9004", state: not_cluster }]
     expect: []
   - name: a member in cluster mode
     given:
       node: [{ node: "h:9004", state: answered }]
-      member: [{ id: dd, node: "h:9004", role: replica, observers: 5 }]
+      member: [{ node: "h:9004", role: replica, observers: 5 }]
     expect: []

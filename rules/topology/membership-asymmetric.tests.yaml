@@ -1,17 +1,32 @@
 tests:
-  - name: "one node forgot a replica, but unknown_member.node is h:9999"
+  - name: the successor is the newest replica with keys of this master, whatever other shards have
     given:
-      unknown_member: [{ observer: "h:9002", id: dd, node: "h:9999", known_by: 4, answered: 1 }]
-      node: [{ node: "h:9004", host: h, port: 9004 }]
-    expect: [{ node: "h:9999" }]
-  - name: a ghost is another finding, but unknown_member.id is aa
+      unknown_member: [{ node: "h:1", id: aa, observer: "h:2", answered: 0 }]
+      ghost_member: [{ id: zz }]
+      member:
+        - { node: "h:1", id: aa, slot_count: 9 }
+        - { node: "h:2", id: bb, slot_count: 9, elsewhere: 1 }
+        - { node: "h:4", id: dd, master_id: aa }
+        - { node: "h:5", id: ee, master_id: aa }
+        - { node: "h:6", id: ff, master_id: bb }
+        - { node: "h:3", id: gg, master_id: aa }
+      replication:
+        - { node: "h:3", link_status: down, applied_offset: 10 }
+        - { node: "h:4", link_status: down, applied_offset: 900 }
+        - { node: "h:5", link_status: down, applied_offset: 500 }
+        - { node: "h:6", link_status: up, applied_offset: 999 }
+      node:
+        - { node: "h:0", port: 0 }
+        - { node: "h:1", port: 1 }
+        - { node: "h:3", keys: 5 }
+        - { node: "h:4", keys: 0 }
+        - { node: "h:5", keys: 5 }
+        - { node: "h:6", keys: 5 }
+    expect: [{ heir: "h:5", port: 1 }]
+  - name: a replica is still linked to the forgotten master, so it lives
     given:
-      unknown_member: [{ observer: "h:9002", id: aa, node: "h:9004", known_by: 4, answered: 0 }]
-      ghost_member: [{ id: dd, observers: 4 }]
-    expect: [{ node: "h:9004" }]
-  - name: "a ghost is another finding, but unknown_member.id is aa, and one more node with node h:9999"
-    given:
-      unknown_member: [{ observer: "h:9002", id: aa, node: "h:9004", known_by: 4, answered: 0 }]
-      ghost_member: [{ id: dd, observers: 4 }]
-      node: [{ node: "h:9999", host: h, port: 9004 }]
-    expect: [{ id: aa, node: "h:9004", lacking: 1, observer: "h:9002", known_by: 4, answered: 0, host: ~, port: ~ }]
+      unknown_member: [{ node: "h:1", id: aa, observer: "h:2", answered: 0 }]
+      member: [{ node: "h:1", id: aa, slot_count: 9 }, { node: "h:4", id: dd, master_id: aa }]
+      replication: [{ node: "h:4", link_status: up }]
+      node: [{ node: "h:4", keys: 5 }]
+    expect: [{ heir: ~ }]

@@ -7,26 +7,37 @@ confirm: 2s
 sql: |
   SELECT u.id AS id, u.node AS node, COUNT(*) AS lacking, MIN(u.observer) AS observer, MAX(u.known_by) AS known_by,
     MAX(u.answered) AS answered, n.host AS host, n.port AS port,
-    CASE WHEN MAX(m.slot_count) > 0 THEN '; they see its slots as unserved, as after a CLUSTER FORGET of the wrong node' ELSE '' END AS effect,
+    IIF(MAX(m.slot_count) > 0, 'slots_unserved', 'none') AS effect,
     -- The other replicas will copy this one, so it must have the newest data.
     CASE WHEN MAX(m.slot_count) > 0 AND MAX(u.answered) = 0 AND MAX(m.elsewhere) IS NOT 1 THEN (
       SELECT r.node FROM member AS r JOIN replication AS p ON p.node = r.node JOIN node AS k ON k.node = r.node
-      WHERE r.master_id = u.id AND k.keys > 0 AND NOT EXISTS (SELECT 1 FROM member AS o JOIN replication AS q ON q.node = o.node WHERE o.master_id = u.id AND q.link_status = 'up')
+      WHERE r.master_id = u.id AND k.keys > 0 AND NOT EXISTS (
+        SELECT 1 FROM member AS o JOIN replication AS q ON q.node = o.node
+        WHERE o.master_id = u.id AND q.link_status = 'up'
+      )
       ORDER BY p.applied_offset DESC LIMIT 1) END AS heir
   FROM unknown_member AS u
   LEFT JOIN node AS n ON n.node = u.node
   LEFT JOIN member AS m ON m.id = u.id
   WHERE NOT EXISTS (SELECT 1 FROM ghost_member AS g WHERE g.id = u.id)
   GROUP BY u.id
-message: "{node:node} is known to {known_by:plural(node)}, but {lacking:plural(node does|nodes do)} not know it, for example {observer:node}{effect}"
-impact: "failovers, redirections and reshards that involve this node fail on those that do not know it, and cluster_state stays ok"
+message: >-
+  {node:node} is known to {known_by:plural(node)}, but {lacking:plural(node does|nodes do)} not know it, for example
+  {observer:node}{effect}
+impact: >-
+  failovers, redirections and reshards that involve this node fail on those that do not know it, and cluster_state stays
+  ok
+words:
+  effect:
+    slots_unserved: "; they see its slots as unserved, as after a CLUSTER FORGET of the wrong node"
+    none: ""
 explain: |
-  Membership spreads by gossip: a node that one trusted node knows is known to all after a few seconds. CLUSTER FORGET removes a
-  node from one view only, and bans its id there for a minute so that all others can be told too. If the others are not told
-  within that minute, it comes back; with a node that hears of nobody new, it stays away for good.
-  If it should leave, all nodes must forget it at once. If it should stay, those that lack it must meet it again. A node that was
-  removed but still runs keeps coming back by itself: stop it or reset it first.
-  redis-cli --cluster check looks at one view and exits with code 0. By hand: compare cluster_known_nodes of all nodes.
+  Membership spreads by gossip: a node that one trusted node knows is known to all after a few seconds. CLUSTER FORGET
+  removes a node from one view only, and bans its id there for a minute so that all others can be told too. If the
+  others are not told within that minute, it comes back; with a node that hears of nobody new, it stays away for good.
+  If it should leave, all nodes must forget it at once. If it should stay, those that lack it must meet it again. A node
+  that was removed but still runs keeps coming back by itself: stop it or reset it first. redis-cli --cluster check
+  looks at one view and exits with code 0. By hand: compare cluster_known_nodes of all nodes.
 explains:
   - topology/machine-unreachable
   - clients/clusterdown-errors
@@ -53,7 +64,8 @@ fix:
         redis-cli -u redis://{heir} CLUSTER FAILOVER TAKEOVER
       If {node} belongs to the cluster, introduce it again on each node that lacks it:
         redis-cli -u redis://{observer} CLUSTER MEET {host} {port}
-      If it should be gone, stop or reset it (CLUSTER RESET HARD, which drops its cluster data), then make all nodes forget it at once:
+      If it should be gone, stop or reset it (CLUSTER RESET HARD, which drops its cluster data), then make all nodes
+      forget it at once:
         redis-cli --cluster call {observer} CLUSTER FORGET {id}
       Scan again after 70 seconds, when the ban has expired.
 tests:
@@ -71,7 +83,7 @@ tests:
   - name: a ghost is another finding
     given:
       unknown_member: [{ observer: "h:9002", id: dd, node: "h:9004", known_by: 4, answered: 0 }]
-      ghost_member: [{ id: dd, observers: 4 }]
+      ghost_member: [{ id: dd }]
     expect: []
   - name: everybody knows everybody
     given:
@@ -84,6 +96,8 @@ tests:
         - { id: aa, node: "h:1", slot_count: 100 }
         - { id: dd, node: "h:4", master_id: aa }
         - { id: ee, node: "h:5", master_id: aa }
-      replication: [{ node: "h:4", link_status: down, applied_offset: 1 }, { node: "h:5", link_status: down, applied_offset: 900 }]
+      replication:
+        - { node: "h:4", link_status: down, applied_offset: 1 }
+        - { node: "h:5", link_status: down, applied_offset: 900 }
       node: [{ node: "h:4", keys: 0 }, { node: "h:5", keys: 500 }]
     expect: [{ heir: "h:5" }]

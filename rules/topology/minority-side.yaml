@@ -13,23 +13,26 @@ sql: |
     FROM member AS m
     LEFT JOIN node AS n ON n.node = m.node
     LEFT JOIN stopped_server AS s ON s.node = m.node AND s.pid IS NOT NULL
-    WHERE m.role = 'master' AND m.slot_count > 0
+    WHERE m.slot_count > 0
     ORDER BY m.node
   )
   SELECT COUNT(*) AS owners, SUM(o.silent) AS silent, GROUP_CONCAT(CASE WHEN o.silent THEN o.node END, ' ') AS nodes,
-    IIF((SELECT MAX(i.messages_received) FROM cluster_info AS i) = 0,
-      'no node has been heard since the restart, so all probably have new addresses; otherwise this is a partition',
-      'they may serve clients on the other side of a partition') AS why
+    IIF((SELECT MAX(i.messages_received) FROM cluster_info AS i) = 0, 'new_addresses', 'partition') AS why
   FROM owner AS o
   HAVING COUNT(*) >= 3 AND COUNT(*) - SUM(o.silent) - SUM(o.dead) < COUNT(*) / 2 + 1
     AND COUNT(*) - SUM(o.dead) >= COUNT(*) / 2 + 1
 message: "{silent} of {owners} masters are unreachable from here and from the nodes that answer: {why}"
 impact: "this side serves nothing until the network is back; a takeover here would give the same slots two masters"
+words:
+  why:
+    new_addresses: >-
+      no node has been heard since the restart, so all probably have new addresses; otherwise this is a partition
+    partition: "they may serve clients on the other side of a partition"
 explain: |
-  Nodes on the minority side of a partition suspect all others, stop serving after cluster-node-timeout, and can't elect a master. The
-  majority side replaces the masters that it lost and continues. Seen from the minority side both cases look alike: the others are
-  dead, or cut off.
-  A machine that refuses connections is up, but its server is not. A silent machine may be on the other side.
+  Nodes on the minority side of a partition suspect all others, stop serving after cluster-node-timeout, and can't elect
+  a master. The majority side replaces the masters that it lost and continues. Seen from the minority side both cases
+  look alike: the others are dead, or cut off. A machine that refuses connections is up, but its server is not. A silent
+  machine may be on the other side.
   By hand: try the silent addresses from another machine.
 explains:
   - topology/node-down
@@ -54,15 +57,15 @@ fix:
         rcdoctor scan HOST:PORT
       If the nodes have new addresses, they never find each other by themselves. Name them all:
         rcdoctor fix HOST:PORT HOST:PORT …
-      If they are serving there, restore the network between the two sides; the nodes here rejoin automatically. Never use CLUSTER
-      FAILOVER TAKEOVER here meanwhile: only once you know that those machines are down for good.
+      If they are serving there, restore the network between the two sides; the nodes here rejoin automatically. Never
+      use CLUSTER FAILOVER TAKEOVER here meanwhile: only once you know that those machines are down for good.
 tests:
   - name: two of three masters are silent
     given:
       member:
-        - { node: "h:9001", role: master, slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 4 }
-        - { node: "h:9002", role: master, slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 4 }
-        - { node: "h:9003", role: master, slot_count: 5462, answered: 1, observers: 3, fail_votes: 0, pfail_votes: 0 }
+        - { node: "h:9001", slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 4 }
+        - { node: "h:9002", slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 4 }
+        - { node: "h:9003", slot_count: 5462, answered: 1, observers: 3, fail_votes: 0, pfail_votes: 0 }
       node:
         - { node: "h:9001", state: timed_out }
         - { node: "h:9002", state: unreachable }
@@ -71,9 +74,9 @@ tests:
   - name: one is dead for sure, and with the silent one there would be a majority
     given:
       member:
-        - { node: "h:9001", role: master, slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 4 }
-        - { node: "h:9002", role: master, slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 4 }
-        - { node: "h:9003", role: master, slot_count: 5462, answered: 1, observers: 3, fail_votes: 0, pfail_votes: 0 }
+        - { node: "h:9001", slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 4 }
+        - { node: "h:9002", slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 4 }
+        - { node: "h:9003", slot_count: 5462, answered: 1, observers: 3, fail_votes: 0, pfail_votes: 0 }
       node:
         - { node: "h:9001", state: timed_out }
         - { node: "h:9002", state: refused }
@@ -82,20 +85,20 @@ tests:
   - name: both are dead for sure, which is another finding
     given:
       member:
-        - { node: "h:9001", role: master, slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 4 }
-        - { node: "h:9002", role: master, slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 4 }
-        - { node: "h:9003", role: master, slot_count: 5462, answered: 1, observers: 3, fail_votes: 0, pfail_votes: 0 }
+        - { node: "h:9001", slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 4 }
+        - { node: "h:9002", slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 4 }
+        - { node: "h:9003", slot_count: 5462, answered: 1, observers: 3, fail_votes: 0, pfail_votes: 0 }
       node:
         - { node: "h:9001", state: refused }
         - { node: "h:9002", state: refused }
         - { node: "h:9003", state: answered }
     expect: []
-  - name: silent for rcdoctor alone
+  - name: silent only for rcdoctor
     given:
       member:
-        - { node: "h:9001", role: master, slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 0 }
-        - { node: "h:9002", role: master, slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 0 }
-        - { node: "h:9003", role: master, slot_count: 5462, answered: 1, observers: 4, fail_votes: 0, pfail_votes: 0 }
+        - { node: "h:9001", slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 0 }
+        - { node: "h:9002", slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 0 }
+        - { node: "h:9003", slot_count: 5462, answered: 1, observers: 4, fail_votes: 0, pfail_votes: 0 }
       node:
         - { node: "h:9001", state: timed_out }
         - { node: "h:9002", state: timed_out }
@@ -104,9 +107,9 @@ tests:
   - name: one of three is silent, which the others can replace
     given:
       member:
-        - { node: "h:9001", role: master, slot_count: 5461, answered: 0, observers: 4, fail_votes: 4, pfail_votes: 0 }
-        - { node: "h:9002", role: master, slot_count: 5461, answered: 1, observers: 4, fail_votes: 0, pfail_votes: 0 }
-        - { node: "h:9003", role: master, slot_count: 5462, answered: 1, observers: 4, fail_votes: 0, pfail_votes: 0 }
+        - { node: "h:9001", slot_count: 5461, answered: 0, observers: 4, fail_votes: 4, pfail_votes: 0 }
+        - { node: "h:9002", slot_count: 5461, answered: 1, observers: 4, fail_votes: 0, pfail_votes: 0 }
+        - { node: "h:9003", slot_count: 5462, answered: 1, observers: 4, fail_votes: 0, pfail_votes: 0 }
       node:
         - { node: "h:9001", state: timed_out }
         - { node: "h:9002", state: answered }

@@ -5,7 +5,8 @@ key: [master]
 subjects: { master: shard, replica: about }
 confirm: 2s
 sql: |
-  SELECT t.master AS master, MIN(t.replica) AS replica, COUNT(*) AS replicas, GROUP_CONCAT(t.replica || ' ' || t.obstacle, ', ') AS obstacles
+  SELECT t.master AS master, MIN(t.replica) AS replica, COUNT(*) AS replicas,
+    GROUP_CONCAT(t.replica || ' ' || t.obstacle, ', ') AS obstacles
   FROM takeover AS t
   JOIN shard AS s ON s.master = t.master AND s.master_alive = 1 AND s.live_replicas > 0
   GROUP BY t.master
@@ -15,14 +16,13 @@ sql: |
 message: "{master:node} has {replicas:plural(replica that cannot|replicas, none of which can)} take over"
 impact: "nothing fails yet; if {master:node} fails, its slots stay down"
 explain: |
-  rcdoctor simulates the failure of each master: is there a replica that answers, looks healthy to the others, may start an
-  election, has data that is recent enough, and would get the votes of more than half of the slot owners? For this shard the
-  answer is no. cluster_state stays ok throughout.
-  The words after each replica say what blocks it: not-answering, failed-in-view, failover-disabled, no-data (never synced
-  since its start), too-old, no-majority.
+  rcdoctor simulates the failure of each master: is there a replica that answers, looks healthy to the others, may start
+  an election, has data that is recent enough, and would get the votes of more than half of the slot owners? For this
+  shard the answer is no. cluster_state stays ok throughout. The words after each replica say what blocks it:
+  not-answering, failed-in-view, failover-disabled, no-data (never synced since its start), too-old, no-majority.
 explains: []
 evidence:
-  - { source: "rehearsal", text: "{obstacles}" }
+  - { source: "simulated failover", text: "{obstacles}" }
 falsepositives:
   - "A replica in the middle of its first or a full sync: it will be ready soon."
   - "A shard without replicas: that is orphaned-master, or by design."

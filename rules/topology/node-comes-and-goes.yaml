@@ -8,14 +8,14 @@ confirm: 3s
 sql: |
   WITH loss AS (
     -- What the others wrote down: failed, and back, several times within ten minutes.
-    SELECT m.node AS node, MAX(e.recent_count) AS times, 600 AS seconds, MIN(e.node) AS observer, MIN(e.file) AS file, MIN(e.text) AS text,
-      MIN(e.age_seconds) AS age_seconds
+    SELECT m.node AS node, MAX(e.recent_count) AS times, 600 AS seconds, MIN(e.node) AS observer, MIN(e.file) AS file,
+      MIN(e.text) AS text, MIN(e.age_seconds) AS age_seconds
     FROM log_event AS e
     JOIN member AS m ON m.id = e.subject_id
     WHERE e.kind = 'node-failing' AND e.recent_count >= 3 AND e.age_seconds < 600
     GROUP BY m.node
     UNION ALL
-    -- Most others have just made their links to it again, at both looks, and its own links to them are old.
+    -- Most others have just made their links to it again, in both scans, and its own links to them are old.
     SELECT t.peer, NULL, MAX(t.age_ms) / 1000 + 1, MIN(t.observer), NULL, NULL, NULL
     FROM bus_link AS t
     JOIN bus_link AS f ON f.observer = t.observer AND f.peer = t.peer AND f.direction = 'from' AND f.age_ms > 10000
@@ -23,19 +23,25 @@ sql: |
     GROUP BY t.peer
     HAVING SUM(t.age_ms < 2900) * 2 > COUNT(*) AND COUNT(*) >= 2
   )
-  SELECT l.node AS node, MAX(l.times) AS times, MIN(l.seconds) AS seconds, MIN(l.observer) AS observer, MIN(l.file) AS log,
-    MIN(l.text) AS text, n.uptime_seconds AS uptime_seconds,
-    CASE WHEN n.uptime_seconds < 60 AND n.uptime_seconds < MIN(l.age_seconds) + 5 THEN 'it is restarted each time' ELSE 'its process keeps running, so it or its network stalls for seconds' END AS how
+  SELECT l.node AS node, MAX(l.times) AS times, MIN(l.seconds) AS seconds, MIN(l.observer) AS observer,
+    MIN(l.file) AS log, MIN(l.text) AS text, n.uptime_seconds AS uptime_seconds,
+    IIF(n.uptime_seconds < 60 AND n.uptime_seconds < MIN(l.age_seconds) + 5, 'restarts', 'stalls') AS how
   FROM loss AS l
-  -- One that is silent now is not back: new links to it say only that the others go on trying.
-  JOIN node AS n ON n.node = l.node AND (n.state = 'answered' OR n.state IN ('unresponsive', 'timed_out', 'unreachable') AND l.times IS NOT NULL)
+  -- One that is silent now is not back: new links to it say only that the others keep trying.
+  JOIN node AS n ON n.node = l.node
+    AND (n.state = 'answered' OR n.state IN ('unresponsive', 'timed_out', 'unreachable') AND l.times IS NOT NULL)
   GROUP BY l.node
 message: "the others keep losing {node:node} and finding it again: {how}"
 impact: "its clients wait for seconds each time, and each loss may end in a failover"
+words:
+  how:
+    restarts: "it is restarted each time"
+    stalls: "its process keeps running, so it or its network stalls for seconds"
 explain: |
-  A process that stalls for longer than half of cluster-node-timeout loses its bus links; for longer than the timeout, it is marked
-  as failed. If that keeps happening, look for what stalls it: a virtual machine that is paused or migrated, CPU or disk
-  contention, swapping, long commands, kill -STOP by a backup script.
+  A process that stalls for longer than half of cluster-node-timeout loses its bus links; for longer than the timeout,
+  it is marked as failed. If that keeps happening, look for what stalls it: a virtual machine that is paused or
+  migrated, CPU or disk contention, swapping, long commands, kill -STOP by a backup script. A network that loses packets
+  in bursts, or a node timeout that is too short for the workload, has the same effect.
   By hand: CLUSTER LINKS on the others (create-time), "Marking node … as failing" in their logs.
 explains:
   - clients/clusterdown-errors
@@ -48,18 +54,56 @@ explains:
   - replication/replica-lagging
   - replication/replication-link-down
   - topology/no-replica-can-take-over
+replaces: [traffic/flapping]
 evidence:
-  - { source: "{observer:node} CLUSTER LINKS or log", text: "{node} lost within the last {seconds:duration}, its uptime is {uptime_seconds:duration}" }
+  - { source: "{observer:node} CLUSTER LINKS or log",
+      text: "{node} lost within the last {seconds:duration}, its uptime is {uptime_seconds:duration}" }
 falsepositives:
   - "One restart, or one pause: it must be ongoing, or have happened three times in ten minutes."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
+  - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
       On its machine, see what stalls the process while it happens:
         redis-cli -u redis://{node} --intrinsic-latency 30
         vmstat 1
-      Steal time (st) points to the hypervisor, I/O wait (wa) to the disk, si and so to swap. SLOWLOG GET shows long commands.
+      Steal time (st) points to the hypervisor, I/O wait (wa) to the disk, si and so to swap. SLOWLOG GET shows long
+      commands.
+cases:
+  capture:
+    sql: |
+      SELECT w.subject AS node, COUNT(*) AS times, MIN(w.frame) AS first_frame, MAX(w.frame) AS last_frame,
+        CAST(MAX(w.seconds) - MIN(w.seconds) AS INTEGER) AS seconds
+      FROM (
+        SELECT e.subject AS subject, e.frame AS frame, e.seconds AS seconds FROM traffic_event AS e
+        WHERE e.kind = 'fail'
+        UNION ALL
+        SELECT e.subject, e.frame, e.seconds FROM traffic_event AS e
+        WHERE e.kind = 'pfail_withdrawn'
+          AND NOT EXISTS (
+            -- The same withdrawal, told by several.
+            SELECT 1 FROM traffic_event AS o
+            WHERE o.kind = 'pfail_withdrawn' AND o.subject = e.subject AND o.seconds < e.seconds
+              AND o.seconds > e.seconds - 1.0
+          )
+      ) AS w
+      GROUP BY w.subject
+      HAVING COUNT(*) >= 3 AND MAX(w.seconds) - MIN(w.seconds) >= 2.0
+    message: >-
+      {node:node} dropped out and came back {times:plural(time)} in {seconds:duration}: frames {first_frame} to
+      {last_frame}
+    explains:
+      - traffic/lonely-suspicion
+      - traffic/bus-slow
+      - traffic/cluster-state-down
+      - traffic/clusterdown
+      - traffic/pfail
+      - traffic/node-failed
+      - traffic/failover
+    evidence:
+      - { source: "{node:node}",
+          text: "suspicions withdrawn and failures: {times} from frame {first_frame} to {last_frame}" }
 tests:
   - name: it hangs every few seconds
     given:
@@ -84,15 +128,17 @@ tests:
   - name: marked as failed five times in ten minutes
     given:
       member: [{ id: aa, node: "h:9004" }]
-      log_event: [{ node: "h:9001", file: f, kind: node-failing, subject_id: aa, recent_count: 5, age_seconds: 9, text: t }]
+      log_event:
+        - { node: "h:9001", file: f, kind: node-failing, subject_id: aa, recent_count: 5, age_seconds: 9, text: t }
       node: [{ node: "h:9004", state: answered, uptime_seconds: 10 }]
-    expect: [{ node: "h:9004", times: 5, how: it is restarted each time }]
+    expect: [{ node: "h:9004", times: 5, how: restarts }]
   - name: started a moment ago, and lost several times since
     given:
       member: [{ id: aa, node: "h:9004" }]
-      log_event: [{ node: "h:9001", file: f, kind: node-failing, subject_id: aa, recent_count: 5, age_seconds: 2, text: t }]
+      log_event:
+        - { node: "h:9001", file: f, kind: node-failing, subject_id: aa, recent_count: 5, age_seconds: 2, text: t }
       node: [{ node: "h:9004", state: answered, uptime_seconds: 50 }]
-    expect: [{ node: "h:9004", how: "its process keeps running, so it or its network stalls for seconds" }]
+    expect: [{ node: "h:9004", how: stalls }]
   - name: a node that has just joined
     given:
       bus_link:
@@ -107,6 +153,26 @@ tests:
   - name: it failed once
     given:
       member: [{ id: aa, node: "h:9004" }]
-      log_event: [{ node: "h:9001", file: f, kind: node-failing, subject_id: aa, recent_count: 1, age_seconds: 9, text: t }]
+      log_event:
+        - { node: "h:9001", file: f, kind: node-failing, subject_id: aa, recent_count: 1, age_seconds: 9, text: t }
       node: [{ node: "h:9004", state: answered, uptime_seconds: 900 }]
+    expect: []
+  - name: in a capture, three times
+    given:
+      traffic_event:
+        - { kind: pfail_withdrawn, node: a, subject: "h2:7001", frame: 10, seconds: 1.0 }
+        - { kind: pfail_withdrawn, node: b, subject: "h2:7001", frame: 11, seconds: 1.2 }
+        - { kind: pfail_withdrawn, node: a, subject: "h2:7001", frame: 20, seconds: 4.0 }
+        - { kind: fail, node: a, subject: "h2:7001", frame: 30, seconds: 8.0 }
+    expect: [{ case: capture, node: "h2:7001", times: 3, seconds: 7, first_frame: 10, last_frame: 30 }]
+  - name: in a capture, twice, one withdrawal told by many, several nodes
+    given:
+      traffic_event:
+        - { kind: pfail_withdrawn, node: a, subject: "h2:7001", frame: 10, seconds: 1.0 }
+        - { kind: pfail_withdrawn, node: b, subject: "h2:7001", frame: 11, seconds: 1.5 }
+        - { kind: pfail_withdrawn, node: c, subject: "h2:7001", frame: 12, seconds: 1.8 }
+        - { kind: fail, node: a, subject: "h2:7001", frame: 30, seconds: 8.0 }
+        - { kind: fail, node: a, subject: "h3:7001", frame: 30, seconds: 8.0 }
+        - { kind: pfail, node: a, subject: "h2:7001", frame: 30, seconds: 9.0 }
+        - { kind: pfail, node: a, subject: "h2:7001", frame: 40, seconds: 12.0 }
     expect: []

@@ -7,30 +7,33 @@ subjects: { node: node, heir: shard }
 confirm: 2s
 sql: |
   SELECT m.node AS node, m.id AS id, m.slot_count AS slot_count, n.state AS state, n.detail AS detail,
-    CASE WHEN n.state = 'not_redis' THEN '; another program answers at its port'
-      WHEN s.node IS NOT NULL THEN '; ssh is refused there too: the machine is booting, or another one has taken its IP address' ELSE '' END AS thief, m.fail_votes AS fail_votes, m.observers AS observers,
-    CASE WHEN m.slot_count = 0 THEN 'that has been replaced' ELSE 'whose slots are not served' END AS fate,
-    CASE WHEN m.slot_count = 0 THEN 'its shard has one fewer copy until it is back'
-      ELSE 'its slots are not served until a replica takes over' END AS effect,
+    CASE WHEN n.state = 'not_redis' THEN 'other_program' WHEN s.node IS NOT NULL THEN 'no_ssh' ELSE 'none' END AS hint,
+    m.fail_votes AS fail_votes, m.observers AS observers, IIF(m.slot_count = 0, 'replaced', NULL) AS "case",
     (SELECT MIN(a.node) FROM node AS a WHERE a.state = 'answered') AS living,
     -- A former master was replaced, and now its successor lacks a replica.
-    CASE WHEN m.role = 'master' AND m.slot_count = 0 THEN
-      (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) END AS heir
+    CASE WHEN m.slot_count = 0 THEN (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) END AS heir
   FROM member AS m
   JOIN node AS n ON n.node = m.node
   LEFT JOIN collection AS s ON s.node = m.node AND s.collector = 'host' AND s.detail LIKE '%Connection refused%'
   WHERE m.role = 'master'
-    -- A node that lives elsewhere announces a wrong address, and a machine that says nothing may be cut off: other findings.
+    -- A node that lives elsewhere announces a wrong address, and a machine that says nothing may be cut off: other
+    -- findings.
     AND n.state IN ('refused', 'not_redis') AND m.elsewhere IS NOT 1
-message: "{node:node} is down, a master {fate}{thief}"
-impact: "{effect}"
+message: "{node:node} is down, a master whose slots are not served{hint}"
+impact: "its slots are not served until a replica takes over"
+words:
+  hint:
+    other_program: "; another program answers at its port"
+    no_ssh: "; ssh is refused there too: the machine is booting, or another one has taken its IP address"
+    none: ""
 explain: |
-  When a master stops answering on the bus, the others first suspect it (fail?), and after cluster-node-timeout a majority
-  of masters marks it fail. Then its replicas hold an election, and the winner takes over its slots within seconds.
-  A failed master without slots has been through all this: it is the former master of a shard that works again, and will
-  become a replica when it returns. A failed master that still owns slots waits for an election that has not happened.
-  Then look at its replicas: none alive, failover disabled, a broken replication link, or no majority of masters left.
-  "Connection refused" is proof that no process listens at the port. By hand: CLUSTER NODES on any live node shows "master,fail" and the slots that it still owns.
+  When a master stops answering on the bus, the others first suspect it (fail?), and after cluster-node-timeout a
+  majority of masters marks it fail. Then its replicas hold an election, and the winner takes over its slots within
+  seconds. A failed master without slots has been through all this: it is the former master of a shard that works again,
+  and will become a replica when it returns. A failed master that still owns slots waits for an election that has not
+  happened. Then look at its replicas: none alive, failover disabled, a broken replication link, or no majority of
+  masters left. "Connection refused" is proof that no process listens at the port.
+  By hand: CLUSTER NODES on any live node shows "master,fail" and the slots that it still owns.
 explains:
   - topology/orphaned-master
   - traffic/node-failed
@@ -60,6 +63,10 @@ fix:
         redis-cli -u redis://REPLICA CLUSTER FAILOVER TAKEOVER
       If the host is gone for good and the node owns no slots, make all nodes forget it:
         redis-cli --cluster call {living} CLUSTER FORGET {id}
+cases:
+  replaced:
+    message: "{node:node} is down, a master that has been replaced{hint}"
+    impact: "its shard has one fewer copy until it is back"
 tests:
   - name: killed, the failover has not happened yet
     given:
@@ -76,7 +83,7 @@ tests:
     given:
       member: [{ node: "h:9001", role: master, slot_count: 0, fail_votes: 5, observers: 5 }]
       node: [{ node: "h:9001", state: refused }]
-    expect: [{ node: "h:9001", slot_count: 0 }]
+    expect: [{ case: replaced, node: "h:9001" }]
   - name: the machine says nothing, which is machine-unreachable
     given:
       member:
@@ -89,7 +96,7 @@ tests:
       member: [{ node: "h:9001", role: master, slot_count: 1, fail_votes: 0, observers: 5, elsewhere: 1 }]
       node: [{ node: "h:9001", state: refused }]
     expect: []
-  - name: out of reach for rcdoctor alone
+  - name: unreachable only for rcdoctor
     given:
       member: [{ node: "h:9001", role: master, slot_count: 1, fail_votes: 2, observers: 4 }]
       node: [{ node: "h:9001", state: timed_out }]

@@ -1,85 +1,61 @@
 tests:
-  - name: a replica lost its nodes.conf, but node.state is refused
+  - name: of several lost ids the first is taken; nodes that are loading or standalone are not its new server
     given:
       node:
-        - { node: "h:9001", id: aa, state: answered, cluster_enabled: 1, known_nodes: 6, slots_owned: 5461 }
-        - { node: "h:9004", id: ee, state: refused, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }
-      ghost_member: [{ id: dd, observers: 5, flags: noaddr, role: replica, slot_count: 0 }]
-    expect: []
-  - name: a replica lost its nodes.conf, but node.cluster_enabled is 0
-    given:
-      node:
-        - { node: "h:9001", id: aa, state: answered, cluster_enabled: 1, known_nodes: 6, slots_owned: 5461 }
-        - { node: "h:9004", id: ee, state: answered, cluster_enabled: 0, known_nodes: 1, slots_owned: 0 }
-      ghost_member: [{ id: dd, observers: 5, flags: noaddr, role: replica, slot_count: 0 }]
-    expect: []
-  - name: a replica lost its nodes.conf, but node.slots_owned is 1
-    given:
-      node:
-        - { node: "h:9001", id: aa, state: answered, cluster_enabled: 1, known_nodes: 6, slots_owned: 5461 }
-        - { node: "h:9004", id: ee, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 1 }
-      ghost_member: [{ id: dd, observers: 5, flags: noaddr, role: replica, slot_count: 0 }]
-    expect: []
-  - name: a replica lost its nodes.conf, but ghost_member.address is answered
-    given:
-      node:
-        - { node: "h:9001", id: aa, state: answered, cluster_enabled: 1, known_nodes: 6, slots_owned: 5461 }
-        - { node: "h:9004", id: ee, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }
-      ghost_member: [{ id: dd, observers: 5, flags: noaddr, role: replica, slot_count: 0, address: answered }]
-    expect: []
-  - name: "a replica lost its nodes.conf, but node.node is h:9999"
-    given:
-      node:
-        - { node: "h:9999", id: aa, state: answered, cluster_enabled: 1, known_nodes: 6, slots_owned: 5461 }
-        - { node: "h:9004", id: ee, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }
-      ghost_member: [{ id: dd, observers: 5, flags: noaddr, role: replica, slot_count: 0 }]
-    expect: [{ node: "h:9004" }]
-  - name: a replica lost its nodes.conf, but node.state is refused (2)
-    given:
-      node:
-        - { node: "h:9001", id: aa, state: refused, cluster_enabled: 1, known_nodes: 6, slots_owned: 5461 }
-        - { node: "h:9004", id: ee, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }
-      ghost_member: [{ id: dd, observers: 5, flags: noaddr, role: replica, slot_count: 0 }]
-    expect: [{ node: "h:9004" }]
-  - name: its new id answers at the address of the old one, but ghost_member.new_id is unknown
-    given:
-      node: [{ node: "h:9004", id: ee, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }]
+        - { node: "h:1", state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0, id: ee }
+        - { node: "h:2", state: loading, cluster_enabled: 1, known_nodes: 1, slots_owned: 0, id: ff }
+        - { node: "h:3", state: answered, cluster_enabled: 0, known_nodes: 1, slots_owned: 0, id: gg }
+        - { node: "h:4", state: loading, cluster_enabled: 1, known_nodes: 6, slots_owned: 0, id: hh }
+        - { node: "h:5", state: answered, cluster_enabled: 1, known_nodes: 6, slots_owned: 0, id: aa }
       ghost_member:
-        - { id: d1, observers: 5, flags: noaddr, role: replica, slot_count: 0 }
-        - { id: d2, address: "h:9004", new_id: ~, observers: 5, flags: fail, role: master, slot_count: 7 }
-    expect: [{ node: "h:9004" }]
-  - name: "a replica lost its nodes.conf, but node.state is refused (2), but node.node is h:9999"
+        - { slot_count: 0, id: d1 }
+        - { slot_count: 0, id: d2 }
+        - { slot_count: 0, id: d0, address: "h:8" }
+        - { slot_count: 0, id: c0, address: "h:9", new_id: zz }
+      member: [{ node: "h:5", id: aa }, { id: d1, master: "h:5" }]
+    expect: [{ node: "h:1", old_id: d1, master: "h:5", living: "h:5" }]
+  - name: a new node at the old address has joined, and only misses dead nodes
     given:
       node:
-        - { node: "h:9999", id: aa, state: refused, cluster_enabled: 1, known_nodes: 6, slots_owned: 5461 }
-        - { node: "h:9004", id: ee, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }
-      ghost_member: [{ id: dd, observers: 5, flags: noaddr, role: replica, slot_count: 0 }]
-    expect: [{ node: "h:9004", id: ee, keys: ~, config_file: ~, old_id: dd, role: replica, slot_count: 0, master: ~, living: ~ }]
-  - name: a replica lost its nodes.conf, but node.state is refused (2), and one more ghost_member with new_id answered
+        - { node: "h:1", state: answered, cluster_enabled: 1, known_nodes: 3, id: aa }
+        - { node: "h:3", state: answered, cluster_enabled: 1, known_nodes: 3, id: xx }
+      ghost_member: [{ id: cc, address: "h:3", new_id: xx, slot_count: 0 }]
+      unknown_member: [{ observer: "h:3", id: dd, answered: 0 }, { observer: "h:1", id: ee, answered: 1 }]
+    expect: []
+  - name: the new server of a lost master is not among the lone nodes
     given:
       node:
-        - { node: "h:9001", id: aa, state: refused, cluster_enabled: 1, known_nodes: 6, slots_owned: 5461 }
-        - { node: "h:9004", id: ee, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }
-      ghost_member:
-        - { id: dd, observers: 5, flags: noaddr, role: replica, slot_count: 0 }
-        - { id: d1, observers: 5, flags: noaddr, role: replica, slot_count: 0, new_id: answered }
-    expect: [{ node: "h:9004", id: ee, keys: ~, config_file: ~, old_id: dd, role: replica, slot_count: 0, master: ~, living: ~ }, { node: "h:9004", id: ee, keys: ~, config_file: ~, old_id: d1, role: replica, slot_count: 0, master: ~, living: ~ }]
-  - name: "needs NOT EXISTS (SELECT 1 FROM ghost_member AS w WHERE w.new_id IS g.new_id AND w.address … (one finding)"
+        - { node: "h:7", state: loading, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }
+        - { node: "h:8", state: answered, cluster_enabled: 0, known_nodes: 1, slots_owned: 0 }
+        - { node: "h:9", state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 16384 }
+      ghost_member: [{ id: dd, slot_count: 9 }, { id: ee, slot_count: 0 }, { id: ff, address: "h:4", slot_count: 9 }]
+      member: [{ node: "h:1", id: aa }, { node: "h:2", id: dd }, { node: "h:3", id: ee }, { node: "h:4", id: ff }]
+      cluster_info: [{ node: "h:1", slots_fail: 9 }]
+    expect: [{ node: "h:2", old_id: dd, how: displaced }]
+  - name: the new server of a lost master is found, and reported once
     given:
-      node:
-        - { node: "h:9001", id: "aa", state: "answered", cluster_enabled: 1, known_nodes: 6, slots_owned: 5461 }
-        - { node: "h:9004", id: "ee", state: "answered", cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }
-      ghost_member:
-        - { id: "dd", observers: 5, flags: "noaddr", role: "replica", slot_count: 0 }
-        - { id: "d1", observers: 5, flags: "noaddr", role: "replica", slot_count: 0 }
-    expect: [{ node: "h:9004" }]
-  - name: "needs m.id = g.id (one finding)"
+      node: [{ node: "h:2", state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0, id: new }]
+      ghost_member: [{ id: dd, slot_count: 9 }]
+      member: [{ node: "h:2", id: dd }]
+      cluster_info: [{ node: "h:1", slots_fail: 9 }]
+    expect: [{ node: "h:2", how: alone }]
+  - name: "a second id appears: at another address, beside the first, with an epoch, or after an empty node"
     given:
-      node:
-        - { node: "h:9001", id: "aa", state: "answered", cluster_enabled: 1, known_nodes: 6, slots_owned: 5461 }
-        - { node: "h:9004", id: "ee", state: "answered", cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }
-      ghost_member:
-        - { id: "dd", observers: 5, flags: "noaddr", role: "replica", slot_count: 0 }
-        - { id: "d1", observers: 5, flags: "noaddr", role: "replica", slot_count: 0 }
-      member: [{ id: "other", node: "h:9001", role: "replica", master: "answered", slot_count: 1 }]
-    expect: [{ node: "h:9004", master: null }]
+      bus_node:
+        - { node: "h:1", current_epoch: 6, epoch_s: 0.1, last_s: 2.0 }
+        - { node: "h:2", current_epoch: 0, epoch_s: 5.0, last_s: 9.0 }
+        - { node: "h:2", current_epoch: 6, epoch_s: 0.1, last_s: 9.0 }
+        - { node: "h:3", current_epoch: 6, epoch_s: 0.1, last_s: 2.0 }
+        - { node: "h:3", current_epoch: 6, epoch_s: 5.0, last_s: 9.0 }
+        - { node: "h:4", current_epoch: 0, epoch_s: 0.1, last_s: 2.0 }
+        - { node: "h:4", current_epoch: 0, epoch_s: 5.0, last_s: 9.0 }
+    expect: []
+  - name: another master was replaced, and a node of another cluster is heard
+    given:
+      traffic_event: [{ kind: promoted, subject: "h:3" }, { kind: fail, subject: "h:1" }]
+      bus_node:
+        - { node: "h:1", cluster: 1, slot_count: 9, current_epoch: 6, last_s: 2.0 }
+        - { node: "h:1", cluster: 1, current_epoch: 0, epoch_s: 5.0 }
+        - { node: "h:0", cluster: 2 }
+        - { node: "h:3", cluster: 1 }
+    expect: [{ case: slots_lost, other: "h:3" }]

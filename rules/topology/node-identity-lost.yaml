@@ -3,12 +3,13 @@ severity: error
 applies: ">=3.0"
 key: [node]
 subjects: { node: node, master: shard }
+optional: [cluster_info]
 sql: |
+  WITH living AS (SELECT MIN(o.node) AS node FROM node AS o WHERE o.state = 'answered' AND o.known_nodes > 1)
   SELECT n.node AS node, n.id AS id, n.keys AS keys, n.config_file AS config_file, g.id AS old_id, g.role AS role,
     g.slot_count AS slot_count, COALESCE(m.master, m.node) AS master,
-    (SELECT MIN(o.node) FROM node AS o WHERE o.state = 'answered' AND o.known_nodes > 1) AS living,
-    n.node AS address, CASE n.known_nodes WHEN 1 THEN 'runs under a new id and knows no other node'
-      ELSE 'has the nodes.conf of another cluster and knows none of these nodes' END AS how
+    (SELECT l.node FROM living AS l) AS living,
+    n.node AS address, IIF(n.known_nodes = 1, 'alone', 'foreign') AS how
   FROM node AS n
   JOIN ghost_member AS g ON g.new_id = n.id OR g.address IS NULL
   LEFT JOIN member AS m ON m.id = g.id
@@ -23,25 +24,29 @@ sql: |
   GROUP BY n.node, g.id
   HAVING n.known_nodes = 1 OR COUNT(u.id) >= (SELECT COUNT(*) FROM node AS o WHERE o.state = 'answered') - 1
   UNION ALL
-  -- The newcomer is not found. That its slots are down tells it from a node that is alive and announces a wrong address.
+  -- The newcomer is not found. Its slots are down, unlike those of a live node with a wrong address.
   SELECT m.node, NULL, NULL, NULL, g.id, g.role, g.slot_count, m.node,
-    (SELECT MIN(o.node) FROM node AS o WHERE o.state = 'answered' AND o.known_nodes > 1),
-    NULL, 'has lost its place: a server with another id answers at its address'
+    (SELECT l.node FROM living AS l), NULL, 'displaced'
   FROM ghost_member AS g
   JOIN member AS m ON m.id = g.id
-  LEFT JOIN cluster_info AS i ON i.slots_fail >= g.slot_count
-  WHERE g.address IS NULL AND g.slot_count > 0 AND i.node IS NOT NULL
+  JOIN cluster_info AS i ON i.slots_fail >= g.slot_count
+  WHERE g.address IS NULL AND g.slot_count > 0
     AND NOT EXISTS (SELECT 1 FROM node AS n
       WHERE n.state = 'answered' AND n.cluster_enabled = 1 AND n.known_nodes = 1 AND n.slots_owned <= g.slot_count)
   GROUP BY g.id
 message: "{node:node} {how}; the cluster still waits for {old_id}, a {role} with {slot_count:plural(slot)}"
 impact: "its shard has one fewer copy, or its slots are down if it was a master"
+words:
+  how:
+    alone: "runs under a new id and knows no other node"
+    foreign: "has the nodes.conf of another cluster and knows none of these nodes"
+    displaced: "has lost its place: a server with another id answers at its address"
 explain: |
-  A node keeps its id, its slots and the list of members in nodes.conf, in its working folder. If that file is missing at
-  startup (another folder, a volume that was not mounted, a reset), the node generates a new id and starts alone.
-  If it was a replica, it is added again as a new one. If it was a master whose slots nobody took over, do not let it join
-  empty: stop it, restore nodes.conf and the data files, and start it in the right folder.
-  redis-cli --cluster check from another node passes. By hand: CLUSTER INFO here says cluster_known_nodes:1.
+  A node keeps its id, its slots and the list of members in nodes.conf, in its working folder. If that file is missing
+  at startup (another folder, a volume that was not mounted, a reset), the node generates a new id and starts alone. If
+  it was a replica, it is added again as a new one. If it was a master whose slots nobody took over, do not let it join
+  empty: stop it, restore nodes.conf and the data files, and start it in the right folder. redis-cli --cluster check
+  from another node passes. By hand: CLUSTER INFO here says cluster_known_nodes:1.
 explains:
   - network/address-lost
   - topology/failover-stuck
@@ -60,35 +65,117 @@ explains:
   - topology/orphaned-master
   - topology/shard-down
   - slots/slot-already-busy
+replaces: [traffic/came-back-as-another, traffic/slots-of-lost-id]
 evidence:
   - { source: "{address} CLUSTER INFO", text: "cluster_known_nodes:1" }
   - { source: "CLUSTER NODES of the others", text: "{old_id}, {role}, without an address; {slot_count:plural(slot)}" }
 falsepositives:
   - "A fresh spare next to a cluster with no missing node: that is isolated-node."
+  - "A node that was removed and reset on purpose."
 references:
   - "redis/redis#6391"
   - "redis/redis#2965"
+  - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - title: "forget the old id everywhere, introduce the node, make it a replica of the same master"
     risk: disruptive
     procedure: meet-node
   - advice: |
-      If the old id {old_id} owns slots ({slot_count}): stop the new server, restore nodes.conf and data in its folder (a volume
-      that was not mounted, another dir or cluster-config-file), use an absolute dir in its config file, start it again.
+      If the old id {old_id} owns slots ({slot_count}): stop the new server, restore nodes.conf and data in its folder
+      (a volume that was not mounted, another dir or cluster-config-file), use an absolute dir in its config file, start
+      it again.
       Only if the old id owns no slots, make all nodes forget the old id, then add the node again; it syncs by itself:
         redis-cli --cluster call {living} CLUSTER FORGET {old_id}
         redis-cli --cluster add-node {address} {living} --cluster-slave
-      Its config file, {config_file}, should name an absolute dir, so that it finds its nodes.conf wherever it is started from.
+      Its config file, {config_file}, should name an absolute dir, so that it finds its nodes.conf wherever it is
+      started from.
+cases:
+  capture:
+    subjects: [node]
+    sql: |
+      SELECT n.node AS node, o.id AS old_id, n.id AS new_id, n.first_at AS at, o.role AS role, o.slots AS slots,
+        n.last_frame AS frame, n.bus_port AS bus_port, RTRIM(RTRIM(n.node, '0123456789'), ':') AS ip,
+        SUBSTR(n.node, LENGTH(RTRIM(n.node, '0123456789')) + 1) AS port,
+        (SELECT MIN(m.node) FROM bus_node AS m WHERE m.node <> n.node AND m.cluster = o.cluster) AS other,
+        IIF(o.slots GLOB '*-*' AND o.slots NOT GLOB '*[ ,]*', REPLACE(o.slots, '-', ' '), 'FIRST LAST FIRST LAST')
+          AS ranges,
+        -- Its slots went down with the id, unless a replica took them over.
+        IIF(o.slot_count > 0 AND NOT EXISTS (
+          SELECT 1 FROM traffic_event AS e WHERE e.kind = 'promoted' AND e.subject = o.node
+        ), 'slots_lost', 'capture') AS "case"
+      FROM bus_node AS n
+      JOIN bus_node AS o ON o.node = n.node AND o.last_s < n.epoch_s
+      -- The new one is empty: it knows no epoch.
+      WHERE n.current_epoch = 0 AND o.current_epoch > 0
+    message: >-
+      {node:node} has run under a new node id since {at:time}: it lost its nodes.conf, or another server got its
+      address; the cluster still waits for the old one
+    impact: "the others don't know the new node, so its shard has one fewer copy"
+    explains:
+      - traffic/server-gone
+      - traffic/bus-port-refused
+      - traffic/bus-mixed-versions
+      - traffic/bus-stranger
+      - traffic/connect-refused
+      - traffic/node-failed
+      - traffic/pfail
+      - traffic/handshake-stuck
+      - traffic/cluster-state-down
+      - traffic/slot-claimed-twice
+      - traffic/keys-missing
+    evidence:
+      - { source: "the bus", text: "{node}: {old_id}, {role}, then {new_id}, frame {frame}" }
+    fix:
+      - advice: |
+          If the new server belongs to another cluster, leave it there, and remove its address from the clients.
+          If nodes.conf still exists somewhere, stop the node, put the file back into its folder, and start it again.
+          Otherwise check that the old id no longer owns slots: never forget one that does. Then make all others forget
+          it, and add the node as a replica (rcdoctor fix does both):
+            redis-cli --cluster call HOST:PORT CLUSTER NODES
+            redis-cli --cluster call HOST:PORT CLUSTER FORGET {old_id}
+  slots_lost:
+    title: A node lost its id, and its slots with it
+    severity: critical
+    message: >-
+      {node:node} lost its nodes.conf and came back empty under a new node id at {at:time}: its slots {slots} belong to
+      the old id, and nobody serves them
+    impact: "requests for these slots fail, and with cluster-require-full-coverage (the default) all others, too"
+    explains:
+      - traffic/server-gone
+      - traffic/bus-port-refused
+      - traffic/bus-mixed-versions
+      - traffic/bus-stranger
+      - traffic/connect-refused
+      - traffic/node-failed
+      - traffic/pfail
+      - traffic/no-candidate
+      - traffic/handshake-stuck
+      - traffic/clusterdown
+      - traffic/cluster-state-down
+      - traffic/slots-uncovered
+    evidence:
+      - { source: "the bus", text: "{node}: {old_id} with slots {slots}, then {new_id} without any, frame {frame}" }
+    fix:
+      - advice: |
+          If the old folder or volume still exists, stop the node, put nodes.conf and the data files back, and start it
+          again. That fixes everything.
+          Otherwise give the slots to the new node, in this order. Its data has to come from a backup. Do not forget the
+          old id before the new node has the slots:
+            redis-cli -u redis://{other} CLUSTER MEET {ip} {port} {bus_port}
+            redis-cli -u redis://{node} CLUSTER BUMPEPOCH
+            redis-cli -u redis://{node} CLUSTER ADDSLOTSRANGE {ranges}
+            redis-cli --cluster call {other} CLUSTER FORGET {old_id}
+          Before Redis 7.0 use ADDSLOTS with each slot. Then give each master a replica.
 tests:
   - name: a master lost its nodes.conf and kept its keys
     given:
       node: [{ node: "h:9002", id: bb, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 992 }]
-      ghost_member: [{ id: dd, observers: 5, flags: noaddr, role: master, slot_count: 5462 }]
+      ghost_member: [{ id: dd, role: master, slot_count: 5462 }]
     expect: [{ node: "h:9002", old_id: dd }]
   - name: a master came back empty, at an address that the others have dropped
     given:
       node: [{ node: "h:9001", id: aa, state: answered, cluster_enabled: 1, known_nodes: 3, slots_owned: 5461 }]
-      ghost_member: [{ id: dd, observers: 2, flags: noaddr, role: master, slot_count: 5462 }]
+      ghost_member: [{ id: dd, role: master, slot_count: 5462 }]
       member: [{ id: dd, node: node dd, role: master, slot_count: 5462 }]
       cluster_info: [{ node: "h:9001", state: fail, slots_fail: 5462 }]
     expect: [{ node: node dd, old_id: dd, address: ~ }]
@@ -98,15 +185,15 @@ tests:
         - { node: "h:9001", id: aa, state: answered, cluster_enabled: 1, known_nodes: 3, slots_owned: 5461 }
         - { node: "h:9002", id: bb, state: answered, cluster_enabled: 1, known_nodes: 3, slots_owned: 5461 }
         - { node: "h:9003", id: xx, state: answered, cluster_enabled: 1, known_nodes: 3, slots_owned: 0 }
-      ghost_member: [{ id: cc, address: "h:9003", new_id: xx, observers: 2, role: replica, slot_count: 0 }]
+      ghost_member: [{ id: cc, address: "h:9003", new_id: xx, role: replica, slot_count: 0 }]
       unknown_member:
-        - { observer: "h:9003", id: aa, node: "h:9001", known_by: 2, answered: 1 }
-        - { observer: "h:9003", id: bb, node: "h:9002", known_by: 2, answered: 1 }
-    expect: [{ node: "h:9003", old_id: cc, how: has the nodes.conf of another cluster and knows none of these nodes }]
+        - { observer: "h:9003", id: aa, node: "h:9001", answered: 1 }
+        - { observer: "h:9003", id: bb, node: "h:9002", answered: 1 }
+    expect: [{ node: "h:9003", old_id: cc, how: foreign }]
   - name: one that is alive elsewhere has its slots
     given:
       node: [{ node: "h:9001", id: aa, state: answered, cluster_enabled: 1, known_nodes: 3, slots_owned: 5461 }]
-      ghost_member: [{ id: dd, observers: 2, flags: noaddr, role: master, slot_count: 5462 }]
+      ghost_member: [{ id: dd, role: master, slot_count: 5462 }]
       member: [{ id: dd, node: node dd, role: master, slot_count: 5462 }]
       cluster_info: [{ node: "h:9001", state: ok, slots_fail: 0 }]
     expect: []
@@ -115,14 +202,14 @@ tests:
       node:
         - { node: "h:9001", id: aa, state: answered, cluster_enabled: 1, known_nodes: 6, slots_owned: 5461 }
         - { node: "h:9004", id: ee, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }
-      ghost_member: [{ id: dd, observers: 5, flags: noaddr, role: replica, slot_count: 0 }]
+      ghost_member: [{ id: dd, role: replica, slot_count: 0 }]
     expect: [{ node: "h:9004", old_id: dd, living: "h:9001" }]
   - name: its new id answers at the address of the old one
     given:
       node: [{ node: "h:9004", id: ee, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }]
       ghost_member:
-        - { id: d1, observers: 5, flags: noaddr, role: replica, slot_count: 0 }
-        - { id: d2, address: "h:9004", new_id: ee, observers: 5, flags: fail, role: master, slot_count: 7 }
+        - { id: d1, role: replica, slot_count: 0 }
+        - { id: d2, address: "h:9004", new_id: ee, role: master, slot_count: 7 }
     expect: [{ node: "h:9004", old_id: d2, slot_count: 7 }]
   - name: a spare beside a complete cluster
     given:
@@ -131,5 +218,41 @@ tests:
   - name: a ghost, but the node has joined again
     given:
       node: [{ node: "h:9004", id: ee, state: answered, cluster_enabled: 1, known_nodes: 7, slots_owned: 0 }]
-      ghost_member: [{ id: dd, observers: 5, flags: noaddr, role: replica, slot_count: 0 }]
+      ghost_member: [{ id: dd, role: replica, slot_count: 0 }]
     expect: []
+  - name: in a capture, killed, and started without nodes.conf
+    given:
+      bus_node:
+        - { node: "h:1", id: aa, role: replica, slot_count: 0, current_epoch: 6, epoch_s: 0.1, last_s: 2.6, cluster: 1 }
+        - { node: "h:1", id: bb, role: master, current_epoch: 0, epoch_s: 4.9, last_s: 5.0, cluster: 1 }
+    expect: [{ case: capture, node: "h:1", old_id: aa, new_id: bb }]
+  - name: in a capture, a master whose replica took over
+    given:
+      bus_node:
+        - { node: "h:1", id: aa, role: master, slot_count: 10, current_epoch: 6, epoch_s: 0.1, last_s: 2.6, cluster: 1 }
+        - { node: "h:1", id: bb, role: master, current_epoch: 0, epoch_s: 4.9, last_s: 5.0, cluster: 1 }
+      traffic_event: [{ kind: promoted, node: "h:2", subject: "h:1" }]
+    expect: [{ case: capture, node: "h:1", old_id: aa, new_id: bb }]
+  - name: in a capture, a restart with its id
+    given:
+      bus_node: [{ node: "h:1", id: aa, role: replica, current_epoch: 6, epoch_s: 0.1, last_s: 9.6, cluster: 1 }]
+    expect: []
+  - name: in a capture, a master without replicas, and its volume is gone
+    given:
+      bus_node:
+        - { node: "h2:7001", id: aa, role: master, slots: "5461-10922", slot_count: 5462, current_epoch: 6,
+            epoch_s: 0.1, last_s: 2.6, cluster: 1 }
+        - { node: "h2:7001", id: bb, role: master, current_epoch: 0, bus_port: 17001, epoch_s: 4.9, last_s: 5.0,
+            cluster: 1 }
+        - { node: "h3:7001", id: cc, role: master, slots: "0-5460", slot_count: 5461, current_epoch: 6, epoch_s: 0.1,
+            last_s: 5.0, cluster: 1 }
+    expect:
+      - { case: slots_lost, node: "h2:7001", old_id: aa, ip: h2, port: "7001", bus_port: 17001, other: "h3:7001",
+          ranges: "5461 10922" }
+  - name: in a capture, several ranges
+    given:
+      bus_node:
+        - { node: "h:1", id: aa, role: master, slots: "0-9,12", slot_count: 11, current_epoch: 6, epoch_s: 0.1,
+            last_s: 2.6, cluster: 1 }
+        - { node: "h:1", id: bb, role: master, current_epoch: 0, epoch_s: 4.9, last_s: 5.0, cluster: 1 }
+    expect: [{ case: slots_lost, ranges: FIRST LAST FIRST LAST }]

@@ -11,11 +11,10 @@ sql: |
     WHERE n.state = 'answered' AND n.reply_ms IS NOT NULL
   ),
   middle AS MATERIALIZED (SELECT r.ms AS ms FROM ranked AS r WHERE r.place = (r.nodes + 1) / 2)
-  SELECT r.node AS node, n.port AS port, CAST(r.ms AS INTEGER) AS ms, CAST(m.ms AS INTEGER) AS usual_ms, a.commands_per_second AS commands_per_second
+  SELECT r.node AS node, n.port AS port, CAST(r.ms AS INTEGER) AS ms, CAST(m.ms AS INTEGER) AS usual_ms
   FROM ranked AS r
   JOIN middle AS m ON r.ms > 500 AND r.ms > 10 * m.ms
   JOIN node AS n ON n.node = r.node
-  LEFT JOIN activity AS a ON a.node = r.node
   WHERE r.nodes >= 3
 message: "{node:node} took {ms:number} ms for queries that take the others {usual_ms:number} ms, twice in a row"
 impact: "all its clients wait this long; beyond cluster-node-timeout the others consider it failed"
@@ -37,7 +36,7 @@ fix:
         cat /sys/fs/cgroup/$(cut -d: -f3 /proc/$(pgrep -o -f :{port})/cgroup)/cpu.stat
       See what the server is doing: redis-cli -u redis://{node} SLOWLOG GET 10
 tests:
-  - name: one of three gets little of its processor
+  - name: one of three gets little CPU time
     given:
       node:
         - { node: "h:1", state: answered, reply_ms: 4.0 }

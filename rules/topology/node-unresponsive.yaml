@@ -9,8 +9,7 @@ sql: |
     -- A former master was replaced, and now its successor lacks a replica.
     CASE WHEN m.role = 'master' AND m.slot_count = 0 THEN MIN(s.master) END AS heir,
     -- A process that is stalled leaves the pings of the cluster bus unanswered, too.
-    CASE WHEN COALESCE(m.fail_votes, 0) > 0 OR b.node IS NOT NULL
-      THEN 'it is frozen' ELSE 'it is frozen, or its clients are paused' END AS why
+    IIF(m.fail_votes > 0 OR b.node IS NOT NULL, 'frozen', 'frozen_or_paused') AS why
   FROM node AS n
   LEFT JOIN member AS m ON m.node = n.node
   LEFT JOIN shard AS s ON s.live_replicas = 0
@@ -18,15 +17,21 @@ sql: |
   WHERE n.state = 'unresponsive'
   GROUP BY n.node
 message: "{node:node} accepts connections but does not respond: {why}"
-impact: "clients hang on it until their own timeout; the others mark it fail after cluster-node-timeout, and a master is replaced if it has an eligible replica"
+impact: >-
+  clients hang on it until their own timeout; the others mark it fail after cluster-node-timeout, and a master is
+  replaced if it has an eligible replica
+words:
+  why:
+    frozen_or_paused: "it is frozen, or its clients are paused"
+    frozen: "it is frozen"
 explain: |
   The operating system accepts a connection on behalf of the process, so connecting works even when the process itself
-  is stalled. A server runs all commands in one thread: as long as that thread is stuck, nobody gets an answer,
-  neither clients nor the cluster bus.
-  The usual reasons: the process was stopped (SIGSTOP, a debugger, a frozen container or virtual machine), its memory was
-  swapped out, the disk hangs, or one command runs for minutes, such as KEYS or DEL of a huge key. A busy script is
-  different: after a while it makes the server answer BUSY.
-  By hand: redis-cli PING connects and hangs. On the host, ps shows the state: T is stopped, D waits for the disk, R runs.
+  is stalled. A server runs all commands in one thread: as long as that thread is stuck, nobody gets an answer, neither
+  clients nor the cluster bus. The usual reasons: the process was stopped (SIGSTOP, a debugger, a frozen container or
+  virtual machine), its memory was swapped out, the disk hangs, or one command runs for minutes, such as KEYS or DEL of
+  a huge key. A busy script is different: after a while it makes the server answer BUSY.
+  By hand: redis-cli PING connects and hangs. On the host, ps shows the state: T is stopped, D waits for the disk, R
+  runs.
 explains:
   - replication/replication-link-down
   - topology/orphaned-master
@@ -62,18 +67,18 @@ tests:
       member:
         - { node: "h:9004", role: replica, master: "h:9001", slot_count: 0, fail_votes: 5, observers: 5 }
         - { node: "h:9001", role: master, slot_count: 16384, fail_votes: 0, observers: 4 }
-    expect: [{ node: "h:9004", port: 9004, role: replica, master: "h:9001", fail_votes: 5, why: it is frozen }]
+    expect: [{ node: "h:9004", port: 9004, role: replica, master: "h:9001", fail_votes: 5, why: frozen }]
   - name: the others still hear from it
     given:
       node: [{ node: "h:9002", port: 9002, state: unresponsive }]
       member: [{ node: "h:9002", role: master, slot_count: 5461, fail_votes: 0, observers: 5 }]
-    expect: [{ node: "h:9002", why: "it is frozen, or its clients are paused" }]
+    expect: [{ node: "h:9002", why: frozen_or_paused }]
   - name: a ping waits for its pong
     given:
       node: [{ node: "h:9002", port: 9002, state: unresponsive }]
       member: [{ node: "h:9002", role: master, slot_count: 5461, fail_votes: 0, observers: 5 }]
-      bus_silence: [{ observer: "h:9001", node: "h:9002", ping_age_ms: 1500 }]
-    expect: [{ node: "h:9002", why: it is frozen }]
+      bus_silence: [{ node: "h:9002" }]
+    expect: [{ node: "h:9002", why: frozen }]
   - name: a seed that nobody else names
     given:
       node: [{ node: "h:9001", port: 9001, state: unresponsive }]

@@ -14,7 +14,9 @@ sql: |
     -- Older servers rewrite the file in place, so a scan may catch it halfway.
     AND (r.node IS NULL OR COALESCE(n.age_seconds, 2) >= 2)
 message: "{file}, the cluster state of {node:node}, is damaged: {problem}"
-impact: "the server refuses to start; emptying or deleting the file makes it unknown to the cluster, and its slots stay uncovered if it was a master without a replica"
+impact: >-
+  the server refuses to start; emptying or deleting the file makes it unknown to the cluster, and its slots stay
+  uncovered if it was a master without a replica
 explain: |
   nodes.conf is written by the server itself: its node id, all other nodes, who owns which slots, and in the last line,
   vars, the epochs. It is a node's only state across restarts. A full disk, a machine crash or an editor can
@@ -51,7 +53,8 @@ fix:
   - advice: |
       Back up the damaged file first:
         cp -p {file} {file}.damaged
-      If a replica has taken over this node's slots, let it come back as a new replica. Delete the file, start the server:
+      If a replica has taken over this node's slots, let it come back as a new replica. Delete the file, start the
+      server:
         redis-cli -u redis://{node} CLUSTER MEET PEER_HOST PEER_PORT
         redis-cli -u redis://{node} CLUSTER REPLICATE ID_OF_THE_NEW_MASTER
       and make every other node forget the old id, all of them within a minute:
@@ -65,19 +68,24 @@ tests:
   - name: cut off after 60 bytes
     given:
       nodes_conf:
-        - { node: "h:9001", origin: /c/redis.conf, file: /c/nodes.conf, real_path: /c/nodes.conf, state: corrupt, problem: "line 1: 3 fields where a node has at least 8", problems: 3 }
+        - { node: "h:9001", origin: /c/redis.conf, file: /c/nodes.conf, real_path: /c/nodes.conf, state: corrupt,
+            problem: "line 1: 3 fields where a node has at least 8", problems: 3 }
     expect: [{ node: "h:9001", file: /c/nodes.conf, problems: 3 }]
   - name: never started
     given:
-      nodes_conf: [{ node: "h:9001", origin: /c/redis.conf, file: /c/nodes.conf, real_path: /c/nodes.conf, state: missing }]
+      nodes_conf:
+        - { node: "h:9001", origin: /c/redis.conf, file: /c/nodes.conf, real_path: /c/nodes.conf, state: missing }
     expect: []
   - name: a new node
     given:
-      nodes_conf: [{ node: "h:9001", origin: /c/redis.conf, file: /c/nodes.conf, real_path: /c/nodes.conf, state: empty }]
+      nodes_conf:
+        - { node: "h:9001", origin: /c/redis.conf, file: /c/nodes.conf, real_path: /c/nodes.conf, state: empty }
     expect: []
   - name: in order
     given:
-      nodes_conf: [{ node: "h:9001", origin: /c/redis.conf, file: /c/nodes.conf, real_path: /c/nodes.conf, state: ok, problems: 0 }]
+      nodes_conf:
+        - { node: "h:9001", origin: /c/redis.conf, file: /c/nodes.conf, real_path: /c/nodes.conf, state: ok,
+            problems: 0 }
     expect: []
   - name: a running server is writing it
     given:

@@ -11,14 +11,16 @@ sql: |
   JOIN config_file AS f ON f.file = a.origin
   JOIN config_file AS g ON g.file = b.origin AND g.host = f.host
 message: "{origin} and {other_origin} resolve to the same nodes.conf, {real_path}"
-impact: "only one of the two can run; the other exits at startup or, if the lock does not work, they overwrite each other's identity"
+impact: >-
+  only one of the two can run; the other exits at startup or, if the lock does not work, they overwrite each other's
+  identity
 explain: |
   Each node keeps its id and its view of the cluster in a file of its own, cluster-config-file, in its working folder
-  (dir, else the folder in which it is started). The server locks it, so a second one says "the cluster configuration file
-  nodes.conf is already used by a different Redis Cluster node" and exits; as a daemon without a logfile it does so
-  silently. The lock fails on some network file systems.
-  It happens when all servers are started in one folder, when dir is the same everywhere, or through a symbolic link.
-  Their AOF and RDB files then collide as well, and these are not locked.
+  (dir, else the folder in which it is started). The server locks it, so a second one says "the cluster configuration
+  file nodes.conf is already used by a different Redis Cluster node" and exits; as a daemon without a logfile it does so
+  silently. The lock fails on some network file systems. It happens when all servers are started in one folder, when dir
+  is the same everywhere, or through a symbolic link. Their AOF and RDB files then collide as well, and these are not
+  locked.
 explains:
   - host/server-ends-at-start
   - topology/cloned-node
@@ -27,7 +29,9 @@ evidence:
   - { source: "{origin}", text: "{file}" }
   - { source: "{other_origin}", text: "{other_file}" }
 falsepositives:
-  - "The files belong to different machines: say so with cluster-announce-ip or an address in bind, and they are told apart."
+  - >-
+    The files belong to different machines: say so with cluster-announce-ip or an address in bind, and they are told
+    apart.
   - "The servers are started in other folders than those of their files, and dir is relative or missing."
 references:
   - "redis/redis#8273"
@@ -38,27 +42,29 @@ fix:
         dir /var/lib/redis/PORT
       or at least another name:
         cluster-config-file nodes-PORT.conf
-      Do this while the node is stopped. If it ran before, decide first whose file {real_path} is: the id in its "myself"
-      line is that of the node which wrote it last.
+      Do this while the node is stopped. If it ran before, decide first whose file {real_path} is: the id in its
+      "myself" line is that of the node which wrote it last.
 tests:
   - name: one data folder for two
     given:
       nodes_conf:
-        - { node: "h:9001", origin: /c/9001.conf, file: /data/nodes.conf, real_path: /data/nodes.conf, state: missing }
-        - { node: "h:9002", origin: /c/9002.conf, file: /link/nodes.conf, real_path: /data/nodes.conf, state: missing }
+        - { node: "h:9001", origin: /c/9001.conf, file: /data/nodes.conf, real_path: /data/nodes.conf }
+        - { node: "h:9002", origin: /c/9002.conf, file: /link/nodes.conf, real_path: /data/nodes.conf }
       config_file: [{ node: "h:9001", file: /c/9001.conf, host: h }, { node: "h:9002", file: /c/9002.conf, host: h }]
     expect: [{ node: "h:9001", other: "h:9002", real_path: /data/nodes.conf, other_file: /link/nodes.conf }]
   - name: folders of their own
     given:
       nodes_conf:
-        - { node: "h:9001", origin: /c/1/redis.conf, file: /c/1/nodes.conf, real_path: /c/1/nodes.conf, state: ok }
-        - { node: "h:9002", origin: /c/2/redis.conf, file: /c/2/nodes.conf, real_path: /c/2/nodes.conf, state: ok }
-      config_file: [{ node: "h:9001", file: /c/1/redis.conf, host: h }, { node: "h:9002", file: /c/2/redis.conf, host: h }]
+        - { node: "h:9001", origin: /c/1/redis.conf, file: /c/1/nodes.conf, real_path: /c/1/nodes.conf }
+        - { node: "h:9002", origin: /c/2/redis.conf, file: /c/2/nodes.conf, real_path: /c/2/nodes.conf }
+      config_file:
+        - { node: "h:9001", file: /c/1/redis.conf, host: h }
+        - { node: "h:9002", file: /c/2/redis.conf, host: h }
     expect: []
   - name: one path on two machines
     given:
       nodes_conf:
-        - { node: "g:7000", origin: /c/g.conf, file: /data/nodes.conf, real_path: /data/nodes.conf, state: missing }
-        - { node: "h:7000", origin: /c/h.conf, file: /data/nodes.conf, real_path: /data/nodes.conf, state: missing }
+        - { node: "g:7000", origin: /c/g.conf, file: /data/nodes.conf, real_path: /data/nodes.conf }
+        - { node: "h:7000", origin: /c/h.conf, file: /data/nodes.conf, real_path: /data/nodes.conf }
       config_file: [{ node: "g:7000", file: /c/g.conf, host: g }, { node: "h:7000", file: /c/h.conf, host: h }]
     expect: []

@@ -1,14 +1,7 @@
 tests:
-  - name: "needs n.node = f.node (one finding)"
+  - name: it exited days ago, while the others run
     given:
-      nodes_conf:
-        - { node: "h:9001", origin: "/c", file: "/d/nodes.conf", real_path: "/d/nodes.conf", state: "unreadable", problem: "/d/nodes.conf is not a regular file", writable: 0 }
-      node: [{ node: "h:9001", state: "answered" }, { node: "h:9002", state: "answered" }]
-    expect: [{ node: "h:9001" }]
-  - name: "needs e.kind = 'nodes-conf-unwritable'"
-    given:
-      nodes_conf:
-        - { node: "h:9001", origin: "/c", file: "/d/nodes.conf", real_path: "/d/nodes.conf", state: "ok", writable: 1 }
-      log_event:
-        - { node: "h:9001", file: "/l", kind: "other", count: 1, since_start: 1, age_seconds: 60, text: "Could not rename tmp cluster config file: Is a directory" }
-    expect: []
+      nodes_conf: [{ node: "h:1", file: a, writable: 1 }]
+      node: [{ node: "h:2", state: answered, uptime_seconds: 900 }]
+      log_event: [{ node: "h:1", kind: nodes-conf-unwritable, since_start: 1, age_seconds: 864000 }]
+    expect: [{ node: "h:1", why: failed }]

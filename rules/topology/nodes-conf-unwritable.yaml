@@ -6,8 +6,8 @@ subjects: [node]
 sql: |
   SELECT f.node AS node, f.file AS file, e.text AS text, e.file AS log,
     CASE WHEN f.writable = 0 AND f.state = 'unreadable' THEN f.problem
-      WHEN f.writable = 0 THEN 'the server''s user lacks write permission'
-      ELSE 'the last attempt failed' END AS why
+      WHEN f.writable = 0 THEN 'no_permission'
+      ELSE 'failed' END AS why
   FROM nodes_conf AS f
   LEFT JOIN node AS n ON n.node = f.node
   LEFT JOIN log_event AS e ON e.node = f.node AND e.kind = 'nodes-conf-unwritable' AND e.since_start = 1
@@ -16,10 +16,15 @@ sql: |
   WHERE f.writable = 0 OR e.kind IS NOT NULL
 message: "{node:node} can't write {file}: {why}"
 impact: "the server exits at the next change of a role, slot, address or epoch, even during a failover"
+words:
+  why:
+    no_permission: "the server's user lacks write permission"
+    failed: "the last attempt failed"
 explain: |
   A cluster node keeps its state in nodes.conf and treats a failure to write it as fatal: "Fatal: can't update cluster
-  config file." and exit. Since 7.0 it writes a new file beside the old one and renames it, so it needs write access
-  to the folder; before that, to the file itself. Valkey 9 can be told to continue (cluster-config-save-behavior best-effort).
+  config file." and exit. Since 7.0 it writes a new file beside the old one and renames it, so it needs write access to
+  the folder; before that, to the file itself. Valkey 9 can be told to continue (cluster-config-save-behavior
+  best-effort).
 explains:
   - topology/nodes-conf-stale
   - host/server-ends-at-start
@@ -39,26 +44,29 @@ fix:
 tests:
   - name: a folder lies in its place
     given:
-      nodes_conf: [{ node: "h:9001", origin: /c, file: /d/nodes.conf, real_path: /d/nodes.conf, state: unreadable, problem: "/d/nodes.conf is not a regular file", writable: 0 }]
+      nodes_conf:
+        - { node: "h:9001", file: /d/nodes.conf, state: unreadable, problem: "/d/nodes.conf is not a regular file",
+            writable: 0 }
       node: [{ node: "h:9001", state: answered }]
     expect: [{ node: "h:9001", file: /d/nodes.conf, why: "/d/nodes.conf is not a regular file" }]
   - name: it failed, by its log
     given:
-      nodes_conf: [{ node: "h:9001", origin: /c, file: /d/nodes.conf, real_path: /d/nodes.conf, state: ok, writable: 1 }]
+      nodes_conf: [{ node: "h:9001", file: /d/nodes.conf, state: ok, writable: 1 }]
       log_event:
-        - { node: "h:9001", file: /l, kind: nodes-conf-unwritable, count: 1, since_start: 1, age_seconds: 60, text: "Could not rename tmp cluster config file: Is a directory" }
+        - { node: "h:9001", file: /l, kind: nodes-conf-unwritable, since_start: 1, age_seconds: 60,
+            text: "Could not rename tmp cluster config file: Is a directory" }
     expect: [{ node: "h:9001", log: /l }]
   - name: it may write, and an old failure before the last start is past
     given:
       nodes_conf:
-        - { node: "h:9001", origin: /c, file: /d/nodes.conf, real_path: /d/nodes.conf, state: ok, writable: 1 }
-        - { node: "h:9002", origin: /e, file: /e/nodes.conf, real_path: /e/nodes.conf, state: ok, writable: 1 }
+        - { node: "h:9001", file: /d/nodes.conf, state: ok, writable: 1 }
+        - { node: "h:9002", file: /e/nodes.conf, state: ok, writable: 1 }
       node: [{ node: "h:9002", state: answered }]
       log_event:
-        - { node: "h:9001", file: /l, kind: nodes-conf-unwritable, count: 1, since_start: 0, text: x }
-        - { node: "h:9002", file: /m, kind: nodes-conf-unwritable, count: 1, since_start: 1, age_seconds: 864000, text: x }
+        - { node: "h:9001", file: /l, kind: nodes-conf-unwritable, since_start: 0, text: x }
+        - { node: "h:9002", file: /m, kind: nodes-conf-unwritable, since_start: 1, age_seconds: 864000, text: x }
     expect: []
   - name: a node that does not run here
     given:
-      nodes_conf: [{ node: "h:9001", origin: /c, file: /d/nodes.conf, real_path: /d/nodes.conf, state: ok }]
+      nodes_conf: [{ node: "h:9001", file: /d/nodes.conf, state: ok }]
     expect: []

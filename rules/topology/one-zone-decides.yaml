@@ -8,7 +8,8 @@ subjects: []
 sql: |
   WITH master AS (
     SELECT p.zone AS zone, NOT EXISTS (
-        SELECT 1 FROM member AS r JOIN placement AS q ON q.node = r.node WHERE r.master = p.node AND q.zone IS NOT p.zone
+        SELECT 1 FROM member AS r JOIN placement AS q ON q.node = r.node
+        WHERE r.master = p.node AND q.zone IS NOT p.zone
       ) AND s.replicas > 0 AS confined
     FROM placement AS p JOIN shard AS s ON s.master = p.node
     WHERE p.owner = 1 AND (SELECT COUNT(DISTINCT o.zone) FROM placement AS o) > 1
@@ -19,8 +20,9 @@ sql: |
 message: "zone {zone} has {here} of {masters} masters; shards with no node elsewhere: {shards:number}"
 impact: "nothing fails yet; if the zone goes down, replicas in the other zones cannot take over all its slots"
 explain: |
-  A failover needs a replica outside the lost zone, and the votes of more than half of the masters. Masters gather in one zone
-  by themselves, since they do not move back after maintenance. The zones are those of the setting availability-zone.
+  A failover needs a replica outside the lost zone, and the votes of more than half of the masters. Masters gather in
+  one zone by themselves, since they do not move back after maintenance. The zones are those of the setting
+  availability-zone.
 explains: []
 evidence:
   - { source: "INFO server", text: "availability_zone:{zone} on {here} of {masters} masters" }
@@ -30,7 +32,8 @@ references:
   - "https://valkey.io/topics/cluster-spec/"
 fix:
   - advice: |
-      Give each shard a replica outside {zone}. Then promote such replicas until fewer than half of the masters are left there:
+      Give each shard a replica outside {zone}. Then promote such replicas until fewer than half of the masters are left
+      there:
         redis-cli -u redis://REPLICA CLUSTER FAILOVER
 tests:
   - name: two of three masters in one zone, and a whole shard in another

@@ -14,12 +14,11 @@ sql: |
 message: "{master:node} has no live replica for its {slot_count:plural(slot)}"
 impact: "if it fails, these slots are down until it returns, and there is only one copy of its data"
 explain: |
-  A failed master is replaced by one of its own replicas, never by those of another shard. A shard without a live replica
-  has no replacement, however many replicas the other shards have.
-  With cluster-allow-replica-migration yes, the default, the cluster lends a spare: if another shard has at least two good
-  replicas, one of them moves over. This helps only a master that had replicas and lost them. One that never had any is
-  left alone.
-  cluster_state stays ok and redis-cli --cluster check exits with code 0, so nothing else warns.
+  A failed master is replaced by one of its own replicas, never by those of another shard. A shard without a live
+  replica has no replacement, however many replicas the other shards have. With cluster-allow-replica-migration yes, the
+  default, the cluster lends a spare: if another shard has at least two good replicas, one of them moves over. This
+  helps only a master that had replicas and lost them. One that never had any is left alone. cluster_state stays ok and
+  redis-cli --cluster check exits with code 0, so nothing else warns.
   By hand: no line of CLUSTER NODES with the flag slave and without fail names the id of this master.
 explains:
   - config/replica-migration-ineffective
@@ -58,7 +57,7 @@ tests:
         - { master: "h:9001", slot_count: 5461, replicas: 1, live_replicas: 0, master_alive: 1 }
         - { master: "h:9002", slot_count: 5461, replicas: 1, live_replicas: 0, master_alive: 1 }
     expect: [{ master: "h:9001" }, { master: "h:9002" }]
-  - name: no replicas anywhere, by plan
+  - name: no replicas anywhere, by design
     given:
       shard:
         - { master: "h:9001", slot_count: 5461, replicas: 0, live_replicas: 0, master_alive: 1 }

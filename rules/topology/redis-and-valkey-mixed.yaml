@@ -5,23 +5,26 @@ for: cluster
 key: [node]
 subjects: [node]
 sql: |
-  -- Both forms of the same evidence: the node was reached in another way, or not at all.
+  -- Both forms of the same evidence: the node was reached at another address, or not at all.
   WITH misread AS (
     SELECT p.node AS node FROM probe AS p WHERE p.target GLOB 'not-an-address.invalid:*'
     UNION
     SELECT n.node FROM node AS n WHERE n.host = 'not-an-address.invalid'
   )
   SELECT m.node AS node, MIN(v.node) AS valkey_node, v.version AS valkey_version,
-    IIF(m.node GLOB 'not-an-address.invalid:*', 'a Redis node', m.node) AS who
+    IIF(m.node GLOB 'not-an-address.invalid:*', 'unknown', m.node) AS who
   FROM misread AS m
   JOIN node AS v ON v.flavour = 'valkey'
   GROUP BY m.node
 message: "Valkey nodes misread the address of {who}: Redis 8 and Valkey can't share a cluster"
 impact: "the cluster state is ok, but clients that a Valkey node redirects to this node can't connect"
+words:
+  who:
+    unknown: "a Redis node"
 explain: |
-  Redis and Valkey have extended the cluster bus separately since 7.2, and give different meanings to the same extension type. A Valkey
-  node takes other data of a Redis 8 node for the address that clients should use, and puts it into MOVED and CLUSTER SLOTS. No DNS entry
-  or setting corrects that. rcdoctor shows not-an-address.invalid instead of that data.
+  Redis and Valkey have extended the cluster bus separately since 7.2, and give different meanings to the same extension
+  type. A Valkey node takes other data of a Redis 8 node for the address that clients should use, and puts it into MOVED
+  and CLUSTER SLOTS. No DNS entry or setting corrects that. rcdoctor shows not-an-address.invalid instead of that data.
   By hand: CLUSTER NODES on a Valkey node lists the Redis nodes with 40 hex digits as their host.
 explains:
   - operations/mixed-versions
@@ -37,27 +40,27 @@ references:
   - "src/cluster_legacy.h"
 fix:
   - advice: |
-      Run one of the two on all nodes. Neither loads the other's snapshots, so a replica can't bridge them: copy the keys to a
-      separate cluster with a client, and switch the applications to it. If the nodes of one kind hold no slots, stop them and
-      remove them with CLUSTER FORGET on all other nodes.
+      Run one of the two on all nodes. Neither loads the other's snapshots, so a replica can't bridge them: copy the
+      keys to a separate cluster with a client, and switch the applications to it. If the nodes of one kind hold no
+      slots, stop them and remove them with CLUSTER FORGET on all other nodes.
 tests:
   - name: the Redis node was reached
     given:
       node:
         - { node: "h:1", host: h, flavour: redis, version: 8.8.0 }
         - { node: "h:2", host: h, flavour: valkey, version: 9.1.0 }
-      probe: [{ kind: announced-address, node: "h:1", target: "not-an-address.invalid:1", result: contradicted }]
+      probe: [{ node: "h:1", target: "not-an-address.invalid:1" }]
     expect: [{ node: "h:1", who: "h:1", valkey_node: "h:2" }]
   - name: only Valkey nodes were reached
     given:
       node:
-        - { node: "not-an-address.invalid:1", host: not-an-address.invalid, state: unresolvable }
+        - { node: "not-an-address.invalid:1", host: not-an-address.invalid }
         - { node: "h:2", host: h, flavour: valkey, version: 9.1.0 }
-    expect: [{ who: a Redis node, valkey_node: "h:2" }]
+    expect: [{ who: unknown, valkey_node: "h:2" }]
   - name: Redis 7.2 beside Valkey
     given:
       node:
         - { node: "h:1", host: h, flavour: redis, version: 7.2.11 }
         - { node: "h:2", host: h, flavour: valkey, version: 9.1.0 }
-      probe: [{ kind: announced-address, node: "h:1", target: "a.example:1", result: same_node }]
+      probe: [{ node: "h:1", target: "a.example:1" }]
     expect: []

@@ -1,13 +1,9 @@
 tests:
-  - name: its master was replaced while it was away, but member.role is master
+  - name: two replicas follow a replica, and one of them is down
     given:
       member:
-        - { id: aa, node: "h:9001", role: master, slot_count: 0, answered: 0, fail_votes: 5, observers: 5 }
-        - { id: dd, node: "h:9004", role: master, master_id: aa, answered: 1 }
-    expect: []
-  - name: its master was replaced while it was away, but member.answered is 0
-    given:
-      member:
-        - { id: aa, node: "h:9001", role: master, slot_count: 0, answered: 0, fail_votes: 5, observers: 5 }
-        - { id: dd, node: "h:9004", role: replica, master_id: aa, answered: 0 }
-    expect: []
+        - { node: "h:1", id: aa, role: replica }
+        - { node: "h:4", master_id: aa, answered: 1 }
+        - { node: "h:5", master_id: aa, answered: 0 }
+      shard: [{ master: "h:2", live_replicas: 1 }, { master: "h:3", live_replicas: 0 }]
+    expect: [{ node: "h:4", lacking: "h:3" }]

@@ -6,12 +6,13 @@ key: [node]
 subjects: { node: from, master: to, lacking: shard }
 confirm: 2s
 sql: |
-  SELECT r.node AS node, r.id AS id, m.node AS master, m.role AS master_role, m.answered AS master_answered, m.master AS upstream,
-    -- Where a replica went astray, a master lacks one.
+  SELECT r.node AS node, r.id AS id, m.node AS master, m.role AS master_role, m.answered AS master_answered,
+    m.master AS upstream,
+    -- The master that it should follow lacks a replica.
     (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) AS lacking
   FROM member AS r
   JOIN member AS m ON m.id = r.master_id
-  WHERE r.role = 'replica' AND r.answered = 1
+  WHERE r.answered = 1
     AND (
       m.role = 'replica'
       OR (m.slot_count = 0 AND m.answered = 0 AND (m.fail_votes * 2 > m.observers))
@@ -19,15 +20,16 @@ sql: |
 message: "{node:node} follows {master:node}, which is a {master_role} and owns no slots"
 impact: "its copy is second-hand or out of date, and it can't be elected for the shard that it should protect"
 explain: |
-  A replica should follow the master that owns its shard's slots. After a failover the other replicas of the shard switch to
-  the new master by themselves. One that was down at the time, or cut off, may be left behind: it follows a master that is gone, or
-  one that has become a replica itself.
+  A replica should follow the master that owns its shard's slots. After a failover the other replicas of the shard
+  switch to the new master by themselves. One that was down at the time, or cut off, may be left behind: it follows a
+  master that is gone, or one that has become a replica itself.
   By hand: the fourth field of its line in CLUSTER NODES is the id of a node that is marked fail or slave.
 explains:
   - topology/orphaned-master
   - replication/replication-link-down
 evidence:
-  - { source: "CLUSTER NODES", text: "{node} follows {master}, {master_role}; answers: {master_answered}; its own master: {upstream}" }
+  - { source: "CLUSTER NODES",
+      text: "{node} follows {master}, {master_role}; answers: {master_answered}; its own master: {upstream}" }
 falsepositives:
   - "A failover happened a moment ago."
   - "The master is dead and still owns its slots: that is node-down, and a failover is due."
@@ -46,7 +48,8 @@ tests:
   - name: a chain
     given:
       member:
-        - { id: aa, node: "h:9001", role: replica, master: "h:9007", master_id: gg, slot_count: 0, answered: 1, fail_votes: 0, observers: 5 }
+        - { id: aa, node: "h:9001", role: replica, master: "h:9007", master_id: gg, slot_count: 0, answered: 1,
+            fail_votes: 0, observers: 5 }
         - { id: dd, node: "h:9004", role: replica, master_id: aa, answered: 1 }
     expect: [{ node: "h:9004", master: "h:9001", upstream: "h:9007" }]
   - name: its master was replaced while it was away

@@ -1,31 +1,46 @@
 title: A replica is down
 severity: error
 applies: ">=3.0"
-for: cluster
 key: [node]
 subjects: { node: node, master: about }
 confirm: 2s
 sql: |
   SELECT m.node AS node, m.id AS id, m.master AS master, n.state AS state, n.detail AS detail,
-    CASE n.state WHEN 'not_redis' THEN '; another program answers at its port' ELSE '' END AS thief, m.fail_votes AS fail_votes, m.observers AS observers,
-    (SELECT MIN(a.node) FROM node AS a WHERE a.state = 'answered') AS living
+    IIF(n.state = 'not_redis', 'other_program', 'none') AS hint, m.fail_votes AS fail_votes, m.observers AS observers,
+    (SELECT MIN(a.node) FROM node AS a WHERE a.state = 'answered') AS living,
+    MIN(w.name) AS name, MIN(w.node) AS sentinel, IIF(c.clustered, NULL, 'replication') AS "case"
   FROM member AS m
   JOIN node AS n ON n.node = m.node
-  WHERE m.role = 'replica'
-    -- A node that lives elsewhere announces a wrong address, and a machine that says nothing may be cut off: other findings.
-    AND n.state IN ('refused', 'not_redis') AND m.elsewhere IS NOT 1
-message: "{node:node} is down, a replica{thief}"
-impact: "its shard has one fewer copy; if that was the last replica, the next failure of the master takes its slots down"
+  JOIN (SELECT COALESCE(MAX(o.cluster_enabled), 1) AS clustered FROM node AS o) AS c
+  LEFT JOIN sentinel_replica AS s ON s.replica = m.node
+  -- Without the master a reset would forget all replicas.
+  LEFT JOIN sentinel_master AS w ON w.node = s.node AND w.name = s.name AND w.down = 0
+  -- One that the others still hear announces a wrong address, or is unreachable only from here.
+  WHERE m.role = 'replica' AND m.elsewhere IS NOT 1
+    -- In a cluster, a silent replica is machine-unreachable.
+    AND (n.state = 'refused' OR IIF(c.clustered, n.state = 'not_redis',
+      n.state IN ('timed_out', 'unreachable', 'unresolvable') AND m.fail_votes * 2 > m.observers))
+  GROUP BY m.node, m.id
+message: "{node:node} is down, a replica{hint}"
+impact: >-
+  its shard has one fewer copy; if that was the last replica, the next failure of the master takes its slots down
+words:
+  hint:
+    other_program: "; another program answers at its port"
+    none: ""
 explain: |
-  The cluster carries on as if nothing had happened when a replica dies: slots belong to masters, so cluster_state stays ok.
-  redis-cli --cluster check exits with code 0 as well. That makes a dead replica easy to miss, until the day when its
-  master fails and nobody is there to take over.
-  "Connection refused" is proof that no process listens at the port. Silence is not: then the machine may be cut off.
+  The cluster carries on as if nothing had happened when a replica dies: slots belong to masters, so cluster_state stays
+  ok. redis-cli --cluster check exits with code 0 as well. That makes a dead replica easy to miss, until the day when
+  its master fails and nobody is there to take over. "Connection refused" is proof that no process listens at the port.
+  Silence is not: then the machine may be cut off. Without a cluster, a master forgets a replica as soon as its
+  connection ends. Only Sentinels still list it (s_down in SENTINEL REPLICAS NAME), and they never forget it by
+  themselves.
   By hand: CLUSTER NODES on any live node shows "slave,fail" and "disconnected" for it.
 explains:
   - topology/orphaned-master
   - topology/no-replica-can-take-over
   - replication/min-replicas-blocks-writes
+replaces: [replication/replica-down]
 evidence:
   - { source: "connect to {node:node}", text: "{state}" }
   - { source: "connect to {node:node}", text: "{detail}" }
@@ -37,6 +52,7 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
   - "src/cluster.c (cluster_legacy.c from 7.2 on)"
+  - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
       Start it on its host, with the folder that holds its nodes.conf:
@@ -45,6 +61,19 @@ fix:
       If the host is gone for good, add a new replica and make all nodes forget the old id:
         redis-cli --cluster add-node NEWHOST:PORT {living} --cluster-slave
         redis-cli --cluster call {living} CLUSTER FORGET {id}
+cases:
+  replication:
+    message: "the replica {node:node} is down; the current master is {master:node}"
+    impact: "there is one copy fewer; if that was the last replica, nothing can take over from the master"
+    explains: [topology/machine-unreachable]
+    evidence:
+      - { source: "connect to {node:node}", text: "{state}" }
+      - { source: "those who follow or watch it", text: "{fail_votes} of {observers} can't reach it" }
+    fix:
+      - advice: |
+          Start it on its machine; the end of its log says why it stopped. It syncs by itself.
+          If it is gone for good, make the Sentinels forget it, one at a time, 30 seconds apart:
+            redis-cli -u redis://{sentinel} SENTINEL RESET {name}
 tests:
   - name: the process was killed
     given:
@@ -66,10 +95,10 @@ tests:
     expect: []
   - name: nothing listens at the address that it announces, but the others hear from it
     given:
-      member: [{ node: "h:9004", role: replica, slot_count: 1, fail_votes: 0, observers: 5, elsewhere: 1 }]
+      member: [{ node: "h:9004", role: replica, fail_votes: 0, observers: 5, elsewhere: 1 }]
       node: [{ node: "h:9004", state: refused }]
     expect: []
-  - name: out of reach for rcdoctor alone
+  - name: unreachable only for rcdoctor
     given:
       member: [{ node: "h:9004", role: replica, fail_votes: 2, observers: 4 }]
       node: [{ node: "h:9004", state: timed_out }]
@@ -84,3 +113,37 @@ tests:
       member: [{ node: "h:9001", role: master, fail_votes: 5, observers: 5 }]
       node: [{ node: "h:9001", state: refused }]
     expect: []
+  - name: without a cluster, a Sentinel remembers it
+    given:
+      node: [{ node: "h:2", state: refused, cluster_enabled: 0 }]
+      member: [{ id: "h:2", node: "h:2", role: replica, master: "h:1", observers: 3, fail_votes: 3 }]
+      sentinel_master: [{ node: "h:26379", name: main, master: "h:1", down: 0 }]
+      sentinel_replica: [{ node: "h:26379", name: main, replica: "h:2" }]
+    expect:
+      - { case: replication, node: "h:2", master: "h:1", state: refused, fail_votes: 3, observers: 3, name: main,
+          sentinel: "h:26379" }
+  - name: without a cluster, silent for most
+    given:
+      node: [{ node: "h:2", state: timed_out, cluster_enabled: 0 }]
+      member: [{ id: "h:2", node: "h:2", role: replica, master: "h:1", observers: 3, fail_votes: 2 }]
+    expect: [{ case: replication, node: "h:2", state: timed_out }]
+  - name: without a cluster, its master hears from it
+    given:
+      node: [{ node: "h:2", state: refused, cluster_enabled: 0 }, { node: "h:3", state: timed_out }]
+      member:
+        - { id: "h:2", node: "h:2", role: replica, master: "h:1", observers: 1, fail_votes: 0, elsewhere: 1 }
+        - { id: "h:3", node: "h:3", role: replica, master: "h:1", observers: 2, fail_votes: 1 }
+    expect: []
+  - name: without a cluster, the master is down, and it runs
+    given:
+      node: [{ node: "h:1", state: refused, cluster_enabled: 0 }, { node: "h:2", state: answered }]
+      member:
+        - { id: "h:1", node: "h:1", role: master, observers: 1, fail_votes: 1 }
+        - { id: bb, node: "h:2", role: replica, master: "h:1", observers: 1, fail_votes: 0 }
+    expect: []
+  - name: without a cluster, the Sentinels know another one by another name
+    given:
+      node: [{ node: "h:2", state: refused, cluster_enabled: 0 }]
+      member: [{ id: "h:2", node: "h:2", role: replica, master: "h:1", observers: 1, fail_votes: 1 }]
+      sentinel_replica: [{ node: "h:26379", name: cache, replica: "a:2" }]
+    expect: [{ case: replication, node: "h:2", name: null }]

@@ -9,12 +9,11 @@ sql: |
   FROM replication AS r
   JOIN node AS n ON n.node = r.node AND n.host = r.master_host AND n.port = r.master_port
   LEFT JOIN member AS m ON m.node = n.node
-  WHERE r.role = 'slave'
 message: "{node:node} uses {master_host}:{master_port} as its master, which is itself"
 impact: "it can never sync, and its shard has one fewer copy"
 explain: |
-  The cluster tells a replica which id to follow, and the address of that id comes from gossip. If the master announces an
-  address that belongs to the replica, or has moved to it, the replica connects to itself and is refused.
+  The cluster tells a replica which id to follow, and the address of that id comes from gossip. If the master announces
+  an address that belongs to the replica, or has moved to it, the replica connects to itself and is refused.
   By hand: INFO replication shows its own address as master_host and master_port.
 explains:
   - replication/replication-link-down
@@ -34,11 +33,11 @@ fix:
 tests:
   - name: it follows its own address
     given:
-      replication: [{ node: "h:9004", role: slave, master_host: h, master_port: 9004 }]
+      replication: [{ node: "h:9004", master_host: h, master_port: 9004 }]
       node: [{ node: "h:9004", host: h, port: 9004 }]
     expect: [{ node: "h:9004", master_port: 9004 }]
   - name: it follows its master
     given:
-      replication: [{ node: "h:9004", role: slave, master_host: h, master_port: 9001 }]
+      replication: [{ node: "h:9004", master_host: h, master_port: 9001 }]
       node: [{ node: "h:9004", host: h, port: 9004 }]
     expect: []

@@ -5,12 +5,13 @@ key: [node]
 subjects: [node]
 confirm: 2s
 sql: |
-  SELECT m.node AS node, b.master_id AS master_id, (SELECT s.master FROM shard AS s ORDER BY s.live_replicas, s.master LIMIT 1) AS neediest,
+  SELECT m.node AS node, b.master_id AS master_id,
+    (SELECT s.master FROM shard AS s ORDER BY s.live_replicas, s.master LIMIT 1) AS neediest,
     (SELECT s.master_id FROM shard AS s ORDER BY s.live_replicas, s.master LIMIT 1) AS neediest_id
   FROM member AS m
-  -- Its own word: the others may still take it for a replica of the master that it had.
-  JOIN belief AS b ON b.subject_id = m.id AND b.own = 1 AND b.role = 'replica' AND b.master_id IS NOT NULL
-  WHERE m.answered = 1 AND m.observers > 0
+  -- Its own view: the others may still take it for a replica of the master that it had.
+  JOIN belief AS b ON b.subject_id = m.id AND b.own = 1 AND b.master_id IS NOT NULL
+  WHERE m.observers > 0
     -- The replica itself lists the id that it follows; nobody else does.
     AND b.master_id NOT IN (SELECT o.id FROM member AS o WHERE o.answered = 1 OR o.observers > 1)
     -- While nobody else has taken the slots, this replica may have the only copy of their keys.
@@ -18,9 +19,9 @@ sql: |
 message: "{node:node} is a replica of {master_id}, an id that no node knows"
 impact: "it replicates nothing and can't take over from any master"
 explain: |
-  A replica knows its master by id. Here nobody, neither the replica nor any other node that answered, has an entry for that
-  id: it was forgotten everywhere while the replica was away, or nodes.conf was edited or restored from another time.
-  A master that is merely down or out of reach is still listed, so this is not about passwords or firewalls.
+  A replica knows its master by id. Here nobody, neither the replica nor any other node that answered, has an entry for
+  that id: it was forgotten everywhere while the replica was away, or nodes.conf was edited or restored from another
+  time. A master that is merely down or out of reach is still listed, so this is not about passwords or firewalls.
   By hand: the fourth field of its line in CLUSTER NODES names an id that has no line of its own.
 explains:
   - replication/replication-link-down
@@ -44,28 +45,28 @@ tests:
   - name: nodes.conf was edited
     given:
       member:
-        - { id: aa, node: "h:9001", role: master, observers: 1, answered: 1 }
-        - { id: dd, node: "h:9004", role: replica, master_id: zz, observers: 1, answered: 1 }
+        - { id: aa, node: "h:9001", observers: 1, answered: 1 }
+        - { id: dd, node: "h:9004", master_id: zz, observers: 1, answered: 1 }
       shard: [{ master: "h:9001", master_id: aa, live_replicas: 0 }]
-      belief: [{ subject_id: dd, subject: "h:9004", role: replica, master_id: zz, own: 1 }]
+      belief: [{ subject_id: dd, master_id: zz, own: 1 }]
     expect: [{ node: "h:9004", master_id: zz, neediest: "h:9001", neediest_id: aa }]
   - name: the replica alone lists it
     given:
       member:
-        - { id: aa, node: "h:9001", role: master, observers: 5, answered: 1 }
-        - { id: dd, node: "h:9004", role: replica, master_id: zz, observers: 5, answered: 1 }
-        - { id: zz, role: master, observers: 1, answered: 0 }
-      belief: [{ subject_id: dd, subject: "h:9004", role: replica, master_id: zz, own: 1 }]
+        - { id: aa, node: "h:9001", observers: 5, answered: 1 }
+        - { id: dd, node: "h:9004", master_id: zz, observers: 5, answered: 1 }
+        - { id: zz, observers: 1, answered: 0 }
+      belief: [{ subject_id: dd, master_id: zz, own: 1 }]
     expect: [{ node: "h:9004", master_id: zz }]
   - name: the master is down, but listed
     given:
       member:
-        - { id: aa, node: "h:9001", role: master, observers: 5, answered: 0 }
-        - { id: dd, node: "h:9004", role: replica, master_id: aa, observers: 5, answered: 1 }
-      belief: [{ subject_id: dd, subject: "h:9004", role: replica, master_id: aa, own: 1 }]
+        - { id: aa, node: "h:9001", observers: 5, answered: 0 }
+        - { id: dd, node: "h:9004", master_id: aa, observers: 5, answered: 1 }
+      belief: [{ subject_id: dd, master_id: aa, own: 1 }]
     expect: []
   - name: a lone node that nobody else knows
     given:
-      member: [{ id: dd, node: "h:9004", role: replica, master_id: zz, observers: 0, answered: 1 }]
-      belief: [{ subject_id: dd, subject: "h:9004", role: replica, master_id: zz, own: 1 }]
+      member: [{ id: dd, node: "h:9004", master_id: zz, observers: 0, answered: 1 }]
+      belief: [{ subject_id: dd, master_id: zz, own: 1 }]
     expect: []

@@ -4,15 +4,17 @@ applies: ">=3.0"
 key: [replica]
 subjects: { replica: from, master: to }
 sql: |
-  SELECT t.replica AS replica, t.master AS master, t.data_age_seconds AS age_seconds, t.allowed_age_seconds AS allowed_seconds
+  SELECT t.replica AS replica, t.master AS master, t.data_age_seconds AS age_seconds,
+    t.allowed_age_seconds AS allowed_seconds
   FROM takeover AS t
   WHERE t.obstacle = 'too-old'
 message: "{replica:node} has heard nothing from {master:node} for {age_seconds:duration} and may not take over"
 impact: "if {master:node} fails now, this replica does not start an election, and its data is that old"
 explain: |
-  A replica that has been cut off from its master for a long time would bring back stale data. So it starts an election only if the
-  link broke no longer ago than cluster-node-timeout x (cluster-replica-validity-factor + 1) + repl-ping-replica-period. A factor of 0 disables the limit.
-  What is really wrong is the link: if rcdoctor found out why it is down, this is listed below it.
+  A replica that has been cut off from its master for a long time would bring back stale data. So it starts an election
+  only if the link broke no longer ago than cluster-node-timeout x (cluster-replica-validity-factor + 1) +
+  repl-ping-replica-period. A factor of 0 disables the limit. What is really wrong is the link: if rcdoctor found out
+  why it is down, this is listed below it.
   By hand: INFO replication on the replica shows master_link_down_since_seconds.
 explains:
   - topology/no-replica-can-take-over
@@ -28,19 +30,20 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Repair the replication link. If {master} has failed meanwhile and no better copy exists, compare the offsets of the replicas
-      (slave_repl_offset in INFO replication), and promote the newest; what was written later is lost:
+      Repair the replication link. If {master} has failed meanwhile and no better copy exists, compare the offsets of
+      the replicas (slave_repl_offset in INFO replication), and promote the newest; what was written later is lost:
         redis-cli -u redis://{replica} CLUSTER FAILOVER TAKEOVER
 tests:
   - name: cut off for ten minutes
     given:
-      takeover: [{ replica: "h:9004", master: "h:9001", eligible: 0, obstacle: too-old, data_age_seconds: 600, allowed_age_seconds: 175 }]
+      takeover:
+        - { replica: "h:9004", master: "h:9001", obstacle: too-old, data_age_seconds: 600, allowed_age_seconds: 175 }
     expect: [{ replica: "h:9004", age_seconds: 600, allowed_seconds: 175 }]
   - name: cut off for a moment
     given:
-      takeover: [{ replica: "h:9004", master: "h:9001", eligible: 1, data_age_seconds: 20, allowed_age_seconds: 175 }]
+      takeover: [{ replica: "h:9004", master: "h:9001", data_age_seconds: 20, allowed_age_seconds: 175 }]
     expect: []
   - name: another obstacle
     given:
-      takeover: [{ replica: "h:9004", master: "h:9001", eligible: 0, obstacle: no-data }]
+      takeover: [{ replica: "h:9004", master: "h:9001", obstacle: no-data }]
     expect: []

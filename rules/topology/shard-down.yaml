@@ -9,23 +9,32 @@ sql: |
   SELECT s.master AS master, s.master_id AS master_id, s.slots AS slots, s.slot_count AS slot_count,
     s.replicas AS replicas,
     CASE WHEN (
-      SELECT COUNT(*) > 1 AND COUNT(DISTINCT p.machine) = 1 AND (SELECT COUNT(DISTINCT o.machine) FROM placement AS o) > 1
+      SELECT COUNT(*) > 1 AND COUNT(DISTINCT p.machine) = 1
+        AND (SELECT COUNT(DISTINCT o.machine) FROM placement AS o) > 1
       FROM member AS m JOIN placement AS p ON p.node = m.node
       WHERE m.id = s.master_id OR m.master_id = s.master_id
-    ) THEN ', since its master and its replicas were on one machine'
-    WHEN s.replicas = 0 AND EXISTS (SELECT 1 FROM member AS e WHERE e.role = 'master' AND e.slot_count = 0 AND e.answered = 1)
-      THEN ', and had no replica, while another node idles as an empty master' ELSE '' END AS together
+    ) THEN 'one_machine'
+    WHEN s.replicas = 0 AND EXISTS (SELECT 1 FROM member AS e
+      WHERE e.role = 'master' AND e.slot_count = 0 AND e.answered = 1)
+      THEN 'idle_master' ELSE 'none' END AS together
   FROM shard AS s
   WHERE s.slot_count > 0 AND s.master_alive = 0 AND s.live_replicas = 0
 message: "shard of {master:node} is down{together}: nobody serves its {slot_count:plural(slot)} ({slots:slots})"
-impact: "the keys of these slots are unreachable; unless cluster-require-full-coverage is no, the whole cluster answers CLUSTERDOWN"
+impact: >-
+  the keys of these slots are unreachable; unless cluster-require-full-coverage is no, the whole cluster answers
+  CLUSTERDOWN
+words:
+  together:
+    one_machine: ", since its master and its replicas were on one machine"
+    idle_master: ", and had no replica, while another node idles as an empty master"
+    none: ""
 explain: |
-  The slots of a shard are served by its master. When it fails, one of its replicas may be elected in its place. Here the
-  master and every replica it had are gone, so nobody is left to take over, and nobody else has the data.
-  The cluster keeps the slots assigned to the dead master, and that is right: its data may still be on its disk. When
-  one of these nodes starts again with its data and its nodes.conf, the shard comes back by itself.
-  Tools that see the slots as "not covered" offer to hand them to other masters. Those masters are empty for these slots,
-  so the keys are lost to clients, and a master that returns later has to drop its copy.
+  The slots of a shard are served by its master. When it fails, one of its replicas may be elected in its place. Here
+  the master and every replica it had are gone, so nobody is left to take over, and nobody else has the data. The
+  cluster keeps the slots assigned to the dead master, and that is right: its data may still be on its disk. When one of
+  these nodes starts again with its data and its nodes.conf, the shard comes back by itself. Tools that see the slots as
+  "not covered" offer to hand them to other masters. Those masters are empty for these slots, so the keys are lost to
+  clients, and a master that returns later has to drop its copy.
   By hand: CLUSTER NODES on any live node marks the master "fail", and CLUSTER INFO shows cluster_slots_fail above 0.
 explains:
   - topology/node-unresponsive
@@ -41,7 +50,8 @@ explains:
   - topology/failover-blocked-few-voters
   - clients/clusterdown-errors
 evidence:
-  - { source: "the nodes that answered", text: "{master} owns {slots} and is gone; of {replicas:plural(replica)} none is alive" }
+  - { source: "the nodes that answered",
+      text: "{master} owns {slots} and is gone; of {replicas:plural(replica)} none is alive" }
 falsepositives:
   - "A replica is alive: it is about to be elected, which takes a little longer than cluster-node-timeout."
   - "The node answers that it is busy, loading, full or requires another password: then it is alive."
@@ -66,15 +76,19 @@ tests:
   - name: master and replica were killed
     given:
       shard:
-        - { master: "h:9001", master_id: aa, slots: "0-5460", slot_count: 5461, replicas: 1, live_replicas: 0, master_alive: 0 }
-        - { master: "h:9002", master_id: bb, slots: "5461-16383", slot_count: 10923, replicas: 1, live_replicas: 1, master_alive: 1 }
+        - { master: "h:9001", master_id: aa, slots: "0-5460", slot_count: 5461, replicas: 1, live_replicas: 0,
+            master_alive: 0 }
+        - { master: "h:9002", master_id: bb, slots: "5461-16383", slot_count: 10923, replicas: 1, live_replicas: 1,
+            master_alive: 1 }
     expect: [{ master: "h:9001", slots: "0-5460", slot_count: 5461, replicas: 1 }]
   - name: both were on the machine that is gone
     given:
-      shard: [{ master: "a:1", master_id: aa, slots: "0-5460", slot_count: 5461, replicas: 1, live_replicas: 0, master_alive: 0 }]
+      shard:
+        - { master: "a:1", master_id: aa, slots: "0-5460", slot_count: 5461, replicas: 1, live_replicas: 0,
+            master_alive: 0 }
       member: [{ id: aa, node: "a:1" }, { id: cc, node: "a:2", master_id: aa }, { id: bb, node: "b:1" }]
       placement: [{ node: "a:1", machine: a }, { node: "a:2", machine: a }, { node: "b:1", machine: b }]
-    expect: [{ master: "a:1", together: ", since its master and its replicas were on one machine" }]
+    expect: [{ master: "a:1", together: one_machine }]
   - name: a replica is alive and will be elected
     given:
       shard: [{ master: "h:9001", slots: "0-5460", slot_count: 5461, replicas: 1, live_replicas: 1, master_alive: 0 }]

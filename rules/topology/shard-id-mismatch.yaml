@@ -11,18 +11,24 @@ sql: |
   FROM nodes_conf_member AS r
   JOIN nodes_conf_member AS m ON m.node = r.node AND m.file = r.file AND m.id = r.master_id
   LEFT JOIN node AS n ON n.node = r.node
-  LEFT JOIN (SELECT f.node AS node, MAX(f.server_version) AS server_version FROM data_file AS f GROUP BY f.node) AS d ON d.node = r.node
+  LEFT JOIN (SELECT f.node AS node, MAX(f.server_version) AS server_version FROM data_file AS f GROUP BY f.node) AS d
+    ON d.node = r.node
   -- Newer servers correct the file when they load it.
   WHERE COALESCE(n.version_num, 0) < CASE n.flavour WHEN 'valkey' THEN 80103 ELSE 70403 END
     -- Of a stopped server, the data file tells the version.
-    AND NOT COALESCE(n.version_num IS NULL AND (d.server_version GLOB 'valkey 8.1.[3-9]*' OR d.server_version GLOB 'valkey 9*' OR d.server_version GLOB '[Rr]edis 8*'), 0)
-    AND r.role = 'replica' AND r.shard_id IS NOT NULL AND m.shard_id IS NOT NULL AND r.shard_id <> m.shard_id
+    AND NOT COALESCE(n.version_num IS NULL AND (
+      d.server_version GLOB 'valkey 8.1.[3-9]*' OR d.server_version GLOB 'valkey 9*'
+      OR d.server_version GLOB '[Rr]edis 8*'
+    ), 0)
+    AND r.shard_id <> m.shard_id
 message: "{file} gives {replica:node} a different shard id than its master {master:node}"
-impact: "{node:node} may fail to restart with this file (before Redis 7.4.3 and Valkey 8.1.3): \"Unrecoverable error: corrupted cluster config file\""
+impact: >-
+  {node:node} may fail to restart with this file (before Redis 7.4.3 and Valkey 8.1.3): "Unrecoverable error: corrupted
+  cluster config file"
 explain: |
-  Since 7.2 each shard has an id, which master and replicas share, and which is stored in nodes.conf as shard-id=. While nodes of
-  7.0 and 7.2 are mixed, and through bugs in 7.2 and in Valkey up to 8.1, a replica could write an id of its own. The running
-  cluster does not care; a server that reads such a file does, and refuses to start.
+  Since 7.2 each shard has an id, which master and replicas share, and which is stored in nodes.conf as shard-id=. While
+  nodes of 7.0 and 7.2 are mixed, and through bugs in 7.2 and in Valkey up to 8.1, a replica could write an id of its
+  own. The running cluster does not care; a server that reads such a file does, and refuses to start.
 explains: []
 evidence:
   - { source: "{file} {replica:node}", text: "shard-id={replica_shard}" }
@@ -44,14 +50,14 @@ tests:
   - name: a replica with an id of its own
     given:
       nodes_conf_member:
-        - { node: "h:9001", file: /d/1, id: m, address: "h:9001", is_self: 1, role: master, flags: master, slot_count: 9, shard_id: s1 }
-        - { node: "h:9001", file: /d/1, id: r, address: "h:9004", is_self: 0, role: replica, master_id: m, flags: slave, slot_count: 0, shard_id: s2 }
+        - { node: "h:9001", file: /d/1, id: m, address: "h:9001", shard_id: s1 }
+        - { node: "h:9001", file: /d/1, id: r, address: "h:9004", master_id: m, shard_id: s2 }
     expect: [{ node: "h:9001", replica: "h:9004", master: "h:9001", replica_shard: s2, master_shard: s1 }]
   - name: they share it, or there are none before 7.2
     given:
       nodes_conf_member:
-        - { node: "h:9001", file: /d/1, id: m, is_self: 1, role: master, flags: master, slot_count: 9, shard_id: s1 }
-        - { node: "h:9001", file: /d/1, id: r, is_self: 0, role: replica, master_id: m, flags: slave, slot_count: 0, shard_id: s1 }
-        - { node: "h:9002", file: /d/2, id: m, is_self: 1, role: master, flags: master, slot_count: 9 }
-        - { node: "h:9002", file: /d/2, id: r, is_self: 0, role: replica, master_id: m, flags: slave, slot_count: 0 }
+        - { node: "h:9001", file: /d/1, id: m, shard_id: s1 }
+        - { node: "h:9001", file: /d/1, id: r, master_id: m, shard_id: s1 }
+        - { node: "h:9002", file: /d/2, id: m }
+        - { node: "h:9002", file: /d/2, id: r, master_id: m }
     expect: []

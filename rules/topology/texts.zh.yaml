@@ -1,18 +1,25 @@
 cloned-node:
   title: 两个运行中的服务器有相同的节点 ID
-  message: "{node:node} 和 {other:node} 以同一个节点 ID 运行：其中一个是另一个的副本"
+  message: "{node:node} 和 {clone:node} 以同一个节点 ID 运行：其中一个是另一个的副本"
   impact: 集群把两者当成一个不断移动的节点：客户端时而被引到这个，时而被引到那个，数据逐渐不一致
-  explain: "节点的身份是 nodes.conf 中的 ID，而不是地址。复制机器、镜像或数据目录时，ID 也会一起复制。于是两个服务器在总线上使用同一个身份，其他节点相信最后发言的那个。手动查看：两边的 CLUSTER MYID 相同，而 INFO server 中的 run_id 不同。"
+  explain: "节点的身份是 nodes.conf 中的 ID，而不是地址。复制机器、镜像或数据目录时，ID 也会一起复制。于是两个服务器在总线上使用同一个身份，其他节点相信最后发言的那个。手动查看：\
+    两边的 CLUSTER MYID 相同，而 INFO server 中的 run_id 不同。"
   fix:
     - |
       先确认确实有两个服务器使用这个 ID；两台机器使用同一地址时现象相似。然后停止副本：
       >
       如果要让它成为独立的节点，就在再次启动之前把 nodes.conf、AOF 和 RDB 移出其目录，然后用 redis-cli --cluster add-node 把它加入集群。
+  cases:
+    logged:
+      message: "{node:node} 和另一个服务器以同一个节点 ID 运行：其中一个是另一个的副本"
 cluster-not-formed:
   title: 节点以集群模式运行，但还没有组成集群
-  message: "还没有集群：{nodes:number} 个节点处于集群模式，互不相识，也没有槽{alone}"
+  message: 还没有集群：{nodes:number} 个节点处于集群模式，互不相识，也没有槽
   impact: 所有带键的命令都会得到 CLUSTERDOWN Hash slot not served
-  explain: "cluster-enabled yes 只是让服务器可以加入集群。每个节点启动时都是独立的：它给自己生成一个 ID，不认识其他节点，也没有槽。让节点相互认识（CLUSTER MEET），把 16384 个槽分给各主节点（CLUSTER ADDSLOTS），再指定从节点（CLUSTER REPLICATE），集群才算建成。redis-cli --cluster create 会完成这三步，Redis 5 之前用的是 redis-trib.rb create。两者都要求输入 “yes”，否则不创建集群就退出。至少需要三个主节点，因为取代其中一个需要多数派。手动查看：CLUSTER NODES 只有一行，标有 myself；CLUSTER INFO 显示 cluster_known_nodes:1 和 cluster_slots_assigned:0。"
+  explain: "cluster-enabled yes 只是让服务器可以加入集群。每个节点启动时都是独立的：它给自己生成一个 ID，不认识其他节点，也没有槽。让节点相互认识（CLUSTER MEET），\
+    把 16384 个槽分给各主节点（CLUSTER ADDSLOTS），再指定从节点（CLUSTER REPLICATE），集群才算建成。redis-cli --cluster create 会完成这三步，\
+    Redis 5 之前用的是 redis-trib.rb create。两者都要求输入 “yes”，否则不创建集群就退出。至少需要三个主节点，因为取代其中一个需要多数派。手动查看：CLUSTER NODES 只有一行，\
+    标有 myself；CLUSTER INFO 显示 cluster_known_nodes:1 和 cluster_slots_assigned:0。"
   fix:
     - 用这些节点组成集群，至少 3 个主节点，并且所有节点上都没有键
     - |
@@ -21,40 +28,57 @@ cluster-not-formed:
       手动做法，每个主节点一个从节点（六个或更多节点；更少时去掉最后一个选项）：
       >
       有键的节点会被拒绝（"is not empty"）。如果没人需要它的键，先在它上面执行 FLUSHALL。
+  cases:
+    alone:
+      message: 还没有集群：只有一个节点处于集群模式，也没有槽；如果它属于一个正在运行的集群，那就是丢失了 nodes.conf：请同时写出另一个成员
 clusters-merged:
   title: 两个集群合并成了一个
-  message: "两个集群被合并：{one:node} 和 {two:node} 等节点曾各自是相同槽的主节点"
+  message: 两个集群被合并：{one:node} 和 {two:node} 等节点曾各自是相同槽的主节点
   impact: 每个槽由配置纪元高的一侧获胜；落败的主节点变成从节点，丢弃自己的全部数据
-  explain: "只要从一个集群的节点对另一个集群的节点执行一次 CLUSTER MEET，或者某个地址被另一个集群的容器占用，就足以造成合并：gossip 会让所有节点互相认识。两侧声称拥有相同的槽，配置纪元较高的一方获胜；失去最后一个槽的主节点会成为胜方的从节点，并丢弃自己的键。几秒之内一切看起来都恢复正常，而一半数据已经没有了。事后在 CLUSTER NODES 中看不出任何痕迹；但主节点与它自己的从节点上 ADDSLOTS 的计数能够说明（7.0 起）。给不同的集群设置不同的网络或端口可以防止这种情况，使用不同签发机构的 TLS 则最为可靠。"
+  explain: "只要从一个集群的节点对另一个集群的节点执行一次 CLUSTER MEET，或者某个地址被另一个集群的容器占用，就足以造成合并：gossip 会让所有节点互相认识。两侧声称拥有相同的槽，配置纪元较高的一方获胜；\
+    失去最后一个槽的主节点会成为胜方的从节点，并丢弃自己的键。几秒之内一切看起来都恢复正常，而一半数据已经没有了。事后在 CLUSTER NODES 中看不出任何痕迹；\
+    但主节点与它自己的从节点上 ADDSLOTS 的计数能够说明（7.0 起）。给不同的集群设置不同的网络或端口可以防止这种情况，使用不同签发机构的 TLS 则最为可靠。"
   fix:
     - |
       立即停止所有写入。首先复制所有节点的数据文件：落败一侧的数据可能还在它们的 RDB 或 AOF（appendonlydir、dump.rdb）或备份中：
       >
-      然后拆开两个集群。只执行 CLUSTER FORGET 不够：失去槽的主节点此时已经跟随另一侧。在落败一侧的每个节点上执行 CLUSTER RESET HARD（会清空它）；在一分钟之内，让另一侧的每个节点忘记它们（对它们的旧 ID 执行 CLUSTER FORGET）。
+      然后拆开两个集群。只执行 CLUSTER FORGET 不够：失去槽的主节点此时已经跟随另一侧。在落败一侧的每个节点上执行 CLUSTER RESET HARD（会清空它）；在一分钟之内，
+      让另一侧的每个节点忘记它们（对它们的旧 ID 执行 CLUSTER FORGET）。
       重新创建落败的集群（redis-cli --cluster create），并从保存的文件或备份载入它的数据。
       给两个集群设置不同的网络或端口，避免再次发生。
+  cases:
+    capture:
+      message: 一个集群的 {node:node} 在第 {frame} 帧与另一个集群的 {other:node} 握手：它们现在是一个集群
 config-epoch-collision:
   title: 两个主节点有相同的配置纪元
   message: "{node:node} 和 {other:node} 的配置纪元都是 {epoch}"
   impact: 现在还没有失败；一旦两者声称拥有同一个槽，就无法判定以谁为准
-  explain: "配置纪元是主节点对槽的声明的版本号：两个主节点声称拥有同一个槽时，纪元较高的获胜。所以它必须唯一。纪元相同的节点相遇后，会在一秒之内自行解决，由 ID 较小的节点取得新的纪元。如果一直相同，说明两者收不到对方的消息。6.0 起，从节点显示的是主节点的纪元，之前显示自己的；这里只比较主节点。"
+  explain: "配置纪元是主节点对槽的声明的版本号：两个主节点声称拥有同一个槽时，纪元较高的获胜。所以它必须唯一。纪元相同的节点相遇后，会在一秒之内自行解决，由 ID 较小的节点取得新的纪元。如果一直相同，\
+    说明两者收不到对方的消息。6.0 起，从节点显示的是主节点的纪元，之前显示自己的；这里只比较主节点。相同的纪元来自 CLUSTER SET-CONFIG-EPOCH、在两处执行的强行接管，或者被编辑过、\
+    从备份恢复的 nodes.conf。只要它们的槽不同，就不会丢失任何东西。"
   fix:
     - 给 {node} 一个新的配置纪元
-config-epoch-collision-at-rest:
-  title: 两个已停止的主节点在 nodes.conf 中有相同的配置纪元
-  message: "{node:node} 和 {other:node} 的 nodes.conf 中配置纪元都是 {epoch}"
-  impact: 如果两者启动时声称拥有同一个槽，归属将由节点 ID 决定，而不是看哪一方的数据正确
-  explain: "配置纪元是主节点对槽的声明的版本号：两个主节点声称拥有同一个槽时，纪元较高的获胜。所以它必须唯一。来自不同备份或经过手工编辑的文件，可能会有相同的纪元。纪元相同的节点相遇后，会在启动后一秒之内自行解决：ID 较小的节点取得新的纪元。只要它们的槽不同，就不会丢失任何东西。手动查看：各个 nodes.conf 中带 “myself” 的行的第七个字段。"
-  fix:
-    - |
-      先比较两个文件中的槽。如果不同，直接启动节点并再次扫描。
-      如果两者声称拥有相同的槽，就先单独启动数据正确的那个，让它取得新的配置纪元，再启动另一个：
-      >
+  cases:
+    at_rest:
+      message: "{node:node} 和 {other:node} 的 nodes.conf 中配置纪元都是 {epoch}"
+      impact: 如果两者启动时声称拥有同一个槽，归属将由节点 ID 决定，而不是看哪一方的数据正确
+      fix:
+        - |
+          先比较两个文件中的槽。如果不同，直接启动节点并再次扫描。
+          如果两者声称拥有相同的槽，就先单独启动数据正确的那个，让它取得新的配置纪元，再启动另一个：
+          >
+    capture:
+      message: "{node:node} 和 {other:node} 都是主节点，配置纪元都是 {epoch}：第 {frame} 帧"
+      fix:
+        - |
+          给其中一个新的配置纪元；如果涉及有争议的槽，先决定这些槽归谁：
+          >
 duplicate-primary-in-shard:
   title: 一个分片有两个主节点
   message: "{node:node} 和 {other:node} 都是同一个分片的主节点"
   impact: 两者都可能接受相同槽的写入，其中一方的写入会丢失
-  explain: "7.2 起，同一分片的节点有相同的分片 ID。如果其中两个同时自称主节点，要么是其中一个没有得知故障转移，要么是分片 ID 随 nodes.conf 一起被复制了。配置纪元较低的一方是已被取代的。手动查看：CLUSTER SHARDS 中有一个条目包含两个角色为 master 的节点。"
+  explain: "7.2 起，同一分片的节点有相同的分片 ID。如果其中两个同时自称主节点，要么是其中一个没有得知故障转移，要么是分片 ID 随 nodes.conf 一起被复制了。配置纪元较低的一方是已被取代的。手动查看：\
+    CLUSTER SHARDS 中有一个条目包含两个角色为 master 的节点。"
   fix:
     - |
       比较配置纪元（{node}：{epoch}，{other}：{other_epoch}）；低的一方是被取代的。先保存它的数据（BGSAVE），再让它成为另一方的从节点：
@@ -63,7 +87,8 @@ empty-master:
   title: 主节点没有任何槽
   message: "{node:node} 是没有槽的主节点"
   impact: 它不提供任何键，没有投票权，也不保障任何分片
-  explain: "刚加入集群的节点是没有槽的主节点，直到分给它槽，或让它成为从节点。旧主节点的槽被全部迁走之后，也会变成这样。手动查看：在 CLUSTER NODES 中，它的那一行标有 master，并以 “connected” 结尾。"
+  explain: "刚加入集群的节点是没有槽的主节点，直到分给它槽，或让它成为从节点。旧主节点的槽被全部迁走之后，也会变成这样。手动查看：在 CLUSTER NODES 中，它的那一行标有 master，\
+    并以 “connected” 结尾。"
   fix:
     - 让它发挥作用：哪个分片缺从节点，就让它作为从节点，否则分给它一部分槽
     - |
@@ -77,7 +102,8 @@ endpoint-collision:
   title: 两个节点宣告同一个地址
   message: "{node:node} 和 {other:node} 都宣告 {address}"
   impact: 访问其中一个的客户端会连到另一个，集群的其他节点也总会失去两者之一
-  explain: "每个节点都告诉其他节点可以通过哪个地址访问自己。这里有两个在线的节点，ID 不同，宣告的地址却相同。其他节点连接该地址，只找到其中一个 ID，于是删除另一个的地址；等另一个再次发言，又重新记下。多半是 cluster-announce-port 或 cluster-announce-ip 随配置文件一起被复制了。手动查看：在该地址执行 CLUSTER MYID，只会得到其中一个 ID。"
+  explain: "每个节点都告诉其他节点可以通过哪个地址访问自己。这里有两个在线的节点，ID 不同，宣告的地址却相同。其他节点连接该地址，只找到其中一个 ID，于是删除另一个的地址；等另一个再次发言，又重新记下。\
+    多半是 cluster-announce-port 或 cluster-announce-ip 随配置文件一起被复制了。手动查看：在该地址执行 CLUSTER MYID，只会得到其中一个 ID。"
   fix:
     - 让实际在别处的那个节点宣告它真正使用的地址
     - |
@@ -88,17 +114,28 @@ epoch-view-disagreement:
   title: 有节点记着某个主节点的旧配置纪元
   message: "{node:node} 的配置纪元是 {epoch}，而 {observers:number} 个节点仍记着 {seen_epoch}"
   impact: 没有失败；但槽的归属有争议时，这些节点会按旧的纪元判断
-  explain: "主节点在每次 ping 中都会带上自己的配置纪元，所以新的纪元一两秒之后就会传遍集群。仍然记着旧纪元的节点，从那以后就没有收到过该主节点的消息：请查看有关总线端口和总线连接的发现。"
+  explain: "主节点在每次 ping 中都会带上自己的配置纪元，所以新的纪元一两秒之后就会传遍集群。仍然记着旧纪元的节点，从那以后就没有收到过该主节点的消息：请查看有关总线端口和总线连接的发现。\
+    总线上每条消息都带有的当前纪元（currentEpoch）也是如此。一直落后的节点收不到任何消息：它的总线有一个方向不通，或者它属于另一个集群。"
   fix:
     - 给 {node} 一个新的配置纪元
     - |
       先修复节点之间的连接。如果仍然存在，就给主节点一个新的配置纪元，所有节点都必须接受：
       >
+  cases:
+    capture:
+      title: 节点没有得知最新的纪元
+      message: "{node:node} 仍说纪元为 {epoch}，而 {other:node} 在 {seconds:duration}前就说过 {newest}：第 {frame} 帧"
+      impact: 它在选举中的投票无效，也看不到其他节点商定的结果
+      fix:
+        - |
+          看看它能否收到其他节点发送的消息（CLUSTER LINKS，7.0 起），以及它是否属于同一个集群：
+          >
 fail-flag-stuck:
   title: 节点正常，但其他节点仍认为它已失效
   message: "{node:node} 有应答，也看得见所有节点，但 {observers} 个节点中仍有 {fail_votes} 个把它标记为 FAIL"
   impact: 这些节点不把它当从节点，不把读取重定向给它，还可能发起不必要的故障转移
-  explain: "节点重新应答 ping 之后，FAIL 标记本应立即取消。这里它有应答，总线端口开放，与其他所有节点的连接也正常，标记却仍然存在。这种情况见于旧版本，以及在节点恢复之后才通过 gossip 传来标记的时候。手动查看：另一个节点的 CLUSTER NODES 把它标记为 fail，而对它执行 PING 有应答。"
+  explain: "节点重新应答 ping 之后，FAIL 标记本应立即取消。这里它有应答，总线端口开放，与其他所有节点的连接也正常，标记却仍然存在。这种情况见于旧版本，以及在节点恢复之后才通过 gossip 传来标记的时候。\
+    手动查看：另一个节点的 CLUSTER NODES 把它标记为 fail，而对它执行 PING 有应答。"
   fix:
     - 在仍这样标记它的每个节点上，忘掉它，再重新执行 MEET
     - |
@@ -109,7 +146,8 @@ failover-blocked-few-voters:
   title: 主节点已失效，而剩下的节点太少，选不出新的
   message: "{master:node} 已失效且无法被取代：拥有槽的主节点共 {owners:number} 个，没有它就没有多数派"
   impact: "{slot_count:number} 个槽（{slots:slots}）在它回来之前一直下线，尽管有从节点活着"
-  explain: "从节点要由超过半数的带槽主节点选举产生，已失效的那个也计算在内。如果带槽的主节点只有一两个，剩下的永远达不到多数。所以从节点虽然正常，却怎么等也当选不了。手动查看：CLUSTER INFO 中的 cluster_size 小于 3，从节点的日志反复说明它在等待投票。"
+  explain: "从节点要由超过半数的带槽主节点选举产生，已失效的那个也计算在内。如果带槽的主节点只有一两个，剩下的永远达不到多数。所以从节点虽然正常，却怎么等也当选不了。手动查看：\
+    CLUSTER INFO 中的 cluster_size 小于 3，从节点的日志反复说明它在等待投票。"
   fix:
     - |
       重新启动 {master}。如果它永远回不来，就不经投票提升它的从节点，可能丢失最新的写入：
@@ -120,7 +158,9 @@ failover-churn:
   title: 故障转移一再发生
   message: "{master:node} 所在分片的节点在 {seconds:duration}内发起了 {times} 次选举"
   impact: 每次都有几秒不可用，并丢失尚未复制的写入
-  explain: "一次故障转移解决一次故障；如果接连发生，说明有什么使健康的节点看起来已经宕机，或者有人在不断下令。可能是 cluster-node-timeout 短于节点最长的停顿（慢命令、fork、使用交换区），网络丢包，虚拟机被迁移，或者两个控制器各自想要不同的主节点。手动查看：CLUSTER INFO 中的 cluster_stats_messages_auth-req_sent 统计请求投票的次数，每次选举向其他每个节点各发一次；cluster_current_epoch 随每次选举增加；日志中有 “Starting a failover election” 和 “Failover election won”。"
+  explain: "一次故障转移解决一次故障；如果接连发生，说明有什么使健康的节点看起来已经宕机，或者有人在不断下令。可能是 cluster-node-timeout 短于节点最长的停顿（慢命令、fork、使用交换区），网络丢包，\
+    虚拟机被迁移，或者两个控制器各自想要不同的主节点。手动查看：CLUSTER INFO 中的 cluster_stats_messages_auth-req_sent 统计请求投票的次数，每次选举向其他每个节点各发一次；\
+    cluster_current_epoch 随每次选举增加；日志中有 “Starting a failover election” 和 “Failover election won”。"
   fix:
     - |
       查看每次是哪个节点被认为已宕机，并查明它为什么停顿：
@@ -131,7 +171,8 @@ failover-disabled:
   title: 一个分片的从节点都不允许接管
   message: "{replica:node} 不允许接管 {master:node}，它的其他从节点也都不允许"
   impact: 现在还没有失败；如果 {master:node} 失效，它的槽会一直下线，直到有人处理
-  explain: "cluster-replica-no-failover yes 禁止从节点参加选举。它适用于远处数据中心的副本或用于备份的副本，前提是至少还有一个可以参选的从节点。这里分片的所有从节点都设置了它，往往是维护时设置的，之后忘了改回来。手动查看：CLUSTER NODES 显示标志 nofailover，CONFIG GET cluster-replica-no-failover 为 yes。"
+  explain: "cluster-replica-no-failover yes 禁止从节点参加选举。它适用于远处数据中心的副本或用于备份的副本，前提是至少还有一个可以参选的从节点。这里分片的所有从节点都设置了它，\
+    往往是维护时设置的，之后忘了改回来。手动查看：CLUSTER NODES 显示标志 nofailover，CONFIG GET cluster-replica-no-failover 为 yes。"
   fix:
     - 允许 {replica} 参加选举
     - |
@@ -141,7 +182,22 @@ failover-stuck:
   title: 主节点下线，而它活着的从节点都不能接管
   message: "{master:node} 已下线，它没有从节点能够接管：{why}"
   impact: "{slot_count:number} 个槽（{slots:slots}）会一直下线，直到有人处理"
-  explain: "这个主节点的从节点都在线，但各有障碍，所以本该进行的选举没有发生：failover-disabled（设置了 cluster-replica-no-failover）、too-old（复制连接断开太久）、no-data（从未同步过）、no-majority（剩下的主节点太少，无法投票）、failed-in-view（其他节点看不到它）。手动查看：从节点的日志会说明它为什么不发起选举。"
+  explain: "这个主节点的从节点都在线，但各有障碍，所以本该进行的选举没有发生：failover-disabled（设置了 cluster-replica-no-failover）、too-old（复制连接断开太久）、\
+    no-data（从未同步过）、no-majority（剩下的主节点太少，无法投票）、failed-in-view（其他节点看不到它）。手动查看：从节点的日志会说明它为什么不发起选举。"
+  words:
+    why:
+      disabled: cluster-replica-no-failover 禁止接管
+      login_refused: 它的数据太旧，因为主节点早已拒绝它登录
+      too_old: 它的复制连接断开太久
+      no_data: 它从未有过数据副本
+      no_majority: 剩下的主节点太少，无法投票
+      marked_failed: 其他节点认为它已失效
+      no_election: 选举没有进行
+      forgotten: 其他节点已将它遗忘（CLUSTER FORGET），因此不会投票
+      no_replica: 它没有存活的从节点
+      all_disabled: 它的从节点设置了 cluster-replica-no-failover yes
+      never_synced: 它的从节点从未完成同步
+      probably_too_old: 它的从节点很可能认为自己的数据过旧（cluster-replica-validity-factor）
   fix:
     - 提升它数据最新的从节点
     - |
@@ -150,21 +206,38 @@ failover-stuck:
         redis-cli -u redis://{replica} CLUSTER FAILOVER FORCE          向其他主节点请求投票
         redis-cli -u redis://{replica} CLUSTER FAILOVER TAKEOVER       没有多数派时，不经投票
       该从节点没有的数据会丢失。
+  cases:
+    capture:
+      title: 主节点失效，却没有从节点请求接管
+      message: "{master:node} 在第 {frame} 帧被判定故障，没有从节点请求接管它的 {slot_count:number} 个槽：{why}"
+      fix:
+        - |
+          仅当 {master} 的数据文件是最新的才重启它：从节点会复制它加载的任何内容。否则先让某个从节点接管（写入可能丢失）：
+          >
 forgotten-node-returns:
   title: 已被移除的节点又回来了
   message: "{node:node} 在 {back_seconds:duration}前重新加入，而此前有 {forgetters:number} 个节点被要求忘掉某个成员"
   impact: 特意移除的节点又成了成员：作为从节点或空的主节点，它会参与选举和槽迁移
-  explain: "CLUSTER FORGET 使节点删除另一个节点，并在一分钟内不再接受有关它的消息（Valkey：cluster-blacklist-ttl）。如果被移除的节点仍在运行，它就还认识其他节点，并向它们发送 ping；一分钟之后，下一次 gossip 就会把它带回来。在 Valkey 8.1 中，它还可以自行重新加入。移除节点的正确做法：先停止它或执行 CLUSTER RESET，再让其他所有节点忘掉它。手动查看：在忘掉过它的节点上执行 CLUSTER LINKS，去往它的连接比来自它的连接更新。"
+  explain: "CLUSTER FORGET 使节点删除另一个节点，并在一分钟内不再接受有关它的消息（Valkey：cluster-blacklist-ttl）。如果被移除的节点仍在运行，它就还认识其他节点，\
+    并向它们发送 ping；一分钟之后，下一次 gossip 就会把它带回来。在 Valkey 8.1 中，它还可以自行重新加入。移除节点的正确做法：先停止它或执行 CLUSTER RESET，再让其他所有节点忘掉它。手动查看：\
+    在忘掉过它的节点上执行 CLUSTER LINKS，去往它的连接比来自它的连接更新。"
   fix:
     - |
       如果它是特意加入的，就没有问题。
       只有当它应当离开时：重置它（它会丢失数据，也不再认识集群），再让其他所有节点在一分钟之内忘掉它：
       >
+  cases:
+    capture:
+      title: 已被要求忘记的节点仍然存在
+      message: "{forgetter:node} 在第 {frame} 帧要求其他节点忘记 {node:node}；{seconds:duration}后它仍在发送消息"
+      impact: 只要某个节点上 CLUSTER FORGET 的一分钟一过，它就会自行回到集群中
 ghost-node:
   title: 一个节点 ID 仍在列表中，却没有节点以它应答
   message: "{observers:number} 个节点仍列着 {id}（{flags}），而这个节点已不存在"
   impact: 读取列表的工具和客户端会一再尝试已不存在的节点；它还会在没有从节点的地方被算作从节点
-  explain: "节点的身份是保存在 nodes.conf 中的 ID。节点被重置（CLUSTER RESET HARD），或启动时没有 nodes.conf，就会得到新的 ID。其他节点在下一次 ping 时发现应答的已不是它，于是删除旧 ID 的地址，但保留该条目，并标记为 noaddr。它不会自行消失。redis-cli --cluster check 不会提到它。手动查看：CLUSTER NODES 中有带 noaddr 或 “:0@0” 的条目。"
+  explain: "节点的身份是保存在 nodes.conf 中的 ID。节点被重置（CLUSTER RESET HARD），或启动时没有 nodes.conf，就会得到新的 ID。其他节点在下一次 ping 时发现应答的已不是它，\
+    于是删除旧 ID 的地址，但保留该条目，并标记为 noaddr。它不会自行消失。redis-cli --cluster check 不会提到它。手动查看：CLUSTER NODES 中有带 noaddr 或 “:0@0” 的条目。\
+    "
   fix:
     - 让所有节点在封禁期之内忘掉这个 ID
     - |
@@ -176,7 +249,9 @@ handshake-stuck:
   title: 与某个节点的握手一直没有完成
   message: "{observers:number} 个节点一直在尝试与 {address:node} 握手，但没有成功"
   impact: 该节点没有加入；这些尝试会在节点列表中留下 ID 不断变化的条目
-  explain: "CLUSTER MEET 或 gossip 中出现的陌生节点都会触发握手：用一个临时 ID 连接对方的总线端口，直到对方告知真实的 ID。这只需要不到一秒。如果没有应答，握手会在 cluster-node-timeout 之后放弃；如果仍有什么在不断要求，又会重新开始。要么是总线端口不通（默认为客户端端口加 10000），要么是仍有人在介绍已被移除的节点：例如 operator 的循环，或者一个被遗忘却还在运行的节点。手动查看：CLUSTER NODES 中，这个地址带有 handshake 标志，而且每次的 ID 都不同。"
+  explain: "CLUSTER MEET 或 gossip 中出现的陌生节点都会触发握手：用一个临时 ID 连接对方的总线端口，直到对方告知真实的 ID。这只需要不到一秒。如果没有应答，\
+    握手会在 cluster-node-timeout 之后放弃；如果仍有什么在不断要求，又会重新开始。要么是总线端口不通（默认为客户端端口加 10000），要么是仍有人在介绍已被移除的节点：例如 operator 的循环，\
+    或者一个被遗忘却还在运行的节点。CLUSTER MEET 在这一切发生之前就应答 OK。手动查看：CLUSTER NODES 中，这个地址带有 handshake 标志，而且每次的 ID 都不同。"
   fix:
     - |
       如果 {address} 应当加入：它是否以集群模式运行，它的总线端口对其他节点是否开放？
@@ -184,11 +259,28 @@ handshake-stuck:
         nc -vz HOST BUSPORT        在其他节点的主机上执行
       如果不应当：查明是谁在对它执行 MEET（CLUSTER MEET 的命令统计、脚本、运维人员），并停止或重置该节点：
         redis-cli -u redis://{address} CLUSTER RESET HARD
+  cases:
+    capture:
+      message: "{reporter:node} 说 {address:node} 处于握手状态已有 {seconds:duration}：首次在第 {first_frame} 帧"
+    meet:
+      title: CLUSTER MEET 的地址上没有节点
+      message: "{client} 要求 {node:node} 执行 CLUSTER MEET，而 {server:node} 的总线端口没有应答：{count:number} 次尝试（{outcome}），\
+        首次在第 {first_frame} 帧"
+      impact: 新节点没有加入；CLUSTER MEET 照样应答 OK
+      fix:
+        - |
+          看看新节点是否以 cluster-enabled yes 运行，并监听总线端口，然后再执行一次：
+          >
 isolated-node:
   title: 节点处于集群模式，却不属于任何集群
   message: "{node:node} 不认识任何其他节点，而旁边的集群在正常工作：{how}"
   impact: 它什么都不提供，也什么都不保障；被引到它那里的客户端会得到 CLUSTERDOWN
-  explain: "CLUSTER RESET 使节点忘记所有其他节点，从节点会变成空的主节点。其他节点仍记得它，但它不再回应它们。否则，这个节点与一个正常集群的节点一起被指定为目标，但它从未与它们相遇。它要么是备用节点，要么本该加入，而介绍被遗漏了或没有成功：CLUSTER MEET 会立即应答 OK，之后才尝试连接对方的总线端口。手动查看：CLUSTER INFO 在这里显示 cluster_known_nodes:1，在其他节点上则更大。"
+  explain: "CLUSTER RESET 使节点忘记所有其他节点，从节点会变成空的主节点。其他节点仍记得它，但它不再回应它们。否则，这个节点与一个正常集群的节点一起被指定为目标，但它从未与它们相遇。它要么是备用节点，\
+    要么本该加入，而介绍被遗漏了或没有成功：CLUSTER MEET 会立即应答 OK，之后才尝试连接对方的总线端口。手动查看：CLUSTER INFO 在这里显示 cluster_known_nodes:1，在其他节点上则更大。"
+  words:
+    how:
+      never_met: 它从未与它们相遇
+      reset: 它们仍列有它，所以它被重置过（CLUSTER RESET）
   fix:
     - 让它加入集群；如果各分片都有从节点，就让它作为从节点
     - |
@@ -201,7 +293,8 @@ loopback-in-multihost:
   title: 节点在集群中使用其他机器无法访问的回环地址
   message: "{node:node} 宣告的是回环地址，而其他节点宣告的是真实地址，例如 {other:node}"
   impact: 其他机器上的客户端和节点会被引向它们自己的机器，而不是这个节点
-  explain: "127.0.0.1 表示“本机”，对每台机器来说各不相同。节点从第一个与它相遇的节点那里得知自己的地址：如果创建集群时用 127.0.0.1 指定了某个节点，它宣告的、以及客户端在 MOVED 中得到的就是这个地址。手动查看：在 CLUSTER NODES 中，这个节点显示为 127.0.0.1，其他节点则是可以路由的地址。"
+  explain: "127.0.0.1 表示“本机”，对每台机器来说各不相同。节点从第一个与它相遇的节点那里得知自己的地址：如果创建集群时用 127.0.0.1 指定了某个节点，它宣告的、\
+    以及客户端在 MOVED 中得到的就是这个地址。手动查看：在 CLUSTER NODES 中，这个节点显示为 127.0.0.1，其他节点则是可以路由的地址。"
   fix:
     - |
       在任意其他节点上，用真实地址对它执行 MEET；它会采用该地址：
@@ -210,20 +303,40 @@ loopback-in-multihost:
       >
 machine-unreachable:
   title: 从这里和从其他节点都无法到达某个节点的机器
-  explain: "如果机器在线而服务器没有运行，连接会立即被拒绝。这台机器却毫无回应：它已关机，与网络断开，或者在丢弃数据包的防火墙后面。它的服务器可能还在运行，甚至还在为仍能连上它的客户端服务。手动查看：ping 这台机器，并从另一个节点的机器上测试端口。"
-  message: "无法到达 {node:node}（{role}）的机器：没有数据包返回，{observers:number} 个节点中的 {votes} 个也失去了它{alive}"
+  message: 无法到达 {node:node}（{role}）的机器：没有数据包返回，{observers:number} 个节点中的 {votes} 个也失去了它{alive}
   impact: "{effect}"
+  explain: "如果机器在线而服务器没有运行，连接会立即被拒绝。这台机器却毫无回应：它已关机，与网络断开，或者在丢弃数据包的防火墙后面。它的服务器可能还在运行，甚至还在为仍能连上它的客户端服务。手动查看：ping 这台机器，\
+    并从另一个节点的机器上测试端口。"
+  words:
+    effect:
+      copy_lost: 在它恢复之前，它的分片少一个副本
+      slots_down: 在从节点接管之前，它的槽无人服务
+    alive:
+      running: ；它的 shell 有回应，服务器也在运行，所以故障在通往它地址的路径上
+      unknown: ""
+    bus:
+      not_tried: 未尝试
   fix:
     - |
       检查机器本身：电源、控制台、网络、防火墙、它所在的交换机或可用区。
       >
       恢复后，节点会自行加入并跟随取代它的主节点。如果它永远回不来，就加入一个新的从节点，并让所有节点忘掉旧 ID：
       >
+  cases:
+    capture:
+      title: 一台机器不再应答
+      message: "{node:node} 所在的机器从 {at:time} 起不应答任何人：{hosts:number} 台主机向它的 {ports} 个端口发送了 {count:number} 个 SYN，\
+        首次在第 {first_frame} 帧"
+      impact: 这台机器上的一切都无法到达，它自己也许还在运行而毫不知情
+      fix:
+        - |
+          检查机器 {host}：它是否在线，从 {client} 能否 ping 通？然后检查途中的路由、交换机和防火墙。
 manual-failover-timeout:
   title: 一次手动故障转移被放弃
   message: "{node:node} 参与的一次手动故障转移于 {last_at} 被放弃"
   impact: 角色没有变，尽管有人或某个程序想改变它们；客户端被阻塞了五秒
-  explain: "CLUSTER FAILOVER 让主节点暂停写入，等从节点追上之后，再让它当选。如果五秒内没有完成（Valkey 9：cluster-manual-failover-timeout），一切都会撤销。原因可能是从节点落后、主节点卡住，或者多数主节点没有投票。在每次重启之前都做故障转移的 operator 和 chart，负载高时就会遇到这种情况。"
+  explain: "CLUSTER FAILOVER 让主节点暂停写入，等从节点追上之后，再让它当选。如果五秒内没有完成（Valkey 9：cluster-manual-failover-timeout），一切都会撤销。\
+    原因可能是从节点落后、主节点卡住，或者多数主节点没有投票。在每次重启之前都做故障转移的 operator 和 chart，负载高时就会遇到这种情况。"
   fix:
     - |
       等从节点追上主节点的偏移量，再在从节点上重试：
@@ -232,7 +345,8 @@ master-and-replica-same-host:
   title: 主节点和它的全部从节点在同一台机器上
   message: "{master:node} 和它的 {replicas:number} 个从节点都在 {machine} 上"
   impact: 现在还没有失败；如果这台机器失效，这个分片的槽会下线，还可能丢失数据
-  explain: "只有位于另一台机器上的从节点，才能在主节点的机器失效时起到保障作用。redis-cli --cluster create 会尽量这样安排；后来加入的节点，或者发生过故障转移之后，就不一定了。手动查看：在 CLUSTER NODES 中比较主节点和从节点所在的主机。"
+  explain: "只有位于另一台机器上的从节点，才能在主节点的机器失效时起到保障作用。redis-cli --cluster create 会尽量这样安排；后来加入的节点，或者发生过故障转移之后，就不一定了。手动查看：\
+    在 CLUSTER NODES 中比较主节点和从节点所在的主机。"
   fix:
     - 与另一个分片交换从节点
     - |
@@ -243,7 +357,9 @@ master-became-replica-after-reshard:
   title: 主节点交出最后一个槽后变成了其他分片的从节点
   message: "{node:node} 曾是主节点，最后一个槽被迁走后，现在是 {master:node} 的 {replicas} 个从节点之一"
   impact: 本来要移除或要接收其他槽的节点在跟随另一个主节点；对它执行 SETSLOT 会失败，报 "only with masters"
-  explain: "主节点的最后一个槽迁给另一个节点后，它会带着自己的从节点一起成为对方的从节点，以免留下空的主节点。这是 cluster-allow-replica-migration yes 的作用，也是默认行为。有些工具清空主节点是为了移除它，或者之后再分给它别的槽；它们这时面对的却是一个从节点，接下来的 SETSLOT 会失败（Valkey 8 有所改善）。手动查看：从节点的 INFO commandstats 显示，它曾作为主节点执行过 MIGRATE。"
+  explain: "主节点的最后一个槽迁给另一个节点后，它会带着自己的从节点一起成为对方的从节点，以免留下空的主节点。这是 cluster-allow-replica-migration yes 的作用，也是默认行为。\
+    有些工具清空主节点是为了移除它，或者之后再分给它别的槽；它们这时面对的却是一个从节点，接下来的 SETSLOT 会失败（Valkey 8 有所改善）。手动查看：从节点的 INFO commandstats 显示，\
+    它曾作为主节点执行过 MIGRATE。"
   fix:
     - |
       让它重新成为主节点（它会丢失副本），或者保持现状：
@@ -254,7 +370,12 @@ master-majority-lost:
   title: 多数主节点已失去，无法进行选举
   message: "{owners} 个主节点中失去了 {lost} 个，要取代其中一个必须有 {needed} 个活着"
   impact: 故障转移无法进行，节点甚至不会被标记为 FAIL；在主节点回来之前，失去的主节点的槽一直下线
-  explain: "只有超过半数的带槽主节点投票，才能把主节点标记为 FAIL，并选出它的从节点。现在剩下的不到这个数。无论有多少正常的从节点，剩下的主节点都只能怀疑其他主节点（fail?）并等待。没有槽的主节点没有投票权，不计算在内。集中在一台机器或一个可用区中的多数派会同时失去，所以主节点要分布在三个或更多的机器或可用区中。手动查看：在剩下的节点上，CLUSTER NODES 显示若干主节点为 fail?，没有一个是 fail；CLUSTER INFO 中的 cluster_slots_pfail 很大。"
+  explain: "只有超过半数的带槽主节点投票，才能把主节点标记为 FAIL，并选出它的从节点。现在剩下的不到这个数。无论有多少正常的从节点，剩下的主节点都只能怀疑其他主节点（fail?）并等待。没有槽的主节点没有投票权，\
+    不计算在内。集中在一台机器或一个可用区中的多数派会同时失去，所以主节点要分布在三个或更多的机器或可用区中。手动查看：在剩下的节点上，CLUSTER NODES 显示若干主节点为 fail?，没有一个是 fail；\
+    CLUSTER INFO 中的 cluster_slots_pfail 很大。"
+  words:
+    nodes:
+      unheard: 完全没有听到
   fix:
     - 不经投票，提升每个失去的主节点数据最新的从节点
     - |
@@ -262,11 +383,21 @@ master-majority-lost:
       如果它们永远回不来，而且集群的其他部分在任何地方都没有活着，就不经投票为每个失去的主节点提升一个从节点，可能丢失最新的写入：
       >
       如果网络分裂的另一侧可能仍在服务客户端，绝不要这样做。
+  cases:
+    capture:
+      message: "{owners} 个主节点中有 {lost} 个已消失（{nodes}）：没有多数，就没有节点会被判定失效，也没有从节点接管"
+      impact: 在足够多的主节点恢复之前，整个集群拒绝请求
+      fix:
+        - |
+          让失去的主节点恢复，问题就解决了。如果它们的机器已无法恢复，它们的从节点可以不经投票接管，但可能丢失写入：
+          >
+          然后不要把两个主节点放在同一台机器上。
 master-majority-on-one-host:
   title: 多数主节点在同一台机器上
   message: "{owners} 个主节点中有 {here} 个在 {machine} 上"
   impact: 现在还没有失败；如果这台机器失效，就没有多数派来选举接替者，整个集群都会停止
-  explain: "取代失效的主节点，需要超过半数的带槽主节点投票。如果集中在一台机器上的主节点太多，剩下的不够多数，那么一旦失去这台机器，别处有再多从节点也无济于事。这种情况会自然出现：机器因维护而重启时，它上面的主节点会转移到其他机器。"
+  explain: "取代失效的主节点，需要超过半数的带槽主节点投票。如果集中在一台机器上的主节点太多，剩下的不够多数，那么一旦失去这台机器，别处有再多从节点也无济于事。这种情况会自然出现：机器因维护而重启时，\
+    它上面的主节点会转移到其他机器。"
   fix:
     - 把主节点交给其他机器上的从节点
     - |
@@ -276,7 +407,9 @@ member-not-in-cluster-mode:
   title: 集群成员以非集群模式启动
   message: "{node:node} 是集群成员（{role}），却作为单机运行"
   impact: 集群失去了它，连到它的客户端会绕开集群读写
-  explain: "进程启动时没有 cluster-enabled yes：用了另一个配置文件，或者根本没有指定。它不参与集群总线，所以其他节点把它标记为 FAIL。同时，它又像普通主节点那样应答客户端：提供自己拥有的所有键，也接受属于其他节点的槽的写入，而集群对这些写入一无所知。redis-cli --cluster check 会打印一行错误，但退出码仍是 0。手动查看：在它上面执行 CLUSTER INFO，会应答 “ERR This instance has cluster support disabled”。"
+  explain: "进程启动时没有 cluster-enabled yes：用了另一个配置文件，或者根本没有指定。它不参与集群总线，所以其他节点把它标记为 FAIL。同时，它又像普通主节点那样应答客户端：提供自己拥有的所有键，\
+    也接受属于其他节点的槽的写入，而集群对这些写入一无所知。redis-cli --cluster check 会打印一行错误，但退出码仍是 0。手动查看：在它上面执行 CLUSTER INFO，\
+    会应答 “ERR This instance has cluster support disabled”。"
   fix:
     - |
       看看它在此期间是否接受过写入，这些写入会丢失或不在该在的地方：
@@ -286,7 +419,13 @@ membership-asymmetric:
   title: 有些节点不认识集群的某个成员
   message: "{known_by:number} 个节点把 {node:node} 当作成员，但 {lacking:number} 个节点不认识它，例如 {observer:node}{effect}"
   impact: 涉及它的故障转移、重定向和槽迁移在不认识它的节点上会失败，而 cluster_state 仍为 ok
-  explain: "成员信息通过 gossip 传播：只要一个受信任的节点认识某个节点，几秒之后所有节点就都认识它。CLUSTER FORGET 只把节点从一个视图中删除，并在那里封禁它的 ID 一分钟，以便有时间通知其他所有节点。如果一分钟内没有通知完，它就会回来；而在不再得知新成员的节点上，它会一直缺失。如果要让它离开，所有节点必须在同一时间段内忘掉它。如果要让它留下，不认识它的节点必须与它重新 MEET。已被移除却仍在运行的节点会自己不断回来，所以要先停止或重置它。redis-cli --cluster check 只看一个视图，退出码为 0。手动查看：比较所有节点的 cluster_known_nodes。"
+  explain: "成员信息通过 gossip 传播：只要一个受信任的节点认识某个节点，几秒之后所有节点就都认识它。CLUSTER FORGET 只把节点从一个视图中删除，并在那里封禁它的 ID 一分钟，以便有时间通知其他所有节点。\
+    如果一分钟内没有通知完，它就会回来；而在不再得知新成员的节点上，它会一直缺失。如果要让它离开，所有节点必须在同一时间段内忘掉它。如果要让它留下，不认识它的节点必须与它重新 MEET。已被移除却仍在运行的节点会自己不断回来，\
+    所以要先停止或重置它。redis-cli --cluster check 只看一个视图，退出码为 0。手动查看：比较所有节点的 cluster_known_nodes。"
+  words:
+    effect:
+      slots_unserved: ；对它们来说，它的槽没有节点提供服务，例如误对它执行了 CLUSTER FORGET 之后
+      none: ""
   fix:
     - 让不认识它的节点与它重新 MEET
     - |
@@ -301,7 +440,12 @@ minority-side:
   title: 这里可能是网络分裂中较小的一侧
   message: "{owners} 个主节点中有 {silent} 个没有回应，对本机和有回应的节点都是如此：{why}"
   impact: 网络恢复之前，这一侧不提供服务；在这里强行接管会让同样的槽有两个主节点
-  explain: "网络分裂时，较小一侧的节点怀疑其他所有节点，在 cluster-node-timeout 之后停止服务，并且无法进行选举。较大的一侧则取代失去的主节点，继续工作。从较小的一侧看，两种情况没有区别：其他节点可能已经宕机，也可能只是网络不通。拒绝连接的机器是在线的，只是服务器没有运行；毫无回应的机器则可能在另一侧。手动查看：从另一台机器连接那些没有回应的地址。"
+  explain: "网络分裂时，较小一侧的节点怀疑其他所有节点，在 cluster-node-timeout 之后停止服务，并且无法进行选举。较大的一侧则取代失去的主节点，继续工作。从较小的一侧看，两种情况没有区别：\
+    其他节点可能已经宕机，也可能只是网络不通。拒绝连接的机器是在线的，只是服务器没有运行；毫无回应的机器则可能在另一侧。手动查看：从另一台机器连接那些没有回应的地址。"
+  words:
+    why:
+      new_addresses: 重启以来没有收到任何节点的消息，所以很可能所有节点都换了地址；否则就是网络分裂
+      partition: 它们可能正在网络分裂的另一侧服务客户端
   fix:
     - |
       从能够到达 {nodes} 的机器上查看：
@@ -313,24 +457,42 @@ no-replica-can-take-over:
   title: 一个分片现在没有从节点能够接管
   message: "{master:node} 的 {replicas:number} 个从节点都不能接管它"
   impact: 现在还没有失败；如果 {master:node} 失效，它的槽会一直下线
-  explain: "rcdoctor 会对每个主节点的失效进行推演：有没有一个从节点能够应答，其他节点也能看到它，允许参加选举，数据足够新，并且能得到超过半数带槽主节点的选票？对这个分片来说，答案是没有。在此期间 cluster_state 始终是 ok。每个从节点后面的词说明它的障碍：not-answering（没有应答）、failed-in-view（其他节点认为它已失效）、failover-disabled（禁止故障转移）、no-data（启动以来从未同步过）、too-old（数据太旧）、no-majority（没有多数派）。"
+  explain: "rcdoctor 会对每个主节点的失效进行推演：有没有一个从节点能够应答，其他节点也能看到它，允许参加选举，数据足够新，并且能得到超过半数带槽主节点的选票？对这个分片来说，答案是没有。\
+    在此期间 cluster_state 始终是 ok。每个从节点后面的词说明它的障碍：not-answering（没有应答）、failed-in-view（其他节点认为它已失效）、failover-disabled（禁止故障转移）、\
+    no-data（启动以来从未同步过）、too-old（数据太旧）、no-majority（没有多数派）。"
   fix:
     - 排除障碍：{obstacles}
 node-comes-and-goes:
   title: 一个节点反复丢失又出现
-  message: "其他节点不断丢失 {node:node}，又重新找到它：{how}"
+  message: 其他节点不断丢失 {node:node}，又重新找到它：{how}
   impact: 每次它的客户端都要等几秒，而且每次丢失都可能导致故障转移
-  explain: "进程停顿超过 cluster-node-timeout 的一半，就会失去总线连接；超过整个超时，就会被标记为失败。如果反复发生，就找出让它停下的原因：被暂停或迁移的虚拟机、被别人占满的处理器或磁盘、交换、耗时的命令、备份脚本中的 kill -STOP。手动查看：其他节点的 CLUSTER LINKS（create-time），以及它们日志中的“Marking node … as failing”。"
+  explain: "进程停顿超过 cluster-node-timeout 的一半，就会失去总线连接；超过整个超时，就会被标记为失败。如果反复发生，就找出让它停下的原因：被暂停或迁移的虚拟机、被别人占满的处理器或磁盘、交换、\
+    耗时的命令、备份脚本中的 kill -STOP。网络时断时续地丢包，或者节点超时相对于负载太短，也有同样的效果。手动查看：其他节点的 CLUSTER LINKS（create-time），\
+    以及它们日志中的“Marking node … as failing”。"
+  words:
+    how:
+      restarts: 它每次都被重启
+      stalls: 它的进程没有重启，所以是进程或它的网络停顿了几秒
   fix:
     - |
       问题发生时，在它的机器上查看是什么让进程停下：
       >
       窃取时间（st）指向虚拟化平台，等待（wa）指向磁盘，si 和 so 指向交换。SLOWLOG GET 显示耗时的命令。
+  cases:
+    capture:
+      message: "{node:node} 在 {seconds:duration}内掉线又回来 {times:number} 次：第 {first_frame} 帧至第 {last_frame} 帧"
 node-down:
   title: 主节点已下线
-  explain: "主节点在总线上停止应答后，其他节点先怀疑它（fail?），过了 cluster-node-timeout，多数主节点就把它标记为 FAIL。随后它的从节点进行选举，胜出者在几秒之内接管它的槽。没有槽的失效主节点已经走完了这个过程：它是某个分片的前任主节点，该分片已恢复工作，它回来后会成为从节点。仍然拥有槽的失效主节点，则在等待一次没有发生的选举。这时要看它的从节点：没有一个在线，禁止了故障转移，复制连接断开，或者剩下的主节点不够多数。“Connection refused” 说明没有进程监听该端口。手动查看：任意在线节点的 CLUSTER NODES 都会显示 “master,fail”，以及它仍然拥有的槽。"
-  message: "主节点 {node:node} 已下线：{fate}{thief}"
-  impact: "{effect}"
+  message: 主节点 {node:node} 已下线：它的槽无人服务{hint}
+  impact: 在从节点接管之前，它的槽无人服务
+  explain: "主节点在总线上停止应答后，其他节点先怀疑它（fail?），过了 cluster-node-timeout，多数主节点就把它标记为 FAIL。随后它的从节点进行选举，胜出者在几秒之内接管它的槽。\
+    没有槽的失效主节点已经走完了这个过程：它是某个分片的前任主节点，该分片已恢复工作，它回来后会成为从节点。仍然拥有槽的失效主节点，则在等待一次没有发生的选举。这时要看它的从节点：没有一个在线，禁止了故障转移，复制连接断开，\
+    或者剩下的主节点不够多数。“Connection refused” 说明没有进程监听该端口。手动查看：任意在线节点的 CLUSTER NODES 都会显示 “master,fail”，以及它仍然拥有的槽。"
+  words:
+    hint:
+      other_program: ；另一个程序在它的端口上应答
+      no_ssh: ；ssh 也被拒绝：机器正在启动，或者它的 IP 地址被另一台机器占用
+      none: ""
   fix:
     - |
       在它的主机上，用存放 nodes.conf 的目录启动它：
@@ -340,11 +502,22 @@ node-down:
         redis-cli -u redis://REPLICA CLUSTER FAILOVER TAKEOVER
       如果主机永远回不来，而节点没有槽，就让所有节点忘掉它：
         redis-cli --cluster call {living} CLUSTER FORGET {id}
+  cases:
+    replaced:
+      message: 主节点 {node:node} 已下线：它已被取代{hint}
+      impact: 在它恢复之前，它的分片少一个副本
 node-identity-lost:
   title: 节点以新的 ID 回来，失去了原来的位置
   message: "{node:node} {how}；集群还在等待 {old_id}（{role}，{slot_count:number} 个槽）"
   impact: 它的分片少了一个副本；如果它是主节点，它的槽已下线
-  explain: "节点把自己的 ID、槽和成员列表保存在工作目录的 nodes.conf 中。如果启动时找不到这个文件（目录不同、卷没有挂载、被重置），节点就会生成新的 ID，独自启动。如果它原来是从节点，把它作为新的从节点加入即可。如果它是主节点，而且没有节点接管它的槽，就不要让它空着加入：停止它，恢复 nodes.conf 和数据文件，再在正确的目录中启动。从另一个节点执行 redis-cli --cluster check 不会报告问题。手动查看：这里的 CLUSTER INFO 显示 cluster_known_nodes:1。"
+  explain: "节点把自己的 ID、槽和成员列表保存在工作目录的 nodes.conf 中。如果启动时找不到这个文件（目录不同、卷没有挂载、被重置），节点就会生成新的 ID，独自启动。如果它原来是从节点，\
+    把它作为新的从节点加入即可。如果它是主节点，而且没有节点接管它的槽，就不要让它空着加入：停止它，恢复 nodes.conf 和数据文件，再在正确的目录中启动。\
+    从另一个节点执行 redis-cli --cluster check 不会报告问题。手动查看：这里的 CLUSTER INFO 显示 cluster_known_nodes:1。"
+  words:
+    how:
+      alone: 以新的 ID 运行，不认识任何节点
+      foreign: 带着另一个集群的 nodes.conf，不认识这里的任何节点
+      displaced: 失去了位置：在它的地址上应答的是另一个 ID 的服务器
   fix:
     - 在所有节点上忘掉旧 ID，让该节点加入集群，并成为原主节点的从节点
     - |
@@ -352,11 +525,32 @@ node-identity-lost:
       否则让所有节点忘掉旧 ID，再加入该节点；它会自行同步：
       >
       它的配置文件 {config_file} 应写明绝对路径的 dir，这样无论从哪里启动都能找到 nodes.conf。
+  cases:
+    capture:
+      message: "{node:node} 从 {at:time} 起以新的节点 ID 运行：它丢失了 nodes.conf，或者它的地址被另一个服务器占用；集群仍在等待旧的 ID"
+      impact: 其他节点不认识这个新节点，所以它的分片少一个副本
+      fix:
+        - |
+          如果新服务器属于另一个集群，就不要动它，并从客户端中删除它的地址。
+          如果 nodes.conf 还在某处，就停止该节点，把文件放回它的目录，再启动。
+          否则先确认旧 ID 不再拥有任何槽：绝不要忘记仍拥有槽的 ID。然后让其他所有节点忘记它，再把该节点加为从节点（rcdoctor fix 会做这两步）：
+          >
+    slots_lost:
+      title: 节点丢失了它的 ID 和它的槽
+      message: "{node:node} 丢失了 nodes.conf，在 {at:time} 以新的节点 ID 空着回来：它的槽 {slots} 属于旧的 ID，没有节点提供它们"
+      impact: 对这些槽的请求失败；在 cluster-require-full-coverage（默认开启）下，其他请求也全部失败
+      fix:
+        - |
+          如果旧的目录或卷还在，就停止该节点，把 nodes.conf 和数据文件放回去，再启动。这样一切都会恢复。
+          否则按以下顺序把槽交给新节点。它的数据必须来自备份。在新节点拥有这些槽之前，不要忘记旧的 ID：
+          >
+          在 Redis 7.0 之前，使用 ADDSLOTS 并逐个列出槽。然后给每个主节点配一个从节点。
 node-slow:
   title: 某个节点的应答比其他节点慢得多
   message: "{node:node} 回答问题用了 {ms:number} 毫秒，其他节点只用 {usual_ms:number} 毫秒，连续两次如此"
   impact: 它的所有客户端都这样等待；超过 cluster-node-timeout，其他节点会以为它已失败
-  explain: "它的机器立即接受连接，也没有丢包，所以是服务器自己轮不到工作：处理器被限制或被别人占满，内存在交换区，或耗时的命令一个接一个。手动查看：redis-cli --latency，以及在它的机器上 --intrinsic-latency。"
+  explain: "它的机器立即接受连接，也没有丢包，所以是服务器自己轮不到工作：处理器被限制或被别人占满，内存在交换区，或耗时的命令一个接一个。手动查看：redis-cli --latency，\
+    以及在它的机器上 --intrinsic-latency。"
   fix:
     - |
       在它的机器上查看谁在使用处理器，以及服务器的控制组是否限制了它：
@@ -366,7 +560,13 @@ node-unresponsive:
   title: 节点接受连接，却没有任何应答
   message: "{node:node} 接受连接，但不应答任何请求：{why}"
   impact: 客户端会在它上面一直挂到自己超时；cluster-node-timeout 之后其他节点会把它标记为 FAIL，主节点如果有合适的从节点就会被取代
-  explain: "操作系统会代替进程接受连接，所以即使进程完全停住，也能连上。服务器用一个线程执行所有命令：只要这个线程卡住，客户端和集群总线就都得不到应答。常见原因：进程被暂停（SIGSTOP、调试器、冻结的容器或虚拟机），内存被换出，磁盘没有响应，或者一条命令执行了数分钟，例如 KEYS 或对巨大的键执行 DEL。耗时的脚本有所不同：过一段时间后，服务器会应答 BUSY。手动查看：redis-cli PING 能连上，但一直没有结果。在主机上用 ps 查看状态：T 表示已暂停，D 表示在等待磁盘，R 表示正在运行。"
+  explain: "操作系统会代替进程接受连接，所以即使进程完全停住，也能连上。服务器用一个线程执行所有命令：只要这个线程卡住，客户端和集群总线就都得不到应答。常见原因：进程被暂停（SIGSTOP、调试器、冻结的容器或虚拟机），\
+    内存被换出，磁盘没有响应，或者一条命令执行了数分钟，例如 KEYS 或对巨大的键执行 DEL。耗时的脚本有所不同：过一段时间后，服务器会应答 BUSY。手动查看：redis-cli PING 能连上，但一直没有结果。\
+    在主机上用 ps 查看状态：T 表示已暂停，D 表示在等待磁盘，R 表示正在运行。"
+  words:
+    why:
+      frozen_or_paused: 它已僵住，或者它的客户端被暂停
+      frozen: 它已僵住
   fix:
     - |
       在它的主机上找到进程及其状态：
@@ -380,7 +580,9 @@ nodes-conf-corrupt:
   title: nodes.conf 已损坏
   message: "{node:node} 的 {file} 已损坏：{problem}"
   impact: 服务器会拒绝启动；清空或删除该文件后，集群将不再认识它；如果它是没有从节点的主节点，它的槽会一直没有属主
-  explain: "nodes.conf 由服务器自己写入，内容包括它的节点 ID、所有其他节点、槽的归属，最后一行 vars 则是纪元。节点重启之后，只能靠它恢复对集群的了解。磁盘写满、机器崩溃或编辑器都可能使文件残缺，这时服务器会报 “Unrecoverable error: corrupted cluster config file” 并退出。完全空白的文件则不同：服务器会把它当作新节点的文件，并生成新的 ID。所以，不要为了让服务器启动而清空它：那样节点会作为没有槽的陌生节点回来。"
+  explain: "nodes.conf 由服务器自己写入，内容包括它的节点 ID、所有其他节点、槽的归属，最后一行 vars 则是纪元。节点重启之后，只能靠它恢复对集群的了解。磁盘写满、机器崩溃或编辑器都可能使文件残缺，\
+    这时服务器会报 “Unrecoverable error: corrupted cluster config file” 并退出。完全空白的文件则不同：服务器会把它当作新节点的文件，并生成新的 ID。所以，\
+    不要为了让服务器启动而清空它：那样节点会作为没有槽的陌生节点回来。"
   fix:
     - 根据其他节点的文件重建已停止节点的 nodes.conf
     - |
@@ -398,7 +600,10 @@ nodes-conf-shared:
   title: 两个节点共用一个 nodes.conf
   message: "{origin} 和 {other_origin} 指向同一个 nodes.conf：{real_path}"
   impact: 两者只能运行一个；另一个启动时会退出，或者在文件锁不起作用的地方，两者互相覆盖对方的身份
-  explain: "每个节点都要有自己的 cluster-config-file，用来保存自己的 ID 和对集群的视图。它位于工作目录中（由 dir 指定，否则就是启动时所在的目录）。服务器会锁定这个文件，所以第二个服务器会报 “the cluster configuration file nodes.conf is already used by a different Redis Cluster node” 并退出；如果它是守护进程又没有 logfile，就没有人看得到。在某些网络文件系统上，文件锁不起作用。所有服务器都在同一个目录中启动，各处的 dir 相同，或者有符号连接，都会造成这种情况。这时它们的 AOF 和 RDB 文件也会冲突，而这些文件没有锁。"
+  explain: "每个节点都要有自己的 cluster-config-file，用来保存自己的 ID 和对集群的视图。它位于工作目录中（由 dir 指定，否则就是启动时所在的目录）。服务器会锁定这个文件，\
+    所以第二个服务器会报 “the cluster configuration file nodes.conf is already used by a different Redis Cluster node” 并退出；\
+    如果它是守护进程又没有 logfile，就没有人看得到。在某些网络文件系统上，文件锁不起作用。所有服务器都在同一个目录中启动，各处的 dir 相同，或者有符号连接，都会造成这种情况。这时它们的 AOF 和 RDB 文件也会冲突，\
+    而这些文件没有锁。"
   fix:
     - |
       给每个节点一个自己的目录（数据也随之分开），在 {other_origin} 中：
@@ -410,7 +615,17 @@ nodes-conf-stale:
   title: nodes.conf 与节点所知的不同
   message: "{file} 与 {node:node} 所知的不同：{what}"
   impact: 下次重启后，节点会以别的身份回来，或者带着过时的槽和成员列表
-  explain: "每当角色、槽或成员发生变化，节点都会写 nodes.conf，所以这个文件与它自己在 CLUSTER NODES 中的那一行，几毫秒之内就会一致。如果不一致，说明写入失败（磁盘、权限、目录被移动），文件在服务器运行期间被删除或用备份恢复过，或者这里看的并不是服务器所用的文件。ping 的时间和失效标志不作比较：它们只是偶尔写入。"
+  explain: "每当角色、槽或成员发生变化，节点都会写 nodes.conf，所以这个文件与它自己在 CLUSTER NODES 中的那一行，几毫秒之内就会一致。如果不一致，说明写入失败（磁盘、权限、目录被移动），\
+    文件在服务器运行期间被删除或用备份恢复过，或者这里看的并不是服务器所用的文件。ping 的时间和失效标志不作比较：它们只是偶尔写入。"
+  words:
+    what:
+      missing: 文件不见了
+      empty: 文件是空的
+      other_id: 它是另一个节点写的
+      role: 它写的角色是 {written}
+      master: 它写的是另一个主节点
+      slots: 它的槽不同
+      members: 它只记录了 {written_nodes:number} 个节点
   fix:
     - 让 {node} 重新写这个文件
     - |
@@ -421,7 +636,12 @@ nodes-conf-unwritable:
   title: 节点无法写入 nodes.conf
   message: "{node:node} 无法写入 {file}：{why}"
   impact: 下一次角色、槽、地址或纪元发生变化时，服务器会退出，而且偏偏是在故障转移的时候
-  explain: "集群节点用 nodes.conf 保存它对集群的了解，一旦写入失败就会退出：“Fatal: can't update cluster config file.”。7.0 起，它先在旁边写一个新文件，再改名替换，所以需要目录的写权限；之前则需要文件本身的写权限。Valkey 9 可以设置为继续运行（cluster-config-save-behavior best-effort）。"
+  explain: "集群节点用 nodes.conf 保存它对集群的了解，一旦写入失败就会退出：“Fatal: can't update cluster config file.”。7.0 起，它先在旁边写一个新文件，再改名替换，\
+    所以需要目录的写权限；之前则需要文件本身的写权限。Valkey 9 可以设置为继续运行（cluster-config-save-behavior best-effort）。"
+  words:
+    why:
+      no_permission: 服务器的用户不能写它
+      failed: 上次尝试写入时失败
   fix:
     - |
       看看文件及其目录属于谁，磁盘是否已满：
@@ -432,7 +652,9 @@ orphaned-master:
   title: 主节点没有活着的从节点
   message: "{master:node} 没有活着的从节点来保障它的 {slot_count:number} 个槽"
   impact: 如果它失效，这些槽会一直下线到它回来，而它的数据只有一份
-  explain: "失效的主节点只能由自己的从节点取代，其他分片的从节点不行。没有在线从节点的分片无人接替，其他分片有再多从节点也没有用。cluster-allow-replica-migration 为 yes（默认值）时，集群会调来多余的从节点：如果另一个分片至少有两个正常的从节点，其中一个就会移过来。但这只适用于曾经有过从节点、后来失去的主节点，从未有过的不会得到。cluster_state 仍为 ok，redis-cli --cluster check 的退出码为 0，所以没有别的警告。手动查看：在 CLUSTER NODES 中，没有任何带 slave 标志且不带 fail 的行写有这个主节点的 ID。"
+  explain: "失效的主节点只能由自己的从节点取代，其他分片的从节点不行。没有在线从节点的分片无人接替，其他分片有再多从节点也没有用。cluster-allow-replica-migration 为 yes（默认值）时，\
+    集群会调来多余的从节点：如果另一个分片至少有两个正常的从节点，其中一个就会移过来。但这只适用于曾经有过从节点、后来失去的主节点，从未有过的不会得到。cluster_state 仍为 ok，\
+    redis-cli --cluster check 的退出码为 0，所以没有别的警告。手动查看：在 CLUSTER NODES 中，没有任何带 slave 标志且不带 fail 的行写有这个主节点的 ID。"
   fix:
     - 从有富余的分片移一个从节点过来
     - |
@@ -445,7 +667,8 @@ replica-follows-dead-or-replica:
   title: 从节点跟随的节点不是任何槽的主节点
   message: "{node:node} 跟随 {master:node}，而后者是 {master_role}，没有槽"
   impact: 它的副本是二手的或过时的，不能在它应当保障的分片中当选
-  explain: "从节点应当跟随拥有本分片槽的主节点。故障转移之后，分片的其他从节点会自动改为跟随新的主节点。当时不在线或网络不通的从节点可能会被落下：它跟随的主节点已经不在，或者自己也成了从节点。手动查看：在 CLUSTER NODES 中，它那一行的第四个字段是一个标记为 fail 或 slave 的节点的 ID。"
+  explain: "从节点应当跟随拥有本分片槽的主节点。故障转移之后，分片的其他从节点会自动改为跟随新的主节点。当时不在线或网络不通的从节点可能会被落下：它跟随的主节点已经不在，或者自己也成了从节点。手动查看：\
+    在 CLUSTER NODES 中，它那一行的第四个字段是一个标记为 fail 或 slave 的节点的 ID。"
   fix:
     - 让它跟随拥有这些槽的主节点
     - |
@@ -453,9 +676,16 @@ replica-follows-dead-or-replica:
       >
 replica-node-down:
   title: 从节点已下线
-  message: "{node:node} 已下线，它是从节点{thief}"
+  message: "{node:node} 已下线，它是从节点{hint}"
   impact: 它的分片少了一个副本；如果它是最后一个从节点，主节点下次失效时槽就会下线
-  explain: "从节点宕机后，集群照常工作，仿佛什么也没有发生：槽属于主节点，所以 cluster_state 仍为 ok，redis-cli --cluster check 的退出码也是 0。因此宕机的从节点很容易被忽略，直到有一天主节点失效，却没有节点来接管。“Connection refused” 说明没有进程监听该端口；没有回应则不能说明，那时也可能只是网络不通。手动查看：任意在线节点的 CLUSTER NODES 都会把它显示为 “slave,fail” 和 “disconnected”。"
+  explain: "从节点宕机后，集群照常工作，仿佛什么也没有发生：槽属于主节点，所以 cluster_state 仍为 ok，redis-cli --cluster check 的退出码也是 0。因此宕机的从节点很容易被忽略，\
+    直到有一天主节点失效，却没有节点来接管。“Connection refused” 说明没有进程监听该端口；没有回应则不能说明，那时也可能只是网络不通。没有集群时，连接一断，主节点就会忘记这个从节点。\
+    只有 Sentinel 还列着它（SENTINEL REPLICAS NAME 中的 s_down），而且从不自行忘记。手动查看：\
+    任意在线节点的 CLUSTER NODES 都会把它显示为 “slave,fail” 和 “disconnected”。"
+  words:
+    hint:
+      other_program: ；另一个程序在它的端口上应答
+      none: ""
   fix:
     - |
       在它的主机上，用存放 nodes.conf 的目录启动它：
@@ -464,11 +694,21 @@ replica-node-down:
       如果主机永远回不来，就加入一个新的从节点，并让所有节点忘掉旧 ID：
         redis-cli --cluster add-node NEWHOST:PORT {living} --cluster-slave
         redis-cli --cluster call {living} CLUSTER FORGET {id}
+  cases:
+    replication:
+      message: "{node:node} 宕机，它是 {master:node} 的从节点"
+      impact: 少了一个副本；如果它是最后一个从节点，就没有节点可以接替主节点
+      fix:
+        - |
+          在它所在的机器上启动它；日志末尾写着停止的原因。它会自行同步。
+          如果它永远不会回来，让各个 Sentinel 忘记它，一个接一个，间隔 30 秒：
+          >
 replica-of-itself:
   title: 从节点连接到自己
   message: "{node:node} 把 {master_host}:{master_port} 当作主节点，而那就是它自己"
   impact: 它永远无法同步，它的分片少了一个副本
-  explain: "集群告诉从节点要跟随哪个 ID，而该 ID 的地址来自 gossip。如果主节点宣告的地址属于这个从节点，或者后来转给了它，从节点就会连接到自己，并被拒绝。手动查看：INFO replication 中的 master_host 和 master_port 是它自己的地址。"
+  explain: "集群告诉从节点要跟随哪个 ID，而该 ID 的地址来自 gossip。如果主节点宣告的地址属于这个从节点，或者后来转给了它，从节点就会连接到自己，并被拒绝。手动查看：\
+    INFO replication 中的 master_host 和 master_port 是它自己的地址。"
   fix:
     - |
       改正主节点宣告的地址（cluster-announce-ip、cluster-announce-port、CONFIG REWRITE），然后：
@@ -477,7 +717,8 @@ replica-of-unknown-master:
   title: 从节点跟随一个没人认识的主节点
   message: "{node:node} 是 {master_id} 的从节点，而没有节点认识这个 ID"
   impact: 它什么也没有复制，也不能接管任何节点
-  explain: "从节点通过 ID 识别主节点。这里，无论是从节点自己，还是其他任何有应答的节点，都没有这个 ID 的条目：从节点离线期间，所有节点都忘掉了它，或者 nodes.conf 被编辑过，或是用以前的备份恢复的。只是宕机或连不上的主节点仍会在列表中，所以这与密码或防火墙无关。手动查看：在 CLUSTER NODES 中，它那一行的第四个字段是一个没有自己那一行的 ID。"
+  explain: "从节点通过 ID 识别主节点。这里，无论是从节点自己，还是其他任何有应答的节点，都没有这个 ID 的条目：从节点离线期间，所有节点都忘掉了它，或者 nodes.conf 被编辑过，或是用以前的备份恢复的。\
+    只是宕机或连不上的主节点仍会在列表中，所以这与密码或防火墙无关。手动查看：在 CLUSTER NODES 中，它那一行的第四个字段是一个没有自己那一行的 ID。"
   fix:
     - 让它跟随从节点最少的主节点
     - |
@@ -487,7 +728,10 @@ replica-too-stale-to-fail-over:
   title: 从节点的数据太旧，不能接管
   message: "{replica:node} 已有 {age_seconds:duration}没有收到 {master:node} 的消息，不能接管"
   impact: 如果 {master:node} 现在失效，这个从节点不会参加选举，它的数据也已那么旧
-  explain: "与主节点长时间失去联系的从节点，会带回旧的数据。所以，只有复制连接断开的时间不超过 cluster-node-timeout ×（cluster-replica-validity-factor + 1）+ repl-ping-replica-period，它才会参加选举。系数设为 0 则取消这一限制。真正的问题是复制连接：如果 rcdoctor 查明了断开的原因，本发现会列在它的下面。手动查看：从节点的 INFO replication 显示 master_link_down_since_seconds。"
+  explain: "与主节点长时间失去联系的从节点，会带回旧的数据。所以，\
+    只有复制连接断开的时间不超过 cluster-node-timeout ×（cluster-replica-validity-factor + 1）+ repl-ping-replica-period，它才会参加选举。\
+    系数设为 0 则取消这一限制。真正的问题是复制连接：如果 rcdoctor 查明了断开的原因，本发现会列在它的下面。手动查看：\
+    从节点的 INFO replication 显示 master_link_down_since_seconds。"
   fix:
     - |
       修复复制连接。如果 {master} 在此期间已经失效，又没有更好的副本，就比较各从节点的偏移量（INFO replication 中的 slave_repl_offset），提升最新的那个；之后写入的内容会丢失：
@@ -496,7 +740,15 @@ shard-down:
   title: 一个分片已下线，主节点和全部从节点都不在
   message: "{master:node} 所在分片已下线{together}：它的 {slot_count:number} 个槽不可用（{slots:slots}）"
   impact: 这些槽的键访问不到；除非 cluster-require-full-coverage 为 no，否则整个集群都应答 CLUSTERDOWN
-  explain: "分片的槽由它的主节点提供服务。主节点失效时，可以由它的一个从节点当选接替。这里主节点和它的所有从节点都不在了，没有节点能够接管，别处也没有这些数据。集群仍把这些槽记在失效的主节点名下，这是对的：它的数据可能还在磁盘上。只要其中一个节点带着数据和 nodes.conf 重新启动，分片就会自行恢复。有些工具看到这些槽 “not covered”，会建议把它们交给其他主节点。那些主节点没有这些槽的数据，客户端就再也找不到原来的键，而之后回来的主节点只能丢弃自己的数据。手动查看：任意在线节点的 CLUSTER NODES 都把主节点标记为 “fail”，CLUSTER INFO 中的 cluster_slots_fail 大于 0。"
+  explain: "分片的槽由它的主节点提供服务。主节点失效时，可以由它的一个从节点当选接替。这里主节点和它的所有从节点都不在了，没有节点能够接管，别处也没有这些数据。集群仍把这些槽记在失效的主节点名下，这是对的：\
+    它的数据可能还在磁盘上。只要其中一个节点带着数据和 nodes.conf 重新启动，分片就会自行恢复。有些工具看到这些槽 “not covered”，会建议把它们交给其他主节点。那些主节点没有这些槽的数据，\
+    客户端就再也找不到原来的键，而之后回来的主节点只能丢弃自己的数据。手动查看：任意在线节点的 CLUSTER NODES 都把主节点标记为 “fail”，\
+    CLUSTER INFO 中的 cluster_slots_fail 大于 0。"
+  words:
+    together:
+      one_machine: ，因为它的主节点和从节点都在同一台机器上
+      idle_master: ，它没有从节点，而另一个节点却作为空的主节点闲置
+      none: ""
   fix:
     - |
       用原来的目录（nodes.conf 和数据）启动该分片的一个节点，最好是最后停止的那个：
@@ -511,7 +763,8 @@ shard-id-mismatch:
   title: 从节点和它的主节点在磁盘上的分片 ID 不同
   message: "{file} 中 {replica:node} 的分片 ID 与它的主节点 {master:node} 不同"
   impact: "{node:node} 用这个文件起不来：\"Unrecoverable error: corrupted cluster config file\""
-  explain: "7.2 起，每个分片都有一个 ID，由主节点和从节点共用，在 nodes.conf 中写作 shard-id=。7.0 与 7.2 的节点混用时，或者由于 7.2 和 Valkey 8.1 及以前版本的缺陷，从节点可能会写入自己的 ID。运行中的集群不在乎，但服务器启动时读到这样的文件就会拒绝启动。"
+  explain: "7.2 起，每个分片都有一个 ID，由主节点和从节点共用，在 nodes.conf 中写作 shard-id=。7.0 与 7.2 的节点混用时，或者由于 7.2 和 Valkey 8.1 及以前版本的缺陷，\
+    从节点可能会写入自己的 ID。运行中的集群不在乎，但服务器启动时读到这样的文件就会拒绝启动。"
   fix:
     - |
       停掉 {node}，保留该文件，把从节点那一行改成主节点的分片 ID：
@@ -519,9 +772,10 @@ shard-id-mismatch:
       再启动它。然后升级到已修复此问题的版本。
 too-few-masters:
   title: 拥有槽的主节点少于三个，无法故障转移
-  message: "拥有槽的主节点只有 {owners:number} 个：其中一个失效时，{replicas:number} 个从节点无法接管"
+  message: 拥有槽的主节点只有 {owners:number} 个：其中一个失效时，{replicas:number} 个从节点无法接管
   impact: 现在还没有失败；主节点失效时，它的槽会一直下线到它回来
-  explain: "从节点要由超过半数的带槽主节点选举产生，已失效的那个也计算在内。带槽的主节点只有一两个时，永远达不到这个数，所以从节点只是副本，起不到保障作用。手动查看：CLUSTER INFO 中的 cluster_size 为 1 或 2。"
+  explain: "从节点要由超过半数的带槽主节点选举产生，已失效的那个也计算在内。带槽的主节点只有一两个时，永远达不到这个数，所以从节点只是副本，起不到保障作用。手动查看：\
+    CLUSTER INFO 中的 cluster_size 为 1 或 2。"
   fix:
     - |
       增加主节点，直到至少三个拥有槽，并把槽分散开：
@@ -530,7 +784,7 @@ uneven-replicas:
   title: 从节点分配不均
   message: "{master:node} 有 {replicas:number} 个从节点，而 {donor:node} 有 {donor_replicas} 个"
   impact: 再接连发生两次故障时，有的分片承受得住，有的承受不住
-  explain: "分片有几个从节点，就能承受几次故障。如果一个分片的从节点比另一个至少多两个，移一个过去就能让集群更可靠，而且没有任何代价。"
+  explain: 分片有几个从节点，就能承受几次故障。如果一个分片的从节点比另一个至少多两个，移一个过去就能让集群更可靠，而且没有任何代价。
   fix:
     - 从从节点最多的分片移一个过来
     - |
@@ -540,16 +794,31 @@ votes-denied:
   title: 主节点拒绝给从节点投票
   message: "{replica:node} 无法接替已停止的 {master:node}：{voters:number} 个主节点拒绝投票{why}"
   impact: "{slot_count:number} 个槽（{slots:slots}）不可用，尽管有从节点"
-  explain: "从节点需要多数主节点的票。主节点在一个纪元内只投一票，只投给它认为主节点已失效的从节点，而且该从节点必须知道其槽的最新配置纪元。错过了分片最近一次变化的从节点会带着旧纪元请求投票，永远被拒绝。手动查看：主节点日志中的 \"Failover auth denied\" 说明了原因。"
+  explain: "从节点需要多数主节点的票。主节点在一个纪元内只投一票，只投给它认为主节点已失效的从节点，而且该从节点必须知道其槽的最新配置纪元。错过了分片最近一次变化的从节点会带着旧纪元请求投票，永远被拒绝。在线的主节点太少，\
+    或者请求没有通过总线送达时，也得不到选票。从节点会用新的纪元重试。手动查看：主节点日志中的 \"Failover auth denied\" 说明了原因。"
+  words:
+    why:
+      old_epoch: ，因为它错过了主节点最新的配置纪元
+      other: ""
   fix:
     - |
       重新启动 {master}：这样就不需要选举。否则让从节点不经投票接管这些槽；它没有收到的数据会丢失：
       >
+  cases:
+    capture:
+      title: 从节点请求投票，却没有成为主节点
+      message: "{replica:node} 请求投票 {elections:number} 次都没有成功，最后一次为纪元 {epoch}：看到 {votes:number} 票，\
+        第一次请求在第 {first_frame} 帧"
+      impact: 它的槽继续处于下线状态
+      fix:
+        - |
+          让足够多的主节点恢复；如果做不到，可以不经投票接管这些槽，但写入可能丢失：
+          >
 one-zone-decides:
   title: 失去一个可用区就会使集群或某个分片停止服务
-  message: "可用区 {zone} 中有 {masters} 个主节点里的 {here} 个，以及 {shards:number} 个分片的全部节点"
-  impact: "目前没有故障；该可用区一旦宕机，其他可用区的从节点无法接管它的全部槽"
-  explain: "故障转移需要故障可用区之外的从节点，以及过半主节点的投票。维护之后主节点不会自动迁回，因此会逐渐集中到一个可用区。可用区取自配置项 availability-zone。"
+  message: 可用区 {zone} 中有 {masters} 个主节点里的 {here} 个，以及 {shards:number} 个分片的全部节点
+  impact: 目前没有故障；该可用区一旦宕机，其他可用区的从节点无法接管它的全部槽
+  explain: 故障转移需要故障可用区之外的从节点，以及过半主节点的投票。维护之后主节点不会自动迁回，因此会逐渐集中到一个可用区。可用区取自配置项 availability-zone。
   fix:
     - |
       为每个分片在 {zone} 之外配置一个从节点，然后提升这些从节点，直到该可用区的主节点少于一半：
@@ -557,18 +826,22 @@ one-zone-decides:
 failover-waits:
   title: 节点超时过长，宕机的主节点迟迟不被取代
   message: "{node:node} 已宕机，它的从节点要等 {seconds:duration}才会接管：cluster-node-timeout 为 {timeout_ms}"
-  impact: "在此之前它的槽无法访问，而 cluster_state 仍为 ok"
-  explain: "即使对方拒绝连接，节点也要等到 cluster-node-timeout 之后才会怀疑它。这个超时常常为了维护而调大，之后被遗忘。"
+  impact: 在此之前它的槽无法访问，而 cluster_state 仍为 ok
+  explain: 即使对方拒绝连接，节点也要等到 cluster-node-timeout 之后才会怀疑它。这个超时常常为了维护而调大，之后被遗忘。
   fix:
     - |
       如果主节点不会马上恢复，就在所有节点上恢复默认值，随后会发生故障转移：
       >
-
 redis-and-valkey-mixed:
   title: 同一个集群中既有 Redis 8 节点又有 Valkey 节点
-  message: "Valkey 节点误读了 {who} 的地址：Redis 8 和 Valkey 不能组成同一个集群"
+  message: Valkey 节点误读了 {who} 的地址：Redis 8 和 Valkey 不能组成同一个集群
   impact: 集群状态为 ok，但被 Valkey 节点重定向到该节点的客户端无法连接
-  explain: "自 7.2 起，Redis 和 Valkey 各自扩展了集群总线，同一个扩展类型在两者中含义不同。Valkey 节点会把 Redis 8 节点的其他数据当作客户端应使用的地址，并写入 MOVED 和 CLUSTER SLOTS。任何 DNS 记录或设置都无法纠正。rcdoctor 用 not-an-address.invalid 代替这些数据显示。手动查看：在 Valkey 节点上执行 CLUSTER NODES，Redis 节点的主机是 40 位十六进制数。"
+  explain: "自 7.2 起，Redis 和 Valkey 各自扩展了集群总线，同一个扩展类型在两者中含义不同。Valkey 节点会把 Redis 8 节点的其他数据当作客户端应使用的地址，\
+    并写入 MOVED 和 CLUSTER SLOTS。任何 DNS 记录或设置都无法纠正。rcdoctor 用 not-an-address.invalid 代替这些数据显示。手动查看：\
+    在 Valkey 节点上执行 CLUSTER NODES，Redis 节点的主机是 40 位十六进制数。"
+  words:
+    who:
+      unknown: 某个 Redis 节点
   fix:
     - |
       让所有节点只运行其中一种。两者都不能加载对方的快照，因此无法通过从节点过渡：用客户端把键复制到另一个集群，再把应用切换过去。如果其中一种节点不持有槽，就停止它们，并在其他所有节点上用 CLUSTER FORGET 移除。

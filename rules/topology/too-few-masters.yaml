@@ -12,8 +12,8 @@ sql: |
 message: "only {owners:plural(master)} with slots: the {replicas:plural(replica)} can't take over when one fails"
 impact: "nothing fails yet; when a master fails its slots stay down until it returns"
 explain: |
-  A replica is elected by more than half of the masters that own slots, counting the failed one. With one owner or two this
-  can't be reached, so the replicas are copies that can't take over.
+  A replica is elected by more than half of the masters that own slots, counting the failed one. With one owner or two
+  this can't be reached, so the replicas are copies that can't take over.
   By hand: CLUSTER INFO says cluster_size 1 or 2.
 explains:
   - topology/no-replica-can-take-over
@@ -33,9 +33,7 @@ fix:
 tests:
   - name: two owners with replicas
     given:
-      shard:
-        - { master: "h:9001", live_replicas: 1 }
-        - { master: "h:9002", live_replicas: 1 }
+      shard: [{ master: "h:9001", live_replicas: 1 }, { master: "h:9002", live_replicas: 1 }]
     expect: [{ owners: 2, replicas: 2 }]
   - name: three owners
     given:
@@ -44,13 +42,11 @@ tests:
         - { master: "h:9002", live_replicas: 1 }
         - { master: "h:9003", live_replicas: 1 }
     expect: []
-  - name: two owners without replicas, by plan
+  - name: two owners without replicas, by design
     given:
-      shard:
-        - { master: "h:9001", live_replicas: 0 }
-        - { master: "h:9002", live_replicas: 0 }
+      shard: [{ master: "h:9001", live_replicas: 0 }, { master: "h:9002", live_replicas: 0 }]
     expect: []
   - name: no cluster yet
     given:
-      member: [{ node: "h:9001", slot_count: 0 }]
+      member: [{ node: "h:9001" }]
     expect: []

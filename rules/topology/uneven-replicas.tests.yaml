@@ -1,13 +1,9 @@
 tests:
-  - name: three and one, but shard.master_alive is 0
+  - name: only the largest shard gives, and not to one whose master is down
     given:
       shard:
-        - { master: "h:9001", master_id: aa, live_replicas: 3, master_alive: 1 }
-        - { master: "h:9002", master_id: bb, live_replicas: 1, master_alive: 0 }
-    expect: []
-  - name: three and one, but shard.master is unknown
-    given:
-      shard:
-        - { master: ~, master_id: aa, live_replicas: 3, master_alive: 1 }
-        - { master: "h:9002", master_id: bb, live_replicas: 1, master_alive: 1 }
-    expect: []
+        - { master_alive: 1, master: "h:1", live_replicas: 4 }
+        - { master_alive: 1, master: "h:2", live_replicas: 3 }
+        - { master_alive: 1, master: "h:3", live_replicas: 1 }
+        - { master_alive: 0, master: "h:4", live_replicas: 1 }
+    expect: [{ master: "h:3", donor: "h:1" }]

@@ -5,7 +5,8 @@ for: cluster
 key: [master]
 subjects: { master: shard }
 sql: |
-  SELECT s.master AS master, s.master_id AS master_id, s.live_replicas AS replicas, d.master AS donor, d.live_replicas AS donor_replicas
+  SELECT s.master AS master, s.master_id AS master_id, s.live_replicas AS replicas, d.master AS donor,
+    d.live_replicas AS donor_replicas
   FROM shard AS s
   JOIN shard AS d ON d.master = (SELECT o.master FROM shard AS o ORDER BY o.live_replicas DESC, o.master LIMIT 1)
   -- A difference of one is no better the other way round; a shard without any is orphaned-master.
@@ -13,8 +14,8 @@ sql: |
 message: "{master:node} has {replicas:plural(replica)}, {donor:node} has {donor_replicas}"
 impact: "two failures in a row hit one shard harder than another"
 explain: |
-  Each shard survives as many failures as it has replicas. Where one shard has at least two more than another, moving one
-  over makes the cluster more resilient at no cost.
+  Each shard survives as many failures as it has replicas. Where one shard has at least two more than another, moving
+  one over makes the cluster more resilient at no cost.
 explains: []
 evidence:
   - { source: "CLUSTER NODES", text: "{replicas} behind {master}, {donor_replicas} behind {donor}" }

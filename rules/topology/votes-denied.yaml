@@ -5,10 +5,12 @@ for: cluster
 key: [master]
 subjects: { master: shard, replica: about }
 confirm: 2s
+parameters:
+  seconds: { default: 2, unit: "s", meaning: "time that a capture must show after the last request" }
 sql: |
   SELECT s.master AS master, s.slots AS slots, s.slot_count AS slot_count, r.node AS replica, MIN(e.node) AS voter,
     COUNT(DISTINCT e.node) AS voters, MAX(e.recent_count) AS times, e.text AS text, e.file AS file,
-    CASE WHEN e.text LIKE '%> reqEpoch%' OR e.text LIKE '%> reqConfigEpoch%' THEN ', because it missed the latest config epoch of its master' ELSE '' END AS why
+    IIF(e.text LIKE '%> reqEpoch%' OR e.text LIKE '%> reqConfigEpoch%', 'old_epoch', 'other') AS why
   FROM shard AS s
   JOIN member AS r ON r.master = s.master
   JOIN log_event AS e ON e.kind = 'vote-denied' AND e.subject_id = r.id AND e.age_seconds < 300
@@ -16,43 +18,88 @@ sql: |
   GROUP BY s.master
   -- Once by several masters, or again and again.
   HAVING SUM(e.recent_count) >= 2
-message: "{replica:node} can't take over from {master:node}, which is down: {voters:plural(master)} denied it their votes{why}"
+message: >-
+  {replica:node} can't take over from {master:node}, which is down: {voters:plural(master)} denied it their votes{why}
 impact: "{slot_count:plural(slot)} ({slots:slots}) are down, although a replica is available"
+words:
+  why:
+    old_epoch: ", because it missed the latest config epoch of its master"
+    other: ""
 explain: |
-  A replica needs the votes of most masters. A master votes once in an epoch, only for a replica whose master it thinks is dead, and only if the replica
-  knows the newest config epoch of its slots. A replica that missed the last change of its shard asks with an old epoch, and is denied forever.
+  A replica needs the votes of most masters. A master votes once in an epoch, only for a replica whose master it thinks
+  is dead, and only if the replica knows the newest config epoch of its slots. A replica that missed the last change of
+  its shard asks with an old epoch, and is denied forever. Votes also fail to come if too few masters are alive, or if
+  the bus does not carry the request. The replica retries with a new epoch.
   By hand: "Failover auth denied" in the logs of the masters says why.
 explains:
   - topology/failover-stuck
   - topology/node-down
   - topology/failover-churn
   - clients/clusterdown-errors
+replaces: [traffic/election-failed]
 evidence:
   - { source: "{file}", text: "{text}" }
 falsepositives:
   - "An election under way: the next one may succeed."
+  - "An election that another replica of the same master won."
 references:
   - "valkey-io/valkey#2169"
+  - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      If {master} has an AOF, restart it, and no election is needed. Otherwise let the replica take the slots without votes; what it had not received is
-      lost:
+      If {master} has an AOF, restart it, and no election is needed. Otherwise let the replica take the slots without
+      votes; what it had not received is lost:
         redis-cli -u redis://{replica} CLUSTER FAILOVER TAKEOVER
+cases:
+  capture:
+    title: A replica asked for votes and did not become master
+    severity: error
+    key: [replica]
+    subjects: [replica]
+    sql: |
+      SELECT e.node AS replica, COUNT(DISTINCT e.epoch) AS elections, MAX(e.epoch) AS epoch,
+        MIN(e.frame) AS first_frame,
+        (
+          SELECT COUNT(*) FROM traffic_event AS v
+          WHERE v.kind = 'vote' AND v.epoch IN (SELECT o.epoch FROM traffic_event AS o
+            WHERE o.kind = 'election' AND o.node = e.node)
+        ) AS votes,
+        (SELECT COUNT(*) FROM bus_node AS b WHERE b.slot_count > 0) AS masters
+      FROM traffic_event AS e
+      WHERE e.kind IN ('election', 'manual_failover')
+        AND NOT EXISTS (SELECT 1 FROM traffic_event AS p
+          WHERE p.kind = 'promoted' AND p.node = e.node AND p.frame > e.frame)
+      GROUP BY e.node
+      HAVING MIN(e.seconds) + :seconds <= (SELECT MAX(n.last_s) FROM bus_node AS n)
+    message: >-
+      {replica:node} asked for votes {elections:plural(time)} without success, last for epoch {epoch}:
+      {votes:plural(vote was|votes were)} seen, first request in frame {first_frame}
+    impact: "its slots stay down"
+    explains:
+      - traffic/cluster-state-down
+      - traffic/clusterdown
+    evidence:
+      - { source: "{replica:node}",
+          text: "FAILOVER_AUTH_REQUEST: frame {first_frame}; {masters:plural(master)} with slots heard" }
+    fix:
+      - advice: |
+          Bring enough masters back; if you can't, the slots can be taken without votes, and writes may be lost:
+            redis-cli -u redis://{replica} CLUSTER FAILOVER TAKEOVER
 tests:
   - name: an old epoch
     given:
       shard: [{ master: "h:1", slots: "0-5", slot_count: 6, master_alive: 0 }]
-      member: [{ id: r, node: "h:4", role: replica, master: "h:1", answered: 1 }]
+      member: [{ id: r, node: "h:4", master: "h:1" }]
       log_event:
-        - { node: "h:2", file: /l, kind: vote-denied, subject_id: r, recent_count: 9, age_seconds: 5, text: "Failover auth denied" }
-        - { node: "h:3", file: /l, kind: vote-denied, subject_id: r, recent_count: 9, age_seconds: 5, text: "Failover auth denied" }
+        - { node: "h:2", file: /l, kind: vote-denied, subject_id: r, recent_count: 9, age_seconds: 5,
+            text: "Failover auth denied" }
+        - { node: "h:3", file: /l, kind: vote-denied, subject_id: r, recent_count: 9, age_seconds: 5,
+            text: "Failover auth denied" }
     expect: [{ master: "h:1", replica: "h:4", voters: 2 }]
   - name: the master lives, or it was one vote, or long ago
     given:
       shard: [{ master: "h:1", master_alive: 1 }, { master: "h:2", master_alive: 0 }]
-      member:
-        - { id: r, node: "h:4", role: replica, master: "h:1", answered: 1 }
-        - { id: q, node: "h:5", role: replica, master: "h:2", answered: 1 }
+      member: [{ id: r, node: "h:4", master: "h:1" }, { id: q, node: "h:5", master: "h:2" }]
       log_event:
         - { node: "h:3", file: /l, kind: vote-denied, subject_id: r, recent_count: 9, age_seconds: 5, text: x }
         - { node: "h:6", file: /l, kind: vote-denied, subject_id: q, recent_count: 1, age_seconds: 5, text: x }
@@ -61,6 +108,34 @@ tests:
   - name: they voted for it
     given:
       shard: [{ master: "h:1", master_alive: 0 }]
-      member: [{ id: r, node: "h:4", role: replica, master: "h:1", answered: 1 }]
-      log_event: [{ node: "h:3", file: /l, kind: vote-granted, subject_id: r, recent_count: 9, age_seconds: 5, text: x }]
+      member: [{ id: r, node: "h:4", master: "h:1" }]
+      log_event:
+        - { node: "h:3", file: /l, kind: vote-granted, subject_id: r, recent_count: 9, age_seconds: 5, text: x }
     expect: []
+  - name: in a capture, two of three masters are dead
+    given:
+      traffic_event:
+        - { kind: election, node: "h4:7001", epoch: 7, frame: 10, seconds: 3.0 }
+        - { kind: election, node: "h4:7001", epoch: 8, frame: 50, seconds: 6.0 }
+        - { kind: vote, node: "h1:7001", epoch: 7, frame: 11, seconds: 3.0 }
+        - { kind: vote, node: "h1:7001", epoch: 5, frame: 2, seconds: 1.0 }
+      bus_node:
+        - { node: "h1:7001", slot_count: 5461, last_s: 9.0 }
+        - { node: "h4:7001", slot_count: 0, last_s: 8.0 }
+        - { node: "h9:7001", slot_count: 0, last_s: 8.0 }
+    expect: [{ case: capture, replica: "h4:7001", elections: 2, epoch: 8, votes: 1, masters: 1, first_frame: 10 }]
+  - name: in a capture, won, and one that came too late to tell
+    given:
+      traffic_event:
+        - { kind: election, node: "h4:7001", epoch: 7, frame: 10, seconds: 3.0 }
+        - { kind: promoted, node: "h4:7001", epoch: 7, frame: 12, seconds: 3.1 }
+        - { kind: election, node: "h5:7001", epoch: 8, frame: 50, seconds: 7.5 }
+      bus_node: [{ node: "h1:7001", slot_count: 5461, last_s: 9.0 }]
+    expect: []
+  - name: in a capture, it was master before and asks again
+    given:
+      traffic_event:
+        - { kind: promoted, node: "h4:7001", epoch: 5, frame: 2, seconds: 0.1 }
+        - { kind: manual_failover, node: "h4:7001", epoch: 7, frame: 10, seconds: 3.0 }
+      bus_node: [{ node: "h1:7001", slot_count: 5461, last_s: 9.0 }]
+    expect: [{ case: capture, replica: "h4:7001", elections: 1 }]

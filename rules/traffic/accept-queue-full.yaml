@@ -12,11 +12,13 @@ sql: |
   GROUP BY f.server
   -- Packet loss would hit the busy connections, too.
   HAVING late >= :minimum AND SUM(CASE WHEN f.replies >= 20 THEN f.retransmissions END) = 0
-message: "{late} of {connections} new connections to {node:node} wait a second or more, while established ones work: its accept queue overflows"
+message: >-
+  {late} of {connections} new connections to {node:node} wait a second or more, while established ones work: its accept
+  queue overflows
 impact: "clients time out when many connect at once"
 explain: |
-  The kernel keeps new connections in a queue until the server accepts them. Its length is the smaller of tcp-backlog and
-  net.core.somaxconn. When it is full, SYNs are dropped, and clients repeat them after a second.
+  The kernel keeps new connections in a queue until the server accepts them. Its length is the smaller of tcp-backlog
+  and net.core.somaxconn. When it is full, SYNs are dropped, and clients repeat them after a second.
 explains:
   - traffic/dead-peer
   - traffic/retransmissions
@@ -32,16 +34,15 @@ references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
   - advice: |
-      Raise tcp-backlog and net.core.somaxconn, then restart the server. If its machine counts no overflows, look for a rate limit in a firewall:
+      Raise tcp-backlog and net.core.somaxconn, then restart the server. If its machine counts no overflows, look for a
+      rate limit in a firewall:
         nstat -az TcpExtListenOverflows
 tests:
   - name: only the handshake is late
     parameters: { minimum: 1 }
-    given:
-      flow: [{ server: "h:1", handshake_ms: 1020 }, { server: "h:1", replies: 99, retransmissions: 0 }]
+    given: { flow: [{ server: "h:1", handshake_ms: 1020 }, { server: "h:1", replies: 99, retransmissions: 0 }] }
     expect: [{ late: 1 }]
   - name: all packets get lost
     parameters: { minimum: 1 }
-    given:
-      flow: [{ server: "h:1", handshake_ms: 1020 }, { server: "h:1", replies: 99, retransmissions: 7 }]
+    given: { flow: [{ server: "h:1", handshake_ms: 1020 }, { server: "h:1", replies: 99, retransmissions: 7 }] }
     expect: []

@@ -1,21 +1,9 @@
 tests:
-  - name: "needs m.node = a.target"
+  - name: a third node redirects the client back, and two nodes disagree about another slot
     given:
       redirect:
-        - { client: "10.0.0.9", node: "10.0.0.1:7001", kind: "ask", slot: 5, target: "10.0.0.3:7001", count: 3, first_frame: 5 }
-        - { client: "10.0.0.9", node: "10.0.0.2:7001", kind: "moved", slot: 5, target: "10.0.0.1:7001", count: 3, first_frame: 7 }
-      traffic_command:
-        - { client: "10.0.0.8", node: "10.0.0.2:7001", command: "ASKING", calls: 3 }
-        - { client: "10.0.0.9", node: "10.0.0.1:7001", command: "ASKING", calls: 3 }
-        - { client: "10.0.0.9", node: "10.0.0.2:7001", command: "GET", calls: 3 }
-    expect: []
-  - name: "needs a.kind = 'ask'"
-    given:
-      redirect:
-        - { client: "10.0.0.9", node: "10.0.0.1:7001", kind: "moved", slot: 5, target: "10.0.0.2:7001", count: 3, first_frame: 5 }
-        - { client: "10.0.0.9", node: "10.0.0.2:7001", kind: "moved", slot: 5, target: "10.0.0.1:7001", count: 3, first_frame: 7 }
-      traffic_command:
-        - { client: "10.0.0.8", node: "10.0.0.2:7001", command: "ASKING", calls: 3 }
-        - { client: "10.0.0.9", node: "10.0.0.1:7001", command: "ASKING", calls: 3 }
-        - { client: "10.0.0.9", node: "10.0.0.2:7001", command: "GET", calls: 3 }
+        - { node: "h:1", client: c, kind: ask, slot: 5, target: "h:2" }
+        - { node: "h:3", client: c, kind: moved, slot: 5, target: "h:1" }
+        - { node: "h:1", client: c, kind: moved, slot: 6, target: "h:2" }
+        - { node: "h:2", client: c, kind: moved, slot: 6, target: "h:1" }
     expect: []

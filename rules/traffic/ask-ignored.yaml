@@ -4,18 +4,22 @@ applies: ">=3.0"
 key: [client, slot]
 subjects: { slots: slots, client: about }
 sql: |
-  SELECT a.client AS client, a.node AS node, a.target AS target, a.slot AS slot, CAST(a.slot AS TEXT) AS slots, m.count AS count, m.first_frame AS first_frame
+  SELECT a.client AS client, a.node AS node, a.target AS target, a.slot AS slot, CAST(a.slot AS TEXT) AS slots,
+    m.count AS count, m.first_frame AS first_frame
   FROM redirect AS a
-  JOIN redirect AS m ON m.client = a.client AND m.slot = a.slot AND m.kind = 'moved' AND m.node = a.target AND m.target = a.node
+  JOIN redirect AS m ON m.client = a.client AND m.slot = a.slot AND m.kind = 'moved' AND m.node = a.target
+    AND m.target = a.node
   WHERE a.kind = 'ask'
     AND NOT EXISTS (
       SELECT 1 FROM traffic_command AS c WHERE c.client = a.client AND c.node = a.target AND c.command = 'ASKING'
     )
-message: "{client} follows ASK from {node:node} to {target:node} for slot {slot}, but does not send ASKING: sent back {count:plural(time)}, first in frame {first_frame}"
+message: >-
+  {client} follows ASK from {node:node} to {target:node} for slot {slot}, but does not send ASKING: sent back
+  {count:plural(time)}, first in frame {first_frame}
 impact: "keys that have moved already can't be reached by this client until the reshard ends"
 explain: |
-  ASK means: ask there, this once, and say ASKING first. Without it the new node, which is not the owner yet, answers MOVED, and
-  the client loops. Seen with home-made clients and scripts.
+  ASK means: ask there, this once, and say ASKING first. Without it the new node, which is not the owner yet, answers
+  MOVED, and the client loops. Seen with home-made clients and scripts.
 explains: [traffic/wrong-node]
 evidence:
   - { source: "{target:node} to {client}", text: "MOVED back to {node}: frame {first_frame}" }
@@ -30,20 +34,25 @@ tests:
   - name: a naive script
     given:
       redirect:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", kind: ask, slot: 5, target: "10.0.0.2:7001", count: 3, first_frame: 5 }
-        - { client: 10.0.0.9, node: "10.0.0.2:7001", kind: moved, slot: 5, target: "10.0.0.1:7001", count: 3, first_frame: 7 }
-      traffic_command: [{ client: 10.0.0.8, node: "10.0.0.2:7001", command: ASKING, calls: 3 }, { client: 10.0.0.9, node: "10.0.0.1:7001", command: ASKING, calls: 3 }, { client: 10.0.0.9, node: "10.0.0.2:7001", command: GET, calls: 3 }]
-    expect: [{ client: 10.0.0.9, node: "10.0.0.1:7001", target: "10.0.0.2:7001", slot: 5, count: 3, first_frame: 7 }]
+        - { client: h9, node: "h1:7001", kind: ask, slot: 5, target: "h2:7001", count: 3, first_frame: 5 }
+        - { client: h9, node: "h2:7001", kind: moved, slot: 5, target: "h1:7001", count: 3, first_frame: 7 }
+      traffic_command:
+        - { client: h8, node: "h2:7001", command: ASKING }
+        - { client: h9, node: "h1:7001", command: ASKING }
+        - { client: h9, node: "h2:7001", command: GET }
+    expect: [{ client: h9, node: "h1:7001", target: "h2:7001", slot: 5, count: 3, first_frame: 7 }]
   - name: one that says ASKING, one that is sent to the new owner, other slots and clients
     given:
       redirect:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", kind: ask, slot: 5, target: "10.0.0.2:7001", count: 3, first_frame: 5 }
-        - { client: 10.0.0.9, node: "10.0.0.2:7001", kind: moved, slot: 5, target: "10.0.0.1:7001", count: 3, first_frame: 7 }
-        - { client: 10.0.0.8, node: "10.0.0.1:7001", kind: ask, slot: 6, target: "10.0.0.2:7001", count: 3, first_frame: 5 }
-        - { client: 10.0.0.8, node: "10.0.0.1:7001", kind: moved, slot: 6, target: "10.0.0.2:7001", count: 3, first_frame: 7 }
-        - { client: 10.0.0.8, node: "10.0.0.2:7001", kind: moved, slot: 7, target: "10.0.0.1:7001", count: 3, first_frame: 7 }
-        - { client: 10.0.0.8, node: "10.0.0.2:7001", kind: moved, slot: 6, target: "10.0.0.3:7001", count: 3, first_frame: 7 }
-        - { client: 10.0.0.8, node: "10.0.0.2:7001", kind: ask, slot: 6, target: "10.0.0.1:7001", count: 3, first_frame: 7 }
-        - { client: 10.0.0.7, node: "10.0.0.2:7001", kind: moved, slot: 6, target: "10.0.0.1:7001", count: 3, first_frame: 7 }
-      traffic_command: [{ client: 10.0.0.9, node: "10.0.0.2:7001", command: ASKING, calls: 3 }, { client: 10.0.0.8, node: "10.0.0.1:7001", command: ASKING, calls: 3 }]
+        - { client: h9, node: "h1:7001", kind: ask, slot: 5, target: "h2:7001", count: 3, first_frame: 5 }
+        - { client: h9, node: "h2:7001", kind: moved, slot: 5, target: "h1:7001", count: 3, first_frame: 7 }
+        - { client: h8, node: "h1:7001", kind: ask, slot: 6, target: "h2:7001", count: 3, first_frame: 5 }
+        - { client: h8, node: "h1:7001", kind: moved, slot: 6, target: "h2:7001", count: 3, first_frame: 7 }
+        - { client: h8, node: "h2:7001", kind: moved, slot: 7, target: "h1:7001", count: 3, first_frame: 7 }
+        - { client: h8, node: "h2:7001", kind: moved, slot: 6, target: "h3:7001", count: 3, first_frame: 7 }
+        - { client: h8, node: "h2:7001", kind: ask, slot: 6, target: "h1:7001", count: 3, first_frame: 7 }
+        - { client: h7, node: "h2:7001", kind: moved, slot: 6, target: "h1:7001", count: 3, first_frame: 7 }
+      traffic_command:
+        - { client: h9, node: "h2:7001", command: ASKING }
+        - { client: h8, node: "h1:7001", command: ASKING }
     expect: []

@@ -4,10 +4,10 @@ applies: ">=3.0"
 key: [node, slot]
 subjects: { slots: slots, node: node, target: node }
 parameters:
-  seconds: { default: 10, unit: "s", meaning: "time for which a slot may answer ASK while no key moves" }
+  seconds: { default: 10, unit: s, meaning: time for which a slot may answer ASK while no key moves }
 sql: |
-  SELECT r.node AS node, r.slot AS slot, CAST(r.slot AS TEXT) AS slots, r.target AS target, SUM(r.count) AS count, CAST(MAX(r.seconds) AS INTEGER) AS seconds,
-    MIN(r.first_frame) AS first_frame
+  SELECT r.node AS node, r.slot AS slot, CAST(r.slot AS TEXT) AS slots, r.target AS target, SUM(r.count) AS count,
+    CAST(MAX(r.seconds) AS INTEGER) AS seconds, MIN(r.first_frame) AS first_frame
   FROM redirect AS r
   WHERE r.kind = 'ask' AND r.slot IS NOT NULL
     AND NOT EXISTS (SELECT 1 FROM traffic_command AS c WHERE c.node = r.target AND c.command = 'RESTORE-ASKING')
@@ -16,17 +16,18 @@ sql: |
   HAVING MAX(r.seconds) >= :seconds
     -- Or for most of a shorter capture.
     OR MAX(r.seconds) >= 3 AND MAX(r.seconds) * 3 >= (SELECT MAX(c.last_s) FROM traffic_command AS c) * 2
-message: "the move of slot {slot} from {node:node} to {target:node} has stopped halfway: ASK for {seconds:duration} and no keys moving, first in frame {first_frame}"
+message: >-
+  the move of slot {slot} from {node:node} to {target:node} has stopped halfway: ASK for {seconds:duration} and no keys
+  moving, first in frame {first_frame}
 impact: "clients take two more round trips for keys that have moved, and multi-key commands may fail with TRYAGAIN"
 explain: |
-  While a slot moves, the old owner answers for keys that it has and sends ASK for those it doesn't. The keys themselves go from
-  node to node with RESTORE-ASKING. Here clients got ASK for a long time and no key was moving: the tool that moved the
-  slot exited early.
-explains:
-  - traffic/tryagain
-  - traffic/ask-ignored
+  While a slot moves, the old owner answers for keys that it has and sends ASK for those it doesn't. The keys themselves
+  go from node to node with RESTORE-ASKING. Here clients got ASK for a long time and no key was moving: the tool that
+  moved the slot exited early.
+explains: [traffic/tryagain, traffic/ask-ignored]
 evidence:
-  - { source: "{node:node}", text: "ASK for slot {slot} to {target}: {count:plural(time)} in {seconds:duration}, first in frame {first_frame}" }
+  - source: "{node:node}"
+    text: "ASK for slot {slot} to {target}: {count:plural(time)} in {seconds:duration}, first in frame {first_frame}"
 falsepositives:
   - "A reshard that makes progress: RESTORE-ASKING continues."
   - "A capture that lacks the traffic between nodes."
@@ -39,17 +40,22 @@ fix:
 tests:
   - name: fourteen seconds of ASK
     given:
-      redirect: [{ client: 10.0.0.9, node: "10.0.0.1:7001", kind: ask, slot: 5, target: "10.0.0.2:7001", count: 14, seconds: 13.0, first_frame: 5 }]
-      traffic_command: [{ client: 10.0.0.9, node: "10.0.0.2:7001", command: GET, calls: 14 }, { client: 10.0.0.9, node: "10.0.0.3:7001", command: MIGRATE, calls: 14 }]
-    expect: [{ node: "10.0.0.1:7001", slot: 5, target: "10.0.0.2:7001", count: 14, seconds: 13 }]
-  - name: keys on their way, a short spell, MOVED, a tool that still moves keys
+      redirect:
+        - { client: 10.0.0.9, node: "h:1", kind: ask, slot: 5, target: "h:2", count: 14, seconds: 13.0, first_frame: 5 }
+      traffic_command:
+        - { client: 10.0.0.9, node: "h:2", command: GET, calls: 14 }
+        - { client: 10.0.0.9, node: "h:3", command: MIGRATE, calls: 14 }
+    expect: [{ node: "h:1", slot: 5, target: "h:2", count: 14, seconds: 13 }]
+  - name: keys in transit, a short time, MOVED, a tool that still moves keys
     given:
       redirect:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", kind: ask, slot: 5, target: "10.0.0.2:7001", count: 14, seconds: 13.0, first_frame: 5 }
-        - { client: 10.0.0.9, node: "10.0.0.3:7001", kind: ask, slot: 9, target: "10.0.0.4:7001", count: 14, seconds: 9.5, first_frame: 5 }
-        - { client: 10.0.0.9, node: "10.0.0.3:7001", kind: moved, slot: 9, target: "10.0.0.4:7001", count: 14, seconds: 13.0, first_frame: 5 }
-        - { client: 10.0.0.9, node: "10.0.0.5:7001", kind: ask, slot: 10, target: "10.0.0.6:7001", count: 14, seconds: 13.0, first_frame: 5 }
+        - { client: 10.0.0.9, node: "h:1", kind: ask, slot: 5, target: "h:2", count: 14, seconds: 13.0, first_frame: 5 }
+        - { client: 10.0.0.9, node: "h:3", kind: ask, slot: 9, target: "h:4", count: 14, seconds: 9.5, first_frame: 5 }
+        - { client: 10.0.0.9, node: "h:3", kind: moved, slot: 9, target: "h:4", count: 14, seconds: 13.0,
+            first_frame: 5 }
+        - { client: 10.0.0.9, node: "h:5", kind: ask, slot: 10, target: "h:6", count: 14, seconds: 13.0,
+            first_frame: 5 }
       traffic_command:
-        - { client: 10.0.0.1, node: "10.0.0.2:7001", command: RESTORE-ASKING, calls: 14 }
-        - { client: 10.0.0.8, node: "10.0.0.5:7001", command: MIGRATE, calls: 14 }
+        - { client: 10.0.0.1, node: "h:2", command: RESTORE-ASKING, calls: 14 }
+        - { client: 10.0.0.8, node: "h:5", command: MIGRATE, calls: 14 }
     expect: []

@@ -6,22 +6,19 @@ subjects: { node: node, client: about }
 sql: |
   SELECT e.client AS client, e.node AS node, SUM(e.count) AS count, MIN(e.first_frame) AS first_frame
   FROM traffic_error AS e
-  WHERE e.code = 'ERR'
-    AND e.reason IN ('AUTH <password> called without any password configured', 'Client sent AUTH, but no password is set')
+  WHERE e.reason IN (
+    'AUTH <password> called without any password configured', 'Client sent AUTH, but no password is set'
+  )
   GROUP BY e.client, e.node
 message: "{client} logs in to {node:node}, which has no password: {count:plural(time)}, first in frame {first_frame}"
 impact: "the client expects a protected node and talks to an open one; many clients give up at this error"
 explain: |
   The node answers "ERR AUTH <password> called without any password configured". Either this node lost its password, for
-  example because CONFIG SET was never followed by CONFIG REWRITE and it was restarted, or the client has a password that
-  is not needed. If other nodes of the cluster require one, this is the odd one out.
-explains: []
-evidence:
-  - { source: "{client} to {node:node}", text: "AUTH answered -ERR: frame {first_frame}" }
-falsepositives:
-  - "A test tool that always sends a password."
-references:
-  - "https://redis.io/docs/latest/commands/auth/"
+  example because CONFIG SET was never followed by CONFIG REWRITE and it was restarted, or the client has a password
+  that is not needed. If other nodes of the cluster require one, this is the odd one out.
+evidence: [{ source: "{client} to {node:node}", text: "AUTH answered -ERR: frame {first_frame}" }]
+falsepositives: ["A test tool that always sends a password."]
+references: ["https://redis.io/docs/latest/commands/auth/"]
 fix:
   - advice: |
       Check whether the other nodes have a password, and set the same one here, in the file too:
@@ -30,12 +27,14 @@ tests:
   - name: a node that lost its password
     given:
       traffic_error:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: AUTH, code: ERR, reason: "AUTH <password> called without any password configured", count: 3, first_frame: 9 }
-        - { client: 10.0.0.8, node: "10.0.0.1:7001", command: AUTH, code: ERR, reason: "Client sent AUTH, but no password is set", count: 1, first_frame: 8 }
+        - { client: 10.0.0.9, node: "10.0.0.1:7001", reason: "AUTH <password> called without any password configured",
+            count: 3, first_frame: 9 }
+        - { client: 10.0.0.8, node: "10.0.0.1:7001", reason: "Client sent AUTH, but no password is set", count: 1,
+            first_frame: 8 }
     expect: [{ client: 10.0.0.9, count: 3 }, { client: 10.0.0.8, count: 1 }]
   - name: other errors
     given:
       traffic_error:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: AUTH, code: ERR, reason: wrong number of arguments, count: 3, first_frame: 9 }
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: AUTH, code: WRONGPASS, count: 3, first_frame: 9 }
+        - { client: 10.0.0.9, node: "10.0.0.1:7001", reason: wrong number of arguments, count: 3 }
+        - { client: 10.0.0.9, node: "10.0.0.1:7001", count: 3 }
     expect: []

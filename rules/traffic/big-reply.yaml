@@ -4,19 +4,20 @@ applies: ">=3.0"
 key: [client, node, command]
 subjects: { node: node, client: about }
 parameters:
-  bytes: { default: 1048576, unit: "B", meaning: "size from which a reply counts as large" }
+  bytes: { default: 1048576, unit: B, meaning: size from which a reply counts as large }
 sql: |
-  SELECT c.client AS client, c.node AS node, c.command AS command, c.largest_reply AS bytes, c.largest_reply_frame AS frame,
-    c.calls AS calls
+  SELECT c.client AS client, c.node AS node, c.command AS command, c.largest_reply AS bytes,
+    c.largest_reply_frame AS frame, c.calls AS calls
   FROM traffic_command AS c
   WHERE c.largest_reply >= :bytes
 message: "{command} from {client} gets {bytes:bytes} at once from {node:node}, frame {frame}"
-impact: "the node must hold the reply in memory, and a slow reader makes it hold it longer; others wait while it is built"
+impact: >-
+  the node must hold the reply in memory, and a slow reader makes it hold it longer; others wait while it is built
 explain: |
-  A reply of this size comes from a huge value, or from a command that asks for everything at once (LRANGE 0 -1, SMEMBERS, HGETALL,
-  KEYS). It counts against client-output-buffer-limit, saturates the link between client and node, and its command is slow.
-explains:
-  - traffic/slow-reader
+  A reply of this size comes from a huge value, or from a command that asks for everything at once (LRANGE 0 -1,
+  SMEMBERS, HGETALL, KEYS). It counts against client-output-buffer-limit, saturates the link between client and node,
+  and its command is slow.
+explains: [traffic/slow-reader]
 evidence:
   - { source: "{client} to {node:node}", text: "{command}: {bytes:bytes} in the reply that begins in frame {frame}" }
 falsepositives:
@@ -30,9 +31,11 @@ fix:
 tests:
   - name: a long list
     given:
-      traffic_command: [{ client: 10.0.0.9, node: "10.0.0.1:7001", command: LRANGE, largest_reply: 1048576, largest_reply_frame: 7, calls: 1 }]
-    expect: [{ client: 10.0.0.9, node: "10.0.0.1:7001", command: LRANGE, bytes: 1048576, frame: 7 }]
+      traffic_command:
+        - { client: 10.0.0.9, node: "h:1", command: LRANGE, largest_reply: 1048576, largest_reply_frame: 7, calls: 1 }
+    expect: [{ client: 10.0.0.9, node: "h:1", command: LRANGE, bytes: 1048576, frame: 7 }]
   - name: smaller ones
     given:
-      traffic_command: [{ client: 10.0.0.9, node: "10.0.0.1:7001", command: LRANGE, largest_reply: 1048575, largest_reply_frame: 7, calls: 100 }]
+      traffic_command:
+        - { client: 10.0.0.9, node: "h:1", command: LRANGE, largest_reply: 1048575, largest_reply_frame: 7, calls: 100 }
     expect: []

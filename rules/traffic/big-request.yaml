@@ -4,19 +4,19 @@ applies: ">=3.0"
 key: [client, node, command]
 subjects: { node: node, client: about }
 parameters:
-  bytes: { default: 1048576, unit: "B", meaning: "size from which a request counts as large" }
+  bytes: { default: 1048576, unit: B, meaning: size from which a request counts as large }
 sql: |
-  SELECT c.client AS client, c.node AS node, c.command AS command, c.largest_request AS bytes, c.first_frame AS frame, c.calls AS calls
+  SELECT c.client AS client, c.node AS node, c.command AS command, c.largest_request AS bytes, c.first_frame AS frame,
+    c.calls AS calls
   FROM traffic_command AS c
   -- A node that moves a slot or a client that restores a dump sends whole keys.
   WHERE c.largest_request >= :bytes AND c.command NOT IN ('RESTORE', 'RESTORE-ASKING')
 message: "{client} sends {node:node} {bytes:bytes} in one {command}, calls start in frame {frame}"
 impact: "the value goes to every replica and through the backlog in one piece; it may break the links of slow replicas"
 explain: |
-  Large values cost more than their bytes: the master copies them into the buffer of each replica, and a value larger than
-  repl-backlog-size or the replica's output limit makes replicas resync. Moving its slot blocks both nodes.
-explains:
-  - traffic/server-not-reading
+  Large values cost more than their bytes: the master copies them into the buffer of each replica, and a value larger
+  than repl-backlog-size or the replica's output limit makes replicas resync. Moving its slot blocks both nodes.
+explains: [traffic/server-not-reading]
 evidence:
   - { source: "{client} to {node:node}", text: "{command}: the largest of {calls:plural(request)} has {bytes:bytes}" }
 falsepositives:
@@ -29,12 +29,13 @@ fix:
 tests:
   - name: a value of two megabytes
     given:
-      traffic_command: [{ client: 10.0.0.9, node: "10.0.0.1:7001", command: SET, largest_request: 1048576, first_frame: 7, calls: 1 }]
-    expect: [{ client: 10.0.0.9, node: "10.0.0.1:7001", command: SET, bytes: 1048576 }]
+      traffic_command:
+        - { client: 10.0.0.9, node: "h:1", command: SET, largest_request: 1048576, first_frame: 7, calls: 1 }
+    expect: [{ client: 10.0.0.9, node: "h:1", command: SET, bytes: 1048576 }]
   - name: smaller, and keys that are moved
     given:
       traffic_command:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: SET, largest_request: 1048575, first_frame: 7, calls: 1 }
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: RESTORE, largest_request: 9048575, first_frame: 7, calls: 1 }
-        - { client: 10.0.0.1, node: "10.0.0.2:7001", command: RESTORE-ASKING, largest_request: 9048575, first_frame: 7, calls: 1 }
+        - { client: 10.0.0.9, node: "h:1", command: SET, largest_request: 1048575, first_frame: 7, calls: 1 }
+        - { client: 10.0.0.9, node: "h:1", command: RESTORE, largest_request: 9048575, first_frame: 7, calls: 1 }
+        - { client: 10.0.0.1, node: "h:2", command: RESTORE-ASKING, largest_request: 9048575, first_frame: 7, calls: 1 }
     expect: []

@@ -6,47 +6,58 @@ subjects: { node: node, client: about }
 parameters:
   minimum: { default: 20, unit: "attempts", meaning: "fewer are the restart of a node" }
 sql: |
-  SELECT c.node AS node, c.server AS server, MIN(c.client) AS client, COUNT(DISTINCT c.client) AS hosts, SUM(c.count) AS count,
-    CAST(SUM(c.per_second) AS INTEGER) AS per_second, MIN(c.first_frame) AS first_frame
+  SELECT c.node AS node, c.server AS server, MIN(c.client) AS client, COUNT(DISTINCT c.client) AS hosts,
+    SUM(c.count) AS count, CAST(SUM(c.per_second) AS INTEGER) AS per_second, MIN(c.first_frame) AS first_frame
   FROM connect_failure AS c
   WHERE c.outcome = 'refused' AND c.bus = 1
   GROUP BY c.node, c.server
   HAVING SUM(c.count) >= :minimum
     -- A restart, however many nodes looked for it.
-    AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.server = c.server AND f.handshake = 'answered' AND f.first_frame > c.first_frame)
-message: "{node:node} refuses connections to its bus port {server:node}: {count:plural(SYN)}, {per_second} a second, first in frame {first_frame}"
+    AND NOT EXISTS (
+      SELECT 1 FROM flow AS f WHERE f.server = c.server AND f.handshake = 'answered' AND f.first_frame > c.first_frame
+    )
+message: >-
+  {node:node} refuses connections to its bus port {server:node}: {count:plural(SYN)}, {per_second} a second, first in
+  frame {first_frame}
 impact: "the node is not part of the cluster at this time; its slots fail over, or go down"
 explain: |
-  Live nodes try to reach a peer every 100 ms, ten SYNs a second from each, and the machine answers with RST: the process is
-  gone, or it announces a bus port on which it does not listen (cluster-announce-bus-port).
+  Live nodes try to reach a peer every 100 ms, ten SYNs a second from each, and the machine answers with RST: the
+  process is gone, or it announces a bus port on which it does not listen (cluster-announce-bus-port).
 explains:
   - traffic/pfail
   - traffic/connect-refused
 evidence:
-  - { source: "{client} to {server:node}", text: "SYN answered by RST, {count:plural(time)}: first in frame {first_frame}" }
+  - { source: "{client} to {server:node}",
+      text: "SYN answered by RST, {count:plural(time)}: first in frame {first_frame}" }
 falsepositives:
   - "A restart that takes a second or two."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
   - advice: |
-      Check on its machine whether the node is running and what it listens on: ss -ltnp; compare with cluster-announce-bus-port.
+      Check on its machine whether the node is running and what it listens on: ss -ltnp; compare with
+      cluster-announce-bus-port.
 tests:
   - name: a node that was killed
     given:
       connect_failure:
-        - { client: 10.0.0.1, server: "10.0.0.2:17001", node: "10.0.0.2:7001", outcome: refused, bus: 1, count: 12, per_second: 10.0, first_frame: 5 }
-        - { client: 10.0.0.3, server: "10.0.0.2:17001", node: "10.0.0.2:7001", outcome: refused, bus: 1, count: 8, per_second: 9.5, first_frame: 4 }
+        - { client: 10.0.0.1, server: "10.0.0.2:17001", node: "10.0.0.2:7001", outcome: refused, bus: 1, count: 12,
+            per_second: 10.0, first_frame: 5 }
+        - { client: 10.0.0.3, server: "10.0.0.2:17001", node: "10.0.0.2:7001", outcome: refused, bus: 1, count: 8,
+            per_second: 9.5, first_frame: 4 }
     expect: [{ node: "10.0.0.2:7001", hosts: 2, count: 20, per_second: 19, first_frame: 4 }]
   - name: it is back
     given:
-      connect_failure: [{ client: 10.0.0.1, server: "10.0.0.2:17001", node: "10.0.0.2:7001", outcome: refused, bus: 1, count: 90, first_frame: 5 }]
+      connect_failure:
+        - { client: 10.0.0.1, server: "10.0.0.2:17001", node: "10.0.0.2:7001", outcome: refused, bus: 1, count: 90,
+            first_frame: 5 }
       flow: [{ server: "10.0.0.2:17001", handshake: answered, first_frame: 95 }]
     expect: []
   - name: a restart, a client port, no answer
     given:
       connect_failure:
-        - { client: 10.0.0.1, server: "10.0.0.2:17001", node: "10.0.0.2:7001", outcome: refused, bus: 1, count: 19, first_frame: 5 }
+        - { client: 10.0.0.1, server: "10.0.0.2:17001", node: "10.0.0.2:7001", outcome: refused, bus: 1, count: 19,
+            first_frame: 5 }
         - { client: 10.0.0.1, server: "10.0.0.2:7001", outcome: refused, bus: 0, count: 30, first_frame: 5 }
-        - { client: 10.0.0.1, server: "10.0.0.3:17001", node: "10.0.0.3:7001", outcome: unanswered, bus: 1, count: 30, first_frame: 5 }
+        - { client: 10.0.0.1, server: "10.0.0.3:17001", node: "10.0.0.3:7001", outcome: unanswered, bus: 1, count: 30,
+            first_frame: 5 }
     expect: []

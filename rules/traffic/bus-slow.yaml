@@ -12,25 +12,29 @@ sql: |
 message: "{node:node} made the others wait {ms} ms for its pong: frame {frame}"
 impact: "after the node timeout they consider it failed"
 explain: |
-  The bus is served by the same thread that serves clients: whatever blocks it (a slow command, fork, swap, a stopped machine) shows here
-  as a late pong, even if no client is in the capture. A pong that takes longer than half the node timeout already makes the
-  other side open a new connection.
+  The bus is served by the same thread that serves clients: whatever blocks it (a slow command, fork, swap, a stopped
+  machine) shows here as a late pong, even if no client is in the capture. A pong that takes longer than half the node
+  timeout already makes the other side open a new connection.
 explains: []
 evidence:
-  - { source: "{node:node}", text: "pong after {ms} ms: frame {frame}, tcp.stream eq {stream}, {pongs:plural(pong)} seen in all" }
+  - { source: "{node:node}",
+      text: "pong after {ms} ms: frame {frame}, tcp.stream eq {stream}, {pongs:plural(pong)} seen in all" }
 falsepositives:
   - "A gap in the capture: pings around it are not counted."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"]
 fix:
   - advice: |
       See what stalled it: redis-cli -u redis://{node} SLOWLOG GET 10, LATENCY LATEST, and the load of its machine.
 tests:
   - name: frozen for 700 ms
     given:
-      bus_lag: [{ node: "10.0.0.1:7001", node_id: aa, pongs: 9, mean_ms: 80.0, max_ms: 700.0, max_frame: 50, stream: 2, ended_s: 3.0 }]
+      bus_lag:
+        - { node: "10.0.0.1:7001", node_id: aa, pongs: 9, mean_ms: 80.0, max_ms: 700.0, max_frame: 50, stream: 2,
+            ended_s: 3.0 }
     expect: [{ node: "10.0.0.1:7001", ms: 700, frame: 50 }]
   - name: quick
     given:
-      bus_lag: [{ node: "10.0.0.1:7001", node_id: aa, pongs: 9, mean_ms: 1.0, max_ms: 499.0, max_frame: 50, stream: 2, ended_s: 3.0 }]
+      bus_lag:
+        - { node: "10.0.0.1:7001", node_id: aa, pongs: 9, mean_ms: 1.0, max_ms: 499.0, max_frame: 50, stream: 2,
+            ended_s: 3.0 }
     expect: []

@@ -4,17 +4,22 @@ applies: ">=3.0"
 key: [client, server]
 subjects: { server: node, client: about }
 sql: |
-  SELECT s.client AS client, COALESCE(s.node, s.server) AS server, s.server AS port, s.kind AS kind, s.count AS count, s.first_frame AS first_frame, s.stream AS stream
+  SELECT s.client AS client, COALESCE(s.node, s.server) AS server, s.server AS port, s.kind AS kind, s.count AS count,
+    s.first_frame AS first_frame, s.stream AS stream
   FROM traffic_stranger AS s
-  WHERE s.bus = 1 AND NOT EXISTS (SELECT 1 FROM bus_node AS b WHERE b.host = s.client AND s.kind = 'tls' AND s.count >= 3)
-message: "{client} speaks another protocol to the bus port {port}: {count:plural(connection)}, first in frame {first_frame}"
-impact: "the node logs \"Bad message length or signature\" each time and disconnects; a scanner may be looking for open ports"
+  WHERE s.bus = 1 AND NOT EXISTS (SELECT 1 FROM bus_node AS b
+    WHERE b.host = s.client AND s.kind = 'tls' AND s.count >= 3)
+message: >-
+  {client} speaks another protocol to the bus port {port}: {count:plural(connection)}, first in frame {first_frame}
+impact: >-
+  the node logs "Bad message length or signature" each time and disconnects; a scanner may be looking for open ports
 explain: |
-  The bus port understands messages from nodes only. Monitoring agents and port scanners that try every port, and clients that were given
-  port + 10000 by mistake, get disconnected. The bus has no password: restrict it to the nodes.
+  The bus port understands messages from nodes only. Monitoring agents and port scanners that try every port, and
+  clients that were given port + 10000 by mistake, get disconnected. The bus has no password: restrict it to the nodes.
 explains: []
 evidence:
-  - { source: "{client} to {port}", text: "bytes that are no bus message ({kind}): frame {first_frame}, tcp.stream eq {stream}" }
+  - { source: "{client} to {port}",
+      text: "bytes that are no bus message ({kind}): frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
   - "Nodes whose messages are truncated in the capture."
 references:
@@ -26,19 +31,20 @@ tests:
   - name: INFO to the bus port
     given:
       traffic_stranger:
-        - { client: 10.0.0.9, server: "10.0.0.1:17001", node: "10.0.0.1:7001", kind: text, bus: 1, count: 2, first_frame: 5, stream: 1 }
-        - { client: 10.0.0.9, server: "10.0.0.2:17001", kind: tls, bus: 1, count: 4, first_frame: 5, stream: 1 }
-      bus_node: [{ node: "10.0.0.1:7001", host: 10.0.0.1 }]
-    expect: [{ client: 10.0.0.9, server: "10.0.0.1:7001", kind: text, count: 2 }, { server: "10.0.0.2:17001" }]
+        - { client: h9, server: "h1:17001", node: "h1:7001", kind: text, bus: 1, count: 2, first_frame: 5, stream: 1 }
+        - { client: h9, server: "h2:17001", kind: tls, bus: 1, count: 4, first_frame: 5, stream: 1 }
+      bus_node: [{ node: "h1:7001", host: h1 }]
+    expect: [{ client: h9, server: "h1:7001", kind: text, count: 2 }, { server: "h2:17001" }]
   - name: a client port, and a node that uses TLS
     given:
       traffic_stranger:
-        - { client: 10.0.0.9, server: "10.0.0.1:7001", kind: text, bus: 0, count: 2, first_frame: 5, stream: 1 }
-        - { client: 10.0.0.2, server: "10.0.0.1:17001", node: "10.0.0.1:7001", kind: tls, bus: 1, count: 3, first_frame: 5, stream: 1 }
-      bus_node: [{ node: "10.0.0.2:7001", host: 10.0.0.2 }]
+        - { client: h9, server: "h1:7001", kind: text, bus: 0, count: 2, first_frame: 5, stream: 1 }
+        - { client: h2, server: "h1:17001", node: "h1:7001", kind: tls, bus: 1, count: 3, first_frame: 5, stream: 1 }
+      bus_node: [{ node: "h2:7001", host: h2 }]
     expect: []
   - name: somebody on the machine of a node tries TLS twice; a node would go on
     given:
-      traffic_stranger: [{ client: 10.0.0.2, server: "10.0.0.1:17001", node: "10.0.0.1:7001", kind: tls, bus: 1, count: 2, first_frame: 5, stream: 1 }]
-      bus_node: [{ node: "10.0.0.2:7001", host: 10.0.0.2 }]
-    expect: [{ client: 10.0.0.2, server: "10.0.0.1:7001" }]
+      traffic_stranger:
+        - { client: h2, server: "h1:17001", node: "h1:7001", kind: tls, bus: 1, count: 2, first_frame: 5, stream: 1 }
+      bus_node: [{ node: "h2:7001", host: h2 }]
+    expect: [{ client: h2, server: "h1:7001" }]

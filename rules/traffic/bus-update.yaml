@@ -4,31 +4,37 @@ applies: ">=3.0"
 key: [node, subject]
 subjects: { node: node, subject: about }
 sql: |
-  SELECT e.node AS node, e.subject AS subject, COUNT(*) AS count, MIN(e.frame) AS frame, MAX(e.epoch) AS epoch, MIN(e.at) AS at, MAX(e.slots) AS slots
+  SELECT e.node AS node, e.subject AS subject, COUNT(*) AS count, MIN(e.frame) AS frame, MAX(e.epoch) AS epoch,
+    MIN(e.at) AS at, MAX(e.slots) AS slots
   FROM traffic_event AS e
   WHERE e.kind = 'update' AND e.subject IS NOT NULL
   GROUP BY e.node, e.subject
-message: "{node:node} corrected a node that did not know {subject:node} as the owner of its slots (epoch {epoch}): frame {frame}"
+message: >-
+  {node:node} corrected a node that did not know {subject:node} as the owner of its slots (epoch {epoch}): frame {frame}
 impact: "none if it happens once; a node that keeps being corrected is ignoring the updates"
 explain: |
-  UPDATE is sent to a node whose message claims slots that belong to another with a higher config epoch: usually an old master that comes
-  back after a failover. It then becomes a replica of the new one.
+  UPDATE is sent to a node whose message claims slots that belong to another with a higher config epoch: usually an old
+  master that comes back after a failover. It then becomes a replica of the new one.
 explains: []
 evidence:
   - { source: "{node:node}, {at}", text: "UPDATE about {subject} with epoch {epoch}: frame {frame}" }
 falsepositives:
   - "The return of a master whose replica took over."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
   - advice: |
-      After a failover this is normal. Otherwise two nodes have claimed these slots. Check that all nodes now agree: rcdoctor scan {subject}
+      After a failover this is normal. Otherwise two nodes have claimed these slots. Check that all nodes now agree:
+      rcdoctor scan {subject}
 tests:
   - name: an old master comes back
     given:
-      traffic_event: [{ kind: update, node: "10.0.0.1:7001", subject: "10.0.0.4:7001", epoch: 7, frame: 9, slots: "0-5460", at: "2026-01-01T00:00:00Z" }]
+      traffic_event:
+        - { kind: update, node: "10.0.0.1:7001", subject: "10.0.0.4:7001", epoch: 7, frame: 9, slots: "0-5460",
+            at: "2026-01-01T00:00:00Z" }
     expect: [{ node: "10.0.0.1:7001", subject: "10.0.0.4:7001", epoch: 7, count: 1 }]
   - name: other events
     given:
-      traffic_event: [{ kind: promoted, node: "10.0.0.4:7001", epoch: 7, frame: 9 }, { kind: update, node: "10.0.0.4:7001", epoch: 7, frame: 9 }]
+      traffic_event:
+        - { kind: promoted, node: "10.0.0.4:7001", epoch: 7, frame: 9 }
+        - { kind: update, node: "10.0.0.4:7001", epoch: 7, frame: 9 }
     expect: []

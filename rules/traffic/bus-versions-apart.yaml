@@ -4,42 +4,40 @@ applies: ">=3.0"
 key: [scope]
 subjects: []
 sql: |
-  SELECT 'cluster' AS scope, SUM(b.bus_version = 0) AS old, SUM(b.bus_version = 1) AS new, MIN(CASE WHEN b.bus_version = 0 THEN b.node END) AS node,
-    MIN(b.last_frame) AS frame
+  SELECT 'cluster' AS scope, SUM(b.bus_version = 0) AS old, SUM(b.bus_version = 1) AS new,
+    MIN(IIF(b.bus_version = 0, b.node, NULL)) AS node, MIN(b.last_frame) AS frame
   FROM bus_node AS b
   HAVING SUM(b.bus_version = 0) > 0 AND SUM(b.bus_version = 1) > 0
 message: "{old:plural(node speaks|nodes speak)} version 0 of the bus ({node:node}) and {new} version 1"
 impact: "the two groups drop each other's messages: they never form one cluster"
 explain: |
-  Redis 3.0 and 3.2 write version 0 in the header, 4.0 and all later ones version 1, and a receiver drops the other one silently. So
-  there is no rolling upgrade from 3.2 to 4.0: MEET goes unanswered, and nodes that were members before consider each
-  other failed.
-explains:
-  - traffic/meet-unanswered
-  - traffic/handshake-stuck
-  - traffic/pfail
-  - traffic/lonely-suspicion
-  - traffic/node-failed
-  - traffic/bus-mixed-versions
-evidence:
-  - { source: "the bus", text: "headers of version 0 from {old:plural(node)}, {node}, frame {frame}" }
-falsepositives:
-  - "Two separate clusters on one network."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/upgrade/"
+  Redis 3.0 and 3.2 write version 0 in the header, 4.0 and all later ones version 1, and a receiver drops the other one
+  silently. So there is no rolling upgrade from 3.2 to 4.0: MEET goes unanswered, and nodes that were members before
+  consider each other failed.
+explains: [traffic/meet-unanswered, traffic/handshake-stuck, traffic/pfail, traffic/lonely-suspicion,
+  traffic/node-failed, traffic/bus-mixed-versions]
+evidence: [{ source: "the bus", text: "headers of version 0 from {old:plural(node)}, {node}, frame {frame}" }]
+falsepositives: ["Two separate clusters on one network."]
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/upgrade/"]
 fix:
   - advice: |
       Create a cluster on the new version and move the data (replicas of the old one, or redis-cli --cluster import).
 tests:
   - name: 3.2 and 4.0
     given:
-      bus_node: [{ node: "10.0.0.1:7001", bus_version: 0, last_frame: 9 }, { node: "10.0.0.2:7001", bus_version: 1, last_frame: 8 }]
+      bus_node:
+        - { node: "10.0.0.1:7001", bus_version: 0, last_frame: 9 }
+        - { node: "10.0.0.2:7001", bus_version: 1, last_frame: 8 }
     expect: [{ old: 1, new: 1, node: "10.0.0.1:7001" }]
   - name: all old
     given:
-      bus_node: [{ node: "10.0.0.1:7001", bus_version: 0, last_frame: 9 }, { node: "10.0.0.2:7001", bus_version: 0, last_frame: 8 }]
+      bus_node:
+        - { node: "10.0.0.1:7001", bus_version: 0, last_frame: 9 }
+        - { node: "10.0.0.2:7001", bus_version: 0, last_frame: 8 }
     expect: []
   - name: all new
     given:
-      bus_node: [{ node: "10.0.0.1:7001", bus_version: 1, last_frame: 9 }, { node: "10.0.0.2:7001", bus_version: 1, last_frame: 8 }]
+      bus_node:
+        - { node: "10.0.0.1:7001", bus_version: 1, last_frame: 9 }
+        - { node: "10.0.0.2:7001", bus_version: 1, last_frame: 8 }
     expect: []

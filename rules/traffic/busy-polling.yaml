@@ -4,41 +4,45 @@ applies: ">=3.0"
 key: [client, node, command]
 subjects: { node: node, client: about }
 parameters:
-  rate: { default: 500, unit: "requests/s", meaning: "fewer cost nothing" }
+  rate: { default: 500, unit: requests/s, meaning: fewer cost nothing }
 sql: |
-  SELECT c.client AS client, c.node AS node, c.command AS command, c.calls AS calls, c.misses * 100 / c.calls AS percent, c.first_frame AS first_frame,
+  SELECT c.client AS client, c.node AS node, c.command AS command, c.calls AS calls,
+    c.misses * 100 / c.calls AS percent, c.first_frame AS first_frame,
     CAST(c.calls / MAX(c.last_s, 1) AS INTEGER) AS per_second
   FROM traffic_command AS c
   -- Of SET only SET NX can find nothing: a lock that is held.
-  WHERE c.command IN ('LPOP', 'RPOP', 'LMPOP', 'LMOVE', 'RPOPLPUSH', 'SPOP', 'ZPOPMIN', 'ZPOPMAX', 'ZMPOP', 'XREAD', 'XREADGROUP', 'SET')
+  WHERE c.command IN ('LPOP', 'RPOP', 'LMPOP', 'LMOVE', 'RPOPLPUSH', 'SPOP', 'ZPOPMIN', 'ZPOPMAX', 'ZMPOP', 'XREAD',
+    'XREADGROUP', 'SET')
     AND c.misses * 10 >= c.calls * 9 AND c.calls >= :rate * MAX(c.last_s, 1)
-message: "{client} sends {node:node} {command} {per_second:number} times a second, and {percent} % find nothing: it polls in a tight loop"
+message: >-
+  {client} sends {node:node} {command} {per_second:number} times a second, and {percent} % find nothing: it polls in a
+  tight loop
 impact: "the node is busy sending empty replies and has less time for others"
 explain: |
-  A worker that looks for jobs in a loop, or a program that waits for a lock, keeps the node busy while there is nothing to do. The commands that block until something arrives cost nothing
-  meanwhile.
-explains:
-  - traffic/hot-node
-  - traffic/hot-slot
-  - traffic/hash-tag
+  A worker that looks for jobs in a loop, or a program that waits for a lock, keeps the node busy while there is nothing
+  to do. The commands that block until something arrives cost nothing meanwhile.
+explains: [traffic/hot-node, traffic/hot-slot, traffic/hash-tag]
 evidence:
-  - { source: "{client} to {node:node}", text: "{command}: {calls:plural(call)}, {percent} % with nothing in the reply, first in frame {first_frame}" }
+  - source: "{client} to {node:node}"
+    text: "{command}: {calls:plural(call)}, {percent} % with nothing in the reply, first in frame {first_frame}"
 falsepositives:
   - "A cache that is asked for keys that it does not have: GET does not count."
 references:
   - "https://redis.io/docs/latest/commands/blpop/"
 fix:
   - advice: |
-      Have the program on {client} wait with BLPOP, BLMOVE, BZPOPMIN or XREADGROUP BLOCK, or pause between lock attempts.
+      Have the program on {client} wait with BLPOP, BLMOVE, BZPOPMIN or XREADGROUP BLOCK, or pause between lock
+      attempts.
 tests:
   - name: an empty queue
     given:
-      traffic_command: [{ client: 10.0.0.9, node: "10.0.0.1:7001", command: RPOP, calls: 20000, misses: 20000, last_s: 10.0, first_frame: 5 }]
+      traffic_command:
+        - { client: 10.0.0.9, node: "h:1", command: RPOP, calls: 20000, misses: 20000, last_s: 10.0, first_frame: 5 }
     expect: [{ client: 10.0.0.9, command: RPOP, per_second: 2000, percent: 100 }]
   - name: a queue with jobs, a slow poller, a cache that misses
     given:
       traffic_command:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: RPOP, calls: 20000, misses: 2000, last_s: 10.0, first_frame: 5 }
-        - { client: 10.0.0.8, node: "10.0.0.1:7001", command: RPOP, calls: 200, misses: 200, last_s: 10.0, first_frame: 5 }
-        - { client: 10.0.0.7, node: "10.0.0.1:7001", command: GET, calls: 20000, misses: 20000, last_s: 10.0, first_frame: 5 }
+        - { client: 10.0.0.9, node: "h:1", command: RPOP, calls: 20000, misses: 2000, last_s: 10.0, first_frame: 5 }
+        - { client: 10.0.0.8, node: "h:1", command: RPOP, calls: 200, misses: 200, last_s: 10.0, first_frame: 5 }
+        - { client: 10.0.0.7, node: "h:1", command: GET, calls: 20000, misses: 20000, last_s: 10.0, first_frame: 5 }
     expect: []

@@ -4,46 +4,50 @@ applies: ">=2.8"
 key: [client, node]
 subjects: { node: node, client: about }
 parameters:
-  minimum: { default: 300, unit: "misses", meaning: "fewer are the start of an application" }
+  minimum: { default: 300, unit: misses, meaning: fewer are the start of an application }
 sql: |
-  SELECT g.client AS client, g.node AS node, g.replies AS reads, g.misses AS misses, g.misses * 100 / g.replies AS percent, SUM(s.calls) AS sets, g.first_frame AS first_frame
+  SELECT g.client AS client, g.node AS node, g.replies AS reads, g.misses AS misses,
+    g.misses * 100 / g.replies AS percent, SUM(s.calls) AS sets, g.first_frame AS first_frame
   FROM traffic_command AS g
   JOIN traffic_command AS s ON s.client = g.client AND s.node = g.node AND s.command IN ('SET', 'SETEX', 'PSETEX')
   WHERE g.command = 'GET' AND g.misses >= :minimum AND g.misses * 2 >= g.replies
   GROUP BY g.client, g.node
   -- What is not found is fetched elsewhere and stored again: one SET for each miss.
   HAVING ABS(SUM(s.calls) - g.misses) * 20 <= g.misses
-message: "{percent} % of what {client} reads from {node:node} is missing and is stored again: {misses} of {reads:plural(read)}"
+message: >-
+  {percent} % of what {client} reads from {node:node} is missing and is stored again: {misses} of {reads:plural(read)}
 impact: "the work that the cache should save is done anyway, and the database behind it gets the load"
 explain: |
-  Keys are gone before they are read again: maxmemory is too small for what is in use, so they are evicted; they expire too soon; or a key contains something
-  that differs each time. A cache that was just emptied or started looks the same for a while.
-explains: []
+  Keys are gone before they are read again: maxmemory is too small for what is in use, so they are evicted; they expire
+  too soon; or a key contains something that differs each time. A cache that was just emptied or started looks the same
+  for a while.
 evidence:
-  - { source: "{client} to {node:node}", text: "GET without a value {misses} times, SET {sets} times: from frame {first_frame} on" }
+  - source: "{client} to {node:node}"
+    text: "GET without a value {misses} times, SET {sets} times: from frame {first_frame} on"
 falsepositives:
   - "A cache that has just been started."
 references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:
   - advice: |
-      See whether keys are evicted or expire (evicted_keys, expired_keys, keyspace_misses), and give it the memory or the TTL that it needs:
+      See whether keys are evicted or expire (evicted_keys, expired_keys, keyspace_misses), and give it the memory or
+      the TTL that it needs:
         redis-cli -u redis://{node} INFO stats
         redis-cli -u redis://{node} INFO memory
 tests:
   - name: too small
     given:
       traffic_command:
-        - { client: 10.0.0.7, node: "10.0.0.1:6379", command: GET, calls: 1000, replies: 1000, misses: 900, first_frame: 4 }
-        - { client: 10.0.0.7, node: "10.0.0.1:6379", command: SET, calls: 890 }
+        - { client: 10.0.0.7, node: "h:1", command: GET, calls: 1000, replies: 1000, misses: 900, first_frame: 4 }
+        - { client: 10.0.0.7, node: "h:1", command: SET, calls: 890 }
     expect: [{ client: 10.0.0.7, percent: 90, misses: 900, sets: 890 }]
   - name: keys that are written for other reasons, most are found, few
     given:
       traffic_command:
-        - { client: 10.0.0.7, node: "10.0.0.1:6379", command: GET, calls: 1000, replies: 1000, misses: 900, first_frame: 4 }
-        - { client: 10.0.0.7, node: "10.0.0.1:6379", command: SET, calls: 400 }
-        - { client: 10.0.0.8, node: "10.0.0.1:6379", command: GET, calls: 1000, replies: 1000, misses: 400, first_frame: 4 }
-        - { client: 10.0.0.8, node: "10.0.0.1:6379", command: SET, calls: 400 }
-        - { client: 10.0.0.9, node: "10.0.0.1:6379", command: GET, calls: 100, replies: 100, misses: 90, first_frame: 4 }
-        - { client: 10.0.0.9, node: "10.0.0.1:6379", command: SET, calls: 90 }
+        - { client: 10.0.0.7, node: "h:1", command: GET, calls: 1000, replies: 1000, misses: 900, first_frame: 4 }
+        - { client: 10.0.0.7, node: "h:1", command: SET, calls: 400 }
+        - { client: 10.0.0.8, node: "h:1", command: GET, calls: 1000, replies: 1000, misses: 400, first_frame: 4 }
+        - { client: 10.0.0.8, node: "h:1", command: SET, calls: 400 }
+        - { client: 10.0.0.9, node: "h:1", command: GET, calls: 100, replies: 100, misses: 90, first_frame: 4 }
+        - { client: 10.0.0.9, node: "h:1", command: SET, calls: 90 }
     expect: []

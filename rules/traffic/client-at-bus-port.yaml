@@ -6,14 +6,17 @@ subjects: { node: node, client: about }
 parameters:
   minimum: { default: 3, unit: "connections", meaning: "fewer are a scanner or a typing error" }
 sql: |
-  SELECT s.client AS client, COALESCE(s.node, s.server) AS node, s.server AS port, s.count AS count, s.first_frame AS first_frame, s.stream AS stream
+  SELECT s.client AS client, COALESCE(s.node, s.server) AS node, s.server AS port, s.count AS count,
+    s.first_frame AS first_frame, s.stream AS stream
   FROM traffic_stranger AS s
   WHERE s.bus = 1 AND s.kind = 'resp' AND s.count >= :minimum
-message: "{client} sends its commands to {port}, the cluster bus port of {node:node}: {count:plural(connection)}, first in frame {first_frame}"
+message: >-
+  {client} sends its commands to {port}, the cluster bus port of {node:node}: {count:plural(connection)}, first in frame
+  {first_frame}
 impact: "none of its commands is ever answered; the node closes the connection"
 explain: |
-  The bus port (client port + 10000) is for node-to-node traffic. An application that was given this port, often from CLUSTER NODES, where it follows
-  the @, gets no answer and reconnects.
+  The bus port (client port + 10000) is for node-to-node traffic. An application that was given this port, often from
+  CLUSTER NODES, where it follows the @, gets no answer and reconnects.
 explains:
   - traffic/bus-stranger
   - traffic/connection-churn
@@ -29,12 +32,13 @@ fix:
 tests:
   - name: the port behind the @
     given:
-      traffic_stranger: [{ client: 10.0.0.9, server: "10.0.0.1:17001", node: "10.0.0.1:7001", kind: resp, bus: 1, count: 3, first_frame: 4 }]
-    expect: [{ client: 10.0.0.9, node: "10.0.0.1:7001", port: "10.0.0.1:17001", count: 3 }]
+      traffic_stranger:
+        - { client: h9, server: "h1:17001", node: "h1:7001", kind: resp, bus: 1, count: 3, first_frame: 4 }
+    expect: [{ client: h9, node: "h1:7001", port: "h1:17001", count: 3 }]
   - name: once, another protocol, a client port
     given:
       traffic_stranger:
-        - { client: 10.0.0.9, server: "10.0.0.1:17001", node: "10.0.0.1:7001", kind: resp, bus: 1, count: 2 }
-        - { client: 10.0.0.9, server: "10.0.0.2:17001", node: "10.0.0.2:7001", kind: http, bus: 1, count: 9 }
-        - { client: 10.0.0.9, server: "10.0.0.3:7001", kind: resp, bus: 0, count: 9 }
+        - { client: h9, server: "h1:17001", node: "h1:7001", kind: resp, bus: 1, count: 2 }
+        - { client: h9, server: "h2:17001", node: "h2:7001", kind: http, bus: 1, count: 9 }
+        - { client: h9, server: "h3:7001", kind: resp, bus: 0, count: 9 }
     expect: []

@@ -4,32 +4,35 @@ applies: ">=3.0"
 key: [client, node, command]
 subjects: { node: node, client: about }
 parameters:
-  times: { default: 3, unit: "times", meaning: "fewer may have other reasons" }
+  times: { default: 3, unit: times, meaning: fewer may have other reasons }
 sql: |
-  SELECT c.client AS client, c.node AS node, c.command AS command, c.calls - c.replies AS times, c.calls AS calls, MIN(f.stream) AS stream,
-    MIN(f.last_frame) AS frame
+  SELECT c.client AS client, c.node AS node, c.command AS command, c.calls - c.replies AS times, c.calls AS calls,
+    MIN(f.stream) AS stream, MIN(f.last_frame) AS frame
   FROM traffic_command AS c
-  JOIN flow AS f ON f.client_host = c.client AND f.server = c.node AND f.kind = 'resp' AND f.closed_by = 'client' AND f.unanswered > 0
-    -- Who asks and hangs up at once wants no answer.
+  JOIN flow AS f ON f.client_host = c.client AND f.server = c.node AND f.kind = 'resp' AND f.closed_by = 'client'
+    AND f.unanswered > 0
+    -- A client that disconnects at once expects no reply.
     AND COALESCE(f.idle_seconds, f.seconds) >= 0.03
   WHERE c.command <> '(unknown)' AND (c.calls - c.replies) * 2 > c.calls
     -- A server that answers others is not down, and its answers would have been seen.
-    AND EXISTS (SELECT 1 FROM traffic_command AS o WHERE o.node = c.node AND o.command <> c.command AND o.replies >= :times AND o.last_s > c.last_s - 5)
+    AND EXISTS (SELECT 1 FROM traffic_command AS o
+      WHERE o.node = c.node AND o.command <> c.command AND o.replies >= :times AND o.last_s > c.last_s - 5)
   GROUP BY c.client, c.node, c.command
   HAVING COUNT(*) >= :times AND c.calls - c.replies >= :times
-message: "{client} does not wait long enough for {command}: it disconnects before {node:node} has answered, and retries, {times:plural(time)}"
+message: >-
+  {client} does not wait long enough for {command}: it disconnects before {node:node} has answered, and retries,
+  {times:plural(time)}
 impact: "the client never gets its answer, and the node does the work each time anyway, while others wait"
 explain: |
-  The command takes longer than the client's timeout. A busy server can't see that the client has left, so it finishes each of these requests. When the client
-  retries at once, the server is busy with answers that nobody reads.
-explains:
-  - traffic/server-stall
-  - traffic/slow-command
-  - traffic/connection-churn
-  - traffic/big-reply
-  - traffic/retransmissions
+  The command takes longer than the client's timeout. A busy server can't see that the client has left, so it finishes
+  each of these requests. When the client retries at once, the server is busy with answers that nobody reads.
+explains: [traffic/server-stall, traffic/slow-command, traffic/connection-churn, traffic/big-reply,
+  traffic/retransmissions]
 evidence:
-  - { source: "{client} to {node:node}", text: "{command}: {times} of {calls:plural(call)} without an answer when the client hung up, first in frame {frame}, tcp.stream eq {stream}" }
+  - source: "{client} to {node:node}"
+    text: >-
+      {command}: {times} of {calls:plural(call)} without an answer when the client hung up, first in frame {frame},
+      tcp.stream eq {stream}
 falsepositives:
   - "Commands that may block, such as BLPOP: they end with their own timeout."
   - "A server that answers nobody."
@@ -37,45 +40,61 @@ references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
   - advice: |
-      Give the client on {client} a longer timeout for {command}, and a pause before it retries. Then make the command cheaper: ask for less at once, or ask a replica. See how long it takes:
+      Give the client on {client} a longer timeout for {command}, and a pause before it retries. Then make the command
+      cheaper: ask for less at once, or ask a replica. See how long it takes:
         redis-cli -u redis://{node} SLOWLOG GET 10
 tests:
   - name: a report that takes longer than the client waits
     given:
       traffic_command:
-        - { client: 10.0.0.9, node: "10.0.0.1:6379", command: ZUNION, calls: 20, replies: 0, last_s: 15.0 }
-        - { client: 10.0.0.8, node: "10.0.0.1:6379", command: GET, calls: 200, replies: 199, last_s: 15.0 }
+        - { client: 10.0.0.9, node: "h:1", command: ZUNION, calls: 20, replies: 0, last_s: 15.0 }
+        - { client: 10.0.0.8, node: "h:1", command: GET, calls: 200, replies: 199, last_s: 15.0 }
       flow:
-        - { stream: 4, client_host: 10.0.0.9, server: "10.0.0.1:6379", kind: resp, closed_by: client, seconds: 0.4, unanswered: 1, last_frame: 30 }
-        - { stream: 5, client_host: 10.0.0.9, server: "10.0.0.1:6379", kind: resp, closed_by: client, seconds: 0.4, unanswered: 1, last_frame: 40 }
-        - { stream: 6, client_host: 10.0.0.9, server: "10.0.0.1:6379", kind: resp, closed_by: client, seconds: 0.4, unanswered: 1, last_frame: 50 }
+        - { stream: 4, client_host: 10.0.0.9, server: "h:1", kind: resp, closed_by: client, seconds: 0.4, unanswered: 1,
+            last_frame: 30 }
+        - { stream: 5, client_host: 10.0.0.9, server: "h:1", kind: resp, closed_by: client, seconds: 0.4, unanswered: 1,
+            last_frame: 40 }
+        - { stream: 6, client_host: 10.0.0.9, server: "h:1", kind: resp, closed_by: client, seconds: 0.4, unanswered: 1,
+            last_frame: 50 }
     expect: [{ client: 10.0.0.9, command: ZUNION, times: 20, stream: 4 }]
   - name: the server answers nobody, closes itself, or answers most
     given:
       traffic_command:
-        - { client: 10.0.0.9, node: "10.0.0.1:6379", command: GET, calls: 20, replies: 0, last_s: 15.0 }
-        - { client: 10.0.0.9, node: "10.0.0.2:6379", command: GET, calls: 20, replies: 0, last_s: 15.0 }
-        - { client: 10.0.0.8, node: "10.0.0.2:6379", command: SET, calls: 20, replies: 20, last_s: 15.0 }
-        - { client: 10.0.0.9, node: "10.0.0.3:6379", command: GET, calls: 20, replies: 17, last_s: 15.0 }
-        - { client: 10.0.0.8, node: "10.0.0.3:6379", command: SET, calls: 20, replies: 20, last_s: 15.0 }
+        - { client: 10.0.0.9, node: "h:1", command: GET, calls: 20, replies: 0, last_s: 15.0 }
+        - { client: 10.0.0.9, node: "h:2", command: GET, calls: 20, replies: 0, last_s: 15.0 }
+        - { client: 10.0.0.8, node: "h:2", command: SET, calls: 20, replies: 20, last_s: 15.0 }
+        - { client: 10.0.0.9, node: "h:3", command: GET, calls: 20, replies: 17, last_s: 15.0 }
+        - { client: 10.0.0.8, node: "h:3", command: SET, calls: 20, replies: 20, last_s: 15.0 }
       flow:
-        - { stream: 1, client_host: 10.0.0.9, server: "10.0.0.1:6379", kind: resp, closed_by: client, seconds: 0.4, unanswered: 1, last_frame: 30 }
-        - { stream: 2, client_host: 10.0.0.9, server: "10.0.0.1:6379", kind: resp, closed_by: client, seconds: 0.4, unanswered: 1, last_frame: 30 }
-        - { stream: 3, client_host: 10.0.0.9, server: "10.0.0.1:6379", kind: resp, closed_by: client, seconds: 0.4, unanswered: 1, last_frame: 30 }
-        - { stream: 4, client_host: 10.0.0.9, server: "10.0.0.2:6379", kind: resp, closed_by: server, unanswered: 1, last_frame: 30 }
-        - { stream: 5, client_host: 10.0.0.9, server: "10.0.0.2:6379", kind: resp, closed_by: server, unanswered: 1, last_frame: 30 }
-        - { stream: 6, client_host: 10.0.0.9, server: "10.0.0.2:6379", kind: resp, closed_by: server, unanswered: 1, last_frame: 30 }
-        - { stream: 7, client_host: 10.0.0.9, server: "10.0.0.3:6379", kind: resp, closed_by: client, seconds: 0.4, unanswered: 1, last_frame: 30 }
-        - { stream: 8, client_host: 10.0.0.9, server: "10.0.0.3:6379", kind: resp, closed_by: client, seconds: 0.4, unanswered: 1, last_frame: 30 }
-        - { stream: 9, client_host: 10.0.0.9, server: "10.0.0.3:6379", kind: resp, closed_by: client, seconds: 0.4, unanswered: 1, last_frame: 30 }
+        - { stream: 1, client_host: 10.0.0.9, server: "h:1", kind: resp, closed_by: client, seconds: 0.4, unanswered: 1,
+            last_frame: 30 }
+        - { stream: 2, client_host: 10.0.0.9, server: "h:1", kind: resp, closed_by: client, seconds: 0.4, unanswered: 1,
+            last_frame: 30 }
+        - { stream: 3, client_host: 10.0.0.9, server: "h:1", kind: resp, closed_by: client, seconds: 0.4, unanswered: 1,
+            last_frame: 30 }
+        - { stream: 4, client_host: 10.0.0.9, server: "h:2", kind: resp, closed_by: server, unanswered: 1,
+            last_frame: 30 }
+        - { stream: 5, client_host: 10.0.0.9, server: "h:2", kind: resp, closed_by: server, unanswered: 1,
+            last_frame: 30 }
+        - { stream: 6, client_host: 10.0.0.9, server: "h:2", kind: resp, closed_by: server, unanswered: 1,
+            last_frame: 30 }
+        - { stream: 7, client_host: 10.0.0.9, server: "h:3", kind: resp, closed_by: client, seconds: 0.4, unanswered: 1,
+            last_frame: 30 }
+        - { stream: 8, client_host: 10.0.0.9, server: "h:3", kind: resp, closed_by: client, seconds: 0.4, unanswered: 1,
+            last_frame: 30 }
+        - { stream: 9, client_host: 10.0.0.9, server: "h:3", kind: resp, closed_by: client, seconds: 0.4, unanswered: 1,
+            last_frame: 30 }
     expect: []
   - name: it hangs up at once
     given:
       traffic_command:
-        - { client: 10.0.0.9, node: "10.0.0.1:6379", command: GET, calls: 3, replies: 0, last_s: 15.0 }
-        - { client: 10.0.0.8, node: "10.0.0.1:6379", command: SET, calls: 200, replies: 199, last_s: 15.0 }
+        - { client: 10.0.0.9, node: "h:1", command: GET, calls: 3, replies: 0, last_s: 15.0 }
+        - { client: 10.0.0.8, node: "h:1", command: SET, calls: 200, replies: 199, last_s: 15.0 }
       flow:
-        - { stream: 4, client_host: 10.0.0.9, server: "10.0.0.1:6379", kind: resp, closed_by: client, seconds: 0.001, unanswered: 1, last_frame: 30 }
-        - { stream: 5, client_host: 10.0.0.9, server: "10.0.0.1:6379", kind: resp, closed_by: client, seconds: 0.009, unanswered: 1, last_frame: 40 }
-        - { stream: 6, client_host: 10.0.0.9, server: "10.0.0.1:6379", kind: resp, closed_by: client, seconds: 0.001, unanswered: 1, last_frame: 50 }
+        - { stream: 4, client_host: 10.0.0.9, server: "h:1", kind: resp, closed_by: client, seconds: 0.001,
+            unanswered: 1, last_frame: 30 }
+        - { stream: 5, client_host: 10.0.0.9, server: "h:1", kind: resp, closed_by: client, seconds: 0.009,
+            unanswered: 1, last_frame: 40 }
+        - { stream: 6, client_host: 10.0.0.9, server: "h:1", kind: resp, closed_by: client, seconds: 0.001,
+            unanswered: 1, last_frame: 50 }
     expect: []

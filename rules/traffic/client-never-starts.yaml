@@ -1,4 +1,4 @@
-title: A client does not get past its first questions
+title: A client does not get past its first requests
 severity: error
 applies: ">=3.0"
 key: [client]
@@ -7,28 +7,36 @@ sql: |
   WITH sent AS (
     SELECT c.client AS client, c.node AS node, MIN(c.first_frame) AS first_frame,
       SUM(c.command NOT IN ('AUTH', 'HELLO', 'PING', 'QUIT', 'SENTINEL') AND c.command NOT LIKE 'CLIENT%') AS work,
-      SUM((c.command = 'HELLO' OR c.command LIKE 'CLIENT%') * c.errors) AS refused, SUM(c.command = 'HELLO' AND c.errors > 0) AS hellos,
-      SUM((c.command = 'SENTINEL') * c.misses) AS empty,
+      SUM((c.command = 'HELLO' OR c.command LIKE 'CLIENT%') * c.errors) AS refused,
+      SUM(c.command = 'HELLO' AND c.errors > 0) AS hellos, SUM((c.command = 'SENTINEL') * c.misses) AS empty,
       SUM((c.command = 'SENTINEL') * c.replies) AS asked, SUM(c.command = 'PING') AS pings
     FROM traffic_command AS c GROUP BY c.client
   )
   SELECT s.client AS client, s.node AS node, s.first_frame AS first_frame, MAX(s.refused, s.empty) AS count,
-    CASE WHEN s.empty > 0 THEN 'the Sentinels do not know the master name that it asks for'
-      WHEN EXISTS (SELECT 1 FROM traffic_error AS e WHERE e.client = s.client AND e.command = 'HELLO' AND e.code = 'NOAUTH')
-        THEN 'it sends HELLO before its password, and gives up'
-      WHEN s.hellos = 0 THEN 'it gives up when a CLIENT command is refused, which is newer than the server or disabled'
-      ELSE 'its HELLO is refused, and it does not fall back to RESP2' END AS why
+    CASE WHEN s.empty > 0 THEN 'master_name'
+      WHEN EXISTS (SELECT 1 FROM traffic_error AS e
+        WHERE e.client = s.client AND e.command = 'HELLO' AND e.code = 'NOAUTH')
+        THEN 'hello_first'
+      WHEN s.hellos = 0 THEN 'client_command'
+      ELSE 'no_fallback' END AS why
   FROM sent AS s
   WHERE s.work = 0 AND (s.refused >= 5 AND s.pings = 0 OR s.empty >= 5 AND s.empty = s.asked)
     -- A pool that is filled in advance keeps its connections.
-    AND (s.hellos > 0 OR s.empty > 0 OR (SELECT TOTAL(p.short_lived) FROM traffic_peer AS p WHERE p.client = s.client) >= 10)
+    AND (s.hellos > 0 OR s.empty > 0
+      OR (SELECT TOTAL(p.short_lived) FROM traffic_peer AS p WHERE p.client = s.client) >= 10)
     -- Failed logins have their own rules.
     AND NOT EXISTS (SELECT 1 FROM traffic_login AS l WHERE l.client = s.client AND l.outcome <> 'late')
 message: "{client} keeps connecting and never sends a request for data: {why}"
 impact: "this application does not work at all"
+words:
+  why:
+    master_name: the Sentinels do not know the master name that it asks for
+    hello_first: it sends HELLO before its password, and gives up
+    client_command: it gives up when a CLIENT command is refused, which is newer than the server or disabled
+    no_fallback: its HELLO is refused, and it does not fall back to RESP2
 explain: |
-  Libraries begin with HELLO, or ask a Sentinel for the master. A refusal at that point is harmless if the client goes on. This
-  one starts over.
+  Libraries begin with HELLO, or ask a Sentinel for the master. A refusal at that point is harmless if the client goes
+  on. This one starts over.
 explains: [traffic/connection-churn]
 evidence:
   - { source: "{client} to {node:node}", text: "{count:plural(attempt)}, first in frame {first_frame}" }
@@ -41,8 +49,7 @@ fix:
       Check the connection settings on {client}: master name, protocol version and password.
 tests:
   - name: a wrong master name
-    given:
-      traffic_command: [{ client: c, node: "h:1", command: SENTINEL, replies: 8, errors: 0, misses: 8 }]
+    given: { traffic_command: [{ client: c, node: "h:1", command: SENTINEL, replies: 8, errors: 0, misses: 8 }] }
     expect: [{ client: c }]
   - name: it falls back to RESP2
     given:

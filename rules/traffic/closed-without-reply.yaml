@@ -5,29 +5,40 @@ key: [client, node]
 subjects: { node: node, client: about }
 sql: |
   SELECT f.client_host AS client, f.server AS node, COUNT(*) AS connections, MIN(f.last_frame) AS frame,
-    CASE WHEN MIN(f.client_bytes / MAX(f.commands, 1)) >= 1000000 THEN 'the requests are larger than client-query-buffer-limit'
+    CASE WHEN MIN(f.client_bytes / MAX(f.commands, 1)) >= 1000000 THEN 'big_request'
       -- The request came after the FIN.
-      WHEN COUNT(f.idle_seconds) = 0 AND MIN(f.seconds) >= 1 THEN 'it closes idle connections (timeout), and the client uses them afterwards'
-      WHEN MIN(f.was_reset) = 1 AND MIN(f.seconds - f.commands) >= 1 THEN 'they were idle and are reset at their next request: a firewall, NAT or load balancer has forgotten them'
-      WHEN MIN(f.was_reset) = 1 THEN 'they are reset, by a firewall or proxy on the path or by a client memory limit'
-      ELSE 'the replies probably exceed client-output-buffer-limit or maxmemory-clients' END AS why
+      WHEN COUNT(f.idle_seconds) = 0 AND MIN(f.seconds) >= 1 THEN 'idle_closed'
+      WHEN MIN(f.was_reset) = 1 AND MIN(f.seconds - f.commands) >= 1 THEN 'idle_reset'
+      WHEN MIN(f.was_reset) = 1 THEN 'reset'
+      ELSE 'big_reply' END AS why
   FROM flow AS f
-  WHERE f.kind = 'resp' AND f.closed_by = 'server' AND f.errors = 0 AND (f.unanswered > 0 OR f.commands = 0 AND f.client_bytes >= 1000000)
+  WHERE f.kind = 'resp' AND f.closed_by = 'server' AND f.errors = 0
+    AND (f.unanswered > 0 OR f.commands = 0 AND f.client_bytes >= 1000000)
     -- slow-reader covers clients that do not read.
     AND COALESCE(f.client_zero_windows, 0) = 0
     -- The server runs and answers others, and nobody told it to disconnect clients.
     AND f.server IN (SELECT o.server FROM flow AS o WHERE o.replies > 0)
-    AND f.server NOT IN (SELECT o.node FROM traffic_outage AS o UNION SELECT a.node FROM traffic_action AS a WHERE a.command <> 'CONFIG SET')
+    AND f.server NOT IN (SELECT o.node FROM traffic_outage AS o UNION SELECT a.node FROM traffic_action AS a
+      WHERE a.command <> 'CONFIG SET')
     AND f.server NOT IN (SELECT l.node FROM traffic_login AS l WHERE l.outcome IN ('too_many_clients', 'protected'))
   GROUP BY f.client_host, f.server
   -- One after the other, or while others go on; a restart ends all at once.
   HAVING COUNT(*) >= 3 AND (MAX(f.first_frame) > MIN(f.last_frame) OR EXISTS (
-    SELECT 1 FROM flow AS o WHERE o.server = f.server AND o.closed_by IS NULL AND o.unanswered = 0 AND o.replies > 0 AND f.last_frame BETWEEN o.first_frame AND o.last_frame))
+    SELECT 1 FROM flow AS o WHERE o.server = f.server AND o.closed_by IS NULL AND o.unanswered = 0 AND o.replies > 0
+      AND f.last_frame BETWEEN o.first_frame AND o.last_frame))
 message: "{node:node} closes {connections:plural(connection)} of {client} without a reply: {why}"
 impact: "these requests fail, and the client sees only a closed connection"
+words:
+  why:
+    big_request: "the requests are larger than client-query-buffer-limit"
+    idle_closed: "it closes idle connections (timeout), and the client uses them afterwards"
+    idle_reset: >-
+      they were idle and are reset at their next request: a firewall, NAT or load balancer has forgotten them
+    reset: "they are reset, by a firewall or proxy on the path or by a client memory limit"
+    big_reply: "the replies probably exceed client-output-buffer-limit or maxmemory-clients"
 explain: |
-  A server sends no error when a client exceeds one of its buffer limits: it logs the reason and closes the connection. A client that
-  retries the same request is disconnected again.
+  A server sends no error when a client exceeds one of its buffer limits: it logs the reason and closes the connection.
+  A client that retries the same request is disconnected again.
 explains: [traffic/big-request, traffic/big-reply, traffic/connection-churn, traffic/server-not-reading]
 evidence:
   - { source: "{node:node} to {client}", text: "closed with a request pending: first in frame {frame}" }
@@ -46,10 +57,12 @@ tests:
     given:
       flow: &flows
         - { client_host: d, server: "h:1", replies: 9 }
-        - &first { client_host: c, server: "h:1", kind: resp, closed_by: server, errors: 0, unanswered: 1, commands: 1, client_bytes: 2000000, first_frame: 1, last_frame: 5 }
+        - &first { client_host: c, server: "h:1", kind: resp, closed_by: server, errors: 0, unanswered: 1, commands: 1,
+            client_bytes: 2000000, first_frame: 1, last_frame: 5 }
         - *first
-        - { client_host: c, server: "h:1", kind: resp, closed_by: server, errors: 0, commands: 0, client_bytes: 1100000, first_frame: 7, last_frame: 9 }
-    expect: [{ connections: 3, why: the requests are larger than client-query-buffer-limit }]
+        - { client_host: c, server: "h:1", kind: resp, closed_by: server, errors: 0, commands: 0, client_bytes: 1100000,
+            first_frame: 7, last_frame: 9 }
+    expect: [{ connections: 3, why: big_request }]
   - name: the server was down
     given: { flow: *flows, traffic_outage: [{ node: "h:1" }] }
     expect: []

@@ -6,8 +6,8 @@ subjects: []
 parameters:
   seconds: { default: 1, unit: "s", meaning: "time for which it may be down before it counts" }
 sql: |
-  SELECT 'cluster' AS scope, COUNT(DISTINCT d.node) AS nodes, MIN(d.node) AS node, MIN(d.frame) AS frame, MIN(d.at) AS at,
-    (SELECT MAX(u.frame) FROM traffic_event AS u WHERE u.kind = 'cluster_up' AND u.frame > d.frame) AS up_frame
+  SELECT 'cluster' AS scope, COUNT(DISTINCT d.node) AS nodes, MIN(d.node) AS node, MIN(d.frame) AS frame,
+    MIN(d.at) AS at
   FROM traffic_event AS d
   WHERE d.kind = 'cluster_down'
     AND NOT EXISTS (
@@ -19,8 +19,8 @@ sql: |
 message: "{nodes:plural(node considers|nodes consider)} the cluster down, {node:node} first in frame {frame}"
 impact: "they refuse requests with CLUSTERDOWN, for all slots if full coverage is required"
 explain: |
-  Each message on the bus carries the state of the cluster as its sender sees it. A node reports down when it can't reach the majority
-  of the masters, or when a slot has no live master and cluster-require-full-coverage is yes.
+  Each message on the bus carries the state of the cluster as its sender sees it. A node reports down when it can't
+  reach the majority of the masters, or when a slot has no live master and cluster-require-full-coverage is yes.
 explains:
   - traffic/clusterdown
 evidence:
@@ -37,16 +37,16 @@ tests:
   - name: two nodes, for long
     given:
       traffic_event:
-        - { kind: cluster_down, node: "10.0.0.1:7001", frame: 50, seconds: 3.0, at: "2026-01-01T00:00:00Z" }
-        - { kind: cluster_down, node: "10.0.0.3:7001", frame: 52, seconds: 3.1, at: "2026-01-01T00:00:01Z" }
-        - { kind: cluster_up, node: "10.0.0.3:7001", frame: 90, seconds: 5.1 }
-      bus_node: [{ node: "10.0.0.1:7001", last_s: 9.0 }]
-    expect: [{ nodes: 2, node: "10.0.0.1:7001", frame: 50, up_frame: 90 }]
+        - { kind: cluster_down, node: "h1:7001", frame: 50, seconds: 3.0, at: "2026-01-01T00:00:00Z" }
+        - { kind: cluster_down, node: "h3:7001", frame: 52, seconds: 3.1, at: "2026-01-01T00:00:01Z" }
+        - { kind: cluster_up, node: "h3:7001", frame: 90, seconds: 5.1 }
+      bus_node: [{ node: "h1:7001", last_s: 9.0 }]
+    expect: [{ nodes: 2, node: "h1:7001", frame: 50 }]
   - name: for a moment, or at the end
     given:
       traffic_event:
-        - { kind: cluster_down, node: "10.0.0.1:7001", frame: 50, seconds: 3.0 }
-        - { kind: cluster_up, node: "10.0.0.1:7001", frame: 60, seconds: 3.5 }
-        - { kind: cluster_down, node: "10.0.0.3:7001", frame: 80, seconds: 8.5 }
-      bus_node: [{ node: "10.0.0.1:7001", last_s: 9.0 }]
+        - { kind: cluster_down, node: "h1:7001", frame: 50, seconds: 3.0 }
+        - { kind: cluster_up, node: "h1:7001", frame: 60, seconds: 3.5 }
+        - { kind: cluster_down, node: "h3:7001", frame: 80, seconds: 8.5 }
+      bus_node: [{ node: "h1:7001", last_s: 9.0 }]
     expect: []

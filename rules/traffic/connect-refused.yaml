@@ -7,46 +7,62 @@ parameters:
   minimum: { default: 3, unit: "attempts", meaning: "fewer are a restart" }
 sql: |
   SELECT r.*, (
-    SELECT MIN(f.server) FROM flow AS f WHERE RTRIM(f.server, '0123456789') = RTRIM(r.server, '0123456789') AND f.kind = 'resp' AND f.server_bytes > 0
+    SELECT MIN(f.server) FROM flow AS f
+    WHERE RTRIM(f.server, '0123456789') = RTRIM(r.server, '0123456789') AND f.kind = 'resp' AND f.server_bytes > 0
       AND f.server <> r.server
   ) AS other,
     CASE
       WHEN r.server NOT IN (SELECT o.node FROM traffic_outage AS o) AND EXISTS (
-        SELECT 1 FROM flow AS f WHERE f.server = r.server AND f.replies > 0 AND f.first_frame < r.last_frame AND f.last_frame > r.last_frame
-      ) THEN 'it serves other connections meanwhile, so a firewall rejects these, or it has stopped listening on this address'
-      WHEN k.nodes IS NULL OR member.node IS NOT NULL OR sought.host IS NOT NULL THEN 'nothing listens there'
-      WHEN home.host IS NOT NULL THEN 'its machine has a cluster node on another port, so the clients have the wrong port'
-      ELSE 'it is not a node of the cluster, so the clients'' node list is out of date' END AS what
+        SELECT 1 FROM flow AS f WHERE f.server = r.server AND f.replies > 0 AND f.first_frame < r.last_frame
+          AND f.last_frame > r.last_frame
+      ) THEN 'rejected'
+      WHEN k.nodes IS NULL OR member.node IS NOT NULL OR sought.host IS NOT NULL THEN 'no_listener'
+      WHEN home.host IS NOT NULL THEN 'wrong_port'
+      ELSE 'no_member' END AS what
   FROM (
     SELECT c.server AS server, MIN(c.client) AS client, COUNT(DISTINCT c.client) AS clients, SUM(c.count) AS count,
-      MIN(c.first_frame) AS first_frame, MIN(c.stream) AS stream, MAX(c.last_frame) AS last_frame, MAX(c.seconds) AS seconds
+      MIN(c.first_frame) AS first_frame, MIN(c.stream) AS stream, MAX(c.last_frame) AS last_frame,
+      MAX(c.seconds) AS seconds
     FROM connect_failure AS c
     WHERE c.outcome = 'refused' AND c.bus = 0
     GROUP BY c.server
     HAVING SUM(c.count) >= :minimum
   ) AS r
-  -- Where nodes were heard: the addresses that they know, and the hosts that they look for, since they go on trying to reach a member that is down.
+  -- The addresses that the nodes know, and the hosts that they try: they keep trying a member that is down.
   LEFT JOIN (SELECT COUNT(*) AS nodes FROM bus_node) AS k ON k.nodes >= 2
-  LEFT JOIN (SELECT b.node AS node FROM bus_node AS b UNION SELECT g.subject FROM bus_gossip AS g) AS member ON member.node = r.server
+  LEFT JOIN (SELECT b.node AS node FROM bus_node AS b UNION SELECT g.subject FROM bus_gossip AS g) AS member
+    ON member.node = r.server
   LEFT JOIN (
     SELECT DISTINCT m.server_host || ':' AS host FROM connect_failure AS m JOIN bus_node AS n ON n.host = m.client
   ) AS sought ON sought.host = RTRIM(r.server, '0123456789')
-  LEFT JOIN (SELECT DISTINCT h.host || ':' AS host FROM bus_node AS h) AS home ON home.host = RTRIM(r.server, '0123456789')
+  LEFT JOIN (SELECT DISTINCT h.host || ':' AS host FROM bus_node AS h) AS home
+    ON home.host = RTRIM(r.server, '0123456789')
   -- A quick restart, however often a client tried meanwhile.
   WHERE NOT (
     COALESCE(r.seconds, 2) < 2
-    AND EXISTS (SELECT 1 FROM flow AS f WHERE f.server = r.server AND f.handshake = 'answered' AND f.first_frame > r.last_frame)
+    AND EXISTS (SELECT 1 FROM flow AS f
+      WHERE f.server = r.server AND f.handshake = 'answered' AND f.first_frame > r.last_frame)
   )
-message: "{server:node} refuses connections: {count:plural(attempt)} from {clients:plural(host)}, first in frame {first_frame}; {what}"
+message: >-
+  {server:node} refuses connections: {count:plural(attempt)} from {clients:plural(host)}, first in frame {first_frame};
+  {what}
 impact: "no requests are served there; its machine is up, since it answers each SYN with a RST"
+words:
+  what:
+    rejected: >-
+      it serves other connections meanwhile, so a firewall rejects these, or it has stopped listening on this address
+    no_listener: "nothing listens there"
+    wrong_port: "its machine has a cluster node on another port, so the clients have the wrong port"
+    no_member: "it is not a node of the cluster, so the clients' node list is out of date"
 explain: |
-  The machine is up, but nothing listens on this port: the node is not running, listens on another address (bind) or port,
-  or a firewall rejects with RST. If the node takes part in the cluster bus, only its client port is wrong.
+  The machine is up, but nothing listens on this port: the node is not running, listens on another address (bind) or
+  port, or a firewall rejects with RST. If the node takes part in the cluster bus, only its client port is wrong.
 explains:
   - traffic/masterdown
   - traffic/connection-churn
 evidence:
-  - { source: "{client} to {server:node}", text: "SYN answered by RST: first in frame {first_frame}, tcp.stream eq {stream}" }
+  - { source: "{client} to {server:node}",
+      text: "SYN answered by RST: first in frame {first_frame}, tcp.stream eq {stream}" }
   - { source: "{other:node}", text: "the same machine takes clients here: is this the port that was meant?" }
 falsepositives:
   - "A moment during a restart."
@@ -55,30 +71,35 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"
 fix:
   - advice: |
-      If the node was removed or moved, remove its address from the client configuration ({client}). Otherwise check what listens on that machine: ss -ltn; start the node, or correct its port and bind.
+      If the node was removed or moved, remove its address from the client configuration ({client}). Otherwise check
+      what listens on that machine: ss -ltn; start the node, or correct its port and bind.
 tests:
   - name: a node that is down
     given:
       connect_failure:
-        - { client: 10.0.0.9, server: "10.0.0.1:7001", outcome: refused, count: 2, bus: 0, first_frame: 5, stream: 0 }
-        - { client: 10.0.0.8, server: "10.0.0.1:7001", outcome: refused, count: 1, bus: 0, first_frame: 4, stream: 1 }
-    expect: [{ server: "10.0.0.1:7001", clients: 2, count: 3, first_frame: 4, what: nothing listens there }]
+        - { client: h9, server: "h1:7001", outcome: refused, count: 2, bus: 0, first_frame: 5, stream: 0 }
+        - { client: h8, server: "h1:7001", outcome: refused, count: 1, bus: 0, first_frame: 4, stream: 1 }
+    expect: [{ server: "h1:7001", clients: 2, count: 3, first_frame: 4, what: no_listener }]
   - name: a client still looks for a node that was removed; another node is down, and the others look for it, too
     given:
       connect_failure:
-        - { client: 10.0.0.9, server: "10.0.0.4:7001", server_host: 10.0.0.4, outcome: refused, count: 9, bus: 0, first_frame: 5, stream: 0 }
-        - { client: 10.0.0.9, server: "10.0.0.3:7001", server_host: 10.0.0.3, outcome: refused, count: 9, bus: 0, first_frame: 5, stream: 0 }
-        - { client: 10.0.0.9, server: "10.0.0.2:6379", server_host: 10.0.0.2, outcome: refused, count: 9, bus: 0, first_frame: 5, stream: 0 }
-        - { client: 10.0.0.1, server: "10.0.0.3:17001", server_host: 10.0.0.3, outcome: refused, count: 9, bus: 1, first_frame: 5, stream: 0 }
-      bus_node: [{ node: "10.0.0.1:7001", host: 10.0.0.1 }, { node: "10.0.0.2:7001", host: 10.0.0.2 }]
+        - { client: h9, server: "h4:7001", server_host: h4, outcome: refused, count: 9, bus: 0, first_frame: 5,
+            stream: 0 }
+        - { client: h9, server: "h3:7001", server_host: h3, outcome: refused, count: 9, bus: 0, first_frame: 5,
+            stream: 0 }
+        - { client: h9, server: "h2:6379", server_host: h2, outcome: refused, count: 9, bus: 0, first_frame: 5,
+            stream: 0 }
+        - { client: h1, server: "h3:17001", server_host: h3, outcome: refused, count: 9, bus: 1, first_frame: 5,
+            stream: 0 }
+      bus_node: [{ node: "h1:7001", host: h1 }, { node: "h2:7001", host: h2 }]
     expect:
-      - { server: "10.0.0.4:7001", what: "it is not a node of the cluster, so the clients' node list is out of date" }
-      - { server: "10.0.0.3:7001", what: nothing listens there }
-      - { server: "10.0.0.2:6379", what: "its machine has a cluster node on another port, so the clients have the wrong port" }
+      - { server: "h4:7001", what: no_member }
+      - { server: "h3:7001", what: no_listener }
+      - { server: "h2:6379", what: wrong_port }
   - name: a restart, a bus port, no answer
     given:
       connect_failure:
-        - { client: 10.0.0.9, server: "10.0.0.1:7001", outcome: refused, count: 2, bus: 0, first_frame: 5, stream: 0 }
-        - { client: 10.0.0.9, server: "10.0.0.2:17001", outcome: refused, count: 9, bus: 1, first_frame: 5, stream: 0 }
-        - { client: 10.0.0.9, server: "10.0.0.3:7001", outcome: unanswered, count: 9, bus: 0, first_frame: 5, stream: 0 }
+        - { client: h9, server: "h1:7001", outcome: refused, count: 2, bus: 0, first_frame: 5, stream: 0 }
+        - { client: h9, server: "h2:17001", outcome: refused, count: 9, bus: 1, first_frame: 5, stream: 0 }
+        - { client: h9, server: "h3:7001", outcome: unanswered, count: 9, bus: 0, first_frame: 5, stream: 0 }
     expect: []

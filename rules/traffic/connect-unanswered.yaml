@@ -9,15 +9,17 @@ sql: |
     CASE WHEN EXISTS (
       -- What was answered before it died proves nothing.
       SELECT 1 FROM flow AS o WHERE o.server = c.server AND o.client_host <> c.client AND (
-        o.handshake = 'answered' AND o.first_frame > c.first_frame OR o.replies > 0 AND o.unanswered = 0 AND o.last_frame > c.last_frame
+        o.handshake = 'answered' AND o.first_frame > c.first_frame OR o.replies > 0 AND o.unanswered = 0
+          AND o.last_frame > c.last_frame
       )
-    ) THEN 'others reach it, so something between the two drops the packets'
-      WHEN k.nodes IS NOT NULL AND member.node IS NULL AND sought.host IS NULL THEN 'it is not a node of the cluster, so the clients'' node list is out of date'
-      ELSE 'no client was seen to reach it' END AS others
+    ) THEN 'dropped'
+      WHEN k.nodes IS NOT NULL AND member.node IS NULL AND sought.host IS NULL THEN 'no_member'
+      ELSE 'unreached' END AS others
   FROM connect_failure AS c
-  -- Where nodes were heard: the addresses that they know, and the hosts that they look for, since they go on trying to reach a member that is down.
+  -- The addresses that the nodes know, and the hosts that they try: they keep trying a member that is down.
   LEFT JOIN (SELECT COUNT(*) AS nodes FROM bus_node) AS k ON k.nodes >= 2
-  LEFT JOIN (SELECT b.node AS node FROM bus_node AS b UNION SELECT g.subject FROM bus_gossip AS g) AS member ON member.node = c.server
+  LEFT JOIN (SELECT b.node AS node FROM bus_node AS b UNION SELECT g.subject FROM bus_gossip AS g) AS member
+    ON member.node = c.server
   LEFT JOIN (
     SELECT DISTINCT m.server_host || ':' AS host FROM connect_failure AS m JOIN bus_node AS n ON n.host = m.client
   ) AS sought ON sought.host = RTRIM(c.server, '0123456789')
@@ -25,17 +27,25 @@ sql: |
     -- A single SYN may be the last packet of the capture.
     AND c.syns >= 2
     -- That there is no answer can be told only where answers pass: others of this client are seen in both directions.
-    AND EXISTS (SELECT 1 FROM flow AS f WHERE f.client_host = c.client AND (f.handshake = 'answered' OR f.server_bytes > 0) AND f.one_sided = 0)
+    AND EXISTS (SELECT 1 FROM flow AS f
+      WHERE f.client_host = c.client AND (f.handshake = 'answered' OR f.server_bytes > 0) AND f.one_sided = 0)
   GROUP BY c.server
 message: "{server:node} does not answer {client}: {count:plural(attempt)}, first in frame {first_frame}; {others}"
-impact: "clients wait for their timeout each time; a firewall drops packets, the machine is gone, or the address is unreachable"
+impact: >-
+  clients wait for their timeout each time; a firewall drops packets, the machine is gone, or the address is unreachable
+words:
+  others:
+    dropped: "others reach it, so something between the two drops the packets"
+    no_member: "it is not a node of the cluster, so the clients' node list is out of date"
+    unreached: "no client was seen to reach it"
 explain: |
-  SYN packets go out and neither an answer nor a refusal comes back. A machine that is up with no listener on the port would refuse, so
-  something drops the packets: a firewall rule (DROP), a security group, a route, a machine that is off, or a full accept
-  queue.
+  SYN packets go out and neither an answer nor a refusal comes back. A machine that is up with no listener on the port
+  would refuse, so something drops the packets: a firewall rule (DROP), a security group, a route, a machine that is
+  off, or a full accept queue.
 explains: [traffic/masterdown, traffic/connection-churn, traffic/replica-silent]
 evidence:
-  - { source: "{client} to {server:node}", text: "SYN without answer: first in frame {first_frame}, tcp.stream eq {stream}" }
+  - { source: "{client} to {server:node}",
+      text: "SYN without answer: first in frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
   - "A capture at a point that the answers don't pass: other connections of this client show both directions."
   - "A bus port: bus-port-blocked covers it."
@@ -43,47 +53,56 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
   - advice: |
-      From {client}: ping the host, then nc -vz HOST PORT, and look for firewall rules between the two (iptables -L -n, security groups).
+      From {client}: ping the host, then nc -vz HOST PORT, and look for firewall rules between the two (iptables -L -n,
+      security groups).
 tests:
   - name: a firewall that drops
     given:
-      connect_failure: [{ client: 10.0.0.9, server: "10.0.0.1:7001", outcome: unanswered, count: 2, syns: 6, bus: 0, first_frame: 5, stream: 0 }]
-      flow: [{ client_host: 10.0.0.9, server: "10.0.0.2:7001", handshake: answered, one_sided: 0 }]
-    expect: [{ server: "10.0.0.1:7001", client: 10.0.0.9, count: 2, others: no client was seen to reach it }]
+      connect_failure:
+        - { client: h9, server: "h1:7001", outcome: unanswered, count: 2, syns: 6, bus: 0, first_frame: 5, stream: 0 }
+      flow: [{ client_host: h9, server: "h2:7001", handshake: answered, one_sided: 0 }]
+    expect: [{ server: "h1:7001", client: h9, count: 2, others: unreached }]
   - name: others were served until it died
     given:
-      connect_failure: [{ client: 10.0.0.9, server: "10.0.0.1:7001", outcome: unanswered, count: 2, syns: 6, bus: 0, first_frame: 5, last_frame: 50, stream: 0 }]
+      connect_failure:
+        - { client: h9, server: "h1:7001", outcome: unanswered, count: 2, syns: 6, bus: 0, first_frame: 5,
+            last_frame: 50, stream: 0 }
       flow:
-        - { client_host: 10.0.0.9, server: "10.0.0.2:7001", handshake: answered, one_sided: 0 }
-        - { client_host: 10.0.0.8, server: "10.0.0.2:7001", handshake: answered, first_frame: 55, last_frame: 60, replies: 9, unanswered: 0 }
-        - { client_host: 10.0.0.8, server: "10.0.0.1:7001", handshake: answered, first_frame: 1, last_frame: 20, replies: 9, unanswered: 0 }
-        - { client_host: 10.0.0.7, server: "10.0.0.1:7001", handshake: answered, first_frame: 2, last_frame: 60, replies: 9, unanswered: 1 }
-    expect: [{ others: no client was seen to reach it }]
+        - { client_host: h9, server: "h2:7001", handshake: answered, one_sided: 0 }
+        - { client_host: h8, server: "h2:7001", handshake: answered, first_frame: 55, last_frame: 60, replies: 9,
+            unanswered: 0 }
+        - { client_host: h8, server: "h1:7001", handshake: answered, first_frame: 1, last_frame: 20, replies: 9,
+            unanswered: 0 }
+        - { client_host: h7, server: "h1:7001", handshake: answered, first_frame: 2, last_frame: 60, replies: 9,
+            unanswered: 1 }
+    expect: [{ others: unreached }]
   - name: others connect later, or go on to be served
     given:
       connect_failure:
-        - { client: 10.0.0.9, server: "10.0.0.1:7001", outcome: unanswered, count: 2, syns: 6, bus: 0, first_frame: 5, last_frame: 50, stream: 0 }
-        - { client: 10.0.0.9, server: "10.0.0.3:7001", outcome: unanswered, count: 2, syns: 6, bus: 0, first_frame: 5, last_frame: 50, stream: 0 }
+        - { client: h9, server: "h1:7001", outcome: unanswered, count: 2, syns: 6, bus: 0, first_frame: 5,
+            last_frame: 50, stream: 0 }
+        - { client: h9, server: "h3:7001", outcome: unanswered, count: 2, syns: 6, bus: 0, first_frame: 5,
+            last_frame: 50, stream: 0 }
       flow:
-        - { client_host: 10.0.0.9, server: "10.0.0.2:7001", handshake: answered, one_sided: 0 }
-        - { client_host: 10.0.0.8, server: "10.0.0.1:7001", handshake: answered, first_frame: 6, last_frame: 20, unanswered: 0 }
-        - { client_host: 10.0.0.8, server: "10.0.0.3:7001", handshake: missed, first_frame: 1, last_frame: 60, replies: 9, unanswered: 0 }
-    expect:
-      - { server: "10.0.0.1:7001", others: "others reach it, so something between the two drops the packets" }
-      - { server: "10.0.0.3:7001", others: "others reach it, so something between the two drops the packets" }
+        - { client_host: h9, server: "h2:7001", handshake: answered, one_sided: 0 }
+        - { client_host: h8, server: "h1:7001", handshake: answered, first_frame: 6, last_frame: 20, unanswered: 0 }
+        - { client_host: h8, server: "h3:7001", handshake: missed, first_frame: 1, last_frame: 60, replies: 9,
+            unanswered: 0 }
+    expect: [{ server: "h1:7001", others: dropped }, { server: "h3:7001", others: dropped }]
   - name: no proof that answers pass, a bus port, refused
     given:
       connect_failure:
-        - { client: 10.0.0.9, server: "10.0.0.1:7001", outcome: unanswered, count: 2, syns: 6, bus: 0, first_frame: 5, stream: 0 }
-        - { client: 10.0.0.8, server: "10.0.0.1:17001", outcome: unanswered, count: 2, syns: 6, bus: 1, first_frame: 5, stream: 0 }
-        - { client: 10.0.0.8, server: "10.0.0.1:7001", outcome: refused, count: 2, syns: 6, bus: 0, first_frame: 5, stream: 0 }
+        - { client: h9, server: "h1:7001", outcome: unanswered, count: 2, syns: 6, bus: 0, first_frame: 5, stream: 0 }
+        - { client: h8, server: "h1:17001", outcome: unanswered, count: 2, syns: 6, bus: 1, first_frame: 5, stream: 0 }
+        - { client: h8, server: "h1:7001", outcome: refused, count: 2, syns: 6, bus: 0, first_frame: 5, stream: 0 }
       flow:
-        - { client_host: 10.0.0.9, server: "10.0.0.2:7001", handshake: answered, one_sided: 1 }
-        - { client_host: 10.0.0.9, server: "10.0.0.2:7001", handshake: missed, one_sided: 0 }
-        - { client_host: 10.0.0.8, server: "10.0.0.2:7001", handshake: answered, one_sided: 0 }
+        - { client_host: h9, server: "h2:7001", handshake: answered, one_sided: 1 }
+        - { client_host: h9, server: "h2:7001", handshake: missed, one_sided: 0 }
+        - { client_host: h8, server: "h2:7001", handshake: answered, one_sided: 0 }
     expect: []
   - name: the capture ends
     given:
-      connect_failure: [{ client: 10.0.0.9, server: "10.0.0.1:7001", outcome: unanswered, count: 1, syns: 1, bus: 0, first_frame: 5, stream: 0 }]
-      flow: [{ client_host: 10.0.0.9, server: "10.0.0.2:7001", handshake: answered, one_sided: 0 }]
+      connect_failure:
+        - { client: h9, server: "h1:7001", outcome: unanswered, count: 1, syns: 1, bus: 0, first_frame: 5, stream: 0 }
+      flow: [{ client_host: h9, server: "h2:7001", handshake: answered, one_sided: 0 }]
     expect: []

@@ -4,33 +4,36 @@ applies: ">=3.0"
 key: [client, node]
 subjects: { node: node, client: about }
 parameters:
-  minimum: { default: 20, unit: "connections", meaning: "fewer are a common pool" }
+  minimum: { default: 20, unit: connections, meaning: fewer are a common pool }
 sql: |
   WITH refused AS (
     SELECT l.node AS node, SUM(l.count) AS refusals, MIN(l.first_frame) AS first_frame FROM traffic_login AS l
     WHERE l.outcome = 'too_many_clients' GROUP BY l.node
   ),
   held AS (
-    SELECT f.server AS node, f.client_host AS client, COUNT(*) AS count, MIN(f.first_frame) AS frame, r.refusals AS refusals, r.first_frame AS first_frame,
-      SUM(COUNT(*)) OVER (PARTITION BY f.server) AS total
+    SELECT f.server AS node, f.client_host AS client, COUNT(*) AS count, MIN(f.first_frame) AS frame,
+      r.refusals AS refusals, r.first_frame AS first_frame, SUM(COUNT(*)) OVER (PARTITION BY f.server) AS total
     FROM flow AS f JOIN refused AS r ON r.node = f.server
     WHERE f.first_frame < r.first_frame AND (f.closed_by IS NULL OR f.last_frame > r.first_frame)
     GROUP BY f.server, f.client_host
   )
-  SELECT h.node AS node, h.client AS client, h.count AS count, h.total AS total, h.refusals AS refusals, h.first_frame AS first_frame, h.frame AS frame
+  SELECT h.node AS node, h.client AS client, h.count AS count, h.total AS total, h.refusals AS refusals,
+    h.first_frame AS first_frame, h.frame AS frame
   FROM held AS h
   WHERE h.count >= :minimum AND h.count * 2 > h.total
-message: "{client} holds {count} of the {total} connections seen to {node:node}, which has reached maxclients and rejects others"
+message: >-
+  {client} holds {count} of the {total} connections seen to {node:node}, which has reached maxclients and rejects others
 impact: "{refusals:plural(connection)} refused: new clients, replicas and operators can't connect"
 explain: |
-  When the node began to reject clients, most of its open connections came from this host. A program there opens connections and never
-  closes them, or has a pool for each thread or worker. A higher limit only helps until it has used that up, too.
-explains:
-  - traffic/too-many-clients
-  - traffic/connection-churn
-  - traffic/replica-refused
+  When the node began to reject clients, most of its open connections came from this host. A program there opens
+  connections and never closes them, or has a pool for each thread or worker. A higher limit only helps until it has
+  used that up, too.
+explains: [traffic/too-many-clients, traffic/connection-churn, traffic/replica-refused]
 evidence:
-  - { source: "{client} to {node:node}", text: "{count:plural(connection)} open when the first was refused in frame {first_frame}; the first of them from frame {frame} on" }
+  - source: "{client} to {node:node}"
+    text: >-
+      {count:plural(connection)} open when the first was refused in frame {first_frame}; the first of them from frame
+      {frame} on
 falsepositives:
   - "Many hosts with a few connections each."
 references:
@@ -43,29 +46,29 @@ fix:
 tests:
   - name: a worker that leaks
     given:
-      traffic_login: [{ client: 10.0.0.9, node: "10.0.0.1:7001", outcome: too_many_clients, count: 7, first_frame: 100 }]
+      traffic_login: [{ client: 10.0.0.9, node: "h:1", outcome: too_many_clients, count: 7, first_frame: 100 }]
       flow:
-        - { client_host: 10.0.0.7, server: "10.0.0.1:7001", first_frame: 1, last_frame: 2 }
-        - { client_host: 10.0.0.7, server: "10.0.0.1:7001", first_frame: 3, last_frame: 300, closed_by: client }
-        - { client_host: 10.0.0.8, server: "10.0.0.1:7001", first_frame: 4, last_frame: 300 }
-        - { client_host: 10.0.0.8, server: "10.0.0.1:7001", first_frame: 4, last_frame: 30, closed_by: client }
-        - { client_host: 10.0.0.8, server: "10.0.0.1:7001", first_frame: 104, last_frame: 130 }
-        - { client_host: 10.0.0.8, server: "10.0.0.2:7001", first_frame: 4, last_frame: 130 }
+        - { client_host: 10.0.0.7, server: "h:1", first_frame: 1, last_frame: 2 }
+        - { client_host: 10.0.0.7, server: "h:1", first_frame: 3, last_frame: 300, closed_by: client }
+        - { client_host: 10.0.0.8, server: "h:1", first_frame: 4, last_frame: 300 }
+        - { client_host: 10.0.0.8, server: "h:1", first_frame: 4, last_frame: 30, closed_by: client }
+        - { client_host: 10.0.0.8, server: "h:1", first_frame: 104, last_frame: 130 }
+        - { client_host: 10.0.0.8, server: "h:2", first_frame: 4, last_frame: 130 }
     parameters: { minimum: 2 }
     expect: [{ client: 10.0.0.7, count: 2, total: 3, refusals: 7, frame: 1 }]
   - name: half of them, few, a node with room
     given:
       traffic_login:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", outcome: too_many_clients, count: 7, first_frame: 100 }
-        - { client: 10.0.0.9, node: "10.0.0.2:7001", outcome: no_password, count: 7, first_frame: 100 }
+        - { client: 10.0.0.9, node: "h:1", outcome: too_many_clients, count: 7, first_frame: 100 }
+        - { client: 10.0.0.9, node: "h:2", outcome: no_password, count: 7, first_frame: 100 }
       flow:
-        - { client_host: 10.0.0.7, server: "10.0.0.1:7001", first_frame: 1, last_frame: 2 }
-        - { client_host: 10.0.0.8, server: "10.0.0.1:7001", first_frame: 3, last_frame: 4 }
-        - { client_host: 10.0.0.8, server: "10.0.0.2:7001", first_frame: 3, last_frame: 4 }
+        - { client_host: 10.0.0.7, server: "h:1", first_frame: 1, last_frame: 2 }
+        - { client_host: 10.0.0.8, server: "h:1", first_frame: 3, last_frame: 4 }
+        - { client_host: 10.0.0.8, server: "h:2", first_frame: 3, last_frame: 4 }
     parameters: { minimum: 1 }
     expect: []
   - name: a common pool
     given:
-      traffic_login: [{ client: 10.0.0.9, node: "10.0.0.1:7001", outcome: too_many_clients, count: 7, first_frame: 100 }]
-      flow: [{ client_host: 10.0.0.7, server: "10.0.0.1:7001", first_frame: 1, last_frame: 2 }]
+      traffic_login: [{ client: 10.0.0.9, node: "h:1", outcome: too_many_clients, count: 7, first_frame: 100 }]
+      flow: [{ client_host: 10.0.0.7, server: "h:1", first_frame: 1, last_frame: 2 }]
     expect: []

@@ -8,20 +8,19 @@ sql: |
     c.first_at AS first_at, c.stream AS stream
   FROM traffic_command AS c
   WHERE c.dangerous = 1
-    -- What these do is harmless, or admin-command speaks of it; Sentinel sends REPLICAOF, too.
+    -- What these do is harmless, or admin-command reports it; Sentinel sends REPLICAOF, too.
     AND c.command NOT IN ('CONFIG SET', 'FAILOVER', 'SCRIPT FLUSH', 'FUNCTION FLUSH')
     AND NOT EXISTS (
-      SELECT 1 FROM traffic_action AS a WHERE a.client = c.client AND a.node = c.node AND a.command = c.command AND a.by_sentinel = 1
+      SELECT 1 FROM traffic_action AS a
+      WHERE a.client = c.client AND a.node = c.node AND a.command = c.command AND a.by_sentinel = 1
     )
 message: "{client} sends {command} to {node:node}: {calls:plural(time)}, first in frame {first_frame}"
 impact: "such commands can block, slow down or stop a node, change its role, or delete its data"
 explain: |
   These commands are for administrators: KEYS, FLUSHALL, FLUSHDB, MONITOR, SAVE, SHUTDOWN, DEBUG, CLIENT PAUSE, SWAPDB,
-  REPLICAOF, CLUSTER RESET and the like. In the traffic of an application they are a mistake or a sign of manual
-  work; the time and the address help to find out which.
-explains:
-  - traffic/slow-command
-  - traffic/server-stall
+  REPLICAOF, CLUSTER RESET and the like. In the traffic of an application they are a mistake or a sign of manual work;
+  the time and the address help to find out which.
+explains: [traffic/slow-command, traffic/server-stall]
 evidence:
   - { source: "{client} to {node:node}, {first_at}", text: "{command}: frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
@@ -35,9 +34,11 @@ fix:
 tests:
   - name: KEYS from an application
     given:
-      traffic_command: [{ client: 10.0.0.9, node: "10.0.0.1:7001", command: KEYS, dangerous: 1, calls: 2, first_frame: 5, stream: 0 }]
-    expect: [{ client: 10.0.0.9, node: "10.0.0.1:7001", command: KEYS, calls: 2 }]
+      traffic_command:
+        - { client: 10.0.0.9, node: "h:1", command: KEYS, dangerous: 1, calls: 2, first_frame: 5, stream: 0 }
+    expect: [{ client: 10.0.0.9, node: "h:1", command: KEYS, calls: 2 }]
   - name: SCAN
     given:
-      traffic_command: [{ client: 10.0.0.9, node: "10.0.0.1:7001", command: SCAN, dangerous: 0, calls: 2, first_frame: 5, stream: 0 }]
+      traffic_command:
+        - { client: 10.0.0.9, node: "h:1", command: SCAN, dangerous: 0, calls: 2, first_frame: 5, stream: 0 }
     expect: []

@@ -9,29 +9,42 @@ sql: |
   SELECT f.server AS server, f.client_host AS client, MAX(f.unanswered_probes) AS probes, COUNT(*) AS connections,
     MIN(f.stream) AS stream, MIN(f.last_frame) AS frame, SUM(f.unanswered) AS requests,
     CAST(MAX(MAX(COALESCE(f.client_unheard_s, 0), COALESCE(f.server_unheard_s, 0))) AS INTEGER) AS seconds,
-    CASE WHEN EXISTS (SELECT 1 FROM flow AS n WHERE n.server = f.server AND n.client_host = f.client_host AND n.replies > 0 AND n.handshake = 'answered'
-        AND n.first_frame > f.first_frame AND n.client_unheard_s < 1)
-      THEN '; newer connections work, so a firewall or NAT has forgotten these' ELSE '' END AS why
+    IIF(EXISTS (
+      SELECT 1 FROM flow AS n
+      WHERE n.server = f.server AND n.client_host = f.client_host AND n.replies > 0 AND n.handshake = 'answered'
+        AND n.first_frame > f.first_frame AND n.client_unheard_s < 1
+    ), 'forgotten', 'unknown') AS why
   FROM flow AS f
   -- That there is no answer can be told only where answers pass: others at this server are seen in both directions.
   WHERE (f.one_sided = 0 OR EXISTS (SELECT 1 FROM flow AS o WHERE o.server = f.server AND o.one_sided = 0)
       OR f.retransmissions >= 5)
     -- A kernel acknowledges within half a second, whatever its program does.
     AND (f.unanswered_probes >= 2 OR f.client_unheard_s >= :seconds OR f.server_unheard_s >= :seconds)
-    -- Who takes no more is asked by probes, too; slow-reader speaks of it.
+    -- A full receive window is probed, too: that is slow-reader.
     AND COALESCE(f.client_zero_windows, 0) + COALESCE(f.server_zero_windows, 0) = 0
-    -- Between nodes the bus has its own words for it.
+    -- The cluster bus has rules of its own.
     AND f.kind <> 'bus'
     -- Where new connections get no answer either, that is the finding.
-    AND NOT EXISTS (SELECT 1 FROM connect_failure AS c WHERE c.client = f.client_host AND c.server = f.server AND c.outcome = 'unanswered' AND c.syns >= 2)
+    AND NOT EXISTS (SELECT 1 FROM connect_failure AS c
+      WHERE c.client = f.client_host AND c.server = f.server AND c.outcome = 'unanswered' AND c.syns >= 2)
   GROUP BY f.server, f.client_host
-message: "between {client} and {server:node} packets of {connections:plural(connection)} are lost: they are retransmitted for up to {seconds} s and never acknowledged, stream {stream}{why}"
-impact: "the other end holds a dead connection; a client waits on it until its timeout, a node counts it against maxclients"
+message: >-
+  between {client} and {server:node} packets of {connections:plural(connection)} are lost: they are retransmitted for up
+  to {seconds} s and never acknowledged, stream {stream}{why}
+impact: >-
+  the other end holds a dead connection; a client waits on it until its timeout, a node counts it against maxclients
+words:
+  why:
+    forgotten: "; newer connections work, so a firewall or NAT has forgotten these"
+    unknown: ""
 explain: |
-  Every packet with data is acknowledged, and so are keep-alive probes. The kernel does that, so even a frozen program answers; silence means that the machine is gone, that the network is cut, or that a firewall or NAT has forgotten the connection.
+  Every packet with data is acknowledged, and so are keep-alive probes. The kernel does that, so even a frozen program
+  answers; silence means that the machine is gone, that the network is cut, or that a firewall or NAT has forgotten the
+  connection.
 explains: [traffic/replica-silent, traffic/replica-lag, traffic/server-stall, traffic/retransmissions]
 evidence:
-  - { source: "{client} and {server:node}", text: "sent again and again without an answer: tcp.stream eq {stream}, frame {frame}" }
+  - { source: "{client} and {server:node}",
+      text: "sent again and again without an answer: tcp.stream eq {stream}, frame {frame}" }
 falsepositives:
   - "A capture that has one direction only."
 references:
@@ -44,26 +57,35 @@ tests:
   - name: three probes
     given:
       flow:
-        - { kind: resp, client_host: 10.0.0.9, server: "10.0.0.1:7001", unanswered_probes: 3, one_sided: 0, stream: 2, last_frame: 50 }
-        - { kind: resp, client_host: 10.0.0.9, server: "10.0.0.1:7001", unanswered_probes: 2, one_sided: 0, stream: 3, last_frame: 40 }
-    expect: [{ server: "10.0.0.1:7001", client: 10.0.0.9, probes: 3, connections: 2, frame: 40 }]
+        - { kind: resp, client_host: h9, server: "h1:7001", unanswered_probes: 3, one_sided: 0, stream: 2,
+            last_frame: 50 }
+        - { kind: resp, client_host: h9, server: "h1:7001", unanswered_probes: 2, one_sided: 0, stream: 3,
+            last_frame: 40 }
+    expect: [{ server: "h1:7001", client: h9, probes: 3, connections: 2, frame: 40 }]
   - name: requests go out again and again, while others are answered
     given:
       flow:
-        - { kind: resp, client_host: 10.0.0.9, server: "10.0.0.1:7001", unanswered: 2, client_unheard_s: 6.5, one_sided: 1, stream: 2, last_frame: 50 }
-        - { kind: resp, client_host: 10.0.0.8, server: "10.0.0.1:7001", one_sided: 0, stream: 3, last_frame: 90 }
-    expect: [{ server: "10.0.0.1:7001", client: 10.0.0.9, requests: 2, seconds: 6 }]
+        - { kind: resp, client_host: h9, server: "h1:7001", unanswered: 2, client_unheard_s: 6.5, one_sided: 1,
+            stream: 2, last_frame: 50 }
+        - { kind: resp, client_host: h8, server: "h1:7001", one_sided: 0, stream: 3, last_frame: 90 }
+    expect: [{ server: "h1:7001", client: h9, requests: 2, seconds: 6 }]
   - name: one probe, a packet that was lost, a capture of one direction only
     given:
       flow:
-        - { kind: resp, client_host: 10.0.0.9, server: "10.0.0.1:7001", unanswered_probes: 1, client_unheard_s: 0.4, one_sided: 0, stream: 2, last_frame: 50 }
-        - { kind: resp, client_host: 10.0.0.8, server: "10.0.0.2:7001", unanswered_probes: 9, client_unheard_s: 9.0, one_sided: 1, stream: 2, last_frame: 50 }
+        - { kind: resp, client_host: h9, server: "h1:7001", unanswered_probes: 1, client_unheard_s: 0.4, one_sided: 0,
+            stream: 2, last_frame: 50 }
+        - { kind: resp, client_host: h8, server: "h2:7001", unanswered_probes: 9, client_unheard_s: 9.0, one_sided: 1,
+            stream: 2, last_frame: 50 }
     expect: []
   - name: a subscriber that does not read
     given:
-      flow: [{ kind: resp, client_host: 10.0.0.9, server: "10.0.0.1:7001", unanswered_probes: 3, client_zero_windows: 3, one_sided: 0, stream: 2, last_frame: 50 }]
+      flow:
+        - { kind: resp, client_host: h9, server: "h1:7001", unanswered_probes: 3, client_zero_windows: 3, one_sided: 0,
+            stream: 2, last_frame: 50 }
     expect: []
   - name: a node that another does not hear
     given:
-      flow: [{ kind: bus, client_host: 10.0.0.9, server: "10.0.0.1:17001", unanswered_probes: 3, one_sided: 0, stream: 2, last_frame: 50 }]
+      flow:
+        - { kind: bus, client_host: h9, server: "h1:17001", unanswered_probes: 3, one_sided: 0, stream: 2,
+            last_frame: 50 }
     expect: []

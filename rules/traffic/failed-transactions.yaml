@@ -6,20 +6,22 @@ subjects: { node: about, client: about }
 parameters:
   minimum: { default: 5, unit: "transactions", meaning: "fewer say nothing" }
 sql: |
-  SELECT e.client AS client, e.node AS node, SUM(e.count) AS count, c.calls AS calls, SUM(e.count) * 100 / c.calls AS percent,
-    MIN(e.first_frame) AS first_frame,
+  SELECT e.client AS client, e.node AS node, SUM(e.count) AS count, c.calls AS calls,
+    SUM(e.count) * 100 / c.calls AS percent, MIN(e.first_frame) AS first_frame,
     COALESCE(SUM(CASE WHEN e.code = '(null)' THEN e.count END), 0) AS conflicts
   FROM traffic_error AS e
   JOIN traffic_command AS c ON c.client = e.client AND c.node = e.node AND c.command = 'EXEC'
   WHERE e.command = 'EXEC' AND e.code IN ('(null)', 'EXECABORT')
   GROUP BY e.client, e.node
   HAVING SUM(e.count) >= :minimum AND SUM(e.count) * 4 >= c.calls
-message: "{percent} % of the transactions of {client} on {node:node} are aborted: {count} of {calls}, first in frame {first_frame}"
+message: >-
+  {percent} % of the transactions of {client} on {node:node} are aborted: {count} of {calls}, first in frame
+  {first_frame}
 impact: "the work is repeated or lost; {conflicts} of them hit a watched key that had changed"
 explain: |
-  EXEC returns null when a key under WATCH has changed meanwhile, and -EXECABORT when a command was refused while it was queued. Many
-  of the former mean that several clients contend for the same key; the latter is a bug in the client, or a node that refuses
-  writes.
+  EXEC returns null when a key under WATCH has changed meanwhile, and -EXECABORT when a command was refused while it was
+  queued. Many of the former mean that several clients contend for the same key; the latter is a bug in the client, or a
+  node that refuses writes.
 explains: []
 evidence:
   - { source: "{client} to {node:node}", text: "EXEC without effect: {count} of {calls}, first in frame {first_frame}" }
@@ -34,20 +36,22 @@ tests:
   - name: a fight for a key
     given:
       traffic_error:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: EXEC, code: (null), count: 4, first_frame: 5 }
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: EXEC, code: EXECABORT, count: 1, first_frame: 6 }
-      traffic_command: [{ client: 10.0.0.9, node: "10.0.0.1:7001", command: EXEC, calls: 20 }, { client: 10.0.0.9, node: "10.0.0.1:7001", command: MULTI, calls: 90 }]
-    expect: [{ client: 10.0.0.9, node: "10.0.0.1:7001", count: 5, calls: 20, percent: 25, conflicts: 4 }]
+        - { client: h9, node: "h1:7001", command: EXEC, code: (null), count: 4, first_frame: 5 }
+        - { client: h9, node: "h1:7001", command: EXEC, code: EXECABORT, count: 1, first_frame: 6 }
+      traffic_command:
+        - { client: h9, node: "h1:7001", command: EXEC, calls: 20 }
+        - { client: h9, node: "h1:7001", command: MULTI, calls: 90 }
+    expect: [{ client: h9, node: "h1:7001", count: 5, calls: 20, percent: 25, conflicts: 4 }]
   - name: few, a small share, other clients, other errors
     given:
       traffic_error:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: EXEC, code: (null), count: 4, first_frame: 5 }
-        - { client: 10.0.0.8, node: "10.0.0.1:7001", command: EXEC, code: (null), count: 5, first_frame: 5 }
-        - { client: 10.0.0.7, node: "10.0.0.1:7001", command: EXEC, code: MOVED, count: 5, first_frame: 5 }
-        - { client: 10.0.0.7, node: "10.0.0.1:7001", command: INCR, code: EXECABORT, count: 5, first_frame: 5 }
+        - { client: h9, node: "h1:7001", command: EXEC, code: (null), count: 4, first_frame: 5 }
+        - { client: h8, node: "h1:7001", command: EXEC, code: (null), count: 5, first_frame: 5 }
+        - { client: h7, node: "h1:7001", command: EXEC, code: MOVED, count: 5, first_frame: 5 }
+        - { client: h7, node: "h1:7001", command: INCR, code: EXECABORT, count: 5, first_frame: 5 }
       traffic_command:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: EXEC, calls: 4 }
-        - { client: 10.0.0.8, node: "10.0.0.1:7001", command: EXEC, calls: 21 }
-        - { client: 10.0.0.8, node: "10.0.0.2:7001", command: EXEC, calls: 5 }
-        - { client: 10.0.0.7, node: "10.0.0.1:7001", command: EXEC, calls: 5 }
+        - { client: h9, node: "h1:7001", command: EXEC, calls: 4 }
+        - { client: h8, node: "h1:7001", command: EXEC, calls: 21 }
+        - { client: h8, node: "h2:7001", command: EXEC, calls: 5 }
+        - { client: h7, node: "h1:7001", command: EXEC, calls: 5 }
     expect: []

@@ -4,25 +4,31 @@ applies: ">=3.0"
 key: [node]
 subjects: { node: about, client: about }
 sql: |
-  SELECT a.node AS node, a.client AS client, MIN(a.frame) AS frame, 'CLUSTER FAILOVER' || COALESCE(' ' || UPPER(a.name), '') AS typed,
-    CASE WHEN s.node IS NOT NULL THEN 'while it lagged behind: its master paused all writes for 5 s, and the failover timed out'
-      WHEN r.master IS NULL THEN 'again and again, and each time another failover undoes it'
-      ELSE 'while it lagged behind its master: acknowledged writes are lost' END AS how,
+  SELECT a.node AS node, a.client AS client, MIN(a.frame) AS frame,
+    'CLUSTER FAILOVER' || COALESCE(' ' || UPPER(a.name), '') AS typed,
+    CASE WHEN s.node IS NOT NULL THEN 'timed_out' WHEN r.master IS NULL THEN 'repeated' ELSE 'writes_lost' END AS how,
     r.asked_offset - r.offset AS lost_bytes
   FROM traffic_action AS a
   -- The former master asks to continue from an offset that the new one has not reached.
-  LEFT JOIN resync AS r ON a.name IN ('force', 'takeover') AND r.master = a.node AND r.frame > a.frame AND r.asked_offset > r.offset + 100
+  LEFT JOIN resync AS r ON a.name IN ('force', 'takeover') AND r.master = a.node AND r.frame > a.frame
+    AND r.asked_offset > r.offset + 100
   LEFT JOIN slow_request AS s ON a.name IS NULL AND s.began_s - a.seconds BETWEEN 0 AND 1 AND s.ms > 4000
-    AND EXISTS (SELECT 1 FROM bus_node AS b JOIN bus_node AS m ON m.id = b.master_id WHERE b.node = a.node AND m.node = s.node)
+    AND EXISTS (SELECT 1 FROM bus_node AS b JOIN bus_node AS m ON m.id = b.master_id
+      WHERE b.node = a.node AND m.node = s.node)
   WHERE a.command = 'CLUSTER FAILOVER' AND a.refusal IS NULL
   GROUP BY a.node
   HAVING r.master IS NOT NULL OR s.node IS NOT NULL
     OR (SELECT COUNT(*) FROM traffic_event AS e WHERE e.kind = 'promoted' AND e.node = a.node) >= 3
 message: "{client} sent {node:node} {typed} {how}"
 impact: "each failover pauses and redirects the clients of the shard; FORCE and TAKEOVER drop what was not replicated"
+words:
+  how:
+    timed_out: "while it lagged behind: its master paused all writes for 5 s, and the failover timed out"
+    repeated: "again and again, and each time another failover undoes it"
+    writes_lost: "while it lagged behind its master: acknowledged writes are lost"
 explain: |
-  A plain CLUSTER FAILOVER waits until the replica has all writes. FORCE and TAKEOVER do not, so they are for a master that is
-  dead. Repeated failovers mean that two controllers want different masters.
+  A plain CLUSTER FAILOVER waits until the replica has all writes. FORCE and TAKEOVER do not, so they are for a master
+  that is dead. Repeated failovers mean that two controllers want different masters.
 explains:
   - traffic/failover
   - traffic/partial-resync-loop
@@ -39,7 +45,8 @@ references:
   - "https://redis.io/docs/latest/commands/cluster-failover/"
 fix:
   - advice: |
-      Let only one program manage roles, and let {client} use plain CLUSTER FAILOVER while the master is alive and the replica in sync.
+      Let only one program manage roles, and let {client} use plain CLUSTER FAILOVER while the master is alive and the
+      replica in sync.
 tests:
   - name: the old master was ahead
     given:

@@ -5,22 +5,26 @@ key: [node]
 subjects: { node: node, master: node }
 sql: |
   SELECT p.node AS node, p.epoch AS epoch, p.frame AS frame, p.at AS at, p.subject AS master,
-    (SELECT MIN(m.frame) FROM traffic_event AS m WHERE m.kind = 'manual_failover' AND m.node = p.node AND m.frame <= p.frame) AS manual_frame,
-    (SELECT MIN(m.frame) FROM traffic_event AS m WHERE m.kind = 'election' AND m.node = p.node AND m.frame <= p.frame) AS election_frame,
     CASE
-      WHEN EXISTS (SELECT 1 FROM traffic_event AS m WHERE m.kind = 'manual_failover' AND m.node = p.node AND m.frame <= p.frame)
-        THEN 'requested by CLUSTER FAILOVER'
+      WHEN EXISTS (SELECT 1 FROM traffic_event AS m
+        WHERE m.kind = 'manual_failover' AND m.node = p.node AND m.frame <= p.frame)
+        THEN 'manual'
       WHEN EXISTS (SELECT 1 FROM traffic_event AS m WHERE m.kind IN ('election', 'fail', 'vote') AND m.frame <= p.frame)
-        THEN 'automatically, after its master had failed'
-      ELSE 'without votes, by CLUSTER FAILOVER TAKEOVER' END AS reason,
+        THEN 'automatic'
+      ELSE 'takeover' END AS reason,
     (SELECT COUNT(*) FROM traffic_event AS v WHERE v.kind = 'vote' AND v.epoch = p.epoch) AS votes
   FROM traffic_event AS p
   WHERE p.kind = 'promoted' AND p.epoch > 0
 message: "{node:node} became master in frame {frame} ({reason}), config epoch {epoch}"
 impact: "clients of its slots are redirected once; writes that had not reached it are lost if the old master died"
+words:
+  reason:
+    manual: "requested by CLUSTER FAILOVER"
+    automatic: "automatically, after its master had failed"
+    takeover: "without votes, by CLUSTER FAILOVER TAKEOVER"
 explain: |
-  A replica asks the masters for their votes, and with a majority takes the slots of its master under a new config epoch. The
-  timeline shows who voted, when the new master first announced itself, and when the old one stepped down.
+  A replica asks the masters for their votes, and with a majority takes the slots of its master under a new config
+  epoch. The timeline shows who voted, when the new master first announced itself, and when the old one stepped down.
 explains:
   - traffic/moved-no-refresh
   - traffic/wrong-node
@@ -40,20 +44,22 @@ tests:
   - name: planned
     given:
       traffic_event:
-        - { kind: manual_failover, node: "10.0.0.4:7001", epoch: 7, frame: 10 }
-        - { kind: vote, node: "10.0.0.1:7001", epoch: 7, frame: 11 }
-        - { kind: vote, node: "10.0.0.1:7001", epoch: 6, frame: 3 }
-        - { kind: promoted, node: "10.0.0.4:7001", epoch: 7, frame: 12, at: "2026-01-01T00:00:00Z" }
-    expect: [{ node: "10.0.0.4:7001", epoch: 7, manual_frame: 10, election_frame: null, reason: requested by CLUSTER FAILOVER, votes: 1 }]
+        - { kind: manual_failover, node: "h4:7001", epoch: 7, frame: 10 }
+        - { kind: vote, node: "h1:7001", epoch: 7, frame: 11 }
+        - { kind: vote, node: "h1:7001", epoch: 6, frame: 3 }
+        - { kind: promoted, node: "h4:7001", epoch: 7, frame: 12, at: "2026-01-01T00:00:00Z" }
+    expect: [{ node: "h4:7001", epoch: 7, reason: manual, votes: 1 }]
   - name: after a failure
     given:
       traffic_event:
-        - { kind: election, node: "10.0.0.4:7001", epoch: 7, frame: 10 }
-        - { kind: manual_failover, node: "10.0.0.5:7001", epoch: 7, frame: 10 }
-        - { kind: manual_failover, node: "10.0.0.4:7001", epoch: 9, frame: 90 }
-        - { kind: promoted, node: "10.0.0.4:7001", epoch: 7, frame: 12, at: "2026-01-01T00:00:00Z" }
-    expect: [{ manual_frame: null, election_frame: 10, reason: "automatically, after its master had failed" }]
+        - { kind: election, node: "h4:7001", epoch: 7, frame: 10 }
+        - { kind: manual_failover, node: "h5:7001", epoch: 7, frame: 10 }
+        - { kind: manual_failover, node: "h4:7001", epoch: 9, frame: 90 }
+        - { kind: promoted, node: "h4:7001", epoch: 7, frame: 12, at: "2026-01-01T00:00:00Z" }
+    expect: [{ reason: automatic }]
   - name: a node that joins, and one that steps down
     given:
-      traffic_event: [{ kind: promoted, node: "10.0.0.4:7001", epoch: 0, frame: 12 }, { kind: demoted, node: "10.0.0.5:7001", epoch: 7, frame: 12 }]
+      traffic_event:
+        - { kind: promoted, node: "h4:7001", epoch: 0, frame: 12 }
+        - { kind: demoted, node: "h5:7001", epoch: 7, frame: 12 }
     expect: []

@@ -8,22 +8,30 @@ sql: |
   FROM traffic_habit AS h
   -- In merged captures, the order of packets depends on the clocks of the machines.
   WHERE h.habit = 'forged_reset' AND h.count >= 3 AND (SELECT COUNT(*) FROM capture_file) = 1
-message: "a firewall or intrusion prevention system resets connections between {client} and {node:node}: {count:plural(time)}, first in frame {first_frame}"
+message: >-
+  a firewall or intrusion prevention system resets connections between {client} and {node:node}: {count:plural(time)},
+  first in frame {first_frame}
 impact: "requests in flight fail; if their content is the trigger, so does every retry"
 explain: |
   A kernel that has reset a connection sends nothing more on it. Here the apparent sender of the reset went on using the
   connection, so the reset came from somewhere else.
-explains: [traffic/partial-resync-loop, traffic/full-resync-loop, traffic/transfer-cut, traffic/closed-without-reply, traffic/connection-churn]
+explains:
+  - traffic/partial-resync-loop
+  - traffic/full-resync-loop
+  - traffic/transfer-cut
+  - traffic/closed-without-reply
+  - traffic/connection-churn
 evidence:
-  - { source: "{client} and {node:node}", text: "a packet after its sender's RST: frame {first_frame}, tcp.stream eq {stream}" }
+  - { source: "{client} and {node:node}",
+      text: "a packet after its sender's RST: frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
   - "A network that reorders the last packets of connections."
 references:
   - "https://www.rfc-editor.org/rfc/rfc3360"
 fix:
   - advice: |
-      Look for REJECT rules and for content inspection between these machines, and exempt the ports of the servers. The last data
-      before the reset often shows the trigger (tcp.stream eq {stream}).
+      Look for REJECT rules and for content inspection between these machines, and exempt the ports of the servers. The
+      last data before the reset often shows the trigger (tcp.stream eq {stream}).
 tests:
   - name: a packet filter dislikes a value
     given:

@@ -4,7 +4,8 @@ applies: ">=3.0"
 key: [client, node]
 subjects: { node: node, client: about }
 sql: |
-  SELECT h.client AS client, h.node AS node, SUM(h.count) AS count, MIN(h.first_frame) AS first_frame, MIN(h.stream) AS stream
+  SELECT h.client AS client, h.node AS node, SUM(h.count) AS count, MIN(h.first_frame) AS first_frame,
+    MIN(h.stream) AS stream
   FROM (
     SELECT c.client AS client, c.node AS node, c.calls AS count, c.first_frame AS first_frame, c.stream AS stream
     FROM traffic_command AS c WHERE c.command IN ('POST', 'HOST:')
@@ -14,35 +15,39 @@ sql: |
   ) AS h
   GROUP BY h.client, h.node
 message: "{client} speaks HTTP to {node:node}: {count:plural(request)}, first in frame {first_frame}"
-impact: "harmless by itself: the server disconnects at once; but a scanner looks for open servers, and a browser may be misused"
+impact: >-
+  harmless by itself: the server disconnects at once; but a scanner looks for open servers, and a browser may be misused
 explain: |
-  A server that reads POST or Host: as a command treats it as an attack through a web page (cross-protocol scripting) and silently
-  disconnects. Seen with port scanners, with monitoring that checks every port by HTTP, and with load balancers.
+  A server that reads POST or Host: as a command treats it as an attack through a web page (cross-protocol scripting)
+  and silently disconnects. Seen with port scanners, with monitoring that checks every port by HTTP, and with load
+  balancers.
 explains: []
 evidence:
-  - { source: "{client} to {node:node}", text: "POST or Host: as a command: frame {first_frame}, tcp.stream eq {stream}" }
+  - { source: "{client} to {node:node}",
+      text: "POST or Host: as a command: frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
   - "A health check of a load balancer that was set to HTTP."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/"
 fix:
   - advice: |
-      See what runs on {client}. If it is a health check, make it connect over TCP or send PING; if it is unknown, close the port to it.
+      See what runs on {client}. If it is a health check, make it connect over TCP or send PING; if it is unknown, close
+      the port to it.
 tests:
   - name: a scanner
     given:
       traffic_command:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: POST, calls: 1, first_frame: 4, stream: 0 }
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: "HOST:", calls: 1, first_frame: 9, stream: 1 }
-    expect: [{ client: 10.0.0.9, node: "10.0.0.1:7001", count: 2, first_frame: 4 }]
+        - { client: h9, node: "h1:7001", command: POST, calls: 1, first_frame: 4, stream: 0 }
+        - { client: h9, node: "h1:7001", command: "HOST:", calls: 1, first_frame: 9, stream: 1 }
+    expect: [{ client: h9, node: "h1:7001", count: 2, first_frame: 4 }]
   - name: the server closed without an answer
     given:
-      traffic_stranger: [{ client: 10.0.0.9, server: "10.0.0.1:7001", kind: http, bus: 0, count: 2, first_frame: 4, stream: 0 }]
-    expect: [{ client: 10.0.0.9, node: "10.0.0.1:7001", count: 2, first_frame: 4 }]
+      traffic_stranger: [{ client: h9, server: "h1:7001", kind: http, bus: 0, count: 2, first_frame: 4, stream: 0 }]
+    expect: [{ client: h9, node: "h1:7001", count: 2, first_frame: 4 }]
   - name: commands, a bus port, other text
     given:
       traffic_stranger:
-        - { client: 10.0.0.9, server: "10.0.0.1:17001", kind: http, bus: 1, count: 2, first_frame: 4, stream: 0 }
-        - { client: 10.0.0.9, server: "10.0.0.1:7001", kind: text, bus: 0, count: 2, first_frame: 4, stream: 0 }
-      traffic_command: [{ client: 10.0.0.9, node: "10.0.0.1:7001", command: GET, calls: 1, first_frame: 4, stream: 0 }]
+        - { client: h9, server: "h1:17001", kind: http, bus: 1, count: 2, first_frame: 4, stream: 0 }
+        - { client: h9, server: "h1:7001", kind: text, bus: 0, count: 2, first_frame: 4, stream: 0 }
+      traffic_command: [{ client: h9, node: "h1:7001", command: GET, calls: 1, first_frame: 4, stream: 0 }]
     expect: []

@@ -4,8 +4,8 @@ applies: ">=3.0"
 key: [server]
 subjects: { server: node }
 sql: |
-  SELECT f.server AS server, COUNT(*) AS count, CAST(MIN(f.idle_seconds) AS INTEGER) AS seconds, MIN(f.last_frame) AS frame,
-    COUNT(DISTINCT f.client_host) AS clients
+  SELECT f.server AS server, COUNT(*) AS count, CAST(MIN(f.idle_seconds) AS INTEGER) AS seconds,
+    MIN(f.last_frame) AS frame, COUNT(DISTINCT f.client_host) AS clients
   FROM flow AS f
   WHERE f.kind = 'resp' AND f.closed_by = 'server' AND f.was_reset = 0 AND f.said_quit = 0 AND f.idle_seconds >= 1.0
     AND f.errors < f.commands AND f.client_zero_windows = 0
@@ -14,14 +14,18 @@ sql: |
     AND f.server NOT IN (SELECT a.node FROM traffic_action AS a WHERE a.command = 'CLIENT KILL')
   GROUP BY f.server
   HAVING COUNT(*) >= 2 AND MAX(f.idle_seconds) - MIN(f.idle_seconds) <= 2.0
-message: "{server:node} closes connections after {seconds:duration} of inactivity: {count:plural(connection)}, first in frame {frame}"
+message: >-
+  {server:node} closes connections after {seconds:duration} of inactivity: {count:plural(connection)}, first in frame
+  {frame}
 impact: "a client that reuses an idle connection gets an error first; with a pool this keeps happening"
 explain: |
-  Several connections were closed by the server after the same time without a request: the timeout setting, or a firewall or load
-  balancer that ends idle connections on the server's behalf. Clients that check a connection before they use it are unaffected.
+  Several connections were closed by the server after the same time without a request: the timeout setting, or a
+  firewall or load balancer that ends idle connections on the server's behalf. Clients that check a connection before
+  they use it are unaffected.
 explains: []
 evidence:
-  - { source: "{server:node}", text: "FIN after {seconds:duration} without a request, {clients:plural(host)}: frame {frame}" }
+  - { source: "{server:node}",
+      text: "FIN after {seconds:duration} without a request, {clients:plural(host)}: frame {frame}" }
 falsepositives:
   - "The client sent QUIT."
   - "A restart of the node closes all connections at once, whatever their idle time."
@@ -29,30 +33,45 @@ references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
   - advice: |
-      Set timeout 0 (the default) with tcp-keepalive 300, or let the pool drop connections earlier than the server. If timeout is 0 already, a proxy closes them:
+      Set timeout 0 (the default) with tcp-keepalive 300, or let the pool drop connections earlier than the server. If
+      timeout is 0 already, a proxy closes them:
         redis-cli -u redis://{server} CONFIG GET timeout
 tests:
-  - name: two connections, the same rest
+  - name: two connections, the same idle time
     given:
       flow:
-        - { kind: resp, client_host: 10.0.0.9, server: "10.0.0.1:7001", closed_by: server, was_reset: 0, said_quit: 0, idle_seconds: 2.1, commands: 1, errors: 0, client_zero_windows: 0, last_frame: 9 }
-        - { kind: resp, client_host: 10.0.0.8, server: "10.0.0.1:7001", closed_by: server, was_reset: 0, said_quit: 0, idle_seconds: 3.0, commands: 1, errors: 0, client_zero_windows: 0, last_frame: 8 }
-    expect: [{ server: "10.0.0.1:7001", count: 2, seconds: 2, clients: 2, frame: 8 }]
+        - { kind: resp, client_host: h9, server: "h1:7001", closed_by: server, was_reset: 0, said_quit: 0,
+            idle_seconds: 2.1, commands: 1, errors: 0, client_zero_windows: 0, last_frame: 9 }
+        - { kind: resp, client_host: h8, server: "h1:7001", closed_by: server, was_reset: 0, said_quit: 0,
+            idle_seconds: 3.0, commands: 1, errors: 0, client_zero_windows: 0, last_frame: 8 }
+    expect: [{ server: "h1:7001", count: 2, seconds: 2, clients: 2, frame: 8 }]
   - name: one only
     given:
-      flow: [{ kind: resp, client_host: 10.0.0.9, server: "10.0.0.1:7001", closed_by: server, was_reset: 0, said_quit: 0, idle_seconds: 2.1, commands: 1, errors: 0, client_zero_windows: 0, last_frame: 9 }]
+      flow:
+        - { kind: resp, client_host: h9, server: "h1:7001", closed_by: server, was_reset: 0, said_quit: 0,
+            idle_seconds: 2.1, commands: 1, errors: 0, client_zero_windows: 0, last_frame: 9 }
     expect: []
-  - name: different rests, by the client, QUIT, at once, refusals, resets, the bus
+  - name: different idle times, by the client, QUIT, at once, refusals, resets, the bus
     given:
       flow:
-        - { kind: resp, client_host: 10.0.0.9, server: "10.0.0.1:7001", closed_by: server, was_reset: 0, said_quit: 0, idle_seconds: 2.0, commands: 1, errors: 0, client_zero_windows: 0, last_frame: 9 }
-        - { kind: resp, client_host: 10.0.0.9, server: "10.0.0.1:7001", closed_by: server, was_reset: 0, said_quit: 0, idle_seconds: 9.0, commands: 1, errors: 0, client_zero_windows: 0, last_frame: 9 }
-        - { kind: resp, client_host: 10.0.0.9, server: "10.0.0.2:7001", closed_by: server, was_reset: 0, said_quit: 0, idle_seconds: 2.0, commands: 1, errors: 0, client_zero_windows: 0, last_frame: 9 }
-        - { kind: resp, client_host: 10.0.0.9, server: "10.0.0.2:7001", closed_by: client, was_reset: 0, said_quit: 0, idle_seconds: 2.0, commands: 1, errors: 0, client_zero_windows: 0, last_frame: 9 }
-        - { kind: resp, client_host: 10.0.0.9, server: "10.0.0.2:7001", closed_by: server, was_reset: 0, said_quit: 1, idle_seconds: 2.0, commands: 1, errors: 0, client_zero_windows: 0, last_frame: 9 }
-        - { kind: resp, client_host: 10.0.0.9, server: "10.0.0.2:7001", closed_by: server, was_reset: 0, said_quit: 0, idle_seconds: 0.5, commands: 1, errors: 0, client_zero_windows: 0, last_frame: 9 }
-        - { kind: resp, client_host: 10.0.0.9, server: "10.0.0.2:7001", closed_by: server, was_reset: 0, said_quit: 0, idle_seconds: 2.0, commands: 1, errors: 1, client_zero_windows: 0, last_frame: 9 }
-        - { kind: resp, client_host: 10.0.0.9, server: "10.0.0.2:7001", closed_by: server, was_reset: 1, said_quit: 0, idle_seconds: 2.0, commands: 1, errors: 0, client_zero_windows: 0, last_frame: 9 }
-        - { kind: resp, client_host: 10.0.0.9, server: "10.0.0.2:7001", closed_by: server, was_reset: 0, said_quit: 0, idle_seconds: 2.0, commands: 1, errors: 0, client_zero_windows: 2, last_frame: 9 }
-        - { kind: bus, client_host: 10.0.0.9, server: "10.0.0.2:7001", closed_by: server, was_reset: 0, said_quit: 0, idle_seconds: 2.0, commands: 1, errors: 0, client_zero_windows: 0, last_frame: 9 }
+        - { kind: resp, client_host: h9, server: "h1:7001", closed_by: server, was_reset: 0, said_quit: 0,
+            idle_seconds: 2.0, commands: 1, errors: 0, client_zero_windows: 0, last_frame: 9 }
+        - { kind: resp, client_host: h9, server: "h1:7001", closed_by: server, was_reset: 0, said_quit: 0,
+            idle_seconds: 9.0, commands: 1, errors: 0, client_zero_windows: 0, last_frame: 9 }
+        - { kind: resp, client_host: h9, server: "h2:7001", closed_by: server, was_reset: 0, said_quit: 0,
+            idle_seconds: 2.0, commands: 1, errors: 0, client_zero_windows: 0, last_frame: 9 }
+        - { kind: resp, client_host: h9, server: "h2:7001", closed_by: client, was_reset: 0, said_quit: 0,
+            idle_seconds: 2.0, commands: 1, errors: 0, client_zero_windows: 0, last_frame: 9 }
+        - { kind: resp, client_host: h9, server: "h2:7001", closed_by: server, was_reset: 0, said_quit: 1,
+            idle_seconds: 2.0, commands: 1, errors: 0, client_zero_windows: 0, last_frame: 9 }
+        - { kind: resp, client_host: h9, server: "h2:7001", closed_by: server, was_reset: 0, said_quit: 0,
+            idle_seconds: 0.5, commands: 1, errors: 0, client_zero_windows: 0, last_frame: 9 }
+        - { kind: resp, client_host: h9, server: "h2:7001", closed_by: server, was_reset: 0, said_quit: 0,
+            idle_seconds: 2.0, commands: 1, errors: 1, client_zero_windows: 0, last_frame: 9 }
+        - { kind: resp, client_host: h9, server: "h2:7001", closed_by: server, was_reset: 1, said_quit: 0,
+            idle_seconds: 2.0, commands: 1, errors: 0, client_zero_windows: 0, last_frame: 9 }
+        - { kind: resp, client_host: h9, server: "h2:7001", closed_by: server, was_reset: 0, said_quit: 0,
+            idle_seconds: 2.0, commands: 1, errors: 0, client_zero_windows: 2, last_frame: 9 }
+        - { kind: bus, client_host: h9, server: "h2:7001", closed_by: server, was_reset: 0, said_quit: 0,
+            idle_seconds: 2.0, commands: 1, errors: 0, client_zero_windows: 0, last_frame: 9 }
     expect: []

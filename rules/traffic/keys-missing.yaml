@@ -3,36 +3,40 @@ severity: warning
 applies: ">=3.0"
 key: [node]
 subjects: { node: shard, client: about }
+optional: [traffic_event, bus_node]
 sql: |
-  WITH known(kind, why, remedy) AS (
-    VALUES
-      ('slot', 'their slot was given to it by CLUSTER SETSLOT NODE, without MIGRATE',
-        'The old owner deletes such keys: restore them from a backup. Move slots with redis-cli --cluster reshard.'),
-      ('failover', 'it became master without these writes', 'Write them again. Use WAIT for writes that must survive a failover.'),
-      ('replica', 'it is a replica, and has not received these writes yet', 'Read from the master after a write, or use WAIT.'),
-      ('apart', 'both are independent masters, and requests for one key go now to one, now to the other',
-        'Send each key to one server: do not balance over independent masters, and shard in the same way in all clients.')
-  ),
-  missed AS (
-    SELECT h.node AS node, h.client AS client, SUM(h.count) AS count, MIN(h.first_frame) AS first_frame, h.stream AS stream
+  WITH missed AS (
+    SELECT h.node AS node, h.client AS client, SUM(h.count) AS count, MIN(h.first_frame) AS first_frame,
+      h.stream AS stream
     FROM traffic_habit AS h WHERE h.habit = 'misses_elsewhere' GROUP BY h.node HAVING SUM(h.count) >= 10
+  ),
+  explained AS (
+    SELECT m.*, CASE
+      WHEN EXISTS (SELECT 1 FROM traffic_action AS a
+          WHERE a.node = m.node AND a.name = 'node' AND a.refusal IS NULL AND a.frame < m.first_frame)
+        AND NOT EXISTS (SELECT 1 FROM traffic_command AS c WHERE c.command IN ('MIGRATE', 'RESTORE-ASKING')) THEN 'slot'
+      WHEN EXISTS (SELECT 1 FROM traffic_event AS e
+        WHERE e.node = m.node AND e.kind = 'promoted' AND e.frame < m.first_frame) THEN 'failover'
+      WHEN m.node IN (SELECT b.node FROM bus_node AS b WHERE b.role = 'replica') THEN 'replica'
+      -- Unrelated servers may use the same names, but then only one of them misses, or their clients differ.
+      WHEN (SELECT COUNT(*) FROM missed AS o WHERE o.client = m.client
+          AND o.node IN (SELECT c.node FROM traffic_command AS c WHERE c.writes = 1 AND c.errors < c.replies)) > 1
+        AND m.node NOT IN (SELECT f.node FROM traffic_habit AS f WHERE f.habit = 'refills' AND f.count * 2 > m.count)
+        THEN 'independent' END AS why
+    FROM missed AS m
   )
-  SELECT m.*, k.kind AS kind, k.why AS why, k.remedy AS remedy
-  FROM missed AS m
-  JOIN known AS k ON k.kind = CASE
-    WHEN EXISTS (SELECT 1 FROM traffic_action AS a WHERE a.node = m.node AND a.name = 'node' AND a.refusal IS NULL AND a.frame < m.first_frame)
-      AND NOT EXISTS (SELECT 1 FROM traffic_command AS c WHERE c.command IN ('MIGRATE', 'RESTORE-ASKING')) THEN 'slot'
-    WHEN EXISTS (SELECT 1 FROM missed LEFT JOIN traffic_event AS e WHERE e.node = m.node AND e.kind = 'promoted' AND e.frame < m.first_frame) THEN 'failover'
-    WHEN EXISTS (SELECT 1 FROM missed LEFT JOIN bus_node AS b WHERE b.node = m.node AND b.role = 'replica') THEN 'replica'
-    -- Unrelated servers may use the same names, but then only one of them misses, or their clients differ.
-    WHEN (SELECT COUNT(*) FROM missed AS o WHERE o.client = m.client
-      AND EXISTS (SELECT 1 FROM traffic_command AS c WHERE c.node = o.node AND c.writes = 1 AND c.errors < c.replies)) > 1
-      AND NOT EXISTS (SELECT 1 FROM traffic_habit AS f WHERE f.node = m.node AND f.habit = 'refills' AND f.count * 2 > m.count) THEN 'apart' END
+  SELECT x.*, NULLIF(x.why, 'replica') AS "case" FROM explained AS x WHERE x.why IS NOT NULL
 message: "{client} does not find keys on {node:node} that another node had ({count:plural(time)}): {why}"
 impact: "the application sees acknowledged writes disappear, and gets no error"
+words:
+  why:
+    slot: their slot was given to it by CLUSTER SETSLOT NODE, without MIGRATE
+    failover: it became master without these writes
+    replica: it is a replica, and has not received these writes yet
+    independent: both are independent masters, and requests for one key go to either
 explain: |
-  A key was written or read on one node, the capture shows no deletion or expiry, and a later read on this node found nothing.
-  The role of the node and the events before that read tell why.
+  A key was written or read on one node, the capture shows no deletion or expiry, and a later read on this node found
+  nothing. The role of the node and the events before that read tell why.
 explains: [traffic/failover]
 evidence:
   - { source: "{client} to {node:node}", text: "empty reply: first in frame {first_frame}, tcp.stream eq {stream}" }
@@ -41,17 +45,27 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - advice: |
-      {remedy}
+  - advice: "Read from the master after a write, or use WAIT."
+cases:
+  slot:
+    fix:
+      - advice: |
+          The old owner deletes such keys: restore them from a backup. Move slots with redis-cli --cluster reshard.
+  failover:
+    fix: [{ advice: "Write them again. Use WAIT for writes that must survive a failover." }]
+  independent:
+    fix:
+      - advice: |
+          Send each key to one server: do not balance over independent masters, and shard in the same way in all
+          clients.
 tests:
   - name: a slot moves without its keys
     given:
       traffic_habit: [{ client: c, node: "h:2", habit: misses_elsewhere, count: 60, first_frame: 90 }]
       traffic_action: [{ client: o, node: "h:2", command: CLUSTER SETSLOT, name: node, frame: 50 }]
-    expect: [{ node: "h:2", kind: slot }]
+    expect: [{ node: "h:2", case: slot }]
   - name: two unrelated servers use the same names
-    given:
-      traffic_habit: [{ client: c, node: "h:2", habit: misses_elsewhere, count: 60, first_frame: 90 }]
+    given: { traffic_habit: [{ client: c, node: "h:2", habit: misses_elsewhere, count: 60, first_frame: 90 }] }
     expect: []
   - name: a load balancer alternates between two masters
     given:
@@ -61,4 +75,9 @@ tests:
       traffic_command:
         - { client: lb, node: "h:1", command: SET, writes: 1, replies: 100, errors: 0 }
         - { client: lb, node: "h:2", command: SET, writes: 1, replies: 100, errors: 0 }
-    expect: [{ kind: apart }, { kind: apart }]
+    expect: [{ case: independent }, { case: independent }]
+  - name: a lagging replica was promoted
+    given:
+      traffic_habit: [{ client: c, node: "h:2", habit: misses_elsewhere, count: 60, first_frame: 90 }]
+      traffic_event: [{ node: "h:2", kind: promoted, frame: 50 }]
+    expect: [{ case: failover }]

@@ -4,32 +4,36 @@ applies: ">=3.0"
 key: [client, node]
 subjects: { node: node, client: about }
 parameters:
-  bytes: { default: 1048576, unit: "B", meaning: "bytes written from which one client can be to blame" }
+  bytes: { default: 1048576, unit: "B", meaning: "minimum bytes that one client must have written" }
 sql: |
   WITH written AS (
-    SELECT c.node AS node, c.client AS client, SUM(c.request_bytes) AS bytes, SUM(c.calls) AS calls, MAX(c.largest_request) AS largest, MIN(c.first_frame) AS first_frame,
+    SELECT c.node AS node, c.client AS client, SUM(c.request_bytes) AS bytes, SUM(c.calls) AS calls,
+      MAX(c.largest_request) AS largest, MIN(c.first_frame) AS first_frame,
       SUM(SUM(c.request_bytes)) OVER (PARTITION BY c.node) AS total, COUNT(*) OVER (PARTITION BY c.node) AS clients
     FROM traffic_command AS c WHERE c.writes = 1 GROUP BY c.node, c.client
   )
-  SELECT w.node AS node, w.client AS client, w.bytes AS bytes, w.bytes * 100 / w.total AS percent, w.calls AS calls, w.largest AS largest, w.first_frame AS first_frame,
-    SUM(e.count) AS refusals, MIN(e.first_frame) AS frame
+  SELECT w.node AS node, w.client AS client, w.bytes AS bytes, w.bytes * 100 / w.total AS percent, w.calls AS calls,
+    w.largest AS largest, w.first_frame AS first_frame, SUM(e.count) AS refusals, MIN(e.first_frame) AS frame
   FROM written AS w
   JOIN traffic_error AS e ON e.node = w.node AND e.code = 'OOM' AND e.reason = 'command not allowed when used memory'
   WHERE w.bytes >= :bytes AND w.bytes * 10 >= w.total * 8 AND w.clients >= 2
   GROUP BY w.node, w.client
   -- It was full before this client wrote anything.
   HAVING MIN(e.first_frame) > w.first_frame
-message: "{client} wrote {bytes:bytes} to {node:node} until its memory was full, {percent} % of all that was written: {refusals:plural(refusal)} with OOM, first in frame {frame}"
+message: >-
+  {client} wrote {bytes:bytes} to {node:node} until its memory was full, {percent} % of all that was written:
+  {refusals:plural(refusal)} with OOM, first in frame {frame}
 impact: "no client can write to this node, no matter which one filled it"
 explain: |
-  The node reached maxmemory while the traffic was captured, and nearly all bytes that were written came from one host: a batch job, an import, or values that have
-  grown (the largest request had {largest:bytes}).
+  The node reached maxmemory while the traffic was captured, and nearly all bytes that were written came from one host:
+  a batch job, an import, or values that have grown (the largest request had {largest:bytes}).
 explains:
   - traffic/out-of-memory
   - traffic/big-request
   - traffic/server-not-reading
 evidence:
-  - { source: "{client} to {node:node}", text: "{calls:plural(write)} with {bytes:bytes}, the largest {largest:bytes}: from frame {first_frame} on" }
+  - { source: "{client} to {node:node}",
+      text: "{calls:plural(write)} with {bytes:bytes}, the largest {largest:bytes}: from frame {first_frame} on" }
   - { source: "{node:node}", text: "-OOM: first in frame {frame}" }
 falsepositives:
   - "A node that was full when the capture began."
@@ -44,23 +48,37 @@ tests:
   - name: an import
     given:
       traffic_command:
-        - { client: 10.0.0.8, node: "10.0.0.1:6379", command: SET, writes: 1, calls: 90, request_bytes: 9000000, largest_request: 200000, first_frame: 5 }
-        - { client: 10.0.0.7, node: "10.0.0.1:6379", command: SET, writes: 1, calls: 90, request_bytes: 9000, largest_request: 100, first_frame: 1 }
-      traffic_error: [{ client: 10.0.0.7, node: "10.0.0.1:6379", command: SET, code: OOM, reason: command not allowed when used memory, count: 7, first_frame: 50 }]
+        - { client: 10.0.0.8, node: "10.0.0.1:6379", command: SET, writes: 1, calls: 90, request_bytes: 9000000,
+            largest_request: 200000, first_frame: 5 }
+        - { client: 10.0.0.7, node: "10.0.0.1:6379", command: SET, writes: 1, calls: 90, request_bytes: 9000,
+            largest_request: 100, first_frame: 1 }
+      traffic_error:
+        - { client: 10.0.0.7, node: "10.0.0.1:6379", command: SET, code: OOM,
+            reason: command not allowed when used memory, count: 7, first_frame: 50 }
     expect: [{ client: 10.0.0.8, bytes: 9000000, percent: 99, refusals: 7, frame: 50 }]
   - name: several, the only one, full before, another error
     given:
       traffic_command:
-        - { client: 10.0.0.8, node: "10.0.0.1:6379", command: SET, writes: 1, calls: 90, request_bytes: 9000000, first_frame: 5 }
-        - { client: 10.0.0.7, node: "10.0.0.1:6379", command: SET, writes: 1, calls: 90, request_bytes: 5000000, first_frame: 1 }
-        - { client: 10.0.0.8, node: "10.0.0.2:6379", command: SET, writes: 1, calls: 90, request_bytes: 9000000, first_frame: 5 }
-        - { client: 10.0.0.8, node: "10.0.0.3:6379", command: SET, writes: 1, calls: 90, request_bytes: 9000000, first_frame: 60 }
-        - { client: 10.0.0.7, node: "10.0.0.3:6379", command: SET, writes: 1, calls: 90, request_bytes: 9000, first_frame: 1 }
-        - { client: 10.0.0.8, node: "10.0.0.4:6379", command: SET, writes: 1, calls: 90, request_bytes: 9000000, first_frame: 5 }
-        - { client: 10.0.0.7, node: "10.0.0.4:6379", command: SET, writes: 1, calls: 90, request_bytes: 9000, first_frame: 1 }
+        - { client: 10.0.0.8, node: "10.0.0.1:6379", command: SET, writes: 1, calls: 90, request_bytes: 9000000,
+            first_frame: 5 }
+        - { client: 10.0.0.7, node: "10.0.0.1:6379", command: SET, writes: 1, calls: 90, request_bytes: 5000000,
+            first_frame: 1 }
+        - { client: 10.0.0.8, node: "10.0.0.2:6379", command: SET, writes: 1, calls: 90, request_bytes: 9000000,
+            first_frame: 5 }
+        - { client: 10.0.0.8, node: "10.0.0.3:6379", command: SET, writes: 1, calls: 90, request_bytes: 9000000,
+            first_frame: 60 }
+        - { client: 10.0.0.7, node: "10.0.0.3:6379", command: SET, writes: 1, calls: 90, request_bytes: 9000,
+            first_frame: 1 }
+        - { client: 10.0.0.8, node: "10.0.0.4:6379", command: SET, writes: 1, calls: 90, request_bytes: 9000000,
+            first_frame: 5 }
+        - { client: 10.0.0.7, node: "10.0.0.4:6379", command: SET, writes: 1, calls: 90, request_bytes: 9000,
+            first_frame: 1 }
       traffic_error:
-        - { client: 10.0.0.7, node: "10.0.0.1:6379", command: SET, code: OOM, reason: command not allowed when used memory, count: 7, first_frame: 50 }
-        - { client: 10.0.0.7, node: "10.0.0.2:6379", command: SET, code: OOM, reason: command not allowed when used memory, count: 7, first_frame: 50 }
-        - { client: 10.0.0.7, node: "10.0.0.3:6379", command: SET, code: OOM, reason: command not allowed when used memory, count: 7, first_frame: 50 }
+        - { client: 10.0.0.7, node: "10.0.0.1:6379", command: SET, code: OOM,
+            reason: command not allowed when used memory, count: 7, first_frame: 50 }
+        - { client: 10.0.0.7, node: "10.0.0.2:6379", command: SET, code: OOM,
+            reason: command not allowed when used memory, count: 7, first_frame: 50 }
+        - { client: 10.0.0.7, node: "10.0.0.3:6379", command: SET, code: OOM,
+            reason: command not allowed when used memory, count: 7, first_frame: 50 }
         - { client: 10.0.0.7, node: "10.0.0.4:6379", command: SET, code: MISCONF, count: 7, first_frame: 50 }
     expect: []

@@ -4,11 +4,11 @@ applies: ">=3.0"
 key: [slot]
 subjects: { slots: slots, node: node, other: node }
 sql: |
-  SELECT a.slot AS slot, CAST(a.slot AS TEXT) AS slots, a.node AS node, b.node AS other, a.client AS client, a.count + b.count AS count,
-    MIN(a.first_frame, b.first_frame) AS first_frame,
-    CASE a.kind WHEN 'ask' THEN 'the first is migrating it, but the second is not importing it' ELSE 'each considers the other its owner' END AS why
+  SELECT a.slot AS slot, CAST(a.slot AS TEXT) AS slots, a.node AS node, b.node AS other, a.client AS client,
+    a.count + b.count AS count, MIN(a.first_frame, b.first_frame) AS first_frame, a.kind AS why
   FROM redirect AS a
-  JOIN redirect AS b ON b.client = a.client AND b.slot = a.slot AND b.kind = 'moved' AND b.node = a.target AND b.target = a.node
+  JOIN redirect AS b ON b.client = a.client AND b.slot = a.slot AND b.kind = 'moved'
+    AND b.node = a.target AND b.target = a.node
   WHERE a.count >= 2 AND b.count >= 2
     -- Without ASKING it is the client's fault.
     AND (a.kind = 'moved' AND a.node < b.node OR a.kind = 'ask' AND b.count * 2 > a.count AND EXISTS (
@@ -16,20 +16,26 @@ sql: |
     ))
     -- Both at the same time: a slot that moved there and back gives one after the other.
     AND a.first_frame < b.last_frame AND b.first_frame < a.last_frame
-message: "{node:node} and {other:node} send {client} to each other for slot {slot}: {why}; {count:plural(redirect)}, first in frame {first_frame}"
+message: >-
+  {node:node} and {other:node} send {client} to each other for slot {slot}: {why}; {count:plural(redirect)}, first in
+  frame {first_frame}
 impact: "no client can use the keys of this slot; clients follow redirects until they give up"
+words:
+  why:
+    ask: "the first is migrating it, but the second is not importing it"
+    moved: "each considers the other its owner"
 explain: |
-  Each of the two considers the other the owner of the slot. It happens when CLUSTER SETSLOT NODE was sent to one of them only, or
-  when slots were edited by hand. It does not resolve itself: the bus carries only what a node claims for itself, and here
-  nobody claims the slot.
+  Each of the two considers the other the owner of the slot. It happens when CLUSTER SETSLOT NODE was sent to one of
+  them only, or when slots were edited by hand. It does not resolve itself: the bus carries only what a node claims for
+  itself, and here nobody claims the slot.
 explains: [traffic/moved-no-refresh, traffic/wrong-node, traffic/ask-stuck, traffic/map-asked-always]
 evidence:
-  - { source: "{client}", text: "redirected from {node} to {other} and back for slot {slot}: first in frame {first_frame}" }
+  - { source: "{client}",
+      text: "redirected from {node} to {other} and back for slot {slot}: first in frame {first_frame}" }
 falsepositives:
   - "A slot that was moved there and back: the redirections come one at a time."
   - "One round while the owner changes."
-references:
-  - "https://redis.io/docs/latest/commands/cluster-setslot/"
+references: ["https://redis.io/docs/latest/commands/cluster-setslot/"]
 fix:
   - advice: |
       Both may hold keys of the slot, and SETSLOT NODE alone would strand some. Count them, and let rcdoctor move them:
@@ -40,19 +46,28 @@ tests:
   - name: four rounds
     given:
       redirect:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", kind: moved, slot: 5, target: "10.0.0.2:7001", count: 4, first_frame: 5, last_frame: 50 }
-        - { client: 10.0.0.9, node: "10.0.0.2:7001", kind: moved, slot: 5, target: "10.0.0.1:7001", count: 4, first_frame: 7, last_frame: 52 }
+        - { client: 10.0.0.9, node: "10.0.0.1:7001", kind: moved, slot: 5, target: "10.0.0.2:7001", count: 4,
+            first_frame: 5, last_frame: 50 }
+        - { client: 10.0.0.9, node: "10.0.0.2:7001", kind: moved, slot: 5, target: "10.0.0.1:7001", count: 4,
+            first_frame: 7, last_frame: 52 }
     expect: [{ slot: 5, node: "10.0.0.1:7001", other: "10.0.0.2:7001", client: 10.0.0.9, count: 8, first_frame: 5 }]
   - name: there and back, one round, another client, another slot, ASK
     given:
       redirect:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", kind: moved, slot: 5, target: "10.0.0.2:7001", count: 4, first_frame: 5, last_frame: 50 }
-        - { client: 10.0.0.9, node: "10.0.0.2:7001", kind: moved, slot: 5, target: "10.0.0.1:7001", count: 4, first_frame: 60, last_frame: 90 }
-        - { client: 10.0.0.8, node: "10.0.0.1:7001", kind: moved, slot: 6, target: "10.0.0.2:7001", count: 1, first_frame: 5, last_frame: 50 }
-        - { client: 10.0.0.8, node: "10.0.0.2:7001", kind: moved, slot: 6, target: "10.0.0.1:7001", count: 1, first_frame: 7, last_frame: 52 }
-        - { client: 10.0.0.7, node: "10.0.0.1:7001", kind: ask, slot: 7, target: "10.0.0.2:7001", count: 4, first_frame: 5, last_frame: 50 }
-        - { client: 10.0.0.7, node: "10.0.0.2:7001", kind: moved, slot: 7, target: "10.0.0.1:7001", count: 4, first_frame: 7, last_frame: 52 }
-        - { client: 10.0.0.6, node: "10.0.0.2:7001", kind: moved, slot: 5, target: "10.0.0.1:7001", count: 4, first_frame: 7, last_frame: 52 }
+        - { client: 10.0.0.9, node: "10.0.0.1:7001", kind: moved, slot: 5, target: "10.0.0.2:7001", count: 4,
+            first_frame: 5, last_frame: 50 }
+        - { client: 10.0.0.9, node: "10.0.0.2:7001", kind: moved, slot: 5, target: "10.0.0.1:7001", count: 4,
+            first_frame: 60, last_frame: 90 }
+        - { client: 10.0.0.8, node: "10.0.0.1:7001", kind: moved, slot: 6, target: "10.0.0.2:7001", count: 1,
+            first_frame: 5, last_frame: 50 }
+        - { client: 10.0.0.8, node: "10.0.0.2:7001", kind: moved, slot: 6, target: "10.0.0.1:7001", count: 1,
+            first_frame: 7, last_frame: 52 }
+        - { client: 10.0.0.7, node: "10.0.0.1:7001", kind: ask, slot: 7, target: "10.0.0.2:7001", count: 4,
+            first_frame: 5, last_frame: 50 }
+        - { client: 10.0.0.7, node: "10.0.0.2:7001", kind: moved, slot: 7, target: "10.0.0.1:7001", count: 4,
+            first_frame: 7, last_frame: 52 }
+        - { client: 10.0.0.6, node: "10.0.0.2:7001", kind: moved, slot: 5, target: "10.0.0.1:7001", count: 4,
+            first_frame: 7, last_frame: 52 }
     expect: []
   - name: the target of ASK does not import the slot
     given:

@@ -6,17 +6,21 @@ subjects: { subject: node, reporter: about }
 sql: |
   SELECT e.subject AS subject, MIN(e.node) AS reporter, MIN(e.at) AS at, MIN(e.frame) AS frame, MIN(e.stream) AS stream,
     (SELECT MAX(h.frame) FROM traffic_event AS h WHERE h.kind = 'last_heard' AND h.node = e.subject) AS last_frame,
-    CASE WHEN EXISTS (SELECT 1 FROM traffic_event AS b WHERE b.kind = 'back' AND b.node = e.subject)
-      THEN 'it came back' ELSE 'it did not come back in this capture' END AS afterwards
+    IIF(e.subject IN (SELECT b.node FROM traffic_event AS b WHERE b.kind = 'back'), 'back', 'gone') AS afterwards
   FROM traffic_event AS e
   WHERE e.kind = 'fail' AND e.subject IS NOT NULL
   GROUP BY e.subject
 message: "{subject:node} was declared failed by {reporter:node} in frame {frame}; {afterwards}"
-impact: "if it was a master, its slots are down until a replica has taken over; if it was a replica, its master has none"
+impact: >-
+  if it was a master, its slots are down until a replica has taken over; if it was a replica, its master has none
+words:
+  afterwards:
+    back: "it came back"
+    gone: "it did not come back in this capture"
 explain: |
-  The majority of the masters got no pong from it for the node timeout, and one of them broadcast FAIL. The preceding timeline
-  shows why: SYNs that are refused (the process is gone), SYNs without an answer (the machine or the network), or nothing
-  at all (it was frozen: its kernel still accepted connections).
+  The majority of the masters got no pong from it for the node timeout, and one of them broadcast FAIL. The preceding
+  timeline shows why: SYNs that are refused (the process is gone), SYNs without an answer (the machine or the network),
+  or nothing at all (it was frozen: its kernel still accepted connections).
 explains:
   - traffic/pfail
   - traffic/clusterdown
@@ -44,26 +48,27 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Look at its log and its machine around {at} (out of memory, a long pause, a restart), and start it again if it is gone:
+      Look at its log and its machine around {at} (out of memory, a long pause, a restart), and start it again if it is
+      gone:
         rcdoctor scan {reporter}
 tests:
   - name: killed
     given:
       traffic_event:
-        - { kind: last_heard, node: "10.0.0.2:7001", frame: 40 }
-        - { kind: fail, node: "10.0.0.1:7001", subject: "10.0.0.2:7001", frame: 50, stream: 1, at: "2026-01-01T00:00:00Z" }
-    expect: [{ subject: "10.0.0.2:7001", reporter: "10.0.0.1:7001", frame: 50, last_frame: 40, afterwards: it did not come back in this capture }]
+        - { kind: last_heard, node: "h2:7001", frame: 40 }
+        - { kind: fail, node: "h1:7001", subject: "h2:7001", frame: 50, stream: 1, at: "2026-01-01T00:00:00Z" }
+    expect: [{ subject: "h2:7001", reporter: "h1:7001", frame: 50, last_frame: 40, afterwards: gone }]
   - name: frozen and back
     given:
       traffic_event:
-        - { kind: fail, node: "10.0.0.1:7001", subject: "10.0.0.2:7001", frame: 50, stream: 1, at: "2026-01-01T00:00:00Z" }
-        - { kind: back, node: "10.0.0.2:7001", frame: 70 }
-        - { kind: last_heard, node: "10.0.0.3:7001", frame: 90 }
-    expect: [{ last_frame: null, afterwards: it came back }]
+        - { kind: fail, node: "h1:7001", subject: "h2:7001", frame: 50, stream: 1, at: "2026-01-01T00:00:00Z" }
+        - { kind: back, node: "h2:7001", frame: 70 }
+        - { kind: last_heard, node: "h3:7001", frame: 90 }
+    expect: [{ last_frame: null, afterwards: back }]
   - name: only suspected, another one came back
     given:
       traffic_event:
-        - { kind: pfail, node: "10.0.0.1:7001", subject: "10.0.0.2:7001", frame: 50 }
-        - { kind: fail, node: "10.0.0.1:7001", frame: 50 }
-        - { kind: back, node: "10.0.0.3:7001", frame: 70 }
+        - { kind: pfail, node: "h1:7001", subject: "h2:7001", frame: 50 }
+        - { kind: fail, node: "h1:7001", frame: 50 }
+        - { kind: back, node: "h3:7001", frame: 70 }
     expect: []

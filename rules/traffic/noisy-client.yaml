@@ -5,21 +5,25 @@ key: [node, client]
 subjects: { node: shard, client: about }
 sql: |
   WITH sent AS (
-    SELECT c.node AS node, c.client AS client, SUM(c.calls) AS calls, SUM(SUM(c.calls)) OVER (PARTITION BY c.node) AS total,
-      MAX(c.calls) AS most, c.command AS command, c.first_frame AS first_frame, c.last_frame AS last_frame, c.p50_us AS p50_us
+    SELECT c.node AS node, c.client AS client, SUM(c.calls) AS calls,
+      SUM(SUM(c.calls)) OVER (PARTITION BY c.node) AS total,
+      MAX(c.calls) AS most, c.command AS command, c.first_frame AS first_frame, c.last_frame AS last_frame,
+      c.p50_us AS p50_us
     FROM traffic_command AS c GROUP BY c.node, c.client
   )
   SELECT s.node AS node, s.client AS client, s.command AS command, s.calls AS calls, s.calls * 100 / s.total AS percent,
     s.first_frame AS first_frame, v.client AS victim, CAST(MAX(v.max_us) / 1000 AS INTEGER) AS ms
   FROM sent AS s
-  JOIN traffic_command AS v ON v.node = s.node AND v.client <> s.client AND v.timed >= 10 AND v.max_frame > s.first_frame AND v.max_us >= 100000
+  JOIN traffic_command AS v ON v.node = s.node AND v.client <> s.client AND v.timed >= 10
+    AND v.max_frame > s.first_frame AND v.max_us >= 100000
   -- Its own requests queue up, too, so the delay is not a brief stall.
   WHERE s.calls >= 20000 AND s.calls * 10 >= s.total * 9 AND s.p50_us >= 50000
   GROUP BY s.node, s.client
 message: "{client} floods {node:node} with {command} ({percent} % of its requests), and {victim} waits up to {ms} ms"
 impact: "a node works through the pipelines of all its connections in turn, so small requests wait behind large batches"
 explain: |
-  One host sends nearly all requests of a node, faster than the node can answer. Benchmarks, imports and retry loops do this.
+  One host sends nearly all requests of a node, faster than the node can answer. Benchmarks, imports and retry loops do
+  this.
 explains:
   - traffic/hash-tag
   - traffic/hot-slot

@@ -1,18 +1,31 @@
 tests:
   - name: others write to the new master, and this client only before, elsewhere, or reads
     given:
-      traffic_error: [{ client: 10.0.0.9, node: "10.0.0.1:6379", command: SET, code: READONLY, count: 9, first_frame: 5, last_frame: 60 }]
+      traffic_error:
+        - { client: i, node: "a:6379", command: SET, code: READONLY, count: 9, first_frame: 5, last_frame: 60 }
       traffic_command:
-        - { client: 10.0.0.8, node: "10.0.0.2:6379", command: SET, writes: 1, last_frame: 90 }
-        - { client: 10.0.0.9, node: "10.0.0.3:6379", command: SET, writes: 1, last_frame: 90 }
-        - { client: 10.0.0.9, node: "10.0.0.2:6379", command: GET, writes: 0, last_frame: 90 }
-        - { client: 10.0.0.9, node: "10.0.0.2:6379", command: DEL, writes: 1, last_frame: 4 }
-      traffic_sentinel: [{ sentinel: "10.0.0.5:26379", name: shop, master: "10.0.0.2:6379", config_epoch: 1 }]
-      resync: [{ replica: 10.0.0.1, replica_port: 6379, master: "10.0.0.2:6379", answer: full }]
-    expect: [{ client: 10.0.0.9, master: "10.0.0.2:6379" }]
+        - { client: h, node: "b:6379", command: SET, writes: 1, last_frame: 90 }
+        - { client: i, node: "c:6379", command: SET, writes: 1, last_frame: 90 }
+        - { client: i, node: "b:6379", command: GET, writes: 0, last_frame: 90 }
+        - { client: i, node: "b:6379", command: DEL, writes: 1, last_frame: 4 }
+      traffic_sentinel: [{ sentinel: "e:26379", name: shop, master: "b:6379", config_epoch: 1 }]
+      resync: [{ replica: a, replica_port: 6379, master: "b:6379", answer: full }]
+    expect: [{ client: i, master: "b:6379" }]
   - name: another error
     given:
-      traffic_error: [{ client: 10.0.0.9, node: "10.0.0.1:6379", command: SET, code: OOM, count: 9, first_frame: 5, last_frame: 60 }]
-      traffic_sentinel: [{ sentinel: "10.0.0.5:26379", name: shop, master: "10.0.0.2:6379", config_epoch: 1 }]
-      resync: [{ replica: 10.0.0.1, replica_port: 6379, master: "10.0.0.2:6379", answer: full }]
+      traffic_error: [{ client: i, node: "a:6379", command: SET, code: OOM, count: 9, first_frame: 5, last_frame: 60 }]
+      traffic_sentinel: [{ sentinel: "e:26379", name: shop, master: "b:6379", config_epoch: 1 }]
+      resync: [{ replica: a, replica_port: 6379, master: "b:6379", answer: full }]
+    expect: []
+  - name: a few attempts, a local health check, a dead master of another group, a group without a failover
+    given:
+      connect_failure:
+        - { client: app, server: "a:6379", server_host: a, count: 2 }
+        - { client: a, server: "a:6379", server_host: a, count: 9 }
+        - { client: app, server: "c:6379", server_host: c, count: 9 }
+        - { client: app, server: "d:6380", server_host: d, count: 9 }
+      traffic_sentinel:
+        - { sentinel: "s:26379", name: shop, master: "b:6379", config_epoch: 1 }
+        - { sentinel: "s:26379", name: cart, master: "c:6379", config_epoch: 0 }
+        - { sentinel: "s:26379", name: jobs, master: "e:6380", config_epoch: 0 }
     expect: []

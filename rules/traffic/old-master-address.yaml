@@ -4,34 +4,45 @@ applies: ">=2.8"
 key: [server]
 subjects: { server: node, client: about }
 sql: |
-  SELECT c.server AS server, MIN(c.client) AS client, SUM(c.count) AS count, MIN(c.first_frame) AS first_frame, MIN(c.stream) AS stream, s.master AS master, MIN(s.name) AS name,
-    MIN(s.sentinel) AS sentinel, 'is down' AS state
+  SELECT c.server AS server, MIN(c.client) AS client, SUM(c.count) AS count, MIN(c.first_frame) AS first_frame,
+    MIN(c.stream) AS stream, s.master AS master, MIN(s.name) AS name, MIN(s.sentinel) AS sentinel, 'down' AS state
   FROM connect_failure AS c
   -- The masters of one name mostly have one port.
-  JOIN traffic_sentinel AS s ON s.master <> c.server AND s.config_epoch > 0
-    AND SUBSTR(s.master, LENGTH(RTRIM(s.master, '0123456789'))) = SUBSTR(c.server, LENGTH(RTRIM(c.server, '0123456789')))
+  JOIN traffic_sentinel AS s ON s.config_epoch > 0
+    AND s.master LIKE '%' || SUBSTR(c.server, LENGTH(RTRIM(c.server, '0123456789')))
   -- Sentinels keep looking for the old one, so that it can come back as a replica.
-  WHERE c.count >= 3 AND NOT EXISTS (SELECT 1 FROM traffic_sentinel AS o WHERE RTRIM(RTRIM(o.sentinel, '0123456789'), ':') = c.client)
+  WHERE c.count >= 3
+    AND NOT EXISTS (SELECT 1 FROM traffic_sentinel AS o WHERE RTRIM(RTRIM(o.sentinel, '0123456789'), ':') = c.client)
     AND c.client <> c.server_host AND NOT EXISTS (SELECT 1 FROM traffic_sentinel AS o WHERE o.master = c.server)
   GROUP BY c.server
   UNION ALL
-  SELECT w.node, MIN(w.client), SUM(w.count), MIN(w.first_frame), MIN(w.stream), w.master, w.name, w.sentinel, 'is a replica now'
+  SELECT w.node, MIN(w.client), SUM(w.count), MIN(w.first_frame), MIN(w.stream), w.master, w.name, w.sentinel, 'replica'
   FROM (
     SELECT DISTINCT e.node, e.client, e.command, e.count, e.first_frame, e.stream, s.master, s.name, s.sentinel
     FROM traffic_error AS e
-    JOIN (SELECT master, MIN(name) AS name, MIN(sentinel) AS sentinel FROM traffic_sentinel WHERE config_epoch > 0 GROUP BY master) AS s
+    JOIN (SELECT master, MIN(name) AS name, MIN(sentinel) AS sentinel FROM traffic_sentinel
+      WHERE config_epoch > 0 GROUP BY master) AS s
     LEFT JOIN resync AS r ON r.master = s.master
-      AND (r.replica || ':' || r.replica_port = e.node OR r.replica_port IS NULL AND RTRIM(e.node, '0123456789') = r.replica || ':')
+      AND (r.replica || ':' || r.replica_port = e.node
+        OR r.replica_port IS NULL AND RTRIM(e.node, '0123456789') = r.replica || ':')
     -- The node follows this master.
     WHERE e.code = 'READONLY' AND e.count >= 3 AND r.master IS NOT NULL
       -- Others find the new one after a moment.
-      AND NOT EXISTS (SELECT 1 FROM traffic_command AS c WHERE c.client = e.client AND c.node = s.master AND c.writes = 1 AND c.last_frame > e.last_frame)
+      AND NOT EXISTS (SELECT 1 FROM traffic_command AS c WHERE c.client = e.client AND c.node = s.master
+        AND c.writes = 1 AND c.last_frame > e.last_frame)
   ) AS w
   GROUP BY w.node
-message: "{client} still uses {server:node}, which {state}; Sentinel has made {master:node} the master: {count:plural(failure)}, first in frame {first_frame}"
+message: >-
+  {client} still uses {server:node}, which {state}; Sentinel has made {master:node} the master: {count:plural(failure)},
+  first in frame {first_frame}
 impact: "the writes of this client fail, while others use the new master"
+words:
+  state:
+    down: is down
+    replica: is a replica now
 explain: |
-  The address is hard-coded in the client's configuration, or it asked Sentinel once, at startup. Clients have to ask Sentinel for the master each time they connect.
+  The address is hard-coded in the client's configuration, or it asked Sentinel once, at startup. Clients have to ask
+  Sentinel for the master each time they connect.
 explains:
   - traffic/connect-refused
   - traffic/connect-unanswered
@@ -46,48 +57,50 @@ references:
   - "https://redis.io/docs/latest/develop/reference/sentinel-clients/"
 fix:
   - advice: |
-      Have the client on {client} ask the Sentinels (the Sentinel class of its library) instead of a fixed address; until then give it
-      {master}.
+      Have the client on {client} ask the Sentinels (the Sentinel class of its library) instead of a fixed address;
+      until then give it {master}.
 tests:
   - name: a fixed address
     given:
       connect_failure:
-        - { client: 10.0.0.9, server: "10.0.0.1:6379", server_host: 10.0.0.1, outcome: refused, count: 9, first_frame: 5, stream: 2 }
-        - { client: 10.0.0.5, server: "10.0.0.1:6379", server_host: 10.0.0.1, outcome: refused, count: 5, first_frame: 4 }
-      traffic_sentinel: [{ sentinel: "10.0.0.5:26379", name: shop, master: "10.0.0.2:6379", config_epoch: 1 }]
-    expect: [{ client: 10.0.0.9, server: "10.0.0.1:6379", master: "10.0.0.2:6379", count: 9 }]
+        - { client: i, server: "a:6379", server_host: a, outcome: refused, count: 9, first_frame: 5, stream: 2 }
+        - { client: e, server: "a:6379", server_host: a, outcome: refused, count: 5, first_frame: 4 }
+      traffic_sentinel: [{ sentinel: "e:26379", name: shop, master: "b:6379", config_epoch: 1 }]
+    expect: [{ client: i, server: "a:6379", master: "b:6379", count: 9 }]
   - name: the old master is a replica now
     given:
-      traffic_error: [{ client: 10.0.0.9, node: "10.0.0.1:6379", command: SET, code: READONLY, count: 9, first_frame: 5, last_frame: 60, stream: 2 }]
+      traffic_error:
+        - { client: i, node: "a:6379", command: SET, code: READONLY, count: 9, first_frame: 5, last_frame: 60,
+            stream: 2 }
       traffic_sentinel:
-        - { sentinel: "10.0.0.5:26379", name: shop, master: "10.0.0.2:6380", config_epoch: 1 }
-        - { sentinel: "10.0.0.6:26379", name: shop, master: "10.0.0.2:6380", config_epoch: 1 }
-        - { sentinel: "10.0.0.6:26379", name: cart, master: "10.0.0.4:6380", config_epoch: 1 }
-      resync: [{ replica: 10.0.0.1, master: "10.0.0.2:6380", answer: unknown }, { replica: 10.0.0.1, master: "10.0.0.2:6380", answer: full }]
-    expect: [{ client: 10.0.0.9, server: "10.0.0.1:6379", master: "10.0.0.2:6380", count: 9, state: is a replica now }]
+        - { sentinel: "e:26379", name: shop, master: "b:6380", config_epoch: 1 }
+        - { sentinel: "f:26379", name: shop, master: "b:6380", config_epoch: 1 }
+        - { sentinel: "f:26379", name: cart, master: "d:6380", config_epoch: 1 }
+      resync: [{ replica: a, master: "b:6380", answer: unknown }, { replica: a, master: "b:6380", answer: full }]
+    expect: [{ client: i, server: "a:6379", master: "b:6380", count: 9, state: replica }]
   - name: a client that finds the new one, a few refusals, no failover
     given:
       traffic_error:
-        - { client: 10.0.0.9, node: "10.0.0.1:6379", command: SET, code: READONLY, count: 9, first_frame: 5, last_frame: 60 }
-        - { client: 10.0.0.8, node: "10.0.0.1:6379", command: SET, code: READONLY, count: 2, first_frame: 5, last_frame: 60 }
-        - { client: 10.0.0.8, node: "10.0.0.3:6379", command: SET, code: READONLY, count: 9, first_frame: 5, last_frame: 60 }
-      traffic_command: [{ client: 10.0.0.9, node: "10.0.0.2:6379", command: SET, writes: 1, last_frame: 90 }]
+        - { client: i, node: "a:6379", command: SET, code: READONLY, count: 9, first_frame: 5, last_frame: 60 }
+        - { client: h, node: "a:6379", command: SET, code: READONLY, count: 2, first_frame: 5, last_frame: 60 }
+        - { client: h, node: "c:6379", command: SET, code: READONLY, count: 9, first_frame: 5, last_frame: 60 }
+      traffic_command: [{ client: i, node: "b:6379", command: SET, writes: 1, last_frame: 90 }]
       traffic_sentinel:
-        - { sentinel: "10.0.0.5:26379", name: shop, master: "10.0.0.2:6379", config_epoch: 1 }
-        - { sentinel: "10.0.0.5:26379", name: cart, master: "10.0.0.4:6379", config_epoch: 0 }
+        - { sentinel: "e:26379", name: shop, master: "b:6379", config_epoch: 1 }
+        - { sentinel: "e:26379", name: cart, master: "d:6379", config_epoch: 0 }
       resync:
-        - { replica: 10.0.0.1, replica_port: 6379, master: "10.0.0.2:6379", answer: full }
-        - { replica: 10.0.0.3, replica_port: 6379, master: "10.0.0.4:6379", answer: full }
+        - { replica: a, replica_port: 6379, master: "b:6379", answer: full }
+        - { replica: c, replica_port: 6379, master: "d:6379", answer: full }
     expect: []
   - name: only Sentinels ask, another port
     given:
       connect_failure:
-        - { client: 10.0.0.5, server: "10.0.0.1:6379", server_host: 10.0.0.1, outcome: refused, count: 5, first_frame: 4 }
-        - { client: 10.0.0.6, server: "10.0.0.1:6379", server_host: 10.0.0.1, outcome: refused, count: 5, first_frame: 4 }
-        - { client: 10.0.0.9, server: "10.0.0.3:6380", server_host: 10.0.0.3, outcome: refused, count: 9, first_frame: 5 }
-        - { client: 10.0.0.7, server: "10.0.0.3:6380", server_host: 10.0.0.3, outcome: refused, count: 9, first_frame: 5 }
+        - { client: e, server: "a:6379", server_host: a, outcome: refused, count: 5, first_frame: 4 }
+        - { client: f, server: "a:6379", server_host: a, outcome: refused, count: 5, first_frame: 4 }
+        - { client: i, server: "c:6380", server_host: c, outcome: refused, count: 9, first_frame: 5 }
+        - { client: g, server: "c:6380", server_host: c, outcome: refused, count: 9, first_frame: 5 }
       traffic_sentinel:
-        - { sentinel: "10.0.0.5:26379", name: shop, master: "10.0.0.2:6379", config_epoch: 1 }
-        - { sentinel: "10.0.0.6:26379", name: shop, master: "10.0.0.2:6379", config_epoch: 1 }
-        - { sentinel: "10.0.0.7:26379", name: cart, master: "10.0.0.4:6379", config_epoch: 0 }
+        - { sentinel: "e:26379", name: shop, master: "b:6379", config_epoch: 1 }
+        - { sentinel: "f:26379", name: shop, master: "b:6379", config_epoch: 1 }
+        - { sentinel: "g:26379", name: cart, master: "d:6379", config_epoch: 0 }
     expect: []

@@ -13,19 +13,16 @@ sql: |
 message: "{client} sends {node:node} a password in plain text: {count:plural(time)}, first in frame {first_frame}"
 impact: "anyone who can capture traffic here knows the password; this capture contains it, too"
 explain: |
-  AUTH, HELLO with AUTH, CONFIG SET of a password, ACL SETUSER and MIGRATE with AUTH carry the password unencrypted. Without TLS
-  anyone on the network path can read it. rcdoctor never keeps or shows it, but the capture file has it: treat it as a secret.
-explains: []
-evidence:
-  - { source: "{client} to {node:node}", text: "{commands}: frame {first_frame}" }
-falsepositives:
-  - "Local traffic does not leave the machine."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"
+  AUTH, HELLO with AUTH, CONFIG SET of a password, ACL SETUSER and MIGRATE with AUTH carry the password unencrypted.
+  Without TLS anyone on the network path can read it. rcdoctor never keeps or shows it, but the capture file has it:
+  treat it as a secret.
+evidence: [{ source: "{client} to {node:node}", text: "{commands}: frame {first_frame}" }]
+falsepositives: ["Local traffic does not leave the machine."]
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"]
 fix:
   - advice: |
-      Use TLS (tls-port, tls-replication yes, tls-cluster yes), or isolate the network. Delete the capture, or change the
-      password if you have shared the capture.
+      Use TLS (tls-port, tls-replication yes, tls-cluster yes), or isolate the network. Delete the capture, or change
+      the password if you have shared the capture.
 tests:
   - name: across the network
     given:
@@ -34,6 +31,5 @@ tests:
         - { client: 10.0.0.9, node: "10.0.0.1:7001", command: HELLO, count: 1, first_frame: 4, loopback: 0 }
     expect: [{ client: 10.0.0.9, node: "10.0.0.1:7001", count: 4, first_frame: 4 }]
   - name: inside one machine
-    given:
-      clear_password: [{ client: 127.0.0.1, node: "127.0.0.1:7001", command: AUTH, count: 3, first_frame: 9, loopback: 1 }]
+    given: { clear_password: [{ client: 127.0.0.1, node: "127.0.0.1:7001", command: AUTH, count: 3, loopback: 1 }] }
     expect: []

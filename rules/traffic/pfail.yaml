@@ -4,19 +4,20 @@ applies: ">=3.0"
 key: [subject]
 subjects: { subject: node, reporter: about }
 sql: |
-  SELECT g.subject AS subject, MIN(g.reporter) AS reporter, COUNT(DISTINCT g.reporter) AS reporters, SUM(g.count) AS count,
-    CAST(MAX(g.seconds) AS INTEGER) AS seconds, MIN(g.first_frame) AS first_frame
+  SELECT g.subject AS subject, MIN(g.reporter) AS reporter, COUNT(DISTINCT g.reporter) AS reporters,
+    SUM(g.count) AS count, CAST(MAX(g.seconds) AS INTEGER) AS seconds, MIN(g.first_frame) AS first_frame
   FROM bus_gossip AS g
   WHERE g.state = 'fail?'
     -- A single node that suspects is more likely to be the one with the trouble.
     AND (SELECT COUNT(DISTINCT o.reporter) FROM bus_gossip AS o WHERE o.subject = g.subject AND o.state = 'fail?') >= 2
   GROUP BY g.subject
-message: "{reporters:plural(node suspects|nodes suspect)} {subject:node} (PFAIL): first {reporter:node} in frame {first_frame}"
+message: >-
+  {reporters:plural(node suspects|nodes suspect)} {subject:node} (PFAIL): first {reporter:node} in frame {first_frame}
 impact: "if the majority of the masters suspects it at the same time, it is declared failed and its replica takes over"
 explain: |
-  A node that gets no pong from another for the node timeout marks it PFAIL and says so in its gossip. That is only a local
-  suspicion; when enough masters share it, one declares FAIL. Short suspicions that are withdrawn come from a node that stalled for a
-  moment, or from a network that loses packets.
+  A node that gets no pong from another for the node timeout marks it PFAIL and says so in its gossip. That is only a
+  local suspicion; when enough masters share it, one declares FAIL. Short suspicions that are withdrawn come from a node
+  that stalled for a moment, or from a network that loses packets.
 explains:
   - traffic/lonely-suspicion
   - traffic/bus-slow
@@ -28,18 +29,19 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      Check what the suspected node was doing at that time: its log, redis-cli -u redis://{subject} LATENCY LATEST, the load of its machine.
+      Check what the suspected node was doing at that time: its log, redis-cli -u redis://{subject} LATENCY LATEST, the
+      load of its machine.
 tests:
   - name: two of three suspect it
     given:
       bus_gossip:
-        - { reporter: "10.0.0.1:7001", subject: "10.0.0.2:7001", state: "fail?", count: 3, seconds: 1.0, first_frame: 5 }
-        - { reporter: "10.0.0.3:7001", subject: "10.0.0.2:7001", state: "fail?", count: 2, seconds: 0.5, first_frame: 7 }
-    expect: [{ subject: "10.0.0.2:7001", reporters: 2, count: 5, first_frame: 5 }]
+        - { reporter: "h1:7001", subject: "h2:7001", state: "fail?", count: 3, seconds: 1.0, first_frame: 5 }
+        - { reporter: "h3:7001", subject: "h2:7001", state: "fail?", count: 2, seconds: 0.5, first_frame: 7 }
+    expect: [{ subject: "h2:7001", reporters: 2, count: 5, first_frame: 5 }]
   - name: one only, and about different nodes, and failed
     given:
       bus_gossip:
-        - { reporter: "10.0.0.1:7001", subject: "10.0.0.2:7001", state: "fail?", count: 3, seconds: 1.0, first_frame: 5 }
-        - { reporter: "10.0.0.3:7001", subject: "10.0.0.4:7001", state: "fail?", count: 2, seconds: 0.5, first_frame: 7 }
-        - { reporter: "10.0.0.5:7001", subject: "10.0.0.2:7001", state: "fail", count: 2, seconds: 0.5, first_frame: 7 }
+        - { reporter: "h1:7001", subject: "h2:7001", state: "fail?", count: 3, seconds: 1.0, first_frame: 5 }
+        - { reporter: "h3:7001", subject: "h4:7001", state: "fail?", count: 2, seconds: 0.5, first_frame: 7 }
+        - { reporter: "h5:7001", subject: "h2:7001", state: "fail", count: 2, seconds: 0.5, first_frame: 7 }
     expect: []

@@ -1,6 +1,7 @@
 tests:
-  - name: "needs e.code = 'ERR'"
+  - name: the client gets other errors, too
     given:
       traffic_error:
-        - { client: "10.0.0.9", node: "10.0.0.1:7001", command: "(unknown)", code: "other", reason: "Protocol error: invalid bulk length", count: 2, first_frame: 5, stream: 0 }
-    expect: []
+        - { node: "h:1", client: c, code: ERR, count: 2, reason: "Protocol error: invalid bulk length" }
+        - { node: "h:1", client: c, code: ERR, count: 2, reason: syntax error }
+    expect: [{ count: 2, meaning: too_large }]

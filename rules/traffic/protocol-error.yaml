@@ -3,28 +3,45 @@ severity: error
 applies: ">=3.0"
 key: [client, node]
 subjects: { node: about, client: about }
+tables:
+  protocol_error:
+    columns: [reason, meaning]
+    rows:
+      - ["Protocol error: invalid bulk length", too_large]
+      - ["Protocol error: unauthenticated bulk length", before_login]
+      - ["Protocol error: unauthenticated multibulk length", before_login]
+      - ["Protocol error: too big inline request", malformed]
+      - ["Protocol error: unbalanced quotes in request", malformed]
+      - ["Protocol error: too big mbulk count string", malformed]
+      - ["Protocol error: invalid multibulk length", malformed]
+      - ["Protocol error: too big bulk count string", malformed]
+      - ["Protocol error: expected '$'", malformed]
+      - ["Protocol error", malformed]
 sql: |
-  SELECT e.client AS client, e.node AS node, SUM(e.count) AS count, MIN(e.first_frame) AS first_frame, MIN(e.reason) AS reason,
-    MIN(e.stream) AS stream,
-    CASE MIN(e.reason) WHEN 'Protocol error: invalid bulk length' THEN 'a value is larger than its proto-max-bulk-len'
-      WHEN 'Protocol error: unauthenticated bulk length' THEN 'a large request comes before the login'
-      WHEN 'Protocol error: unauthenticated multibulk length' THEN 'a large request comes before the login'
-      ELSE 'what it sends is not a request' END AS meaning
-  FROM traffic_error AS e
-  -- Only the server's own word counts: our reading may be out of step, its is not.
-  WHERE e.code = 'ERR'
-    AND e.reason IN (
-      'Protocol error: too big inline request', 'Protocol error: unbalanced quotes in request',
-      'Protocol error: too big mbulk count string', 'Protocol error: invalid multibulk length',
-      'Protocol error: too big bulk count string', 'Protocol error: expected ''$''', 'Protocol error: invalid bulk length',
-      'Protocol error: unauthenticated multibulk length', 'Protocol error: unauthenticated bulk length', 'Protocol error'
-    )
-  GROUP BY e.client, e.node
-message: "{node:node} can't understand {client} and disconnects ({reason}), since {meaning}: {count:plural(time)}, first in frame {first_frame}"
+  SELECT e.client AS client, e.node AS node, e.count AS count, e.first_frame AS first_frame, e.reason AS reason,
+    e.stream AS stream, p.meaning AS meaning
+  FROM (
+    -- Only the server's reply counts: our own parser may be out of sync.
+    SELECT t.client AS client, t.node AS node, SUM(t.count) AS count, MIN(t.first_frame) AS first_frame,
+      MIN(t.reason) AS reason, MIN(t.stream) AS stream
+    FROM traffic_error AS t
+    WHERE t.reason IN (SELECT k.reason FROM protocol_error AS k)
+    GROUP BY t.client, t.node
+  ) AS e
+  JOIN protocol_error AS p ON p.reason = e.reason
+message: >-
+  {node:node} can't understand {client} and disconnects ({reason}), since {meaning}: {count:plural(time)}, first in
+  frame {first_frame}
 impact: "the connection is lost, and with it every request in flight"
+words:
+  meaning:
+    too_large: "a value is larger than its proto-max-bulk-len"
+    before_login: "a large request comes before the login"
+    malformed: "what it sends is not a request"
 explain: |
-  The server found something that is not a request and disconnected. A client library with two threads on one connection, a broken proxy, a
-  scanner, or a large request before AUTH (since 6.0.16 limited to 10 elements and 16 kB) does that.
+  The server found something that is not a request and disconnected. A client library with two threads on one
+  connection, a broken proxy, a scanner, or a large request before AUTH (since 6.0.16 limited to 10 elements and 16 kB)
+  does that.
 explains:
   - traffic/connection-churn
 evidence:
@@ -37,13 +54,16 @@ fix:
   - advice: |
       Large values: store them in parts, or raise the limit (512 MB by default):
         redis-cli -u redis://{node} CONFIG GET proto-max-bulk-len
-      Otherwise look at the connection in Wireshark (tcp.stream eq {stream}). Update the client library; give each thread its own connection.
+      Otherwise look at the connection in Wireshark (tcp.stream eq {stream}). Update the client library; give each
+      thread its own connection.
 tests:
   - name: a broken client
     given:
-      traffic_error: [{ client: 10.0.0.9, node: "10.0.0.1:7001", command: (unknown), code: ERR, reason: "Protocol error: invalid bulk length", count: 2, first_frame: 5, stream: 0 }]
-    expect: [{ client: 10.0.0.9, node: "10.0.0.1:7001", count: 2, reason: "Protocol error: invalid bulk length" }]
+      traffic_error:
+        - { client: h9, node: "h1:7001", reason: "Protocol error: invalid bulk length", count: 2, first_frame: 5,
+            stream: 0 }
+    expect: [{ client: h9, node: "h1:7001", count: 2, reason: "Protocol error: invalid bulk length" }]
   - name: other errors
     given:
-      traffic_error: [{ client: 10.0.0.9, node: "10.0.0.1:7001", command: GET, code: ERR, reason: syntax error, count: 2, first_frame: 5, stream: 0 }]
+      traffic_error: [{ client: h9, node: "h1:7001", reason: syntax error, count: 2, first_frame: 5, stream: 0 }]
     expect: []

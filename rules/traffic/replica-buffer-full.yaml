@@ -4,29 +4,34 @@ applies: ">=3.0"
 key: [replica, master]
 subjects: { replica: from, master: to }
 parameters:
-  bytes: { default: 262144, unit: "B", meaning: "bytes written during a copy from which they can be its end" }
+  bytes: { default: 262144, unit: "B", meaning: "bytes written during a sync from which they can abort it" }
 sql: |
   WITH copy AS (
-    SELECT r.replica || COALESCE(':' || r.replica_port, '') AS replica, r.master AS master, r.answer AS answer, r.frame AS frame, r.stream AS stream,
-      r.transfer_finished AS finished, r.closed_by_master AS by_master, r.asked_offset AS asked_offset,
+    SELECT r.replica || COALESCE(':' || r.replica_port, '') AS replica, r.master AS master, r.answer AS answer,
+      r.frame AS frame, r.stream AS stream, r.transfer_finished AS finished, r.closed_by_master AS by_master,
+      r.asked_offset AS asked_offset,
       LEAD(r.offset) OVER (PARTITION BY r.replica, r.replica_port, r.master ORDER BY r.frame) - r.offset AS written
     FROM resync AS r
     WHERE r.answer = 'full'
   )
-  SELECT c.replica AS replica, c.master AS master, COUNT(*) AS count, MIN(c.written) AS written, MAX(c.written) AS most, MIN(c.frame) AS first_frame, MAX(c.frame) AS last_frame,
-    MIN(c.stream) AS stream
+  SELECT c.replica AS replica, c.master AS master, COUNT(*) AS count, MIN(c.written) AS written, MAX(c.written) AS most,
+    MIN(c.frame) AS first_frame, MAX(c.frame) AS last_frame, MIN(c.stream) AS stream
   FROM copy AS c
-  -- A master that can't save ends the copy, too, and refuses writes.
+  -- A master that can't save ends the sync, too, and refuses writes.
   LEFT JOIN traffic_error AS e ON e.node = c.master AND e.code = 'MISCONF'
   WHERE c.by_master = 1 AND c.finished IS NOT 1 AND c.written >= :bytes
     AND e.node IS NULL
   GROUP BY c.replica, c.master
   HAVING COUNT(*) >= 2
-message: "{master:node} aborts each sync to {replica:node} before it completes ({count:plural(time)}): {written:bytes} are written meanwhile, more than client-output-buffer-limit allows a replica"
-impact: "the sync keeps restarting and never completes: the shard has no replica, and its master does the work for nothing"
+message: >-
+  {master:node} aborts each sync to {replica:node} before it completes ({count:plural(time)}): {written:bytes} are
+  written meanwhile, more than client-output-buffer-limit allows a replica
+impact: >-
+  the sync keeps restarting and never completes: the shard has no replica, and its master does the work for nothing
 explain: |
-  What is written during a full sync waits in the master's output buffer for the replica. Above client-output-buffer-limit replica (256 MB, or
-  64 MB for a minute, unless it was changed) the master closes the link, the replica asks again, and the next sync ends in the same way.
+  What is written during a full sync waits in the master's output buffer for the replica. Above
+  client-output-buffer-limit replica (256 MB, or 64 MB for a minute, unless it was changed) the master closes the link,
+  the replica asks again, and the next sync ends in the same way.
 explains:
   - traffic/transfer-cut
   - traffic/full-resync-loop
@@ -38,7 +43,10 @@ explains:
   - traffic/noreplicas
   - traffic/connection-churn
 evidence:
-  - { source: "{master:node} to {replica:node}", text: "+FULLRESYNC, then closed by the master: {count:plural(time)}, frames {first_frame} to {last_frame}; {written:bytes} to {most:bytes} written each time" }
+  - source: "{master:node} to {replica:node}"
+    text: >-
+      +FULLRESYNC, then closed by the master: {count:plural(time)}, frames {first_frame} to {last_frame};
+      {written:bytes} to {most:bytes} written each time
 falsepositives:
   - "A master that can't save aborts syncs, too."
   - "A replica that was restarted during its sync: it closes the link itself."
@@ -46,31 +54,43 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice: |
-      Raise the master's replica buffer limit to several times what is written during a sync; then the next one succeeds:
+      Raise the master's replica buffer limit to several times what is written during a sync; then the next one
+      succeeds:
         redis-cli -u redis://{master} CONFIG SET client-output-buffer-limit "replica 1gb 512mb 300"
         redis-cli -u redis://{master} CONFIG REWRITE
 tests:
-  - name: three copies, each cut
+  - name: three syncs, each aborted, and errors that do not explain it
     given:
       resync:
-        - { replica: 10.0.0.2, replica_port: 7002, master: "10.0.0.1:7001", answer: full, offset: 1000000, frame: 1, stream: 1, transfer_finished: 0, closed_by_master: 1 }
-        - { replica: 10.0.0.2, replica_port: 7002, master: "10.0.0.1:7001", answer: full, offset: 2500000, frame: 2, stream: 2, closed_by_master: 1 }
-        - { replica: 10.0.0.2, replica_port: 7002, master: "10.0.0.1:7001", answer: full, offset: 4500000, frame: 3, stream: 3 }
-    expect: [{ replica: "10.0.0.2:7002", master: "10.0.0.1:7001", count: 2, written: 1500000, most: 2000000 }]
+        - { replica: b, replica_port: 7002, master: "a:7001", answer: full, offset: 1000000, frame: 1, stream: 1,
+            transfer_finished: 0, closed_by_master: 1 }
+        - { replica: b, replica_port: 7002, master: "a:7001", answer: full, offset: 2500000, frame: 2, stream: 2,
+            closed_by_master: 1 }
+        - { replica: b, replica_port: 7002, master: "a:7001", answer: full, offset: 4500000, frame: 3, stream: 3 }
+      traffic_error: [{ node: "a:7001", code: WRONGTYPE }, { node: "f:7001", code: MISCONF }]
+    expect: [{ replica: "b:7002", master: "a:7001", count: 2, written: 1500000, most: 2000000 }]
   - name: little was written, the replica ended it, they were whole, a disk that is full
     given:
       resync:
-        - { replica: 10.0.0.2, replica_port: 7002, master: "10.0.0.1:7001", answer: full, offset: 1000000, frame: 1, closed_by_master: 1 }
-        - { replica: 10.0.0.2, replica_port: 7002, master: "10.0.0.1:7001", answer: full, offset: 1000100, frame: 2, closed_by_master: 1 }
-        - { replica: 10.0.0.2, replica_port: 7002, master: "10.0.0.1:7001", answer: full, offset: 1000200, frame: 3 }
-        - { replica: 10.0.0.3, replica_port: 7002, master: "10.0.0.1:7001", answer: full, offset: 1000000, frame: 1, closed_by_master: 0 }
-        - { replica: 10.0.0.3, replica_port: 7002, master: "10.0.0.1:7001", answer: full, offset: 3000000, frame: 2, closed_by_master: 0 }
-        - { replica: 10.0.0.3, replica_port: 7002, master: "10.0.0.1:7001", answer: full, offset: 5000000, frame: 3 }
-        - { replica: 10.0.0.4, replica_port: 7002, master: "10.0.0.1:7001", answer: full, offset: 1000000, frame: 1, closed_by_master: 1, transfer_finished: 1 }
-        - { replica: 10.0.0.4, replica_port: 7002, master: "10.0.0.1:7001", answer: full, offset: 3000000, frame: 2, closed_by_master: 1, transfer_finished: 1 }
-        - { replica: 10.0.0.4, replica_port: 7002, master: "10.0.0.1:7001", answer: full, offset: 5000000, frame: 3 }
-        - { replica: 10.0.0.5, replica_port: 7002, master: "10.0.0.6:7001", answer: full, offset: 1000000, frame: 1, closed_by_master: 1 }
-        - { replica: 10.0.0.5, replica_port: 7002, master: "10.0.0.6:7001", answer: full, offset: 3000000, frame: 2, closed_by_master: 1 }
-        - { replica: 10.0.0.5, replica_port: 7002, master: "10.0.0.6:7001", answer: full, offset: 5000000, frame: 3 }
-      traffic_error: [{ client: 10.0.0.9, node: "10.0.0.6:7001", command: SET, code: MISCONF, count: 3 }]
+        - { replica: b, replica_port: 7002, master: "a:7001", answer: full, offset: 1000000, frame: 1,
+            closed_by_master: 1 }
+        - { replica: b, replica_port: 7002, master: "a:7001", answer: full, offset: 1000100, frame: 2,
+            closed_by_master: 1 }
+        - { replica: b, replica_port: 7002, master: "a:7001", answer: full, offset: 1000200, frame: 3 }
+        - { replica: c, replica_port: 7002, master: "a:7001", answer: full, offset: 1000000, frame: 1,
+            closed_by_master: 0 }
+        - { replica: c, replica_port: 7002, master: "a:7001", answer: full, offset: 3000000, frame: 2,
+            closed_by_master: 0 }
+        - { replica: c, replica_port: 7002, master: "a:7001", answer: full, offset: 5000000, frame: 3 }
+        - { replica: d, replica_port: 7002, master: "a:7001", answer: full, offset: 1000000, frame: 1,
+            closed_by_master: 1, transfer_finished: 1 }
+        - { replica: d, replica_port: 7002, master: "a:7001", answer: full, offset: 3000000, frame: 2,
+            closed_by_master: 1, transfer_finished: 1 }
+        - { replica: d, replica_port: 7002, master: "a:7001", answer: full, offset: 5000000, frame: 3 }
+        - { replica: e, replica_port: 7002, master: "f:7001", answer: full, offset: 1000000, frame: 1,
+            closed_by_master: 1 }
+        - { replica: e, replica_port: 7002, master: "f:7001", answer: full, offset: 3000000, frame: 2,
+            closed_by_master: 1 }
+        - { replica: e, replica_port: 7002, master: "f:7001", answer: full, offset: 5000000, frame: 3 }
+      traffic_error: [{ client: i, node: "f:7001", command: SET, code: MISCONF, count: 3 }]
     expect: []

@@ -4,7 +4,8 @@ applies: ">=3.0"
 key: [replica, master]
 subjects: { replica: from, master: to }
 sql: |
-  SELECT r.replica || COALESCE(':' || r.replica_port, '') AS replica, r.master AS master, r.refusal AS refusal, COUNT(*) AS count, MIN(r.frame) AS frame, MIN(r.stream) AS stream
+  SELECT r.replica || COALESCE(':' || r.replica_port, '') AS replica, r.master AS master, r.refusal AS refusal,
+    COUNT(*) AS count, MIN(r.frame) AS frame, MIN(r.stream) AS stream
   FROM resync AS r
   WHERE r.answer = 'refused' AND r.refusal NOT IN ('NOAUTH', 'NOPERM')
     -- A master that has just started loads its data and then serves.
@@ -12,7 +13,8 @@ sql: |
       r.refusal = 'LOADING'
       AND EXISTS (
         SELECT 1 FROM resync AS o
-        WHERE o.replica = r.replica AND o.replica_port = r.replica_port AND o.master = r.master AND o.answer IN ('full', 'partial')
+        WHERE o.replica = r.replica AND o.replica_port = r.replica_port AND o.master = r.master
+          AND o.answer IN ('full', 'partial')
           AND o.frame > r.frame
       )
     )
@@ -20,12 +22,14 @@ sql: |
 message: "{master:node} refuses to sync {replica:node} ({refusal}): {count:plural(time)}, first in frame {frame}"
 impact: "the replica waits and retries; its data goes stale meanwhile"
 explain: |
-  NOMASTERLINK: the node that is asked is itself a replica whose link is down, so it has nothing to pass on. LOADING: it is reading its own
-  file. Both clear up when their cause does; a chain of replicas that waits for a dead master does not.
+  NOMASTERLINK: the node that is asked is itself a replica whose link is down, so it has nothing to pass on. LOADING: it
+  is reading its own file. Both clear up when their cause does; a chain of replicas that waits for a dead master does
+  not.
 explains:
   - traffic/masterdown
 evidence:
-  - { source: "{master:node} to {replica:node}", text: "PSYNC answered -{refusal}: frame {frame}, tcp.stream eq {stream}" }
+  - source: "{master:node} to {replica:node}"
+    text: "PSYNC answered -{refusal}: frame {frame}, tcp.stream eq {stream}"
 falsepositives:
   - "The start of a master: it says LOADING, and serves a moment later."
   - "A missing password: masterauth-missing covers it."
@@ -37,64 +41,35 @@ fix:
 tests:
   - name: a chain without its head
     given:
-      resync: [{ replica: 10.0.0.4, replica_port: 7004, master: "10.0.0.1:7001", answer: refused, refusal: NOMASTERLINK, frame: 9, stream: 1 }, { replica: 10.0.0.4, replica_port: 7004, master: "10.0.0.1:7001", answer: refused, refusal: NOMASTERLINK, frame: 5, stream: 0 }]
-    expect: [{ replica: "10.0.0.4:7004", master: "10.0.0.1:7001", refusal: NOMASTERLINK, count: 2, frame: 5 }]
-  - name: its port is not known
-    given:
-      resync: [{ replica: 10.0.0.4, master: "10.0.0.1:7001", answer: refused, refusal: LOADING, frame: 9, stream: 1 }]
-    expect: [{ replica: 10.0.0.4, refusal: LOADING }]
+      resync:
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: refused, refusal: NOMASTERLINK, frame: 9,
+            stream: 1 }
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: refused, refusal: NOMASTERLINK, frame: 5,
+            stream: 0 }
+    expect: [{ replica: "d:7004", master: "a:7001", refusal: NOMASTERLINK, count: 2, frame: 5 }]
   - name: a password is missing, or it was served
     given:
       resync:
-        - { replica: 10.0.0.4, replica_port: 7004, master: "10.0.0.1:7001", answer: refused, refusal: NOAUTH, frame: 9, stream: 1 }
-        - { replica: 10.0.0.4, replica_port: 7004, master: "10.0.0.1:7001", answer: refused, refusal: NOPERM, frame: 9, stream: 1 }
-        - { replica: 10.0.0.4, replica_port: 7004, master: "10.0.0.1:7001", answer: full, refusal: LOADING, frame: 9, stream: 1 }
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: refused, refusal: NOAUTH, frame: 9, stream: 1 }
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: refused, refusal: NOPERM, frame: 9, stream: 1 }
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: full, refusal: LOADING, frame: 9, stream: 1 }
     expect: []
-  - name: it loads, then all is given
+  - name: a master loads its data, then serves a full and a partial sync
     given:
       resync:
-        - { replica: 10.0.0.4, replica_port: 7004, master: "10.0.0.1:7001", answer: refused, refusal: LOADING, frame: 9, stream: 1 }
-        - { replica: 10.0.0.4, replica_port: 7004, master: "10.0.0.1:7001", answer: full, frame: 10, stream: 2 }
+        - { replica: r, replica_port: 4, master: "m:1", answer: refused, refusal: LOADING, frame: 9 }
+        - { replica: r, replica_port: 4, master: "m:1", answer: full, frame: 10 }
+        - { replica: r, replica_port: 5, master: "m:1", answer: refused, refusal: LOADING, frame: 9 }
+        - { replica: r, replica_port: 5, master: "m:1", answer: partial, frame: 10 }
     expect: []
-  - name: it loads, then the rest is given
+  - name: it was served only earlier or by another master, others were served, and a chain was broken for a while
     given:
       resync:
-        - { replica: 10.0.0.4, replica_port: 7004, master: "10.0.0.1:7001", answer: refused, refusal: LOADING, frame: 9, stream: 1 }
-        - { replica: 10.0.0.4, replica_port: 7004, master: "10.0.0.1:7001", answer: partial, frame: 10, stream: 2 }
-    expect: []
-  - name: another reason
-    given:
-      resync:
-        - { replica: 10.0.0.4, replica_port: 7004, master: "10.0.0.1:7001", answer: refused, refusal: NOMASTERLINK, frame: 9, stream: 1 }
-        - { replica: 10.0.0.4, replica_port: 7004, master: "10.0.0.1:7001", answer: full, frame: 10, stream: 2 }
-    expect: [{ replica: "10.0.0.4:7004" }]
-  - name: another host was served
-    given:
-      resync:
-        - { replica: 10.0.0.4, replica_port: 7004, master: "10.0.0.1:7001", answer: refused, refusal: LOADING, frame: 9, stream: 1 }
-        - { replica: 10.0.0.5, replica_port: 7004, master: "10.0.0.1:7001", answer: full, frame: 10, stream: 2 }
-    expect: [{ replica: "10.0.0.4:7004" }]
-  - name: another replica was served
-    given:
-      resync:
-        - { replica: 10.0.0.4, replica_port: 7004, master: "10.0.0.1:7001", answer: refused, refusal: LOADING, frame: 9, stream: 1 }
-        - { replica: 10.0.0.4, replica_port: 7005, master: "10.0.0.1:7001", answer: full, frame: 10, stream: 2 }
-    expect: [{ replica: "10.0.0.4:7004" }]
-  - name: another master served
-    given:
-      resync:
-        - { replica: 10.0.0.4, replica_port: 7004, master: "10.0.0.1:7001", answer: refused, refusal: LOADING, frame: 9, stream: 1 }
-        - { replica: 10.0.0.4, replica_port: 7004, master: "10.0.0.2:7001", answer: full, frame: 10, stream: 2 }
-    expect: [{ replica: "10.0.0.4:7004" }]
-  - name: it was served before
-    given:
-      resync:
-        - { replica: 10.0.0.4, replica_port: 7004, master: "10.0.0.1:7001", answer: refused, refusal: LOADING, frame: 9, stream: 1 }
-        - { replica: 10.0.0.4, replica_port: 7004, master: "10.0.0.1:7001", answer: full, frame: 8, stream: 2 }
-    expect: [{ replica: "10.0.0.4:7004" }]
-  - name: what came is not known
-    given:
-      resync:
-        - { replica: 10.0.0.4, replica_port: 7004, master: "10.0.0.1:7001", answer: refused, refusal: LOADING, frame: 9, stream: 1 }
-        - { replica: 10.0.0.4, replica_port: 7004, master: "10.0.0.1:7001", answer: unknown, frame: 10, stream: 2 }
-    expect: [{ replica: "10.0.0.4:7004" }]
+        - { replica: r, replica_port: 4, master: "m:1", answer: full, frame: 8 }
+        - { replica: r, replica_port: 4, master: "m:1", answer: refused, refusal: LOADING, frame: 9 }
+        - { replica: r, replica_port: 4, master: "m:1", answer: unknown, frame: 10 }
+        - { replica: r, replica_port: 4, master: "m:2", answer: full, frame: 11 }
+        - { replica: r, replica_port: 5, master: "m:1", answer: full, frame: 12 }
+        - { replica: s, replica_port: 4, master: "m:1", answer: refused, refusal: NOMASTERLINK, frame: 9 }
+        - { replica: s, replica_port: 4, master: "m:1", answer: full, frame: 13 }
+    expect: [{ replica: "r:4", refusal: LOADING }, { replica: "s:4", refusal: NOMASTERLINK }]

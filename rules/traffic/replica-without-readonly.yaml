@@ -20,13 +20,15 @@ sql: |
     )
   GROUP BY r.client, r.node
   HAVING (MAX(r.count) >= 2 OR SUM(r.count) >= 20)
-    -- Who writes there took it for the master.
+    -- A client that writes there took it for the master.
     AND NOT EXISTS (SELECT 1 FROM traffic_command AS w WHERE w.client = r.client AND w.node = r.node AND w.writes = 1)
-message: "{client} reads from the replica {node:node} without READONLY: {count:plural(MOVED)}, first in frame {first_frame}"
+message: >-
+  {client} reads from the replica {node:node} without READONLY: {count:plural(MOVED)}, first in frame {first_frame}
 impact: "the replica only redirects the client to its master, which costs two round trips and offloads nothing"
 explain: |
-  A replica answers MOVED to everything until the connection has sent READONLY; then it serves reads of its master's slots. A
-  client that was meant to read from replicas has to be told so (ReadOnly, read_from_replicas, ReadFrom.REPLICA).
+  A replica answers MOVED to everything until the connection has sent READONLY; then it serves reads of its master's
+  slots. A client that was meant to read from replicas has to be told so (ReadOnly, read_from_replicas,
+  ReadFrom.REPLICA).
 explains:
   - traffic/moved-no-refresh
   - traffic/wrong-node
@@ -43,29 +45,29 @@ fix:
 tests:
   - name: four reads
     given:
-      redirect: [{ client: 10.0.0.9, node: "10.0.0.2:7001", kind: moved, slot: 5, target: "10.0.0.1:7001", count: 4, first_frame: 5 }]
-      bus_node: [{ node: "10.0.0.2:7001", role: replica }]
+      redirect: [{ client: h9, node: "h2:7001", kind: moved, count: 4, first_frame: 5 }]
+      bus_node: [{ node: "h2:7001", role: replica }]
       traffic_command:
-        - { client: 10.0.0.8, node: "10.0.0.2:7001", command: READONLY, calls: 1 }
-        - { client: 10.0.0.9, node: "10.0.0.3:7001", command: READONLY, calls: 1 }
-        - { client: 10.0.0.9, node: "10.0.0.2:7001", command: GET, calls: 4 }
+        - { client: h8, node: "h2:7001", command: READONLY, calls: 1 }
+        - { client: h9, node: "h3:7001", command: READONLY, calls: 1 }
+        - { client: h9, node: "h2:7001", command: GET, calls: 4 }
       flow:
-        - { client_host: 10.0.0.9, server: "10.0.0.2:7001", handshake: answered, holes: 0 }
-        - { client_host: 10.0.0.9, server: "10.0.0.3:7001", handshake: missed, holes: 2 }
-        - { client_host: 10.0.0.8, server: "10.0.0.2:7001", handshake: missed, holes: 2 }
-    expect: [{ client: 10.0.0.9, node: "10.0.0.2:7001", count: 4 }]
+        - { client_host: h9, server: "h2:7001", handshake: answered, holes: 0 }
+        - { client_host: h9, server: "h3:7001", handshake: missed, holes: 2 }
+        - { client_host: h8, server: "h2:7001", handshake: missed, holes: 2 }
+    expect: [{ client: h9, node: "h2:7001", count: 4 }]
   - name: READONLY, a master, a single one, connections that began before, a hole, ASK
     given:
       redirect:
-        - { client: 10.0.0.9, node: "10.0.0.2:7001", kind: moved, slot: 5, target: "10.0.0.1:7001", count: 4, first_frame: 5 }
-        - { client: 10.0.0.8, node: "10.0.0.3:7001", kind: moved, slot: 5, target: "10.0.0.1:7001", count: 4, first_frame: 5 }
-        - { client: 10.0.0.7, node: "10.0.0.2:7001", kind: moved, slot: 5, target: "10.0.0.1:7001", count: 1, first_frame: 5 }
-        - { client: 10.0.0.6, node: "10.0.0.2:7001", kind: moved, slot: 5, target: "10.0.0.1:7001", count: 4, first_frame: 5 }
-        - { client: 10.0.0.5, node: "10.0.0.2:7001", kind: moved, slot: 5, target: "10.0.0.1:7001", count: 4, first_frame: 5 }
-        - { client: 10.0.0.4, node: "10.0.0.2:7001", kind: ask, slot: 5, target: "10.0.0.1:7001", count: 4, first_frame: 5 }
-      bus_node: [{ node: "10.0.0.2:7001", role: replica }, { node: "10.0.0.3:7001", role: master }]
-      traffic_command: [{ client: 10.0.0.9, node: "10.0.0.2:7001", command: READONLY, calls: 1 }]
+        - { client: h9, node: "h2:7001", kind: moved, count: 4, first_frame: 5 }
+        - { client: h8, node: "h3:7001", kind: moved, count: 4, first_frame: 5 }
+        - { client: h7, node: "h2:7001", kind: moved, count: 1, first_frame: 5 }
+        - { client: h6, node: "h2:7001", kind: moved, count: 4, first_frame: 5 }
+        - { client: h5, node: "h2:7001", kind: moved, count: 4, first_frame: 5 }
+        - { client: h4, node: "h2:7001", kind: ask, count: 4, first_frame: 5 }
+      bus_node: [{ node: "h2:7001", role: replica }, { node: "h3:7001", role: master }]
+      traffic_command: [{ client: h9, node: "h2:7001", command: READONLY, calls: 1 }]
       flow:
-        - { client_host: 10.0.0.6, server: "10.0.0.2:7001", handshake: missed, holes: 0 }
-        - { client_host: 10.0.0.5, server: "10.0.0.2:7001", handshake: answered, holes: 1 }
+        - { client_host: h6, server: "h2:7001", handshake: missed, holes: 0 }
+        - { client_host: h5, server: "h2:7001", handshake: answered, holes: 1 }
     expect: []

@@ -3,53 +3,61 @@ severity: error
 applies: ">=3.0"
 key: [node]
 subjects: [node]
+parameters:
+  seconds: { default: 1, unit: "s", meaning: "time that a restart may take" }
+optional: [traffic_event]
 sql: |
-  SELECT o.node AS node, COUNT(*) AS times, MIN(o.began_at) AS at, SUM(o.connections) AS connections, SUM(o.requests) AS requests,
-    SUM(o.attempts) AS attempts, MIN(o.frame) AS frame, MIN(o.stream) AS stream,
-    PRINTF('%.1f', MAX(o.seconds)) AS seconds,
-    CASE WHEN MAX(o.ended_at IS NULL) THEN 'it did not come back in this capture'
-      WHEN b.last_s < MIN(o.ended_s) AND MAX(x.last_at) > MAX(o.ended_at) AND MAX(x.seconds) > MAX(o.seconds) + 2 THEN 'it came back without its cluster bus, so probably without cluster-enabled yes'
-      ELSE 'it came back' END AS afterwards,
-    MIN(k.command) AS command, MIN(k.client) AS client, COALESCE('; it died right after ' || MIN(k.command) || ' from ' || MIN(k.client), '') AS suspect
-  FROM traffic_outage AS o
-  LEFT JOIN bus_node AS b ON b.node = o.node
-  LEFT JOIN (
+  -- Nobody waits for a Sentinel, and a master that Sentinel has replaced is restarted on purpose.
+  WITH unused AS (
     SELECT t.sentinel AS node, -1 AS since FROM traffic_sentinel AS t GROUP BY t.sentinel
     UNION ALL
     SELECT s.master, MIN(n.first_s) FROM traffic_sentinel AS s
     JOIN traffic_sentinel AS n ON n.name = s.name AND n.config_epoch > s.config_epoch AND n.master <> s.master
     GROUP BY s.master
-  ) AS c ON c.node = o.node AND c.since < o.began_s
-  LEFT JOIN (SELECT DISTINCT e.subject AS node FROM traffic_event AS e WHERE e.kind = 'fail') AS f ON f.node = o.node
-  LEFT JOIN (SELECT u.node AS node, MAX(u.last_at) AS last_at, MAX(u.seconds) AS seconds FROM connect_failure AS u WHERE u.bus = 1 GROUP BY u.node) AS x ON x.node = o.node
+  ),
+  bus AS (
+    SELECT u.node AS node, MAX(u.last_at) AS last_at, MAX(u.seconds) AS seconds
+    FROM connect_failure AS u WHERE u.bus = 1 GROUP BY u.node
+  ),
   -- A write that it never answered, not even once.
-  LEFT JOIN (
+  unanswered AS (
     SELECT t.node AS node, t.command AS command, t.client AS client, MIN(t.last_s) AS last_s FROM traffic_command AS t
     WHERE t.replies = 0 AND t.writes = 1 AND t.command NOT LIKE 'B%' AND t.command <> 'XREADGROUP' GROUP BY t.node
-  ) AS k ON k.node = o.node AND o.began_s - k.last_s BETWEEN 0 AND 2
+  )
+  SELECT o.node AS node, COUNT(*) AS times, MIN(o.began_at) AS at, SUM(o.connections) AS connections,
+    SUM(o.requests) AS requests, SUM(o.attempts) AS attempts, MIN(o.frame) AS frame, MIN(o.stream) AS stream,
+    PRINTF('%.1f', MAX(o.seconds)) AS seconds, MIN(k.command) AS command, MIN(k.client) AS client,
+    IIF(MIN(k.command) IS NULL, 'unknown', 'command') AS cause,
+    CASE WHEN MAX(o.ended_at IS NULL) THEN 'still_down'
+      WHEN b.last_s < MIN(o.ended_s) AND x.last_at > MAX(o.ended_at) AND x.seconds > MAX(o.seconds) + 2 THEN 'no_bus'
+      ELSE 'back' END AS afterwards
+  FROM traffic_outage AS o
+  LEFT JOIN bus_node AS b ON b.node = o.node
+  LEFT JOIN unused AS c ON c.node = o.node AND c.since < o.began_s
+  LEFT JOIN bus AS x ON x.node = o.node
+  LEFT JOIN unanswered AS k ON k.node = o.node AND o.began_s - k.last_s BETWEEN 0 AND 2
   WHERE o.was_up = 1
-    -- It was gone when the capture began: nobody listens on either port, and it says nothing itself.
-    OR o.ended_at IS NULL AND o.attempts >= 20
-      AND EXISTS (SELECT 1 FROM connect_failure AS c WHERE c.node = o.node AND c.bus = 1 AND c.outcome = 'refused')
-      AND COALESCE(b.last_frame, 0) <= o.frame
   GROUP BY o.node
-  -- A restart that nobody had to wait for is not a fault; the node's own machine looks whether it is up again.
-  HAVING COUNT(*) >= 2 OR MAX(o.ended_at IS NULL) = 1 OR MAX(o.seconds) >= :seconds * 10 OR MAX(f.node) IS NOT NULL
-    -- Who was replaced by Sentinel before is restarted on purpose, and nobody waits for a Sentinel.
-    OR MAX(c.node) IS NULL AND (
-      -- SHUTDOWN itself has no reply.
-      SUM(o.requests) > COUNT(*)
-      OR MAX(o.seconds) >= :seconds
-        AND EXISTS (SELECT 1 FROM connect_failure AS c WHERE c.server = o.node AND c.outcome = 'refused' AND c.client <> c.server_host)
-    )
-parameters:
-  seconds: { default: 1, unit: "s", meaning: "time that a restart may take" }
-message: "{node:node} was down {times:plural(time)}, starting at {at:time}, for up to {seconds} s: {afterwards}{suspect}"
-impact: "{connections:plural(connection)} dropped with {requests:plural(request)} unanswered, {attempts:plural(attempt)} to connect were refused"
+  -- A restart that nobody had to wait for is not a fault.
+  HAVING COUNT(*) >= 2 OR MAX(o.ended_at IS NULL) = 1 OR MAX(o.seconds) >= :seconds * 10
+    OR o.node IN (SELECT e.subject FROM traffic_event AS e WHERE e.kind = 'fail')
+    -- SHUTDOWN itself has no reply, and the node's own machine polls until it is up again.
+    OR MAX(c.node) IS NULL AND (SUM(o.requests) > COUNT(*) OR MAX(o.seconds) >= :seconds AND o.node IN (
+      SELECT u.server FROM connect_failure AS u WHERE u.outcome = 'refused' AND u.client <> u.server_host))
+message: "{node:node} was down {times:plural(time)}, starting at {at:time}, for up to {seconds} s: {afterwards}{cause}"
+impact: >-
+  {connections:plural(connection)} dropped with {requests:plural(request)} unanswered, {attempts:plural(attempt)} to
+  connect were refused
+words:
+  afterwards:
+    back: it came back
+    still_down: it did not come back in this capture
+    no_bus: it came back without its cluster bus, so probably without cluster-enabled yes
+  cause: { command: "; it died right after {command} from {client}", unknown: "" }
 explain: |
-  All connections of a node end at once, and its machine answers new ones with RST: the process is gone, the machine is up. That is a crash, a kill (by
-  the kernel when memory runs out, or by a supervisor), or a requested shutdown. What follows (suspicions, a failover, refused clients,
-  loading) is shown below.
+  All connections of a node end at once, and its machine answers new ones with RST: the process is gone, the machine is
+  up. That is a crash, a kill (by the kernel when memory runs out, or by a supervisor), or a requested shutdown. What
+  follows (suspicions, a failover, refused clients, loading) is shown below.
 explains:
   - traffic/node-failed
   - traffic/pfail
@@ -74,7 +82,8 @@ explains:
   - traffic/moved-to-unreachable
   - traffic/noscript
 evidence:
-  - { source: "{node:node}", text: "SYN answered by RST: first in frame {frame}, tcp.stream eq {stream}, {attempts:plural(time)}" }
+  - { source: "{node:node}",
+      text: "SYN answered by RST: first in frame {frame}, tcp.stream eq {stream}, {attempts:plural(time)}" }
 falsepositives:
   - "A firewall that starts rejecting with RST."
   - "A stop that was planned."
@@ -82,18 +91,34 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      See why it exited: the last lines of its log, journalctl -u of its unit, and dmesg for "Out of memory: Killed process".
+      See why it exited: the last lines of its log, journalctl -u of its unit, and dmesg for "Out of memory: Killed
+      process".
+cases:
+  already_down:
+    sql: |
+      -- Nothing listens on either port, and the node sends nothing itself.
+      SELECT o.node AS node, o.began_at AS at, o.attempts AS attempts, o.frame AS frame, o.stream AS stream
+      FROM traffic_outage AS o
+      LEFT JOIN bus_node AS b ON b.node = o.node
+      WHERE o.was_up = 0 AND o.ended_at IS NULL AND o.attempts >= 20 AND COALESCE(b.last_frame, 0) <= o.frame
+        AND o.node IN (SELECT c.node FROM connect_failure AS c WHERE c.bus = 1 AND c.outcome = 'refused')
+    message: "{node:node} was already down at {at:time}: it did not come back in this capture"
+    impact: "{attempts:plural(attempt)} to connect were refused"
 tests:
   - name: the others had declared it failed before it came back
     given:
-      traffic_outage: [{ node: "h:1", began_at: "2026-12-17T10:00:00.500000Z", ended_at: "2026-12-17T10:00:01.200000Z", seconds: 0.7, was_up: 1, attempts: 9, requests: 0 }]
+      traffic_outage:
+        - { node: "h:1", began_at: "2026-12-17T10:00:00.500000Z", ended_at: "2026-12-17T10:00:01.200000Z", seconds: 0.7,
+            was_up: 1, attempts: 9, requests: 0 }
       traffic_event: [{ kind: fail, subject: "h:1" }]
     expect: [{ node: "h:1" }]
   - name: a replica that is restarted in two seconds, and one that a client asks for
     given:
       traffic_outage:
-        - { node: "h:1", began_at: "2026-12-17T10:00:00.500000Z", ended_at: "2026-12-17T10:00:02.500000Z", seconds: 2.0, was_up: 1, attempts: 40, requests: 0 }
-        - { node: "h:2", began_at: "2026-12-17T10:00:00.500000Z", ended_at: "2026-12-17T10:00:02.500000Z", seconds: 2.0, was_up: 1, attempts: 40, requests: 0 }
+        - { node: "h:1", began_at: "2026-12-17T10:00:00.500000Z", ended_at: "2026-12-17T10:00:02.500000Z", seconds: 2.0,
+            was_up: 1, attempts: 40, requests: 0 }
+        - { node: "h:2", began_at: "2026-12-17T10:00:00.500000Z", ended_at: "2026-12-17T10:00:02.500000Z", seconds: 2.0,
+            was_up: 1, attempts: 40, requests: 0 }
       connect_failure:
         - { client: h, server: "h:1", server_host: h, outcome: refused, count: 20 }
         - { client: a, server: "h:2", server_host: h, outcome: refused, count: 2 }
@@ -107,28 +132,29 @@ tests:
         - { client: a, server: "h:10001", server_host: h, node: "h:1", bus: 1, outcome: refused, count: 90 }
         - { client: a, server: "h:10002", server_host: h, node: "h:2", bus: 1, outcome: refused, count: 90 }
       bus_node: [{ node: "h:2", last_frame: 50 }]
-    expect: [{ node: "h:1", afterwards: it did not come back in this capture }]
+    expect: [{ node: "h:1", case: already_down }]
   - name: a crash, and back after three seconds
     given:
-      traffic_outage: [{ node: "h:1", began_at: "2026-12-17T10:00:00.500000Z", ended_at: "2026-12-17T10:00:03.500000Z", seconds: 3.0, was_up: 1, attempts: 30, connections: 9, requests: 4, frame: 7, stream: 2 }]
-    expect: [{ node: "h:1", times: 1, connections: 9, requests: 4, seconds: "3.0", afterwards: it came back }]
-  - name: Sentinel had made another one the master before; the other master had nobody in its place
+      traffic_outage:
+        - { node: "h:1", began_at: "2026-12-17T10:00:00.500000Z", ended_at: "2026-12-17T10:00:03.500000Z", seconds: 3.0,
+            was_up: 1, attempts: 30, connections: 9, requests: 4, frame: 7, stream: 2 }
+    expect: [{ node: "h:1", times: 1, connections: 9, requests: 4, seconds: "3.0", afterwards: back }]
+  - name: of two masters that restart, Sentinel had replaced one before
     given:
       traffic_outage:
-        - { node: "h:1", began_at: "2026-12-17T10:00:09.000000Z", ended_at: "2026-12-17T10:00:11.000000Z", began_s: 9.0, seconds: 2.0, was_up: 1, attempts: 12, requests: 2 }
-        - { node: "h:3", began_at: "2026-12-17T10:00:09.000000Z", ended_at: "2026-12-17T10:00:11.000000Z", began_s: 9.0, seconds: 2.0, was_up: 1, attempts: 12, requests: 2 }
+        - { node: "h:1", began_at: "2026-12-17T10:00:09.000000Z", ended_at: "2026-12-17T10:00:11.000000Z", began_s: 9.0,
+            seconds: 2.0, was_up: 1, attempts: 12, requests: 2 }
+        - { node: "h:3", began_at: "2026-12-17T10:00:09.000000Z", ended_at: "2026-12-17T10:00:11.000000Z", began_s: 9.0,
+            seconds: 2.0, was_up: 1, attempts: 12, requests: 2 }
       traffic_sentinel:
         - { sentinel: "s:1", name: shop, master: "h:1", config_epoch: 0, first_s: 0.0 }
         - { sentinel: "s:1", name: shop, master: "h:2", config_epoch: 1, first_s: 3.0 }
         - { sentinel: "s:1", name: cart, master: "h:3", config_epoch: 0, first_s: 0.0 }
     expect: [{ node: "h:3" }]
-  - name: it did not come back
-    given:
-      traffic_outage: [{ node: "h:1", began_at: "2026-12-17T10:00:00.500000Z", seconds: 0.4, was_up: 1, attempts: 1 }]
-    expect: [{ node: "h:1", afterwards: it did not come back in this capture }]
   - name: a quick restart, and a port on which nobody was seen at all
     given:
       traffic_outage:
-        - { node: "h:1", began_at: "2026-12-17T10:00:00.500000Z", ended_at: "2026-12-17T10:00:00.900000Z", seconds: 0.4, was_up: 1, attempts: 3 }
+        - { node: "h:1", began_at: "2026-12-17T10:00:00.500000Z", ended_at: "2026-12-17T10:00:00.900000Z", seconds: 0.4,
+            was_up: 1, attempts: 3 }
         - { node: "h:2", began_at: "2026-12-17T10:00:00.500000Z", seconds: 9.0, was_up: 0, attempts: 30 }
     expect: []

@@ -4,15 +4,18 @@ applies: ">=3.0"
 key: [server]
 subjects: { server: node }
 sql: |
-  SELECT f.server AS server, SUM(f.server_zero_windows) AS count, COUNT(*) AS connections, MIN(f.first_frame) AS first_frame, MIN(f.stream) AS stream
+  SELECT f.server AS server, SUM(f.server_zero_windows) AS count, COUNT(*) AS connections,
+    MIN(f.first_frame) AS first_frame, MIN(f.stream) AS stream
   FROM flow AS f
   WHERE f.server_zero_windows > 0 AND f.kind = 'resp' AND f.was_reset = 0
   GROUP BY f.server
-message: "{server:node} stopped reading from {connections:plural(connection)}: {count:plural(zero window)}, stream {stream}"
+message: >-
+  {server:node} stopped reading from {connections:plural(connection)}: {count:plural(zero window)}, stream {stream}
 impact: "clients can't even send their requests; all of them wait"
 explain: |
-  A zero window from the node means that its receive buffer is full because the server does not read: it is busy with something slow,
-  stopped, or the machine has no CPU time for it. A client that sends faster than one thread can work hits it too.
+  A zero window from the node means that its receive buffer is full because the server does not read: it is busy with
+  something slow, stopped, or the machine has no CPU time for it. A client that sends faster than one thread can work
+  hits it too.
 explains:
   - traffic/server-stall
   - traffic/slow-command
@@ -35,5 +38,6 @@ tests:
       flow:
         - { kind: resp, server: "10.0.0.1:7001", server_zero_windows: 0, was_reset: 0, first_frame: 5, stream: 2 }
         - { kind: resp, server: "10.0.0.1:7001", server_zero_windows: 1, was_reset: 1, first_frame: 5, stream: 3 }
-        - { kind: replication, server: "10.0.0.1:7001", server_zero_windows: 1, was_reset: 0, first_frame: 5, stream: 4 }
+        - { kind: replication, server: "10.0.0.1:7001", server_zero_windows: 1, was_reset: 0, first_frame: 5,
+            stream: 4 }
     expect: []

@@ -4,16 +4,18 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 parameters:
-  milliseconds: { default: 500, unit: "ms", meaning: "a pause of a node from which it counts" }
+  milliseconds: { default: 500, unit: "ms", meaning: "shortest pause that is reported" }
 sql: |
-  SELECT s.node AS node, CAST(MAX(s.ms) AS INTEGER) AS ms, COUNT(DISTINCT s.stream) AS connections, MIN(s.request_frame) AS request_frame,
+  SELECT s.node AS node, CAST(MAX(s.ms) AS INTEGER) AS ms, COUNT(DISTINCT s.stream) AS connections,
+    MIN(s.request_frame) AS request_frame,
     MIN(s.reply_frame) AS reply_frame, GROUP_CONCAT(DISTINCT s.command) AS commands, MIN(s.began_at) AS at,
-    CASE MAX(s.unanswered) WHEN 1 THEN 'not all were answered' ELSE 'all were answered together' END AS outcome
+    IIF(MAX(s.unanswered), 'unanswered', 'answered') AS outcome
   FROM slow_request AS s
-  -- A late pong is as good a witness as a second client.
+  -- A late pong confirms the stall as well as a second client.
   LEFT JOIN bus_lag AS b ON b.node = s.node AND b.max_ms >= 1000 AND ABS(b.max_frame - s.reply_frame) < 50
-  -- So is a cluster that goes down while a simple request waits, where bus messages can't be read.
-  LEFT JOIN traffic_error AS d ON d.code = 'CLUSTERDOWN' AND d.first_frame BETWEEN s.request_frame AND s.reply_frame AND s.command IN ('GET', 'SET', 'PING', '(unknown)')
+  -- So does a cluster that goes down while a simple request waits, where bus messages can't be read.
+  LEFT JOIN traffic_error AS d ON d.code = 'CLUSTERDOWN' AND d.first_frame BETWEEN s.request_frame AND s.reply_frame
+    AND s.command IN ('GET', 'SET', 'PING', '(unknown)')
   JOIN slow_request AS o ON o.node = s.node AND (o.stream <> s.stream OR b.node IS NOT NULL OR d.node IS NOT NULL)
     AND (
       o.ended_s - s.ended_s < 0.05 AND s.ended_s - o.ended_s < 0.05
@@ -21,20 +23,24 @@ sql: |
       OR s.unanswered + o.unanswered > 0 AND o.began_s < s.ended_s AND s.began_s < o.ended_s
     )
   WHERE s.ms >= :milliseconds AND o.ms >= :milliseconds
-    -- A replica waits for its master's child process, and nobody waits for the greetings of Sentinels.
+    -- A replica waits for its master's child process, and nobody waits for the hello messages of Sentinels.
     AND s.command NOT IN ('PSYNC', 'SYNC', 'PUBLISH') AND o.command NOT IN ('PSYNC', 'SYNC')
     -- A truncated request may be one that blocks.
     AND (s.command <> '(unknown)' AND o.command <> '(unknown)' OR d.node IS NOT NULL)
     -- A request that was never acknowledged did not reach the server.
     AND s.stream NOT IN (SELECT f.stream FROM flow AS f WHERE f.client_unheard_s >= 1 AND f.server_zero_windows = 0)
   GROUP BY s.node, CAST(CASE s.unanswered WHEN 1 THEN s.began_s ELSE s.ended_s END AS INTEGER)
-  HAVING COUNT(DISTINCT s.stream) >= 3 OR COUNT(DISTINCT s.stream) = 2 AND MIN(s.ms) >= 1000 OR COUNT(b.node) + COUNT(d.node) > 0
+  HAVING COUNT(DISTINCT s.stream) >= 3 OR COUNT(DISTINCT s.stream) = 2 AND MIN(s.ms) >= 1000
+    OR COUNT(b.node) + COUNT(d.node) > 0
 message: "{node:node} stalled for {ms} ms at {at:time}: {connections:plural(connection)} waited, {outcome}"
 impact: "requests hang; if it lasts longer than the node timeout, the others consider the node failed"
+words:
+  outcome: { answered: all were answered together, unanswered: not all were answered }
 explain: |
-  Several connections waited for different requests and got their answers within a moment: their commands were not slow, the node was
-  stalled. Reasons: a slow command of one client (then it is shown as the cause, if it is in the capture), CLIENT PAUSE, fork with
-  transparent huge pages, swap, a full disk with appendfsync always, a virtual machine that was stopped.
+  Several connections waited for different requests and got their answers within a moment: their commands were not slow,
+  the node was stalled. Reasons: a slow command of one client (then it is shown as the cause, if it is in the capture),
+  CLIENT PAUSE, fork with transparent huge pages, swap, a full disk with appendfsync always, a virtual machine that was
+  stopped.
 explains:
   - traffic/clusterdown
   - traffic/bus-slow
@@ -45,7 +51,8 @@ explains:
   - traffic/cluster-state-down
   - traffic/replica-silent
 evidence:
-  - { source: "{node:node}", text: "{commands}: {connections:plural(connection)} waited up to {ms} ms from frame {request_frame} on" }
+  - { source: "{node:node}",
+      text: "{commands}: {connections:plural(connection)} waited up to {ms} ms from frame {request_frame} on" }
 falsepositives:
   - "One slow command alone: only its own connection waits."
   - "A capture that was paused: all nodes and both directions would be silent."
@@ -60,46 +67,69 @@ fix:
 tests:
   - name: one client, and the other nodes wait with it
     given:
-      slow_request: [{ client: c, node: "h:9001", command: GET, ms: 1481.9, reply_frame: 1150, stream: 1, began_s: 2.0, ended_s: 3.5 }]
+      slow_request:
+        - { client: c, node: "h:9001", command: GET, ms: 1481.9, reply_frame: 1150, stream: 1, began_s: 2.0,
+            ended_s: 3.5 }
       bus_lag: [{ node: "h:9001", max_ms: 1272.0, max_frame: 1151 }]
     expect: [{ node: "h:9001", connections: 1 }]
   - name: it did not come back, and clients gave up at different times
     given:
       slow_request:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: GET, ms: 2000.0, began_s: 1.0, ended_s: 3.0, request_frame: 5, reply_frame: 9, stream: 0, unanswered: 1 }
-        - { client: 10.0.0.8, node: "10.0.0.1:7001", command: GET, ms: 1000.0, began_s: 1.2, ended_s: 2.2, request_frame: 6, reply_frame: 10, stream: 1, unanswered: 1 }
-    expect: [{ node: "10.0.0.1:7001", ms: 2000, connections: 2, outcome: not all were answered }]
+        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: GET, ms: 2000.0, began_s: 1.0, ended_s: 3.0,
+            request_frame: 5, reply_frame: 9, stream: 0, unanswered: 1 }
+        - { client: 10.0.0.8, node: "10.0.0.1:7001", command: GET, ms: 1000.0, began_s: 1.2, ended_s: 2.2,
+            request_frame: 6, reply_frame: 10, stream: 1, unanswered: 1 }
+    expect: [{ node: "10.0.0.1:7001", ms: 2000, connections: 2, outcome: unanswered }]
   - name: three connections together
     given:
       slow_request:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: GET, ms: 900.0, ended_s: 1.90, request_frame: 5, reply_frame: 9, stream: 0 }
-        - { client: 10.0.0.8, node: "10.0.0.1:7001", command: SET, ms: 700.0, ended_s: 1.91, request_frame: 6, reply_frame: 10, stream: 1 }
-        - { client: 10.0.0.7, node: "10.0.0.1:7001", command: PING, ms: 500.0, ended_s: 1.92, request_frame: 7, reply_frame: 11, stream: 2 }
+        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: GET, ms: 900.0, ended_s: 1.90, request_frame: 5,
+            reply_frame: 9, stream: 0 }
+        - { client: 10.0.0.8, node: "10.0.0.1:7001", command: SET, ms: 700.0, ended_s: 1.91, request_frame: 6,
+            reply_frame: 10, stream: 1 }
+        - { client: 10.0.0.7, node: "10.0.0.1:7001", command: PING, ms: 500.0, ended_s: 1.92, request_frame: 7,
+            reply_frame: 11, stream: 2 }
     expect: [{ node: "10.0.0.1:7001", ms: 900, connections: 3, request_frame: 5 }]
-  - name: replicas that wait for the same copy, and the greetings of Sentinels
+  - name: replicas that wait for the same RDB, and the hello messages of Sentinels
     given:
       slow_request:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: PSYNC, ms: 5400.0, ended_s: 6.90, request_frame: 5, reply_frame: 9, stream: 0 }
-        - { client: 10.0.0.8, node: "10.0.0.1:7001", command: PSYNC, ms: 5000.0, ended_s: 6.91, request_frame: 6, reply_frame: 10, stream: 1 }
-        - { client: 10.0.0.9, node: "10.0.0.2:7001", command: PUBLISH, ms: 700.0, ended_s: 1.90, request_frame: 5, reply_frame: 9, stream: 2 }
-        - { client: 10.0.0.8, node: "10.0.0.2:7001", command: PUBLISH, ms: 700.0, ended_s: 1.90, request_frame: 6, reply_frame: 10, stream: 3 }
-        - { client: 10.0.0.7, node: "10.0.0.2:7001", command: PUBLISH, ms: 700.0, ended_s: 1.90, request_frame: 6, reply_frame: 10, stream: 4 }
+        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: PSYNC, ms: 5400.0, ended_s: 6.90, request_frame: 5,
+            reply_frame: 9, stream: 0 }
+        - { client: 10.0.0.8, node: "10.0.0.1:7001", command: PSYNC, ms: 5000.0, ended_s: 6.91, request_frame: 6,
+            reply_frame: 10, stream: 1 }
+        - { client: 10.0.0.9, node: "10.0.0.2:7001", command: PUBLISH, ms: 700.0, ended_s: 1.90, request_frame: 5,
+            reply_frame: 9, stream: 2 }
+        - { client: 10.0.0.8, node: "10.0.0.2:7001", command: PUBLISH, ms: 700.0, ended_s: 1.90, request_frame: 6,
+            reply_frame: 10, stream: 3 }
+        - { client: 10.0.0.7, node: "10.0.0.2:7001", command: PUBLISH, ms: 700.0, ended_s: 1.90, request_frame: 6,
+            reply_frame: 10, stream: 4 }
     expect: []
   - name: two of them, one after the other, other nodes, short ones, one connection
     given:
       slow_request:
-        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: GET, ms: 900.0, ended_s: 1.90, request_frame: 5, reply_frame: 9, stream: 0 }
-        - { client: 10.0.0.8, node: "10.0.0.1:7001", command: SET, ms: 700.0, ended_s: 1.91, request_frame: 6, reply_frame: 10, stream: 1 }
-        - { client: 10.0.0.7, node: "10.0.0.1:7001", command: GET, ms: 499.0, ended_s: 1.90, request_frame: 5, reply_frame: 9, stream: 2 }
-        - { client: 10.0.0.6, node: "10.0.0.2:7001", command: GET, ms: 900.0, ended_s: 1.90, request_frame: 5, reply_frame: 9, stream: 3 }
-        - { client: 10.0.0.5, node: "10.0.0.1:7001", command: GET, ms: 900.0, ended_s: 1.99, request_frame: 5, reply_frame: 9, stream: 4 }
-        - { client: 10.0.0.5, node: "10.0.0.1:7001", command: GET, ms: 900.0, ended_s: 1.80, request_frame: 5, reply_frame: 9, stream: 5 }
-        - { client: 10.0.0.4, node: "10.0.0.1:7001", command: GET, ms: 900.0, ended_s: 3.90, request_frame: 5, reply_frame: 9, stream: 6 }
-        - { client: 10.0.0.4, node: "10.0.0.1:7001", command: GET, ms: 900.0, ended_s: 3.91, request_frame: 5, reply_frame: 9, stream: 6 }
-        - { client: 10.0.0.4, node: "10.0.0.1:7001", command: GET, ms: 900.0, ended_s: 3.92, request_frame: 5, reply_frame: 9, stream: 6 }
+        - { client: 10.0.0.9, node: "10.0.0.1:7001", command: GET, ms: 900.0, ended_s: 1.90, request_frame: 5,
+            reply_frame: 9, stream: 0 }
+        - { client: 10.0.0.8, node: "10.0.0.1:7001", command: SET, ms: 700.0, ended_s: 1.91, request_frame: 6,
+            reply_frame: 10, stream: 1 }
+        - { client: 10.0.0.7, node: "10.0.0.1:7001", command: GET, ms: 499.0, ended_s: 1.90, request_frame: 5,
+            reply_frame: 9, stream: 2 }
+        - { client: 10.0.0.6, node: "10.0.0.2:7001", command: GET, ms: 900.0, ended_s: 1.90, request_frame: 5,
+            reply_frame: 9, stream: 3 }
+        - { client: 10.0.0.5, node: "10.0.0.1:7001", command: GET, ms: 900.0, ended_s: 1.99, request_frame: 5,
+            reply_frame: 9, stream: 4 }
+        - { client: 10.0.0.5, node: "10.0.0.1:7001", command: GET, ms: 900.0, ended_s: 1.80, request_frame: 5,
+            reply_frame: 9, stream: 5 }
+        - { client: 10.0.0.4, node: "10.0.0.1:7001", command: GET, ms: 900.0, ended_s: 3.90, request_frame: 5,
+            reply_frame: 9, stream: 6 }
+        - { client: 10.0.0.4, node: "10.0.0.1:7001", command: GET, ms: 900.0, ended_s: 3.91, request_frame: 5,
+            reply_frame: 9, stream: 6 }
+        - { client: 10.0.0.4, node: "10.0.0.1:7001", command: GET, ms: 900.0, ended_s: 3.92, request_frame: 5,
+            reply_frame: 9, stream: 6 }
     expect: []
   - name: one client waits while the cluster goes down
     given:
-      slow_request: [{ node: "h:1", stream: 0, command: GET, ms: 3985, began_s: 1, ended_s: 5, unanswered: 0, request_frame: 10, reply_frame: 90 }]
+      slow_request:
+        - { node: "h:1", stream: 0, command: GET, ms: 3985, began_s: 1, ended_s: 5, unanswered: 0, request_frame: 10,
+            reply_frame: 90 }
       traffic_error: [{ node: "h:2", code: CLUSTERDOWN, first_frame: 60 }]
     expect: [{ node: "h:1", connections: 1 }]

@@ -8,47 +8,54 @@ sql: |
     MIN(f.first_frame) AS first_frame, MIN(f.stream) AS stream
   FROM flow AS f
   WHERE f.client_zero_windows > 0
-    AND (f.kind IN ('resp', 'replication') OR f.kind = 'unknown' AND EXISTS (SELECT 1 FROM flow AS o WHERE o.server = f.server AND o.kind = 'resp'))
-    -- The end of a connection may say so, too; the server resets the one whose buffer is full.
+    AND (f.kind IN ('resp', 'replication') OR f.kind = 'unknown'
+      AND EXISTS (SELECT 1 FROM flow AS o WHERE o.server = f.server AND o.kind = 'resp'))
+    -- A RST carries a zero window, too.
     AND (f.was_reset = 0 OR f.client_zero_windows > 1)
     -- A large reply may fill the window for a moment.
     AND NOT (f.client_zero_windows = 1 AND COALESCE(f.replies >= 20 AND f.unanswered <= 1, 0))
-    -- A replica that has to catch its breath once or twice keeps up all the same.
+    -- A replica whose window closes a few times still keeps up.
     AND (f.kind <> 'replication' OR f.client_zero_windows > 5)
   GROUP BY f.client_host, f.server
 message: "{client} does not read what {server:node} sends: {count:plural(zero window)}, stream {stream}"
 impact: "the node keeps the replies in its memory, and closes the connection at client-output-buffer-limit"
 explain: |
-  A zero window means the receiver is full. The program on this side does not read its socket: it is busy with what it got, stopped,
-  or too slow for a subscription or MONITOR. For a replica it means that its disk or CPU can't keep up.
-explains:
-  - traffic/server-not-reading
-  - traffic/output-buffer-limit
+  A zero window means the receiver is full. The program on this side does not read its socket: it is busy with what it
+  got, stopped, or too slow for a subscription or MONITOR. For a replica it means that its disk or CPU can't keep up.
+explains: [traffic/server-not-reading, traffic/output-buffer-limit]
 evidence:
-  - { source: "{client} from {server:node}", text: "window 0 from the client: tcp.stream eq {stream}, {bytes:bytes} received in all" }
+  - source: "{client} from {server:node}"
+    text: "window 0 from the client: tcp.stream eq {stream}, {bytes:bytes} received in all"
 falsepositives:
   - "A RST carries a zero window, too."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
   - advice: |
-      See how much is queued: redis-cli -u redis://{server} CLIENT LIST (omem). Have the client read in a separate thread, or fetch less at
-      once.
+      See how much is queued: redis-cli -u redis://{server} CLIENT LIST (omem). Have the client read in a separate
+      thread, or fetch less at once.
 tests:
   - name: a subscriber that sleeps
     given:
       flow:
-        - { kind: resp, client_host: 10.0.0.9, server: "10.0.0.1:7001", client_zero_windows: 3, server_bytes: 100000, was_reset: 0, first_frame: 5, stream: 2 }
-        - { kind: replication, client_host: 10.0.0.8, server: "10.0.0.1:7001", client_zero_windows: 6, server_bytes: 100000, was_reset: 0, first_frame: 5, stream: 3 }
-    expect: [{ client: 10.0.0.9, server: "10.0.0.1:7001", count: 3 }, { client: 10.0.0.8 }]
-  - name: the server has given it up
+        - { kind: resp, client_host: 10.0.0.9, server: "h:1", client_zero_windows: 3, server_bytes: 100000,
+            was_reset: 0, first_frame: 5, stream: 2 }
+        - { kind: replication, client_host: 10.0.0.8, server: "h:1", client_zero_windows: 6, server_bytes: 100000,
+            was_reset: 0, first_frame: 5, stream: 3 }
+    expect: [{ client: 10.0.0.9, server: "h:1", count: 3 }, { client: 10.0.0.8 }]
+  - name: the server has reset the connection
     given:
-      flow: [{ kind: resp, client_host: 10.0.0.9, server: "10.0.0.1:7001", client_zero_windows: 2, server_bytes: 100000, was_reset: 1, first_frame: 5, stream: 2 }]
+      flow:
+        - { kind: resp, client_host: 10.0.0.9, server: "h:1", client_zero_windows: 2, server_bytes: 100000,
+            was_reset: 1, first_frame: 5, stream: 2 }
     expect: [{ client: 10.0.0.9, count: 2 }]
   - name: a reset, none, the bus
     given:
       flow:
-        - { kind: resp, client_host: 10.0.0.9, server: "10.0.0.1:7001", client_zero_windows: 1, server_bytes: 100000, was_reset: 1, first_frame: 5, stream: 2 }
-        - { kind: resp, client_host: 10.0.0.8, server: "10.0.0.1:7001", client_zero_windows: 0, server_bytes: 100000, was_reset: 0, first_frame: 5, stream: 3 }
-        - { kind: bus, client_host: 10.0.0.7, server: "10.0.0.1:17001", client_zero_windows: 1, server_bytes: 100000, was_reset: 0, first_frame: 5, stream: 4 }
+        - { kind: resp, client_host: 10.0.0.9, server: "h:1", client_zero_windows: 1, server_bytes: 100000,
+            was_reset: 1, first_frame: 5, stream: 2 }
+        - { kind: resp, client_host: 10.0.0.8, server: "h:1", client_zero_windows: 0, server_bytes: 100000,
+            was_reset: 0, first_frame: 5, stream: 3 }
+        - { kind: bus, client_host: 10.0.0.7, server: "10.0.0.1:17001", client_zero_windows: 1, server_bytes: 100000,
+            was_reset: 0, first_frame: 5, stream: 4 }
     expect: []

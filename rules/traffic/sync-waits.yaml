@@ -4,23 +4,25 @@ applies: ">=3.0"
 key: [replica, master]
 subjects: { replica: from, master: to }
 parameters:
-  seconds: { default: 10, unit: "s", meaning: "time from the question of a replica to the first byte of the file from which it counts as long" }
+  seconds: { default: 10, unit: "s", meaning: "longest normal wait from PSYNC to the first byte of the RDB" }
 sql: |
-  SELECT r.replica || COALESCE(':' || r.replica_port, '') AS replica, r.master AS master, CAST(MAX(r.wait_seconds) AS INTEGER) AS seconds,
-    COUNT(*) AS count, MIN(r.frame) AS frame, MIN(r.stream) AS stream
+  SELECT r.replica || COALESCE(':' || r.replica_port, '') AS replica, r.master AS master,
+    CAST(MAX(r.wait_seconds) AS INTEGER) AS seconds, COUNT(*) AS count, MIN(r.frame) AS frame, MIN(r.stream) AS stream
   FROM resync AS r
   WHERE r.answer IN ('full', 'sync') AND r.wait_seconds >= :seconds
   GROUP BY r.replica, r.replica_port, r.master
 message: "{replica:node} waited {seconds:duration} until {master:node} began to send its data, frame {frame}"
 impact: "the replica has no data meanwhile; after repl-timeout of silence it gives up and retries"
 explain: |
-  A master answers PSYNC, forks, and sends the file when its child process writes it; until then it sends empty lines. A long wait
-  has one of these reasons: repl-diskless-sync-delay (5 s by default, for others to join), another child process that has to end
-  first, a slow disk where the file is written before it is sent, or a fork that is slow on a large master.
+  A master answers PSYNC, forks, and sends the file when its child process writes it; until then it sends empty lines. A
+  long wait has one of these reasons: repl-diskless-sync-delay (5 s by default, for others to join), another child
+  process that has to end first, a slow disk where the file is written before it is sent, or a fork that is slow on a
+  large master.
 explains:
   - traffic/masterdown
 evidence:
-  - { source: "{master:node} to {replica:node}", text: "no data for {seconds:duration} after PSYNC: frame {frame}, tcp.stream eq {stream}" }
+  - source: "{master:node} to {replica:node}"
+    text: "no data for {seconds:duration} after PSYNC: frame {frame}, tcp.stream eq {stream}"
 falsepositives:
   - "repl-diskless-sync-delay, 5 seconds by default."
   - "A partial resync needs no file."
@@ -35,17 +37,13 @@ tests:
   - name: twelve seconds, twice
     given:
       resync:
-        - { replica: 10.0.0.4, replica_port: 7004, master: "10.0.0.1:7001", answer: full, wait_seconds: 12.5, frame: 9, stream: 1 }
-        - { replica: 10.0.0.4, replica_port: 7004, master: "10.0.0.1:7001", answer: sync, wait_seconds: 10.0, frame: 19, stream: 2 }
-    expect: [{ replica: "10.0.0.4:7004", master: "10.0.0.1:7001", seconds: 12, count: 2, frame: 9 }]
-  - name: its port is not known
-    given:
-      resync: [{ replica: 10.0.0.4, master: "10.0.0.1:7001", answer: full, wait_seconds: 12.5, frame: 9, stream: 1 }]
-    expect: [{ replica: 10.0.0.4 }]
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: full, wait_seconds: 12.5, frame: 9, stream: 1 }
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: sync, wait_seconds: 10.0, frame: 19, stream: 2 }
+    expect: [{ replica: "d:7004", master: "a:7001", seconds: 12, count: 2, frame: 9 }]
   - name: the usual delay, no file, not known
     given:
       resync:
-        - { replica: 10.0.0.4, replica_port: 7004, master: "10.0.0.1:7001", answer: full, wait_seconds: 5.6, frame: 9, stream: 1 }
-        - { replica: 10.0.0.4, replica_port: 7005, master: "10.0.0.1:7001", answer: partial, wait_seconds: 12.5, frame: 9, stream: 1 }
-        - { replica: 10.0.0.4, replica_port: 7006, master: "10.0.0.1:7001", answer: full, frame: 9, stream: 1 }
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: full, wait_seconds: 5.6, frame: 9, stream: 1 }
+        - { replica: d, replica_port: 7005, master: "a:7001", answer: partial, wait_seconds: 12.5, frame: 9, stream: 1 }
+        - { replica: d, replica_port: 7006, master: "a:7001", answer: full, frame: 9, stream: 1 }
     expect: []

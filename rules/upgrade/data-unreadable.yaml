@@ -4,47 +4,47 @@ applies: ">=3.0"
 key: [version]
 subjects: [node]
 sql: |
-  SELECT CASE n.flavour WHEN 'valkey' THEN 'Valkey ' ELSE 'Redis ' END || n.version AS version, MIN(n.node) AS node, COUNT(*) AS nodes, n.rdb_version AS rdb, u.name AS target,
-    u.rdb_version AS target_rdb
+  SELECT IIF(n.flavour = 'valkey', 'Valkey ', 'Redis ') || n.version AS version, MIN(n.node) AS node,
+    COUNT(*) AS nodes, n.rdb_version AS rdb, u.name AS target, u.rdb_version AS target_rdb
   FROM upgrade AS u JOIN node AS n ON n.role <> 'sentinel'
   WHERE n.rdb_version > u.rdb_version
     -- Versions 12 to 79 are those of Redis, which Valkey refuses.
     OR u.flavour = 'valkey' AND n.rdb_version BETWEEN 12 AND 79
   GROUP BY n.flavour, n.version
 message: "{target} cannot load what {nodes:plural(node)} with {version} write: RDB version {rdb}"
-impact: "a new server starts without its data or not at all, and a new replica never syncs, so no rolling upgrade is possible"
+impact: >-
+  a new server starts without its data or not at all, and a new replica never syncs, so no rolling upgrade is possible
 explain: |
-  Files, full syncs and MIGRATE use the RDB format. A server reads all older versions of its own line and no newer one. Redis and Valkey share
-  the versions up to 11 (Redis 7.2, Valkey 8.1); since Redis 7.4 and Valkey 9.0 neither reads the other's.
-explains: []
+  Files, full syncs and MIGRATE use the RDB format. A server reads all older versions of its own line and no newer one.
+  Redis and Valkey share the versions up to 11 (Redis 7.2, Valkey 8.1); since Redis 7.4 and Valkey 9.0 neither reads the
+  other's.
 evidence:
   - { source: "{node} {version}", text: "writes RDB version {rdb}" }
   - { source: "{target}", text: "reads RDB versions up to {target_rdb}" }
 falsepositives:
   - "Valkey 8.1 and later with rdb-version-check relaxed, as long as the data has nothing that only Redis knows."
-references:
-  - "src/rdb.h"
-  - "redis/redis#14064"
+references: ["src/rdb.h", "redis/redis#14064"]
 fix:
   - advice: |
-      Set up new servers with {target} next to the old ones, and copy the data as commands: a tool that reads keys and writes them again, or an
-      application that writes to both for a while. An append-only file without RDB preamble (aof-use-rdb-preamble no) can be loaded, too.
+      Set up new servers with {target} next to the old ones, and copy the data as commands: a tool that reads keys and
+      writes them again, or an application that writes to both for a while. An append-only file without RDB preamble
+      (aof-use-rdb-preamble no) can be loaded, too.
 tests:
   - name: from Redis 8.2 to Valkey 9.1
     given:
-      upgrade: [{ flavour: valkey, version_num: 90199, name: Valkey 9.1, rdb_version: 80 }]
+      upgrade: [{ flavour: valkey, name: Valkey 9.1, rdb_version: 80 }]
       node: [{ node: "h:1", role: master, flavour: redis, version: 8.2.3, rdb_version: 12 }]
     expect: [{ node: "h:1", rdb: 12 }]
   - name: back to an older Redis, and from Valkey 9 to Redis
     given:
-      upgrade: [{ flavour: redis, version_num: 70015, name: Redis 7.0.15, rdb_version: 10 }]
+      upgrade: [{ flavour: redis, name: Redis 7.0.15, rdb_version: 10 }]
       node:
         - { node: "h:1", role: master, flavour: redis, version: 7.4.0, rdb_version: 12 }
         - { node: "h:2", role: master, flavour: valkey, version: 9.0.0, rdb_version: 80 }
     expect: [{ node: "h:1" }, { node: "h:2" }]
   - name: from Redis 7.0 and Valkey 8.1 to Valkey 9.1
     given:
-      upgrade: [{ flavour: valkey, version_num: 90199, name: Valkey 9.1, rdb_version: 80 }]
+      upgrade: [{ flavour: valkey, name: Valkey 9.1, rdb_version: 80 }]
       node:
         - { node: "h:1", role: master, flavour: redis, version: 7.0.15, rdb_version: 10 }
         - { node: "h:2", role: master, flavour: valkey, version: 8.1.8, rdb_version: 11 }
@@ -52,6 +52,6 @@ tests:
     expect: []
   - name: from Redis 7.4 to Redis 8.2
     given:
-      upgrade: [{ flavour: redis, version_num: 80299, name: Redis 8.2, rdb_version: 12 }]
+      upgrade: [{ flavour: redis, name: Redis 8.2, rdb_version: 12 }]
       node: [{ node: "h:1", role: master, flavour: redis, version: 7.4.0, rdb_version: 12 }]
     expect: []

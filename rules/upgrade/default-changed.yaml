@@ -4,42 +4,45 @@ applies: ">=3.0"
 key: [setting]
 subjects: [node]
 sql: |
-  SELECT 'acl-pubsub-default' AS setting, u.name AS target, MIN(c.node) AS node, a.user AS user, COUNT(DISTINCT a.user) AS users
+  SELECT 'acl-pubsub-default' AS setting, u.name AS target, MIN(c.node) AS node, a.user AS user,
+    COUNT(DISTINCT a.user) AS users
   FROM upgrade AS u
   JOIN config AS c ON c.name = 'acl-pubsub-default' AND c.value = 'allchannels'
   JOIN node AS n ON n.node = c.node AND n.version_num < 70000
-  -- In a config file users stand as somebody wrote them; an aclfile that was saved names their channels.
+  -- In a config file users are as somebody wrote them; an aclfile that was saved names their channels.
   JOIN acl_user AS a ON a.node = c.node AND a.user <> 'default'
   WHERE u.version_num >= 70000
-    AND NOT EXISTS (SELECT 1 FROM config AS f WHERE f.name = 'acl-pubsub-default' AND f.origin <> 'live' AND f.node = c.node)
+    AND NOT EXISTS (
+      SELECT 1 FROM config AS f WHERE f.name = 'acl-pubsub-default' AND f.origin <> 'live' AND f.node = c.node
+    )
   GROUP BY u.name
 message: "{target} gives users no channels by default: {users:plural(user)}, for example {user}, may lose Pub/Sub"
 impact: "SUBSCRIBE and PUBLISH fail with NOPERM for users whose rules name no channels"
 explain: |
-  Up to 6.2 a user without a rule for channels may use all of them (acl-pubsub-default allchannels). From 7.0 on the default is resetchannels: no
-  channel at all.
-explains: []
-evidence:
-  - { source: "{node} CONFIG GET acl-pubsub-default", text: "allchannels" }
+  Up to 6.2 a user without a rule for channels may use all of them (acl-pubsub-default allchannels). From 7.0 on the
+  default is resetchannels: no channel at all.
+evidence: [{ source: "{node} CONFIG GET acl-pubsub-default", text: "allchannels" }]
 falsepositives:
-  - "The rules of all users name their channels: ACL LIST shows &* or other patterns, and ACL SAVE has written them into the aclfile."
-references:
-  - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"
+  - >-
+    The rules of all users name their channels: ACL LIST shows &* or other patterns, and ACL SAVE has written them into
+    the aclfile.
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
   - advice: |
-      Add this line to the config file of every node before its restart, or give the users their channels (ACL SETUSER {user} &*, ACL SAVE):
+      Add this line to the config file of every node before its restart, or give the users their channels (ACL SETUSER
+      {user} &*, ACL SAVE):
         acl-pubsub-default allchannels
 tests:
   - name: from 6.2 to 8.2
     given:
-      upgrade: [{ flavour: redis, version_num: 80299, name: Redis 8.2 }]
+      upgrade: [{ version_num: 80299, name: Redis 8.2 }]
       node: [{ node: "h:1", version_num: 60214 }]
       config: [{ node: "h:1", name: acl-pubsub-default, value: allchannels, origin: live }]
       acl_user: [{ node: "h:1", user: default, origin: live }, { node: "h:1", user: app, origin: live }]
     expect: [{ user: app, users: 1 }]
   - name: the file says so itself, or there are no users
     given:
-      upgrade: [{ flavour: redis, version_num: 80299, name: Redis 8.2 }]
+      upgrade: [{ version_num: 80299, name: Redis 8.2 }]
       node: [{ node: "h:1", version_num: 60214 }, { node: "h:2", version_num: 60214 }]
       config:
         - { node: "h:1", name: acl-pubsub-default, value: allchannels, origin: live }
@@ -49,21 +52,21 @@ tests:
     expect: []
   - name: it was chosen on a newer server, or the target is as old
     given:
-      upgrade: [{ flavour: redis, version_num: 80299, name: Redis 8.2 }]
+      upgrade: [{ version_num: 80299, name: Redis 8.2 }]
       node: [{ node: "h:1", version_num: 70015 }]
       config: [{ node: "h:1", name: acl-pubsub-default, value: allchannels, origin: live }]
       acl_user: [{ node: "h:1", user: app, origin: live }]
     expect: []
   - name: up to 6.2 nothing changes, and what another node has in its file does not help
     given:
-      upgrade: [{ flavour: redis, version_num: 60299, name: Redis 6.2 }]
+      upgrade: [{ version_num: 60299, name: Redis 6.2 }]
       node: [{ node: "h:1", version_num: 60014 }]
       config: [{ node: "h:1", name: acl-pubsub-default, value: allchannels, origin: live }]
       acl_user: [{ node: "h:1", user: app, origin: live }]
     expect: []
   - name: other lines, and those of another node
     given:
-      upgrade: [{ flavour: redis, version_num: 80299, name: Redis 8.2 }]
+      upgrade: [{ version_num: 80299, name: Redis 8.2 }]
       node: [{ node: "h:1", version_num: 60214 }]
       config:
         - { node: "h:1", name: acl-pubsub-default, value: allchannels, origin: live }
@@ -73,11 +76,17 @@ tests:
     expect: [{ user: app }]
   - name: another value, another setting, and an old node beside it
     given:
-      upgrade: [{ flavour: redis, version_num: 80299, name: Redis 8.2 }]
-      node: [{ node: "h:1", version_num: 60214 }, { node: "h:2", version_num: 60214 }, { node: "h:3", version_num: 70015 }]
+      upgrade: [{ version_num: 80299, name: Redis 8.2 }]
+      node:
+        - { node: "h:1", version_num: 60214 }
+        - { node: "h:2", version_num: 60214 }
+        - { node: "h:3", version_num: 70015 }
       config:
         - { node: "h:1", name: acl-pubsub-default, value: resetchannels, origin: live }
         - { node: "h:2", name: another, value: allchannels, origin: live }
         - { node: "h:3", name: acl-pubsub-default, value: allchannels, origin: live }
-      acl_user: [{ node: "h:1", user: app, origin: live }, { node: "h:2", user: app, origin: live }, { node: "h:3", user: app, origin: live }]
+      acl_user:
+        - { node: "h:1", user: app, origin: live }
+        - { node: "h:2", user: app, origin: live }
+        - { node: "h:3", user: app, origin: live }
     expect: []

@@ -3,28 +3,24 @@ severity: warning
 applies: ">=3.0"
 key: [bug]
 subjects: [node]
+tables:
+  known:
+    columns: [flavour, low, high, before, setting, pattern, bug, what, instead]
+    rows:
+      - [redis, 70200, 70299, 70200, cluster-enabled, "yes", "redis/redis#12761", nodes_conf, Redis 7.4.3]
+      - [redis, 70400, 70402, 70200, cluster-enabled, "yes", "redis/redis#12761", nodes_conf, Redis 7.4.3]
+      - [valkey, 70200, 80102, 70200, cluster-enabled, "yes", "valkey-io/valkey#774", nodes_conf, Valkey 8.1.3]
+      - [redis, 70409, 70409, 999999, cluster-announce-ip, "*[g-z]*", "redis/redis#15183", host_name, Redis 7.4.10]
+      - [redis, 80603, 80603, 999999, cluster-announce-ip, "*[g-z]*", "redis/redis#15183", host_name, Redis 8.6.4]
+      - [valkey, 80000, 80002, 999999, aclfile, "?*", "valkey-io/valkey#1832", acl_load, Valkey 8.0.3]
+      - [valkey, 90100, 90100, 999999, aclfile, "?*", "valkey-io/valkey#3915", alldbs, Valkey 9.1.1]
+      - [valkey, 90100, 90100, 999999, dual-channel-replication-enabled, "yes", "valkey-io/valkey#4103", hash_expiry,
+        Valkey 9.1.1]
 sql: |
-  -- To these versions, from versions below `before`, with a setting like this one; December 2026. A version without a patch release
-  -- means the newest, 99.
-  WITH known(flavour, low, high, before, setting, pattern, bug, what, instead) AS (
-    VALUES
-      ('redis', 70200, 70299, 70200, 'cluster-enabled', 'yes', 'redis/redis#12761',
-        'a node may refuse its nodes.conf at its next restart, as long as older ones are in the cluster', 'Redis 7.4.3 or later'),
-      ('redis', 70400, 70402, 70200, 'cluster-enabled', 'yes', 'redis/redis#12761',
-        'a node may refuse its nodes.conf at its next restart, as long as older ones are in the cluster', 'Redis 7.4.3 or later'),
-      ('valkey', 70200, 80102, 70200, 'cluster-enabled', 'yes', 'valkey-io/valkey#774',
-        'a node may refuse its nodes.conf at its next restart, as long as older ones are in the cluster', 'Valkey 8.1.3 or later'),
-      ('redis', 70409, 70409, 999999, 'cluster-announce-ip', '*[g-z]*', 'redis/redis#15183',
-        'it refuses to start with a host name in cluster-announce-ip', 'the release after it'),
-      ('redis', 80603, 80603, 999999, 'cluster-announce-ip', '*[g-z]*', 'redis/redis#15183',
-        'it refuses to start with a host name in cluster-announce-ip', 'the release after it'),
-      ('valkey', 80000, 80002, 999999, 'aclfile', '?*', 'valkey-io/valkey#1832', 'replicas crash on ACL LOAD', 'Valkey 8.0.3 or later'),
-      ('valkey', 90100, 90100, 999999, 'aclfile', '?*', 'valkey-io/valkey#3915',
-        'ACL SAVE writes alldbs into the aclfile, which older servers refuse, so you can''t downgrade with that file', 'Valkey 9.1.1 or later'),
-      ('valkey', 90100, 90100, 999999, 'dual-channel-replication-enabled', 'yes', 'valkey-io/valkey#4103',
-        'replicas never finish their sync once hash fields expire', 'Valkey 9.1.1 or later')
-  )
-  SELECT k.bug AS bug, k.what AS what, k.instead AS instead, u.name AS target, MIN(n.node) AS node, k.setting AS setting, c.value AS value
+  -- Upgrades to versions from low to high, from one below `before`, with such a setting; as of December 2026.
+  -- A target without a patch release means the newest, 99.
+  SELECT k.bug AS bug, k.what AS what, k.instead AS instead, u.name AS target, MIN(n.node) AS node,
+    k.setting AS setting, c.value AS value
   FROM upgrade AS u
   JOIN known AS k ON k.flavour = u.flavour AND u.version_num BETWEEN k.low AND k.high
   JOIN node AS n ON n.version_num < k.before
@@ -32,13 +28,18 @@ sql: |
   GROUP BY k.bug
 message: "{target}: {what} ({bug})"
 impact: "the upgrade stops halfway, or can't be undone"
+words:
+  what:
+    nodes_conf: a node may refuse its nodes.conf at its next restart, as long as older ones are in the cluster
+    host_name: it refuses to start with a host name in cluster-announce-ip
+    acl_load: replicas crash on ACL LOAD
+    alldbs: ACL SAVE writes alldbs into the aclfile, which older servers refuse, so you can't downgrade with that file
+    hash_expiry: replicas never finish their sync once hash fields expire
 explain: |
-  Bugs in releases that only show while servers are upgraded. They are listed here by version, with the settings that trigger them.
-explains: []
-evidence:
-  - { source: "{node} CONFIG GET {setting}", text: "{value}" }
-falsepositives:
-  - "A distribution that backports fixes without changing the number."
+  Bugs in releases that only show while servers are upgraded. They are listed here by version, with the settings that
+  trigger them.
+evidence: [{ source: "{node} CONFIG GET {setting}", text: "{value}" }]
+falsepositives: ["A distribution that backports fixes without changing the number."]
 references:
   - "redis/redis#12761"
   - "redis/redis#13468"
@@ -47,8 +48,7 @@ references:
   - "valkey-io/valkey#3915"
   - "valkey-io/valkey#4103"
 fix:
-  - advice: |
-      Use {instead}.
+  - advice: "Use {instead} or later."
 tests:
   - name: an aclfile and Valkey 9.1.0
     given:
@@ -61,7 +61,7 @@ tests:
       upgrade: [{ flavour: redis, version_num: 70299, name: Redis 7.2 }]
       node: [{ node: "h:1", version_num: 70015 }]
       config: [{ node: "h:1", name: cluster-enabled, value: "yes", origin: live }]
-    expect: [{ bug: "redis/redis#12761", instead: Redis 7.4.3 or later }]
+    expect: [{ bug: "redis/redis#12761", instead: Redis 7.4.3 }]
   - name: a host name and Redis 8.6.3
     given:
       upgrade: [{ flavour: redis, version_num: 80603, name: Redis 8.6.3 }]
@@ -70,8 +70,11 @@ tests:
     expect: [{ bug: "redis/redis#15183" }]
   - name: no aclfile, an address, a later release, nodes that know shard ids
     given:
-      upgrade: [{ flavour: valkey, version_num: 90100, name: Valkey 9.1.0 }, { flavour: valkey, version_num: 90199, name: Valkey 9.1 },
-        { flavour: redis, version_num: 80603, name: Redis 8.6.3 }, { flavour: redis, version_num: 70299, name: Redis 7.2 }]
+      upgrade:
+        - { flavour: valkey, version_num: 90100, name: Valkey 9.1.0 }
+        - { flavour: valkey, version_num: 90199, name: Valkey 9.1 }
+        - { flavour: redis, version_num: 80603, name: Redis 8.6.3 }
+        - { flavour: redis, version_num: 70299, name: Redis 7.2 }
       node: [{ node: "h:1", version_num: 70201 }]
       config:
         - { node: "h:1", name: aclfile, value: "", origin: live }
@@ -80,7 +83,9 @@ tests:
     expect: []
   - name: a release with the fix, and an aclfile on another node than the old one
     given:
-      upgrade: [{ flavour: valkey, version_num: 90101, name: Valkey 9.1.1 }, { flavour: redis, version_num: 70299, name: Redis 7.2 }]
+      upgrade:
+        - { flavour: valkey, version_num: 90101, name: Valkey 9.1.1 }
+        - { flavour: redis, version_num: 70299, name: Redis 7.2 }
       node: [{ node: "h:1", version_num: 70015 }]
       config:
         - { node: "h:1", name: aclfile, value: /c/users.acl, origin: live }

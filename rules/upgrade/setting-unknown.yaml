@@ -1,6 +1,7 @@
 title: A config file has a setting that the new version does not know
 severity: error
 applies: ">=3.0"
+replaces: [upgrade/setting-perhaps-unknown]
 key: [file, line]
 subjects: [node]
 sql: |
@@ -11,27 +12,56 @@ sql: |
 message: "{file}:{line}: {target} does not know the setting {name}"
 impact: "the new server refuses to start with this file"
 explain: |
-  A server stops at the first setting that it does not know. Redis and Valkey went separate ways after 7.2, so files of newer versions do
-  not work with the other one. What a newer version of the same server has dropped is mostly ignored silently.
-explains: []
-evidence:
-  - { source: "{file}:{line}", text: "{name}" }
+  A server stops at the first setting that it does not know. Redis and Valkey diverged after 7.2, so files of newer
+  versions do not work with the other one. What a newer version of the same server has dropped is mostly ignored
+  silently. A running server does not say whether a setting comes from its file; with --ssh the files can be read.
+evidence: [{ source: "{file}:{line}", text: "{name}" }]
 falsepositives:
   - "A release that is newer than rcdoctor's table of settings."
-references:
-  - "src/config.c"
+  - "The file could not be read, and the setting is not in it."
+references: ["src/config.c"]
 fix:
   - advice: |
       Delete the line before you start the new server. The old one keeps running without it.
         sed -n {line}p {file}
+cases:
+  unread_file:
+    title: Unreadable config files may have settings that the new version does not know
+    severity: warning
+    key: [target]
+    sql: |
+      SELECT u.name AS target, MIN(s.node) AS node, COUNT(DISTINCT s.node) AS nodes,
+        GROUP_CONCAT(DISTINCT s.name) AS names, REPLACE(GROUP_CONCAT(DISTINCT s.name), ',', '|') AS pattern,
+        COALESCE(NULLIF(MIN(n.config_file), ''), 'redis.conf') AS file
+      FROM upgrade_setting AS s CROSS JOIN upgrade AS u
+      LEFT JOIN node AS n ON n.node = s.node
+      WHERE s.file IS NULL
+      GROUP BY u.name
+    message: "{target} does not know settings that {nodes:plural(node has|nodes have)} now: {names}"
+    impact: "if they are in a config file, the new server refuses to start with it"
+    evidence: [{ source: "{node} CONFIG GET", text: "{names}" }]
+    fix:
+      - advice: |
+          Look for them on each machine, and delete the lines:
+            grep -nE '^({pattern}) ' {file}
 tests:
   - name: a setting of Redis 8 on the way to Valkey
     given:
-      upgrade: [{ flavour: valkey, version_num: 90199, name: Valkey 9.1, rdb_version: 80 }]
+      upgrade: [{ name: Valkey 9.1, rdb_version: 80 }]
       upgrade_setting: [{ node: "h:1", name: replica-full-sync-buffer-limit, file: /c/redis.conf, line: 7 }]
     expect: [{ file: /c/redis.conf, line: 7, target: Valkey 9.1 }]
-  - name: only the node says so
+  - name: no file could be read
     given:
-      upgrade: [{ flavour: valkey, version_num: 90199, name: Valkey 9.1, rdb_version: 80 }]
-      upgrade_setting: [{ node: "h:1", name: replica-full-sync-buffer-limit }]
+      upgrade: [{ name: Valkey 9.1, rdb_version: 80 }]
+      upgrade_setting: [{ node: "h:1", name: a }, { node: "h:1", name: b }, { node: "h:2", name: a }]
+      node: [{ node: "h:1", config_file: /c/1.conf }, { node: "h:9", config_file: /c/0.conf }]
+    expect: [{ nodes: 2, pattern: "a|b", file: /c/1.conf, case: unread_file }]
+  - name: the new version knows every setting
+    given: { upgrade: [{ version_num: 90199, name: Valkey 9.1 }] }
     expect: []
+  - name: a node without a config file
+    given:
+      upgrade: [{ name: Valkey 9.1, rdb_version: 80 }]
+      upgrade_setting: [{ node: "h:1", name: a }]
+      node: [{ node: "h:1", config_file: "" }, { node: "h:0", config_file: /c/0.conf }]
+    expect: [{ file: redis.conf, case: unread_file }]

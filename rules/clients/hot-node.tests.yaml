@@ -1,0 +1,32 @@
+tests:
+  - name: few requests
+    given:
+      traffic_slot: [{ node: "h:1", slot: 5, reads: 900, writes: 0 }, { node: "h:2", slot: 6, reads: 50, writes: 0 },
+        { node: "h:3", slot: 7, reads: 0, writes: 49 }]
+    expect: []
+  - name: two nodes only
+    given:
+      traffic_slot: [{ node: "h:1", slot: 5, reads: 9000, writes: 0 }, { node: "h:2", slot: 6, reads: 50, writes: 0 }]
+    expect: []
+  - name: a second one that is nearly as busy, beside replicas
+    given:
+      traffic_slot: [{ node: "h:1", slot: 5, reads: 500, writes: 0 }, { node: "h:2", slot: 6, reads: 334, writes: 0 },
+        { node: "h:3", slot: 7, reads: 0, writes: 100 }, { node: "h:4", slot: 7, reads: 40, writes: 0 },
+        { node: "h:5", slot: 7, reads: 40, writes: 0 }]
+    expect: []
+  - name: a second one with two thirds of it
+    given:
+      traffic_slot: [{ node: "h:1", slot: 5, reads: 501, writes: 0 }, { node: "h:2", slot: 6, reads: 200, writes: 134 },
+        { node: "h:3", slot: 7, reads: 0, writes: 100 }, { node: "h:4", slot: 7, reads: 40, writes: 0 },
+        { node: "h:5", slot: 7, reads: 40, writes: 0 }]
+    expect: [{ node: "h:1", requests: 501 }]
+  - name: the busy master has nearly all slots
+    given:
+      shard: [{ master: "h:1", slot_count: 16000 }, { master: "h:2", slot_count: 384 }]
+      rate: [{ node: "h:1", name: total_commands_processed, per_second: 40000 }]
+    expect: []
+  - name: one of three nodes gets half of the requests
+    given:
+      traffic_slot: [{ node: "h:1", reads: 5000, writes: 0 }, { node: "h:2", reads: 2500, writes: 0 },
+        { node: "h:3", reads: 2500, writes: 0 }]
+    expect: []

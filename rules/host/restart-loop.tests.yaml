@@ -1,0 +1,19 @@
+tests:
+  - name: two servers share a log, and each counts the starts of both
+    given:
+      node: [{ node: "h:1", state: answered }, { node: "h:2", state: answered }]
+      log_event:
+        - { node: "h:1", file: /l, kind: started, first_at: "2026-12-17T10:00:00", recent_count: 4, age_seconds: 9 }
+        - { node: "h:2", file: /l, kind: started, first_at: "2026-12-17T10:00:00", recent_count: 4, age_seconds: 9 }
+    expect: []
+  - name: one is killed while it loads and crashed last week; its neighbour crashes now, and a third was started once
+    given:
+      node: [{ node: "h:1", state: loading }, { node: "h:2", state: refused }, { node: "h:3", state: loading }]
+      log_event:
+        - { node: "h:1", file: /1, kind: started, first_at: "2026-12-17T10:00:00", recent_count: 5, age_seconds: 9 }
+        - { node: "h:1", file: /1, kind: crash, recent_count: 0 }
+        - { node: "h:2", file: /2, kind: ready, recent_count: 5 }
+        - { node: "h:2", file: /2, kind: crash, recent_count: 5 }
+        - { node: "h:3", file: /3, kind: started, first_at: "2026-12-17T10:00:00", recent_count: 1, age_seconds: 9 }
+        - { node: "h:4", file: /4, kind: started, recent_count: 5, age_seconds: 9 }
+    expect: [{ node: "h:1", how: killed, stage: while_loading }]

@@ -1,0 +1,55 @@
+tests:
+  - name: one node is bound to another address, one refuses both ports, one is behind a firewall
+    given:
+      member:
+        - { id: aa, node: "a:1", observers: 1, elsewhere: 1 }
+        - { id: bb, node: "b:1", observers: 1, elsewhere: 1 }
+        - { id: cc, node: "c:1", observers: 1, elsewhere: 1 }
+        - { id: dd, node: "d:1", observers: 1, elsewhere: 1 }
+      node: [{ node: "a:1", host: a, port: 1 }, { node: "b:1", host: b, port: 1 }, { node: "c:1", host: c, port: 1 }]
+      host: [{ machine: db1, addresses: "a x" }]
+      listener:
+        - { machine: db1, address: x, port: 1 }
+        - { machine: b, address: 127.0.0.1, port: 25 }
+        - { machine: b, address: y, port: 1, node: "y:1" }
+        - { machine: c, address: c, port: 1 }
+        - { machine: c, address: "::", port: 1 }
+      broken_contact:
+        - { origin: "e:1", target: "a:1", purpose: bus, result: refused }
+        - { origin: "e:1", target: "b:1", purpose: bus, result: refused }
+        - { origin: "e:1", target: "c:1", purpose: bus, result: refused }
+        - { origin: rcdoctor, target: "b:1", purpose: bus, result: refused }
+        - { origin: rcdoctor, target: "b:1", purpose: client, result: refused }
+        - { origin: rcdoctor, target: "c:1", purpose: bus, result: timed_out }
+        - { origin: rcdoctor, target: "c:1", purpose: client, result: refused }
+    expect: [{ id: aa, how: bound_elsewhere }, { id: bb, how: refused }, { id: cc, how: unreachable }]
+  - name: two masters without an address, one announcing loopback and one the address of another node
+    given:
+      member:
+        - { id: aa, role: master }
+        - { id: bb, role: master }
+        - { id: cc, node: "c:1", role: replica, master_id: aa }
+        - { id: dd, node: "d:1", role: replica, master_id: bb }
+      ghost_member: [{ id: aa, slot_count: 10 }, { id: bb, slot_count: 10 }]
+      replication:
+        - { node: "c:1", master_host: 127.0.0.1, master_port: 1 }
+        - { node: "d:1", master_host: c, master_port: 1 }
+      host: [{ machine: db3, addresses: "127.0.0.1 c" }, { machine: db4, addresses: "127.0.0.1 d" }]
+      host_process: [{ node: "c:1", machine: db3 }, { node: "d:1", machine: db4 }]
+      node: [{ node: "c:1", host: c }, { node: "d:1", host: d }]
+      cluster_info: [{ node: "c:1", slots_fail: 0 }]
+    expect: [{ id: aa, how: loopback, twin: null }, { id: bb, how: other_node, address: "c:1", twin: null }]
+  - name: the slots of the old id are down, so the node has lost its identity
+    given:
+      member: [{ id: aa, role: master }]
+      ghost_member: [{ id: aa, slot_count: 10 }]
+      cluster_info: [{ node: "c:1", slots_fail: 10 }]
+    expect: []
+  - name: another node has taken the address of a failed one, and a third is unreachable from here
+    given:
+      member:
+        - { id: aa, node: "a:1", observers: 5, answered: 0, fail_votes: 5, pfail_votes: 0 }
+        - { id: bb, node: "b:1", observers: 5, answered: 1, fail_votes: 0, pfail_votes: 0 }
+        - { id: cc, node: "c:1", observers: 5, answered: 0, fail_votes: 0, pfail_votes: 0 }
+      alias: [{ address: "a:1", node: "b:1" }]
+    expect: []

@@ -1,0 +1,16 @@
+tests:
+  - name: one node has the name in cluster-announce-ip, the other in cluster-announce-hostname
+    given:
+      broken_contact:
+        - { origin: rcdoctor, target: "h:1", purpose: redirect, rung: name }
+        - { origin: rcdoctor, target: "h:2", purpose: redirect, rung: name }
+      probe:
+        - { kind: announced-address, node: "h:1", target: "db:1", result: unresolvable }
+        - { kind: announced-address, node: "h:2", target: "db:2", result: unresolvable }
+      config:
+        - { node: "h:1", name: cluster-announce-ip, value: db }
+        - { node: "h:2", name: cluster-announce-ip, value: 10.0.0.2 }
+        - { node: "h:2", name: cluster-announce-hostname, value: db }
+    expect:
+      - { node: "h:1", name: "db:1", setting: cluster-announce-ip }
+      - { node: "h:2", name: "db:2", setting: cluster-announce-hostname }

@@ -1,0 +1,73 @@
+tests:
+  - name: in a capture, only one of them, one after the other, a replica
+    given:
+      bus_gossip:
+        - { reporter: "h1:7001", subject: "h2:7001", state: "fail?", count: 9, seconds: 3.0, first_frame: 5,
+            last_frame: 50 }
+        - { reporter: "h2:7001", subject: "h1:7001", state: handshake, count: 9, seconds: 4.0, first_frame: 9,
+            last_frame: 60 }
+        - { reporter: "h2:7001", subject: "h1:7001", state: "fail?", count: 9, seconds: 4.0, first_frame: 70,
+            last_frame: 80 }
+        - { reporter: "h1:7001", subject: "h3:7001", state: fail, count: 9, seconds: 3.0, first_frame: 5,
+            last_frame: 50 }
+        - { reporter: "h3:7001", subject: "h1:7001", state: fail, count: 9, seconds: 3.0, first_frame: 5,
+            last_frame: 50 }
+        - { reporter: "h1:7001", subject: "h4:7001", state: fail, count: 9, seconds: 3.0, first_frame: 5,
+            last_frame: 50 }
+        - { reporter: "h4:7001", subject: "h1:7001", state: fail, count: 9, seconds: 3.0, first_frame: 5,
+            last_frame: 50 }
+      bus_node:
+        - { node: "h1:7001", role: master, slot_count: 5 }
+        - { node: "h2:7001", role: master, slot_count: 5 }
+        - { node: "h3:7001", role: replica, slot_count: 0 }
+        - { node: "h4:7001", role: master, slot_count: 0 }
+    expect: []
+  - name: the node that is cut off refuses only other connections, and a closed bus port is on the main side
+    given:
+      partition: [{ node: "h:1", part: 1 }, { node: "h:2", part: 2 }]
+      probe:
+        - { kind: bus-port, node: "h:1", result: timed_out }
+        - { kind: announced-address, node: "h:2", result: refused }
+    expect: [{ cut_off: 1 }]
+  - name: in a capture, each of three masters suspects the next, but no two each other
+    given:
+      bus_gossip:
+        - { reporter: "h:1", subject: "h:2", state: fail, first_frame: 5, last_frame: 50 }
+        - { reporter: "h:2", subject: "h:3", state: fail, first_frame: 5, last_frame: 50 }
+        - { reporter: "h:3", subject: "h:1", state: fail, first_frame: 5, last_frame: 50 }
+      bus_node: &masters
+        - { node: "h:1", role: master, slot_count: 5 }
+        - { node: "h:2", role: master, slot_count: 5 }
+        - { node: "h:3", role: master, slot_count: 5 }
+    expect: []
+  - name: in a capture, a master that was frozen suspects the other only after waking up
+    given:
+      bus_gossip:
+        - { reporter: "h:1", subject: "h:2", state: handshake, first_frame: 5, last_frame: 50 }
+        - { reporter: "h:1", subject: "h:2", state: "fail?", first_frame: 60, last_frame: 70 }
+        - { reporter: "h:2", subject: "h:1", state: fail, first_frame: 5, last_frame: 50 }
+      bus_node: *masters
+    expect: []
+  - name: in a capture, one of the two keeps coming back
+    given:
+      bus_gossip: &mutual
+        - { reporter: "h:1", subject: "h:2", state: fail, first_frame: 5, last_frame: 50 }
+        - { reporter: "h:2", subject: "h:1", state: fail, first_frame: 5, last_frame: 50 }
+      bus_node: *masters
+      traffic_event: [{ kind: back, node: "h:1" }, { kind: back, node: "h:1" }]
+    expect: []
+  - name: in a capture, a third node keeps coming back
+    given:
+      bus_gossip: *mutual
+      bus_node: *masters
+      traffic_event:
+        - { kind: back, node: "h:3" }
+        - { kind: back, node: "h:3" }
+        - { kind: update, node: "h:1" }
+        - { kind: update, node: "h:2" }
+    expect: [{ node: "h:1", other: "h:2" }]
+  - name: in a capture, the first of the two owns no slots
+    given:
+      bus_gossip: *mutual
+      bus_node: [{ node: "h:1", role: master, slot_count: 0 }, { node: "h:2", role: master, slot_count: 5 }]
+    expect: []

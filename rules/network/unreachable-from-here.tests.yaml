@@ -1,0 +1,72 @@
+tests:
+  - name: in a capture, another client, another address, before the redirection
+    given:
+      redirect:
+        - { client: h9, node: "h1:7001", kind: moved, slot: 5, target: "172.17.0.2:7001", count: 3, first_frame: 50 }
+      connect_failure:
+        - { client: h8, server: "172.17.0.2:7001", outcome: unanswered, count: 4, first_frame: 60, last_frame: 70 }
+        - { client: h9, server: "172.17.0.3:7001", outcome: unanswered, count: 4, first_frame: 60, last_frame: 70 }
+        - { client: h9, server: "172.17.0.2:7001", outcome: refused, count: 4, first_frame: 6, last_frame: 7 }
+    expect: []
+  - name: in a capture, a restart
+    given:
+      redirect: [{ client: h9, node: "h1:7001", kind: moved, slot: 5, target: "h2:7001", count: 3, first_frame: 5 }]
+      connect_failure: [{ client: h9, server: "h2:7001", outcome: refused, count: 2, first_frame: 6, last_frame: 12 }]
+      flow: [{ client_host: h9, server: "h2:7001", handshake: answered, first_frame: 13 }]
+    expect: []
+  - name: in a capture, three attempts
+    given:
+      redirect: [{ client: h9, node: "h1:7001", kind: moved, slot: 5, target: "h2:7001", count: 3, first_frame: 5 }]
+      connect_failure: [{ client: h9, server: "h2:7001", outcome: refused, count: 3, first_frame: 6, last_frame: 12 }]
+      flow: [{ client_host: h9, server: "h2:7001", handshake: answered, first_frame: 13 }]
+    expect: [{ node: "h2:7001" }]
+  - name: in a capture, one attempt fails, and what connects is another client, another port or earlier
+    given:
+      redirect: [{ client: c, node: "h:1", target: "h:2", first_frame: 5 }]
+      connect_failure: [{ client: c, server: "h:2", outcome: refused, count: 1, first_frame: 6, last_frame: 12 }]
+      flow:
+        - { client_host: d, server: "h:2", handshake: answered, first_frame: 13 }
+        - { client_host: c, server: "h:3", handshake: answered, first_frame: 13 }
+        - { client_host: c, server: "h:2", handshake: missed, first_frame: 13 }
+        - { client_host: c, server: "h:2", handshake: answered, first_frame: 4 }
+    expect: [{ node: "h:2" }]
+  - name: one node is unreachable from here, the seed announces a working address, and other links fail too
+    given:
+      broken_contact:
+        - { origin: rcdoctor, target: "h:2", purpose: client, result: timed_out }
+        - { origin: rcdoctor, target: "h:2", purpose: bus, result: timed_out }
+        - { origin: rcdoctor, target: "h:3", purpose: client, result: refused }
+      member: [{ node: "h:2", elsewhere: 1, observers: 1 }, { node: "h:3", elsewhere: 1, observers: 0 }]
+      node:
+        - { node: "h:1", state: answered, seed: 1 }
+        - { node: "h:2", state: timed_out }
+        - { node: "h:3", state: refused }
+      probe:
+        - { kind: announced-address, node: "h:1", ok: 1 }
+        - { kind: announced-address, node: "h:2", ok: 0 }
+        - { kind: bus-port, node: "h:1", ok: 0, result: timed_out }
+    expect: [{ node: "h:2", how: no_answer, bus: null }]
+  - name: in a capture, another client writes there meanwhile
+    given:
+      redirect: &moved [{ client: c, node: "h:1", target: "h:2", first_frame: 5 }]
+      connect_failure: &failure [{ client: c, server: "h:2", count: 4, first_frame: 6, last_frame: 12 }]
+      traffic_command: [{ client: d, node: "h:2", writes: 1, replies: 9, errors: 0, first_frame: 1, last_frame: 20 }]
+    expect: []
+  - name: in a capture, other clients only read there, get errors, or write before or after
+    given:
+      redirect: *moved
+      connect_failure: *failure
+      traffic_command:
+        - { client: c, node: "h:2", writes: 1, replies: 9, errors: 0, first_frame: 1, last_frame: 20 }
+        - { client: d, node: "h:2", writes: 0, replies: 9, errors: 0, first_frame: 1, last_frame: 20 }
+        - { client: e, node: "h:2", writes: 1, replies: 9, errors: 9, first_frame: 1, last_frame: 20 }
+        - { client: f, node: "h:2", writes: 1, replies: 9, errors: 0, first_frame: 1, last_frame: 4 }
+        - { client: g, node: "h:2", writes: 1, replies: 9, errors: 0, first_frame: 15, last_frame: 20 }
+    expect: [{ node: "h:2" }]
+  - name: in a capture, a loopback address works only for a client on that machine
+    given:
+      redirect: [{ client: c, node: "h:1", target: "127.0.0.1:2", first_frame: 5 }]
+      connect_failure: [{ client: c, server: "127.0.0.1:2", count: 4, first_frame: 6, last_frame: 12 }]
+      traffic_command:
+        - { client: d, node: "127.0.0.1:2", writes: 1, replies: 9, errors: 0, first_frame: 1, last_frame: 20 }
+    expect: [{ node: "127.0.0.1:2" }]

@@ -1,0 +1,120 @@
+tests:
+  - name: one master was restarted without persistence; the flush, the AOF and the save points are those of others
+    given:
+      shard: &shards
+        - { master: "h:1", slot_count: 5461 }
+        - { master: "h:2", slot_count: 5461 }
+        - { master: "h:3", slot_count: 5462 }
+      node:
+        - { node: "h:1", state: answered, keys: 0, uptime_seconds: 9 }
+        - { node: "h:2", state: answered, keys: 5000, uptime_seconds: 900 }
+        - { node: "h:3", state: answered, keys: 90000, uptime_seconds: 900 }
+      command_stat: [{ node: "h:2", command: flushall, calls: 1 }]
+      persistence: [{ node: "h:2", aof_enabled: 1 }, { node: "h:1", aof_enabled: 0 }]
+      save_point: [{ node: "h:2", seconds: 60, changes: 1 }]
+    expect: [{ node: "h:1", keys: 0, expected: 5000, how: no_persistence }]
+  - name: an empty master was never restarted; another one was
+    given:
+      shard: *shards
+      node:
+        - { node: "h:1", state: answered, keys: 0, uptime_seconds: 900 }
+        - { node: "h:2", state: answered, keys: 5000, uptime_seconds: 90 }
+        - { node: "h:3", state: answered, keys: 5000, uptime_seconds: 900 }
+      log_event: [{ node: "h:2", kind: started, count: 2 }]
+    expect: []
+  - name: a restarted master has none of the cluster's few keys
+    given:
+      shard: *shards
+      node:
+        - { node: "h:1", state: answered, keys: 0, uptime_seconds: 9 }
+        - { node: "h:2", state: answered, keys: 20, uptime_seconds: 900 }
+        - { node: "h:3", state: answered, keys: 20, uptime_seconds: 900 }
+    expect: []
+  - name: a restarted master is still loading its keys
+    given:
+      shard: *shards
+      node:
+        - { node: "h:1", state: loading, uptime_seconds: 9 }
+        - { node: "h:2", state: answered, keys: 5000, uptime_seconds: 900 }
+        - { node: "h:3", state: answered, keys: 5000, uptime_seconds: 900 }
+    expect: []
+  - name: restarted masters whose replica never held more, still has the keys, or was restarted too
+    given:
+      node:
+        - { node: "a:1", cluster_enabled: 0, keys: 0, uptime_seconds: 9 }
+        - { node: "a:2", cluster_enabled: 0, keys: 0, uptime_seconds: 900 }
+        - { node: "b:1", cluster_enabled: 0, keys: 0, uptime_seconds: 9 }
+        - { node: "b:2", cluster_enabled: 0, keys: 70, uptime_seconds: 900 }
+        - { node: "c:1", cluster_enabled: 0, keys: 0, uptime_seconds: 9 }
+        - { node: "c:2", cluster_enabled: 0, keys: 0, uptime_seconds: 9 }
+      member: [{ node: "a:2", master: "a:1" }, { node: "b:2", master: "b:1" }, { node: "c:2", master: "c:1" }]
+      memory:
+        - { node: "a:2", used_bytes: 1000, peak_bytes: 1100 }
+        - { node: "b:2", used_bytes: 1000, peak_bytes: 9000 }
+        - { node: "c:2", used_bytes: 1000, peak_bytes: 9000 }
+    expect: []
+  - name: a flushed master has an AOF; its replica, a cluster node and a server whose keys expired are not reported
+    given:
+      node:
+        - { node: "a:1", role: master, cluster_enabled: 0 }
+        - { node: "a:2", role: replica, cluster_enabled: 0 }
+        - { node: "b:1", role: master, cluster_enabled: 1 }
+        - { node: "c:1", role: master, cluster_enabled: 0 }
+      memory:
+        - { node: "a:1", peak_bytes: 90000000, used_bytes: 1500000 }
+        - { node: "a:2", peak_bytes: 90000000, used_bytes: 1500000 }
+        - { node: "b:1", peak_bytes: 90000000, used_bytes: 1500000 }
+        - { node: "c:1", peak_bytes: 90000000, used_bytes: 1500000 }
+      command_stat:
+        - { node: "a:1", command: flushall, calls: 1 }
+        - { node: "a:2", command: flushall, calls: 1 }
+        - { node: "b:1", command: flushall, calls: 1 }
+      persistence: [{ node: "a:2", aof_enabled: 0 }, { node: "a:1", aof_enabled: 1 }]
+    expect: [{ node: "a:1", logged_on: "a:1" }]
+  - name: masters without persistence that loaded a dump, were restarted days ago, or were replicas in between
+    given:
+      node:
+        - { node: "a:1", uptime_seconds: 12 }
+        - { node: "b:1", uptime_seconds: 200000 }
+        - { node: "c:1", uptime_seconds: 12 }
+        - { node: "a:2", uptime_seconds: 900000 }
+        - { node: "b:2", uptime_seconds: 900000 }
+        - { node: "c:2", uptime_seconds: 900000 }
+      member: [{ node: "a:1", role: master }, { node: "b:1", role: master }, { node: "c:1", role: master }]
+      persistence:
+        - { node: "a:1", aof_enabled: 0, loaded_keys: 70 }
+        - { node: "b:1", aof_enabled: 0 }
+        - { node: "c:1", aof_enabled: 0 }
+      config:
+        - { node: "a:1", name: save, value: "", origin: live }
+        - { node: "b:1", name: save, value: "", origin: live }
+        - { node: "c:1", name: save, value: "", origin: live }
+      replica_link:
+        - { node: "a:2", master: "a:1", status: up }
+        - { node: "b:2", master: "b:1", status: up }
+        - { node: "c:2", master: "c:1", status: up }
+      log_event: [{ node: "c:1", kind: full-sync, since_start: 1 }]
+    expect: []
+  - name: of three replicas one has copied the restarted master, one is disconnected, and one was started with it
+    given:
+      node:
+        - { node: "h:1", uptime_seconds: 12 }
+        - { node: "h:2", uptime_seconds: 900 }
+        - { node: "h:3", uptime_seconds: 900 }
+        - { node: "h:4", uptime_seconds: 15 }
+      member: [{ node: "h:1", role: master }]
+      persistence: [{ node: "h:1", aof_enabled: 0 }]
+      config:
+        - { node: "h:1", name: save, value: "", origin: live }
+        - { node: "h:1", name: save, value: "", origin: /r.conf }
+        - { node: "h:1", name: logfile, value: "", origin: live }
+        - { node: "h:2", name: save, value: "", origin: live }
+      replica_link:
+        - { node: "h:2", master: "h:1", status: up }
+        - { node: "h:3", master: "h:1", status: down }
+        - { node: "h:4", master: "h:1", status: up }
+      log_event:
+        - { node: "h:1", kind: started, count: 1 }
+        - { node: "h:1", kind: full-sync, count: 2, since_start: 0 }
+        - { node: "h:4", kind: started, count: 2 }
+    expect: [{ node: "h:1", replicas: 1, replica: "h:2" }]

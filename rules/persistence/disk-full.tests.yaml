@@ -1,0 +1,22 @@
+tests:
+  - name: the log of one node reports a full disk; the other had one before its last start, and a third still saves
+    given:
+      node: [{ node: "h:1", state: answered }, { node: "h:2", state: answered }, { node: "h:3", state: answered }]
+      persistence: [{ node: "h:1", save_status: err }, { node: "h:2", save_status: err }]
+      disk: [{ node: "h:3", free_bytes: 4096 }]
+      log_event: [{ node: "h:1", kind: disk-full, since_start: 1 }, { node: "h:2", kind: disk-full, since_start: 0 }]
+      config:
+        - { node: "h:1", name: bind, value: 10.0.0.1, origin: live }
+        - { node: "h:1", name: dir, value: ./, origin: /r.conf }
+        - { node: "h:1", name: dir, value: /data/1, origin: live }
+        - { node: "h:2", name: dir, value: /data/2, origin: live }
+    expect: [{ node: "h:1", folder: /data/1 }]
+  - name: aborted saves fill one disk; on the other are only the dump and the file of a running save
+    given:
+      node: [{ node: "h:1", state: refused }, { node: "i:1", state: refused }]
+      disk: [{ node: "h:1", total_bytes: 900, free_bytes: 0 }, { node: "i:1", total_bytes: 900, free_bytes: 0 }]
+      data_file:
+        - { node: "h:1", kind: temp, bytes: 400, age_seconds: 9000 }
+        - { node: "i:1", kind: temp, bytes: 400, age_seconds: 5 }
+        - { node: "i:1", kind: rdb, bytes: 400, age_seconds: 9000 }
+    expect: [{ node: "h:1", used_by: temp_files }, { node: "i:1", used_by: unknown }]

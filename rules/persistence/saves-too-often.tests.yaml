@@ -1,0 +1,28 @@
+tests:
+  - name: slow saves are triggered by the default save points, by a large threshold, or have only just begun
+    given:
+      save_point:
+        - { node: "h:1", seconds: 300, changes: 100 }
+        - { node: "h:1", seconds: 10, changes: 100000 }
+        - { node: "h:2", seconds: 1, changes: 1 }
+      memory: [{ node: "h:1", dataset_bytes: 30000000 }, { node: "h:2", dataset_bytes: 30000000 }]
+      persistence: [{ node: "h:1", save_seconds: 20 }]
+      node: [{ node: "h:1", uptime_seconds: 900 }, { node: "h:2", uptime_seconds: 5 }]
+      info:
+        - { node: "h:1", field: rdb_saves, value: "20" }
+        - { node: "h:2", field: rdb_saves, value: "3" }
+        - { node: "h:2", field: total_commands_processed, value: "900" }
+    expect: []
+  - name: two nodes save every ten seconds, and only one takes long; its running setting is quoted
+    given:
+      save_point: [{ node: "h:1", seconds: 10, changes: 1 }, { node: "h:2", seconds: 10, changes: 5 }]
+      memory: [{ node: "h:1", dataset_bytes: 30000000 }, { node: "h:2", dataset_bytes: 900000000 }]
+      persistence: [{ node: "h:1", save_seconds: 0 }, { node: "h:2", save_seconds: 8 }]
+      node: [{ node: "h:1", uptime_seconds: 800 }, { node: "h:2", uptime_seconds: 900 }]
+      info: [{ node: "h:1", field: rdb_saves, value: "80" }, { node: "h:2", field: rdb_saves, value: "50" }]
+      config:
+        - { node: "h:1", name: save, value: "10 1", origin: live }
+        - { node: "h:2", name: port, value: "2", origin: live }
+        - { node: "h:2", name: save, value: "3600 1", origin: /r.conf }
+        - { node: "h:2", name: save, value: "10 5", origin: live }
+    expect: [{ node: "h:2", value: "10 5", uptime_seconds: 900 }]

@@ -1,0 +1,20 @@
+tests:
+  - name: replicas that catch up or load are not compared, but their sibling is
+    given:
+      replica_link:
+        - { node: "h:2", master: "h:1", status: up }
+        - { node: "h:3", master: "h:1", status: up }
+        - { node: "h:4", master: "h:1", status: up }
+        - { node: "h:5", master: "h:1", status: up }
+      node:
+        - { node: "h:1", state: answered, keys: 9000 }
+        - { node: "h:2", state: answered, keys: 10 }
+        - { node: "h:3", state: answered, keys: 10 }
+        - { node: "h:4", state: answered, keys: 10 }
+        - { node: "h:5", state: loading, keys: 10 }
+      replication: [{ node: "h:2", read_only: 1 }, { node: "h:3" }, { node: "h:4" }, { node: "h:5" }]
+      activity: [{ node: "h:1", evicted_keys: 50 }]
+      attached_replica:
+        - { node: "h:1", replica: "h:3", lag_bytes: 9000000, lag_seconds: 0 }
+        - { node: "h:1", replica: "h:4", lag_bytes: 0, lag_seconds: 20 }
+    expect: [{ replica: "h:2", how: other }]

@@ -1,0 +1,47 @@
+tests:
+  - name: in a capture, one replica times out on an idle master, another loses its link under load
+    given:
+      resync:
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: partial, frame: 9, offset: 100,
+            closed_by_master: 0 }
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: partial, frame: 19, offset: 114,
+            closed_by_master: 0 }
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: partial, frame: 29, offset: 128 }
+        - { replica: e, replica_port: 7005, master: "b:7001", answer: partial, frame: 9, offset: 100,
+            closed_by_master: 0 }
+        - { replica: e, replica_port: 7005, master: "b:7001", answer: partial, frame: 19, offset: 90000,
+            closed_by_master: 0 }
+        - { replica: e, replica_port: 7005, master: "b:7001", answer: partial, frame: 29, offset: 190000 }
+    expect: [{ replica: "d:7004", why: timeout }, { replica: "e:7005", why: network }]
+  - name: in a capture, twice, by two replicas, full ones
+    given:
+      resync:
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: partial, frame: 9, offset: 100 }
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: partial, frame: 19, offset: 110 }
+        - { replica: d, replica_port: 7005, master: "a:7001", answer: partial, frame: 29, offset: 120 }
+        - { replica: d, replica_port: 7004, master: "a:7001", answer: full, frame: 39, offset: 120 }
+        - { replica: d, replica_port: 7004, master: "b:7001", answer: partial, frame: 49, offset: 120 }
+    expect: []
+  - name: former masters keep their counters, and only the master's log since its start is quoted
+    given:
+      replication:
+        - { node: "h:1", role: master, replicas: 1 }
+        - { node: "h:2", role: slave, replicas: 1 }
+        - { node: "h:3", role: master, replicas: 0 }
+        - { node: "h:4", role: master, replicas: 1 }
+      activity:
+        - { node: "h:1", partial_syncs: 20, full_syncs: 1 }
+        - { node: "h:2", partial_syncs: 20, full_syncs: 1 }
+        - { node: "h:3", partial_syncs: 20, full_syncs: 1 }
+        - { node: "h:4", partial_syncs: 0, full_syncs: 1 }
+      node:
+        - { node: "h:1", uptime_seconds: 60 }
+        - { node: "h:2", uptime_seconds: 60 }
+        - { node: "h:3", uptime_seconds: 60 }
+        - { node: "h:4", uptime_seconds: 60 }
+      log_event:
+        - { node: "h:1", kind: replica-link-lost, since_start: 1, text: Connection with replica lost }
+        - { node: "h:1", kind: replica-buffer-overflow, since_start: 0, text: Client closed }
+        - { node: "h:1", kind: full-sync, since_start: 1, text: BGSAVE for SYNC }
+        - { node: "h:2", kind: replica-buffer-overflow, since_start: 1, text: Client closed }
+    expect: [{ node: "h:1", text: Connection with replica lost }]

@@ -1,0 +1,94 @@
+tests:
+  - name: in a capture, by Sentinel, and one client stays
+    given:
+      traffic_sentinel:
+        - { sentinel: "e:26379", name: shop, master: "a:6379", config_epoch: 0, first_s: 0.0, first_frame: 1 }
+        - { sentinel: "e:26379", name: shop, master: "b:6379", config_epoch: 1, first_s: 12.0, first_frame: 20 }
+      traffic_command:
+        - { client: g, node: "b:6379", command: SET, writes: 1, calls: 5, errors: 0, last_s: 20.0 }
+        - { client: h, node: "a:6379", command: SET, writes: 1, calls: 5, errors: 0, last_s: 20.0 }
+    expect: [{ node: "b:6379", other: "a:6379", reason: sentinel }]
+  - name: in a capture, by Sentinel, which makes the old one a replica after some seconds
+    given:
+      traffic_sentinel:
+        - { sentinel: "e:26379", name: shop, master: "a:6379", config_epoch: 0, first_s: 0.0, first_frame: 1 }
+        - { sentinel: "e:26379", name: shop, master: "b:6379", config_epoch: 1, first_s: 12.0, first_frame: 20 }
+      resync: [{ replica: a, replica_port: 6379, master: "b:6379", answer: full, frame: 90 }]
+      traffic_command:
+        - { client: g, node: "b:6379", command: SET, writes: 1, calls: 5, errors: 0, last_s: 30.0 }
+        - { client: h, node: "a:6379", command: SET, writes: 1, calls: 5, errors: 0, last_s: 20.0 }
+    expect: []
+  - name: in a capture, clients follow, or are refused, or the replica takes none
+    given:
+      traffic_action:
+        - { client: e, node: "b:6379", command: REPLICAOF, name: no one, seconds: 12.0, frame: 20 }
+        - { client: e, node: "d:6379", command: REPLICAOF, name: no one, seconds: 12.0, frame: 20 }
+        - { client: e, node: "f:6379", command: REPLICAOF, name: no one, seconds: 12.0, frame: 20 }
+      resync:
+        - { replica: b, replica_port: 6379, master: "a:6379", answer: full }
+        - { replica: d, replica_port: 6379, master: "c:6379", answer: full }
+        - { replica: f, replica_port: 6379, master: "e:6379", answer: full }
+      traffic_command:
+        - { client: g, node: "b:6379", command: SET, writes: 1, calls: 5, errors: 0, last_s: 20.0 }
+        - { client: g, node: "a:6379", command: SET, writes: 1, calls: 5, errors: 0, last_s: 13.0 }
+        - { client: g, node: "d:6379", command: SET, writes: 1, calls: 5, errors: 0, last_s: 20.0 }
+        - { client: g, node: "c:6379", command: SET, writes: 1, calls: 5, errors: 3, last_s: 20.0 }
+        - { client: g, node: "e:6379", command: SET, writes: 1, calls: 5, errors: 0, last_s: 20.0 }
+        - { client: g, node: "f:6379", command: GET, writes: 0, calls: 5, errors: 0, last_s: 20.0 }
+      traffic_error: [{ client: g, node: "c:6379", command: SET, code: READONLY, count: 3 }]
+    expect: []
+  - name: the old master is back, Sentinels reach it, and a replica is down
+    given:
+      sentinel: [{ node: "h:26379" }]
+      sentinel_replica: [{ replica: "h:1", down: 0 }, { replica: "h:3", down: 1 }]
+      node: [{ node: "h:1", uptime_seconds: 9 }, { node: "h:2", uptime_seconds: 900 }]
+      replication: [{ node: "h:1", role: master, replid: aa }, { node: "h:2", role: master, replid: bb, replid2: aa }]
+    expect: []
+  - name: the server that Sentinels chose has become a replica since
+    given:
+      node: [{ node: "h:1", keys: 5 }, { node: "h:2", keys: 7, role: replica }]
+      replication: [{ node: "h:1", role: master, replid: cc }]
+      copy: [{ node: "h:1", master: "h:2", place: memory, in_master: lacking, holds_master: lacking }]
+    expect: []
+  - name: in a capture, the replica is not promoted by hand, whatever else it is sent
+    given:
+      traffic_action:
+        - { node: "b:1", command: REPLICAOF, name: no one, refusal: NOPERM, seconds: 1.0, frame: 2 }
+        - { node: "b:1", command: REPLICAOF, name: no one, by_sentinel: 1, seconds: 1.0, frame: 3 }
+        - { node: "b:1", command: REPLICAOF, name: "a:1", seconds: 1.0, frame: 4 }
+      resync: [{ replica: b, replica_port: 1, master: "a:1" }]
+      traffic_command: &writes
+        - { client: x, node: "a:1", writes: 1, calls: 5, errors: 0, last_s: 20.0 }
+        - { client: z, node: "b:1", writes: 1, calls: 5, errors: 0, last_s: 20.0 }
+    expect: []
+  - name: in a capture, Sentinels watch two groups, and one has had a failover
+    given:
+      traffic_sentinel:
+        - { name: shop, master: "a:1", config_epoch: 0, first_s: 0.0, first_frame: 1 }
+        - { name: cart, master: "b:1", config_epoch: 0, first_s: 0.0, first_frame: 1 }
+        - { name: cart, master: "b:1", config_epoch: 2, first_s: 1.0, first_frame: 2 }
+      traffic_command: *writes
+    expect: []
+  - name: in a capture, errors of others and syncs of others don't end the split
+    given:
+      traffic_sentinel: &failover
+        - { name: shop, master: "a:1", config_epoch: 0, first_s: 0.0, first_frame: 1 }
+        - { name: shop, master: "b:1", config_epoch: 1, first_s: 12.0, first_frame: 20 }
+      traffic_command: *writes
+      traffic_error:
+        - { client: x, node: "a:1", code: WRONGTYPE }
+        - { client: x, node: "c:1", code: READONLY }
+        - { client: w, node: "b:1", code: READONLY }
+      resync:
+        - { replica: a, replica_port: 1, master: "b:1", frame: 5 }
+        - { replica: c, replica_port: 1, master: "b:1", frame: 30 }
+        - { replica: a, master: "other:1", frame: 30 }
+    expect: [{ node: "b:1", other: "a:1" }]
+  - name: in a capture, the new master has accepted no write since its promotion
+    given:
+      traffic_sentinel: *failover
+      traffic_command:
+        - { client: x, node: "a:1", writes: 1, calls: 5, errors: 0, last_s: 20.0 }
+        - { client: x, node: "b:1", writes: 1, calls: 5, errors: 0, last_s: 3.0 }
+        - { client: z, node: "b:1", writes: 1, calls: 5, errors: 5, last_s: 20.0 }
+    expect: []

@@ -1,0 +1,23 @@
+tests:
+  - name: one master with two names
+    given:
+      sentinel_master: [{ node: "s:1", name: a, master: "h:1" }, { node: "s:1", name: b, master: "h:1" }]
+      sentinel_replica: [{ node: "s:1", name: a, replica: "h:4" }, { node: "s:1", name: b, replica: "h:4" }]
+    expect: []
+  - name: the Sentinels of the two groups know others, but not each other under the old name
+    given:
+      sentinel_master:
+        - { node: "a:1", name: cart, master: "g:1" }
+        - { node: "a:1", name: main, master: "h:1" }
+        - { node: "b:1", name: sessions, master: "h:3" }
+      sentinel_replica: [{ node: "a:1", name: main, replica: "h:3" }]
+      sentinel_peer:
+        - { node: "a:1", name: main, peer: "c:1" }
+        - { node: "a:1", name: cart, peer: "b:1" }
+        - { node: "d:1", name: main, peer: "b:1" }
+    expect: [{ server: "h:3", old_master: "h:1" }]
+  - name: a replica announces the address of its master, which is watched under two names
+    given:
+      sentinel_master: [{ node: "a:1", name: main, master: "h:1" }, { node: "a:1", name: alias, master: "h:1" }]
+      sentinel_replica: [{ node: "a:1", name: main, replica: "h:1" }]
+    expect: []

@@ -1,0 +1,35 @@
+tests:
+  - name: in a capture, all there
+    given: { bus_coverage: [{ missing: "", missing_count: 0, masters: 3, unheard: 0, frame: 9 }] }
+    expect: []
+  - name: in a capture, a master that was not heard
+    given: { bus_coverage: [{ missing: "5", missing_count: 1, masters: 3, unheard: 1, frame: 9 }] }
+    expect: []
+  - name: in a capture, no master was heard
+    given: { bus_coverage: [{ missing: "0-16383", missing_count: 16384, masters: 0, unheard: 0, frame: 9 }] }
+    expect: []
+  - name: in a capture, the whole cluster is down, another code
+    given:
+      traffic_error:
+        - { client: h9, node: "h1:7001", command: GET, code: CLUSTERDOWN, reason: The cluster is down, count: 2,
+            first_frame: 5 }
+        - { client: h9, node: "h1:7001", command: GET, code: ERR, reason: Hash slot not served, count: 2,
+            first_frame: 5 }
+    expect: []
+  - name: in a capture, slots are assigned afterwards
+    given:
+      traffic_error:
+        - { client: h9, node: "h1:7001", command: GET, code: CLUSTERDOWN, reason: Hash slot not served, count: 2,
+            first_frame: 5, last_frame: 7 }
+      traffic_command: [{ client: h8, node: "h1:7001", command: CLUSTER ADDSLOTSRANGE, last_frame: 8 }]
+    expect: []
+  - name: in a capture, before, at another node, another command
+    given:
+      traffic_error:
+        - { client: h9, node: "h1:7001", command: GET, code: CLUSTERDOWN, reason: Hash slot not served, count: 2,
+            first_frame: 5, last_frame: 7 }
+      traffic_command:
+        - { client: h8, node: "h1:7001", command: CLUSTER ADDSLOTS, last_frame: 7 }
+        - { client: h8, node: "h2:7001", command: CLUSTER ADDSLOTS, last_frame: 8 }
+        - { client: h8, node: "h1:7001", command: CLUSTER SLOTS, last_frame: 8 }
+    expect: [{ count: 2 }]

@@ -1,0 +1,31 @@
+tests:
+  - name: one node has a copy, another announces the address of a third
+    given:
+      broken_contact:
+        - { origin: rcdoctor, target: "h:1", purpose: redirect, result: clone }
+        - { origin: rcdoctor, target: "h:1", purpose: bus, result: refused }
+      probe:
+        - { node: "h:1", kind: announced-address, target: "i:1", result: clone }
+        - { node: "h:1", kind: bus-port, target: "h:1", result: refused }
+        - { node: "h:2", kind: announced-address, target: "i:2", result: clone }
+    expect: [{ node: "h:1", clone: "i:1" }]
+  - name: the address changes are over, or the copy was reached, or two nodes claim one address
+    given:
+      node: [{ node: "h:1", id: aa }, { node: "h:2", id: bb }, { node: "h:3", id: cc }]
+      log_event:
+        - { kind: address-changed, recent_count: 90, subject_id: aa, age_seconds: 300 }
+        - { kind: address-changed, recent_count: 90, subject_id: bb, age_seconds: 1 }
+        - { kind: address-changed, recent_count: 90, subject_id: cc, age_seconds: 1 }
+      probe: [{ node: "h:2", result: clone, detail: bb }]
+      address_claim: [{ address: "h:3", id: dd, own: 1 }]
+    expect: []
+  - name: the address keeps changing, and the other clones and claims are unrelated
+    given:
+      node: [{ node: "h:1", id: aa }]
+      log_event: [{ kind: address-changed, subject_id: aa, recent_count: 90, age_seconds: 1 }]
+      probe: [{ node: "h:2", result: clone, detail: bb }, { node: "h:3", result: other_node, detail: aa }]
+      address_claim:
+        - { address: "h:1", id: aa, own: 1 }
+        - { address: "h:1", id: old, own: 0 }
+        - { address: "h:2", id: bb, own: 1 }
+    expect: [{ node: "h:1", case: logged }]

@@ -1,0 +1,15 @@
+tests:
+  - name: two timed nodes are too few to compare
+    given:
+      node: [{ node: "h:1", state: answered, reply_ms: 4.0 }, { node: "h:2", state: answered, reply_ms: 900.0 }]
+    expect: []
+  - name: nodes that were not timed do not shift the median
+    given:
+      node:
+        - { node: "h:1", state: answered, reply_ms: 4.0 }
+        - { node: "h:2", state: answered, reply_ms: 4.0 }
+        - { node: "h:3", state: answered, reply_ms: 900.0 }
+        - { node: "h:4", state: answered }
+        - { node: "h:5", state: answered }
+        - { node: "h:6", state: answered }
+    expect: [{ node: "h:3" }]

@@ -1,0 +1,13 @@
+tests:
+  - name: HELLO comes before the password, is unknown, or is followed by a wrong password; a pool is filled in advance
+    given:
+      traffic_command:
+        - { client: a, command: HELLO, replies: 8, errors: 8, misses: 0 }
+        - { client: b, command: HELLO, replies: 8, errors: 8, misses: 0 }
+        - { client: c, command: HELLO, replies: 8, errors: 8, misses: 0 }
+        - { client: d, command: CLIENT, replies: 8, errors: 8, misses: 0 }
+      traffic_error: [{ client: a, command: HELLO, code: NOAUTH }, { client: b, command: HELLO, code: ERR },
+        { client: b, command: CLIENT, code: NOAUTH }]
+      traffic_login: [{ client: a, outcome: late }, { client: c, outcome: wrong_password }]
+      traffic_peer: [{ client: a, short_lived: 20 }]
+    expect: [{ client: a, why: hello_first }, { client: b, why: no_fallback }]

@@ -1,0 +1,42 @@
+tests:
+  - name: it dies with a read, blocked clients and a write in flight, none of which is to blame
+    given:
+      traffic_outage: [{ node: "h:1", began_at: "2026-12-17T10:00:09Z", began_s: 9.0, seconds: 2.0, was_up: 1 }]
+      traffic_command:
+        - { node: "h:1", client: c, command: GET, writes: 0, replies: 0, last_s: 8.9 }
+        - { node: "h:1", client: c, command: BLPOP, writes: 1, replies: 0, last_s: 8.5 }
+        - { node: "h:1", client: c, command: XREADGROUP, writes: 1, replies: 0, last_s: 8.5 }
+        - { node: "h:1", client: c, command: SET, writes: 1, replies: 900, last_s: 8.9 }
+        - { node: "h:2", client: c, command: RESTORE, writes: 1, replies: 0, last_s: 8.9 }
+    expect: [{ cause: unknown }]
+  - name: one node dies right after its first RESTORE, the other long after it
+    given:
+      traffic_outage:
+        - { node: "h:1", began_at: "2026-12-17T10:00:09Z", began_s: 9.0, seconds: 2.0, was_up: 1 }
+        - { node: "h:2", began_at: "2026-12-17T10:00:09Z", began_s: 9.0, seconds: 2.0, was_up: 1 }
+      traffic_command:
+        - { node: "h:1", client: c, command: RESTORE, writes: 1, replies: 0, last_s: 8.9 }
+        - { node: "h:2", client: c, command: RESTORE, writes: 1, replies: 0, last_s: 1.0 }
+    expect: [{ node: "h:1", cause: command }, { node: "h:2", cause: unknown }]
+  - name: Sentinel replaces a master only after it went down
+    given:
+      traffic_outage:
+        - { node: "h:1", began_at: "2026-12-17T10:00:01Z", ended_at: "2026-12-17T10:00:06Z", began_s: 1.0, seconds: 5.0,
+            was_up: 1, requests: 4 }
+      traffic_sentinel:
+        - { sentinel: "s:1", name: shop, master: "h:1", config_epoch: 0, first_s: 0.0 }
+        - { sentinel: "s:1", name: shop, master: "h:1", config_epoch: 1, first_s: 0.5 }
+        - { sentinel: "s:1", name: shop, master: "h:2", config_epoch: 2, first_s: 3.0 }
+    expect: [{ node: "h:1" }]
+  - name: ports that were closed at first; one opens, one is tried only a few times, and the bus port of one is filtered
+    given:
+      traffic_outage:
+        - { node: "h:1", ended_at: "2026-12-17T10:00:06Z", was_up: 0, attempts: 90, frame: 7 }
+        - { node: "h:2", was_up: 0, attempts: 3, frame: 7 }
+        - { node: "h:3", was_up: 0, attempts: 90, frame: 7 }
+      connect_failure:
+        - { node: "h:1", bus: 1, outcome: refused }
+        - { node: "h:2", bus: 1, outcome: refused }
+        - { node: "h:3", bus: 0, outcome: refused }
+        - { node: "h:3", bus: 1, outcome: unanswered }
+    expect: []
