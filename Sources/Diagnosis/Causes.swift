@@ -8,7 +8,8 @@ enum Causes {
         guard findings.count > 1 else { return }
         // Thousands of findings are of a few kinds, so decide once for each pair of kinds.
         let names = RuleNames(rules)
-        let listed = RuleGraph(rules).explains
+        let lists = rules.map { ($0.id, $0.explains + $0.cases.flatMap { $0.isSuspect == true ? [] : $0.explains ?? [] }) }
+        let listed = Dictionary(lists) { first, _ in first }
         let kinds = Dictionary(grouping: findings.indices) { Kind(findings[$0].rule, listed, names) }
         let places = Dictionary(findings.enumerated().map { ($1.id, $0) }) { first, _ in first }
         var candidates: [Int: [Int]] = [:]
@@ -47,7 +48,7 @@ enum Causes {
         init(_ rule: Rule, _ listed: [String: [String]], _ names: RuleNames) {
             (id, breaks, symptomOf, isSuspect) = (rule.id, Set(rule.breaks), rule.symptomOf, rule.isSuspect)
             let direct = rule.explains.map(names.current)
-            explains = Set(direct + (isSuspect ? [] : direct.flatMap { listed[$0] ?? [] }))
+            explains = Set(direct + (isSuspect ? [] : direct.flatMap { listed[$0] ?? [] }.map(names.current)))
         }
 
         var breadth: Int { breaks.count + explains.count }
@@ -63,8 +64,7 @@ enum Causes {
     }
 
     private static func meets(_ cause: Finding, _ consequence: Finding, _ members: ShardMembers) -> Bool {
-        // A row that lowers its severity does no harm now, and so explains nothing.
-        if cause.severity < cause.rule.severity { return false }
+        if cause.isLowered { return false }
         guard cause.subjects.sharesTopic(with: consequence.subjects) else { return false }
         // A finding about no node in particular is about the whole cluster.
         if cause.subjects.isWholeCluster || consequence.subjects.isWholeCluster { return true }

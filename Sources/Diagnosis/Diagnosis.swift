@@ -27,7 +27,7 @@ package struct Diagnosis: Sendable {
             for index in outcomes.indices {
                 let outcome = outcomes[index]
                 do {
-                    let own = try outcome.rows.map { try Finding(outcome.rule.applying($0), $0, quoter, topology) }
+                    let own = try outcome.rows.map { try Finding(outcome.rule, $0, quoter, topology) }
                     findings += own.sorted { $0.nodes.first ?? "" < $1.nodes.first ?? "" }
                 } catch {
                     // A template that can't be filled breaks only its own rule.
@@ -36,13 +36,13 @@ package struct Diagnosis: Sendable {
             }
             return try ShardMembers(db)
         }
-        // Two rows with one key are one finding.
-        var seen: Set<String> = []
-        findings = findings.filter { seen.insert($0.id).inserted }
         // Worst first; rules come sorted by id, so the order is the same every time.
         findings = findings.enumerated()
             .sorted { ($1.element.severity, $0.offset) < ($0.element.severity, $1.offset) }
             .map(\.element)
+        // Two rows with one key are one finding, the worse of them.
+        var seen: Set<String> = []
+        findings = findings.filter { seen.insert($0.id).inserted }
         Self.drop(Unexplained.known(in: findings), &findings, &outcomes)
         let mutes = policy.apply(to: &findings)
         Causes.link(&findings, outcomes.map(\.rule), members)
@@ -82,7 +82,8 @@ package struct Diagnosis: Sendable {
 }
 
 extension Finding {
-    init(_ rule: Rule, _ row: ResultRow, _ quoter: EvidenceQuoter, _ topology: Topology) throws {
+    init(_ whole: Rule, _ row: ResultRow, _ quoter: EvidenceQuoter, _ topology: Topology) throws {
+        let rule = whole.applying(row)
         var nodes: [String] = []
         for subject in rule.subjects where subject.kind != .slots {
             if let node = row[subject.column]?.text, !nodes.contains(node) { nodes.append(node) }
@@ -93,6 +94,7 @@ extension Finding {
             id: Fingerprint.of(rule, row),
             rule: rule,
             severity: severity ?? rule.severity,
+            isLowered: (severity ?? rule.severity) < whole.applying(row.queryName).severity,
             message: try Template(rule.message).filled(with: row.worded(rule), in: rule.language),
             impact: topology.fitting(impact),
             nodes: nodes,

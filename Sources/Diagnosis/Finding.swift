@@ -9,6 +9,8 @@ package struct Finding: Sendable {
     package let id: String
     package let rule: Rule
     package let severity: Severity
+    /// Its row or case has lowered the severity: it does no harm now, and so explains nothing.
+    let isLowered: Bool
     package let message: String
     package let impact: String
     /// The affected addresses, the main one first.

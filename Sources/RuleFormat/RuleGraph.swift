@@ -1,10 +1,10 @@
-/// Which rule explains which by `explains`, its cases included.
+/// Which rule explains which.
 package struct RuleGraph: Sendable {
     package var explains: [String: [String]]
 
     package init(_ rules: [Rule]) {
         let names = RuleNames(rules)
-        explains = Dictionary(rules.map { ($0.id, ($0.explains + $0.cases.flatMap { $0.explains ?? [] }).map(names.current)) }) { $1 }
+        explains = Dictionary(rules.map { ($0.id, $0.explains.map(names.current)) }) { $1 }
         // A rule that explains a former rule explains its successor.
         for rule in rules { for old in rule.replaces where explains[old] == nil { explains[old] = [] } }
     }

@@ -110,7 +110,7 @@ struct EvaluationScope {
     }
 
     func versionReason(_ rule: Rule) -> String? {
-        guard let newestVersion, let least = VersionBound(rule.applies), newestVersion < least.number else {
+        guard !rule.readsTraffic, let newestVersion, let least = VersionBound(rule.applies), newestVersion < least.number else {
             return nil
         }
         return "it applies to servers \(rule.applies), and no node is that new"
@@ -121,7 +121,7 @@ struct EvaluationScope {
     /// Why the rule does not apply to this topology: it declares so, or its query needs a table that only another
     /// topology fills.
     func topologyReason(_ rule: Rule) -> String? {
-        if let topology = rule.topology, !topologies.contains(topology) {
+        if let topology = rule.topology, !rule.readsTraffic, !topologies.contains(topology) {
             return topology == .cluster ? Self.noCluster : "it applies to servers outside of clusters"
         }
         guard !foreign.isEmpty else { return nil }

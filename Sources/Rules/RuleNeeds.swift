@@ -23,6 +23,6 @@ package struct RuleNeeds: Sendable, Hashable {
 extension Rule {
     private static let trafficTables = Set(FactCatalogue.tables.filter(\.isOfTraffic).map(\.name))
 
-    /// Whether this is a stock rule whose query is about a capture.
+    /// Whether this is a stock rule whose query is about a capture, which may hold any version and topology.
     package var readsTraffic: Bool { reading?.tables.contains(where: Self.trafficTables.contains) ?? false }
 }

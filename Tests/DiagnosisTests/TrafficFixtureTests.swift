@@ -34,7 +34,7 @@ import Testing
         return Set(words).sorted()
     }
 
-    private static func name(_ finding: Finding) -> String { String(finding.rule.id.dropFirst("traffic/".count)) }
+    private static func name(_ finding: Finding) -> String { finding.rule.id }
 
     @Test("exactly these rules fire", arguments: expected.map(\.capture))
     func exact(_ capture: String) async throws {

@@ -60,7 +60,8 @@ explain: |
   on some, or works until a failover. The rules are compared as the server stores them, passwords included (as numbers:
   the passwords themselves are not kept).
   By hand: ACL LIST on each node, sorted, and diff.
-explains: [clients/commands-refused, auth/acl-not-persisted, auth/auth-failure-burst, auth/logins-refused]
+breaks: [commands]
+explains: [auth/acl-not-persisted, auth/logins-refused]
 evidence:
   - { source: "{node:node} ACL LIST", text: "user {user}: {how}" }
   - { source: "{example:node} ACL LIST", text: "user {user}: as on {nodes:plural(node)}" }

@@ -45,7 +45,8 @@ explain: |
   only its sender. The server logs the reason of each failure, and the last one is shown. A TLS port closes a connection
   that starts in plain text; what was sent, maybe a password, crossed the network unencrypted. A plain-text port takes a
   ClientHello for an inline command, and waits for its end.
-explains: [clients/connection-churn]
+breaks: [sessions]
+explains: [traffic/idle-closed]
 evidence: [{ source: "{file}", text: "{text}" }]
 falsepositives:
   - "A scanner that tries versions and ciphers, or a health check that does not speak TLS."
@@ -74,7 +75,6 @@ cases:
       TLS from {client} to {node:node} fails, {who} ({alert}): {connections:plural(connection)}, first in frame
       {first_frame}
     impact: "no command gets through; between nodes, replication and the cluster bus stop too"
-    explains: [traffic/connection-churn]
     evidence: [{ source: "{client} and {node:node}", text: "fatal TLS alert: connections from frame {first_frame} on" }]
     fix:
       - advice: |
@@ -102,7 +102,6 @@ cases:
       {client} sends plain text to {node:node}, which requires TLS: {connections:plural(connection)}, first in frame
       {first_frame}
     impact: "no command gets through"
-    explains: [traffic/connection-churn]
     evidence:
       - source: "{client} to {node:node}"
         text: >-
@@ -127,7 +126,6 @@ cases:
       {client} sends {node:node} a TLS hello and gets no answer: {connections:plural(connection)}, first in frame
       {first_frame}
     impact: "the client waits until its own timeout; the server waits for the end of a line that never comes"
-    explains: [traffic/idle-closed, traffic/connection-churn]
     evidence:
       - { source: "{client} to {node:node}",
           text: "ClientHello without an answer: frame {first_frame}, tcp.stream eq {stream}" }

@@ -30,7 +30,7 @@ explain: |
   like. enable-debug-command and enable-module-command open the two worst of them to all clients (from 7.0 on they are
   off unless somebody sets them), and a user with +@all has the rest. An application's user should have what the
   application calls, and -@dangerous.
-explains: [config/critical-config-drift]
+breaks: [equal_settings]
 evidence: [{ source: "{node:node}", text: "{what} ({kind}): {value}" }]
 falsepositives:
   - "An operator or a tool is connected, with one or two connections."

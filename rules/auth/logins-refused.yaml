@@ -56,7 +56,7 @@ explain: |
   count clients that send no password. Only replicas send REPLCONF, so rejected calls of it reveal a replica that INFO
   replication does not list. ACL LOG (6.0+) and a capture name the client.
   By hand: compare two readings of INFO errorstats and INFO commandstats, and read ACL LOG.
-explains: [clients/connection-churn, replication/min-replicas-blocks-writes]
+breaks: [redundancy, sessions]
 evidence: [{ node: node, info: errorstat_NOAUTH }, { node: node, info: errorstat_WRONGPASS }]
 falsepositives:
   - "A scanner that tries passwords on an exposed port."
@@ -114,7 +114,6 @@ cases:
     message: "{client} failed to log in to {node:node} as {user}, last {age_seconds:duration} ago: {why}"
     impact: >-
       {failures:number} attempts failed: a client is locked out while this lasts, or someone is guessing passwords
-    explains: []
     evidence:
       - { source: "{node:node} ACL LOG", text: "reason=auth, user {user}, {failures:number} times from {client}" }
       - { source: "{without:node} ACL LIST", text: "without {user}" }
@@ -129,6 +128,7 @@ cases:
           Identify the client and give it the right password:
             redis-cli -u redis://{strict} ACL LOG 20
           If nobody knows {client}, block it in the firewall.
+    breaks: []
   wrong_password:
     title: A client keeps trying a wrong password
     key: [node, client]
@@ -156,7 +156,6 @@ cases:
     message: >-
       {client} logs in to {node:node} with a wrong password{difference}: {connections:plural(connection)}, first in
       frame {first_frame}
-    explains: [traffic/connection-churn]
     evidence:
       - { source: "{client} to {node:node}, {first_at}",
           text: "AUTH refused on the connection that starts in frame {first_frame}, tcp.stream eq {stream}" }
@@ -167,6 +166,7 @@ cases:
           and set the user here as it is there. Otherwise give the client on {client} the right password. If the client
           is unknown, close the port to it and look at:
             redis-cli -u redis://{node} ACL LOG
+    breaks: [sessions]
   no_password:
     title: A client sends no password
     key: [node, client]
@@ -192,7 +192,6 @@ cases:
       {client} sends {node:node} commands without a password{difference}: {connections:plural(connection)}, first in
       frame {first_frame}
     impact: "every command on these connections fails with NOAUTH"
-    explains: [traffic/connection-churn]
     evidence:
       - { source: "{client} to {node:node}, {first_at}",
           text: "a command answered -NOAUTH: frame {first_frame}, tcp.stream eq {stream}" }
@@ -200,6 +199,7 @@ cases:
       - advice: |
           If it was set on this node only, set it on all (masterauth everywhere first, then requirepass). Then give the
           application on {client} the password; in a URL it is redis://:PASSWORD@HOST:PORT, in redis-cli REDISCLI_AUTH.
+    breaks: [sessions]
   replica:
     message: "a replica can't log in to {node:node}: {why}"
     impact: "a replica that is locked out copies nothing"

@@ -52,8 +52,8 @@ explain: |
   that its slots are not covered. That is wrong, and a "fix" that hands its slots to other masters loses its data.
   By hand: redis-cli with the usual password answers PONG on the other nodes. Here it answers WRONGPASS, "invalid
   password" or NOAUTH.
-explains: [auth/password-not-persisted, config/masterauth-missing-in-file, replication/masterauth-missing,
-  replication/masterauth-wrong, replication/masterauth-latent, replication/replication-link-down, auth/logins-refused]
+breaks: [saved_passwords, replication_login]
+explains: [replication/masterauth-missing, replication/masterauth-wrong]
 evidence:
   - { source: "{node:node} AUTH", text: "{answer}" }
   - { node: node, config: requirepass }

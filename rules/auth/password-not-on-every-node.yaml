@@ -33,7 +33,7 @@ explain: |
   an error for its AUTH gives up. So when this node becomes a master, the nodes that have a masterauth cannot follow it,
   and clients that log in everywhere fail on its slots.
   By hand: redis-cli without a password answers PONG here and NOAUTH on the other nodes.
-explains: [auth/password-not-persisted, config/masterauth-missing-in-file, replication/masterauth-latent]
+breaks: [saved_passwords]
 evidence: [{ node: node, config: requirepass }, { node: node, config: masterauth }]
 falsepositives:
   - "No node has a password."

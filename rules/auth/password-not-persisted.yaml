@@ -19,6 +19,7 @@ explain: |
   CONFIG SET requirepass and masterauth last until the process exits. A node that restarts takes what its config file
   says, while the others keep theirs: then the passwords of the cluster no longer match.
   By hand: CONFIG GET on the running node versus the line in the file. rcdoctor compares the two without storing them.
+symptom_of: [saved_passwords]
 explains: [config/masterauth-missing-in-file]
 evidence: [{ source: "{node:node} CONFIG GET {name}", text: "set" }, { source: "{place}", text: "{name} not set" }]
 falsepositives:

@@ -26,7 +26,7 @@ explain: |
   answers only connections from its own machine, with -DENIED for all others. The cluster bus is not
   protected, so CLUSTER MEET works and CLUSTER NODES says "connected" on both sides, which makes this hard to see.
   The remedy is a password (and a bind address), not switching the protection off.
-explains: [clients/commands-refused, replication/replication-link-down]
+breaks: [replication, commands, sessions]
 evidence:
   - { source: "{refuses_us:node}", text: "DENIED: running in protected mode" }
   - { source: "{source}", text: "{refused} gets DENIED: running in protected mode" }
@@ -52,7 +52,6 @@ cases:
     message: >-
       {node:node} runs in protected mode and refuses {connections:plural(connection)}, first from {client} in frame
       {first_frame}
-    explains: [traffic/masterdown, traffic/connection-churn]
     evidence:
       - { source: "{client} to {node:node}",
           text: "-DENIED before any request: frame {first_frame}, tcp.stream eq {stream}" }

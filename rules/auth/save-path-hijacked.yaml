@@ -14,8 +14,8 @@ impact: "the next successful save installs their cron job, SSH key, module or sc
 explain: |
   Whoever may run CONFIG SET can point dir and dbfilename at any file that the server may write, and choose its content
   through keys. Worms do this to servers that are open to the internet.
-explains: [host/disk-fails, host/data-folder-unwritable, persistence/rdb-save-failing, persistence/data-lost,
-  persistence/data-file-gone, topology/nodes-conf-stale, topology/nodes-conf-unwritable]
+breaks: [disk]
+explains: [host/disk-fails, topology/nodes-conf-stale]
 evidence: [{ node: node, config: dir }, { node: node, config: dbfilename }]
 falsepositives: ["A penetration test that you ordered."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/"]

@@ -29,7 +29,8 @@ explain: |
   Links that were made before the change stay up, so the break shows up with the next restart or network hiccup. CLUSTER
   SLOTS also gives clients the port that fits this setting: a node in the wrong mode announces port 0 or the plain port,
   and clients with TLS can't connect.
-explains: [replication/replication-link-down, network/bus-port-blocked, auth/clients-fail-tls]
+breaks: [connections]
+explains: [auth/clients-fail-tls, traffic/bus-port-refused, traffic/bus-stranger]
 evidence: [{ node: node, config: "{name}" }]
 falsepositives: ["The cluster is being moved to TLS node by node, with links kept up on purpose."]
 references:
@@ -59,8 +60,6 @@ cases:
       a node on {client} speaks TLS to the bus port {port}, which uses plain text: {count:plural(connection)}, first in
       frame {first_frame}
     impact: "the two can't communicate and consider each other failed"
-    explains: [traffic/pfail, traffic/lonely-suspicion, traffic/bus-port-refused, traffic/half-open-link,
-      traffic/node-failed, traffic/tls-to-plain, traffic/bus-stranger]
     evidence:
       - { source: "{client} to {port}",
           text: "TLS on a port of the bus in plain text: frame {first_frame}, tcp.stream eq {stream}" }

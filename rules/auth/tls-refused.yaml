@@ -31,9 +31,8 @@ explain: |
   one that was renewed by another CA, or an old tls-ca-cert-file that does not know the new CA. Open connections stay
   up, so the node drops out of the cluster link by link.
   By hand: openssl s_client -connect HOST:PORT -CAfile CA shows the certificate and what is wrong with it.
-explains: [topology/failover-stuck, replication/replication-link-down, clients/clusterdown-errors, network/partition,
-  network/bus-port-blocked, network/bus-tls-refused, topology/fail-flag-stuck, topology/orphaned-master,
-  topology/no-replica-can-take-over, auth/clients-fail-tls]
+breaks: [connections]
+explains: [network/bus-tls-refused]
 evidence: [{ source: "{source}", text: "{text}" }]
 falsepositives: ["No node accepts the connection: then it is the options of this scan (--cacert, --cert, --key)."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"]

@@ -30,6 +30,7 @@ explain: |
   moments for each slot. If it lasts for minutes, the migrating tool is gone and the slot is left open, or a huge key is
   being moved.
   By hand: errorstat_ASK and errorstat_TRYAGAIN in INFO errorstats twice, CLUSTER NODES shows the open slot in brackets.
+symptom_of: [migration]
 evidence:
   - { node: node, info: errorstat_ASK }
   - { node: node, info: errorstat_TRYAGAIN }

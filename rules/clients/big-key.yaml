@@ -21,7 +21,8 @@ explain: |
   element, MIGRATE sends it in one piece while both nodes are blocked, a replica's buffer must hold it whole. Redis 8.0+
   counts keys by size (INFO keysizes), Valkey 8.1+ logs large requests and replies (COMMANDLOG). For other versions
   redis-cli --bigkeys and --memkeys look at all keys, ideally on a replica.
-explains: [clients/slow-commands, slots/migrate-big-key-stall]
+breaks: [speed]
+explains: [slots/migrate-big-key-stall]
 evidence:
   - { source: "{node:node} INFO keysizes", text: "{what}: {keys}, up to {size} {unit}" }
 falsepositives:

@@ -39,6 +39,8 @@ explain: |
   map (a proxy, a user without CLUSTER SLOTS). A load balancer in front of the cluster, or a client that computes slots
   differently, has the same effect.
   By hand: errorstat_MOVED in INFO errorstats twice, some seconds apart; CLIENT LIST shows who it is.
+symptom_of: [routing]
+explains: [clients/slot-map-storm]
 evidence:
   - { node: node, info: errorstat_MOVED }
   - { node: node, info: total_commands_processed }
@@ -70,7 +72,6 @@ cases:
       GROUP BY r.client
       HAVING SUM(r.count) >= :minimum
     message: "{client} got MOVED {count:plural(time)} and never asked for the slot map, first in frame {first_frame}"
-    explains: []
     evidence:
       - source: "{client} to {node:node}"
         text: "MOVED {count:plural(time)}: first in frame {first_frame}, tcp.stream eq {stream}"
@@ -97,7 +98,6 @@ cases:
     message: >-
       {percent} % of what {client} asks {node:node} is for other nodes: {count:plural(MOVED)}, first in frame
       {first_frame}{why}
-    explains: [traffic/map-asked-always]
     evidence:
       - source: "{client} to {node:node}"
         text: >-

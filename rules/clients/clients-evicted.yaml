@@ -20,7 +20,7 @@ explain: |
   Above it the server closes those that use most. That protects the data from a few greedy clients; set too low it hits
   everybody.
   By hand: evicted_clients in INFO stats rises; CLIENT LIST shows tot-mem of each.
-explains: [clients/connection-churn, config/critical-config-drift]
+breaks: [sessions, equal_settings]
 evidence:
   - { node: node, info: evicted_clients }
   - { node: node, config: maxmemory-clients }

@@ -28,6 +28,8 @@ explain: |
   start a node says so for two seconds too. The counter proves that clients got it. After a master dies it lasts until a
   replica has taken over; without a replica it persists.
   By hand: errorstat_CLUSTERDOWN in INFO errorstats, cluster_state in CLUSTER INFO.
+symptom_of: [service]
+explains: [slots/slot-uncovered]
 evidence:
   - { node: node, info: errorstat_CLUSTERDOWN }
   - { source: CLUSTER INFO, text: "cluster_state:fail on {failed} of these nodes" }
@@ -65,7 +67,6 @@ cases:
     message: >-
       {node:node} says that the cluster is down: {count:plural(refusal)} for {clients:plural(client)}, first in frame
       {first_frame}
-    explains: [traffic/slot-not-served]
     evidence:
       - { source: "{node:node}", text: "-CLUSTERDOWN: first in frame {first_frame}, {first_at}" }
     fix:

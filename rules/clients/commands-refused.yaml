@@ -161,6 +161,7 @@ explain: |
   server, belongs to a module that is not loaded, or was renamed. Other errors usually come with a new version of the
   application, or one that was written for another kind of server. Keys, values and words that are not known commands
   are never shown.
+symptom_of: [commands]
 evidence:
   - source: "{node:node} INFO errorstats"
     text: "errorstat_{error}:count={count}, {now:number} of them within {window_ms:number} ms"
@@ -220,6 +221,7 @@ cases:
       - advice: |
           See the full error in Wireshark (frame {first_frame}). Check what changed at that time: the application on
           {client}, its data, or its scripts.
+    symptom_of: []
   wrong_type:
     title: A client uses keys as the wrong type
     key: [client, node, command]
@@ -241,6 +243,7 @@ cases:
       - advice: |
           Find the key (rcdoctor keeps no key names; Wireshark shows it in frame {first_frame}) and give one of the uses
           another name.
+    symptom_of: []
   unknown_command:
     title: A client sends commands that the node does not know
     key: [client, node]
@@ -273,6 +276,7 @@ cases:
           See the request in frame {first_frame}. If it is a real command, compare the version, modules and
           rename-command lines of {node} with those of the others. Ask a Sentinel only where the master is, with the
           Sentinel class of the client library.
+    symptom_of: []
 tests:
   - name: an exporter asks a plain server for CLUSTER INFO
     given:

@@ -36,7 +36,8 @@ explain: |
   instead of serving. Each closed connection ties up a client port for a minute: above a few hundred a second the client
   runs out of ports.
   By hand: total_connections_received versus total_commands_processed in INFO stats, twice.
-explains: [clients/hot-node]
+symptom_of: [sessions]
+breaks: [balance]
 evidence:
   - { node: node, info: total_connections_received }
   - { node: node, info: total_commands_processed }
@@ -64,7 +65,6 @@ cases:
     message: >-
       {client} opens {per_second:plural(connection)} a second to {node:node}; {short_lived} of {connections} end after
       two commands or fewer
-    explains: []
     evidence:
       - { source: "{client} to {node:node}", text: "{connections:plural(connection)}, {commands:plural(command)}" }
     fix:

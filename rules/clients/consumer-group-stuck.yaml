@@ -89,7 +89,6 @@ cases:
       anything with XACK
     impact: >-
       each message stays in the pending list: memory grows, and after a restart consumers may get all of them again
-    explains: []
     evidence:
       - { source: "{node:node} INFO commandstats", text: "xreadgroup: {reads:plural(call)}, xack: none" }
     fix:

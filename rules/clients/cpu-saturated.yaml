@@ -44,7 +44,7 @@ explain: |
   expensive commands do it as well as many cheap ones; commands_per_second tells which. I/O threads take over reading
   and writing, not the commands.
   By hand: used_cpu_user_main_thread and used_cpu_sys_main_thread in INFO cpu twice (6.2+), top -H on the host.
-explains: [topology/node-slow, clients/slow-commands, clients/hot-node]
+breaks: [speed, balance]
 evidence:
   - source: "{node:node} INFO commandstats"
     text: "{command}: {share} % of the time of all commands, {mean_us:number} µs each"

@@ -21,7 +21,7 @@ explain: |
   in one slot. In a key with braces only the part between the first pair is hashed (a hash tag), so that keys which
   share it go together. Applications that were written for one server hit this after the move to a cluster.
   By hand: errorstat_CROSSSLOT in INFO errorstats, CLUSTER KEYSLOT for each key.
-explains: [clients/commands-refused]
+breaks: [commands]
 evidence:
   - { node: node, info: errorstat_CROSSSLOT }
 falsepositives:
@@ -49,7 +49,6 @@ cases:
     message: >-
       {client} uses keys from several slots in one command on {node:node} ({commands}): {count:plural(CROSSSLOT)}, first
       in frame {first_frame}
-    explains: []
     evidence:
       - source: "{client} to {node:node}"
         text: "{commands} answered -CROSSSLOT: first in frame {first_frame}, tcp.stream eq {stream}"

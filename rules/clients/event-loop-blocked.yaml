@@ -51,9 +51,8 @@ explain: |
   gets the same command from the same client, and fails the same way.
   By hand: SLOWLOG GET (the third field, in microseconds), LATENCY LATEST, and "fail" in the log of the others at that
   time.
-explains: [topology/node-slow, topology/node-comes-and-goes, clients/clusterdown-errors, clients/slow-commands,
-  topology/failover-churn, config/node-timeout-too-low, clients/latency-monitor-off, clients/lazyfree-off,
-  host/main-thread-waits]
+breaks: [speed, bus]
+explains: [config/node-timeout-too-low, clients/lazyfree-off]
 evidence:
   - source: "{node:node} SLOWLOG GET, LATENCY LATEST"
     text: "{what} took {longest_ms} ms, {age_seconds:duration} ago; {times} like it in the last hour"
@@ -111,10 +110,6 @@ cases:
       GROUP BY b.node
     message: "{command} from {client} blocked {node:node} for {ms} ms at {at:time}, so {outcome}"
     impact: "the node answers neither clients nor the cluster bus meanwhile: {lost:plural(request)} got no reply at all"
-    explains: [traffic/clusterdown, traffic/slow-command, traffic/busy-script, traffic/server-stall, traffic/bus-slow,
-      traffic/pfail, traffic/lonely-suspicion, traffic/node-failed, traffic/failover, traffic/cluster-state-down,
-      traffic/dangerous-command, traffic/big-reply, traffic/replica-silent, traffic/bus-update, traffic/readonly-writes,
-      traffic/old-master-address]
     evidence:
       - source: "{client} to {node:node}"
         text: >-
@@ -126,6 +121,8 @@ cases:
             redis-cli -u redis://{node} SLOWLOG GET 10
             redis-cli -u redis://{node} SCRIPT KILL
           Work on large collections in batches (SCAN, ranges, UNLINK), or on a replica.
+    breaks: [speed, responses, routing]
+    explains: [clients/script-busy, traffic/dangerous-command, traffic/big-reply, traffic/old-master-address]
 tests:
   - name: four seconds at a timeout of two
     given:

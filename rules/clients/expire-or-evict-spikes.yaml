@@ -30,7 +30,8 @@ explain: |
   all.
   By hand: LATENCY LATEST (with latency-monitor-threshold set), expire_cycle_cpu_milliseconds and expired_stale_perc in
   INFO stats.
-explains: [topology/node-slow, clients/latency-monitor-off, clients/lazyfree-off]
+breaks: [speed]
+explains: [clients/lazyfree-off]
 evidence:
   - { source: "{node:node} LATENCY LATEST", text: "{what} {longest_ms} ms" }
   - { node: node, info: expire_cycle_cpu_milliseconds }

@@ -42,7 +42,7 @@ explain: |
   Functions (7.0+) live on the nodes as data does: FUNCTION LOAD reaches one master and its replicas, nobody tells the
   other masters. Each master needs the same libraries. New masters get them only from redis-cli --cluster add-node.
   By hand: FUNCTION LIST WITHCODE on each master. redis-cli --cluster check does not check this.
-explains: [clients/commands-refused]
+breaks: [commands]
 evidence:
   - source: FUNCTION LIST
     text: "{library}: the same on {holders} of {masters} masters, not on {lacking}, different on {different}"

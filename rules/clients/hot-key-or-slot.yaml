@@ -34,7 +34,9 @@ explain: |
   idle. CLUSTER SLOT-STATS (Valkey 8.0, Redis 8.2) counts the processor time for each slot. To find the key behind it,
   capture some traffic (rcdoctor pcap --include-user-data) or use redis-cli --hotkeys with an LFU policy; never MONITOR
   on a busy node.
-explains: [clients/cpu-saturated, slots/data-unbalanced, clients/hot-node]
+symptom_of: [balance]
+breaks: [balance]
+explains: [clients/cpu-saturated, slots/data-unbalanced]
 evidence:
   - source: "{node:node} CLUSTER SLOT-STATS ORDERBY CPU-USEC"
     text: "slot {slot}: {percent} % of all commands' time, {keys} keys"
@@ -70,7 +72,6 @@ cases:
       HAVING SUM(s.reads + s.writes) * 100 >= t.total * :percent
         AND SUM(s.reads + s.writes) >= :rate * (SELECT MAX(c.last_s) FROM traffic_command AS c)
     message: "{percent} % of all requests with a key are for slot {slot} of {node:node}: {requests:plural(request)}"
-    explains: [traffic/hot-node]
     evidence:
       - { source: "{node:node}", text: "{requests:plural(request)} for slot {slot}, {percent} % of all" }
 tests:

@@ -24,6 +24,7 @@ explain: |
   Keys spread evenly over slots, and so do requests, unless most of them ask for the same key or the same hash tag.
   Commands without a key that all clients send to one seed node look the same. So does a node that has more slots than
   the others.
+symptom_of: [balance]
 evidence:
   - { source: "{node:node} INFO stats", text: "{rate:number} commands per second" }
 falsepositives:

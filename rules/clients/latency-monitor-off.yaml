@@ -16,6 +16,7 @@ impact: "pauses not caused by commands (fork, fsync, expiry, eviction) are not r
 explain: |
   The latency monitor records events that took longer than latency-monitor-threshold milliseconds, with their kind;
   LATENCY DOCTOR explains them. It is off by default and costs nearly nothing.
+symptom_of: [speed]
 evidence:
   - { node: node, config: latency-monitor-threshold }
   - { source: "{node:node} SLOWLOG GET", text: "{times} entries over 100 ms, the longest {longest_ms} ms" }

@@ -37,7 +37,7 @@ explain: |
   Freeing a large key takes time proportional to its size. From 4.0 on a background thread can do it: UNLINK and
   FLUSHALL ASYNC always do, DEL, expiry, eviction and overwriting only if lazyfree-lazy-* says yes. Valkey 8 has yes by
   default, Redis has no.
-explains: [topology/node-slow]
+breaks: [speed]
 evidence:
   - { node: node, config: lazyfree-lazy-user-del }
   - { node: node, config: lazyfree-lazy-expire }

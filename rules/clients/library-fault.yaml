@@ -35,6 +35,7 @@ explain: |
   Libraries tell the server their name and version (CLIENT SETINFO, since 2023). A few releases have bugs that look like
   server problems. go-redis reads replies in the wrong order on a connection whose handshake timed out; redis-py before
   8.0 forgets its open connections.
+topics: [upgrade]
 evidence:
   - { source: "{node} CLIENT LIST", text: "{library}" }
 falsepositives:

@@ -50,8 +50,8 @@ explain: |
   the cluster, so no failover helps; other tools call it unreachable, or its slots uncovered.
   By hand: connected_clients, cluster_connections and rejected_connections in INFO, over a connection that is open
   already.
-explains: [clients/idle-connection-leak, clients/connection-churn, topology/orphaned-master,
-  topology/no-replica-can-take-over]
+breaks: [sessions]
+explains: [clients/idle-connection-leak, topology/orphaned-master, topology/no-replica-can-take-over]
 evidence:
   - { source: "connect to {node:node}", text: "{detail}" }
   - { node: node, info: rejected_connections }
@@ -87,7 +87,6 @@ cases:
       GROUP BY l.node
     message: >-
       {node:node} rejected {connections:plural(connection)}: it has reached maxclients, first in frame {first_frame}
-    explains: [traffic/masterdown, traffic/connection-churn]
     evidence:
       - source: "{node:node}"
         text: "{connections:plural(connection)} of {hosts:plural(host)} refused, first in frame {first_frame}"
@@ -96,6 +95,8 @@ cases:
           See who holds the connections, and raise the limit if they are legitimate; the open file limit must allow it:
             redis-cli -u redis://{node} CLIENT LIST
             redis-cli -u redis://{node} CONFIG SET maxclients 20000
+    breaks: [redundancy, sessions]
+    explains: []
 tests:
   - name: protected mode rejects a client, and there is room
     given:

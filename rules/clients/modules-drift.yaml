@@ -40,7 +40,7 @@ explain: |
   Modules add commands and data types. A replica without the module of its master can't read what it gets; a master
   without it refuses commands for its slots. After a failover or a reshard keys land on nodes that can't read them.
   By hand: MODULE LIST on each node.
-explains: [clients/commands-refused, replication/replication-link-down]
+breaks: [replication, commands]
 evidence:
   - source: MODULE LIST
     text: "{module} {version} on {holders} of {nodes} nodes, not on {lacking}, another version on {different}"

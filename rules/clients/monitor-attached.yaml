@@ -16,7 +16,7 @@ explain: |
   MONITOR shows all commands of all clients, with keys, values and arguments. It is meant to run for a few seconds.
   Forgotten in a terminal or in an exporter it costs more than the work itself, and exposes user data.
   By hand: CLIENT LIST, flag O.
-explains: [topology/node-slow]
+breaks: [speed]
 evidence:
   - source: "{node:node} CLIENT LIST"
     text: "id={client_id} addr={client_host} flags=O, {waiting_bytes:bytes} pending"

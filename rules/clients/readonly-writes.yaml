@@ -17,6 +17,7 @@ explain: |
   answers with MOVED instead, except on a connection that sent READONLY: there it refuses writes in scripts and
   transactions.
   By hand: errorstat_READONLY in INFO errorstats rises; ROLE tells who the master is.
+symptom_of: [routing]
 falsepositives:
   - "A few during a failover."
 references:

@@ -15,7 +15,7 @@ impact: "these writes fail, and the client sees only a closed connection"
 explain: |
   A server buffers a request until it is complete. If a large value, a transaction or a pipeline behind a blocking
   command needs more than client-query-buffer-limit (1 GB by default), it closes the connection without an error reply.
-explains: [config/critical-config-drift, clients/connection-churn]
+breaks: [sessions, equal_settings]
 evidence:
   - { node: node, info: client_query_buffer_limit_disconnections }
   - { node: node, config: client-query-buffer-limit }

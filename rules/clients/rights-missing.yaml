@@ -46,7 +46,8 @@ explain: |
   more than the commands of the application: they ask for the slots (CLUSTER SLOTS or SHARDS), send READONLY to replicas
   and ASKING during a reshard.
   By hand: ACL LOG names command, user and client of each refusal.
-explains: [clients/commands-refused, auth/acl-users-drift]
+breaks: [commands]
+explains: [auth/acl-users-drift, clients/client-not-cluster-aware]
 evidence:
   - source: "{node:node} ACL LOG"
     text: "reason={reason}, {command}, user {user} from {client_host}, {refusals:number} times"
@@ -80,7 +81,6 @@ cases:
       GROUP BY e.client, e.node
     message: >-
       {client} may not use {commands} on {node:node}: {count:plural(refusal)} with NOPERM, first in frame {first_frame}
-    explains: [traffic/moved-no-refresh]
     evidence:
       - { source: "{client} to {node:node}", text: "{commands} answered -NOPERM: frame {first_frame}" }
     fix:

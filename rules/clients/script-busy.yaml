@@ -30,8 +30,8 @@ explain: |
   already can't be killed (UNKILLABLE), since half of its writes would stay; errorstat_UNKILLABLE (6.2+) counts such
   attempts. A script must bound its work, with several calls instead of one.
   By hand: any command is answered with BUSY; peers show no fail flag.
-explains: [topology/node-slow, topology/orphaned-master, topology/no-replica-can-take-over,
-  replication/replication-link-down, replication/replica-refuses-stale-reads, clients/event-loop-blocked]
+breaks: [speed, replication]
+explains: [clients/event-loop-blocked]
 evidence:
   - { source: "{node:node}", text: "{detail}" }
 falsepositives:
@@ -70,7 +70,6 @@ cases:
       {first_frame}
     impact: >-
       nothing else is answered on this node; if it lasts longer than the node timeout, the others may consider it down
-    explains: [traffic/slow-command, traffic/server-stall]
     evidence:
       - { source: "{node:node}", text: "-BUSY: first in frame {first_frame}" }
       - { source: "{culprit} to {node:node}", text: "EVAL or FCALL without an answer, or with a late one" }
@@ -79,6 +78,8 @@ cases:
           Kill it if it has not written yet; otherwise only SHUTDOWN NOSAVE ends it, after a failover:
             redis-cli -u redis://{node} SCRIPT KILL
             redis-cli -u redis://{node} FUNCTION KILL
+    breaks: [speed]
+    explains: []
   unkillable:
     title: A script could not be killed because it had already written
     severity: warning
@@ -92,7 +93,6 @@ cases:
       written
     impact: >-
       as long as such a script runs, its slots are not served; you can only wait, force a failover or kill the process
-    explains: [clients/event-loop-blocked]
     evidence:
       - { node: node, info: errorstat_UNKILLABLE }
       - { node: node, config: busy-reply-threshold }
@@ -101,6 +101,7 @@ cases:
           Find the script in the slow log, and make it do less per call:
             redis-cli -u redis://{node} SLOWLOG GET 10
           When it happens again, on a replica of this node: CLUSTER FAILOVER FORCE, and then here SHUTDOWN NOSAVE.
+    breaks: []
 tests:
   - name: an endless EVAL
     given:

@@ -35,7 +35,8 @@ explain: |
   error, or open a new cluster client for each request, keep a node busy with nothing else. It grows with the number of
   nodes times that of clients.
   By hand: cmdstat_cluster|slots, |shards and |nodes in INFO commandstats, twice.
-explains: [clients/cpu-saturated, clients/hot-node]
+breaks: [balance]
+explains: [clients/cpu-saturated]
 evidence:
   - { source: "{node} INFO commandstats", text: "cluster slots, shards and nodes: {calls:number} calls" }
   - { source: "{node} CLIENT LIST", text: "clients from {host}" }
@@ -68,7 +69,6 @@ cases:
     message: >-
       {client} asks for the slot map {per_second} times a second: {percent} % of its requests are CLUSTER SLOTS, SHARDS
       or NODES
-    explains: []
     evidence:
       - { source: "{client} to {node:node} and others", text: "{count:number} requests for the map" }
     fix:

@@ -43,7 +43,9 @@ explain: |
   ran longer than slowlog-log-slower-than, without the time they waited. In a capture the time is that from the last
   byte of the request to the first byte of the reply.
   By hand: SLOWLOG GET 128.
-explains: [topology/node-slow, clients/latency-monitor-off, host/main-thread-waits]
+symptom_of: [speed]
+breaks: [speed]
+explains: [host/main-thread-waits]
 evidence:
   - source: "{node:node} SLOWLOG GET"
     text: "{times} times {command}, the longest {longest_ms} ms, the last {age_seconds:duration} ago"
@@ -99,7 +101,6 @@ cases:
         ))
       GROUP BY s.client, s.node, s.command
     message: "{command} from {client} took {ms} ms on {node:node}: {count:plural(time)}, reply in frame {reply_frame}"
-    explains: [traffic/server-stall, traffic/bus-slow]
     evidence:
       - source: "{client} to {node:node}"
         text: "{command}: {ms} ms, frames {request_frame} and {reply_frame}, tcp.stream eq {stream}"

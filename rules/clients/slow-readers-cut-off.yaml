@@ -42,6 +42,8 @@ explain: |
   replicas above 256 MB, or 64 MB for 60 seconds.
   By hand: "overcoming of output buffer limits" in the log; client_output_buffer_limit_disconnections in INFO stats
   (7.0+).
+breaks: [sessions]
+explains: [replication/full-sync-loop]
 evidence:
   - { source: "{node:node} log", text: "{text}" }
   - { node: node, info: client_output_buffer_limit_disconnections }
@@ -89,7 +91,6 @@ cases:
     message: >-
       {server:node} closed the connection of {client} ({who}), which did not read: {count:plural(time)}, frame {frame}
     impact: "a subscriber loses messages; a replica restarts its sync, and may do so forever"
-    explains: [traffic/connection-churn, traffic/full-resync-loop]
     evidence:
       - source: "{server:node} to {client}"
         text: "closed by the server with the client's window at 0: frame {frame}, tcp.stream eq {stream}"

@@ -21,6 +21,7 @@ explain: |
   code written for two replicas runs on a cluster with one. At its timeout WAIT returns the number of replicas, not an
   error, so applications often miss it.
   By hand: CLIENT LIST shows cmd=wait and the flag b.
+symptom_of: [redundancy]
 evidence:
   - { source: "{node:node} CLIENT LIST", text: "{clients} with cmd=wait, blocked" }
   - { node: node, info: connected_slaves }

@@ -22,8 +22,8 @@ explain: |
   line at startup says "Aborting startup because of ACL errors" and exits; ACL LOAD on a running one changes nothing at
   all. The line is not quoted here, since it may hold a password. ACL SAVE of Valkey 9.1.0 adds alldbs to every user;
   older servers refuse such a file, so you can't downgrade with it.
-explains: [host/server-ends-at-start, topology/shard-down, topology/node-down, topology/replica-node-down,
-  auth/acl-users-drift]
+breaks: [startup]
+explains: [auth/acl-users-drift]
 evidence: [{ source: "{file}:{line}", text: "{text}" }]
 falsepositives: ["Only Valkey 9.1 and later ever read the file."]
 references: ["valkey-io/valkey#3915", "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]

@@ -17,7 +17,7 @@ explain: |
   cluster-allow-reads-when-down and cluster-allow-pubsubshard-when-down soften that for reads and for sharded channels.
   Each node decides by its own value. While the cluster is healthy the difference is invisible; in an outage the answer
   to the same command depends on the node that gets it.
-explains: [config/running-differs-from-file]
+breaks: [saved_settings]
 evidence: [{ node: node, config: "{name}" }]
 falsepositives: ["The setting is being changed node by node right now."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]

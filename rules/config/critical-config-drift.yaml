@@ -45,7 +45,8 @@ explain: |
   different until somebody notices. It matters because roles move. A replica with less memory, another eviction policy,
   no persistence or smaller buffers takes over with exactly these settings, at the worst moment. Settings that belong to
   one node (ports, addresses, folders, names of files, passwords) are not compared here.
-explains: [config/running-differs-from-file]
+symptom_of: [equal_settings]
+breaks: [saved_settings]
 evidence: [{ node: node, config: "{name}" }]
 falsepositives:
   - "Nodes of different size by design, or persistence on replicas only: mute it with the name of the setting."

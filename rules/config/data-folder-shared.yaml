@@ -16,8 +16,8 @@ explain: |
   A node keeps nodes.conf, its RDB and its AOF in its folder: dir, else the folder in which it is started. Two nodes in
   one folder can coexist only if every one of those names differs, cluster-config-file, dbfilename, appendfilename and,
   from 7.0 on, appenddirname; forgetting one costs data. The tutorial's way, a folder for each node, has no such trap.
-explains: [host/server-ends-at-start, topology/cloned-node, topology/nodes-conf-shared,
-  persistence/persistence-files-shared]
+breaks: [startup]
+explains: [topology/nodes-conf-shared]
 evidence: [{ source: "{file}", text: "{folder}" }, { source: "{other_file}", text: "{folder}" }]
 falsepositives:
   - >-

@@ -21,7 +21,7 @@ explain: |
   connected forever and counts against maxclients. The default is 300 seconds.
   timeout closes clients that are idle for that long. A value below a minute closes the idle connections of every pool:
   the next command on them fails, and the pool keeps reconnecting. 0, the default, never closes them.
-explains: [config/critical-config-drift]
+breaks: [equal_settings]
 evidence: [{ node: node, config: "{name}" }]
 falsepositives: ["A load balancer in front closes idle connections anyway, and the value follows it by design."]
 references: ["https://redis.io/docs/latest/develop/reference/clients/"]

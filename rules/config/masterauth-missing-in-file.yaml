@@ -32,6 +32,7 @@ explain: |
   Authentication required". With masterauth alone it is open to everybody, and once it is a master itself, the others
   send it a password that it does not know, get an error for it and give up.
   Nothing warns of this at start: CLUSTER NODES and cluster_state look healthy, as the bus uses no password.
+symptom_of: [saved_passwords]
 evidence: [{ source: "{place}", text: "{present} <set>" }, { source: "{file}", text: "no {absent}" }]
 falsepositives:
   - >-

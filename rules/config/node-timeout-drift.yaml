@@ -20,7 +20,7 @@ explain: |
   is the same everywhere. A node with a much smaller value suspects nodes during every pause of theirs. A node with a
   much larger one withholds its vote, and a shard stays down longer than necessary. The value is not gossiped: each node
   has its own, from its own file. By hand: CONFIG GET cluster-node-timeout on each.
-explains: [config/running-differs-from-file]
+breaks: [saved_settings]
 evidence: [{ node: node, config: cluster-node-timeout }]
 falsepositives: ["The value is being changed node by node right now."]
 references:

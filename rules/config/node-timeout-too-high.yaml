@@ -20,7 +20,7 @@ explain: |
   A node is suspected after cluster-node-timeout of silence and marked fail when most masters agree; only then may a
   replica stand for election. With a timeout of minutes a dead master means minutes of errors for its slots.
   Very long values are usually left over from a move of big keys or a slow start, during which somebody raised them.
-explains: [config/running-differs-from-file]
+breaks: [saved_settings]
 evidence: [{ node: node, config: cluster-node-timeout }]
 falsepositives:
   - "The value is intended: pauses of that length are normal here, and a late failover is the lesser evil."

@@ -35,7 +35,7 @@ explain: |
   replica takes over. The old master comes back a moment later, and writes that it accepted meanwhile are lost. The
   timeout has to be at least twice the longest pause that is normal for this data. Or the pause has to go: a huge key
   that is deleted at once, KEYS or a long script, a fork of a large process with transparent huge pages.
-explains: [config/running-differs-from-file]
+breaks: [saved_settings]
 evidence:
   - { source: "{node:node} {source}", text: "{what}: {pause_ms:number} ms" }
   - { node: node, config: cluster-node-timeout }

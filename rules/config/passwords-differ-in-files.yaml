@@ -50,6 +50,7 @@ explain: |
   the replica of another, so all files need the same two lines. The cluster bus uses no password: CLUSTER NODES and
   cluster_state look healthy, and only the log repeats "Unable to AUTH to MASTER". The passwords themselves are compared
   and never stored.
+symptom_of: [saved_passwords]
 explains: [config/masterauth-missing-in-file]
 evidence: [{ source: "{place}", text: "{name} <set>, different from the others" }]
 falsepositives: ["Files of two clusters in one folder."]

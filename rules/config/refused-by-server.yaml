@@ -25,8 +25,8 @@ explain: |
   6.2 to 8.2 or Valkey 8.1 to 9.1 accept. New servers accept old spellings (slave-priority), but old ones not the new. A
   name that resembles no known one may come from a newer server and is not reported, nor are module directives. A name
   is shown only if it can hardly be a password on a line of its own.
-explains: [config/passwords-differ-in-files, config/masterauth-missing-in-file, config/critical-config-drift,
-  config/node-timeout-drift, host/server-ends-at-start, topology/node-down, topology/replica-node-down]
+breaks: [startup, saved_passwords, equal_settings]
+explains: [config/node-timeout-drift]
 evidence: [{ source: "{file}:{line}", text: "{text}" }]
 falsepositives:
   - "A copy of the file without what it includes."
@@ -46,10 +46,6 @@ cases:
       FROM config_problem AS p
       WHERE p.kind = 'unknown-directive'
     message: "{file}:{line}: no server knows the directive {text}{hint}"
-    explains: [topology/failover-stuck, topology/orphaned-master, topology/no-replica-can-take-over,
-      replication/replication-link-down, replication/replica-refuses-stale-reads,
-      replication/min-replicas-blocks-writes, slots/slot-uncovered, clients/clusterdown-errors, topology/shard-down,
-      topology/node-down, topology/replica-node-down, host/server-not-started]
     evidence:
       - { source: "{file}:{line}", text: "{text}" }
       - { source: "the nearest known directive", text: "{nearest}" }
@@ -61,6 +57,8 @@ cases:
           Correct or delete the line. See it with:
             sed -n {line}p {file}
           The names that a running server knows: redis-cli CONFIG GET "*"
+    breaks: [startup]
+    explains: [topology/failover-stuck]
   newer_directive:
     title: A config file has a directive that the server here does not know
     optional: [runs_from, node, tool]
@@ -87,7 +85,6 @@ cases:
       GROUP BY y.node, y.origin, y.file, y.line
       HAVING TOTAL(s.num >= IIF(s.flavour = 'valkey', y.valkey_since, y.redis_since)) = 0
     message: "{file}:{line}: {server} does not know the directive {name}"
-    explains: []
     evidence:
       - { source: "{file}:{line}", text: "{name}" }
       - { source: "{name}", text: "known from Redis {redis_since} on" }
@@ -97,6 +94,8 @@ cases:
           Start the node with a server that knows it, or use the older name of the setting. Delete the line only if you
           can do without it. See it with:
             sed -n {line}p {file}
+    breaks: []
+    explains: []
 tests:
   - name: a unit that no server knows
     given:

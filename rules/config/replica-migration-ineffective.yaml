@@ -28,7 +28,7 @@ explain: |
   replicas. Somebody switched that off or set the barrier very high, which is right while nodes are being removed and
   wrong afterwards. Replica migration serves only masters that once had a replica: for a master that never had one, move
   it by hand.
-explains: [config/running-differs-from-file]
+breaks: [saved_settings]
 evidence: [{ node: donor, config: cluster-migration-barrier }, { node: donor, config: cluster-allow-replica-migration }]
 falsepositives: ["Nodes are being removed right now, and replicas should stay where they are."]
 references: ["redis/redis#5285", "redis/redis#13244"]

@@ -27,6 +27,7 @@ explain: |
   says. The other way round, a line that was edited in the file waits for the next start. The values are compared after
   units, old names (slave-*) and the word order are normalized; a missing line stands for the default. An unplanned
   restart is a bad time to find out which of the two was meant.
+symptom_of: [saved_settings]
 evidence: [{ source: "{node:node} CONFIG GET", text: "{running}" }, { source: "{file}", text: "{written}" }]
 falsepositives:
   - "The server is started with options on its command line, which override the file each time."

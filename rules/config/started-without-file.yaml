@@ -25,10 +25,9 @@ explain: |
   A server that is started by hand as "redis-server --port 6379" reads no file, not even the one in /etc. It listens on
   the right port, and everything else is the default.
   By hand: config_file in INFO server is empty.
-explains: [auth/password-differs-between-nodes, auth/password-not-on-every-node, auth/protected-mode-off-no-auth,
-  auth/acl-users-drift, config/critical-config-drift, persistence/data-lost, persistence/restarted-empty,
-  replication/masterauth-wrong, replication/masterauth-latent, replication/replication-link-down,
-  replication/master-restart-wipes-replicas]
+breaks: [saved_passwords, replication, equal_settings]
+explains: [auth/password-differs-between-nodes, auth/default-user-open-and-exposed, auth/acl-users-drift,
+  persistence/data-lost, replication/masterauth-wrong]
 evidence:
   - { source: "{node:node} INFO server", text: "config_file:" }
   - { source: "{other:node} INFO server", text: "config_file:{path}" }

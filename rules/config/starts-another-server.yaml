@@ -25,12 +25,8 @@ explain: |
   When a package is upgraded and the question about changed config files is answered with "install the maintainer's
   version", the node's file is gone; the same happens with a deployment that reapplies its template. The service runs,
   and nothing looks wrong on the machine.
-explains: [host/server-not-started, host/server-ends-at-start, config/cluster-mode-off,
-  config/masterauth-missing-in-file, config/passwords-differ-in-files, config/critical-config-drift,
-  network/bind-loopback-only, topology/failover-stuck, topology/node-down, topology/replica-node-down,
-  topology/shard-down, topology/orphaned-master, topology/no-replica-can-take-over, replication/replication-link-down,
-  replication/replica-refuses-stale-reads, replication/min-replicas-blocks-writes, slots/slot-uncovered,
-  clients/clusterdown-errors]
+breaks: [startup, saved_passwords, equal_settings]
+explains: [config/cluster-mode-off, network/bind-loopback-only, topology/failover-stuck]
 evidence:
   - { source: "{file}", text: "port {port}" }
   - { source: "CLUSTER NODES of the others", text: "port {node_port}" }

@@ -158,7 +158,7 @@ words:
 explain: |
   A value far from the default may be intended and harmless. It is named only if the node also has the kind of trouble
   that this setting causes: its counters show that trouble, or it has a finding that nothing else explains.
-explains: [config/critical-config-drift]
+breaks: [equal_settings]
 evidence: [{ source: "CONFIG GET {name}", text: "{value}" }]
 falsepositives: ["A coincidence: the setting is older than the trouble."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/config/"]
@@ -247,7 +247,7 @@ cases:
     explains: [network/bus-way-out-blocked, replication/replication-link-down]
   oom_kill:
     suspect: true
-    explains: [host/killed-for-memory, host/oom-killed-or-silent-restart]
+    explains: [host/killed-for-memory]
   crash:
     suspect: true
     explains: [host/server-crashed]

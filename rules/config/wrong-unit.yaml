@@ -27,12 +27,10 @@ explain: |
   Each setting has its own unit, and a number without one is taken as it is: cluster-node-timeout is in milliseconds
   (15000), repl-timeout in seconds (60), maxmemory in bytes unless it ends in kb, mb or gb.
   By hand: CONFIG GET shows the plain number.
-explains: [memory/oom-noeviction, memory/maxmemory-near, memory/evictions-running, memory/overhead-eats-budget,
-  memory/volatile-policy-without-ttl, replication/replica-maxmemory-smaller, topology/failover-churn,
-  topology/node-comes-and-goes, topology/failover-stuck, topology/epoch-view-disagreement, network/partition,
-  network/bus-port-blocked, network/peer-link-broken, network/link-flapping, replication/link-flapping,
-  config/critical-config-drift, config/node-timeout-too-low, config/node-timeout-drift,
-  config/running-differs-from-file, clients/clusterdown-errors, clients/commands-refused]
+breaks: [memory, bus, saved_settings, equal_settings]
+explains: [memory/overhead-eats-budget, memory/volatile-policy-without-ttl, replication/replica-maxmemory-smaller,
+  topology/failover-stuck, network/partition, replication/link-flapping, config/node-timeout-too-low,
+  config/node-timeout-drift]
 evidence: [{ source: "{place}", text: "{name} {value}" }]
 falsepositives: ["A test that wants failovers within a tenth of a second."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/config/"]

@@ -28,27 +28,8 @@ explain: |
   A cluster node writes nodes.conf whenever a role, an address or an epoch changes, and exits if it can't. Its dumps and
   AOF go into the same folder. Usually the server was started once as root, or the folder was restored from a backup,
   and now belongs to another user.
-explains:
-  - topology/failover-stuck
-  - replication/replication-link-down
-  - replication/replica-refuses-stale-reads
-  - replication/min-replicas-blocks-writes
-  - slots/slot-uncovered
-  - clients/clusterdown-errors
-  - persistence/rdb-save-failing
-  - persistence/aof-write-failing
-  - persistence/aof-rewrite-failing
-  - topology/nodes-conf-unwritable
-  - config/no-config-file
-  - topology/shard-down
-  - topology/node-down
-  - topology/node-unresponsive
-  - topology/replica-node-down
-  - host/server-not-started
-  - host/server-ends-at-start
-  - persistence/dump-not-loaded
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
+breaks: [startup, disk]
+explains: [topology/failover-stuck, config/no-config-file, persistence/dump-not-loaded]
 evidence:
   - { source: "{path}", text: "{user} may not {right} it" }
   - { source: "{path}", text: "belongs to {owner}" }

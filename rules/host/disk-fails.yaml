@@ -27,34 +27,9 @@ impact: >-
 explain: |
   A file system with errors is made read-only by the kernel, so that it is not damaged further. A disk that is missing
   in /etc/fstab, or fails there at boot, leaves an empty folder on which the server starts like a new one.
-explains:
-  - topology/failover-stuck
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
-  - replication/replication-link-down
-  - replication/replica-refuses-stale-reads
-  - replication/min-replicas-blocks-writes
-  - slots/slot-uncovered
-  - clients/clusterdown-errors
-  - host/data-folder-unwritable
-  - host/server-not-started
-  - host/server-ends-at-start
-  - persistence/rdb-save-failing
-  - persistence/aof-write-failing
-  - persistence/aof-rewrite-failing
-  - persistence/last-save-too-old
-  - persistence/data-file-gone
-  - persistence/disk-full
-  - persistence/restarted-empty
-  - persistence/data-lost
-  - topology/nodes-conf-unwritable
-  - topology/node-identity-lost
-  - topology/isolated-node
-  - topology/shard-down
-  - topology/node-down
-  - topology/replica-node-down
-  - replication/no-room-for-copy
-  - clients/commands-refused
+breaks: [startup, disk]
+explains: [host/data-folder-unwritable, persistence/data-file-gone, persistence/disk-full, persistence/data-lost,
+  topology/node-identity-lost]
 evidence:
   - { source: "{machine} /proc/mounts", text: "{device} {file_system}" }
   - { source: "{machine} {source}", text: "{text}" }

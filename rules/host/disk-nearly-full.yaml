@@ -27,10 +27,7 @@ explain: |
   A save writes a new file next to the old one and swaps them when it is complete; an AOF rewrite does the same. So the
   disk needs room for about twice the data. When it fills up, saves fail, and from then on the server refuses writes
   (MISCONF) or, with an AOF, stops altogether. A node that can't write is not failed over, because it answers its peers.
-explains:
-  - persistence/rdb-save-failing
-  - persistence/aof-write-failing
-  - persistence/aof-rewrite-failing
+breaks: [disk]
 evidence:
   - { source: "statvfs {path}", text: "{free_bytes:bytes} of {total_bytes:bytes} free" }
   - { source: "{largest_file}", text: "{largest_bytes:bytes}" }

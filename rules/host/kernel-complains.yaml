@@ -36,18 +36,8 @@ explain: |
   The kernel's log has what a server can't know: packets that were dropped, disks that don't answer, files that a
   security module forbids.
   By hand: dmesg -T, or journalctl -k.
-explains:
-  - topology/node-slow
-  - topology/node-comes-and-goes
-  - topology/node-unresponsive
-  - network/packet-loss
-  - network/link-flapping
-  - network/peer-link-broken
-  - replication/link-flapping
-  - persistence/aof-fsync-stall
-  - persistence/rdb-save-failing
-  - host/server-not-started
-  - host/server-ends-at-start
+breaks: [speed, network]
+explains: [persistence/aof-fsync-stall, persistence/rdb-save-failing, host/server-ends-at-start]
 evidence:
   - { source: "{machine} {source}", text: "{text}" }
 falsepositives:

@@ -30,23 +30,8 @@ explain: |
   often during a save. The server's log ends abruptly; only the kernel logs the reason. If a supervisor restarts the
   server at once, all that remains is a short uptime. maxmemory must leave room below the limit for buffers,
   fragmentation and the copies made during a save.
-explains:
-  - topology/failover-stuck
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
-  - replication/replication-link-down
-  - replication/replica-refuses-stale-reads
-  - replication/min-replicas-blocks-writes
-  - slots/slot-uncovered
-  - clients/clusterdown-errors
-  - topology/shard-down
-  - topology/node-down
-  - topology/replica-node-down
-  - host/server-not-started
-  - topology/master-majority-lost
-  - replication/master-down
-  - replication/replica-down
-  - host/restart-loop
+breaks: [process]
+explains: [topology/failover-stuck, topology/master-majority-lost, host/restart-loop]
 evidence:
   - { source: "{machine} {source}", text: "{text}" }
   - { node: node, config: maxmemory }
@@ -84,7 +69,6 @@ cases:
     message: "{node:node} has run for {started_seconds:duration}; the kernel has killed {kills:plural(process)} {place}"
     impact: >-
       a killed server loses its unsaved writes; without persistence it comes back empty, and empties its replicas
-    explains: [host/recent-restarts, host/restart-loop]
     evidence:
       - { source: "{machine} memory.events or /proc/vmstat", text: "oom_kill {kills}" }
       - { source: "limit of its cgroup", text: "{limit_bytes:bytes}" }
@@ -95,6 +79,8 @@ cases:
             journalctl -k | grep -i "killed process"
             redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
             redis-cli -u redis://{node} CONFIG REWRITE
+    breaks: []
+    explains: [host/recent-restarts, host/restart-loop]
 tests:
   - name: killed and still down
     given:

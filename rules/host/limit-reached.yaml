@@ -40,27 +40,8 @@ explain: |
   A server that exceeds a system limit gets an error, which it logs without explanation: "fork: Resource temporarily
   unavailable" is a process limit, "File too large" a file size limit. Limits come from the service file,
   /etc/security/limits.conf, the container and the kernel; those of a process are in /proc/PID/limits.
-explains:
-  - persistence/rdb-save-failing
-  - persistence/aof-rewrite-failing
-  - persistence/aof-write-failing
-  - persistence/last-save-too-old
-  - replication/replication-link-down
-  - replication/sync-breaks-off
-  - replication/full-sync-loop
-  - replication/link-flapping
-  - replication/replica-lagging
-  - topology/node-slow
-  - topology/node-unresponsive
-  - topology/node-comes-and-goes
-  - network/peer-link-broken
-  - network/bus-way-out-blocked
-  - network/packet-loss
-  - network/link-flapping
-  - clients/commands-refused
-  - host/machine-differs
-  - host/main-thread-waits
-  - network/large-packets-lost
+breaks: [speed, disk, network]
+explains: [clients/commands-refused, host/machine-differs, network/large-packets-lost]
 evidence:
   - { source: "{source}", text: "{text}" }
 falsepositives:

@@ -87,35 +87,10 @@ explain: |
   The machines of a cluster are normally set up alike. With --ssh, rcdoctor compares their NAT rules, routing rules,
   netmasks, kernel settings, I/O limits and busy programs. A difference is reported only for a node that has the kind of
   trouble it can cause.
-explains:
-  - network/sent-elsewhere
-  - network/bus-way-out-blocked
-  - network/bus-port-blocked
-  - network/peer-link-broken
-  - network/unreachable-from-here
-  - network/partition
-  - network/packet-loss
-  - network/way-slow
-  - replication/replication-link-down
-  - replication/replica-lagging
-  - topology/node-slow
-  - topology/node-unresponsive
-  - topology/node-down
-  - topology/replica-node-down
-  - topology/machine-unreachable
-  - topology/node-comes-and-goes
-  - persistence/aof-fsync-stall
-  - persistence/appendfsync-always
-  - clients/slow-commands
-  - clients/event-loop-blocked
-  - network/firewall-drops
-  - host/main-thread-waits
-  - network/large-packets-lost
-  - host/server-not-started
-  - host/server-crashed
-  - host/somaxconn-low
-  - network/address-lost
-  - topology/endpoint-collision
+breaks: [speed, network]
+explains: [network/sent-elsewhere, topology/replica-node-down, persistence/aof-fsync-stall,
+  persistence/appendfsync-always, clients/event-loop-blocked, host/server-not-started, host/server-crashed,
+  host/somaxconn-low, network/address-lost, topology/endpoint-collision]
 evidence:
   - { source: "machine of {node:node}, {kind}", text: "{text}" }
 falsepositives:

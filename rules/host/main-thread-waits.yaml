@@ -33,7 +33,9 @@ words:
 explain: |
   A server counts the time that its event loop is at work, and the kernel counts the CPU time of that thread. The
   difference is time in which the server had work and could not do it. The slow log does not show it.
-explains: [topology/node-slow, persistence/appendfsync-always, replication/replica-lagging]
+symptom_of: [speed]
+breaks: [speed]
+explains: [persistence/appendfsync-always, replication/replica-lagging]
 evidence:
   - { node: node, info: eventloop_duration_sum }
   - { node: node, info: used_cpu_user_main_thread }

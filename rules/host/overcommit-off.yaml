@@ -21,7 +21,6 @@ explain: |
   To save, a server forks. The child shares its parent's memory, so a fork needs little, but the kernel counts as if all
   of it were needed again. With vm.overcommit_memory 0 or 2 it refuses the fork when that much is not available,
   although it would never be used. With 1 it does not check.
-explains: []
 evidence:
   - { source: "{machine} /proc/sys/vm/overcommit_memory", text: "{overcommit}" }
   - { source: "{machine} /proc/meminfo", text: "{available_bytes:bytes} available" }

@@ -13,13 +13,8 @@ impact: "its connections were interrupted, and only what it had written to its d
 explain: |
   Kubernetes restarts a container when it exits, and remembers only the last reason. OOMKilled: it used more memory than
   its limit; copies made during a save count, too. Error: the server exited by itself, and its log says why.
-explains:
-  - host/recent-restarts
-  - host/oom-killed-or-silent-restart
-  - topology/shard-down
-  - topology/node-down
-  - topology/replica-node-down
-  - host/restart-loop
+breaks: [process]
+explains: [host/killed-for-memory]
 evidence:
   - { source: "kubectl get pods", text: "{pod}: {restarts:plural(restart)}, last {reason}" }
   - { source: "kubectl get pods", text: "exit code {exit_code}" }

@@ -42,31 +42,8 @@ explain: |
   A process that got SIGSTOP keeps its connections and its port and does nothing. Scripts that take snapshots of disks
   or machines do that on purpose, and leave it stopped when they fail before their SIGCONT. A debugger or gcore left
   attached, and docker pause, have the same effect.
-explains:
-  - topology/node-down
-  - topology/replica-node-down
-  - topology/node-unresponsive
-  - topology/node-comes-and-goes
-  - topology/node-slow
-  - topology/machine-unreachable
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
-  - topology/replica-too-stale-to-fail-over
-  - topology/failover-stuck
-  - topology/fail-flag-stuck
-  - topology/shard-down
-  - replication/replication-link-down
-  - replication/replica-lagging
-  - replication/link-flapping
-  - replication/min-replicas-blocks-writes
-  - replication/replica-refuses-stale-reads
-  - network/peer-link-broken
-  - network/bus-port-blocked
-  - network/link-flapping
-  - slots/slot-open-to-gone-node
-  - slots/slot-uncovered
-  - clients/clusterdown-errors
-  - host/machine-differs
+breaks: [speed, responses, slot_owners]
+explains: [topology/failover-stuck, topology/shard-down, network/bus-port-blocked, host/machine-differs]
 evidence:
   - { source: "{machine} /proc/{pid}/wchan", text: "{waits_in}" }
 falsepositives:

@@ -24,7 +24,7 @@ explain: |
   failover. The log ends without "User requested shutdown" then: with a crash report of the server, or abruptly, when
   the kernel killed it.
   By hand: uptime_in_seconds in INFO server, the log of the node, journalctl -k for "Out of memory".
-explains: []
+symptom_of: [process]
 evidence:
   - { node: node, info: uptime_in_seconds }
   - { node: node, info: run_id }

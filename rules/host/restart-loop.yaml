@@ -35,21 +35,8 @@ words:
 explain: |
   The server starts well and does not crash, so something else stops it. A liveness probe without the password does
   that, and so does a systemd unit whose Type does not fit daemonize and supervised.
-explains:
-  - network/bus-port-blocked
-  - network/peer-link-broken
-  - network/link-flapping
-  - topology/node-comes-and-goes
-  - topology/node-down
-  - topology/replica-node-down
-  - topology/failover-churn
-  - host/recent-restarts
-  - host/server-not-started
-  - replication/link-flapping
-  - replication/full-sync-loop
-  - replication/replication-link-down
-  - persistence/loading-long
-  - topology/no-replica-can-take-over
+breaks: [process]
+explains: [network/bus-port-blocked, host/server-not-started, replication/full-sync-loop, persistence/loading-long]
 evidence:
   - { source: "{file}", text: "{times} starts" }
 falsepositives:

@@ -34,17 +34,7 @@ words:
 explain: |
   A supervisor restarts a server within seconds, and all that is left is a crash report in its log: the check that
   failed ("==> file:line … is not true") or the signal, and the command that ran.
-explains:
-  - host/recent-restarts
-  - topology/failover-churn
-  - topology/node-comes-and-goes
-  - network/link-flapping
-  - replication/link-flapping
-  - topology/node-down
-  - topology/replica-node-down
-  - topology/shard-down
-  - replication/master-down
-  - replication/replica-down
+breaks: [process]
 evidence:
   - { source: "{file}", text: "{text}" }
   - { node: node, info: uptime_in_seconds }

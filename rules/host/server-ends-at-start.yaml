@@ -51,24 +51,9 @@ words:
 explain: |
   A server that can't get its port, its files or its memory says why in its log, and exits. If systemd starts it, output
   from before it opened its log is in the journal of its unit.
-explains:
-  - host/server-not-started
-  - topology/failover-stuck
-  - replication/replication-link-down
-  - replication/replica-refuses-stale-reads
-  - replication/min-replicas-blocks-writes
-  - slots/slot-uncovered
-  - clients/clusterdown-errors
-  - topology/shard-down
-  - topology/node-down
-  - topology/replica-node-down
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
-  - host/server-crashed
-  - replication/master-down
-  - replication/replica-down
-  - sentinel/sentinel-down
-  - topology/machine-unreachable
+symptom_of: [startup]
+breaks: [process]
+explains: [host/server-not-started, topology/failover-stuck, host/server-crashed]
 evidence:
   - { source: "{machine} {file}", text: "{text}" }
 falsepositives:

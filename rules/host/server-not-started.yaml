@@ -36,17 +36,8 @@ explain: |
   booted has run for a shorter time than the log has been silent. One that is killed (kill -9, or the OOM killer) logs
   nothing. Usually the service is not enabled, so the system does not start it, or somebody stopped it for maintenance
   and forgot it.
-explains:
-  - replication/replication-link-down
-  - replication/replica-refuses-stale-reads
-  - replication/min-replicas-blocks-writes
-  - slots/slot-uncovered
-  - clients/clusterdown-errors
-  - topology/shard-down
-  - topology/node-down
-  - topology/replica-node-down
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
+symptom_of: [startup]
+breaks: [process]
 evidence:
   - { source: "{machine}", text: "{what} {seconds:duration} ago" }
   - { source: "{machine} /proc/uptime", text: "up for {uptime_seconds:duration}" }

@@ -14,7 +14,6 @@ impact: "every command reads the clock several times: throughput drops by a tent
 explain: |
   A server reads the clock for every command. With the clock sources tsc, kvm-clock and arch_sys_counter that is a few
   instructions; with xen, hpet and acpi_pm it is a call into the kernel or a slow device.
-explains: []
 evidence:
   - { source: "{machine} current_clocksource", text: "{clocksource}, available: {clocksources}" }
 falsepositives:

@@ -16,7 +16,6 @@ explain: |
   A new connection waits in a queue until the server accepts it. tcp-backlog says how long that queue may be, but the
   kernel never allows more than net.core.somaxconn. After a failover or a restart all clients of an application connect
   in the same second, and what does not fit is dropped and retried a second later.
-explains: []
 evidence:
   - { source: "{machine} /proc/sys/net/core/somaxconn", text: "{somaxconn}" }
   - { node: node, config: tcp-backlog }

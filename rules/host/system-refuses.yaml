@@ -54,14 +54,8 @@ words:
 explain: |
   A server logs the error that the system gave it. Most of these errors have only one or two causes. This rule names the
   cause, but only while another finding shows that the node still fails.
-explains:
-  - persistence/rdb-save-failing
-  - persistence/aof-write-failing
-  - persistence/aof-rewrite-failing
-  - persistence/disk-full
-  - topology/nodes-conf-unwritable
-  - host/server-ends-at-start
-  - replication/sync-breaks-off
+explains: [persistence/rdb-save-failing, persistence/aof-write-failing, persistence/aof-rewrite-failing,
+  persistence/disk-full, topology/nodes-conf-unwritable, host/server-ends-at-start, replication/sync-breaks-off]
 evidence:
   - { source: "{file}", text: "{text}" }
 falsepositives:

@@ -18,7 +18,6 @@ explain: |
   transparent huge pages a page is 2 MB, so the first write after the fork copies 512 times as much. Latency jumps for
   the length of each save, and memory use can double. Servers from 6.2 on switch huge pages off for themselves
   (disable-thp yes), which this rule allows for: only memory that is actually in huge pages counts.
-explains: []
 evidence:
   - { source: "{machine} /proc/PID/smaps_rollup",
       text: "AnonHugePages {huge_bytes:bytes} of {rss_bytes:bytes} resident" }

@@ -19,7 +19,6 @@ impact: >-
 explain: |
   A server uses one processor for commands and another one while it saves. With more servers than processors they wait
   for each other, latency grows, and pauses can reach the node timeout.
-explains: []
 evidence:
   - { source: "{machine}", text: "{nodes} servers of this cluster, {cpus:plural(processor)}" }
 falsepositives:

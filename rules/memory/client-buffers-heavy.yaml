@@ -43,14 +43,8 @@ explain: |
   (client-output-buffer-limit normal 0 0 0), so one KEYS or LRANGE of a huge list over a slow link, a MONITOR, or a
   subscriber that hangs can fill a node. Thousands of connections with a big query buffer each do the same.
   By hand: CLIENT LIST, fields omem, tot-mem and qbuf; mem_clients_normal in INFO memory.
-explains:
-  - clients/monitor-attached
-  - clients/commands-refused
-  - topology/node-slow
-  - memory/maxmemory-near
-  - memory/oom-noeviction
-  - memory/evictions-running
-  - memory/overhead-eats-budget
+breaks: [memory]
+explains: [clients/monitor-attached, topology/node-slow, memory/overhead-eats-budget]
 evidence:
   - { node: node, info: mem_clients_normal }
   - { node: node, config: client-output-buffer-limit }

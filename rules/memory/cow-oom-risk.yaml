@@ -29,9 +29,7 @@ explain: |
   the limit.
   By hand: rdb_last_cow_size and aof_last_cow_size in INFO persistence versus MemAvailable, or the limit of the
   container.
-explains:
-  - persistence/rdb-save-failing
-  - persistence/aof-rewrite-failing
+explains: [persistence/rdb-save-failing, persistence/aof-rewrite-failing]
 evidence:
   - { node: node, info: rdb_last_cow_size }
   - { node: node, info: aof_last_cow_size }

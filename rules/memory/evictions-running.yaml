@@ -29,11 +29,9 @@ explain: |
   At maxmemory the server evicts keys before it runs a command. That is normal for a cache. With a volatile policy only
   keys with a TTL are evicted, which many use for sessions and locks: they vanish early, with no error.
   By hand: evicted_keys in INFO stats twice, keyspace_hits versus keyspace_misses.
-explains:
-  - clients/expire-or-evict-spikes
-  - config/critical-config-drift
-  - memory/maxmemory-near
-  - clients/commands-refused
+symptom_of: [memory]
+breaks: [commands, equal_settings]
+explains: [clients/expire-or-evict-spikes, memory/maxmemory-near]
 evidence:
   - { node: node, info: evicted_keys }
   - { node: node, config: maxmemory }

@@ -17,7 +17,6 @@ explain: |
   Memory is handed out in pages. When keys of many sizes come and go, unusable gaps remain, and pages that are nearly
   empty can't be released. jemalloc can compact the data while the server runs (activedefrag, 4.0+).
   By hand: mem_fragmentation_ratio and allocator_frag_ratio in INFO memory; MEMORY DOCTOR.
-explains: []
 evidence:
   - { node: node, info: mem_fragmentation_ratio }
   - { node: node, info: allocator_frag_ratio }

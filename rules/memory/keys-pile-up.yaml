@@ -40,11 +40,12 @@ cases:
   ttl_missing:
     message: >-
       keys with one prefix take {percent} % of the data on {node:node}, and mostly lack the TTL that some of them have
-    explains: [memory/oom-noeviction, memory/maxmemory-near, memory/evictions-running]
     fix:
       - advice: |
           Find the write that sets no TTL, or removes it: a plain SET does. To see some of the names:
             redis-cli -u redis://{node} SCAN 0 COUNT 20
+    breaks: [memory]
+    explains: []
 tests:
   - name: sessions lose their TTL
     given: { key_group: [{ node: "h:1", percent: 90, keys: 1800, expiring: 170 }] }

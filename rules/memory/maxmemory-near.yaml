@@ -22,7 +22,7 @@ explain: |
   noeviction refuses writes, volatile policies evict keys that would expire anyway, allkeys policies evict any key. In a
   cluster one shard is often full long before the others; moving some of its slots helps at once.
   By hand: used_memory and maxmemory in INFO memory of each master.
-explains: []
+symptom_of: [memory]
 evidence:
   - { node: node, info: used_memory }
   - { node: node, config: maxmemory }

@@ -19,7 +19,6 @@ explain: |
   Each server keeps its own maxmemory, and knows nothing of the others or of its cgroup. It also needs more than that:
   fragmentation, replication buffers, the copies made during a save. Unless the machine and the container have clearly
   more memory, their limit is hit first.
-explains: []
 evidence:
   - { source: "{machine} /proc/meminfo", text: "MemTotal {memory_bytes:bytes}" }
   - { source: "INFO memory of {nodes:plural(server)}", text: "maxmemory {sum_bytes:bytes} in all" }
@@ -46,13 +45,13 @@ cases:
       WHERE p.cgroup_limit_bytes < m.limit_bytes * 1.1
     message: "{node:node} may use {maxmemory_bytes:bytes} (maxmemory), but its cgroup limit is {limit_bytes:bytes}"
     impact: "the kernel kills the server before it evicts a single key or refuses a write"
-    explains: [host/restart-loop]
     evidence: [{ node: node, config: maxmemory }, { source: memory limit of its cgroup, text: "{limit_bytes:bytes}" }]
     fix:
       - advice: |
           Set maxmemory to about 60 % of the limit (75 % where nothing is saved), or raise the limit:
             redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
             redis-cli -u redis://{node} CONFIG REWRITE
+    explains: [host/restart-loop]
 tests:
   - name: two servers with 6 GB each on 8 GB
     given:

@@ -28,7 +28,6 @@ explain: |
   Without maxmemory a server takes what it needs until the system has no more. With a limit it evicts keys or refuses
   writes, which clients can handle, unlike a killed server. The limit must leave room for copies made during saves, for
   fragmentation and for buffers: 70 to 75 percent of the memory, shared by the nodes of a machine.
-explains: []
 evidence:
   - { node: node, config: maxmemory }
   - { node: node, info: used_memory }

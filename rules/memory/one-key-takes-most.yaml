@@ -43,14 +43,8 @@ explain: |
   Most often it is a list, stream or set that is written to and never trimmed: a queue whose consumer is gone, a log,
   all sessions in one hash. It fills its master however many shards the cluster has, and can't be moved without a long
   stall. rcdoctor looks for such a key where a master is nearly full or has a lot of data in few keys.
-explains:
-  - clients/commands-refused
-  - memory/oom-noeviction
-  - memory/maxmemory-near
-  - memory/volatile-policy-without-ttl
-  - memory/evictions-running
-  - clients/big-key
-  - slots/data-unbalanced
+breaks: [memory]
+explains: [memory/volatile-policy-without-ttl, clients/big-key, slots/data-unbalanced]
 evidence:
   - { source: "{node:node} MEMORY USAGE", text: "a {kind} of {bytes:bytes}, the largest of {searched:plural(key)}" }
   - { source: "{node:node} INFO memory", text: "used_memory:{used_bytes}" }

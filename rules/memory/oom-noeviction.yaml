@@ -49,7 +49,9 @@ explain: |
   there is nothing to evict, and it answers "OOM command not allowed when used memory > 'maxmemory'" to every command
   that could need memory. Reads and DEL still work. Replica buffers do not count; client buffers do.
   By hand: used_memory and maxmemory in INFO memory, errorstat_OOM in INFO errorstats (6.2+).
-explains: [clients/commands-refused, memory/maxmemory-near]
+symptom_of: [memory]
+breaks: [commands]
+explains: [memory/maxmemory-near]
 evidence:
   - { node: node, info: used_memory }
   - { node: node, config: maxmemory }
@@ -81,7 +83,6 @@ cases:
       GROUP BY e.node
     message: "{node:node} has reached maxmemory and refuses writes: {count:plural(OOM)}, first in frame {first_frame}"
     impact: "commands that need memory fail on this node, for all of its slots"
-    explains: []
     evidence: [{ source: "{node:node}", text: "-OOM for {clients:plural(client)}: first in frame {first_frame}" }]
     fix:
       - advice: |

@@ -45,7 +45,8 @@ explain: |
   clients and replicas, the replication backlog, the links of the cluster bus. Many tiny keys, or a backlog that was
   made large on a small node, make the overhead as big as the data.
   By hand: used_memory_overhead versus used_memory_dataset in INFO memory, and MEMORY STATS for the parts.
-explains: [memory/oom-noeviction, memory/maxmemory-near, memory/evictions-running, clients/commands-refused]
+breaks: [memory]
+explains: [clients/commands-refused]
 evidence:
   - { node: node, info: used_memory_overhead }
   - { node: node, info: used_memory_dataset }

@@ -24,10 +24,8 @@ explain: |
   An allkeys policy suits a cache, whose data can be rebuilt. Jobs in lists, hashes and streams can't. With noeviction a
   full server refuses new jobs with OOM, which the program that sends them notices.
   By hand: evicted_keys in INFO stats, commands like BRPOP and RPOPLPUSH in INFO commandstats.
-explains:
-  - memory/evictions-running
-  - memory/maxmemory-near
-  - clients/expire-or-evict-spikes
+breaks: [memory]
+explains: [clients/expire-or-evict-spikes]
 evidence:
   - { node: node, info: evicted_keys }
   - { node: node, config: maxmemory-policy }

@@ -17,7 +17,7 @@ explain: |
   and ARGV makes a new script with each call. From 7.4 on the server keeps no more than 500 scripts sent by EVAL; SCRIPT
   LOAD is unbounded everywhere.
   By hand: number_of_cached_scripts and used_memory_scripts in INFO memory.
-explains: [memory/oom-noeviction]
+breaks: [memory]
 evidence:
   - { node: node, info: number_of_cached_scripts }
   - { node: node, info: used_memory_scripts }

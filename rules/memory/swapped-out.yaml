@@ -16,7 +16,7 @@ explain: |
   A server touches its memory at random and in one thread. When a part of it is on disk, each such access blocks
   everything until the disk has answered. During a save or a full sync all memory is read, and a node can stall for
   longer than the node timeout.
-explains: [topology/node-slow, host/main-thread-waits]
+breaks: [speed]
 evidence:
   - { source: "{machine} /proc/PID/status", text: "VmSwap {swap_bytes:bytes}, VmRSS {rss_bytes:bytes}" }
 falsepositives:

@@ -20,10 +20,8 @@ explain: |
   Volatile policies evict keys with a TTL only. Where clients write without one (a SET that forgets EX, or that drops
   the TTL of a key by overwriting it) there is nothing to evict.
   By hand: expires versus keys in INFO keyspace.
-explains:
-  - memory/oom-noeviction
-  - memory/maxmemory-near
-  - clients/commands-refused
+breaks: [memory]
+explains: [clients/commands-refused]
 evidence:
   - { node: node, config: maxmemory-policy }
   - { source: "{node:node} INFO keyspace", text: "{keys} keys, {expires} with a TTL" }

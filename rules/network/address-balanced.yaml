@@ -20,7 +20,7 @@ explain: |
   Every server process has its own run_id, and new connections to this address showed different ones. Servers do not
   share data unless one replicates from the other, and only the master takes writes.
   By hand: run redis-cli INFO server several times, and compare run_id.
-explains: [clients/writes-to-replica, traffic/readonly-writes]
+breaks: [routing]
 evidence:
   - { source: "INFO server on new connections to {node:node}", text: "run_id differs" }
 falsepositives:

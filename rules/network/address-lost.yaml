@@ -47,24 +47,9 @@ explain: |
   copied config file or an address that changed under a container misdirects all of them. The node itself keeps its
   links to the others, so it counts as alive.
   By hand: CLUSTER NODES on the other nodes shows it without an address (noaddr), or disconnected.
-explains:
-  - network/unreachable-from-here
-  - network/stale-ip-after-restart
-  - network/bus-port-blocked
-  - network/peer-link-broken
-  - network/partition
-  - topology/endpoint-collision
-  - topology/ghost-node
-  - topology/shard-down
-  - topology/failover-stuck
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
-  - topology/replica-follows-dead-or-replica
-  - topology/replica-of-itself
-  - replication/replication-link-down
-  - replication/cross-shard-stale-history
-  - slots/slot-open-to-gone-node
-  - clients/clusterdown-errors
+breaks: [address, migration]
+explains: [topology/ghost-node, topology/shard-down, topology/replica-follows-dead-or-replica,
+  replication/cross-shard-stale-history]
 evidence:
   - { source: "CLUSTER NODES of {observers:plural(node)}",
       text: "{id}, {role}, {slot_count:plural(slot)}: no working address" }

@@ -28,10 +28,8 @@ explain: |
   containers and NAT, where the port outside differs. Here nothing listens on the announced port. As its own pings still
   go out, the others do not mark it fail, and cluster_state stays ok.
   By hand: in CLUSTER NODES of the others the number after the @ is the wrong one, and the link state is disconnected.
-explains:
-  - config/running-differs-from-file
-  - network/bus-port-blocked
-  - network/peer-link-broken
+breaks: [bus, saved_settings]
+explains: [network/bus-port-blocked]
 evidence:
   - { node: node, config: cluster-announce-bus-port }
   - { source: "probe of port {announced} on {host} from here", text: "{probe}" }

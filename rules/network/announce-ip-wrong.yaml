@@ -21,14 +21,8 @@ explain: |
   Existing bus connections stay up, so no node is marked fail; clients and replicas are the ones that notice. In a
   capture the node's own messages show its true address.
   By hand: CLUSTER MYID at the announced address fails or gives another id.
-explains:
-  - config/running-differs-from-file
-  - replication/replica-wrong-master-address
-  - replication/replication-link-down
-  - network/unreachable-from-here
-  - topology/replica-of-itself
-  - network/stale-ip-after-restart
-  - topology/node-unresponsive
+breaks: [address, saved_settings]
+explains: [traffic/bus-port-refused]
 replaces: [network/announce-port-wrong, traffic/announced-address-wrong]
 evidence:
   - { node: node, config: "{setting}" }
@@ -103,14 +97,6 @@ cases:
       {node:node} announces {announced}, where {client} can't connect; the node itself is at {real}:
       {count:plural(attempt)}, first in frame {first_frame}
     impact: "nodes and clients that learn the address can't reach the node"
-    explains:
-      - traffic/moved-to-unreachable
-      - traffic/connect-refused
-      - traffic/connect-unanswered
-      - traffic/bus-port-refused
-      - traffic/bus-port-blocked
-      - traffic/pfail
-      - traffic/host-unreachable
     evidence:
       - { source: "{node:node}", text: "announces {announced} and speaks from {host}: frame {frame}" }
       - { source: "{client} to {announced}", text: "connecting fails: first in frame {first_frame}" }

@@ -38,21 +38,9 @@ explain: |
   makes its bus connections from the first of these addresses, so they can't leave the machine; the log repeats
   "creating socket: Invalid argument".
   By hand: CONFIG GET bind, and the log of the node.
-explains:
-  - sentinel/sentinel-down
-  - sentinel/quorum-unreachable
-  - replication/master-down
-  - replication/replica-down
-  - replication/replication-link-down
-  - topology/cluster-not-formed
-  - topology/isolated-node
-  - topology/handshake-stuck
-  - network/bus-port-blocked
-  - network/address-lost
-  - network/unreachable-from-here
-  - topology/node-down
-  - topology/replica-node-down
-  - topology/shard-down
+breaks: [connections]
+explains: [sentinel/quorum-unreachable, replication/master-down, topology/cluster-not-formed, topology/isolated-node,
+  network/address-lost, topology/shard-down]
 evidence:
   - { source: "{source}", text: "bind {value}" }
 falsepositives:

@@ -13,7 +13,6 @@ explain: |
   cluster-link-sendbuf-limit (7.0+) limits the data queued for one other node. A link that exceeds it is closed and
   reopened. What fills it is nearly always PUBLISH: without sharded channels every message goes to every node.
   By hand: CLUSTER INFO shows total_cluster_links_buffer_limit_exceeded, CLUSTER LINKS the buffers.
-explains: []
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "total_cluster_links_buffer_limit_exceeded:{dropped}" }
   - { node: node, config: cluster-link-sendbuf-limit }

@@ -58,24 +58,9 @@ explain: |
   In a capture, SYNs to the bus port are neither answered nor refused.
   By hand: CLUSTER NODES on the other nodes shows an old ping-sent time for it (fifth field), and nc -vz HOST BUSPORT
   from their hosts fails. The link state column flips, so do not trust it alone.
-explains:
-  - network/peer-link-broken
-  - topology/no-replica-can-take-over
-  - topology/handshake-stuck
-  - topology/failover-stuck
-  - clients/clusterdown-errors
-  - slots/slot-multiple-owners
-  - slots/slot-view-disagreement
-  - slots/slot-uncovered
-  - topology/orphaned-master
-  - topology/epoch-view-disagreement
-  - topology/fail-flag-stuck
-  - replication/replication-link-down
-  - replication/replica-lagging
-  - topology/duplicate-primary-in-shard
-  - clients/commands-refused
-  - topology/node-comes-and-goes
-  - network/link-flapping
+symptom_of: [connections]
+breaks: [replication, bus, election, commands]
+explains: [slots/slot-uncovered]
 replaces: [traffic/bus-port-blocked]
 evidence:
   - { source: "connections from the machines of other nodes", text: "{tried} fail" }
@@ -137,13 +122,6 @@ cases:
       the bus port {server:node} of {node:node} does not answer: {count:plural(SYN)} from {hosts:plural(host)},
       {itself}, first in frame {first_frame}
     impact: "the others can't ping it; after the node timeout they consider it failed"
-    explains:
-      - traffic/cluster-state-down
-      - traffic/pfail
-      - traffic/node-failed
-      - traffic/no-candidate
-      - traffic/clusterdown
-      - traffic/bus-slow
     evidence:
       - { source: "{client} to {server:node}",
           text: "SYN without answer, {count:plural(time)}: first in frame {first_frame}" }

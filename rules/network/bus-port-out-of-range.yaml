@@ -16,8 +16,7 @@ explain: |
   The cluster bus listens on the client port + 10000, and the highest port is 65535. So without cluster-port (7.0+) a
   client port above 55535 can't work: "port number too high. Cluster communication port is 10,000 port numbers higher".
   config/bus-port-collision reports it for config files, before the first start.
-explains:
-  - host/server-ends-at-start
+breaks: [startup]
 evidence:
   - { source: "{log}", text: "{text}" }
   - { source: "its bus port", text: "{bus_port}" }

@@ -18,7 +18,8 @@ explain: |
   Plain PUBLISH in a cluster is sent to every node, subscribed or not, with a header of 2.2 kB each time (16 bytes since
   Valkey 8). A cluster of 50 nodes turns 1000 messages a second into 49,000, on a bus that is there for pings and votes.
   By hand: cluster_stats_messages_publish_sent in CLUSTER INFO versus cluster_stats_messages_sent.
-explains: []
+breaks: [speed, bus]
+explains: [network/packet-loss, traffic/big-request]
 replaces: [traffic/bus-pubsub-flood]
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "{publish_sent} of {messages_sent} messages sent" }
@@ -46,13 +47,6 @@ cases:
       HAVING SUM(m.bytes) * 100 >= t.bytes * :percent AND (SUM(m.count) >= 200 OR SUM(m.bytes) >= 4194304)
     message: >-
       {percent} % of the bytes on the bus are Pub/Sub messages from {node:node}: {count:plural(message)}, {bytes:bytes}
-    explains:
-      - traffic/bus-slow
-      - traffic/pfail
-      - traffic/retransmissions
-      - traffic/server-stall
-      - traffic/node-failed
-      - traffic/big-request
     evidence:
       - { source: "{node:node}", text: "{count:plural(message)} with {bytes:bytes}: from frame {first_frame} on" }
 tests:

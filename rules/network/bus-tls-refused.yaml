@@ -32,17 +32,8 @@ explain: |
   its own, or its certificate has expired. A certificate that was renewed on most machines and forgotten on one does
   that.
   By hand: at log level verbose both sides write "certificate verify failed" again and again.
-explains:
-  - network/partition
-  - network/bus-port-blocked
-  - network/peer-link-broken
-  - replication/replication-link-down
-  - topology/failover-stuck
-  - topology/fail-flag-stuck
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
-  - clients/clusterdown-errors
-  - auth/clients-fail-tls
+breaks: [connections]
+explains: [auth/clients-fail-tls]
 evidence:
   - { source: "probe of port {bus_port} from here", text: "open" }
   - { node: node, config: tls-cluster }

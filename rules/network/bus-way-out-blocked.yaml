@@ -24,7 +24,8 @@ explain: |
   appear alive; its own get no answer. So outgoing traffic from this machine is blocked: an outgoing filter, or a
   security group without a rule for the bus ports.
   By hand: CLUSTER NODES on this node shows old ping-sent times for all others.
-explains: [network/peer-link-broken, topology/handshake-stuck, replication/replication-link-down]
+symptom_of: [connections]
+breaks: [replication, bus]
 evidence:
   - { source: "{source}", text: "{example}: {text}" }
 falsepositives:

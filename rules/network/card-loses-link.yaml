@@ -29,29 +29,8 @@ explain: |
   With a loose cable, a bad switch port, or trouble with the driver or the virtual switch, an interface goes down for
   seconds and comes back. TCP connections survive a short loss; a longer one makes the others suspect the node.
   By hand: ip -s link, carrier_changes in /sys/class/net, "Link is Down" in the kernel's log.
-explains:
-  - network/bus-port-blocked
-  - network/bus-way-out-blocked
-  - network/peer-link-broken
-  - network/partition
-  - network/packet-loss
-  - network/link-flapping
-  - network/unreachable-from-here
-  - replication/replication-link-down
-  - replication/replica-lagging
-  - replication/link-flapping
-  - topology/node-comes-and-goes
-  - topology/machine-unreachable
-  - topology/node-unresponsive
-  - topology/failover-churn
-  - topology/failover-stuck
-  - topology/fail-flag-stuck
-  - topology/epoch-view-disagreement
-  - topology/minority-side
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
-  - slots/slot-uncovered
-  - clients/clusterdown-errors
+breaks: [network]
+explains: [slots/slot-uncovered]
 evidence:
   - { source: "{machine} {source}", text: "{text}" }
 falsepositives:

@@ -30,7 +30,6 @@ explain: |
   failover or a move to a node whose clock is ahead, keys vanish early. Elections and pings use intervals on one clock
   and are unaffected, but a clock that jumps makes pings look old.
   By hand: redis-cli TIME on two nodes; timedatectl on the hosts.
-explains: []
 evidence:
   - { source: "{node:node} TIME", text: "{difference_ms} ms {direction} the median of {nodes} nodes" }
 falsepositives:

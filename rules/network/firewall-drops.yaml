@@ -44,28 +44,8 @@ explain: |
   Each node opens connections to the client ports and to the bus ports (client port + 10000) of all others, so every
   machine must let both out and in. Existing connections usually survive for a while, so the effect shows hours after
   the rule was added.
-explains:
-  - network/bus-port-blocked
-  - network/bus-way-out-blocked
-  - network/peer-link-broken
-  - network/partition
-  - network/unreachable-from-here
-  - network/packet-loss
-  - network/link-flapping
-  - replication/replication-link-down
-  - replication/replica-lagging
-  - replication/link-flapping
-  - topology/machine-unreachable
-  - topology/node-comes-and-goes
-  - topology/no-replica-can-take-over
-  - topology/replica-too-stale-to-fail-over
-  - topology/orphaned-master
-  - topology/fail-flag-stuck
-  - topology/failover-stuck
-  - topology/minority-side
-  - topology/master-majority-lost
-  - slots/slot-uncovered
-  - clients/clusterdown-errors
+breaks: [network]
+explains: [topology/master-majority-lost, slots/slot-uncovered]
 evidence:
   - { source: "{machine} firewall", text: "{filter}" }
   - { source: "{source}", text: "{text}" }

@@ -24,10 +24,8 @@ explain: |
   From 7.0 on nodes announce host names, and clients look them up by themselves. The servers use the addresses and do
   not notice a name that is wrong, out of date in the DNS, or different from here.
   By hand: getent hosts NAME, and CLUSTER MYID at the resulting address.
-explains:
-  - network/stale-ip-after-restart
-  - topology/endpoint-collision
-  - network/announce-ip-wrong
+breaks: [address]
+explains: [network/announce-ip-wrong]
 evidence:
   - { source: "connect to {target}", text: "{result}" }
   - { source: "{node:node} CONFIG GET cluster-announce-hostname", text: "{name}" }

@@ -20,8 +20,7 @@ impact: "clients that use host names, as with TLS certificates, can't use this n
 explain: |
   cluster-announce-hostname is given to clients along with the address (7.0+). It is useful only if every node has one.
   By hand: CLUSTER NODES shows the name after the bus port for some nodes and not for others.
-explains:
-  - config/running-differs-from-file
+breaks: [saved_settings]
 evidence:
   - { node: node, config: cluster-announce-hostname }
   - { node: other, config: cluster-announce-hostname }

@@ -22,12 +22,8 @@ explain: |
   With cluster-preferred-endpoint-type hostname nodes send clients to each other's cluster-announce-hostname. Nobody
   checks that this name exists. It may also resolve for clients elsewhere, and not on this machine.
   By hand: CLUSTER SLOTS shows the name; getent hosts NAME shows whether it resolves.
-explains:
-  - network/stale-ip-after-restart
-  - network/announce-ip-wrong
-  - network/hostname-missing-or-stale
-  - network/bus-port-blocked
-  - replication/replica-wrong-master-address
+breaks: [address]
+explains: [network/announce-ip-wrong, network/hostname-missing-or-stale]
 evidence:
   - { source: "{source}", text: "{text}" }
   - { node: node, config: "{setting}" }

@@ -37,25 +37,9 @@ explain: |
   own headers is another.
   In a capture the handshake succeeds, and then a full-size segment is retransmitted without an acknowledgement.
   By hand: ping -M do -s 1472 fails where ping -s 100 works.
-explains:
-  - network/peer-link-broken
-  - network/bus-port-blocked
-  - network/bus-way-out-blocked
-  - network/packet-loss
-  - network/partition
-  - network/link-flapping
-  - replication/replication-link-down
-  - replication/replica-lagging
-  - replication/link-flapping
-  - topology/no-replica-can-take-over
-  - topology/replica-too-stale-to-fail-over
-  - topology/orphaned-master
-  - topology/node-comes-and-goes
-  - topology/fail-flag-stuck
-  - topology/node-unresponsive
-  - replication/replica-sync-frozen
-  - replication/sync-breaks-off
-  - replication/full-sync-loop
+breaks: [network]
+explains: [replication/replica-sync-frozen, replication/sync-breaks-off, replication/full-sync-loop,
+  traffic/server-not-reading]
 replaces: [traffic/large-packets-lost]
 evidence:
   - { source: "{source}", text: "small packets are answered, one of 9,000 bytes is not" }
@@ -94,18 +78,6 @@ cases:
     message: >-
       {host} connects to {servers:plural(server)}, and then each full-size packet is lost, for example to {server:node}:
       the path MTU is too small
-    explains:
-      - traffic/retransmissions
-      - traffic/dead-peer
-      - traffic/half-open-link
-      - traffic/server-not-reading
-      - traffic/network-slow
-      - traffic/pfail
-      - traffic/lonely-suspicion
-      - traffic/node-failed
-      - traffic/bus-slow
-      - traffic/cluster-state-down
-      - traffic/clusterdown
     evidence:
       - { source: "{host} to {server:node}",
           text: "{connections:plural(connection)}, up to {seconds} s unacknowledged, tcp.stream eq {stream}" }

@@ -38,7 +38,7 @@ explain: |
   drops idle or long connections, full buffers, or pauses of the node longer than half of cluster-node-timeout, after
   which the others reopen the link. If only the links to a node are new, the problem is the path to its bus port.
   By hand: CLUSTER LINKS shows the time at which each link was made.
-explains: []
+symptom_of: [bus]
 evidence:
   - { source: "{node:node} CLUSTER LINKS", text: "{young} of {links} are new, the newest {youngest_seconds:duration}" }
 falsepositives:

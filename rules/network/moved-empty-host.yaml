@@ -16,9 +16,7 @@ explain: |
   client libraries added support late.
   A capture shows such redirects to a client that then connects nowhere else.
   By hand: ask for a key of another node and look at the answer.
-explains:
-  - clients/client-not-cluster-aware
-  - config/running-differs-from-file
+breaks: [routing, saved_settings]
 replaces: [traffic/moved-empty-host]
 evidence:
   - { node: node, config: cluster-preferred-endpoint-type }
@@ -52,9 +50,6 @@ cases:
     message: >-
       {node:node} redirects {client} to port {port} with no host: {count:plural(time)}, first in frame {first_frame}
     impact: "a client that does not support this form can't use the slots of other nodes"
-    explains:
-      - traffic/moved-no-refresh
-      - traffic/wrong-node
     evidence:
       - { source: "{node:node} to {client}", text: "MOVED to an empty host, port {port}: first in frame {first_frame}" }
     fix:

@@ -25,8 +25,8 @@ explain: |
   redirections and in CLUSTER SLOTS. A node that has announced none appears as "?". Nothing else shows it: the nodes use
   addresses among themselves.
   By hand: CLUSTER SLOTS on this node shows "?" for others.
-explains:
-  - config/running-differs-from-file
+breaks: [saved_settings]
+explains: [network/hostname-unresolvable]
 replaces: [network/nameless-node]
 evidence:
   - { node: node, config: cluster-preferred-endpoint-type }
@@ -71,10 +71,6 @@ cases:
       sent to "?"
     impact: >-
       a client that asks another node for keys of {node:node} gets MOVED with a question mark as the host, and fails
-    explains:
-      - network/hostname-missing-or-stale
-      - network/hostname-unresolvable
-      - config/running-differs-from-file
     evidence:
       - { node: node, config: cluster-announce-hostname }
       - { node: other, config: cluster-preferred-endpoint-type }

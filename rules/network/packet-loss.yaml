@@ -43,22 +43,9 @@ explain: |
   In a capture the same bytes appear twice on a connection, with time in between. One percent is a lot for a local
   network.
   By hand: ping -i 0.2 -c 50, and "retransmitted" in nstat on both machines.
-explains:
-  - replication/link-flapping
-  - topology/node-slow
-  - topology/node-unresponsive
-  - topology/machine-unreachable
-  - topology/node-comes-and-goes
-  - network/unreachable-from-here
-  - network/bus-port-blocked
-  - network/bus-way-out-blocked
-  - network/peer-link-broken
-  - network/link-flapping
-  - replication/replication-link-down
-  - replication/replica-lagging
-  - topology/no-replica-can-take-over
-  - topology/orphaned-master
-  - topology/failover-stuck
+symptom_of: [network]
+breaks: [connections]
+explains: [topology/node-slow]
 replaces: [traffic/retransmissions]
 evidence:
   - { source: "connect to {node:node}", text: "{detail}" }
@@ -116,13 +103,6 @@ cases:
     message: >-
       the network link of {node:node} loses packets or is saturated: {percent} % are retransmitted, {count:number} of
       {packets:plural(packet)}
-    explains:
-      - traffic/server-stall
-      - traffic/network-slow
-      - traffic/slow-command
-      - traffic/pfail
-      - traffic/bus-slow
-      - traffic/replica-lag
     evidence:
       - { source: "{node:node}",
           text: "{count:plural(retransmission)} with {clients:plural(host)}, connections from frame {first_frame} on" }
@@ -130,6 +110,8 @@ cases:
       - advice: |
           Look for errors and drops on the path: ip -s link on both machines, switch counters, limits of the cloud
           instance.
+    breaks: [speed]
+    explains: [network/way-slow, traffic/pfail, replication/replica-lagging]
 tests:
   - name: a third of all packets
     given:

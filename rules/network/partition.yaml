@@ -23,18 +23,9 @@ explain: |
   If no partition has a majority, no election can succeed and the whole cluster stops.
   In a capture two masters each report the other as failed, while both keep sending.
   By hand: CLUSTER NODES on both sides, and compare who is marked fail or fail?.
-explains:
-  - network/bus-port-blocked
-  - network/peer-link-broken
-  - topology/node-down
-  - topology/machine-unreachable
-  - topology/fail-flag-stuck
-  - topology/no-replica-can-take-over
-  - slots/slot-view-disagreement
-  - slots/slot-multiple-owners
-  - topology/epoch-view-disagreement
-  - topology/failover-stuck
-  - clients/clusterdown-errors
+symptom_of: [connections]
+breaks: [bus, election]
+explains: [network/bus-port-blocked, topology/node-down, topology/machine-unreachable, traffic/keys-missing]
 replaces: [traffic/split-brain]
 evidence:
   - { source: "CLUSTER NODES of all nodes", text: "cut off from {main} and its partition: {nodes}" }
@@ -70,17 +61,6 @@ cases:
       GROUP BY a.reporter, b.reporter
     message: "{node:node} and {other:node} are up but consider each other failed: first in frame {first_frame}"
     impact: "the network is partitioned; on the majority side a failover begins, and writes on the other side are lost"
-    explains:
-      - traffic/pfail
-      - traffic/lonely-suspicion
-      - traffic/node-failed
-      - traffic/clusterdown
-      - traffic/cluster-state-down
-      - traffic/bus-port-blocked
-      - traffic/half-open-link
-      - traffic/epoch-lag
-      - traffic/slot-claimed-twice
-      - traffic/keys-missing
     evidence:
       - { source: "{node:node} and {other:node}",
           text: "gossip of each about the other: fail or fail?, first in frame {first_frame}" }

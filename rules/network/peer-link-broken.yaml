@@ -41,9 +41,8 @@ explain: |
   connection is made and still no ping is answered, packets above some size are dropped (MTU): a ping has more than
   2,000 bytes.
   By hand: the fifth field of CLUSTER NODES on the first node is the time of the unanswered ping.
-explains:
-  - replication/replication-link-down
-  - replication/replica-lagging
+symptom_of: [bus]
+breaks: [replication]
 replaces: [network/half-open-bus-connection, traffic/half-open-link]
 evidence:
   - { source: "{source}", text: "{text}" }
@@ -97,16 +96,14 @@ cases:
       frame {first_frame}
     impact: >-
       {host} considers the node failed while the node sees nothing wrong; if a majority agrees, it is marked fail
-    explains:
-      - traffic/pfail
-      - traffic/node-failed
-      - traffic/bus-port-blocked
     evidence:
       - { source: "{host} to {server:node}",
           text: "SYN {outcome}: first in frame {first_frame}, while PING of {node} arrives" }
     fix:
       - advice: |
           Open the bus port for {host}, too; from there: nc -vz HOST PORT
+    breaks: []
+    explains: [traffic/node-failed, network/bus-port-blocked]
 tests:
   - name: a firewall between two machines, in one direction
     given:

@@ -13,17 +13,8 @@ explain: |
   A queueing discipline such as tbf, htb or netem limits what an interface sends. It may be left over from a test, or
   come from the bandwidth limit of a container. It is reported only if packets are waiting in it, or if it has dropped
   more than one in a hundred.
-explains:
-  - network/way-slow
-  - network/packet-loss
-  - network/peer-link-broken
-  - topology/node-slow
-  - topology/node-comes-and-goes
-  - replication/replica-lagging
-  - replication/sync-breaks-off
-  - memory/client-buffers-heavy
-  - host/machine-differs
-  - network/large-packets-lost
+breaks: [speed, network]
+explains: [memory/client-buffers-heavy, host/machine-differs, network/large-packets-lost]
 evidence:
   - { source: "tc -s qdisc", text: "{shaper}" }
 falsepositives:

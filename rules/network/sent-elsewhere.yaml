@@ -43,30 +43,8 @@ explain: |
   cluster, its route is more specific and wins: packets for some nodes vanish in a tunnel or a bridge, while all others
   are reached. A stale entry in the neighbour table, or two machines with one address, have the same effect.
   By hand, on that machine: ip route get ADDRESS, ip neigh.
-explains:
-  - slots/slot-multiple-owners
-  - topology/endpoint-collision
-  - network/stale-ip-after-restart
-  - network/bus-port-blocked
-  - network/bus-way-out-blocked
-  - network/peer-link-broken
-  - network/partition
-  - network/firewall-drops
-  - network/packet-loss
-  - network/link-flapping
-  - network/large-packets-lost
-  - replication/replication-link-down
-  - replication/replica-lagging
-  - replication/link-flapping
-  - topology/node-comes-and-goes
-  - topology/no-replica-can-take-over
-  - topology/replica-too-stale-to-fail-over
-  - topology/orphaned-master
-  - topology/fail-flag-stuck
-  - topology/failover-stuck
-  - topology/minority-side
-  - slots/slot-uncovered
-  - clients/clusterdown-errors
+breaks: [address, network]
+explains: [network/firewall-drops, network/large-packets-lost]
 evidence:
   - { source: "{machine} ip route get, for {example:node}", text: "{route}" }
   - { source: "{machine} interface with the node's address", text: "{home}" }

@@ -23,20 +23,9 @@ explain: |
   connections that it makes itself. If it knows the others only by addresses that have changed too, as after a restart
   of a whole cluster of containers, no node finds another.
   By hand: compare the address of the node in CLUSTER NODES of the others with the one at which it answers.
-explains:
-  - replication/replica-wrong-master-address
-  - replication/replication-link-down
-  - topology/machine-unreachable
-  - topology/node-down
-  - topology/replica-node-down
-  - topology/failover-stuck
-  - topology/shard-down
-  - topology/minority-side
-  - topology/master-majority-lost
-  - network/partition
-  - network/bus-port-blocked
-  - network/peer-link-broken
-  - topology/fail-flag-stuck
+symptom_of: [address]
+breaks: [connections]
+explains: [replication/replica-wrong-master-address, topology/shard-down, topology/master-majority-lost]
 evidence:
   - { source: "CLUSTER NODES of {observers:plural(other node)}", text: "{claimed}" }
   - { source: "its own line", text: "{own_address}" }

@@ -39,11 +39,9 @@ explain: |
   In a capture a client is redirected to an address (MOVED, ASK) and fails to connect there. The node may then also be
   down, with no failover yet.
   By hand: connect to both ports from here and from the machine of another node, and compare.
-explains:
-  - config/running-differs-from-file
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
-  - replication/replication-link-down
+symptom_of: [connections]
+breaks: [replication, saved_settings, sessions]
+explains: [traffic/connect-refused, traffic/connect-unanswered]
 replaces: [network/moved-to-unreachable-internal-address, traffic/moved-to-unreachable]
 evidence:
   - { source: "{source}", text: "{result}" }
@@ -99,10 +97,6 @@ cases:
       {sender:node} sends {client} to {node:node}, where connecting fails ({outcome}): MOVED in frame {moved_frame}, SYN
       in frame {first_frame}
     impact: "the slots of that node can't be used by these clients"
-    explains:
-      - traffic/connect-refused
-      - traffic/connect-unanswered
-      - traffic/connection-churn
     evidence:
       - { source: "{sender:node} to {client}", text: "MOVED or ASK to {node}: frame {moved_frame}" }
       - { source: "{client} to {node:node}",

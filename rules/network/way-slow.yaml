@@ -31,13 +31,8 @@ explain: |
   a saturated or throttled link, a machine in another region, a delay that somebody has set for a test and forgotten.
   In a capture, the time from SYN to SYN-ACK is the latency, because the kernel answers at once. In one data centre it
   is below a millisecond. It shows only in a capture taken at the client's end.
-explains:
-  - topology/node-slow
-  - network/link-flapping
-  - network/packet-loss
-  - replication/replica-lagging
-  - replication/link-flapping
-  - topology/node-comes-and-goes
+breaks: [speed, bus]
+explains: [network/packet-loss, replication/link-flapping]
 replaces: [traffic/network-slow]
 evidence:
   - { source: "ss -ti on the machines", text: "{ms} ms" }
@@ -71,13 +66,15 @@ cases:
     message: >-
       a round trip from {client} to {server:node} takes {ms} ms before any request: {connections:plural(connection)}
     impact: "every request takes at least that long, however fast the node is"
-    explains: [traffic/slow-command, traffic/noisy-client]
     evidence:
       - { source: "{client} to {server:node}", text: "SYN to SYN-ACK {ms} ms at least: frame {frame}" }
     fix:
       - advice: |
           Move client and node closer (region, zone), pipeline requests, or find what adds the latency (traceroute, VPN,
           load).
+    symptom_of: [network]
+    breaks: [speed]
+    explains: []
 tests:
   - name: a delay that was forgotten
     given:

@@ -22,7 +22,7 @@ explain: |
   A server reads its config file once, at startup. If the file is deleted or moved afterwards nothing happens until the
   next restart.
   By hand: config_file in INFO server, and ls on that path.
-explains: [config/running-differs-from-file]
+breaks: [saved_settings]
 evidence: [{ node: node, info: config_file }]
 falsepositives: ["The server runs in a container, where the path means another file."]
 references: ["https://redis.io/docs/latest/commands/config-rewrite/"]

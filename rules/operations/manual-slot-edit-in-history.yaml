@@ -27,6 +27,7 @@ explain: |
   believes and nobody else is told, except by gossip that may or may not agree. Each must be sent to all affected nodes,
   in one go. redis-cli --cluster and rcdoctor use them too, which is why this is a hint, not a verdict.
   By hand: INFO commandstats.
+symptom_of: [agreement]
 evidence: [{ source: "INFO commandstats", text: "{commands}, {calls:plural(call)} since startup" }]
 falsepositives: ["A repair that went well: then nothing is inconsistent, and this rule is silent."]
 references: ["https://redis.io/docs/latest/commands/cluster-delslots/"]

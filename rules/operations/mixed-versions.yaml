@@ -38,6 +38,7 @@ explain: |
   7.2.0 to 7.2.6 and 7.4.0 to 7.4.1 send them to every node, and one before 7.0 can't read these messages. Newer
   releases and Valkey ask first.
   By hand: redis_version in INFO server of each node.
+explains: [traffic/pfail]
 evidence:
   - { node: old_node, info: redis_version }
   - { node: new_node, info: redis_version }
@@ -68,7 +69,6 @@ cases:
       {with_extensions:plural(node sends|nodes send)} extensions on the bus and {without_extensions} don't, among them
       {node:node}
     impact: "versions before 7.0 drop pings with extensions as corrupt: such nodes consider the others failed"
-    explains: [traffic/pfail, traffic/lonely-suspicion]
     evidence:
       - { source: "the bus",
           text: "{with_extensions} with extensions, {without_extensions} without: {node}, frame {frame}" }

@@ -24,6 +24,7 @@ impact: "unknown: rcdoctor has no rule for it, so it needs manual review"
 explain: |
   Rules cover known faults. Anything unusual that none of them covers is listed here: a status that isn't ok, errors
   that clients get right now or to the end of a capture, a fresh warning in a log.
+fallback: true
 evidence: [{ source: "{source}", text: "{text}" }]
 falsepositives:
   - "Another finding is about it: then it is not repeated here."

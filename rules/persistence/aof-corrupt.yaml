@@ -42,19 +42,8 @@ explain: |
   editor) gives "Bad file format reading the append only file" and the server exits. From 7.0 on the AOF is a folder,
   and a file that its manifest names must be there. Only the head and the tail of each file are checked; damage in the
   middle is found by redis-check-aof alone.
-explains:
-  - topology/failover-stuck
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
-  - replication/replication-link-down
-  - replication/replica-refuses-stale-reads
-  - replication/min-replicas-blocks-writes
-  - slots/slot-uncovered
-  - clients/clusterdown-errors
-  - topology/shard-down
-  - topology/node-down
-  - topology/machine-unreachable
-  - topology/replica-node-down
+breaks: [startup]
+explains: [topology/failover-stuck]
 evidence:
   - { source: "{path}", text: "{problem}" }
   - { source: "{log}", text: "{text}" }

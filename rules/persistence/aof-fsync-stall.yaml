@@ -21,7 +21,7 @@ explain: |
   disk's queue, cloud volumes that have used up their burst.
   By hand: aof_delayed_fsync in INFO persistence, "Asynchronous AOF fsync is taking too long" in the log, iostat -x 1 on
   the host.
-explains: [topology/node-slow, clients/slow-commands, host/main-thread-waits]
+breaks: [speed]
 evidence:
   - { node: node, info: aof_delayed_fsync }
   - { node: node, config: appendfsync }

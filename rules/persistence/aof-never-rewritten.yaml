@@ -19,7 +19,7 @@ explain: |
   The append-only file gets a line for each write. A rewrite makes a new one from the current data; the server starts it
   when the file has grown by auto-aof-rewrite-percentage since the last one. With 0 it never does.
   By hand: aof_current_size in INFO persistence versus used_memory_dataset.
-explains: [host/disk-nearly-full, persistence/loading-long, persistence/disk-full]
+explains: [persistence/loading-long, persistence/disk-full]
 evidence:
   - { node: node, info: aof_current_size }
   - { node: node, config: auto-aof-rewrite-percentage }

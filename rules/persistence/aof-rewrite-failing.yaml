@@ -17,7 +17,7 @@ explain: |
   folder. The server tries again when the file has grown by auto-aof-rewrite-percentage, with growing pauses after
   failures.
   By hand: aof_last_bgrewrite_status in INFO persistence is err; aof_current_size versus aof_base_size.
-explains: []
+symptom_of: [disk]
 evidence:
   - { node: node, info: aof_last_bgrewrite_status }
   - { node: node, info: aof_current_size }

@@ -22,10 +22,9 @@ explain: |
   by itself with the first append that succeeds.
   By hand: aof_last_write_status in INFO persistence is err; the log says "Error writing to the AOF file: No space left
   on device".
-explains:
-  - clients/commands-refused
-  - persistence/aof-rewrite-failing
-  - persistence/aof-fsync-stall
+symptom_of: [disk]
+breaks: [commands]
+explains: [persistence/aof-rewrite-failing, persistence/aof-fsync-stall]
 evidence:
   - { node: node, info: aof_last_write_status }
   - { node: node, info: errorstat_MISCONF }

@@ -15,8 +15,7 @@ explain: |
   a second, no when the system likes. always loses nothing when a host fails, but each turn of the event loop waits for
   an fsync in the one thread that serves everybody, and if the append fails the server exits. In a cluster the other
   copy of a write is on a replica; everysec and WAIT for the few writes that matter is usually the better trade-off.
-explains:
-  - topology/node-slow
+breaks: [speed]
 evidence:
   - { node: node, config: appendfsync }
   - { node: node, info: aof_delayed_fsync }

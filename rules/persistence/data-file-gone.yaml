@@ -21,7 +21,6 @@ explain: |
   aof_last_write_status:ok, and notices nothing. The name is gone, and with it the data as soon as the process ends.
   Clean-up scripts and a mount over the data folder do that.
   By hand: ls -l /proc/PID/fd shows "(deleted)" after the file.
-explains: []
 evidence:
   - { source: "files of {node:node}", text: "{path} is missing" }
   - { node: node, config: appendonly }

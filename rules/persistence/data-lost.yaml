@@ -57,10 +57,8 @@ explain: |
   it before a failover, it is empty and still the master, and its replicas copy that. In a cluster, keys are spread
   over the slots by a hash, so a master with far less than its share stands out.
   By hand: DBSIZE on each master; flushall in INFO commandstats; uptime_in_seconds of the master and its replicas.
-explains:
-  - clients/lazyfree-off
-  - slots/data-unbalanced
-  - replication/master-restart-wipes-replicas
+explains: [clients/lazyfree-off, slots/data-unbalanced, replication/master-restart-wipes-replicas,
+  persistence/no-persistence-in-shard]
 evidence:
   - { source: "{node:node} INFO keyspace",
       text: "{keys:plural(key)}; the other masters suggest about {expected:number}" }
@@ -120,9 +118,6 @@ cases:
       {node:node} was restarted {uptime_seconds:duration} ago without any persistence, and {replicas:plural(replica)}
       copied its empty data
     impact: "everything written before is gone, from the replicas too ({keys:plural(key)} now)"
-    explains:
-      - replication/master-restart-wipes-replicas
-      - persistence/no-persistence-in-shard
     evidence:
       - { node: node, info: uptime_in_seconds }
       - { node: node, config: save }

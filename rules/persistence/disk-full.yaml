@@ -48,18 +48,8 @@ explain: |
   df then shows free space again, though less than is needed. A disk can also run out of inodes, one for each file,
   while df still shows plenty of room.
   By hand: "No space left on device" in the server's log.
-explains:
-  - persistence/rdb-save-failing
-  - persistence/aof-write-failing
-  - persistence/aof-rewrite-failing
-  - persistence/last-save-too-old
-  - host/disk-nearly-full
-  - topology/nodes-conf-unwritable
-  - replication/no-room-for-copy
-  - clients/commands-refused
-  - persistence/aof-corrupt
-  - host/server-ends-at-start
-  - host/server-not-started
+breaks: [startup, disk]
+explains: [host/disk-nearly-full, clients/commands-refused, persistence/aof-corrupt]
 evidence:
   - { source: "{log}", text: "{text}" }
   - { source: "{folder}", text: "{free_bytes:bytes} free now" }

@@ -48,7 +48,6 @@ explain: |
   dump.rdb as well. Anyone who enables the AOF with CONFIG SET and does not write that into the configuration file gets
   the old dump after the next start.
   By hand: compare DBSIZE with the size of the file; the startup log does not say "DB loaded from disk".
-explains: []
 evidence:
   - { source: "{path}", text: "{bytes:bytes}, older than the process" }
   - { source: "{node:node} INFO persistence", text: "aof_base_size:{aof_bytes}" }

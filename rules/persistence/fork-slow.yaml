@@ -20,8 +20,7 @@ explain: |
   about 2 MB for each GB, and the process is blocked meanwhile. Physical machines need about 10 ms per GB; old Xen
   instances many times that. Transparent huge pages make the fork faster and everything after it slower.
   By hand: latest_fork_usec in INFO stats.
-explains:
-  - topology/node-slow
+breaks: [speed]
 evidence:
   - { node: node, info: latest_fork_usec }
   - { node: node, info: used_memory_rss }

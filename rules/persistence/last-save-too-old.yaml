@@ -24,7 +24,7 @@ explain: |
   is long overdue and none runs, something is blocking it: an AOF rewrite that never ends, a module's fork, or a clock
   that jumped.
   By hand: rdb_last_save_time and rdb_changes_since_last_save in INFO persistence, CONFIG GET save.
-explains: []
+symptom_of: [disk]
 evidence:
   - { node: node, info: rdb_last_save_time }
   - { node: node, info: rdb_changes_since_last_save }

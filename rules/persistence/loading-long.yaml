@@ -28,9 +28,8 @@ explain: |
   answers a few commands only, and rarely the cluster bus. If loading takes longer than cluster-node-timeout, the others
   mark the node fail and its replica takes over, which is as it should be.
   By hand: loading_loaded_perc and loading_eta_seconds in INFO persistence.
-explains:
-  - topology/node-slow
-  - replication/replication-link-down
+breaks: [replication]
+explains: [topology/node-slow]
 evidence:
   - { node: node, info: loading_loaded_perc }
   - { node: node, info: loading_eta_seconds }
@@ -60,7 +59,6 @@ cases:
     message: >-
       {node:node} is loading data for {seconds:duration} or more: {count:plural(refusal)}, first in frame {first_frame}
     impact: "requests to this node fail until it has read its file"
-    explains: []
     evidence: [{ source: "{node:node}", text: "-LOADING for {clients:plural(client)}: first in frame {first_frame}" }]
 tests:
   - name: it answers LOADING

@@ -45,8 +45,7 @@ explain: |
   that is too quick. If the data can't be restored from elsewhere, at least one node per shard should save. For a cache
   it is right to save nothing. Here either other shards of the same cluster do save, or the keys look like data: no
   eviction, many keys, most of them without a TTL.
-explains:
-  - config/critical-config-drift
+breaks: [equal_settings]
 evidence:
   - { node: master, config: save }
   - { node: master, config: appendonly }

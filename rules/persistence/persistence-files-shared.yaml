@@ -24,7 +24,6 @@ explain: |
   overwrite each other: no lock guards an RDB or an AOF, as it does nodes.conf. Each replica that syncs writes its dump
   there too, so it happens even where nothing is saved by design. In a cluster the slots of the foreign keys are not the
   node's, and it starts with an error or takes slots that others have.
-explains: []
 evidence:
   - { source: "{node:node}", text: "{kind} {path}" }
   - { source: "{other:node}", text: "{kind} {other_path}" }

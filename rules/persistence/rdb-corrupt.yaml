@@ -33,19 +33,8 @@ explain: |
   An interrupted copy, a disk that lost blocks, or a dump from another program does. The server says "Short read or OOM
   loading DB" or "Wrong signature trying to load DB from file" and exits. Only the head and the tail are checked;
   redis-check-rdb reads all of it.
-explains:
-  - topology/shard-down
-  - topology/failover-stuck
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
-  - replication/replication-link-down
-  - replication/replica-refuses-stale-reads
-  - replication/min-replicas-blocks-writes
-  - slots/slot-uncovered
-  - clients/clusterdown-errors
-  - topology/node-down
-  - topology/machine-unreachable
-  - topology/replica-node-down
+breaks: [startup]
+explains: [topology/failover-stuck]
 evidence:
   - { source: "{path}", text: "{problem}" }
   - { source: "{log}", text: "{text}" }

@@ -65,12 +65,9 @@ explain: |
   best.
   By hand: rdb_last_bgsave_status in INFO persistence is err, and the log says why ("Failed opening the temp RDB file",
   "Can't save in background: fork: Cannot allocate memory").
-explains:
-  - clients/commands-refused
-  - config/refused-by-server
-  - sentinel/failover-failing
-  - replication/master-down
-  - persistence/last-save-too-old
+symptom_of: [disk]
+breaks: [commands]
+explains: [config/refused-by-server, sentinel/failover-failing, persistence/last-save-too-old]
 evidence:
   - { source: "{node:node} log", text: "{text}" }
   - { node: node, info: rdb_last_bgsave_status }
@@ -131,7 +128,6 @@ cases:
     message: >-
       {node:node} can't write its data to disk and refuses writes: {count:plural(MISCONF)}, first in frame {first_frame}
     impact: "all writes to its slots fail, and what is in memory is not on disk"
-    explains: []
     evidence: [{ source: "{node:node}", text: "-MISCONF for {clients:plural(client)}: first in frame {first_frame}" }]
     fix:
       - advice: |

@@ -23,12 +23,8 @@ explain: |
   A server has one child process at a time. It may be stopped, wait for a disk or network file system, or send its RDB
   to a replica that hardly reads. By hand: rdb_current_bgsave_time_sec and current_save_keys_processed in INFO
   persistence.
-explains:
-  - replication/replication-link-down
-  - replication/replica-sync-frozen
-  - persistence/last-save-too-old
-  - topology/no-replica-can-take-over
-  - topology/orphaned-master
+breaks: [full_sync]
+explains: [persistence/last-save-too-old]
 evidence:
   - { node: node, info: rdb_current_bgsave_time_sec }
   - { node: node, info: current_save_keys_processed }

@@ -32,7 +32,6 @@ explain: |
   While a save runs, each page that is written to is copied: in the worst case the data exists twice. Save points count
   from startup, so nodes that were started together with the same settings save together forever. On one machine their
   peaks add up.
-explains: []
 evidence:
   - { node: node, info: rdb_last_save_time }
   - { node: node, config: save }

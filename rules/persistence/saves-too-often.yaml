@@ -29,9 +29,7 @@ explain: |
   Each save writes everything, not only what has changed. If you can't lose more than a second, use the append-only
   file, which writes only the changes.
   By hand: CONFIG GET save; rdb_saves in INFO persistence (7.0+).
-explains:
-  - persistence/fork-slow
-  - persistence/saves-coincide
+explains: [persistence/fork-slow, persistence/saves-coincide]
 evidence:
   - { source: "{node:node} CONFIG GET save", text: "{value}" }
   - { node: node, info: rdb_saves }

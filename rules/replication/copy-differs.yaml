@@ -34,11 +34,8 @@ explain: |
   one that it may not run, or writes of its own let the two copies drift apart, and nothing repairs that until the next
   full sync.
   By hand: DBSIZE on both; "This replica is sending an error to its master" in the replica's log.
-explains:
-  - replication/replica-writable
-  - replication/replica-maxmemory-smaller
-  - auth/renamed-commands
-  - clients/commands-refused
+breaks: [commands]
+explains: [replication/replica-writable, replication/replica-maxmemory-smaller, auth/renamed-commands]
 evidence:
   - { source: "{replica:node} DBSIZE", text: "{keys:plural(key)}" }
   - { source: "{master:node} DBSIZE", text: "{master_keys:plural(key)}" }

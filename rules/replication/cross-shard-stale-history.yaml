@@ -22,7 +22,6 @@ explain: |
   Every master's data has a replication id, which its replicas share. This replica has another one, and its link has not
   come up since it was assigned to this master. Servers up to a recent fix let such a replica stand for election.
   By hand: master_replid in INFO replication of both.
-explains: []
 evidence:
   - { node: replica, info: master_replid }
   - { node: master, info: master_replid }

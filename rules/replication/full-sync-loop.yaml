@@ -51,11 +51,9 @@ explain: |
   that never ends. A backlog that is too small does the same after the sync. A sync is also repeated if repl-timeout
   ends it, if the replica can't load the file, or if the master restarts.
   By hand: sync_full in INFO stats of the master rises, and its log mentions "overcoming of output buffer limits".
-explains:
-  - replication/link-flapping
-  - replication/replication-link-down
-  - topology/no-replica-can-take-over
-  - replication/repl-backlog-too-small
+symptom_of: [full_sync]
+breaks: [replication]
+explains: [replication/repl-backlog-too-small]
 evidence:
   - { source: "{source}", text: "{text}" }
   - { node: master, info: sync_full }
@@ -107,9 +105,6 @@ cases:
     message: >-
       {replica:node} started a full sync from {master:node} {count:plural(time)}{why}; frames {first_frame} to
       {last_frame}
-    explains:
-      - traffic/masterdown
-      - traffic/replica-lag
     evidence:
       - source: "{master:node} to {replica:node}"
         text: "+FULLRESYNC: frames {first_frame} to {last_frame}, {by_master} of the links closed by the master"

@@ -31,9 +31,9 @@ explain: |
   value may exceed that limit. An idle master pings every repl-ping-replica-period seconds (10); a replica with a
   shorter repl-timeout mistakes the pause for a dead link.
   By hand: sync_partial_ok and sync_full in INFO stats, and the logs of both sides.
-explains:
-  - replication/replica-lagging
-  - replication/repl-backlog-too-small
+symptom_of: [replication]
+breaks: [redundancy]
+explains: [replication/repl-backlog-too-small]
 evidence:
   - { source: "{node:node} INFO stats", text: "sync_full and sync_partial_ok: {times} together" }
   - { source: "{log}", text: "{text}" }
@@ -71,8 +71,6 @@ cases:
       GROUP BY r.replica, r.replica_port, r.master
       HAVING COUNT(*) >= 3
     message: "{replica:node} resumed replication from {master:node} {count:plural(time)} and lost the link again: {why}"
-    explains:
-      - traffic/replica-lag
     evidence:
       - source: "{master:node} to {replica:node}"
         text: >-

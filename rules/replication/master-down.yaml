@@ -43,10 +43,9 @@ explain: |
   agree and a replica may be promoted. Without Sentinels that is a manual task. "Connection refused" is proof that no
   process listens on the port. Silence counts only when most of those who should hear from it don't, either.
   By hand: master_link_status:down in INFO replication of its replicas.
-explains:
-  - topology/machine-unreachable
-  - replication/replication-link-down
-  - replication/replica-refuses-stale-reads
+symptom_of: [sentinel_failover, process]
+breaks: [responses]
+explains: [topology/machine-unreachable]
 evidence:
   - { source: "connect to {node:node}", text: "{state}" }
   - { source: "those who follow or watch it", text: "{fail_votes} of {observers} can't reach it" }

@@ -25,11 +25,8 @@ explain: |
   become the master. It is rarely intended: the setting was raised on one server only, or not written into the
   configuration file.
   By hand: CONFIG GET maxmemory on both, and used_memory in INFO memory.
-explains:
-  - memory/oom-noeviction
-  - memory/maxmemory-near
-  - memory/evictions-running
-  - clients/commands-refused
+breaks: [memory]
+explains: [clients/commands-refused]
 evidence:
   - { node: master, info: used_memory }
   - { node: master, config: maxmemory }

@@ -30,11 +30,8 @@ explain: |
   Replicas and Sentinels know a server only by its address. A container that is recreated gets a new one, and nobody
   tells them. This server started after all others, has the port of one that is missing, and no server follows or
   watches it.
-explains:
-  - replication/master-down
-  - replication/replica-down
-  - topology/machine-unreachable
-  - replication/replication-link-down
+breaks: [address]
+explains: [replication/master-down, topology/replica-node-down]
 evidence:
   - { source: "{node:node} INFO", text: "role:master, no replicas, started {uptime_seconds:duration} ago" }
   - { source: "connect to {old}", text: "fails" }

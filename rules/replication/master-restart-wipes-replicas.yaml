@@ -23,7 +23,7 @@ explain: |
   supervisor restarts within cluster-node-timeout is still the master, without data. The replicas sync with it and
   overwrite their files: the copy that was meant to survive is gone. Either the master saves as well, or it is restarted
   only after the failover is over.
-explains: [config/running-differs-from-file, config/critical-config-drift]
+breaks: [saved_settings, equal_settings]
 evidence:
   - { node: master, config: save }
   - { node: master, config: appendonly }

@@ -39,9 +39,8 @@ explain: |
   replaced it. A node therefore needs a masterauth that works on every other node. A node without a password refuses
   AUTH, so masterauth is harmful where the others have no requirepass.
   By hand: compare CONFIG GET masterauth on each node with CONFIG GET requirepass on all others.
-explains:
-  - auth/password-not-persisted
-  - config/masterauth-missing-in-file
+symptom_of: [saved_passwords]
+explains: [auth/password-not-persisted]
 evidence:
   - { node: node, config: masterauth }
   - { node: target, config: requirepass }

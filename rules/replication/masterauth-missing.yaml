@@ -26,21 +26,9 @@ explain: |
   By hand: INFO replication on the replica says master_link_status:down, CONFIG GET masterauth there is empty, and its
   log repeats "NOAUTH Authentication required". Roles change in a cluster, so every node needs both settings, with one
   password.
-explains:
-  - config/passwords-differ-in-files
-  - clients/connection-churn
-  - auth/password-not-persisted
-  - config/masterauth-missing-in-file
-  - replication/replication-link-down
-  - replication/masterauth-latent
-  - auth/password-not-on-every-node
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
-  - topology/replica-too-stale-to-fail-over
-  - topology/failover-stuck
-  - replication/min-replicas-blocks-writes
-  - replication/replica-refuses-stale-reads
-  - replication/cross-shard-stale-history
+breaks: [saved_passwords, replication_login, sessions]
+explains: [auth/password-not-on-every-node, replication/cross-shard-stale-history, auth/logins-refused,
+  network/way-slow]
 evidence:
   - { source: "{source}", text: "{text}" }
   - { node: replica, info: master_link_status }
@@ -80,14 +68,6 @@ cases:
     message: >-
       {replica:node} asks {master:node} for its data without a password: {attempts:plural(attempt)}, first in frame
       {first_frame}
-    explains:
-      - traffic/masterdown
-      - traffic/connection-churn
-      - traffic/noauth
-      - traffic/replica-refused
-      - traffic/retransmissions
-      - traffic/network-slow
-      - traffic/keys-missing
     evidence:
       - source: "{replica:node} to {master:node}"
         text: "{attempts:plural(attempt)} in {seconds:duration}, {per_second} a second"

@@ -30,21 +30,8 @@ explain: |
   By hand: INFO replication on the replica says master_link_status:down, and its log repeats "Unable to AUTH to MASTER"
   (PRIMARY in Valkey 8 and later) with WRONGPASS, "invalid password" or "no password is set". From Redis 6.0 on the
   master keeps the refused attempts in ACL LOG.
-explains:
-  - config/passwords-differ-in-files
-  - clients/connection-churn
-  - auth/password-not-persisted
-  - config/masterauth-missing-in-file
-  - replication/replication-link-down
-  - replication/masterauth-latent
-  - auth/password-not-on-every-node
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
-  - topology/replica-too-stale-to-fail-over
-  - topology/failover-stuck
-  - replication/min-replicas-blocks-writes
-  - replication/replica-refuses-stale-reads
-  - replication/cross-shard-stale-history
+breaks: [saved_passwords, replication_login, sessions]
+explains: [auth/password-not-on-every-node, replication/cross-shard-stale-history, auth/logins-refused]
 evidence:
   - { source: "{source}", text: "{text}" }
   - { node: replica, info: master_link_status }
@@ -83,13 +70,6 @@ cases:
     message: >-
       {replica:node} logs in to {master:node} with the wrong password: {attempts:plural(attempt)}, first in frame
       {first_frame}
-    explains:
-      - traffic/masterdown
-      - traffic/connection-churn
-      - traffic/wrong-password
-      - traffic/noauth
-      - traffic/replica-refused
-      - traffic/keys-missing
     evidence:
       - source: "{replica:node} to {master:node}, {first_at}"
         text: "AUTH answered with an error: frame {first_frame}, tcp.stream eq {stream}"

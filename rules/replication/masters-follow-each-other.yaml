@@ -17,10 +17,7 @@ explain: |
   REPLICAOF does not check whether the new master follows this same server. It happens when a manual failover is done in
   the wrong order, or when two scripts each make "the other one" the master.
   By hand: role and master_host in INFO replication on both.
-explains:
-  - replication/replication-link-down
-  - replication/replica-refuses-stale-reads
-  - clients/readonly-writes
+breaks: [replication, routing]
 evidence:
   - { node: one, info: role }
   - { node: one, info: master_host }

@@ -29,9 +29,8 @@ explain: |
   min-replicas-max-lag seconds. It limits what can be lost in a failover, and turns the loss of a replica into the loss
   of writes.
   By hand: min_slaves_good_slaves in INFO replication.
-explains:
-  - clients/commands-refused
-  - config/running-differs-from-file
+symptom_of: [redundancy]
+breaks: [commands, saved_settings]
 evidence:
   - { source: "connect to {gone:node}", text: "a replica that is down" }
   - { node: node, info: min_slaves_good_slaves }
@@ -70,7 +69,6 @@ cases:
     message: >-
       {node:node} has too few good replicas and refuses writes{why}: {count:plural(NOREPLICAS)}, first in frame
       {first_frame}
-    explains: []
     evidence:
       - { source: "{replica} to {node:node}", text: "replication ended at {left_at}" }
       - { source: "{node:node}", text: "-NOREPLICAS for {clients:plural(client)}: first in frame {first_frame}" }

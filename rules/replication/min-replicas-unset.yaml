@@ -24,7 +24,6 @@ explain: |
   min-replicas-max-lag seconds behind. It limits what a partition can cost, at the price of availability. It is a policy
   of the whole cluster: a shard without it, usually after a failover to a replica with another config, breaks the
   guarantee for its keys.
-explains: []
 evidence:
   - { node: node, config: min-replicas-to-write }
 falsepositives:

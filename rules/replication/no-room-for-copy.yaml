@@ -16,13 +16,9 @@ explain: |
   A full sync is first written to a file in the replica's data folder, and loaded from there. If the disk is full, or
   the folder is not writable, the replica gives up, and requests another full sync.
   By hand: the replica's log mentions the "DB dump file needed for MASTER <-> REPLICA synchronization".
-explains:
-  - replication/link-flapping
-  - replication/full-sync-loop
-  - replication/replication-link-down
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
-  - host/disk-nearly-full
+symptom_of: [disk]
+breaks: [full_sync]
+explains: [host/disk-nearly-full]
 evidence:
   - { source: "{source}", text: "{text}" }
   - { source: "disk of {folder}", text: "{free_bytes:bytes} free" }

@@ -35,9 +35,7 @@ explain: |
   password, the address or the firewall deletes the newest data, or all of it.
   By hand: compare master_replid, master_replid2, second_repl_offset and master_repl_offset in INFO replication of both.
   Key counts prove nothing, as keys are deleted and expire.
-explains:
-  - replication/cross-shard-stale-history
-  - persistence/data-lost
+explains: [replication/cross-shard-stale-history, persistence/data-lost]
 evidence:
   - { source: "{replica:node} INFO replication", text: "history {replid}, offset {offset}" }
   - { source: "{master:node} INFO replication", text: "history {master_replid}, offset {master_offset}" }

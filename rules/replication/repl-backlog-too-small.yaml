@@ -29,8 +29,7 @@ explain: |
   more than the backlog holds, all data is sent again. It should hold the writes of at least a minute. In a capture, a
   PSYNC with the master's own replication id is then answered with FULLRESYNC.
   By hand: sync_partial_err in INFO stats counts replicas that came too late.
-explains:
-  - config/running-differs-from-file
+breaks: [saved_settings, full_sync]
 evidence:
   - { node: node, info: repl_backlog_size }
   - { node: node, info: sync_partial_err }
@@ -63,8 +62,6 @@ cases:
     message: >-
       {replica:node} asked {node:node} to resume but got a full sync: {missed:bytes} were missed, more than the backlog
       held, frame {frame}
-    explains:
-      - traffic/full-resync-loop
     evidence:
       - source: "{replica:node} to {node:node}"
         text: "PSYNC with the master's own id answered FULLRESYNC: frame {frame}, tcp.stream eq {stream}"

@@ -16,11 +16,7 @@ impact: "on an idle link replication breaks and resumes all the time"
 explain: |
   A master without writes sends a ping every repl-ping-replica-period seconds. If repl-timeout is not longer, an idle
   link is considered dead. It should be several times as long.
-explains:
-  - replication/link-flapping
-  - config/running-differs-from-file
-  - config/critical-config-drift
-  - replication/replication-link-down
+breaks: [replication, saved_settings, equal_settings]
 evidence:
   - { node: node, config: repl-timeout }
   - { node: node, config: repl-ping-replica-period }

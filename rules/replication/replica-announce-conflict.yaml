@@ -21,8 +21,7 @@ impact: "the master lists this replica under a different address than the cluste
 explain: |
   In a cluster a node announces itself by cluster-announce-ip and -port. replica-announce-ip and -port are for
   replication without a cluster; here they change only what the master shows in INFO replication.
-explains:
-  - config/running-differs-from-file
+breaks: [saved_settings]
 evidence:
   - { node: node, config: "replica-announce-ip" }
   - { node: node, config: "replica-announce-port" }

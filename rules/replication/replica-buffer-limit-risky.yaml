@@ -19,11 +19,7 @@ explain: |
   whole backlog at once. If that exceeds the limit it is disconnected and comes back for a full sync, which fills the
   buffer even more.
   By hand: CONFIG GET client-output-buffer-limit and repl-backlog-size.
-explains:
-  - replication/link-flapping
-  - config/running-differs-from-file
-  - config/critical-config-drift
-  - replication/full-sync-loop
+breaks: [full_sync, saved_settings, equal_settings]
 evidence:
   - { node: node, config: client-output-buffer-limit }
   - { node: node, config: repl-backlog-size }

@@ -21,7 +21,7 @@ explain: |
   paused (a slow command, a fork, swap), its machine is overloaded, or the network is too slow for the writes.
   In a capture the lag is known only for a link whose start was seen.
   By hand: slave0: … offset= and lag= in INFO replication of the master.
-explains: []
+symptom_of: [redundancy]
 evidence:
   - source: "{master:node} INFO replication"
     text: "{replica}: {lag_bytes} bytes behind, {lag_seconds} s since its last ACK"
@@ -59,10 +59,11 @@ cases:
       {replica:node} rarely or no longer acknowledges what {master:node} sends: {acks:plural(time)} in
       {seconds:duration}, stream {stream}
     impact: "the master drops it after repl-timeout; it is behind, and may not take over"
-    explains: [traffic/noreplicas, traffic/wait-times-out]
     evidence:
       - source: "{replica:node} to {master:node}"
         text: "REPLCONF ACK {acks:plural(time)} in {seconds:duration}: tcp.stream eq {stream}, last packet {frame}"
+    symptom_of: [replication]
+    breaks: [redundancy]
   capture:
     sql: |
       SELECT r.replica || COALESCE(':' || r.replica_port, '') AS replica, r.master AS master,
@@ -71,12 +72,12 @@ cases:
       WHERE r.lag_last_bytes >= :bytes AND r.acks >= 2
       GROUP BY r.replica, r.replica_port, r.master
     message: "{replica:node} is {bytes:bytes} behind {master:node} at its last ACK"
-    explains: [traffic/wait-times-out, traffic/keys-missing]
     evidence:
       - source: "{replica:node} to {master:node}"
         text: >-
           REPLCONF ACK {acks:plural(time)}: {bytes:bytes} behind at the last, {most:bytes} at most, tcp.stream eq
           {stream}
+    explains: [clients/wait-for-missing-replicas, traffic/keys-missing]
 tests:
   - name: silent for half a minute
     given:

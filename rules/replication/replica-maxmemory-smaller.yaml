@@ -22,8 +22,7 @@ explain: |
   A replica ignores maxmemory (5.0+) so that it holds the same keys as its master. The limit applies as soon as
   it becomes the master. If its limit is smaller than the data, the failover is followed by evictions, or by OOM errors.
   By hand: CONFIG GET maxmemory on both.
-explains:
-  - config/running-differs-from-file
+breaks: [saved_settings]
 evidence:
   - { node: replica, config: maxmemory }
   - { node: master, config: maxmemory }

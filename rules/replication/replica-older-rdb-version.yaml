@@ -47,15 +47,8 @@ explain: |
   that does not know a command or an option skips it and still advances its offset. By hand: unexpected_error_replies in
   INFO stats of the replica. In an upgrade it comes from upgrading the masters first, or from a failover to a new node
   while old replicas remain.
-explains:
-  - replication/sync-breaks-off
-  - replication/link-flapping
-  - replication/replication-link-down
-  - replication/full-sync-loop
-  - replication/copy-differs
-  - clients/commands-refused
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
+breaks: [full_sync, commands]
+explains: [replication/copy-differs]
 evidence:
   - { source: "{replica:node} {replica_version}", text: "reads RDB versions up to {replica_rdb}" }
   - { source: "{master:node} {master_version}", text: "writes RDB version {master_rdb}" }

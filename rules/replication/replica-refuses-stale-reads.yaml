@@ -18,10 +18,8 @@ impact: "clients that read from replicas get errors from this one"
 explain: |
   With replica-serve-stale-data no, a replica whose link is down answers nearly everything with MASTERDOWN instead of
   old values. That is a choice; it hurts clients that read from replicas (READONLY).
-explains:
-  - clients/commands-refused
-  - config/running-differs-from-file
-  - config/critical-config-drift
+symptom_of: [redundancy]
+breaks: [commands, saved_settings, equal_settings]
 evidence:
   - { node: replica, info: master_link_status }
   - { node: replica, config: replica-serve-stale-data }
@@ -51,7 +49,6 @@ cases:
     message: >-
       the replica {replica:node} has lost its master and refuses reads (replica-serve-stale-data no):
       {count:plural(MASTERDOWN)}, first in frame {first_frame}
-    explains: []
     evidence:
       - { source: "{replica:node}", text: "-MASTERDOWN for {clients:plural(client)}: first in frame {first_frame}" }
 tests:

@@ -17,8 +17,8 @@ explain: |
   The replica is in the middle of a full sync and gets no more bytes. The master is writing to a slow disk, is frozen,
   or the network between them lets small packets through and drops big ones (MTU).
   By hand: master_sync_last_io_seconds_ago in INFO replication grows.
-explains:
-  - topology/no-replica-can-take-over
+symptom_of: [full_sync]
+breaks: [replication]
 evidence:
   - { node: replica, info: master_sync_in_progress }
   - { node: replica, info: master_sync_last_io_seconds_ago }

@@ -12,8 +12,7 @@ impact: "writes to it exist nowhere else and are lost at the next full sync"
 explain: |
   In cluster mode a replica redirects writes to its master all the same, so this is rarely noticed. Scripts and modules
   that bypass that leave values that only this node has.
-explains:
-  - config/running-differs-from-file
+breaks: [saved_settings]
 evidence:
   - { node: node, info: slave_read_only }
 falsepositives:

@@ -25,12 +25,8 @@ explain: |
   forward), the replica copies that node's data.
   By hand: master_host and master_port in INFO replication of the replica, versus the address at which the master
   answers.
-explains:
-  - replication/replication-link-down
-  - topology/no-replica-can-take-over
-  - topology/replica-too-stale-to-fail-over
-  - replication/min-replicas-blocks-writes
-  - replication/replica-refuses-stale-reads
+symptom_of: [address]
+breaks: [replication]
 evidence:
   - { node: replica, info: master_host }
   - { node: replica, info: master_port }
@@ -70,7 +66,6 @@ cases:
       {replica:node} replicates from {master:node}, but its cluster says that its master is {rightful:node}: frame
       {frame}
     impact: "after a failover it would serve the data of another shard"
-    explains: []
     evidence:
       - source: "{replica:node} to {master:node}"
         text: "PSYNC answered here: frame {frame}, tcp.stream eq {stream}"

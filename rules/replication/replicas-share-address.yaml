@@ -19,8 +19,7 @@ explain: |
   replica-announce-ip and replica-announce-port replace the address under which a master lists a replica. In a
   configuration file that was copied from another machine they name that machine.
   By hand: INFO replication of the master shows two lines with the same ip and port.
-explains:
-  - sentinel/replica-address-wrong
+explains: [sentinel/replica-address-wrong]
 evidence:
   - { source: "{master:node} INFO replication", text: "{count} lines with {address}" }
 falsepositives:

@@ -37,12 +37,8 @@ explain: |
   By hand: INFO replication on the replica says master_link_status:down, INFO replication on the master does not list
   the replica, and the replica's log names the reason at each attempt. CLUSTER NODES does not show this: it describes
   the cluster bus, not replication.
-explains:
-  - topology/no-replica-can-take-over
-  - topology/replica-too-stale-to-fail-over
-  - replication/min-replicas-blocks-writes
-  - replication/replica-refuses-stale-reads
-  - replication/replica-lagging
+symptom_of: [replication]
+breaks: [redundancy]
 evidence:
   - { source: "{source}", text: "{text}" }
   - { node: replica, info: master_link_status }

@@ -22,8 +22,7 @@ explain: |
   masteruser is used only when a replication link is made, so a missing user goes unnoticed until then. Any node of a
   shard may become the master of the others, so each must have that user, enabled, with psync, replconf and ping.
   By hand: ACL GETUSER on each node of the shard.
-explains:
-  - auth/acl-not-persisted
+explains: [auth/acl-not-persisted]
 evidence:
   - { node: node, config: masteruser }
   - { source: "{target:node} ACL LIST", text: "{user}: {result}" }

@@ -24,16 +24,8 @@ explain: |
   another one. The master answers a missing or disabled user with WRONGPASS, as if the password were wrong, and a
   forbidden command with NOPERM; its ACL LOG tells them apart.
   By hand: ACL LOG and ACL GETUSER on the master.
-explains:
-  - clients/commands-refused
-  - auth/acl-not-persisted
-  - replication/replication-link-down
-  - auth/acl-users-drift
-  - topology/no-replica-can-take-over
-  - topology/replica-too-stale-to-fail-over
-  - topology/failover-stuck
-  - replication/min-replicas-blocks-writes
-  - replication/replica-refuses-stale-reads
+breaks: [replication_login, commands, sessions]
+explains: [auth/acl-users-drift, clients/rights-missing]
 evidence:
   - { node: replica, config: masteruser }
   - { node: replica, info: master_link_status }
@@ -69,11 +61,6 @@ cases:
     message: >-
       {replica:node} logs in to {master:node} but may not replicate: {attempts:plural(attempt)}, first in frame
       {first_frame}
-    explains:
-      - traffic/masterdown
-      - traffic/connection-churn
-      - traffic/acl-denied
-      - traffic/replica-refused
     evidence:
       - source: "{replica:node} to {master:node}, {first_at}"
         text: "answered -NOPERM: frame {first_frame}, tcp.stream eq {stream}"

@@ -16,8 +16,7 @@ explain: |
   Any server that knows the password may attach itself with REPLICAOF and gets all data. The cluster does not know it:
   it can't take over, and nobody watches it. Migration and capture tools do this on purpose.
   By hand: the slave0… lines in INFO replication versus CLUSTER NODES.
-explains:
-  - topology/orphaned-master
+explains: [topology/orphaned-master]
 evidence:
   - { source: "{node:node} INFO replication", text: "{replica}, {state}" }
 falsepositives:

@@ -35,11 +35,9 @@ explain: |
   A full sync starts over whenever it is interrupted. The reason is in the log of the master or of the replica. The
   master closes the link when the replica's output buffer overflows or its child process dies; the replica closes it
   when nothing arrives for repl-timeout.
-explains:
-  - replication/replication-link-down
-  - replication/full-sync-loop
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
+symptom_of: [full_sync]
+breaks: [replication]
+explains: [replication/full-sync-loop]
 evidence:
   - { source: "{file}", text: "{text}" }
   - { node: replica, info: master_link_status }
@@ -101,9 +99,6 @@ cases:
       WHERE r.answer IN ('full', 'sync') AND r.transfer_finished = 0
       GROUP BY r.replica, r.replica_port, r.master
     message: "the full sync from {master:node} to {replica:node} ended early{why}: {count:plural(time)}, frame {frame}"
-    explains:
-      - traffic/masterdown
-      - traffic/full-resync-loop
     evidence:
       - source: "{master:node} to {replica:node}"
         text: "the link ended after {seen:bytes} of the file: tcp.stream eq {stream}"

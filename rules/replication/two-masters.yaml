@@ -50,9 +50,8 @@ explain: |
   turn an old master into a replica as soon as they reach it. Nothing tells the clients of the old master: their
   connections keep working.
   By hand: master_replid2 of the one in INFO replication is master_replid of the other.
-explains:
-  - sentinel/masters-differ
-  - sentinel/no-replica-to-promote
+breaks: [routing]
+explains: [sentinel/masters-differ, sentinel/no-replica-to-promote, traffic/dangerous-command, traffic/keys-missing]
 evidence:
   - { node: master, info: role }
   - { node: other, info: role }
@@ -113,7 +112,6 @@ cases:
     message: >-
       {node:node} became a master at {at:time}, and its former master {other:node} still accepts writes, too: their data
       diverges ({reason})
-    explains: [traffic/readonly-writes, traffic/dangerous-command, traffic/keys-missing]
     evidence:
       - { source: "{node:node}, {at}", text: "{reason}: frame {frame}" }
       - { source: "{client} to {other:node}", text: "writes that still succeed after that" }

@@ -18,14 +18,8 @@ explain: |
   A Sentinel keeps the address that it was given with sentinel monitor until it learns of a failover. One that never
   reached a master knows no replicas and no other Sentinels either: a typo, an old address, or a firewall.
   By hand: SENTINEL MASTER NAME shows num-slaves 0 and s_down.
-explains:
-  - sentinel/masters-differ
-  - sentinel/no-replica-to-promote
-  - sentinel/quorum-too-high
-  - sentinel/quorum-unreachable
-  - sentinel/sentinels-unaware
-  - sentinel/too-few-sentinels
-  - replication/master-down
+breaks: [sentinel_discovery]
+explains: [sentinel/masters-differ]
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "s_down, num-slaves 0" }
   - { source: "connect to {master:node}", text: "{state}" }

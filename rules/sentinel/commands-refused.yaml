@@ -43,17 +43,8 @@ explain: |
   7.0 a new user has no channel access by default.
   By hand: ACL GETUSER, ACL LOG and COMMAND INFO SLAVEOF on the server; "-failover-abort-slave-timeout" in a Sentinel's
   log.
-explains:
-  - clients/rights-missing
-  - auth/renamed-commands
-  - auth/acl-users-drift
-  - sentinel/login-refused
-  - sentinel/sentinels-unaware
-  - sentinel/quorum-unreachable
-  - sentinel/quorum-too-high
-  - sentinel/too-few-sentinels
-  - sentinel/failover-failing
-  - replication/master-down
+breaks: [sentinel_discovery]
+explains: [clients/rights-missing, auth/renamed-commands, sentinel/login-refused]
 evidence:
   - { source: "{server:node} ACL LIST", text: "user {user} lacks {permissions}" }
 falsepositives:

@@ -24,7 +24,6 @@ explain: |
   During a failover it makes the servers save their new roles, too (CONFIG REWRITE). For that they need write access to
   the folder. A Kubernetes ConfigMap and a root-owned file under /etc are the usual obstacles.
   By hand: "was not able to save the new configuration on disk" or "CONFIG REWRITE failed" in the log.
-explains: []
 evidence:
   - { source: "{node:node} log", text: "{text}" }
 falsepositives:

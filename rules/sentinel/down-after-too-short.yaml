@@ -36,17 +36,9 @@ explain: |
   A server runs one command at a time and answers no PING meanwhile. If that lasts longer than down-after-milliseconds,
   the Sentinels agree that the master is down, and promote a replica, although nothing is broken.
   By hand: SLOWLOG GET on the servers; "+sdown" and "+switch-master" in a Sentinel's log.
-explains:
-  - clients/slow-commands
-  - clients/event-loop-blocked
-  - topology/node-unresponsive
-  - clients/writes-to-replica
-  - replication/two-masters
-  - replication/replication-link-down
-  - sentinel/failovers-often
-  - sentinel/failover-failing
-  - sentinel/masters-differ
-  - sentinel/server-out-of-reach
+breaks: [sentinel_failover, routing]
+explains: [clients/slow-commands, clients/event-loop-blocked, topology/node-unresponsive,
+  replication/replication-link-down, sentinel/failovers-often, sentinel/masters-differ, sentinel/server-out-of-reach]
 evidence:
   - { source: "{server:node} SLOWLOG GET", text: "{command} took {pause_ms:number} ms" }
   - { source: "{node:node} SENTINEL MASTER {name}", text: "down-after-milliseconds {down_after_ms}" }

@@ -42,8 +42,10 @@ explain: |
   attempt begins only after twice the failover-timeout. The election needs more than half of all Sentinels, including
   those that are down, whatever the quorum is.
   By hand: "-failover-abort-…" in the logs of the Sentinels.
-explains:
-  - replication/master-down
+symptom_of: [sentinel_failover]
+breaks: [sessions]
+explains: [replication/master-down, traffic/server-gone, traffic/connect-unanswered,
+  replication/replica-refuses-stale-reads, clients/readonly-writes]
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "o_down" }
   - { source: "{node:node} log", text: "{text}" }
@@ -107,14 +109,6 @@ cases:
     message: >-
       the master {master:node} is gone and Sentinel does not replace it: {reason}; {sentinels:plural(Sentinel)} seen,
       {sentinel:node} among them
-    explains:
-      - traffic/server-gone
-      - traffic/connect-refused
-      - traffic/connect-unanswered
-      - traffic/host-unreachable
-      - traffic/connection-churn
-      - traffic/masterdown
-      - traffic/readonly-writes
     evidence:
       - source: "{sentinel:node}"
         text: "names {master} as the master to the end, frame {last_frame}: epoch {epoch}, last failover {config_epoch}"

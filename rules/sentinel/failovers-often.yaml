@@ -17,9 +17,8 @@ explain: |
   virtual machine that is migrated) longer than down-after-milliseconds, or a network that loses packets. Or a script
   triggers them.
   By hand: grep -e +sdown -e +switch-master in a Sentinel's log.
-explains:
-  - replication/two-masters
-  - clients/writes-to-replica
+breaks: [routing]
+explains: [replication/two-masters]
 evidence:
   - { source: "{node:node} log", text: "{text}" }
 falsepositives:

@@ -56,16 +56,8 @@ explain: |
   be the same password on the master and all replicas, because roles change.
   By hand: SENTINEL MASTER NAME shows a recent last-ping-reply and an old last-ok-ping-reply; ACL LOG on the server
   names the user.
-explains:
-  - sentinel/sentinels-unaware
-  - sentinel/quorum-unreachable
-  - sentinel/no-replica-to-promote
-  - sentinel/too-few-sentinels
-  - auth/auth-failure-burst
-  - auth/acl-not-persisted
-  - sentinel/failover-failing
-  - replication/master-down
-  - auth/logins-refused
+breaks: [sentinel_discovery]
+explains: [auth/logins-refused, auth/acl-not-persisted]
 evidence:
   - source: "{node:node} SENTINEL MASTERS and REPLICAS"
     text: "the last PONG is {seconds} s old, the last answer younger"

@@ -17,14 +17,8 @@ explain: |
   A Sentinel gives clients the exact address that it was set up with. sentinel monitor with a loopback address works
   only where all servers, Sentinels and clients share a machine.
   By hand: SENTINEL GET-MASTER-ADDR-BY-NAME NAME.
-explains:
-  - sentinel/masters-differ
-  - sentinel/sentinels-unaware
-  - sentinel/quorum-unreachable
-  - sentinel/quorum-too-high
-  - sentinel/no-replica-to-promote
-  - sentinel/too-few-sentinels
-  - replication/master-down
+breaks: [sentinel_discovery]
+explains: [sentinel/masters-differ]
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "ip {host}" }
   - { source: "elsewhere", text: "{other}" }

@@ -18,13 +18,7 @@ explain: |
   another address was set up with it (sentinel monitor names a server that is not in this group), or it can't hear the
   others.
   By hand: SENTINEL GET-MASTER-ADDR-BY-NAME NAME on each.
-explains:
-  - sentinel/sentinels-unaware
-  - sentinel/quorum-unreachable
-  - sentinel/quorum-too-high
-  - sentinel/no-replica-to-promote
-  - sentinel/too-few-sentinels
-  - replication/master-down
+breaks: [sentinel_discovery]
 evidence:
   - { source: "SENTINEL MASTERS", text: "{views}" }
 falsepositives:

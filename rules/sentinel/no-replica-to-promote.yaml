@@ -74,11 +74,9 @@ explain: |
   0: that value means "never". It is meant for a copy elsewhere, and easily copied to all replicas with a configuration
   file.
   By hand: SENTINEL REPLICAS NAME shows slave-priority, flags and master-link-status.
-explains:
-  - replication/masterauth-latent
-  - auth/password-not-persisted
-  - sentinel/failover-failing
-  - replication/master-down
+symptom_of: [sentinel_discovery]
+breaks: [sentinel_failover]
+explains: [replication/masterauth-latent]
 evidence:
   - { source: "{node:node} SENTINEL REPLICAS {name}", text: "{why}" }
   - { source: "{shut_out:node} log", text: "{text}" }

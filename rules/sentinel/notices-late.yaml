@@ -17,8 +17,7 @@ explain: |
   down-after-milliseconds is the time without a reply after which a server counts as down; the default is 30 seconds,
   and many use 5.
   By hand: SENTINEL MASTER NAME.
-explains:
-  - replication/master-down
+breaks: [sentinel_failover]
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "down-after-milliseconds {seconds}000" }
   - { source: "connect to {master:node}", text: "{state}" }

@@ -30,7 +30,6 @@ explain: |
   Sentinels have to survive what they watch. More than half of them must run on machines other than the master's,
   wherever it is.
   By hand: compare the addresses of SENTINEL SENTINELS NAME and SENTINEL GET-MASTER-ADDR-BY-NAME NAME.
-explains: []
 evidence:
   - { source: "{node:node} SENTINEL SENTINELS {name}", text: "{here} of {sentinels} on {machine}" }
 falsepositives:

@@ -29,13 +29,8 @@ explain: |
   A Sentinel with its own requirepass asks the other Sentinels for it, too. They use sentinel sentinel-pass (and
   sentinel-user), or without that their own requirepass: so the simple way is one password on all Sentinels.
   By hand: SENTINEL SENTINELS NAME on another one shows s_down for a running Sentinel.
-explains:
-  - sentinel/sentinel-down
-  - sentinel/server-out-of-reach
-  - sentinel/quorum-unreachable
-  - sentinel/too-few-sentinels
-  - sentinel/failover-failing
-  - replication/master-down
+breaks: [sentinel_quorum]
+explains: [sentinel/sentinel-down, sentinel/server-out-of-reach]
 evidence:
   - { source: "{observer:node} SENTINEL SENTINELS {name}", text: "s_down" }
 falsepositives:

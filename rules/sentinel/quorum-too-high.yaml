@@ -18,11 +18,8 @@ explain: |
   The quorum is the number of Sentinels that must see a master down before a failover begins. It is set with SENTINEL
   MONITOR and does not adjust when Sentinels are removed or were never added.
   By hand: SENTINEL CKQUORUM NAME on any Sentinel.
-explains:
-  - sentinel/quorum-unreachable
-  - sentinel/too-few-sentinels
-  - sentinel/failover-failing
-  - replication/master-down
+symptom_of: [sentinel_discovery]
+breaks: [sentinel_quorum]
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "quorum {quorum}, num-other-sentinels + 1 = {sentinels}" }
 falsepositives:

@@ -54,11 +54,9 @@ explain: |
   Sentinels to elect the one that carries it out. Sentinels that are gone for good still count until the others forget
   them.
   By hand: SENTINEL CKQUORUM NAME on each Sentinel.
-explains:
-  - sentinel/sentinel-down
-  - sentinel/too-few-sentinels
-  - sentinel/failover-failing
-  - replication/master-down
+symptom_of: [sentinel_quorum]
+breaks: [sentinel_failover]
+explains: [sentinel/sentinel-down]
 evidence:
   - { source: "{node:node} SENTINEL CKQUORUM {name}", text: "{answer}" }
   - { source: "{node:node} SENTINEL SENTINELS {name}", text: "s_down: {missing}" }

@@ -39,16 +39,8 @@ explain: |
   Sentinels hear of each other, and of new addresses, only through the servers that they watch. If all servers change
   their addresses at once, as containers do on restart, each Sentinel is left with the old ones.
   By hand: SENTINEL MASTER, REPLICAS and SENTINELS NAME show s_down everywhere.
-explains:
-  - sentinel/quorum-unreachable
-  - sentinel/sentinel-down
-  - sentinel/replica-address-wrong
-  - sentinel/address-wrong
-  - sentinel/no-replica-to-promote
-  - sentinel/failover-failing
-  - sentinel/too-few-sentinels
-  - replication/master-down
-  - replication/replica-down
+breaks: [sentinel_discovery]
+explains: [sentinel/sentinel-down, sentinel/replica-address-wrong, sentinel/address-wrong]
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "{master} s_down" }
   - { source: "{node:node} SENTINEL REPLICAS and SENTINELS {name}", text: "all s_down" }

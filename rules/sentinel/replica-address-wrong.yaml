@@ -30,13 +30,8 @@ explain: |
   Sentinels learn the addresses of replicas from the master's INFO replication, which shows what a replica announces, or
   the address that its connection comes from. Behind NAT or in a container both may be unreachable.
   By hand: the slave0 line of INFO replication on the master.
-explains:
-  - network/unreachable-from-here
-  - sentinel/no-replica-to-promote
-  - sentinel/failover-failing
-  - replication/replica-down
-  - replication/master-down
-  - topology/machine-unreachable
+breaks: [sentinel_failover]
+explains: [network/unreachable-from-here, sentinel/no-replica-to-promote, topology/replica-node-down]
 evidence:
   - { source: "{fed_by:node} INFO replication", text: "{address}, state=online" }
   - { source: "{unheard_by:node} SENTINEL REPLICAS {name}", text: "{address}, s_down, it has never answered" }

@@ -20,7 +20,6 @@ explain: |
   A Sentinel calls a notification or reconfiguration script for each event. One that exits with status 1 is retried up
   to ten times, with growing delays; one that runs for longer than a minute is killed.
   By hand: sentinel_scripts_queue_length in INFO sentinel, SENTINEL PENDING-SCRIPTS.
-explains: []
 evidence:
   - { node: node, info: sentinel_scripts_queue_length }
   - { node: node, info: sentinel_running_scripts }

@@ -17,11 +17,7 @@ explain: |
   address: sentinel announce-ip and announce-port, or the address of the machine. Inside a container that is an internal
   one.
   By hand: SENTINEL SENTINELS NAME on another Sentinel shows ip and port, with s_down.
-explains:
-  - sentinel/quorum-unreachable
-  - sentinel/sentinels-unaware
-  - sentinel/failover-failing
-  - replication/master-down
+breaks: [sentinel_discovery]
 evidence:
   - { source: "{observer:node} SENTINEL SENTINELS {name}", text: "{address}, s_down" }
 falsepositives:

@@ -21,8 +21,8 @@ explain: |
   Sentinels never forget each other by themselves. A dead one counts as a vote against every failover: of three
   Sentinels one may be missing, of four also only one.
   By hand: SENTINEL SENTINELS NAME on another one shows s_down.
-explains:
-  - sentinel/too-few-sentinels
+symptom_of: [process]
+explains: [sentinel/too-few-sentinels]
 evidence:
   - { source: "connect to {node:node}", text: "{state}" }
   - { source: "{observer:node} SENTINEL SENTINELS {name}", text: "s_down, as {observers:plural(Sentinel)} say" }

@@ -25,14 +25,9 @@ explain: |
   Sentinel keeps moving.
   By hand: SENTINEL MYID on each; CLIENT LIST of a server shows connections named sentinel-ID-cmd, one for each
   Sentinel.
-explains:
-  - sentinel/sentinels-unaware
-  - sentinel/sentinel-address-wrong
-  - sentinel/quorum-unreachable
-  - sentinel/quorum-too-high
-  - sentinel/too-few-sentinels
-  - sentinel/failover-failing
-  - replication/master-down
+breaks: [sentinel_discovery, sessions]
+explains: [sentinel/sentinel-address-wrong, traffic/server-gone, topology/machine-unreachable,
+  traffic/connect-unanswered, replication/replica-refuses-stale-reads]
 evidence:
   - { source: "SENTINEL MYID of each", text: "{id}" }
 falsepositives:
@@ -58,14 +53,6 @@ cases:
       WHERE s.twin IS NOT NULL
       GROUP BY s.run_id
       HAVING COUNT(DISTINCT s.sentinel) >= 2
-    explains:
-      - traffic/sentinel-no-failover
-      - traffic/server-gone
-      - traffic/host-unreachable
-      - traffic/connect-refused
-      - traffic/connect-unanswered
-      - traffic/connection-churn
-      - traffic/masterdown
     evidence:
       - { source: "messages of the Sentinels", text: "{places} say that they are {id}: first in frame {frame}" }
 tests:

@@ -25,12 +25,9 @@ explain: |
   with its address and the name of the master. One that has the master under another name, may not use the channel, or
   can't log in stays unknown.
   By hand: SENTINEL SENTINELS NAME on both, and ACL LOG on the master.
-explains:
-  - sentinel/quorum-unreachable
-  - sentinel/quorum-too-high
-  - sentinel/too-few-sentinels
-  - sentinel/failover-failing
-  - replication/master-down
+symptom_of: [sentinel_discovery]
+breaks: [sentinel_quorum]
+explains: [sentinel/quorum-too-high]
 evidence:
   - { source: "{node:node} SENTINEL SENTINELS {name}", text: "without {other}" }
 falsepositives:

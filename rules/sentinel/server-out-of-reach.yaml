@@ -41,14 +41,8 @@ explain: |
   Sentinels judge by their own connections. A firewall between their machines and the server, a bind address that leaves
   them out, protected mode, or TLS on one side only makes a healthy server look dead to them, while others are served.
   By hand: SENTINEL MASTER NAME shows s_down, and redis-cli PING from the machine of the Sentinel fails.
-explains:
-  - sentinel/failover-failing
-  - replication/master-down
-  - sentinel/no-replica-to-promote
-  - sentinel/quorum-unreachable
-  - sentinel/sentinels-unaware
-  - sentinel/too-few-sentinels
-  - replication/two-masters
+breaks: [sentinel_discovery]
+explains: [replication/two-masters]
 evidence:
   - { source: "{source}", text: "{server} s_down for {since_seconds:duration}" }
   - { source: "connect to {plain:node}", text: "it answers rcdoctor" }

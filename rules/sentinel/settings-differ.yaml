@@ -32,7 +32,6 @@ explain: |
   SENTINEL SET changes one Sentinel; the others are not told. With different timeouts one Sentinel sees the master down
   long before another agrees.
   By hand: SENTINEL MASTER NAME on each.
-explains: []
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "{setting} {value}" }
   - { source: "{other:node} SENTINEL MASTER {name}", text: "{setting} {usual}" }

@@ -18,10 +18,7 @@ explain: |
   or the machine, and stops acting for 30 seconds. Once is an accident; if it recurs, suspect a clock that jumps, a
   machine that is paused or overloaded, or a virtual machine that is migrated.
   By hand: sentinel_tilt in INFO sentinel; "+tilt" in its log.
-explains:
-  - sentinel/quorum-unreachable
-  - sentinel/failover-failing
-  - replication/master-down
+breaks: [sentinel_quorum]
 evidence:
   - { node: node, info: sentinel_tilt }
 falsepositives:

@@ -15,7 +15,7 @@ explain: |
   The Sentinel that carries out a failover needs the votes of more than half of all Sentinels. With two, that means
   both.
   By hand: SENTINEL CKQUORUM NAME.
-explains: []
+symptom_of: [sentinel_quorum]
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "num-other-sentinels + 1 = {sentinels}" }
 falsepositives:

@@ -25,13 +25,8 @@ explain: |
   to follow its former master again, as soon as they see that it reports "master". One that was given to another master
   is claimed by both groups, and moved back and forth ("+fix-slave-config").
   By hand: SENTINEL REPLICAS NAME on the old Sentinels still lists it; their log says "+convert-to-slave".
-explains:
-  - sentinel/watches-replica
-  - sentinel/masters-differ
-  - sentinel/no-replica-to-promote
-  - sentinel/failover-failing
-  - replication/two-masters
-  - clients/writes-to-replica
+breaks: [sentinel_failover, routing]
+explains: [sentinel/watches-replica, replication/two-masters]
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "{server}" }
   - { source: "{old_node:node} SENTINEL REPLICAS {old_name}", text: "{server}" }
@@ -73,10 +68,6 @@ cases:
       {replica:node} counts as a replica of {first_name} and of {second_name}, and the Sentinels move it from one to the
       other
     impact: "each move replaces its data with a full sync; if it is promoted, one group gets the data of the other"
-    explains:
-      - sentinel/watches-replica
-      - replication/link-flapping
-      - replication/replica-lagging
     evidence:
       - { source: "{first_node:node} SENTINEL REPLICAS {first_name}", text: "{replica}" }
       - { source: "{second_node:node} SENTINEL REPLICAS {second_name}", text: "{replica}" }
@@ -88,6 +79,8 @@ cases:
             for s in {first_nodes}; do redis-cli -u redis://$s SENTINEL RESET {first_name}; sleep 30; done
           If it belongs to {first_name}, do the same with the other group:
             for s in {second_nodes}; do redis-cli -u redis://$s SENTINEL RESET {second_name}; sleep 30; done
+    breaks: []
+    explains: [sentinel/watches-replica, replication/link-flapping, replication/replica-lagging]
 tests:
   - name: Sentinels of one group have not agreed yet
     given:

@@ -33,12 +33,8 @@ explain: |
   made the master a replica behind the Sentinels' back: a script, or configuration management that keeps setting
   replicaof.
   By hand: role-reported in SENTINEL MASTER NAME.
-explains:
-  - replication/masters-follow-each-other
-  - clients/writes-to-replica
-  - sentinel/no-replica-to-promote
-  - sentinel/masters-differ
-  - sentinel/sentinels-unaware
+breaks: [sentinel_discovery, routing]
+explains: [replication/masters-follow-each-other, sentinel/masters-differ]
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "role-reported slave" }
   - { source: "{told:node} log", text: "{text}, {age_seconds:duration} ago" }

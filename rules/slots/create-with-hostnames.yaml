@@ -17,7 +17,6 @@ explain: |
   so is a port out of range. Names can be announced to clients (cluster-announce-hostname, since 7.0), but nodes meet by
   address.
   By hand: INFO commandstats shows failed_calls of cluster|meet.
-explains: []
 evidence:
   - { source: "{node:node} INFO commandstats", text: "cluster|meet failed_calls={failed}" }
 falsepositives:

@@ -20,10 +20,7 @@ explain: |
   Keys with the same hash tag, the part in braces, fall into one slot. That is what tags are for, but a tag that most
   keys have puts most of the data on one master. Slots can be moved; one slot can't be split.
   By hand: DBSIZE on each master; CLUSTER COUNTKEYSINSLOT for its slots finds the heavy one.
-explains:
-  - memory/oom-noeviction
-  - memory/maxmemory-near
-  - memory/evictions-running
+breaks: [memory]
 evidence:
   - { source: "{node:node} DBSIZE", text: "{keys} of {total} keys" }
 falsepositives:

@@ -25,7 +25,6 @@ explain: |
   Nobody is redirected to them. The owner may have newer keys with the same names.
   redis-cli --cluster check passes; only --cluster-search-multiple-owners looks for this.
   By hand: CLUSTER COUNTKEYSINSLOT for a slot that the node does not own.
-explains: []
 evidence:
   - { source: "{node:node} CLUSTER COUNTKEYSINSLOT", text: "{keys} keys in {slots}" }
   - { source: "owner of these slots", text: "{owner}" }

@@ -17,7 +17,6 @@ explain: |
   A node that has just joined, or has just started, reports fail until it has heard from a majority of masters for a
   while. A reshard that begins at once sends clients to it too early.
   By hand: CLUSTER INFO on the target.
-explains: []
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "cluster_state:{state}, {slots_assigned} slots assigned" }
 falsepositives:

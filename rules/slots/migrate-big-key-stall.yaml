@@ -21,7 +21,6 @@ explain: |
   of members in one key that takes seconds. MIGRATE gives up after its own timeout (60 s in redis-cli, less with
   --cluster-timeout), and the key may then exist on both sides.
   By hand: SLOWLOG GET on both nodes of a reshard, and MEMORY USAGE of big keys.
-explains: []
 evidence:
   - { source: "{node:node} SLOWLOG",
       text: "{command}, {count} times, the longest {longest_ms} ms, the last {age_seconds:duration} ago" }

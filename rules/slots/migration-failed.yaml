@@ -76,9 +76,7 @@ explain: |
   If anything goes wrong both ends discard the attempt, and nothing is lost; Redis then tries again. Both record why;
   the end that aborted has more detail.
   By hand: CLUSTER GETSLOTMIGRATIONS (Valkey) or CLUSTER MIGRATION STATUS ALL (Redis) on both nodes.
-explains:
-  - auth/logins-refused
-  - auth/auth-failure-burst
+explains: [auth/logins-refused]
 evidence:
   - { source: "{reporter}, {age_seconds:duration} ago", text: "{text}" }
 falsepositives:

@@ -24,15 +24,8 @@ explain: |
   cluster into one server.
   In a capture, nearly every request for the slot has a tag; key names are not kept.
   By hand: CLUSTER KEYSLOT for some keys; CLUSTER COUNTKEYSINSLOT.
-explains:
-  - slots/data-unbalanced
-  - memory/oom-noeviction
-  - memory/maxmemory-near
-  - memory/evictions-running
-  - memory/volatile-policy-without-ttl
-  - clients/hot-key-or-slot
-  - clients/cpu-saturated
-  - clients/hot-node
+breaks: [memory, balance]
+explains: [slots/data-unbalanced, memory/volatile-policy-without-ttl, clients/cpu-saturated, traffic/memory-filled]
 replaces: [traffic/hash-tag]
 evidence:
   - { source: "{node:node} CLUSTER COUNTKEYSINSLOT {slot}", text: "{slot_keys:number} of {keys:number}" }
@@ -66,7 +59,6 @@ cases:
     message: >-
       {percent} % of all requests with a key are for keys with a hash tag in slot {slot} of {node:node}:
       {requests:plural(request)}
-    explains: [traffic/hot-slot, traffic/hot-node, traffic/out-of-memory, traffic/memory-filled]
     evidence:
       - { source: "{node:node}",
           text: "{requests:plural(request)} for keys with a tag in slot {slot}, {percent} % of all" }

@@ -17,8 +17,8 @@ explain: |
   often right:
   most of the data stays available. But cluster_state is ok then, whatever is missing, so the missing slots have to be
   monitored separately: cluster_slots_ok in CLUSTER INFO.
-explains:
-  - config/running-differs-from-file
+symptom_of: [slot_owners]
+breaks: [saved_settings]
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "cluster_state:ok, cluster_slots_ok:{slots_ok}" }
   - { node: node, config: cluster-require-full-coverage }

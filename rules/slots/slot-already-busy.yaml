@@ -16,9 +16,7 @@ explain: |
   old nodes.conf or dump: a node that finds keys in its data claims their slots. redis-cli --cluster create refuses such
   a node.
   By hand: CLUSTER INFO says cluster_known_nodes:1 and cluster_slots_assigned above 0.
-explains:
-  - slots/slot-multiple-owners
-  - topology/orphaned-master
+explains: [slots/slot-multiple-owners, topology/orphaned-master]
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "cluster_known_nodes:1, {slots_owned} slots, {keys} keys" }
 falsepositives:

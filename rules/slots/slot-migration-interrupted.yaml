@@ -25,8 +25,8 @@ explain: |
   keys flow from one to the other. Here the key counts on both sides were the same two seconds later: whoever moved them
   is gone, or is busy with one very big key.
   By hand: CLUSTER COUNTKEYSINSLOT on both sides, twice.
-explains:
-  - clients/ask-tryagain-storm
+symptom_of: [migration]
+explains: [clients/ask-tryagain-storm]
 evidence:
   - { source: "{node:node} CLUSTER NODES", text: "[{slot}->-{peer_id}]" }
   - { source: "CLUSTER COUNTKEYSINSLOT {slot}", text: "{keys_here} on {node}, {target_keys} on {peer}" }

@@ -21,16 +21,8 @@ explain: |
   then to the source. The target takes the slot with a new epoch, and that is what all others hear. Here only the source
   got the command: it has dropped the slot, and nobody claims it.
   By hand: the target still shows the slot as importing, the source doesn't show it at all.
-explains:
-  - slots/slot-owner-dropped
-  - slots/slot-open-importing-only
-  - slots/slot-view-disagreement
-  - slots/slot-uncovered
-  - slots/keys-in-unowned-slot
-  - slots/partial-coverage-served
-  - clients/client-not-cluster-aware
-  - clients/clusterdown-errors
-  - operations/manual-slot-edit-in-history
+breaks: [agreement, slot_owners, routing]
+explains: [slots/slot-owner-dropped, slots/slot-open-importing-only]
 evidence:
   - { source: "{node:node} CLUSTER NODES", text: "[{slot}-<-{peer_id}]" }
   - { source: "{peer:node} CLUSTER NODES", text: "{slot} belongs to {node}" }

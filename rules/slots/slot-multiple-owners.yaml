@@ -21,9 +21,8 @@ explain: |
   were merged), or their epochs are equal.
   Before it is settled, check where the keys are: the higher epoch is right unless only the other one holds keys.
   By hand: CLUSTER NODES on both, the lines marked myself.
-explains:
-  - slots/slot-view-disagreement
-  - slots/keys-in-unowned-slot
+symptom_of: [agreement]
+explains: [slots/slot-view-disagreement, slots/keys-in-unowned-slot, traffic/moved-loop]
 replaces: [traffic/slot-claimed-twice]
 evidence:
   - { source: "{node:node}, own line", text: "{slots}, config epoch {epoch}, {keys} keys" }
@@ -59,8 +58,6 @@ cases:
     message: >-
       {node:node} (epoch {epoch}) and {other:node} (epoch {other_epoch}) both claim {slot_count:plural(slot)}:
       {slots:slots}, frame {frame}
-    explains:
-      - traffic/moved-loop
     evidence:
       - { source: "{node:node} and {other:node}",
           text: "both claimed {slots} for {seconds:duration} at least: frame {frame}" }

@@ -25,8 +25,7 @@ explain: |
   Ruby gem aborts like this at the first slot that holds a key.
   By hand: CLUSTER NODES on the importing node shows, say, [42-<-ID] at the end of its own line, and CLUSTER
   COUNTKEYSINSLOT there tells whether it holds keys. With none, closing it changes nothing else.
-explains:
-  - clients/ask-tryagain-storm
+explains: [clients/ask-tryagain-storm]
 evidence:
   - { source: "{node:node} CLUSTER NODES", text: "[{slot}-<-{peer_id}]" }
   - { source: "{peer:node} CLUSTER NODES", text: "nothing about slot {slot}" }

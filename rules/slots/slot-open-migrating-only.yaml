@@ -20,8 +20,7 @@ explain: |
   program that moved the slot died, or CLUSTER SETSLOT was run on one side only. It does not resolve by itself.
   By hand: CLUSTER NODES on the source shows, say, [42->-ID] at the end of its own line. Open slots show on that line
   only, so every node has to be asked. CLUSTER COUNTKEYSINSLOT on both sides tells where the keys are.
-explains:
-  - clients/ask-tryagain-storm
+explains: [clients/ask-tryagain-storm]
 evidence:
   - { source: "{node:node} CLUSTER NODES", text: "[{slot}->-{peer_id}]" }
   - { source: "{peer:node} CLUSTER NODES", text: "nothing about slot {slot}" }

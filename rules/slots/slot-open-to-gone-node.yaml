@@ -18,8 +18,8 @@ explain: |
   A slot was being moved when the other node died or was removed. redis-cli --cluster fix refuses to touch it. What to
   do depends on where the keys are: those that were already moved are on the dead node.
   By hand: the end of the node's own line in CLUSTER NODES shows the slot in square brackets.
-explains:
-  - clients/ask-tryagain-storm
+symptom_of: [migration]
+explains: [clients/ask-tryagain-storm]
 evidence:
   - { source: "{node:node} CLUSTER NODES", text: "{direction} {slot}, other side {peer_id} ({peer})" }
   - { source: "CLUSTER COUNTKEYSINSLOT {slot}", text: "{keys_here} on {node}" }

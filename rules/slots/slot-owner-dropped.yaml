@@ -17,13 +17,8 @@ explain: |
   somebody acts.
   redis-cli --cluster check says only that nodes do not agree, and its fix would give the slots to a random node.
   By hand: the slots are missing from the "myself" line of this node and present in its line on all others.
-explains:
-  - slots/slot-view-disagreement
-  - slots/keys-in-unowned-slot
-  - slots/partial-coverage-served
-  - slots/slot-uncovered
-  - clients/clusterdown-errors
-  - operations/manual-slot-edit-in-history
+breaks: [agreement, slot_owners]
+explains: [slots/keys-in-unowned-slot]
 evidence:
   - { source: "CLUSTER NODES of {observers:plural(other node)}", text: "{slots} belong to {node}" }
   - { source: "{node:node} CLUSTER NODES, own line", text: "without {slots}; it holds {keys} keys of them" }

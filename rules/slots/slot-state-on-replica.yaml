@@ -16,7 +16,6 @@ explain: |
   Since Valkey 8 the state of slots is replicated, so that a reshard survives a failover. A replica that missed the end
   of one keeps the slot open. Its master is right.
   By hand: compare the ends of their own lines in CLUSTER NODES.
-explains: []
 evidence:
   - { source: "{node:node} CLUSTER NODES", text: "{direction} {slot}, other side {peer_id}" }
   - { source: "{master:node} CLUSTER NODES", text: "nothing about slot {slot}" }

@@ -24,11 +24,9 @@ explain: |
   has no successor, or clients get "CLUSTERDOWN Hash slot not served".
   By hand: CLUSTER INFO says cluster_slots_assigned below 16384 on every node, and CLUSTER COUNTKEYSINSLOT on each
   master tells which of them holds keys of the slot.
-explains:
-  - slots/partial-coverage-served
-  - slots/keys-in-unowned-slot
-  - clients/clusterdown-errors
-  - operations/manual-slot-edit-in-history
+symptom_of: [slot_owners]
+breaks: [service]
+explains: [slots/partial-coverage-served, slots/keys-in-unowned-slot, operations/manual-slot-edit-in-history]
 replaces: [traffic/slots-uncovered, traffic/slot-not-served]
 evidence:
   - { source: "CLUSTER NODES of all nodes", text: "slots {slots}: in nobody's list" }
@@ -63,9 +61,6 @@ cases:
     message: >-
       {slot_count:plural(slot belongs|slots belong)} to no live master: {slots:slots} ({masters:plural(master)} heard,
       frame {frame})
-    explains:
-      - traffic/cluster-state-down
-      - traffic/clusterdown
     evidence:
       - { source: "the messages of {masters:plural(master)}", text: "nobody claims {slots}: frame {frame}" }
     fix:
@@ -90,7 +85,6 @@ cases:
     message: >-
       {node:node} knows no owner for slots that clients ask for: {count:plural(refusal)} for {clients:plural(client)},
       first in frame {first_frame}
-    explains: []
     evidence:
       - { source: "{node:node}", text: "-CLUSTERDOWN Hash slot not served: first in frame {first_frame}" }
     fix:

@@ -20,8 +20,8 @@ explain: |
   for the other owner is higher or equal, so it does not believe the true one. Raising the owner's epoch settles it.
   redis-cli --cluster check says only "Nodes don't agree about configuration".
   By hand: compare CLUSTER SLOTS of the two nodes.
-explains:
-  - operations/manual-slot-edit-in-history
+symptom_of: [agreement]
+explains: [operations/manual-slot-edit-in-history]
 evidence:
   - { source: "{observer:node} CLUSTER NODES", text: "{slots} of {seen_owner}, epoch {seen_epoch}" }
   - { source: "{owner:node} CLUSTER NODES, own line", text: "{slots}, epoch {owner_epoch}" }

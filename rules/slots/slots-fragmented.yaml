@@ -16,7 +16,6 @@ impact: >-
 explain: |
   Many small reshards leave slots scattered. It does no harm to data, but a client library reads the whole map when it
   connects and after a MOVED.
-explains: []
 evidence:
   - { source: "CLUSTER NODES", text: "{ranges} ranges" }
 falsepositives:

@@ -18,7 +18,7 @@ impact: "it carries more keys and load than the others, and fills up first"
 explain: |
   Keys fall into slots evenly, so a master's share of the slots is its share of data and work, hash tags aside.
   By hand: redis-cli --cluster info.
-explains: [memory/oom-noeviction, memory/evictions-running]
+breaks: [memory]
 evidence:
   - { source: "CLUSTER NODES", text: "{most} {most_slots}, {least} {least_slots}" }
 falsepositives:

@@ -32,7 +32,9 @@ explain: |
   BUSYKEY: both sides hold a key of that name, usually because an earlier move was interrupted between the copy and the
   deletion.
   By hand: failed_calls of migrate in INFO commandstats of the source, and INFO errorstats of the target.
-explains: [slots/slot-migration-interrupted, slots/slot-move-unfinished, clients/ask-tryagain-storm]
+breaks: [migration]
+explains: [slots/slot-open-migrating-only, auth/logins-refused, slots/slot-move-unfinished, clients/commands-refused,
+  memory/oom-noeviction]
 replaces: [slots/migrate-auth, slots/migrate-busykey, traffic/migration-fails]
 evidence:
   - { source: "{target:node} INFO commandstats", text: "restore-asking: failed_calls={failed}" }
@@ -69,7 +71,6 @@ cases:
       MIGRATE from {source:node} to {target:node} failed {failed} times, and the target refuses logins ({errors}); slot
       {slot} is still open
     impact: "the reshard can't continue: {slots:plural(slot stays|slots stay)} half moved"
-    explains: [slots/slot-migration-interrupted, slots/slot-open-migrating-only, auth/logins-refused]
     evidence:
       - { source: "{source:node} INFO commandstats", text: "migrate failed_calls={failed}" }
       - { node: target, info: errorstat_NOAUTH }
@@ -92,8 +93,6 @@ cases:
       GROUP BY e.node
     message: "{target:node} has refused {count:plural(key)} with BUSYKEY, and slot {slot} is still open"
     impact: "the reshard stops at these keys; two copies of them exist"
-    explains:
-      - slots/slot-migration-interrupted
     evidence:
       - { source: "{target:node} INFO errorstats", text: "errorstat_BUSYKEY {count}" }
     fix:
@@ -117,7 +116,6 @@ cases:
     message: >-
       {source:node} can't migrate keys: {reason} ({code}); {count:plural(attempt)}, first in frame {first_frame}
     impact: "the slot stays half moved: clients get ASK, and commands with several keys fail with TRYAGAIN"
-    explains: [traffic/tryagain, traffic/ask-stuck, traffic/commands-fail, traffic/noauth, traffic/out-of-memory]
     evidence:
       - { source: "{source:node}", text: "MIGRATE answered with an error: first in frame {first_frame}" }
       - { source: "{target:node}", text: "RESTORE-ASKING answered -{code}" }

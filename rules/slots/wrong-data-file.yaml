@@ -38,12 +38,8 @@ explain: |
   one master into the folder of another, each starts with keys that no client looks for there. From 5.0 to 7.0 servers
   then mark thousands of slots as importing.
   By hand: CLUSTER COUNTKEYSINSLOT on each for a slot of the other.
-explains:
-  - slots/slot-open-importing-only
-  - slots/keys-in-unowned-slot
-  - slots/slot-view-disagreement
-  - slots/data-unbalanced
-  - persistence/data-lost
+explains: [slots/slot-open-importing-only, slots/keys-in-unowned-slot, slots/slot-view-disagreement,
+  persistence/data-lost]
 evidence:
   - { source: "{node:node} CLUSTER COUNTKEYSINSLOT or log", text: "keys in {slots:plural(slot)} of others" }
 falsepositives:

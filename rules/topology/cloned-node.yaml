@@ -16,24 +16,10 @@ explain: |
   A node is known by the id in its nodes.conf, not by its address. Copying a machine, an image or a data folder copies
   the id, too. Both servers then use the same identity on the bus, and the others believe whoever spoke last.
   By hand: CLUSTER MYID is the same on both, run_id in INFO server is not.
-explains:
-  - replication/rogue-replica
-  - network/stale-ip-after-restart
-  - topology/endpoint-collision
-  - topology/epoch-view-disagreement
-  - slots/slot-view-disagreement
-  - topology/ghost-node
-  - network/address-lost
-  - topology/node-identity-lost
-  - topology/config-epoch-collision-at-rest
-  - replication/link-flapping
-  - network/link-flapping
-  - network/bus-port-blocked
-  - network/announce-port-wrong
-  - network/announce-bus-port-wrong
-  - replication/replication-link-down
-  - topology/node-down
-  - topology/replica-node-down
+breaks: [address]
+explains: [replication/rogue-replica, network/address-lost, topology/node-identity-lost,
+  topology/config-epoch-collision, network/announce-ip-wrong, network/announce-bus-port-wrong, topology/node-down,
+  topology/replica-node-down]
 replaces: [traffic/same-node-id]
 evidence:
   - { source: "CLUSTER MYID of both", text: "{id}" }
@@ -74,29 +60,11 @@ cases:
         c.since_frame AS frame
       FROM bus_collision AS c
       WHERE c.kind = 'node_id'
-    explains:
-      - traffic/clusterdown
-      - traffic/cluster-state-down
-      - traffic/pfail
-      - traffic/lonely-suspicion
-      - traffic/node-failed
-      - traffic/flapping
-      - traffic/bus-slow
-      - traffic/bus-update
-      - traffic/half-open-link
-      - traffic/handshake-stuck
-      - traffic/epoch-collision
-      - traffic/epoch-lag
-      - traffic/slot-claimed-twice
-      - traffic/slots-uncovered
-      - traffic/moved-loop
-      - traffic/wrong-node
-      - traffic/moved-no-refresh
-      - traffic/no-candidate
-      - traffic/announced-address-wrong
-      - traffic/full-resync-loop
     evidence:
       - { source: "the cluster bus, {at}", text: "messages of {id} from {node} and {clone} in turn: frame {frame}" }
+    breaks: [bus, election, slot_owners, routing]
+    explains: [topology/config-epoch-collision, traffic/moved-loop, network/announce-ip-wrong,
+      replication/full-sync-loop]
 tests:
   - name: a machine was copied
     given:

@@ -25,9 +25,7 @@ explain: |
   without a cluster if they do not get it. Three masters are the minimum, as a majority must be able to replace one.
   By hand: CLUSTER NODES shows a single line, marked myself, and CLUSTER INFO shows cluster_known_nodes:1 and
   cluster_slots_assigned:0.
-explains:
-  - slots/slot-uncovered
-  - clients/clusterdown-errors
+breaks: [slot_owners]
 evidence:
   - { source: "CLUSTER INFO of {addresses}", text: "cluster_known_nodes:1, cluster_slots_assigned:0" }
 falsepositives:

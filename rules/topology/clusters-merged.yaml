@@ -48,17 +48,11 @@ explain: |
   everything looks healthy, and half of the data is gone. Nothing in CLUSTER NODES shows it afterwards; the counters of
   ADDSLOTS on a master and on its own replica do (since 7.0). The bus checks no password. Different networks or ports
   for different clusters prevent it; TLS with different CAs rules it out.
-explains:
-  - slots/slot-multiple-owners
-  - slots/slot-view-disagreement
-  - slots/keys-in-unowned-slot
-  - topology/empty-master
-  - topology/replica-follows-dead-or-replica
-  - topology/config-epoch-collision
-  - topology/epoch-view-disagreement
-  - topology/uneven-replicas
-  - operations/mixed-versions
-  - auth/password-differs-between-nodes
+breaks: [agreement, slot_owners]
+explains: [slots/keys-in-unowned-slot, topology/empty-master, topology/replica-follows-dead-or-replica,
+  topology/config-epoch-collision, topology/uneven-replicas, operations/mixed-versions,
+  auth/password-differs-between-nodes, traffic/moved-loop]
+stops_repairs: true
 replaces: [traffic/clusters-joined]
 evidence:
   - { source: "INFO commandstats",
@@ -107,15 +101,6 @@ cases:
       WHERE m.node IS NOT NULL AND o.node IS NULL AND b.slot_count > 0
       GROUP BY m.node, m.target
     message: "{node:node} of one cluster met {other:node} of another in frame {frame}: they are one cluster now"
-    explains:
-      - traffic/bus-update
-      - traffic/slot-claimed-twice
-      - traffic/epoch-collision
-      - traffic/epoch-lag
-      - traffic/moved-loop
-      - traffic/clusterdown
-      - traffic/cluster-state-down
-      - traffic/slots-uncovered
     evidence:
       - { source: "{node:node} and {other:node}, {at}",
           text: "MEET and its answer: frame {frame}, tcp.stream eq {stream}" }

@@ -20,7 +20,7 @@ explain: |
   If it persists, the two do not hear each other. Since 6.0 a replica shows the epoch of its master, before that its
   own; only masters are compared here. Equal epochs come from CLUSTER SET-CONFIG-EPOCH, a takeover in two places, or a
   nodes.conf that was edited or restored. Nothing is lost as long as their slots differ.
-explains: []
+breaks: [agreement]
 replaces: [topology/config-epoch-collision-at-rest, traffic/epoch-collision]
 evidence:
   - { source: "CLUSTER NODES of {node}, own line", text: "config epoch {epoch}" }
@@ -81,8 +81,6 @@ cases:
         AND MIN(a.messages, b.messages) >= 3
         AND MIN(a.last_s, b.last_s) >= :seconds AND ABS(a.last_s - b.last_s) < :seconds
     message: "{node:node} and {other:node} are masters with the same config epoch {epoch}: frame {frame}"
-    explains:
-      - traffic/slot-claimed-twice
     evidence:
       - { source: "{node:node} and {other:node}", text: "both say config epoch {epoch} to the end: frame {frame}" }
     fix:

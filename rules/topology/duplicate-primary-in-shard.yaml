@@ -23,7 +23,7 @@ explain: |
   over from a failover that one of them missed, or from a shard id that was copied with nodes.conf. The one with the
   lower config epoch is the one that was replaced.
   By hand: CLUSTER SHARDS shows one entry with two nodes whose role is master.
-explains: []
+symptom_of: [agreement]
 evidence:
   - { source: "{observer:node} CLUSTER SHARDS", text: "{node} and {other} both master, online" }
   - { source: "config epochs", text: "{epoch} and {other_epoch}" }

@@ -21,7 +21,6 @@ explain: |
   A node that joins a cluster is a master without slots until it is given some, or is made a replica. An old master that
   was emptied by a reshard ends up the same.
   By hand: its line in CLUSTER NODES says master and ends after "connected".
-explains: []
 evidence:
   - { source: "CLUSTER NODES", text: "{node} is a master, no slots" }
 falsepositives:

@@ -19,13 +19,9 @@ explain: |
   same one. The others connect there, find one id, and drop the address of the other; its next message restores it.
   Usually cluster-announce-port or cluster-announce-ip was copied with a config file.
   By hand: CLUSTER MYID at that address gives one of the ids only.
-explains:
-  - network/announce-port-wrong
-  - network/announce-ip-wrong
-  - topology/ghost-node
-  - topology/replica-of-itself
-  - topology/node-down
-  - topology/machine-unreachable
+symptom_of: [address]
+explains: [network/announce-ip-wrong, topology/ghost-node, topology/replica-of-itself, topology/node-down,
+  topology/machine-unreachable]
 evidence:
   - { source: "CLUSTER SLOTS, where clients are sent for {node}", text: "{address}" }
   - { source: "CLUSTER SLOTS, where clients are sent for {other}", text: "{address}" }

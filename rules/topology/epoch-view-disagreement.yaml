@@ -20,7 +20,7 @@ explain: |
   keep an old one have not heard from the master since: look for findings about bus ports and links. The same holds for
   the current epoch, which every message on the bus carries. A node that stays behind hears nobody: its bus is cut in
   one direction, or it belongs to another cluster.
-explains: []
+symptom_of: [agreement]
 replaces: [traffic/epoch-lag]
 evidence:
   - { source: "CLUSTER NODES of {node}, own line", text: "config epoch {epoch}" }

@@ -25,7 +25,7 @@ explain: |
   good links to all others, yet the mark stays. This is known from old versions and from nodes whose mark arrived by
   gossip after they were back.
   By hand: CLUSTER NODES on another node says fail for this node, and PING on it is answered.
-explains: []
+symptom_of: [bus]
 evidence:
   - { source: "CLUSTER NODES of the others", text: "{fail_votes} of {observers} mark it fail, for example {observer}" }
   - { source: "{node:node}", text: "answers, and has a link to everybody" }

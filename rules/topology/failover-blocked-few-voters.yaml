@@ -17,13 +17,8 @@ explain: |
   A replica is elected by more than half of the masters that own slots, and the failed one still counts. With one or two
   owners the rest are never more than half. So the replica is healthy but waits forever.
   By hand: CLUSTER INFO says cluster_size below 3, and the log of the replica repeats that it is waiting for votes.
-explains:
-  - topology/node-down
-  - topology/machine-unreachable
-  - topology/node-unresponsive
-  - topology/failover-stuck
-  - topology/too-few-masters
-  - replication/replication-link-down
+breaks: [responses, election]
+explains: [topology/node-down, topology/machine-unreachable, topology/too-few-masters]
 evidence:
   - { source: "CLUSTER NODES",
       text: "{master} is gone, {live_replicas:plural(replica)} alive, {owners:plural(owner)} of slots" }

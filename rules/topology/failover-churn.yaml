@@ -43,8 +43,8 @@ explain: |
   By hand: cluster_stats_messages_auth-req_sent in CLUSTER INFO counts the requests for votes, one to each other node;
   cluster_current_epoch rises with each election; the log says "Starting a failover election" and "Failover election
   won".
-explains:
-  - network/link-flapping
+symptom_of: [agreement]
+explains: [network/link-flapping]
 evidence:
   - { source: "CLUSTER INFO of its nodes", text: "auth-req_sent for {times} elections, cluster_current_epoch {epoch}" }
 falsepositives:

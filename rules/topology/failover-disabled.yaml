@@ -19,9 +19,8 @@ explain: |
   centre or for backups, alongside at least one replica that may. Here it is set on every replica of the shard. Often it
   was set for maintenance and forgotten.
   By hand: CLUSTER NODES shows the flag nofailover, and CONFIG GET cluster-replica-no-failover says yes.
-explains:
-  - config/running-differs-from-file
-  - topology/no-replica-can-take-over
+breaks: [saved_settings]
+explains: [topology/no-replica-can-take-over]
 evidence:
   - { node: replica, config: cluster-replica-no-failover }
 falsepositives:

@@ -52,14 +52,10 @@ explain: |
   (it may, but the master has been gone a long time with no election: as something else answers at its address, nobody
   marks it fail).
   By hand: the log of a replica says why it does not start an election.
-explains:
-  - topology/node-down
-  - replication/replication-link-down
-  - topology/machine-unreachable
-  - topology/node-unresponsive
-  - topology/failover-disabled
-  - topology/replica-too-stale-to-fail-over
-  - clients/clusterdown-errors
+symptom_of: [election]
+breaks: [slot_owners]
+explains: [topology/node-down, replication/replication-link-down, topology/machine-unreachable,
+  topology/node-unresponsive, topology/failover-disabled, topology/replica-too-stale-to-fail-over]
 replaces: [traffic/no-candidate]
 evidence:
   - { source: "the nodes that answered", text: "{master} owns {slots} and is gone" }
@@ -107,10 +103,6 @@ cases:
       GROUP BY f.subject
     message: >-
       {master:node} failed in frame {frame} and no replica asked to take over its {slot_count:plural(slot)}: {why}
-    explains:
-      - traffic/cluster-state-down
-      - traffic/clusterdown
-      - traffic/slots-uncovered
     evidence:
       - { source: "{master:node}, {at}",
           text: "FAIL: frame {frame}; {replicas:plural(replica)} of it heard after that" }

@@ -42,7 +42,6 @@ explain: |
   removed node still runs, it knows the others and pings them; after the minute the next gossip brings it back. Valkey
   8.1 lets it return on its own. To remove a node: stop it or CLUSTER RESET it first, then make all others forget it.
   By hand: in CLUSTER LINKS of a node that forgot it, the link to it is newer than the one from it.
-explains: []
 replaces: [traffic/forgotten-node-returns]
 evidence:
   - { source: "CLUSTER LINKS of the others",

@@ -18,9 +18,7 @@ explain: |
   nodes.conf it gets a new id, and the others notice at the next ping that another node answers: they drop the address
   of the old id and keep the entry, with the flag noaddr. It never goes away by itself. redis-cli --cluster check says
   nothing about it. By hand: CLUSTER NODES shows an entry with noaddr or ":0@0".
-explains:
-  - topology/orphaned-master
-  - operations/manual-slot-edit-in-history
+explains: [topology/orphaned-master, operations/manual-slot-edit-in-history]
 evidence:
   - { source: "CLUSTER NODES of {observers:plural(node)}", text: "{id} {flags}" }
   - { source: "who answers at its address now", text: "{new_id}" }

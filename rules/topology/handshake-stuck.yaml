@@ -20,7 +20,7 @@ explain: |
   reached (by default the client port plus 10000), or somebody still introduces a node that was removed: an operator's
   loop, or a forgotten node that still runs. CLUSTER MEET answers OK before any of this has happened.
   By hand: CLUSTER NODES shows the flag handshake for this address, each time with another id.
-explains: []
+symptom_of: [bus]
 replaces: [traffic/handshake-stuck, traffic/meet-unanswered]
 evidence:
   - { source: "CLUSTER NODES of {observers:plural(node)}", text: "{address} handshake" }
@@ -72,9 +72,6 @@ cases:
       {client} told {node:node} to meet a node, but {server:node} does not answer on its bus port:
       {count:plural(attempt)} ({outcome}), first in frame {first_frame}
     impact: "the new node does not join; CLUSTER MEET still returned OK"
-    explains:
-      - traffic/connect-refused
-      - traffic/connect-unanswered
     evidence:
       - { source: "{client} to {node:node}", text: "CLUSTER MEET: frame {meet_frame}" }
       - { source: "{node:node} to {server:node}",
@@ -84,6 +81,8 @@ cases:
           Check whether the new node runs with cluster-enabled yes and listens on the bus port, then retry. Add the bus
           port if it is not PORT + 10000:
             redis-cli -u redis://{node} CLUSTER MEET HOST PORT
+    symptom_of: []
+    explains: [traffic/connect-refused, traffic/connect-unanswered]
 tests:
   - name: somebody met a closed port
     given:

@@ -30,11 +30,8 @@ explain: |
   never met them. Either it is a spare, or it was meant to join and the introduction was forgotten or did not get
   through: CLUSTER MEET answers OK at once, and only then tries to reach the other node's bus port.
   By hand: CLUSTER INFO says cluster_known_nodes:1 here and more on the others.
-explains:
-  - topology/orphaned-master
-  - topology/uneven-replicas
-  - topology/empty-master
-  - clients/clusterdown-errors
+breaks: [service]
+explains: [topology/orphaned-master, topology/uneven-replicas, topology/empty-master]
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "cluster_known_nodes:1, no slots" }
   - { source: "CLUSTER NODES of {living}", text: "{how}" }

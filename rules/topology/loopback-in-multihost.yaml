@@ -15,7 +15,6 @@ explain: |
   meets it: when the cluster was created with 127.0.0.1 for one node, that is what it announces and what clients are
   told in MOVED.
   By hand: CLUSTER NODES shows 127.0.0.1 for this node next to routable addresses.
-explains: []
 evidence:
   - { source: "CLUSTER NODES", text: "{node} beside {other}" }
 falsepositives:

@@ -37,16 +37,9 @@ explain: |
   disconnected from the network, or behind a firewall that drops packets. Its server may be running, and may even serve
   clients that still reach it.
   By hand: ping the machine, and try the port from the machine of another node.
-explains:
-  - traffic/node-failed
-  - replication/replication-link-down
-  - replication/replica-refuses-stale-reads
-  - replication/min-replicas-blocks-writes
-  - slots/slot-open-to-gone-node
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
-  - topology/replica-follows-dead-or-replica
-  - clients/clusterdown-errors
+symptom_of: [process, connections]
+breaks: [replication, service, migration]
+explains: [traffic/node-failed, topology/replica-follows-dead-or-replica]
 replaces: [traffic/host-unreachable]
 evidence:
   - { source: "{source}", text: "{result}; its bus port: {bus}" }
@@ -88,27 +81,6 @@ cases:
       the machine of {node:node} has not responded since {at:time}: {count:plural(SYN)} from {hosts:plural(host)} to
       {ports} of its ports, first in frame {first_frame}
     impact: "everything on this machine is unreachable; it may still be running, unaware that it is cut off"
-    explains:
-      - traffic/connect-unanswered
-      - traffic/bus-port-blocked
-      - traffic/dead-peer
-      - traffic/half-open-link
-      - traffic/node-failed
-      - traffic/pfail
-      - traffic/lonely-suspicion
-      - traffic/failover
-      - traffic/no-candidate
-      - traffic/slots-uncovered
-      - traffic/cluster-state-down
-      - traffic/clusterdown
-      - traffic/bus-slow
-      - traffic/bus-update
-      - traffic/server-stall
-      - traffic/replica-silent
-      - traffic/masterdown
-      - traffic/noreplicas
-      - traffic/moved-to-unreachable
-      - traffic/retransmissions
     evidence:
       - { source: "{client} to {node:node}, {at}",
           text: "SYN without an answer: frame {first_frame}, tcp.stream eq {stream}" }
@@ -116,6 +88,9 @@ cases:
       - advice: |
           Check the machine {host}: is it up, and does ping reach it from {client}? Then routes, switches and firewalls
           on the path.
+    symptom_of: []
+    breaks: [network, slot_owners]
+    explains: [traffic/server-stall]
 tests:
   - name: a master's machine is cut off
     given:

@@ -18,7 +18,6 @@ explain: |
   that is not done within five seconds (Valkey 9: cluster-manual-failover-timeout) everything is undone. The cause is a
   lagging replica, a stuck master, or a majority that does not vote. Operators and charts that fail over before each
   restart hit this under load.
-explains: []
 evidence:
   - { source: "{log}", text: "{text}" }
 falsepositives:

@@ -19,7 +19,6 @@ explain: |
   A replica protects against the loss of its master's machine only if it is on another one. redis-cli --cluster create
   tries to arrange that; nodes that were added or failed over later may end up together.
   By hand: compare the hosts of a master and its replicas in CLUSTER NODES.
-explains: []
 evidence:
   - { source: "addresses, or the machines themselves (1): {certain}", text: "{master} and its replicas: {machine}" }
 falsepositives:

@@ -31,7 +31,6 @@ explain: |
   order to remove it, or to give it other slots afterwards, find a replica instead, and their next SETSLOT fails (eased
   in Valkey 8).
   By hand: INFO commandstats of the replica shows that it ran MIGRATE as a master.
-explains: []
 evidence:
   - { source: "{node:node} INFO commandstats", text: "migrate was called here; cluster|setslot failed {refused} times" }
   - { node: node, config: cluster-allow-replica-migration }

@@ -37,15 +37,8 @@ explain: |
   masters are spread over three or more.
   By hand: CLUSTER NODES on a survivor shows several masters with fail? and none with fail, and CLUSTER INFO shows a
   large cluster_slots_pfail.
-explains:
-  - topology/node-down
-  - topology/machine-unreachable
-  - topology/node-unresponsive
-  - topology/shard-down
-  - topology/failover-stuck
-  - topology/orphaned-master
-  - replication/replication-link-down
-  - clients/clusterdown-errors
+breaks: [responses, election]
+explains: [topology/machine-unreachable, topology/shard-down]
 replaces: [traffic/majority-lost]
 evidence:
   - { source: "CLUSTER NODES of those that answer", text: "gone, and owners of slots: {nodes}" }
@@ -90,26 +83,6 @@ cases:
       {lost} of {owners} masters are gone ({nodes}): without a majority no node is declared failed and no replica takes
       over
     impact: "the whole cluster refuses requests until enough masters are back"
-    explains:
-      - traffic/cluster-state-down
-      - traffic/clusterdown
-      - traffic/slots-uncovered
-      - traffic/pfail
-      - traffic/lonely-suspicion
-      - traffic/node-failed
-      - traffic/no-candidate
-      - traffic/election-failed
-      - traffic/host-unreachable
-      - traffic/server-gone
-      - traffic/connect-refused
-      - traffic/connect-unanswered
-      - traffic/bus-port-blocked
-      - traffic/bus-port-refused
-      - traffic/dead-peer
-      - traffic/half-open-link
-      - traffic/replica-silent
-      - traffic/server-stall
-      - traffic/moved-to-unreachable
     evidence:
       - { source: "the cluster bus, {at}", text: "not heard any more: {nodes}, the first after frame {frame}" }
     fix:
@@ -118,6 +91,8 @@ cases:
           without votes, and writes may be lost:
             CLUSTER FAILOVER TAKEOVER    on one replica of each
           Then keep masters on separate machines.
+    breaks: [responses, network, slot_owners]
+    explains: [traffic/server-gone, traffic/server-stall]
 tests:
   - name: two of three are gone, the survivor only suspects them
     given:

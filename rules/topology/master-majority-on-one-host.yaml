@@ -21,7 +21,6 @@ explain: |
   A failed master is replaced by the vote of more than half of the masters that own slots. If so many of them are on one
   machine that the rest is not a majority, no number of replicas elsewhere can make up for losing it.
   It happens by itself: a machine that was restarted for maintenance loses its masters to the other ones.
-explains: []
 evidence:
   - { source: "CLUSTER NODES", text: "{here} of {owners} owners of slots: {machine}" }
 falsepositives:

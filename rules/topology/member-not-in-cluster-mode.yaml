@@ -18,13 +18,8 @@ explain: |
   takes writes for slots that belong to others. These writes are unknown to the cluster. redis-cli --cluster check
   prints an error line about it and exits with code 0.
   By hand: CLUSTER INFO on it answers "ERR This instance has cluster support disabled".
-explains:
-  - config/cluster-mode-off
-  - topology/orphaned-master
-  - topology/shard-down
-  - topology/failover-stuck
-  - topology/no-replica-can-take-over
-  - replication/replication-link-down
+breaks: [replication, election]
+explains: [config/cluster-mode-off, topology/shard-down]
 evidence:
   - { source: "{node:node}", text: "{detail}" }
   - { source: "CLUSTER NODES of the others",

@@ -38,11 +38,8 @@ explain: |
   If it should leave, all nodes must forget it at once. If it should stay, those that lack it must meet it again. A node
   that was removed but still runs keeps coming back by itself: stop it or reset it first. redis-cli --cluster check
   looks at one view and exits with code 0. By hand: compare cluster_known_nodes of all nodes.
-explains:
-  - topology/machine-unreachable
-  - clients/clusterdown-errors
-  - slots/slot-view-disagreement
-  - operations/manual-slot-edit-in-history
+breaks: [agreement, service]
+explains: [topology/machine-unreachable]
 evidence:
   - { source: "CLUSTER NODES of {observer}", text: "no line with the id {id}" }
   - { source: "CLUSTER NODES of {known_by:plural(other node)}", text: "{id} {node}" }

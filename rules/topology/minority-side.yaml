@@ -34,17 +34,9 @@ explain: |
   look alike: the others are dead, or cut off. A machine that refuses connections is up, but its server is not. A silent
   machine may be on the other side.
   By hand: try the silent addresses from another machine.
-explains:
-  - topology/node-down
-  - topology/machine-unreachable
-  - topology/node-unresponsive
-  - topology/shard-down
-  - topology/failover-stuck
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
-  - replication/replication-link-down
-  - clients/clusterdown-errors
-  - network/partition
+symptom_of: [connections]
+breaks: [replication, election, service]
+explains: [topology/node-unresponsive, topology/shard-down, network/partition]
 evidence:
   - { source: rcdoctor, text: "no answer from {nodes}" }
 falsepositives:

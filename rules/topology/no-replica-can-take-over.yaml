@@ -20,7 +20,7 @@ explain: |
   an election, has data that is recent enough, and would get the votes of more than half of the slot owners? For this
   shard the answer is no. cluster_state stays ok throughout. The words after each replica say what blocks it:
   not-answering, failed-in-view, failover-disabled, no-data (never synced since its start), too-old, no-majority.
-explains: []
+symptom_of: [failover]
 evidence:
   - { source: "simulated failover", text: "{obstacles}" }
 falsepositives:

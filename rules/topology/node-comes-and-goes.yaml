@@ -43,17 +43,9 @@ explain: |
   migrated, CPU or disk contention, swapping, long commands, kill -STOP by a backup script. A network that loses packets
   in bursts, or a node timeout that is too short for the workload, has the same effect.
   By hand: CLUSTER LINKS on the others (create-time), "Marking node … as failing" in their logs.
-explains:
-  - clients/clusterdown-errors
-  - replication/link-flapping
-  - topology/node-slow
-  - topology/node-unresponsive
-  - topology/failover-churn
-  - topology/epoch-view-disagreement
-  - network/link-flapping
-  - replication/replica-lagging
-  - replication/replication-link-down
-  - topology/no-replica-can-take-over
+symptom_of: [bus]
+breaks: [replication, agreement, service]
+explains: [topology/node-slow, topology/node-unresponsive, network/link-flapping, traffic/pfail, traffic/node-failed]
 replaces: [traffic/flapping]
 evidence:
   - { source: "{observer:node} CLUSTER LINKS or log",
@@ -93,14 +85,6 @@ cases:
     message: >-
       {node:node} dropped out and came back {times:plural(time)} in {seconds:duration}: frames {first_frame} to
       {last_frame}
-    explains:
-      - traffic/lonely-suspicion
-      - traffic/bus-slow
-      - traffic/cluster-state-down
-      - traffic/clusterdown
-      - traffic/pfail
-      - traffic/node-failed
-      - traffic/failover
     evidence:
       - { source: "{node:node}",
           text: "suspicions withdrawn and failures: {times} from frame {first_frame} to {last_frame}" }

@@ -34,14 +34,9 @@ explain: |
   happened. Then look at its replicas: none alive, failover disabled, a broken replication link, or no majority of
   masters left. "Connection refused" is proof that no process listens at the port.
   By hand: CLUSTER NODES on any live node shows "master,fail" and the slots that it still owns.
-explains:
-  - topology/orphaned-master
-  - traffic/node-failed
-  - replication/replication-link-down
-  - replication/replica-refuses-stale-reads
-  - slots/slot-open-to-gone-node
-  - topology/replica-follows-dead-or-replica
-  - clients/clusterdown-errors
+symptom_of: [process]
+breaks: [responses]
+explains: [topology/replica-follows-dead-or-replica]
 evidence:
   - { source: "connect to {node:node}", text: "{state}" }
   - { source: "connect to {node:node}", text: "{detail}" }

@@ -47,24 +47,9 @@ explain: |
   it was a replica, it is added again as a new one. If it was a master whose slots nobody took over, do not let it join
   empty: stop it, restore nodes.conf and the data files, and start it in the right folder. redis-cli --cluster check
   from another node passes. By hand: CLUSTER INFO here says cluster_known_nodes:1.
-explains:
-  - network/address-lost
-  - topology/failover-stuck
-  - topology/failover-disabled
-  - topology/no-replica-can-take-over
-  - topology/replica-follows-dead-or-replica
-  - replication/replication-link-down
-  - replication/cross-shard-stale-history
-  - slots/slot-uncovered
-  - slots/slot-open-to-gone-node
-  - clients/clusterdown-errors
-  - topology/ghost-node
-  - topology/membership-asymmetric
-  - topology/replica-of-unknown-master
-  - topology/isolated-node
-  - topology/orphaned-master
-  - topology/shard-down
-  - slots/slot-already-busy
+breaks: [replication, election, slot_owners, migration]
+explains: [network/address-lost, topology/failover-disabled, topology/replica-of-unknown-master, topology/isolated-node,
+  slots/slot-already-busy]
 replaces: [traffic/came-back-as-another, traffic/slots-of-lost-id]
 evidence:
   - { source: "{address} CLUSTER INFO", text: "cluster_known_nodes:1" }
@@ -111,18 +96,6 @@ cases:
       {node:node} has run under a new node id since {at:time}: it lost its nodes.conf, or another server got its
       address; the cluster still waits for the old one
     impact: "the others don't know the new node, so its shard has one fewer copy"
-    explains:
-      - traffic/server-gone
-      - traffic/bus-port-refused
-      - traffic/bus-mixed-versions
-      - traffic/bus-stranger
-      - traffic/connect-refused
-      - traffic/node-failed
-      - traffic/pfail
-      - traffic/handshake-stuck
-      - traffic/cluster-state-down
-      - traffic/slot-claimed-twice
-      - traffic/keys-missing
     evidence:
       - { source: "the bus", text: "{node}: {old_id}, {role}, then {new_id}, frame {frame}" }
     fix:
@@ -133,6 +106,8 @@ cases:
           it, and add the node as a replica (rcdoctor fix does both):
             redis-cli --cluster call HOST:PORT CLUSTER NODES
             redis-cli --cluster call HOST:PORT CLUSTER FORGET {old_id}
+    breaks: [responses]
+    explains: [traffic/server-gone, operations/mixed-versions, traffic/bus-stranger]
   slots_lost:
     title: A node lost its id, and its slots with it
     severity: critical
@@ -140,19 +115,6 @@ cases:
       {node:node} lost its nodes.conf and came back empty under a new node id at {at:time}: its slots {slots} belong to
       the old id, and nobody serves them
     impact: "requests for these slots fail, and with cluster-require-full-coverage (the default) all others, too"
-    explains:
-      - traffic/server-gone
-      - traffic/bus-port-refused
-      - traffic/bus-mixed-versions
-      - traffic/bus-stranger
-      - traffic/connect-refused
-      - traffic/node-failed
-      - traffic/pfail
-      - traffic/no-candidate
-      - traffic/handshake-stuck
-      - traffic/clusterdown
-      - traffic/cluster-state-down
-      - traffic/slots-uncovered
     evidence:
       - { source: "the bus", text: "{node}: {old_id} with slots {slots}, then {new_id} without any, frame {frame}" }
     fix:
@@ -166,6 +128,8 @@ cases:
             redis-cli -u redis://{node} CLUSTER ADDSLOTSRANGE {ranges}
             redis-cli --cluster call {other} CLUSTER FORGET {old_id}
           Before Redis 7.0 use ADDSLOTS with each slot. Then give each master a replica.
+    breaks: [responses, election, slot_owners]
+    explains: [traffic/server-gone, operations/mixed-versions, traffic/bus-stranger]
 tests:
   - name: a master lost its nodes.conf and kept its keys
     given:

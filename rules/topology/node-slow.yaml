@@ -22,7 +22,7 @@ explain: |
   Its machine accepts connections at once and no packets get lost, so the server itself is slow: its CPU is
   limited or used up by others, its memory is in swap, or one long command follows another.
   By hand: redis-cli --latency, and --intrinsic-latency on its machine.
-explains: []
+symptom_of: [speed]
 evidence:
   - { source: "{node:node} INFO and others", text: "answered after {ms} ms" }
 falsepositives:

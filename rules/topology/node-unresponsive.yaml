@@ -32,13 +32,8 @@ explain: |
   a huge key. A busy script is different: after a while it makes the server answer BUSY.
   By hand: redis-cli PING connects and hangs. On the host, ps shows the state: T is stopped, D waits for the disk, R
   runs.
-explains:
-  - replication/replication-link-down
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
-  - replication/min-replicas-blocks-writes
-  - replication/replica-refuses-stale-reads
-  - slots/slot-open-to-gone-node
+symptom_of: [responses, connections]
+breaks: [replication, migration]
 evidence:
   - { source: "connect to {node:node}", text: "accepted, then no answer to any command" }
   - { source: "CLUSTER NODES of the others", text: "{fail_votes} of {observers} mark it fail" }

@@ -23,19 +23,8 @@ explain: |
   truncate it; then the server says "Unrecoverable error: corrupted cluster config file" and exits.
   An empty file is different: the server assumes it is a new node and generates a new id. So don't
   empty it to get the server to start: the node comes back as an unknown node without slots.
-explains:
-  - topology/shard-down
-  - topology/node-down
-  - topology/replica-node-down
-  - topology/failover-stuck
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
-  - replication/replication-link-down
-  - replication/replica-refuses-stale-reads
-  - replication/min-replicas-blocks-writes
-  - slots/slot-uncovered
-  - clients/clusterdown-errors
-  - topology/node-identity-lost
+breaks: [startup]
+explains: [topology/failover-stuck, topology/node-identity-lost]
 evidence:
   - { source: "{file}", text: "{problem}" }
   - { source: "{file}", text: "{problems:plural(problem)} in all" }

@@ -21,10 +21,8 @@ explain: |
   silently. The lock fails on some network file systems. It happens when all servers are started in one folder, when dir
   is the same everywhere, or through a symbolic link. Their AOF and RDB files then collide as well, and these are not
   locked.
-explains:
-  - host/server-ends-at-start
-  - topology/cloned-node
-  - persistence/persistence-files-shared
+breaks: [startup]
+explains: [topology/cloned-node, persistence/persistence-files-shared]
 evidence:
   - { source: "{origin}", text: "{file}" }
   - { source: "{other_origin}", text: "{other_file}" }

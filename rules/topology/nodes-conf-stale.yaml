@@ -48,7 +48,6 @@ explain: |
   agree within milliseconds. If they don't, writing failed (disk, permissions, a folder that was moved), the file was
   deleted or restored from a backup under the running server, or the server uses a different file. Ping times and
   failure flags are not compared: those are written only occasionally.
-explains: []
 evidence:
   - { source: "{file}", text: "{written}" }
   - { source: "{file}", text: "slots {written_slots}" }

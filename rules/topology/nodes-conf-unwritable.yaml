@@ -25,9 +25,8 @@ explain: |
   config file." and exit. Since 7.0 it writes a new file beside the old one and renames it, so it needs write access to
   the folder; before that, to the file itself. Valkey 9 can be told to continue (cluster-config-save-behavior
   best-effort).
-explains:
-  - topology/nodes-conf-stale
-  - host/server-ends-at-start
+symptom_of: [disk]
+explains: [topology/nodes-conf-stale, host/server-ends-at-start]
 evidence:
   - { source: "{file}", text: "{why}" }
   - { source: "{log}", text: "{text}" }

@@ -23,7 +23,6 @@ explain: |
   A failover needs a replica outside the lost zone, and the votes of more than half of the masters. Masters gather in
   one zone by themselves, since they do not move back after maintenance. The zones are those of the setting
   availability-zone.
-explains: []
 evidence:
   - { source: "INFO server", text: "availability_zone:{zone} on {here} of {masters} masters" }
 falsepositives:

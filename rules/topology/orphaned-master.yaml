@@ -20,9 +20,8 @@ explain: |
   helps only a master that had replicas and lost them. One that never had any is left alone. cluster_state stays ok and
   redis-cli --cluster check exits with code 0, so nothing else warns.
   By hand: no line of CLUSTER NODES with the flag slave and without fail names the id of this master.
-explains:
-  - config/replica-migration-ineffective
-  - replication/min-replicas-blocks-writes
+symptom_of: [redundancy]
+explains: [config/replica-migration-ineffective, replication/min-replicas-blocks-writes]
 evidence:
   - { source: "CLUSTER NODES", text: "{replicas:plural(replica)} of {master} known, none alive" }
   - { node: master, info: connected_slaves }

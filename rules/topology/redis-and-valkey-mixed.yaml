@@ -26,12 +26,8 @@ explain: |
   type. A Valkey node takes other data of a Redis 8 node for the address that clients should use, and puts it into MOVED
   and CLUSTER SLOTS. No DNS entry or setting corrects that. rcdoctor shows not-an-address.invalid instead of that data.
   By hand: CLUSTER NODES on a Valkey node lists the Redis nodes with 40 hex digits as their host.
-explains:
-  - operations/mixed-versions
-  - network/hostname-unresolvable
-  - network/unreachable-from-here
-  - topology/machine-unreachable
-  - topology/endpoint-collision
+explains: [operations/mixed-versions, network/hostname-unresolvable, network/unreachable-from-here,
+  topology/endpoint-collision]
 evidence:
   - { source: "{valkey_node:node} CLUSTER NODES", text: "Valkey {valkey_version} has no valid host for {who}" }
 falsepositives:

@@ -24,9 +24,7 @@ explain: |
   switch to the new master by themselves. One that was down at the time, or cut off, may be left behind: it follows a
   master that is gone, or one that has become a replica itself.
   By hand: the fourth field of its line in CLUSTER NODES is the id of a node that is marked fail or slave.
-explains:
-  - topology/orphaned-master
-  - replication/replication-link-down
+breaks: [replication]
 evidence:
   - { source: "CLUSTER NODES",
       text: "{node} follows {master}, {master_role}; answers: {master_answered}; its own master: {upstream}" }

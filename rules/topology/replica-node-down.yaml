@@ -36,10 +36,9 @@ explain: |
   connection ends. Only Sentinels still list it (s_down in SENTINEL REPLICAS NAME), and they never forget it by
   themselves.
   By hand: CLUSTER NODES on any live node shows "slave,fail" and "disconnected" for it.
-explains:
-  - topology/orphaned-master
-  - topology/no-replica-can-take-over
-  - replication/min-replicas-blocks-writes
+symptom_of: [process]
+breaks: [responses]
+explains: [topology/machine-unreachable]
 replaces: [replication/replica-down]
 evidence:
   - { source: "connect to {node:node}", text: "{state}" }
@@ -65,7 +64,6 @@ cases:
   replication:
     message: "the replica {node:node} is down; the current master is {master:node}"
     impact: "there is one copy fewer; if that was the last replica, nothing can take over from the master"
-    explains: [topology/machine-unreachable]
     evidence:
       - { source: "connect to {node:node}", text: "{state}" }
       - { source: "those who follow or watch it", text: "{fail_votes} of {observers} can't reach it" }

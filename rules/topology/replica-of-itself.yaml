@@ -15,9 +15,9 @@ explain: |
   The cluster tells a replica which id to follow, and the address of that id comes from gossip. If the master announces
   an address that belongs to the replica, or has moved to it, the replica connects to itself and is refused.
   By hand: INFO replication shows its own address as master_host and master_port.
-explains:
-  - replication/replication-link-down
-  - replication/replica-wrong-master-address
+symptom_of: [address]
+breaks: [replication]
+explains: [replication/replica-wrong-master-address]
 evidence:
   - { node: node, info: master_host }
   - { node: node, info: master_port }

@@ -23,10 +23,8 @@ explain: |
   that id: it was forgotten everywhere while the replica was away, or nodes.conf was edited or restored from another
   time. A master that is merely down or out of reach is still listed, so this is not about passwords or firewalls.
   By hand: the fourth field of its line in CLUSTER NODES names an id that has no line of its own.
-explains:
-  - replication/replication-link-down
-  - topology/membership-asymmetric
-  - topology/orphaned-master
+breaks: [replication]
+explains: [topology/membership-asymmetric]
 evidence:
   - { source: "{node:node} CLUSTER NODES, own line", text: "slave of {master_id}" }
   - { source: "CLUSTER NODES of all", text: "no line for that id" }

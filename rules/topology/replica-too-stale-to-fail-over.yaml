@@ -16,8 +16,8 @@ explain: |
   repl-ping-replica-period. A factor of 0 disables the limit. What is really wrong is the link: if rcdoctor found out
   why it is down, this is listed below it.
   By hand: INFO replication on the replica shows master_link_down_since_seconds.
-explains:
-  - topology/no-replica-can-take-over
+symptom_of: [redundancy]
+explains: [topology/no-replica-can-take-over]
 evidence:
   - { node: replica, info: master_link_down_since_seconds }
   - { source: "longest age with which it may stand", text: "{allowed_seconds:duration}" }

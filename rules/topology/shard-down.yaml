@@ -36,19 +36,9 @@ explain: |
   "not covered" offer to hand them to other masters. Those masters are empty for these slots, so the keys are lost to
   clients, and a master that returns later has to drop its copy.
   By hand: CLUSTER NODES on any live node marks the master "fail", and CLUSTER INFO shows cluster_slots_fail above 0.
-explains:
-  - topology/node-unresponsive
-  - topology/node-down
-  - topology/machine-unreachable
-  - topology/replica-node-down
-  - topology/orphaned-master
-  - slots/slot-uncovered
-  - replication/replication-link-down
-  - slots/partial-coverage-served
-  - replication/replica-refuses-stale-reads
-  - slots/slot-open-to-gone-node
-  - topology/failover-blocked-few-voters
-  - clients/clusterdown-errors
+symptom_of: [process]
+breaks: [responses, slot_owners]
+explains: [topology/node-down, topology/replica-node-down, topology/failover-blocked-few-voters]
 evidence:
   - { source: "the nodes that answered",
       text: "{master} owns {slots} and is gone; of {replicas:plural(replica)} none is alive" }

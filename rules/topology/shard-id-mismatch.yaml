@@ -29,7 +29,6 @@ explain: |
   Since 7.2 each shard has an id, which master and replicas share, and which is stored in nodes.conf as shard-id=. While
   nodes of 7.0 and 7.2 are mixed, and through bugs in 7.2 and in Valkey up to 8.1, a replica could write an id of its
   own. The running cluster does not care; a server that reads such a file does, and refuses to start.
-explains: []
 evidence:
   - { source: "{file} {replica:node}", text: "shard-id={replica_shard}" }
   - { source: "{file} {master:node}", text: "shard-id={master_shard}" }

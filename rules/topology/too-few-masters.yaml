@@ -15,8 +15,7 @@ explain: |
   A replica is elected by more than half of the masters that own slots, counting the failed one. With one owner or two
   this can't be reached, so the replicas are copies that can't take over.
   By hand: CLUSTER INFO says cluster_size 1 or 2.
-explains:
-  - topology/no-replica-can-take-over
+explains: [topology/no-replica-can-take-over]
 evidence:
   - { source: "CLUSTER NODES", text: "{owners:plural(owner)} of slots, {replicas:plural(living replica)}" }
 falsepositives:

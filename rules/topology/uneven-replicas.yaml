@@ -16,7 +16,6 @@ impact: "two failures in a row hit one shard harder than another"
 explain: |
   Each shard survives as many failures as it has replicas. Where one shard has at least two more than another, moving
   one over makes the cluster more resilient at no cost.
-explains: []
 evidence:
   - { source: "CLUSTER NODES", text: "{replicas} behind {master}, {donor_replicas} behind {donor}" }
 falsepositives:

@@ -31,11 +31,9 @@ explain: |
   its shard asks with an old epoch, and is denied forever. Votes also fail to come if too few masters are alive, or if
   the bus does not carry the request. The replica retries with a new epoch.
   By hand: "Failover auth denied" in the logs of the masters says why.
-explains:
-  - topology/failover-stuck
-  - topology/node-down
-  - topology/failover-churn
-  - clients/clusterdown-errors
+symptom_of: [election]
+breaks: [election, service]
+explains: [topology/node-down, topology/failover-churn]
 replaces: [traffic/election-failed]
 evidence:
   - { source: "{file}", text: "{text}" }
@@ -75,9 +73,6 @@ cases:
       {replica:node} asked for votes {elections:plural(time)} without success, last for epoch {epoch}:
       {votes:plural(vote was|votes were)} seen, first request in frame {first_frame}
     impact: "its slots stay down"
-    explains:
-      - traffic/cluster-state-down
-      - traffic/clusterdown
     evidence:
       - { source: "{replica:node}",
           text: "FAILOVER_AUTH_REQUEST: frame {first_frame}; {masters:plural(master)} with slots heard" }

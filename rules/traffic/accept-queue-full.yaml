@@ -19,13 +19,8 @@ impact: "clients time out when many connect at once"
 explain: |
   The kernel keeps new connections in a queue until the server accepts them. Its length is the smaller of tcp-backlog
   and net.core.somaxconn. When it is full, SYNs are dropped, and clients repeat them after a second.
-explains:
-  - traffic/dead-peer
-  - traffic/retransmissions
-  - traffic/network-slow
-  - traffic/connection-churn
-  - traffic/slow-command
-  - traffic/server-stall
+breaks: [speed, sessions]
+explains: [traffic/dead-peer, network/way-slow]
 evidence:
   - { source: "{node:node}", text: "SYN sent again: frame {first_frame}" }
 falsepositives:

@@ -121,48 +121,13 @@ words:
 explain: |
   The problem began after this command and matches its effect. Such commands come from a person, a script or a tool on
   that host: a wrong terminal, a wrong address, a value without its unit, a job that was meant for another server.
-explains:
-  - traffic/moved-loop
-  - traffic/wrong-node
-  - traffic/moved-no-refresh
-  - traffic/slot-claimed-twice
-  - traffic/readonly-writes
-  - traffic/empty-copy
-  - traffic/masterdown
-  - traffic/out-of-memory
-  - traffic/noreplicas
-  - traffic/misconf
-  - traffic/too-many-clients
-  - traffic/protected-mode
-  - traffic/noauth
-  - traffic/wrong-password
-  - traffic/masterauth-wrong
-  - traffic/masterauth-missing
-  - traffic/replica-no-permission
-  - traffic/acl-denied
-  - traffic/noscript
-  - traffic/server-stall
-  - traffic/slow-command
-  - traffic/blocked-by-command
-  - traffic/bus-slow
-  - traffic/pfail
-  - traffic/lonely-suspicion
-  - traffic/node-failed
-  - traffic/failover
-  - traffic/no-candidate
-  - traffic/server-gone
-  - traffic/connect-refused
-  - traffic/clusterdown
-  - traffic/cluster-state-down
-  - traffic/slots-uncovered
-  - traffic/slot-not-served
-  - traffic/came-back-as-another
-  - traffic/slots-of-lost-id
-  - traffic/dangerous-command
-  - traffic/connection-churn
-  - traffic/backlog-too-small
-  - traffic/full-resync-loop
-  - traffic/keys-missing
+explains: [slots/slot-multiple-owners, clients/readonly-writes, traffic/empty-copy,
+  replication/replica-refuses-stale-reads, memory/oom-noeviction, replication/min-replicas-blocks-writes,
+  persistence/rdb-save-failing, clients/maxclients-reached, auth/protected-mode-denied, replication/masterauth-wrong,
+  replication/masterauth-missing, replication/replication-user-noperm, clients/rights-missing, traffic/server-stall,
+  clients/slow-commands, clients/event-loop-blocked, traffic/lonely-suspicion, traffic/node-failed,
+  topology/failover-stuck, traffic/server-gone, traffic/cluster-state-down, slots/slot-uncovered,
+  topology/node-identity-lost, clients/connection-churn, replication/full-sync-loop, traffic/keys-missing]
 evidence:
   - { source: "{client} to {node:node}, {at}", text: "{typed}: frame {frame}, tcp.stream eq {stream}" }
 falsepositives:

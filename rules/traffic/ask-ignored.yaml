@@ -20,7 +20,7 @@ impact: "keys that have moved already can't be reached by this client until the 
 explain: |
   ASK means: ask there, this once, and say ASKING first. Without it the new node, which is not the owner yet, answers
   MOVED, and the client loops. Seen with home-made clients and scripts.
-explains: [traffic/wrong-node]
+breaks: [routing]
 evidence:
   - { source: "{target:node} to {client}", text: "MOVED back to {node}: frame {first_frame}" }
 falsepositives:

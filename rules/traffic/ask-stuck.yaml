@@ -24,7 +24,8 @@ explain: |
   While a slot moves, the old owner answers for keys that it has and sends ASK for those it doesn't. The keys themselves
   go from node to node with RESTORE-ASKING. Here clients got ASK for a long time and no key was moving: the tool that
   moved the slot exited early.
-explains: [traffic/tryagain, traffic/ask-ignored]
+symptom_of: [migration]
+explains: [clients/ask-tryagain-storm, traffic/ask-ignored]
 evidence:
   - source: "{node:node}"
     text: "ASK for slot {slot} to {target}: {count:plural(time)} in {seconds:duration}, first in frame {first_frame}"

@@ -15,7 +15,7 @@ explain: |
   The bus is served by the same thread that serves clients: whatever blocks it (a slow command, fork, swap, a stopped
   machine) shows here as a late pong, even if no client is in the capture. A pong that takes longer than half the node
   timeout already makes the other side open a new connection.
-explains: []
+symptom_of: [speed, bus]
 evidence:
   - { source: "{node:node}",
       text: "pong after {ms} ms: frame {frame}, tcp.stream eq {stream}, {pongs:plural(pong)} seen in all" }

@@ -15,7 +15,7 @@ impact: "none if it happens once; a node that keeps being corrected is ignoring 
 explain: |
   UPDATE is sent to a node whose message claims slots that belong to another with a higher config epoch: usually an old
   master that comes back after a failover. It then becomes a replica of the new one.
-explains: []
+symptom_of: [agreement]
 evidence:
   - { source: "{node:node}, {at}", text: "UPDATE about {subject} with epoch {epoch}: frame {frame}" }
 falsepositives:

@@ -14,8 +14,8 @@ explain: |
   Redis 3.0 and 3.2 write version 0 in the header, 4.0 and all later ones version 1, and a receiver drops the other one
   silently. So there is no rolling upgrade from 3.2 to 4.0: MEET goes unanswered, and nodes that were members before
   consider each other failed.
-explains: [traffic/meet-unanswered, traffic/handshake-stuck, traffic/pfail, traffic/lonely-suspicion,
-  traffic/node-failed, traffic/bus-mixed-versions]
+breaks: [bus]
+explains: [operations/mixed-versions]
 evidence: [{ source: "the bus", text: "headers of version 0 from {old:plural(node)}, {node}, frame {frame}" }]
 falsepositives: ["Two separate clusters on one network."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/upgrade/"]

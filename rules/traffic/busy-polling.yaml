@@ -21,7 +21,8 @@ impact: "the node is busy sending empty replies and has less time for others"
 explain: |
   A worker that looks for jobs in a loop, or a program that waits for a lock, keeps the node busy while there is nothing
   to do. The commands that block until something arrives cost nothing meanwhile.
-explains: [traffic/hot-node, traffic/hot-slot, traffic/hash-tag]
+breaks: [balance]
+explains: [slots/one-slot-holds-most]
 evidence:
   - source: "{client} to {node:node}"
     text: "{command}: {calls:plural(call)}, {percent} % with nothing in the reply, first in frame {first_frame}"

@@ -17,9 +17,8 @@ impact: "none of its commands is ever answered; the node closes the connection"
 explain: |
   The bus port (client port + 10000) is for node-to-node traffic. An application that was given this port, often from
   CLUSTER NODES, where it follows the @, gets no answer and reconnects.
-explains:
-  - traffic/bus-stranger
-  - traffic/connection-churn
+breaks: [sessions]
+explains: [traffic/bus-stranger]
 evidence:
   - { source: "{client} to {port}", text: "commands on a bus port: frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:

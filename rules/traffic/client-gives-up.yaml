@@ -26,8 +26,8 @@ impact: "the client never gets its answer, and the node does the work each time 
 explain: |
   The command takes longer than the client's timeout. A busy server can't see that the client has left, so it finishes
   each of these requests. When the client retries at once, the server is busy with answers that nobody reads.
-explains: [traffic/server-stall, traffic/slow-command, traffic/connection-churn, traffic/big-reply,
-  traffic/retransmissions]
+breaks: [speed, sessions]
+explains: [traffic/big-reply, network/packet-loss]
 evidence:
   - source: "{client} to {node:node}"
     text: >-

@@ -37,7 +37,8 @@ sql: |
 explain: |
   The server does what it is asked, so neither its counters nor its slow log show anything. The mistake is visible only
   in the order and timing of the requests on one connection.
-explains: [traffic/connection-churn, traffic/unknown-command, traffic/protocol-error]
+breaks: [sessions]
+explains: [clients/commands-refused, traffic/protocol-error]
 evidence:
   - { source: "{client} to {node:node}", text: "frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:

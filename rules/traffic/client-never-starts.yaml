@@ -37,7 +37,7 @@ words:
 explain: |
   Libraries begin with HELLO, or ask a Sentinel for the master. A refusal at that point is harmless if the client goes
   on. This one starts over.
-explains: [traffic/connection-churn]
+breaks: [sessions]
 evidence:
   - { source: "{client} to {node:node}", text: "{count:plural(attempt)}, first in frame {first_frame}" }
 falsepositives:

@@ -39,7 +39,8 @@ words:
 explain: |
   A server sends no error when a client exceeds one of its buffer limits: it logs the reason and closes the connection.
   A client that retries the same request is disconnected again.
-explains: [traffic/big-request, traffic/big-reply, traffic/connection-churn, traffic/server-not-reading]
+breaks: [sessions]
+explains: [traffic/big-request, traffic/big-reply]
 evidence:
   - { source: "{node:node} to {client}", text: "closed with a request pending: first in frame {frame}" }
 falsepositives:

@@ -21,8 +21,8 @@ impact: "they refuse requests with CLUSTERDOWN, for all slots if full coverage i
 explain: |
   Each message on the bus carries the state of the cluster as its sender sees it. A node reports down when it can't
   reach the majority of the masters, or when a slot has no live master and cluster-require-full-coverage is yes.
-explains:
-  - traffic/clusterdown
+symptom_of: [service]
+explains: [clients/clusterdown-errors]
 evidence:
   - { source: "{node:node}, {at}", text: "its messages say that the cluster is down from frame {frame} on" }
 falsepositives:

@@ -57,9 +57,8 @@ words:
 explain: |
   The machine is up, but nothing listens on this port: the node is not running, listens on another address (bind) or
   port, or a firewall rejects with RST. If the node takes part in the cluster bus, only its client port is wrong.
-explains:
-  - traffic/masterdown
-  - traffic/connection-churn
+symptom_of: [process]
+breaks: [redundancy, sessions]
 evidence:
   - { source: "{client} to {server:node}",
       text: "SYN answered by RST: first in frame {first_frame}, tcp.stream eq {stream}" }

@@ -42,7 +42,8 @@ explain: |
   SYN packets go out and neither an answer nor a refusal comes back. A machine that is up with no listener on the port
   would refuse, so something drops the packets: a firewall rule (DROP), a security group, a route, a machine that is
   off, or a full accept queue.
-explains: [traffic/masterdown, traffic/connection-churn, traffic/replica-silent]
+symptom_of: [connections]
+breaks: [replication, sessions]
 evidence:
   - { source: "{client} to {server:node}",
       text: "SYN without answer: first in frame {first_frame}, tcp.stream eq {stream}" }

@@ -28,7 +28,8 @@ explain: |
   When the node began to reject clients, most of its open connections came from this host. A program there opens
   connections and never closes them, or has a pool for each thread or worker. A higher limit only helps until it has
   used that up, too.
-explains: [traffic/too-many-clients, traffic/connection-churn, traffic/replica-refused]
+breaks: [sessions]
+explains: [clients/maxclients-reached, traffic/replica-refused]
 evidence:
   - source: "{client} to {node:node}"
     text: >-

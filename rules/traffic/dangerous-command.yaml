@@ -20,7 +20,7 @@ explain: |
   These commands are for administrators: KEYS, FLUSHALL, FLUSHDB, MONITOR, SAVE, SHUTDOWN, DEBUG, CLIENT PAUSE, SWAPDB,
   REPLICAOF, CLUSTER RESET and the like. In the traffic of an application they are a mistake or a sign of manual work;
   the time and the address help to find out which.
-explains: [traffic/slow-command, traffic/server-stall]
+breaks: [speed]
 evidence:
   - { source: "{client} to {node:node}, {first_at}", text: "{command}: frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:

@@ -41,7 +41,9 @@ explain: |
   Every packet with data is acknowledged, and so are keep-alive probes. The kernel does that, so even a frozen program
   answers; silence means that the machine is gone, that the network is cut, or that a firewall or NAT has forgotten the
   connection.
-explains: [traffic/replica-silent, traffic/replica-lag, traffic/server-stall, traffic/retransmissions]
+symptom_of: [network]
+breaks: [replication]
+explains: [traffic/server-stall, network/packet-loss]
 evidence:
   - { source: "{client} and {server:node}",
       text: "sent again and again without an answer: tcp.stream eq {stream}, frame {frame}" }

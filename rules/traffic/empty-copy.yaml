@@ -19,7 +19,8 @@ explain: |
   The replica had followed a master with data. The one that it asks now has a different history and an empty data set:
   the master was restarted without its RDB or AOF file (persistence is off, the file is in another folder, a volume was
   not mounted), or the replica was told to follow the wrong server.
-explains: [traffic/full-resync-loop, traffic/server-gone, traffic/cache-refilled, traffic/keys-missing]
+breaks: [full_sync]
+explains: [traffic/server-gone, traffic/cache-refilled]
 evidence:
   - source: "{master:node} to {replica:node}, {at}"
     text: >-

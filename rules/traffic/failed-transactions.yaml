@@ -22,7 +22,6 @@ explain: |
   EXEC returns null when a key under WATCH has changed meanwhile, and -EXECABORT when a command was refused while it was
   queued. Many of the former mean that several clients contend for the same key; the latter is a bug in the client, or a
   node that refuses writes.
-explains: []
 evidence:
   - { source: "{client} to {node:node}", text: "EXEC without effect: {count} of {calls}, first in frame {first_frame}" }
 falsepositives:

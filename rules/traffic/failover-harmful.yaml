@@ -29,13 +29,8 @@ words:
 explain: |
   A plain CLUSTER FAILOVER waits until the replica has all writes. FORCE and TAKEOVER do not, so they are for a master
   that is dead. Repeated failovers mean that two controllers want different masters.
-explains:
-  - traffic/failover
-  - traffic/partial-resync-loop
-  - traffic/flapping
-  - traffic/two-masters
-  - traffic/slot-claimed-twice
-  - traffic/keys-missing
+explains: [replication/link-flapping, topology/node-comes-and-goes, replication/two-masters, slots/slot-multiple-owners,
+  traffic/keys-missing]
 evidence:
   - { source: "{client} to {node:node}", text: "{typed}: frame {frame}" }
   - { source: "PSYNC of the former master", text: "at least {lost_bytes:bytes} ahead" }

@@ -25,11 +25,9 @@ words:
 explain: |
   A replica asks the masters for their votes, and with a majority takes the slots of its master under a new config
   epoch. The timeline shows who voted, when the new master first announced itself, and when the old one stepped down.
-explains:
-  - traffic/moved-no-refresh
-  - traffic/wrong-node
-  - traffic/readonly-writes
-  - traffic/bus-update
+symptom_of: [bus]
+breaks: [routing]
+explains: [traffic/bus-update]
 evidence:
   - { source: "{node:node}, {at}", text: "its first message as a master: frame {frame}" }
   - { source: "{node:node}", text: "{votes:plural(vote)} for epoch {epoch} were seen" }

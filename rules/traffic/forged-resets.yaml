@@ -15,12 +15,8 @@ impact: "requests in flight fail; if their content is the trigger, so does every
 explain: |
   A kernel that has reset a connection sends nothing more on it. Here the apparent sender of the reset went on using the
   connection, so the reset came from somewhere else.
-explains:
-  - traffic/partial-resync-loop
-  - traffic/full-resync-loop
-  - traffic/transfer-cut
-  - traffic/closed-without-reply
-  - traffic/connection-churn
+breaks: [full_sync, sessions]
+explains: [traffic/closed-without-reply]
 evidence:
   - { source: "{client} and {node:node}",
       text: "a packet after its sender's RST: frame {first_frame}, tcp.stream eq {stream}" }

@@ -21,7 +21,6 @@ explain: |
   A server that reads POST or Host: as a command treats it as an attack through a web page (cross-protocol scripting)
   and silently disconnects. Seen with port scanners, with monitoring that checks every port by HTTP, and with load
   balancers.
-explains: []
 evidence:
   - { source: "{client} to {node:node}",
       text: "POST or Host: as a command: frame {first_frame}, tcp.stream eq {stream}" }

@@ -22,7 +22,6 @@ explain: |
   Several connections were closed by the server after the same time without a request: the timeout setting, or a
   firewall or load balancer that ends idle connections on the server's behalf. Clients that check a connection before
   they use it are unaffected.
-explains: []
 evidence:
   - { source: "{server:node}",
       text: "FIN after {seconds:duration} without a request, {clients:plural(host)}: frame {frame}" }

@@ -37,6 +37,7 @@ words:
 explain: |
   A key was written or read on one node, the capture shows no deletion or expiry, and a later read on this node found
   nothing. The role of the node and the events before that read tell why.
+symptom_of: [redundancy]
 explains: [traffic/failover]
 evidence:
   - { source: "{client} to {node:node}", text: "empty reply: first in frame {first_frame}, tcp.stream eq {stream}" }

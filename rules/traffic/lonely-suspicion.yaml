@@ -21,7 +21,7 @@ impact: "its own path to that node is broken; it may miss a vote, and clients ge
 explain: |
   PFAIL is each node's own opinion. If one of many has it, the problem is between the two: a firewall rule in one
   direction, an address that this one alone has wrong, or this node itself stalls now and then.
-explains: []
+symptom_of: [bus]
 evidence:
   - { source: "{reporter:node}",
       text: "gossip about {subject}: fail?, {count:plural(time)}, first in frame {first_frame}" }

@@ -27,10 +27,8 @@ impact: "no client can write to this node, no matter which one filled it"
 explain: |
   The node reached maxmemory while the traffic was captured, and nearly all bytes that were written came from one host:
   a batch job, an import, or values that have grown (the largest request had {largest:bytes}).
-explains:
-  - traffic/out-of-memory
-  - traffic/big-request
-  - traffic/server-not-reading
+breaks: [memory]
+explains: [traffic/big-request]
 evidence:
   - { source: "{client} to {node:node}",
       text: "{calls:plural(write)} with {bytes:bytes}, the largest {largest:bytes}: from frame {first_frame} on" }

@@ -28,7 +28,8 @@ explain: |
   Each of the two considers the other the owner of the slot. It happens when CLUSTER SETSLOT NODE was sent to one of
   them only, or when slots were edited by hand. It does not resolve itself: the bus carries only what a node claims for
   itself, and here nobody claims the slot.
-explains: [traffic/moved-no-refresh, traffic/wrong-node, traffic/ask-stuck, traffic/map-asked-always]
+breaks: [routing]
+explains: [traffic/ask-stuck, clients/slot-map-storm]
 evidence:
   - { source: "{client}",
       text: "redirected from {node} to {other} and back for slot {slot}: first in frame {first_frame}" }

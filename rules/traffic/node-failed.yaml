@@ -21,24 +21,10 @@ explain: |
   The majority of the masters got no pong from it for the node timeout, and one of them broadcast FAIL. The preceding
   timeline shows why: SYNs that are refused (the process is gone), SYNs without an answer (the machine or the network),
   or nothing at all (it was frozen: its kernel still accepted connections).
-explains:
-  - traffic/pfail
-  - traffic/clusterdown
-  - traffic/connect-refused
-  - traffic/bus-port-refused
-  - traffic/failover
-  - traffic/bus-update
-  - traffic/slots-uncovered
-  - traffic/cluster-state-down
-  - traffic/moved-no-refresh
-  - traffic/wrong-node
-  - traffic/moved-to-unreachable
-  - traffic/bus-slow
-  - traffic/masterdown
-  - traffic/noreplicas
-  - traffic/replica-silent
-  - traffic/election-failed
-  - traffic/replica-refused
+symptom_of: [bus]
+breaks: [replication, agreement, slot_owners, routing]
+explains: [traffic/pfail, traffic/bus-port-refused, traffic/failover, network/unreachable-from-here, traffic/bus-slow,
+  topology/votes-denied]
 evidence:
   - { source: "{reporter:node}, {at}", text: "FAIL {subject}: frame {frame}, tcp.stream eq {stream}" }
   - { source: "{subject:node}", text: "its last message: frame {last_frame}" }

@@ -24,14 +24,8 @@ impact: "a node works through the pipelines of all its connections in turn, so s
 explain: |
   One host sends nearly all requests of a node, faster than the node can answer. Benchmarks, imports and retry loops do
   this.
-explains:
-  - traffic/hash-tag
-  - traffic/hot-slot
-  - traffic/hot-node
-  - traffic/slow-reader
-  - traffic/server-stall
-  - traffic/slow-command
-  - traffic/replica-lag
+breaks: [speed, balance]
+explains: [slots/one-slot-holds-most, traffic/slow-reader, replication/replica-lagging]
 evidence:
   - { source: "{client} to {node:node}", text: "{calls:plural(request)}, first in frame {first_frame}" }
 falsepositives:

@@ -43,11 +43,8 @@ words:
 explain: |
   The address is hard-coded in the client's configuration, or it asked Sentinel once, at startup. Clients have to ask
   Sentinel for the master each time they connect.
-explains:
-  - traffic/connect-refused
-  - traffic/connect-unanswered
-  - traffic/server-gone
-  - traffic/readonly-writes
+breaks: [routing]
+explains: [traffic/connect-unanswered, traffic/server-gone]
 evidence:
   - { source: "{client} to {server:node}", text: "fails: first in frame {first_frame}, tcp.stream eq {stream}" }
   - { source: "{sentinel:node}", text: "names {master} as the master" }

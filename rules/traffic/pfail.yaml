@@ -18,9 +18,8 @@ explain: |
   A node that gets no pong from another for the node timeout marks it PFAIL and says so in its gossip. That is only a
   local suspicion; when enough masters share it, one declares FAIL. Short suspicions that are withdrawn come from a node
   that stalled for a moment, or from a network that loses packets.
-explains:
-  - traffic/lonely-suspicion
-  - traffic/bus-slow
+symptom_of: [bus]
+explains: [traffic/lonely-suspicion, traffic/bus-slow]
 evidence:
   - { source: "{reporter:node}", text: "gossip about {subject}: fail?, first in frame {first_frame}" }
 falsepositives:

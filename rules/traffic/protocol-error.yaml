@@ -42,8 +42,7 @@ explain: |
   The server found something that is not a request and disconnected. A client library with two threads on one
   connection, a broken proxy, a scanner, or a large request before AUTH (since 6.0.16 limited to 10 elements and 16 kB)
   does that.
-explains:
-  - traffic/connection-churn
+breaks: [sessions]
 evidence:
   - { source: "{node:node} to {client}", text: "\"{reason}\": first in frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:

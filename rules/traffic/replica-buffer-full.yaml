@@ -32,16 +32,8 @@ explain: |
   What is written during a full sync waits in the master's output buffer for the replica. Above
   client-output-buffer-limit replica (256 MB, or 64 MB for a minute, unless it was changed) the master closes the link,
   the replica asks again, and the next sync ends in the same way.
-explains:
-  - traffic/transfer-cut
-  - traffic/full-resync-loop
-  - traffic/output-buffer-limit
-  - traffic/slow-reader
-  - traffic/replica-lag
-  - traffic/sync-waits
-  - traffic/masterdown
-  - traffic/noreplicas
-  - traffic/connection-churn
+breaks: [full_sync, sessions]
+explains: [traffic/slow-reader]
 evidence:
   - source: "{master:node} to {replica:node}"
     text: >-

@@ -25,8 +25,8 @@ explain: |
   NOMASTERLINK: the node that is asked is itself a replica whose link is down, so it has nothing to pass on. LOADING: it
   is reading its own file. Both clear up when their cause does; a chain of replicas that waits for a dead master does
   not.
-explains:
-  - traffic/masterdown
+symptom_of: [replication]
+breaks: [redundancy]
 evidence:
   - source: "{master:node} to {replica:node}"
     text: "PSYNC answered -{refusal}: frame {frame}, tcp.stream eq {stream}"

@@ -29,9 +29,7 @@ explain: |
   A replica answers MOVED to everything until the connection has sent READONLY; then it serves reads of its master's
   slots. A client that was meant to read from replicas has to be told so (ReadOnly, read_from_replicas,
   ReadFrom.REPLICA).
-explains:
-  - traffic/moved-no-refresh
-  - traffic/wrong-node
+breaks: [routing]
 evidence:
   - { source: "{client} to {node:node}", text: "MOVED by a replica, no READONLY before: first in frame {first_frame}" }
 falsepositives:

@@ -58,29 +58,10 @@ explain: |
   All connections of a node end at once, and its machine answers new ones with RST: the process is gone, the machine is
   up. That is a crash, a kill (by the kernel when memory runs out, or by a supervisor), or a requested shutdown. What
   follows (suspicions, a failover, refused clients, loading) is shown below.
-explains:
-  - traffic/node-failed
-  - traffic/pfail
-  - traffic/lonely-suspicion
-  - traffic/failover
-  - traffic/connect-refused
-  - traffic/bus-port-refused
-  - traffic/half-open-link
-  - traffic/bus-slow
-  - traffic/bus-update
-  - traffic/cluster-state-down
-  - traffic/clusterdown
-  - traffic/slots-uncovered
-  - traffic/noreplicas
-  - traffic/loading
-  - traffic/masterdown
-  - traffic/replica-refused
-  - traffic/transfer-cut
-  - traffic/full-resync-loop
-  - traffic/partial-resync-loop
-  - traffic/connection-churn
-  - traffic/moved-to-unreachable
-  - traffic/noscript
+symptom_of: [process]
+breaks: [responses, slot_owners, sessions]
+explains: [traffic/connect-refused, traffic/bus-port-refused, persistence/loading-long, replication/sync-breaks-off,
+  network/unreachable-from-here, clients/script-not-loaded]
 evidence:
   - { source: "{node:node}",
       text: "SYN answered by RST: first in frame {frame}, tcp.stream eq {stream}, {attempts:plural(time)}" }

@@ -16,9 +16,7 @@ explain: |
   A zero window from the node means that its receive buffer is full because the server does not read: it is busy with
   something slow, stopped, or the machine has no CPU time for it. A client that sends faster than one thread can work
   hits it too.
-explains:
-  - traffic/server-stall
-  - traffic/slow-command
+breaks: [speed]
 evidence:
   - { source: "{server:node}", text: "window 0 from the server: tcp.stream eq {stream}" }
 falsepositives:

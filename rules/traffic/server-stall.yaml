@@ -41,15 +41,8 @@ explain: |
   the node was stalled. Reasons: a slow command of one client (then it is shown as the cause, if it is in the capture),
   CLIENT PAUSE, fork with transparent huge pages, swap, a full disk with appendfsync always, a virtual machine that was
   stopped.
-explains:
-  - traffic/clusterdown
-  - traffic/bus-slow
-  - traffic/pfail
-  - traffic/lonely-suspicion
-  - traffic/node-failed
-  - traffic/failover
-  - traffic/cluster-state-down
-  - traffic/replica-silent
+symptom_of: [speed]
+breaks: [replication, bus]
 evidence:
   - { source: "{node:node}",
       text: "{commands}: {connections:plural(connection)} waited up to {ms} ms from frame {request_frame} on" }

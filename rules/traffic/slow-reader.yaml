@@ -22,7 +22,7 @@ impact: "the node keeps the replies in its memory, and closes the connection at 
 explain: |
   A zero window means the receiver is full. The program on this side does not read its socket: it is busy with what it
   got, stopped, or too slow for a subscription or MONITOR. For a replica it means that its disk or CPU can't keep up.
-explains: [traffic/server-not-reading, traffic/output-buffer-limit]
+explains: [traffic/server-not-reading, clients/slow-readers-cut-off]
 evidence:
   - source: "{client} from {server:node}"
     text: "window 0 from the client: tcp.stream eq {stream}, {bytes:bytes} received in all"

@@ -18,8 +18,8 @@ explain: |
   long wait has one of these reasons: repl-diskless-sync-delay (5 s by default, for others to join), another child
   process that has to end first, a slow disk where the file is written before it is sent, or a fork that is slow on a
   large master.
-explains:
-  - traffic/masterdown
+symptom_of: [full_sync]
+breaks: [redundancy]
 evidence:
   - source: "{master:node} to {replica:node}"
     text: "no data for {seconds:duration} after PSYNC: frame {frame}, tcp.stream eq {stream}"

@@ -18,6 +18,7 @@ explain: |
   Files, full syncs and MIGRATE use the RDB format. A server reads all older versions of its own line and no newer one.
   Redis and Valkey share the versions up to 11 (Redis 7.2, Valkey 8.1); since Redis 7.4 and Valkey 9.0 neither reads the
   other's.
+topics: [upgrade]
 evidence:
   - { source: "{node} {version}", text: "writes RDB version {rdb}" }
   - { source: "{target}", text: "reads RDB versions up to {target_rdb}" }

@@ -21,6 +21,7 @@ impact: "SUBSCRIBE and PUBLISH fail with NOPERM for users whose rules name no ch
 explain: |
   Up to 6.2 a user without a rule for channels may use all of them (acl-pubsub-default allchannels). From 7.0 on the
   default is resetchannels: no channel at all.
+topics: [upgrade]
 evidence: [{ source: "{node} CONFIG GET acl-pubsub-default", text: "allchannels" }]
 falsepositives:
   - >-

@@ -38,6 +38,7 @@ words:
 explain: |
   Bugs in releases that only show while servers are upgraded. They are listed here by version, with the settings that
   trigger them.
+topics: [upgrade]
 evidence: [{ source: "{node} CONFIG GET {setting}", text: "{value}" }]
 falsepositives: ["A distribution that backports fixes without changing the number."]
 references:

@@ -15,6 +15,7 @@ explain: |
   A server stops at the first setting that it does not know. Redis and Valkey diverged after 7.2, so files of newer
   versions do not work with the other one. What a newer version of the same server has dropped is mostly ignored
   silently. A running server does not say whether a setting comes from its file; with --ssh the files can be read.
+topics: [upgrade]
 evidence: [{ source: "{file}:{line}", text: "{name}" }]
 falsepositives:
   - "A release that is newer than rcdoctor's table of settings."
