@@ -1,10 +1,12 @@
+@testable import Replication
+
 /// Fuzzes the decoder in both directions.
-package enum ReplicationFuzzEntry {
+enum ReplicationFuzzEntry {
     /// Decodes the bytes, which also choose their own direction; returns the event count.
     ///
     /// It must return, whatever it is given.
     @discardableResult
-    package static func run(_ bytes: [UInt8]) -> Int {
+    static func run(_ bytes: [UInt8]) -> Int {
         bytes.withUnsafeBytes { all in
             var decoder = (bytes.first ?? 0) & 1 == 0 ? ReplicationDecoder(unanswered: 1) : .midStream
             var events = 0

@@ -1,10 +1,12 @@
+@testable import ClusterBus
+
 /// Fuzzes the decoder: reads everything that any message offers, from chunks of many sizes.
-package enum BusFuzzEntry {
+enum BusFuzzEntry {
     /// Decodes the bytes in chunks sized by the first ones; returns the message count.
     ///
     /// It must return, whatever it is given.
     @discardableResult
-    package static func run(_ bytes: [UInt8]) -> Int {
+    static func run(_ bytes: [UInt8]) -> Int {
         bytes.withUnsafeBytes { all in
             var decoder = BusStreamDecoder()
             var maps = BusSlotMaps()

@@ -1,11 +1,13 @@
 import Facts
 import Glibc
 
+@testable import Capture
+
 /// Fuzz entry points for the capture reader, which must return on any input.
-package enum CaptureFuzzEntry {
+enum CaptureFuzzEntry {
     /// Reads the bytes as a capture of at most 64 kB; returns the packet count.
     @discardableResult
-    package static func file(_ bytes: [UInt8]) -> Int {
+    static func file(_ bytes: [UInt8]) -> Int {
         var ends: [Int32] = [0, 0]
         guard pipe(&ends) == 0 else { return 0 }
         let size = min(bytes.count, 1 << 16)
@@ -30,7 +32,7 @@ package enum CaptureFuzzEntry {
     /// Each packet is described by two bytes: connection, direction and what happens to it; and the length of its
     /// payload, which follows.
     @discardableResult
-    package static func segments(_ bytes: [UInt8]) -> Int {
+    static func segments(_ bytes: [UInt8]) -> Int {
         var engine = TrafficEngine(keepsUserData: true)
         var wire = FuzzWire()
         var index = 0
