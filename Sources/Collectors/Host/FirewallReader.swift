@@ -36,6 +36,10 @@ private struct Table {
     private var sets: [String: [String]] = [:]
     private var set = ""
 
+    /// A rule has a row for each range of its ports, so both are bounded.
+    private static let maxFacts = 10_000
+    private static let maxTextLength = 400
+
     init(machine: String) { self.machine = machine }
 
     /// `chain input {`, `type filter hook input priority 0; policy drop;`,
@@ -44,10 +48,16 @@ private struct Table {
         let words = words.flatMap { sets[$0] ?? [$0] }
         if words[0] == "set", words.count > 1 {
             set = "@" + words[1]
+            sets[set] = ["{", "}"]
         } else if words[0] == "elements" {
             // An element may be followed by `timeout 1h expires 59m`.
-            let elements = words.filter { Int($0.prefix { $0 != "-" }) != nil || $0.contains(where: ".:".contains) }
-            sets[set] = ["{"] + elements + ["}"]
+            let elements = zip(words, words.dropFirst()).filter { before, word in
+                !["packets", "bytes"].contains(before)
+                    && (Self.range(word) != nil || word.contains(where: ".:".contains))
+            }
+            sets[set] = ["{"] + elements.map(\.1) + ["}"]
+            // The elements of a map may come next, and its name is not listed.
+            set = ""
         } else if words[0] == "chain", words.count > 1 {
             chain = words[1]
             direction = nil
@@ -96,19 +106,24 @@ private struct Table {
         _ sides: [String: String],
         _ packets: Int?
     ) {
-        let ports = Self.ports(after: portName, in: words)
-        facts.append(
-            FirewallRuleFact(
-                machine: machine,
-                chain: chain,
-                direction: direction,
-                text: text,
-                firstPort: ports.map(\.lowerBound).min(),
-                lastPort: ports.map(\.upperBound).max(),
-                peers: direction.flatMap { sides[$0] }.flatMap { Self.addresses(after: $0, in: words) },
-                packets: packets
+        let peers = direction.flatMap { sides[$0] }.flatMap { Self.addresses(after: $0, in: words) }
+        let half = Self.maxTextLength / 2
+        let text = text.count > Self.maxTextLength ? "\(text.prefix(half)) … \(text.suffix(half))" : text
+        let ranges: [Range<Int>?] = Self.ports(after: portName, in: words).map { Array($0.ranges) } ?? [nil]
+        for range in ranges where facts.count < Self.maxFacts {
+            facts.append(
+                FirewallRuleFact(
+                    machine: machine,
+                    chain: chain,
+                    direction: direction,
+                    text: text,
+                    firstPort: range?.first,
+                    lastPort: range?.last,
+                    peers: peers,
+                    packets: packets
+                )
             )
-        )
+        }
     }
 
     private mutating func addPolicy(_ text: String, _ packets: Int? = nil) {
@@ -127,28 +142,50 @@ private struct Table {
     /// A rule that lets through what the policy of its chain would drop.
     private mutating func allow(_ words: [String], _ portName: String) {
         guard let index = facts.firstIndex(where: { $0.chain == chain && $0.exceptPorts != nil }) else { return }
-        var ports = Self.ports(after: portName, in: words).map { "\($0.lowerBound)-\($0.upperBound)" }
         // A rule limited to certain states, interfaces or protocols says nothing about new connections between nodes.
         let isNarrow = words.contains { word in
             ["state", "ctstate", "--ctstate", "--state", "-i", "iif", "iifname", "icmp", "icmpv6", "udp"].contains(word)
         }
-        if ports.isEmpty, !isNarrow { ports = ["0-65535"] }
+        let allowed = Self.ports(after: portName, in: words) ?? (isNarrow ? RangeSet() : Self.allPorts)
+        let ports = allowed.ranges.map { "\($0.lowerBound)-\($0.upperBound - 1)" }
         facts[index].exceptPorts = ([facts[index].exceptPorts ?? ""] + ports).filter { !$0.isEmpty }.joined(
             separator: ","
         )
     }
 
-    /// The ports that a rule names: `17000`, `17000-17010`, `17000:17010`, `{ 22 80 }`.
-    private static func ports(after name: String, in words: [String]) -> [ClosedRange<Int>] {
-        guard let start = words.firstIndex(where: { $0 == name || $0 == name + "s" }) else { return [] }
-        let list = words[(start + 1)...].prefix { word in
-            word == "{" || word.contains(where: \.isNumber) && word.allSatisfy { $0.isNumber || ":-".contains($0) }
+    private static let allPorts = RangeSet(0..<65_536)
+
+    /// The destination ports that pass all tests of a rule; nil if it has none that can be read.
+    private static func ports(after name: String, in words: [String]) -> RangeSet<Int>? {
+        // The multiport match of iptables has `--dports`, and `--ports` for either end.
+        let tests = words.indices.filter { [name, name + "s", "--ports"].contains(words[$0]) }.compactMap { index in
+            ports(words[(index + 1)...]).map { index > 0 && words[index - 1] == "!" ? allPorts.subtracting($0) : $0 }
         }
-        return list.compactMap { word in
-            let ends = word.split { !$0.isNumber }.compactMap { Int($0) }
-            guard let first = ends.first, let last = ends.last, first <= last else { return nil }
-            return first...last
+        return tests.isEmpty ? nil : tests.reduce(allPorts) { $0.intersection($1) }
+    }
+
+    /// `17000`, `22 80:90`, `{ 22 80-90 }`, `!= { 22 80 }`, `> 1024`, each followed by the rest of the rule.
+    private static func ports(_ words: ArraySlice<String>) -> RangeSet<Int>? {
+        let rest = words.dropFirst()
+        let bound = rest.first.flatMap(range)
+        switch words.first {
+        case "!=": return rest.first == "!=" ? nil : ports(rest).map(allPorts.subtracting)
+        case "<": return bound.map { RangeSet(0..<$0.lowerBound) }
+        case "<=": return bound.map { RangeSet(0..<$0.upperBound) }
+        case ">": return bound.map { RangeSet($0.upperBound..<65_536) }
+        case ">=": return bound.map { RangeSet($0.lowerBound..<65_536) }
+        case "{": return RangeSet(rest.prefix { $0 != "}" }.compactMap(range))
+        default:
+            let list = words.prefix { range($0) != nil }.compactMap(range)
+            return list.isEmpty ? nil : RangeSet(list)
         }
+    }
+
+    /// `17000`, `17000-17010` or `17000:17010`.
+    private static func range(_ word: String) -> Range<Int>? {
+        let ends = word.split(omittingEmptySubsequences: false, whereSeparator: ":-".contains).map { UInt16($0) }
+        guard ends.count <= 2, let first = ends[0], let last = ends[ends.count - 1], first <= last else { return nil }
+        return Int(first)..<Int(last) + 1
     }
 
     /// Nil if the rule matches all addresses, or all but some.

@@ -1,4 +1,4 @@
-/// A rule of a machine's firewall that drops or rejects packets.
+/// A rule of a machine's firewall that drops or rejects packets; one row for each range of ports that it matches.
 package struct FirewallRuleFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
@@ -10,9 +10,9 @@ package struct FirewallRuleFact: Fact {
     package var direction: String?
     /// The rule, or the policy of the chain, as printed by nft or iptables.
     package var text: String
-    /// First port that it matches; NULL for all.
+    /// First port of the range; NULL for all ports.
     package var firstPort: Int?
-    /// Last port that it matches.
+    /// Last port of the range.
     package var lastPort: Int?
     /// Remote addresses or networks that it matches, separated by spaces; NULL for all.
     package var peers: String?
