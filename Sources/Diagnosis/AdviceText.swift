@@ -84,14 +84,25 @@ struct AdviceText {
 }
 
 extension Topology {
-    /// False if the text mentions clusters and there is none.
+    /// False if the evidence comes from a command or setting of clusters, and there is none.
+    func fits(_ evidence: RuleEvidence) -> Bool {
+        switch evidence {
+        case .info: true
+        case .config(_, let name): fits(name)
+        case .text(let source, _): fits(source)
+        }
+    }
+
+    /// False if the template mentions clusters and there is none.
+    ///
+    /// Never pass text that is filled in: names and paths may hold the same words.
     func fits(_ text: String) -> Bool {
         self == .cluster
             || !["CLUSTER ", "--cluster", "cluster-", "In a cluster", "cluster_state", "cluster bus", "集群"]
                 .contains(where: text.contains)
     }
 
-    /// The clauses that fit; all of them if none does.
+    /// The clauses of a template that fit; all of them if none does.
     func fitting(_ text: String) -> String {
         let isChinese = text.contains("，") || text.contains("；") || text.contains("。")
         let (stop, pause) = isChinese ? ("。", "；") : (". ", "; ")

@@ -87,17 +87,17 @@ extension Finding {
         for subject in rule.subjects where subject.kind != .slots {
             if let node = row[subject.column]?.text, !nodes.contains(node) { nodes.append(node) }
         }
-        let impact = try Template(rule.impact).filled(with: row.worded(rule), in: rule.language)
+        let impact = try Template(topology.fitting(rule.impact)).filled(with: row.worded(rule), in: rule.language)
         let severity = rule.hasFixedSeverity ? nil : row["severity"]?.text.flatMap(Severity.init)
         self.init(
             id: Fingerprint.of(rule, row),
             rule: rule,
             severity: severity ?? rule.severity,
             message: try Template(rule.message).filled(with: row.worded(rule), in: rule.language),
-            impact: topology.fitting(impact),
+            impact: impact,
             nodes: nodes,
             row: row,
-            evidence: try quoter.quote(rule.evidence, for: row).filter { topology.fits($0.source) },
+            evidence: try quoter.quote(rule.evidence.filter(topology.fits), for: row),
             subjects: Subjects(rule, row)
         )
     }

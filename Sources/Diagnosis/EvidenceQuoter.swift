@@ -22,7 +22,7 @@ final class EvidenceQuoter {
             case .info(let column, let field): try info(field, of: row[column]?.text)
             case .config(let column, let name): try config(name, of: row[column]?.text)
             case .text(let source, let text):
-                try words(try Template(source), try Template(text), row)
+                try words(try Template(isOfFiles ? Self.fromFiles(source) : source), try Template(text), row)
             }
         }
     }
@@ -32,14 +32,21 @@ final class EvidenceQuoter {
         let isKnown = (source.columns + text.columns).allSatisfy { row[$0]?.isNull == false }
         guard isKnown else { return [] }
         var words = source.filled(with: row)
-        if isOfFiles {
-            for question in ["CLUSTER NODES", "CLUSTER INFO", "CLUSTER MYID"] {
-                words = words.replacing(question, with: "nodes.conf")
-            }
-            if let question = words.firstRange(of: " INFO") { words = words[..<question.lowerBound] + ", by its files" }
-            if words.hasPrefix("login to ") { words = "predicted " + words }
+        // Derived tables name a command in this column, or else the path of a log.
+        if isOfFiles, source.parts == [.column("source", .plain)], !words.contains("/") {
+            words = Self.fromFiles(words)
         }
         return [Evidence(source: words, text: text.filled(with: row))]
+    }
+
+    /// Names the files in place of a command that no server has answered.
+    private static func fromFiles(_ source: String) -> String {
+        var words = source
+        for command in ["CLUSTER NODES", "CLUSTER INFO", "CLUSTER MYID"] {
+            words = words.replacing(command, with: "nodes.conf")
+        }
+        if let command = words.firstRange(of: " INFO") { words = words[..<command.lowerBound] + ", by its files" }
+        return words.hasPrefix("login to ") ? "predicted " + words : words
     }
 
     private func info(_ field: String, of node: String?) throws -> [Evidence] {

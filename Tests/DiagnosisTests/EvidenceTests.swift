@@ -23,6 +23,27 @@ import Testing
         return try #require(Diagnosis(outcomes: outcomes, store: store).findings.first).evidence
     }
 
+    @Test("outside a cluster, the words of a rule decide what is left out, and not names or paths")
+    func userData() throws {
+        let (node, path) = ("shop-cluster-1:6379", "/srv/shop-cluster-cache/redis.conf")
+        let store = try FactStore()
+        var server = NodeFact.sample(node)
+        server.clusterEnabled = false
+        try store.add([server])
+        try store.add([InfoFact(node: node, section: "replication", field: "role", value: "master")])
+        try store.add([ConfigFact(node: node, name: "cluster-node-timeout", value: "15000", origin: "live")])
+        var rule = SampleRule.rule("a/b", sql: "SELECT node, '\(path)' AS file FROM node")
+        rule.impact = "{node} serves nobody; cluster_state stays ok; nothing is saved"
+        rule.evidence = [
+            .text(source: "{file}", text: "dir ."), .text(source: "{node} CLUSTER NODES", text: "fail"),
+            .info(node: "node", field: "role"), .config(node: "node", name: "cluster-node-timeout"),
+        ]
+        let diagnosis = try Diagnosis(outcomes: RuleEngine(store: store).evaluate([rule]), store: store)
+        let finding = try #require(diagnosis.findings.first)
+        #expect(finding.evidence.map(\.source) == [path, "\(node) INFO replication"])
+        #expect(finding.impact == "\(node) serves nobody; nothing is saved")
+    }
+
     @Test("lines of INFO and settings are quoted word for word")
     func quoted() throws {
         #expect(
