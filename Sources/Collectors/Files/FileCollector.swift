@@ -12,7 +12,7 @@ package struct FileCollector: Sendable {
     /// Throws `FileExaminationError` if no config file could be read.
     package init(files: [String], folders: [String]) throws(FileExaminationError) {
         targets = folders + files
-        let tree = FileTree()
+        let tree = FileTree(at: .own)
         var seen: Set<String> = []
         let machines = folders.map(MachineFolder.all)
         let plain = zip(folders, machines).filter { $1.isEmpty }.map(\.0)

@@ -13,6 +13,11 @@ package struct FileTree: Sendable {
     /// - Parameter root: a folder that stands for `/`.
     package init(_ root: String = "") { self.init(SystemFiles(), root: root) }
 
+    /// Local files whose ages all refer to one moment, however long it takes to read them.
+    ///
+    /// Ages decide which copy of the data is the newer one, and a second that passes between two files must not.
+    init(at moment: MachineClock) { self.init(SystemFiles(moment: moment)) }
+
     init(_ source: any FileSource, root: String = "", isContainer: Bool = false) {
         self.source = source
         self.root = root

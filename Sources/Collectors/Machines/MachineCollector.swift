@@ -16,7 +16,7 @@ package struct MachineCollector: Sendable {
     package func collect(_ nodes: [NodeSample]) async -> MachineSample {
         var sample = MachineSample()
         guard !nodes.isEmpty || given != nil else { return sample }
-        let here = FileTree()
+        let here = FileTree(at: sample.taken)
         if examinesThisOne { sample.host = await HostCollector(files: here, known: known).collect(nodes) }
         let local = Set(sample.host.processes.map(\.node))
         let own = sample.host.hosts.isEmpty ? [] : HostCollector.ownAddresses(here).map(String.init)
@@ -40,10 +40,10 @@ package struct MachineCollector: Sendable {
         var sample = first
         let running = Set(nodes.filter { $0.state == .answered }.map(\.name))
         sample.host.stopped.removeAll { running.contains($0.node) }
+        // Ages of files are compared with each other, and with the uptimes of servers.
+        sample.taken = .own
         sample.files = await filesHere(nodes, sample)
-        // Ages of files are compared with the uptimes of servers.
-        sample.taken = .now
-        let seconds = Int((sample.taken - first.taken).components.seconds)
+        let seconds = sample.taken.now - first.taken.now
         for index in sample.settled.dataFiles.indices { sample.settled.dataFiles[index].age(by: seconds) }
         return sample
     }
@@ -51,7 +51,7 @@ package struct MachineCollector: Sendable {
     private func filesHere(_ nodes: [NodeSample], _ sample: MachineSample) async -> FileSample {
         guard examinesThisOne || given != nil else { return FileSample() }
         let rest = nodes.filter { !sample.visited.contains($0.name) }
-        return await RunningFiles(given: given).collect(rest, sample.host)
+        return await RunningFiles(given: given, files: FileTree(at: sample.taken)).collect(rest, sample.host)
     }
 
     private func visit(
@@ -104,7 +104,7 @@ package struct MachineSample: Sendable {
     /// Nodes whose machine is this one.
     package var here: Set<String> = []
     /// The moment that the ages of data files refer to.
-    var taken = ContinuousClock.now
+    var taken = MachineClock.own
 
     package init() {}
 

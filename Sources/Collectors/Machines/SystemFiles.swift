@@ -5,7 +5,10 @@ struct SystemFiles: FileSource {
     /// More than a process has descriptors.
     private static let mostEntries = 200_000
 
-    var clock: MachineClock { .own }
+    /// The moment that ages refer to; nil for the moment at which each is asked for.
+    var moment: MachineClock?
+
+    var clock: MachineClock { moment ?? .own }
 
     func status(_ path: String) throws(FileTrouble) -> FileStatus {
         var status = stat()
