@@ -9,54 +9,65 @@ SERVERS = RealClusters|^(ServerConnectionTests|LabTests)\.|ConnectionPoolTests|H
 COMPUTING = 4
 WAITING = 10
 
+# The targets that only `make test-full` runs.
+SLOW = starts fuzz scale faults repairs advice histories pairs chaos hostile machines asan tsan try-deb
+
 PREFIX = /usr/local
 
 # As a shell would call it: SwiftPM embeds all rules again if a single variable differs.
 SWIFT = env -u MAKELEVEL -u MAKEFLAGS -u MFLAGS -u MAKE_TERMOUT -u MAKE_TERMERR _="$$(command -v swift)" swift
 
-.PHONY: build share demo check test test-full golden chaos fuzz scale bench trials starts faults repairs advice pairs hostile machines asan tsan dist install \
+.PHONY: build share reference demo tools check test test-full golden chaos fuzz scale bench trials starts faults repairs advice pairs hostile machines asan tsan dist install \
 	histories release image picture try-deb format lint clean
 
 build:
 	.ci/install
 	$(SWIFT) build
 
-# The manual page and shell completions, from the same source as the help texts.
-share: build
+# The reference of all rules, as .build/share/rules.md.
+reference: build
 	mkdir -p .build/share
+	scripts/generate-rule-reference "$$(swift build --show-bin-path)/rcdoctor" > .build/share/rules.md
+
+# Beside it, the manual page and shell completions, from the same source as the help texts.
+share: reference
 	for shell in bash zsh fish; do \
 		"$$(swift build --show-bin-path)/rcdoctor" --generate-completion-script $$shell > .build/share/rcdoctor.$$shell; \
 	done
 	"$$(swift build --show-bin-path)/rcdoctor" manual > .build/share/rcdoctor.1
 
 demo:
-	.ci/demo
+	scripts/demo
 
 # One stripped release program with the Swift runtime inside, and a Debian package, in .build/dist.
 dist:
-	.ci/dist
+	scripts/build-package
 
 # What is published: archive, package and checksums in .build/dist/files.
 release: dist
-	.ci/assets
+	scripts/pack-release
 
 # A container image with nothing but the program; needs buildah.
 image: dist
-	.ci/image
+	scripts/build-image
 
 # The picture in the README, from a real run; needs Chromium.
 picture: build
-	RCDOCTOR="$$(swift build --show-bin-path)/rcdoctor" .ci/picture
+	RCDOCTOR="$$(swift build --show-bin-path)/rcdoctor" scripts/take-screenshot
 
 # The package on a bare Debian 12 and a bare Ubuntu 24.04, with the demo; needs root and debootstrap.
 try-deb: dist
-	.ci/try-deb
-	.ci/try-deb noble
+	scripts/test-package
+	scripts/test-package noble
 
 # Program, completions and manual page below $(DESTDIR)$(PREFIX). `make dist` first, as yourself, where this runs as root.
 install:
-	test -x .build/dist/rcdoctor || .ci/dist
-	.ci/install-program .build/dist "$(DESTDIR)" "$(PREFIX)"
+	test -x .build/dist/rcdoctor || scripts/build-package
+	scripts/install-program .build/dist "$(DESTDIR)" "$(PREFIX)"
+
+# What tests use besides servers: Chromium, tshark, promtool, shells.
+tools:
+	.ci/tools
 
 # Quick enough to run after every change: all tests that need no server.
 check: lint
@@ -64,16 +75,18 @@ check: lint
 	$(SWIFT) build --build-tests
 	SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH=$(COMPUTING) $(SWIFT) test --skip-build --skip '$(SERVERS)'
 
-test: check
+test: tools check
 	.ci/trials
 	.ci/servers
 	SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH=$(WAITING) $(SWIFT) test --skip-build --filter '$(SERVERS)'
+	@.ci/tools --check
+	@echo "test: left to make test-full: $(SLOW)"
 
 # Everything too slow for every change: rules are mutation-tested (each condition of a query is removed in turn, and those
 # that no test covers are printed), the parsers run under libFuzzer, a minute each, up to 1000 nodes are scanned, every fault
 # of the lab is injected, every odd state and a fresh cluster of every server beside them, and rcdoctor is killed two hundred
 # times in the middle of its repairs; then the suites under two sanitizers, and the package on bare machines.
-test-full: test starts fuzz scale faults repairs advice histories pairs chaos hostile machines asan tsan try-deb
+test-full: test $(SLOW)
 	"$$(swift build --show-bin-path)/rcdoctor" rules mutate rules --at-most 16
 
 # Updates the expected outputs below fixtures/golden. Read git diff before you commit.
@@ -88,32 +101,32 @@ chaos:
 	RCDOCTOR_TEST_CHAOS=10 RCDOCTOR_TEST_SERVER="$(CURDIR)/.build/servers/valkey-9.1.0/server" \
 		$(SWIFT) test --skip-build --filter FixChaosEverywhere
 
-# The recorded cases of past blind trials, diagnosed again.
+# The recorded cases, diagnosed again.
 trials: build
 	.ci/trials
 
 # Config and data files are scanned, and then a real server is started with them: both must agree.
 starts: build
-	.ci/starts
+	scripts/compare-server-starts
 
 # Every parser under libFuzzer and the address sanitizer; FUZZ_SECONDS for each.
 fuzz:
-	.ci/fuzz $(or $(FUZZ_SECONDS),60)
+	scripts/fuzz $(or $(FUZZ_SECONDS),60)
 
-# Slow tests with huge replies: a million lines, a hundred thousand of everything.
 # Six machines made of namespaces, each with an sshd; needs root.
 machines:
 	RCDOCTOR_TEST_MACHINES=1 $(SWIFT) test --skip-build --filter MachineScanTests
 
+# Slow tests with huge replies: a million lines, a hundred thousand of everything.
 hostile:
 	RCDOCTOR_TEST_HOSTILE=1 $(SWIFT) test --skip-build --filter HostileNodeTests
 
 # The suites under a sanitizer, in separate builds.
 asan:
-	.ci/sanitize address
+	scripts/test-with-sanitizer address
 
 tsan:
-	.ci/sanitize thread
+	scripts/test-with-sanitizer thread
 
 # Time and peak memory of scans of simulated clusters: 10, 100 and 1000 nodes, 400 MB at most.
 scale:
@@ -122,25 +135,25 @@ scale:
 
 # Ratios against redis-cli, and of captures against tcpdump and tshark, in the same run, in a release build.
 bench:
-	.ci/bench
-	.ci/bench-hundred
-	.ci/bench-capture
-	.ci/bench-slots
+	Benchmarks/scan-six-nodes
+	Benchmarks/scan-hundred-nodes
+	Benchmarks/read-capture
+	Benchmarks/move-slots
 
 # Every fault of the lab, injected into a fresh cluster, compared with what redis-cli says, as a Markdown table; it goes into
 # docs/benchmarks.md too. FAULTS="--short", "--only NAME", "--slow", "--jobs 2", "--output FILE" and the like are options.
 faults:
-	.ci/faults --readme docs/benchmarks.md $(FAULTS)
+	Benchmarks/inject-faults --readme docs/benchmarks.md $(FAULTS)
 
 # Every fault that can be repaired online, repaired, and verified without our rules, compared with redis-cli --cluster fix on a
 # cluster that was broken in the same way; the table goes into docs/benchmarks.md too. About a minute each; FAULTS applies
 # here as well, "--no-rival" skips redis-cli.
 repairs:
-	.ci/faults --repair --readme docs/benchmarks.md $(FAULTS)
+	Benchmarks/inject-faults --repair --readme docs/benchmarks.md $(FAULTS)
 
 # Faults in pairs, repaired together, on four kinds of servers; verified without rules. PAIRS="--pairs 150 --seed 2".
 pairs:
-	.ci/faults $(or $(PAIRS),--pairs 12)
+	Benchmarks/inject-faults $(or $(PAIRS),--pairs 12)
 
 # The commands in the advice for the faults of the lab are run as printed; not for those that need machines (host-…) or a
 # newer server than Debian's (hot-slot).

@@ -8,7 +8,10 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    container: swift:6.2-noble
+    container:
+      # Debian has Chromium as an ordinary package. Some tests make namespaces and mounts.
+      image: swift:6.2-bookworm
+      options: --privileged
     timeout-minutes: 90
     steps:
       - run: apt-get update -q && apt-get install -q -y git make curl ca-certificates bzip2
@@ -20,7 +23,7 @@ jobs:
       - uses: actions/cache@v4
         with:
           path: .build
-          key: build-${{ hashFiles('Package.resolved') }}-${{ github.sha }}
-          restore-keys: build-${{ hashFiles('Package.resolved') }}-
+          key: build-${{ hashFiles('Package.swift') }}-${{ github.sha }}
+          restore-keys: build-${{ hashFiles('Package.swift') }}-
       - run: git config --global --add safe.directory "$PWD"
       - run: .ci/run

@@ -1,7 +1,7 @@
 package import RuleFormat
 import Rules
 
-/// The reference of all rules as Markdown, made from the rule files: `rules/README.md`.
+/// The reference of all rules as Markdown, made from the rule files.
 package enum RuleReference {
     package static let marker = "<!-- Made by `rcdoctor rules docs`. Do not edit. -->"
 

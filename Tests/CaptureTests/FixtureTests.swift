@@ -5,7 +5,7 @@ import Testing
 
 @testable import Capture
 
-/// Captures of real servers, made by `.ci/captures`.
+/// Captures of real servers, made by `scripts/record-captures`.
 @Suite struct FixtureTests {
     private func summary(_ name: String) throws -> TrafficSummary {
         try CaptureRun(paths: [ProjectFolder.url().appending(path: "fixtures/captures/\(name).pcap.gz").path]).analyze()

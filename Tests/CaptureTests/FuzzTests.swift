@@ -68,6 +68,14 @@ import Testing
         }
     }
 
+    @Test("the entry points of the fuzzer take a capture, and any bytes as segments")
+    func entries() {
+        let capture = RandomTraffic(seed: 4, connections: 2, turns: 4).capture
+        #expect(CaptureFuzzEntry.file(capture.pcap()) == capture.frames.count)
+        var random = SeededGenerator(17)
+        #expect(CaptureFuzzEntry.segments((0..<20_000).map { _ in UInt8.random(in: 0...127, using: &random) }) > 0)
+    }
+
     @Test("deep and huge announcements")
     func announcements() {
         for text in [

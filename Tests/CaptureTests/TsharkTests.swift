@@ -5,15 +5,11 @@ import Testing
 
 @testable import Capture
 
-/// The same numbers as Wireshark's dissector gives, where tshark is installed.
+/// The same numbers as Wireshark's dissector gives.
 @Suite struct TsharkTests {
-    static let tshark: String? = ["/usr/bin/tshark", "/usr/local/bin/tshark"].first {
-        FileManager.default.isExecutableFile(atPath: $0)
-    }
-
-    @Test("requests, errors and connection numbers on port 6379", .enabled(if: tshark != nil))
+    @Test("requests, errors and connection numbers on port 6379", .requires(.tshark))
     func counts() async throws {
-        let tshark = try #require(Self.tshark)
+        let tshark = try Requirement.tshark.path
         let folder = try TemporaryFolder("tshark")
         defer { folder.remove() }
         var capture = CaptureBuilder()

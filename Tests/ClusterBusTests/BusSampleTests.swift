@@ -85,21 +85,6 @@ import Testing
         #expect(shards == Set(Self.running.map(Self.version)).subtracting(Self.withoutExtensions))
     }
 
-    /// The whole captures lie beside a checkout where the project is developed; a fresh clone has only cuts of them.
-    @Test func everyByteOfTheWholeCaptures() throws {
-        let folder = try ProjectFolder.url().appending(path: "../shared/samples").standardizedFileURL
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
-        for path in names.flatMap({ ["\($0)/bus.pcap", "\($0)/bus-create.pcap"] }) {
-            guard let data = try? Data(contentsOf: folder.appending(path: path)) else { continue }
-            let traffic = try BusTraffic(PacketCapture([UInt8](data)))
-            #expect(traffic.messages.count >= 25)
-            for decoder in traffic.decoders {
-                let counters = decoder.counters
-                #expect(counters.wrongLengths + counters.skippedBytes + counters.unknownTypes + counters.cut == 0)
-            }
-        }
-    }
-
     private static let withoutExtensions: Set = [
         "redis-3.0.7", "redis-3.2.13", "redis-4.0.14", "redis-5.0.14", "redis-6.0.20", "redis-6.2.16", "redis-7.0.15",
     ]

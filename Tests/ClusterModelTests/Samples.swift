@@ -5,7 +5,10 @@ import Testing
 
 /// Measured outputs of real servers, below `fixtures/samples`.
 enum Samples {
-    static let versions = folders.filter { (try? text("\($0)/cluster-nodes.txt")) != nil }
+    static let versions = versions(with: "cluster-nodes.txt")
+
+    /// The versions of which this file was recorded.
+    static func versions(with file: String) -> [String] { folders.filter { (try? text("\($0)/\(file)")) != nil } }
 
     private static var folders: [String] { names(in: "samples") }
 

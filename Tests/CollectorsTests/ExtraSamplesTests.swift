@@ -9,33 +9,34 @@ import Testing
 
 /// The second batch, read from real replies of every version.
 @Suite struct ExtraSamplesTests {
-    static let versions =
-        (try? FileManager.default.contentsOfDirectory(
-            atPath: ProjectFolder.url().appending(path: "fixtures/samples").path
-        ))?.sorted() ?? []
+    /// The versions that have the command of this sample.
+    private static func versions(with file: String) -> [String] {
+        let paths = (try? ProjectFolder.files(below: "fixtures/samples", ending: "/\(file)")) ?? []
+        return paths.map { String($0.dropLast(file.count + 1)) }
+    }
 
-    /// The replies in a sample; nil where that version has no such command.
-    private func replies(_ version: String, _ file: String) throws -> [RESPValue]? {
-        let url = try ProjectFolder.url().appending(path: "fixtures/samples/\(version)/\(file)")
-        guard let data = try? Data(contentsOf: url) else { return nil }
+    private func replies(_ version: String, _ file: String) throws -> [RESPValue] {
         var parser = RESPParser()
-        parser.append(data)
+        parser.append(try Data(contentsOf: ProjectFolder.url().appending(path: "fixtures/samples/\(version)/\(file)")))
         var values: [RESPValue] = []
         while let value = try parser.nextValue() { values.append(value) }
         return values
     }
 
-    private func read(_ version: String, _ file: String, as question: ExtraQuestion) throws -> ExtraFacts? {
-        guard let values = try replies(version, file) else { return nil }
+    private func read(_ version: String, _ file: String, as question: ExtraQuestion) throws -> ExtraFacts {
+        let values = try replies(version, file)
         var extra = ExtraFacts()
         let reader = ExtraReader(node: "h:1", clockSeconds: 1_900_000_000, includesUserData: false)
         for value in values where value.error == nil { reader.read(value, to: question, &extra) }
-        return extra.toldEndpoints.isEmpty && extra.busLinks.isEmpty ? nil : extra
+        return extra
     }
 
-    @Test("CLUSTER SLOTS names each node once, with its id from 3.2 on", arguments: versions)
+    @Test(
+        "CLUSTER SLOTS names each node once, with its id from 3.2 on",
+        arguments: versions(with: "cluster-slots.resp")
+    )
     func slots(version: String) throws {
-        guard let extra = try read(version, "cluster-slots.resp", as: .clusterSlots) else { return }
+        let extra = try read(version, "cluster-slots.resp", as: .clusterSlots)
         let told = extra.toldEndpoints
         #expect(told.count(where: { $0.role == "master" }) == 3)
         #expect(told.allSatisfy { $0.endpoint == "127.0.0.1" && ($0.port ?? 0) > 0 })
@@ -44,18 +45,18 @@ import Testing
         }
     }
 
-    @Test("CLUSTER SHARDS: three shards with two nodes each", arguments: versions)
+    @Test("CLUSTER SHARDS: three shards with two nodes each", arguments: versions(with: "cluster-shards.resp"))
     func shards(version: String) throws {
-        guard let extra = try read(version, "cluster-shards.resp", as: .clusterShards) else { return }
+        let extra = try read(version, "cluster-shards.resp", as: .clusterShards)
         let told = extra.toldEndpoints
         #expect(Set(told.map(\.shardNo)) == [1, 2, 3] && told.count == 6)
         #expect(told.count(where: { $0.role == "master" }) == 3)
         #expect(told.allSatisfy { ["online", "loading", "fail"].contains($0.health) && $0.replicationOffset != nil })
     }
 
-    @Test("CLUSTER LINKS: one link to and one from each other node", arguments: versions)
+    @Test("CLUSTER LINKS: one link to and one from each other node", arguments: versions(with: "cluster-links.resp"))
     func links(version: String) throws {
-        guard let extra = try read(version, "cluster-links.resp", as: .busLinks) else { return }
+        let extra = try read(version, "cluster-links.resp", as: .busLinks)
         #expect(extra.busLinks.count == 10 && Set(extra.busLinks.map(\.peerID)).count == 5)
         #expect(extra.busLinks.count(where: { $0.direction == "to" }) == 5)
         #expect(extra.busLinks.allSatisfy { ($0.ageMilliseconds ?? -1) >= 0 && $0.bufferBytes != nil })

@@ -14,7 +14,7 @@ import Testing
 
     @Test(
         "the fixes of Debian's package count only for a process that runs its program",
-        .enabled(if: FileManager.default.fileExists(atPath: "/usr/share/doc/redis-tools/changelog.Debian.gz"))
+        .requires(.debianServer)
     )
     func installed() async throws {
         let server = try await RealServer.start("/usr/bin/redis-server")

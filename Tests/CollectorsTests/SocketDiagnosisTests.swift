@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Collectors
@@ -14,11 +15,10 @@ struct SocketDiagnosisTests {
         #expect(asked?.address == (family == AF_INET ? "127.0.0.1" : "::1"))
     }
 
-    @Test("who has a port is named, be it by listening or by an outgoing connection")
+    @Test("who has a port is named, be it by listening or by an outgoing connection", .requires(.ss))
     func holder() throws {
         let socket = try Listener(AF_INET)
         let files = FileTree()
-        guard files.output(of: "ss", ["-V"]) != nil else { return }
         let listener = try #require(PortHolder(of: [1, socket.port], files))
         #expect(listener.port == socket.port && listener.peer == nil)
         let client = try #require(PortHolder(of: [socket.clientPort, 1], files))

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Collectors
 
-/// A selection from `.ci/starts`, which asks a real server.
+/// A selection from `scripts/compare-server-starts`, which asks a real server.
 @Suite struct StartObstaclesTests {
     private static let tls = "tls-port 7001\ntls-cert-file pem\ntls-key-file pem\n"
 

@@ -7,7 +7,7 @@ import StockRules
 import TestSupport
 import Testing
 
-/// Captures of real faults, and of what looks like them, made by `.ci/fault-captures`.
+/// Captures of real faults, and of what looks like them, made by `scripts/record-fault-captures`.
 @Suite struct TrafficFixtureTests {
     static let folder = "fixtures/captures/traffic"
 

@@ -1,4 +1,4 @@
-// Compiled by .ci/fuzz together with the modules of what is fuzzed, and either Parsers or Store, into one program; no part
+// Compiled by scripts/fuzz together with the modules of what is fuzzed, and either Parsers or Store, into one program; no part
 // of the package.
 import Glibc
 

@@ -7,8 +7,8 @@ import Testing
 
 @testable import Reports
 
-/// The page in a real browser; skipped where Chromium is not installed.
-@Suite(.serialized, .enabled(if: Browser.path != nil, "there is no chromium here: apt-get install chromium"))
+/// The page in a real browser.
+@Suite(.serialized, .requires(.chromium))
 struct BrowserTests {
     @Test(
         "nothing is fetched, no error, the pictures are there, the filter works, labels and contrast are right",

@@ -135,23 +135,15 @@ import Testing
         #expect(skipped == whole["rules"]?["notEvaluated"]?.array)
     }
 
-    @Test(
-        "promtool finds nothing to say",
-        .enabled(if: Promtool.path != nil, "there is no promtool here: apt-get install prometheus")
-    )
+    @Test("promtool finds nothing to say", .requires(.promtool))
     func promtool() async throws {
         let text = PrometheusReport(try report()).text
         let folder = try TemporaryFolder("metrics")
         defer { folder.remove() }
         try folder.write(text, to: "rcdoctor.prom")
-        let command = "\(try #require(Promtool.path)) check metrics < '\(folder.file("rcdoctor.prom"))'"
+        let command = "'\(try Requirement.promtool.path)' check metrics < '\(folder.file("rcdoctor.prom"))'"
         let run = try await ProgramRun.start("/bin/sh", ["-c", command]).end()
         #expect(run.exit == 0 && run.text.filter { !$0.isWhitespace } == "", "\(run.text)")
-    }
-
-    private enum Promtool {
-        static let path = ["/usr/bin/promtool", "/usr/local/bin/promtool"]
-            .first { FileManager.default.isExecutableFile(atPath: $0) }
     }
 }
 

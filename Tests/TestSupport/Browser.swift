@@ -1,13 +1,10 @@
 import Foundation
 
-/// A headless Chromium, where one is installed.
+/// A headless Chromium.
 package enum Browser {
     package enum Look: CaseIterable, Sendable {
         case light, dark, phone
     }
-
-    package static let path = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"]
-        .first { FileManager.default.isExecutableFile(atPath: $0) }
 
     /// Loads a page, lets its scripts run for four seconds of its own time, and hands over what became of it.
     ///
@@ -15,7 +12,7 @@ package enum Browser {
     ///
     /// - Returns: also errors and warnings of the console.
     package static func load(_ address: String, _ look: Look) async throws -> (page: String, console: [String]) {
-        guard let path else { throw TestFailure("there is no chromium here: apt-get install chromium") }
+        let path = try Requirement.chromium.path
         let folder = try TemporaryFolder("browser")
         defer { folder.remove() }
         var arguments = [

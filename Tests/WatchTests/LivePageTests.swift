@@ -7,8 +7,8 @@ import Testing
 
 @testable import Watch
 
-/// The live page in a real browser; skipped where Chromium is not installed.
-@Suite(.enabled(if: Browser.path != nil, "there is no chromium here: apt-get install chromium"))
+/// The live page in a real browser.
+@Suite(.requires(.chromium))
 struct LivePageTests {
     private let evil = "<img src=x onerror=document.title='pwned'>\u{202E}:1"
 

@@ -1,4 +1,4 @@
-// Made by .ci/commands in 2026-12 from what these servers answer to COMMAND and COMMAND DOCS:
+// Made by scripts/generate-command-table in 2026-12 from what these servers answer to COMMAND and COMMAND DOCS:
 // Redis 6.2.6, Redis 6.2.14, Redis 7.0.15, Redis 7.2.11, Redis 8.2.3, Redis 8.6.2, Redis 8.8.0, Valkey 8.1.8, Valkey
 // 9.1.0, Valkey 9.1.2.
 

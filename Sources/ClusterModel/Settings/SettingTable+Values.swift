@@ -1,4 +1,4 @@
-// Made by .ci/settings; not to be edited.
+// Made by scripts/generate-setting-table; not to be edited.
 
 extension SettingTable {
     /// A setting, the kind of its value, and its range or its words: what at least one of these servers takes.

@@ -3,7 +3,7 @@ import ServerConnection
 
 /// What prevents a server from starting even though each config line is valid on its own.
 ///
-/// `.ci/starts` compares these checks with real servers.
+/// `scripts/compare-server-starts` compares these checks with real servers.
 struct StartObstacles {
     private let config: ConfigSample
     private(set) var problems: [ConfigLines.Problem] = []

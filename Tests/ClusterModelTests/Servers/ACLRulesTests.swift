@@ -71,9 +71,9 @@ import Testing
         }
     }
 
-    @Test("the samples of every version that has ACL", arguments: Samples.versions)
+    @Test("the samples of every version that has ACL", arguments: Samples.versions(with: "acl-list.txt"))
     func samples(version: String) throws {
-        guard let text = try? Samples.text("\(version)/acl-list.txt") else { return }
+        let text = try Samples.text("\(version)/acl-list.txt")
         for line in text.split(whereSeparator: \.isNewline) where line.hasPrefix("user ") {
             let user = try rules(String(line))
             #expect(user.isOn && user.user == "default" && !user.commands.isEmpty && user.canReplicate)

@@ -43,10 +43,9 @@ import Testing
     @Test("a directive that is not there becomes one more line at the end", arguments: files)
     func append(path: String) throws {
         let before = try Samples.bytes(path)
-        let after = ConfigFile(bytes: before).setting("repl-backlog-size", to: "64mb")
-        guard ConfigFile(bytes: before).directives(named: "repl-backlog-size").isEmpty else { return }
+        let after = ConfigFile(bytes: before).setting("cluster-link-sendbuf-limit", to: "64mb")
         #expect(after.bytes.starts(with: before))
         #expect(after.directives.count == ConfigFile(bytes: before).directives.count + 1)
-        #expect(after.value(of: "repl-backlog-size")?.text == "64mb")
+        #expect(after.value(of: "cluster-link-sendbuf-limit")?.text == "64mb")
     }
 }

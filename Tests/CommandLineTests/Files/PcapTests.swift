@@ -174,7 +174,7 @@ import Testing
         for text in ["private:key", "10.0.4.20", "10.0.0.15"] { #expect(!snapshot.contains(text), "\(text)") }
     }
 
-    @Test("the life of a cluster, with frames and what shows them in Wireshark")
+    @Test("the life of a cluster, with the frames of its events")
     func timeline() async throws {
         let folder = try TemporaryFolder("pcap")
         defer { folder.remove() }
@@ -192,12 +192,21 @@ import Testing
         #expect(json.elections.map(\.outcome) == ["won", "won"] && json.elections.map(\.votes) == [3, 2])
         let fail = try #require(json.events.first { $0.kind == "fail" })
         #expect(fail.filter == "frame.number == \(fail.frame)" && look.contains("\(fail.frame),"))
-        guard FileManager.default.isExecutableFile(atPath: "/usr/bin/tshark") else { return }
+    }
+
+    @Test("the filters of a report show its frames in Wireshark", .requires(.tshark))
+    func filters() async throws {
+        let folder = try TemporaryFolder("pcap")
+        defer { folder.remove() }
+        let file = try ProjectFolder.url().appending(path: "fixtures/captures/failover.pcap.gz").path
+        let terminal = try await pcap([file], in: folder).output
+        let look = try #require(terminal.split(separator: "\n").first { $0.hasPrefix("  look") })
+        let json = try overview(await pcap([file, "--format", "json"], in: folder).output)
         let peer = try #require(json.peers.first)
         let listed = Set(look.matches(of: /\d+/).map(\.output))
         for (filter, frames) in [(look.drop { $0 != "f" }, listed), (peer.filter[...], nil)] {
             let run = try await ProgramRun.start(
-                "/usr/bin/tshark",
+                try Requirement.tshark.path,
                 ["-r", file, "-Y", String(filter), "-T", "fields", "-e", "frame.number"],
                 environment: folder.environment
             ).end()
@@ -206,13 +215,13 @@ import Testing
         }
     }
 
-    @Test("packed files, several files, and standard input")
+    @Test("packed files, several files, and standard input", .requires(.zstd))
     func inputs() async throws {
         let folder = try TemporaryFolder("pcap")
         defer { folder.remove() }
         let file = try write(capture().pcap(), "a.pcap", folder)
-        for program in ["gzip", "zstd"] where FileManager.default.isExecutableFile(atPath: "/usr/bin/\(program)") {
-            _ = try await ProgramRun.start("/usr/bin/\(program)", ["-k", "-q", file]).end()
+        for program in ["gzip", "zstd"] {
+            _ = try await ProgramRun.start(program, ["-k", "-q", file]).end()
             let packed = file + (program == "gzip" ? ".gz" : ".zst")
             let run = try await pcap([packed], in: folder)
             #expect(run.output.contains("6 commands"), "\(run.text)")

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// A wall clock that jumps, played by a library that is loaded before the system's.
-@Suite(.serialized, .enabled(if: Compiler.path != nil, "there is no C compiler here")) struct ClockTests {
+@Suite(.serialized, .requires(.compiler)) struct ClockTests {
     @Test("a clock that jumps a day back and forth at every look changes neither verdict nor patience")
     func jumps() async throws {
         try await with { folder, library in
@@ -47,7 +47,7 @@ import Testing
         try folder.write(Self.source, to: "clock.c")
         let library = folder.file("clock.so")
         try await SpawnedProcess.run(
-            Compiler.path ?? "cc",
+            Requirement.compiler.path,
             ["-shared", "-fPIC", "-o", library, folder.file("clock.c"), "-ldl"],
             in: folder
         )
@@ -88,13 +88,4 @@ import Testing
         }
 
         """
-}
-
-/// Swift's own toolchain brings one.
-private enum Compiler {
-    static let path: String? = {
-        let folders = (ProcessInfo.processInfo.environment["PATH"] ?? "").split(separator: ":")
-        return ["cc", "clang", "gcc"].lazy.flatMap { name in folders.map { "\($0)/\(name)" } }
-            .first { FileManager.default.isExecutableFile(atPath: $0) }
-    }()
 }

@@ -2,12 +2,9 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Completions in the shells themselves, and the manual page under its checkers; each skipped where it is missing.
+/// Completions in the shells themselves, and the manual page under its checkers.
 @Suite(.serialized) struct ShellTests {
-    @Test(
-        "bash loads the completions and offers subcommands, options, formats and rules",
-        .enabled(if: Tool.bash.exists)
-    )
+    @Test("bash loads the completions and offers subcommands, options, formats and rules")
     func bash() async throws {
         try await withScript("bash") { folder in
             let script = """
@@ -22,7 +19,7 @@ import Testing
                 offer rcdoctor scan --format sa
                 offer rcdoctor explain slots/slot-unc
                 """
-            let run = try await ProgramRun.start(Tool.bash.path, ["-c", script]).end()
+            let run = try await ProgramRun.start("bash", ["-c", script]).end()
             #expect(run.exit == 0 && run.errors == "", "\(run.text)")
             let lines = run.output.split(separator: "\n").map { $0.trimmingCharacters(in: .whitespaces) }
             // Or `rules` would be completed to a folder of that name.
@@ -32,7 +29,7 @@ import Testing
         }
     }
 
-    @Test("zsh loads the completions", .enabled(if: Tool.zsh.exists, "there is no zsh here: apt-get install zsh"))
+    @Test("zsh loads the completions", .requires(.zsh))
     func zsh() async throws {
         try await withScript("zsh") { folder in
             try FileManager.default.copyItem(atPath: folder.file("script"), toPath: folder.file("_rcdoctor"))
@@ -41,15 +38,12 @@ import Testing
                 autoload -Uz compinit && compinit -u -d '\(folder.file("dump"))'
                 autoload +X _rcdoctor && print ${_comps[rcdoctor]} ${+functions[_rcdoctor]}
                 """
-            let run = try await ProgramRun.start(Tool.zsh.path, ["-f", "-c", script]).end()
+            let run = try await ProgramRun.start(Requirement.zsh.path, ["-f", "-c", script]).end()
             #expect(run.exit == 0 && run.output == "_rcdoctor 1\n" && run.errors == "", "\(run.text)")
         }
     }
 
-    @Test(
-        "fish loads the completions and offers subcommands, options and rules",
-        .enabled(if: Tool.fish.exists, "there is no fish here: apt-get install fish")
-    )
+    @Test("fish loads the completions and offers subcommands, options and rules", .requires(.fish))
     func fish() async throws {
         try await withScript("fish") { folder in
             let script = """
@@ -59,7 +53,7 @@ import Testing
                 complete -C 'rcdoctor explain slots/slot-unc'
                 """
             let run = try await ProgramRun.start(
-                Tool.fish.path,
+                Requirement.fish.path,
                 ["--no-config", "-c", script],
                 environment: folder.environment
             ).end()
@@ -68,7 +62,7 @@ import Testing
         }
     }
 
-    @Test("the manual page says what help says, and its checkers have nothing to add")
+    @Test("the manual page says what help says, and its checkers have nothing to add", .requires(.man, .mandoc))
     func manual() async throws {
         let folder = try TemporaryFolder("manual")
         defer { folder.remove() }
@@ -80,24 +74,13 @@ import Testing
         #expect(!page.output.contains("lab helper") && page.output.utf8.allSatisfy { $0 < 0x80 })
         try folder.write(page.output, to: "rcdoctor.1")
         let file = folder.file("rcdoctor.1")
-        if Tool.mandoc.exists {
-            let lint = try await ProgramRun.start(Tool.mandoc.path, ["-Tlint", file]).end()
-            #expect(lint.exit == 0 && lint.text == "", "\(lint.text)")
-        }
-        if Tool.man.exists {
-            let man = try await ProgramRun.start(
-                "/bin/sh",
-                ["-c", "LC_ALL=C.UTF-8 MANWIDTH=80 man --warnings -E UTF-8 -l -Tutf8 -Z '\(file)' > /dev/null"]
-            ).end()
-            #expect(man.exit == 0 && man.errors == "", "\(man.errors)")
-        }
-    }
-
-    private enum Tool: String {
-        case bash, zsh, fish, mandoc, man
-
-        var path: String { "/usr/bin/\(rawValue)" }
-        var exists: Bool { FileManager.default.isExecutableFile(atPath: path) }
+        let lint = try await ProgramRun.start(Requirement.mandoc.path, ["-Tlint", file]).end()
+        #expect(lint.exit == 0 && lint.text == "", "\(lint.text)")
+        let man = try await ProgramRun.start(
+            "/bin/sh",
+            ["-c", "LC_ALL=C.UTF-8 MANWIDTH=80 man --warnings -E UTF-8 -l -Tutf8 -Z '\(file)' > /dev/null"]
+        ).end()
+        #expect(man.exit == 0 && man.errors == "", "\(man.errors)")
     }
 
     /// A folder with the shell's script, and with rcdoctor for what it asks while it completes.

@@ -7,7 +7,7 @@ extension RealClusters {
     @Suite struct FixMachinesTests {
         @Test(
             "no machine gets the 127.0.0.1 of another one, and a cluster that comes back on new addresses is joined again",
-            .enabled(if: TestMachines.arePossible)
+            .requires(.root, .ip)
         )
         func addresses() async throws {
             let doctor = try BuiltBinary.path()

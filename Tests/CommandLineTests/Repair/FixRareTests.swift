@@ -6,14 +6,13 @@ import Testing
 extension RealClusters {
     /// Procedures for faults that do not come by easily.
     @Suite(.serialized) struct FixRareTests {
-        private static let old = ServerProgram.others.first { $0.name.hasPrefix("redis-6.2") }
 
         @Test(
             "a map that stays wrong (6.2): the owner gets a new epoch, the node that differs is told, and no key moves",
-            .enabled(if: old?.isHere == true)
+            .requires(.server(.redis62))
         )
         func viewDisagreement() async throws {
-            let server = try #require(Self.old)
+            let server = ServerProgram.redis62
             try await TestCluster.with(3, server: server.path) { cluster in
                 let keys = try cluster.writeKeys(300)
                 let masters = try cluster.masters()

@@ -7,14 +7,13 @@ import Testing
 extension RealClusters {
     /// A repair must never make a cluster worse: cases in which one once did, or nearly.
     @Suite struct FixSafetyTests {
-        private static let manyDatabases = ServerProgram.others.first { $0.name.hasPrefix("valkey-9") }
 
         @Test(
             "keys of all databases go with their slot, and those that went astray are found in any of them",
-            .enabled(if: manyDatabases?.isHere == true)
+            .requires(.server(.valkey91))
         )
         func databases() async throws {
-            let server = try #require(Self.manyDatabases)
+            let server = ServerProgram.valkey91
             try await TestCluster.with(3, server: server.path, settings: ["cluster-databases 4"]) { cluster in
                 let slot = 11
                 let (source, target) = try cluster.ownerAndOther(of: slot)

@@ -136,7 +136,7 @@ extension RealClusters {
                 try await group.kill(1)
                 try await group.kill(0)
                 let fix = try await group.doctor("fix", "--apply", "--yes")
-                #expect(try [group.keys(0), group.keys(1)] == [49, 49], "\(fix.text)")
+                try #require([try? group.keys(0), try? group.keys(1)] == [49, 49], "\(fix.text)")
                 #expect(try group.info(0, "role") == "master", "\(fix.text)")
                 let back = try await group.shell(try command("--restore", in: fix.output))
                 #expect(back.output.contains("1 keys were restored; 19 exist"), "\(back.text)")
@@ -218,7 +218,7 @@ extension RealClusters {
 
         @Test(
             "keys that Redis 8.8 hides are found, with the slot half open or closed",
-            .enabled(if: program("redis-8.8.0") != nil),
+            .requires(.server(.redis88)),
             arguments: [false, true]
         )
         func hiddenKeys(isClosed: Bool) async throws {
@@ -244,7 +244,7 @@ extension RealClusters {
 
         @Test(
             "no slot is opened towards a server that can't read the keys",
-            .enabled(if: program("redis-8.8.0") != nil && program("redis-8.6.2") != nil)
+            .requires(.server(.redis88), .server(.redis86))
         )
         func olderFormat() async throws {
             let (new, old) = (try #require(Self.program("redis-8.8.0")), try #require(Self.program("redis-8.6.2")))

@@ -38,11 +38,9 @@ import Testing
         #expect(scan.run.exit == 69 || scan.run.exit == 1, "\(name): \(scan.run.text)")
     }
 
-    private static let isThorough = ProcessInfo.processInfo.environment["RCDOCTOR_TEST_HOSTILE"] != nil
-
     @Test(
         "a million lines of CLUSTER NODES: so many are read, so many asked, and the rest is told",
-        .enabled(if: isThorough)
+        .onlyWith("RCDOCTOR_TEST_HOSTILE", make: "hostile")
     )
     func gossip() async throws {
         let lines = (1...90_000).map { number in
@@ -70,7 +68,7 @@ import Testing
         #expect(scan.run.exit == 69 && scan.run.errors.contains("16777216 bytes announced"), "\(scan.run.text)")
     }
 
-    @Test("a hundred thousand lines in every other answer", .enabled(if: isThorough))
+    @Test("a hundred thousand lines in every other answer", .onlyWith("RCDOCTOR_TEST_HOSTILE", make: "hostile"))
     func lines() async throws {
         let count = 100_000
         let errors = (0..<count).map { "errorstat_E\($0):count=1\r\n" }.joined()

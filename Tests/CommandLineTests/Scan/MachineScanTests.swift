@@ -4,15 +4,10 @@ import Testing
 
 extension RealClusters {
     /// Scans and repairs over ssh, of servers on machines of their own.
-    @Suite(.serialized) struct MachineScanTests {
-        private static var isPossible: Bool {
-            ProcessInfo.processInfo.environment["RCDOCTOR_TEST_MACHINES"] != nil && TestMachines.arePossible
-                && access("/usr/sbin/sshd", X_OK) == 0 && access("/usr/bin/unshare", X_OK) == 0
-        }
-
+    @Suite(.serialized, .onlyWith("RCDOCTOR_TEST_MACHINES", make: "machines"), .requires(.root, .ip, .sshd))
+    struct MachineScanTests {
         @Test(
             "each fault of a machine is named as the cause, from its own log, file or kernel",
-            .enabled(if: isPossible),
             arguments: [faults, fatalFaults]
         )
         fileprivate func causes(faults: [Fault]) async throws {
@@ -62,7 +57,6 @@ extension RealClusters {
 
         @Test(
             "what is wrong with one machine or its network comes first",
-            .enabled(if: isPossible),
             arguments: [
                 Fault(name: "host-process-stopped", host: 2, rule: "host/process-stopped"),
                 Fault(name: "host-route-elsewhere", host: 2, rule: "network/sent-elsewhere"),
@@ -84,8 +78,7 @@ extension RealClusters {
         }
 
         @Test(
-            "servers are started where a start or a corrected file helps, and stopped again",
-            .enabled(if: isPossible)
+            "servers are started where a start or a corrected file helps, and stopped again"
         )
         func repairs() async throws {
             try await PracticeHosts.with(6) { hosts in
@@ -107,7 +100,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a server whose port is taken is not started: the plan names the program", .enabled(if: isPossible))
+        @Test("a server whose port is taken is not started: the plan names the program")
         func takenPort() async throws {
             try await PracticeHosts.with(3) { hosts in
                 _ = try await hosts.scan()
@@ -118,7 +111,7 @@ extension RealClusters {
             }
         }
 
-        @Test("all machines capture at the same time, and one that can't is named", .enabled(if: isPossible))
+        @Test("all machines capture at the same time, and one that can't is named")
         func capture() async throws {
             try await PracticeHosts.with(3) { hosts in
                 _ = try await hosts.run(["mount", "--bind", "/dev/null", "/usr/bin/tcpdump"], on: 3)
@@ -136,7 +129,7 @@ extension RealClusters {
             }
         }
 
-        @Test("pods are looked into with kubectl, and their restarts and machines count", .enabled(if: isPossible))
+        @Test("pods are looked into with kubectl, and their restarts and machines count")
         func pods() async throws {
             try await PracticeHosts.with(3) { hosts in
                 try hosts.playKubernetes()
@@ -154,7 +147,7 @@ extension RealClusters {
             }
         }
 
-        @Test("scans from several machines are one", .enabled(if: isPossible))
+        @Test("scans from several machines are one")
         func joined() async throws {
             try await PracticeHosts.with(3) { hosts in
                 try await hosts.inject("host-kernel-setting", 2)

@@ -9,7 +9,7 @@ extension RealClusters {
     @Suite struct MixedServersTests {
         @Test(
             "Redis 8 and Valkey in one cluster are the fault, and the misread host is neither shown nor saved",
-            .enabled(if: ServerProgram.redis88.isHere && ServerProgram.valkey91.isHere, "see .ci/servers")
+            .requires(.server(.redis88), .server(.valkey91))
         )
         func oneCluster() async throws {
             try await TestCluster.with(1, server: ServerProgram.redis88.path, formed: false) { redis in
@@ -44,7 +44,7 @@ extension RealClusters {
 
         @Test(
             "a Redis 7.2 replica acknowledges what it rejects of a Valkey 9.1 master",
-            .enabled(if: ServerProgram.redis72.isHere && ServerProgram.valkey91.isHere, "see .ci/servers")
+            .requires(.server(.redis72), .server(.valkey91))
         )
         func rejectedWrites() async throws {
             let plain = ["cluster-enabled no"]

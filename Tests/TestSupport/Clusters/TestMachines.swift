@@ -11,11 +11,6 @@ package struct TestMachines: Sendable {
     private let count: Int
     private let prefix: String
 
-    package static var arePossible: Bool {
-        geteuid() == 0
-            && ["/usr/sbin/ip", "/sbin/ip", "/usr/bin/ip"].contains { (path: String) in access(path, X_OK) == 0 }
-    }
-
     package static func with<Result>(_ count: Int, _ body: (TestMachines) async throws -> Result) async throws -> Result
     {
         let folder = try TemporaryFolder("machines")

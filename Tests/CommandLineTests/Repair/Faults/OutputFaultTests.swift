@@ -97,12 +97,15 @@ import Testing
         }
     }
 
-    @Test("with the disk full, a scan says so and gives its result; a repair is refused before it changes anything")
+    @Test(
+        "with the disk full, a scan says so and gives its result; a repair is refused before it changes anything",
+        .requires(.root)
+    )
     func fullDisk() async throws {
         try await with { folder in
             // A file system of one page, filled; it is gone with the process.
             let full = """
-                mount -t tmpfs -o size=4k,mode=700 none "$2" 2>/dev/null || exit 99
+                mount -t tmpfs -o size=4k,mode=700 none "$2" || exit 99
                 head -c 8192 /dev/zero > "$2/fill" 2>/dev/null
                 export XDG_STATE_HOME="$2"
                 """
@@ -118,8 +121,6 @@ import Testing
                 ).end()
             }
             let scan = try await run("scan \"$1\"")
-            // Mounting takes rights that not everybody has.
-            if scan.exit == 99 || scan.errors.contains("unshare") { return }
             #expect(scan.exit == 1 && scan.output.contains("config/unknown-directive"), "\(scan.text)")
             #expect(
                 scan.errors.contains("not saved for fix") && scan.errors.contains("No space left on device"),

@@ -7,14 +7,13 @@ import Testing
 extension RealClusters {
     /// Servers that can move slots by themselves (Valkey 9) are let do so.
     @Suite(.serialized) struct FixAtomicTests {
-        private static let server = ServerProgram.others.first { $0.name.hasPrefix("valkey-9") }
 
         @Test(
             "slots move by MIGRATESLOTS while a client writes, come back by undo; where the login fails, key by key",
-            .enabled(if: server?.isHere == true)
+            .requires(.server(.valkey91))
         )
         func atomic() async throws {
-            let server = try #require(Self.server)
+            let server = ServerProgram.valkey91
             try await TestCluster.with(3, server: server.path) { cluster in
                 let keys = try cluster.writeKeys(4_000)
                 try await cluster.unbalance()
@@ -60,9 +59,9 @@ extension RealClusters {
             }
         }
 
-        @Test("Ctrl-C calls a migration off: no slot and no key has moved", .enabled(if: server?.isHere == true))
+        @Test("Ctrl-C calls a migration off: no slot and no key has moved", .requires(.server(.valkey91)))
         func interrupted() async throws {
-            let server = try #require(Self.server)
+            let server = ServerProgram.valkey91
             try await TestCluster.with(3, server: server.path, settings: ["enable-debug-command yes"]) { cluster in
                 let keys = try cluster.writeKeys(1_000)
                 try await cluster.unbalance()

@@ -10,7 +10,7 @@ import Testing
 ///
 /// Only with `RCDOCTOR_TEST_CHAOS` (make chaos): it takes its time.
 extension RealClusters {
-    @Suite(.serialized, .enabled(if: ProcessInfo.processInfo.environment["RCDOCTOR_TEST_CHAOS"] != nil))
+    @Suite(.serialized, .onlyWith("RCDOCTOR_TEST_CHAOS", make: "chaos"))
     struct FixChaosEverywhereTests {
         /// KEYS, by which the tests count, is slow on a busy machine, a freeze in the middle of MIGRATE stays in the slow
         /// log, links broke as often as the test broke them, and some faults need DEBUG: nothing that a repair could repair.
