@@ -103,10 +103,10 @@ extension LiveSample {
             }
     }
 
-    private static func collector(ofProbe kind: String) -> CollectorName {
+    private static func collector(ofProbe kind: ProbeKind) -> CollectorName {
         switch kind {
-        case "bus-port": .busProbe
-        case "announced-address": .addressProbe
+        case .busPort: .busProbe
+        case .announcedAddress: .addressProbe
         default: .loginRehearsal
         }
     }

@@ -28,7 +28,7 @@ import Testing
         }
         #expect(!discovery.isFinished)
         for sample in samples {
-            let probe = ProbeFact(kind: "bus-port", node: sample.name, target: "t", ok: true, result: "open")
+            let probe = ProbeFact(kind: .busPort, node: sample.name, target: "t", ok: true, result: .open)
             #expect(discovery.take(.probed(probe)).isEmpty)
         }
         #expect(discovery.isFinished)

@@ -23,13 +23,13 @@ import Testing
         )
     }
 
-    private func login(_ result: String) -> ProbeFact {
+    private func login(_ result: ProbeResult) -> ProbeFact {
         ProbeFact(
-            kind: "replication-login",
+            kind: .replicationLogin,
             origin: "h:4",
             node: "h:1",
             target: "h:1",
-            ok: result == "accepted",
+            ok: result == .accepted,
             result: result
         )
     }
@@ -60,7 +60,7 @@ import Testing
     func lowest() throws {
         let cause = try #require(
             try cause {
-                try $0.add([link("down")]); try $0.add([login("wrong_password")])
+                try $0.add([link("down")]); try $0.add([login(.wrongPassword)])
             }
         )
         #expect(cause.rung == .login && cause.result == .wrongPassword && cause.sinceSeconds == 42)
@@ -70,7 +70,7 @@ import Testing
     func works() throws {
         let cause = try cause {
             try $0.add([link("up")])
-            try $0.add([login("wrong_password")])
+            try $0.add([login(.wrongPassword)])
             try $0.add([log("master-refuses-password", age: 60)])
         }
         #expect(cause == nil)
@@ -81,7 +81,7 @@ import Testing
         let cause = try #require(
             try cause {
                 try $0.add([link("down")])
-                try $0.add([login("accepted")])
+                try $0.add([login(.accepted)])
                 try $0.add([log("master-refuses-password", age: 600)])
                 try $0.add([log("sync-failed", "Error condition on socket for SYNC: Connection refused", age: 1)])
             }

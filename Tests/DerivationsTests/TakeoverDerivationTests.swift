@@ -103,12 +103,12 @@ import Testing
                 try store.add(secrets("h:1", require: 1, auth: nil) + secrets("h:4", require: 2, auth: 1))
                 try store.add([
                     ProbeFact(
-                        kind: "replication-login",
+                        kind: .replicationLogin,
                         origin: "h:4",
                         node: "h:1",
                         target: "h:1",
                         ok: false,
-                        result: "wrong_password"
+                        result: .wrongPassword
                     )
                 ])
             } == ["h:1 h:4 no_password false", "h:4 h:1 wrong_password true"]

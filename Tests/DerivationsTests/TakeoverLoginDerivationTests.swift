@@ -4,7 +4,7 @@ import Testing
 @testable import Derivations
 
 @Suite struct TakeoverLoginDerivationTests {
-    private func result(mayReplicate: Bool?, trial: String) throws -> String? {
+    private func result(mayReplicate: Bool?, trial: ProbeResult) throws -> String? {
         let store = try FactStore()
         try store.add([Given.member("h:1", slots: "0-9"), Given.member("h:4", role: "replica", master: "h:1")])
         try store.add(
@@ -18,11 +18,11 @@ import Testing
         ])
         try store.add([
             ProbeFact(
-                kind: "replication-login",
+                kind: .replicationLogin,
                 origin: "h:4",
                 node: "h:1",
                 target: "h:1",
-                ok: trial == "accepted",
+                ok: trial == .accepted,
                 result: trial
             )
         ])
@@ -31,9 +31,9 @@ import Testing
 
     @Test("a login that is accepted is not enough: the user must be allowed to replicate")
     func rights() throws {
-        #expect(try result(mayReplicate: true, trial: "accepted") == "works")
-        #expect(try result(mayReplicate: nil, trial: "accepted") == "works")
-        #expect(try result(mayReplicate: false, trial: "accepted") == "no_permission")
-        #expect(try result(mayReplicate: false, trial: "wrong_password") == "wrong_password")
+        #expect(try result(mayReplicate: true, trial: .accepted) == "works")
+        #expect(try result(mayReplicate: nil, trial: .accepted) == "works")
+        #expect(try result(mayReplicate: false, trial: .accepted) == "no_permission")
+        #expect(try result(mayReplicate: false, trial: .wrongPassword) == "wrong_password")
     }
 }

@@ -55,7 +55,7 @@ struct RestingServers {
                 add(server, view, keys, planned: servers.count)
             }
             probes += agreement.clones
-            for (name, address) in agreement.left { note(name, isSoughtAt: address, "refused") }
+            for (name, address) in agreement.left { note(name, isSoughtAt: address, .refused) }
             noteAnnouncements(servers)
         } else {
             for server in servers { add(server, nil, keys, master: Self.master(of: server, among: servers)) }
@@ -158,18 +158,18 @@ extension RestingServers {
                     let result = Self.login(visitor, door)
                     probes.append(
                         ProbeFact(
-                            kind: "replication-login",
+                            kind: .replicationLogin,
                             origin: visitor.name,
                             node: door.name,
                             target: door.name,
-                            ok: result == "accepted",
+                            ok: result == .accepted,
                             result: result
                         )
                     )
                     if let (result, why) = Self.obstacle(visitor, door) {
                         probes.append(
                             ProbeFact(
-                                kind: "replication-start",
+                                kind: .replicationStart,
                                 origin: visitor.name,
                                 node: door.name,
                                 target: door.name,
@@ -182,7 +182,7 @@ extension RestingServers {
                 }
             }
         }
-        probes.sort { ($0.kind, $0.origin ?? "", $0.target) < ($1.kind, $1.origin ?? "", $1.target) }
+        probes.sort { ($0.kind.rawValue, $0.origin ?? "", $0.target) < ($1.kind.rawValue, $1.origin ?? "", $1.target) }
     }
 
     private func master(of node: NodeSample) -> String {
@@ -192,30 +192,30 @@ extension RestingServers {
     }
 
     /// What stops a replica before it can log in.
-    private static func obstacle(_ visitor: Server, _ door: Server) -> (result: String, why: String)? {
+    private static func obstacle(_ visitor: Server, _ door: Server) -> (result: ProbeResult, why: String)? {
         let isSecure = visitor.config.text("tls-replication")?.lowercased() == "yes"
         if isSecure, door.config.tlsPort == nil {
             return (
-                "tls",
+                .tls,
                 "\(visitor.config.place("tls-replication")): tls-replication yes, and \(door.name) has no tls-port"
             )
         }
         if !isSecure, door.config.plainPort == 0 {
             return (
-                "refused", "\(door.config.place("port")): port 0, and \(visitor.name) does not have tls-replication yes"
+                .refused, "\(door.config.place("port")): port 0, and \(visitor.name) does not have tls-replication yes"
             )
         }
         return nil
     }
 
-    private static func login(_ visitor: Server, _ door: Server) -> String {
+    private static func login(_ visitor: Server, _ door: Server) -> ProbeResult {
         let name = visitor.config.text("masteruser")
         let user = door.user(name ?? "default")
         guard let password = visitor.config.secret("masterauth") else {
-            return door.user("default")?.nopass == true ? "accepted" : "password_needed"
+            return door.user("default")?.nopass == true ? .accepted : .passwordNeeded
         }
-        if name == nil, user?.nopass == true { return "no_password_wanted" }
-        return user.map { $0.isOn && $0.accepts(password) } == true ? "accepted" : "wrong_password"
+        if name == nil, user?.nopass == true { return .noPasswordWanted }
+        return user.map { $0.isOn && $0.accepts(password) } == true ? .accepted : .wrongPassword
     }
 }
 
@@ -294,12 +294,12 @@ extension RestingServers {
                 servers.first { $0.endpoint == address }
                 ?? servers.first { $0.name != server.name && told[$0.name] == address }
             if let other {
-                note(server.name, isSoughtAt: address, "other_node", other.own?.id.text)
+                note(server.name, isSoughtAt: address, .otherNode, other.own?.id.text)
             } else if address.host != server.endpoint.host,
                 servers.contains(where: { $0.endpoint.host == address.host })
             {
                 // The machine of another node: copied from its file, and not the outside of a NAT.
-                note(server.name, isSoughtAt: address, "refused")
+                note(server.name, isSoughtAt: address, .refused)
             }
         }
     }
@@ -307,7 +307,7 @@ extension RestingServers {
     private mutating func note(
         _ name: String,
         isSoughtAt address: Endpoint,
-        _ result: String,
+        _ result: ProbeResult,
         _ detail: String? = nil
     ) {
         guard let place = nodes.firstIndex(where: { $0.name == name }) else { return }
@@ -322,7 +322,7 @@ extension RestingServers {
         nodes[place].extra?.toldEndpoints = [told]
         probes.append(
             ProbeFact(
-                kind: "announced-address",
+                kind: .announcedAddress,
                 node: name,
                 target: "\(address)",
                 ok: false,
@@ -406,11 +406,11 @@ extension RestingServers {
 
         private static func clone(of first: Server, _ second: Server, _ id: NodeID) -> ProbeFact {
             ProbeFact(
-                kind: "announced-address",
+                kind: .announcedAddress,
                 node: first.name,
                 target: second.name,
                 ok: false,
-                result: "clone",
+                result: .clone,
                 detail: id.text
             )
         }

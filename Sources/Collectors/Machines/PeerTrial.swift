@@ -8,7 +8,7 @@ struct PeerTrial {
     func facts(_ view: PeerView) -> [ProbeFact] {
         let targets = targets(view)
         let answers = answers(targets)
-        var results: [Substring: (result: String, detail: String)] = [:]
+        var results: [Substring: (result: ProbeResult, detail: String)] = [:]
         for answer in answers {
             let parts = answer.split(separator: " ", maxSplits: 3, omittingEmptySubsequences: false)
             guard parts.count == 4, let result = Self.result(parts[2], parts[3]) else { continue }
@@ -22,7 +22,7 @@ struct PeerTrial {
                         origin: origin.node,
                         node: target.node,
                         target: target.address.description,
-                        ok: said.result == "open",
+                        ok: said.result == .open,
                         result: said.result,
                         detail: said.detail.isEmpty ? nil : said.detail
                     )
@@ -41,15 +41,15 @@ struct PeerTrial {
     }
 
     private struct Target {
-        let kind: String
+        let kind: ProbeKind
         let node: String
         let address: Endpoint
     }
 
     private func targets(_ view: PeerView) -> [Target] {
         view.peers.flatMap { peer -> [Target] in
-            let client = Target(kind: "peer-client-port", node: peer.name, address: peer.endpoint)
-            let bus = peer.busEndpoint.map { Target(kind: "peer-bus-port", node: peer.name, address: $0) }
+            let client = Target(kind: .peerClientPort, node: peer.name, address: peer.endpoint)
+            let bus = peer.busEndpoint.map { Target(kind: .peerBusPort, node: peer.name, address: $0) }
             return [client] + [bus].compactMap { $0 }
         }
     }
@@ -57,23 +57,23 @@ struct PeerTrial {
     private func answers(_ targets: [Target]) -> [Substring] {
         guard !targets.isEmpty else { return [] }
         let words = targets.flatMap { target in
-            [target.address.host, "\(target.address.port)", target.kind == "peer-client-port" ? "large" : "small"]
+            [target.address.host, "\(target.address.port)", target.kind == .peerClientPort ? "large" : "small"]
         }
         return (files.output(of: ShellQuestion.tryPorts, words) ?? "").split(separator: "\n")
     }
 
     /// Nil if the probing tool gave no clear result.
-    private static func result(_ status: Substring, _ words: Substring) -> String? {
-        if status == "0" { return "open" }
-        if words.contains("large packet") { return "large_lost" }
-        if words.contains("refused") { return "refused" }
+    private static func result(_ status: Substring, _ words: Substring) -> ProbeResult? {
+        if status == "0" { return .open }
+        if words.contains("large packet") { return .largeLost }
+        if words.contains("refused") { return .refused }
         // A prohibit or blackhole route, or no free port: the kernel sends nothing.
         let refusals = [
-            "No route", "unreachable", "Permission denied", "Operation not permitted", "Invalid argument",
+            "No route", .unreachable, "Permission denied", "Operation not permitted", "Invalid argument",
             "assign requested address",
         ]
-        if refusals.contains(where: { words.contains($0) }) { return "unreachable" }
+        if refusals.contains(where: { words.contains($0) }) { return .unreachable }
         // The exit codes of `timeout`.
-        return status == "124" || status == "143" || words.contains("timed out") ? "timed_out" : nil
+        return status == "124" || status == "143" || words.contains("timed out") ? .timedOut : nil
     }
 }

@@ -152,11 +152,11 @@ struct Discovery {
             let other = twin.info?["run_id"], other != run
         else { return nil }
         return ProbeFact(
-            kind: "announced-address",
+            kind: .announcedAddress,
             node: twin.name,
             target: sample.name,
             ok: false,
-            result: "clone",
+            result: .clone,
             detail: sample.id?.text
         )
     }

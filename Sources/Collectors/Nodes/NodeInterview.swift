@@ -42,7 +42,7 @@ struct NodeInterview {
         } catch {
             var sample = failed(error)
             if case .handshakeTimedOut = error.kind, await speaksPlainText() {
-                sample.state = .tls
+                (sample.state, sample.tlsFailure) = (.tls, .tlsOff)
                 sample.detail = "\(endpoint) does not answer the TLS handshake: it speaks plain text."
             }
             return (sample, nil)
@@ -52,7 +52,7 @@ struct NodeInterview {
     /// Tells apart what closes a connection: a TLS port, a proxy, and a server that has just ended.
     private func explainClosing(_ sample: inout NodeSample, _ deadline: ContinuousClock.Instant) async {
         if await speaksTLS(deadline) {
-            sample.state = .tls
+            (sample.state, sample.tlsFailure) = (.tls, .tlsOnly)
             sample.detail = "\(endpoint) speaks TLS only. Use --tls, and --cacert with its CA certificate."
             return
         }
@@ -220,12 +220,15 @@ struct NodeInterview {
             if sample.state == .noPassword { sample.authRequired = true }
         } else if let failure {
             sample.state = failure.serverSaid.flatMap { NodeState(refusal: $0) } ?? NodeState(failure)
+            sample.tlsFailure = failure.tlsFailure
             sample.detail = failure.description
         }
     }
 
     private func failed(_ error: ConnectionError) -> NodeSample {
-        NodeSample(endpoint: endpoint, seed: seed, state: NodeState(error), detail: error.description)
+        var sample = NodeSample(endpoint: endpoint, seed: seed, state: NodeState(error), detail: error.description)
+        sample.tlsFailure = error.tlsFailure
+        return sample
     }
 }
 

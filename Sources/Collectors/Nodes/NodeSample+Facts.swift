@@ -35,7 +35,8 @@ extension NodeSample {
             user: extra?.user,
             shardID: extra?.shardID,
             commandCount: extra?.commandCount,
-            service: service
+            service: service,
+            tlsFailure: tlsFailure
         )
     }
 

@@ -12,6 +12,8 @@ package struct NodeSample: Sendable {
     package var seed: Bool
     package var state: NodeState
     package var detail: String?
+    /// Set if the state is `tls`.
+    var tlsFailure: ContactResult?
     package var connectMilliseconds: Double?
     /// Certificate expiry, Unix time in seconds.
     package var certificateEnd: Int?

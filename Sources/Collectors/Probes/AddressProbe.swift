@@ -71,19 +71,19 @@ struct AddressProbe: Hashable {
         let limit = min(deadline, started + .seconds(1))
         let (result, answer) = await ask(access, until: limit)
         return ProbeFact(
-            kind: "announced-address",
+            kind: .announcedAddress,
             origin: nil,
             node: node,
             target: "\(target)",
-            ok: result == "same_node",
+            ok: result == .sameNode,
             result: result,
             detail: answer,
             milliseconds: (ContinuousClock.now - started).milliseconds
         )
     }
 
-    private func ask(_ access: ClusterAccess, until deadline: ContinuousClock.Instant) async -> (String, String?) {
-        if isContradicted { return ("contradicted", "\(node) does not announce this name") }
+    private func ask(_ access: ClusterAccess, until deadline: ContinuousClock.Instant) async -> (ProbeResult, String?) {
+        if isContradicted { return (.contradicted, "\(node) does not announce this name") }
         do throws(ConnectionError) {
             let connection = try await access.connect(to: target, deadline: deadline)
             var commands = [RESPCommand("INFO", "server"), RESPCommand("CLUSTER", "MYID")]
@@ -92,17 +92,17 @@ struct AddressProbe: Hashable {
             let replies = try? await connection.send(commands, deadline: deadline)
             await connection.close()
             // CLUSTER MYID came with 3.0, and any refusal of it still means that somebody listens.
-            guard let said = replies?.last?.string else { return ("open", replies?.last?.error?.description) }
-            guard said == id.text else { return ("other_node", said) }
+            guard let said = replies?.last?.string else { return (.open, replies?.last?.error?.description) }
+            guard said == id.text else { return (.otherNode, said) }
             let process = replies?.dropLast().last?.string.flatMap { InfoText($0)["run_id"] }
             let isClone = if let run, let process { run != process } else { false }
-            return (isClone ? "clone" : "same_node", said)
+            return (isClone ? .clone : .sameNode, said)
         } catch {
             switch NodeState(error) {
-            case .refused: return ("refused", error.description)
-            case .unresolvable: return ("unresolvable", error.description)
-            case .timedOut, .unresponsive: return ("timed_out", error.description)
-            default: return ("unreachable", error.description)
+            case .refused: return (.refused, error.description)
+            case .unresolvable: return (.unresolvable, error.description)
+            case .timedOut, .unresponsive: return (.timedOut, error.description)
+            default: return (.unreachable, error.description)
             }
         }
     }

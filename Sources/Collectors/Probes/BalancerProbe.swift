@@ -24,11 +24,11 @@ struct BalancerProbe {
             if run != node.info?["run_id"], Self.uptime(info) >= min(Self.uptime(node.info), 3) { other = info }
         }
         return ProbeFact(
-            kind: "same-server",
+            kind: .sameServer,
             node: node.name,
             target: node.endpoint.description,
             ok: other == nil,
-            result: other == nil ? "same_node" : "other_node",
+            result: other == nil ? .sameNode : .otherNode,
             detail: other?["role"]
         )
     }

@@ -80,14 +80,14 @@ struct FollowUp {
                     let answer = await pool.with(node.endpoint, until: deadline) { connection in
                         try? await connection.send([RESPCommand("ROLE")], deadline: deadline)
                     }
-                    guard let role = (answer ?? nil)?.first?.array, role.count > 3, let state = role[3].string else {
-                        return nil
-                    }
+                    guard let role = (answer ?? nil)?.first?.array, role.count > 3, 
+                        let state = role[3].string.flatMap(ProbeResult.init)
+                    else { return nil }
                     return ProbeFact(
-                        kind: "replication-state",
+                        kind: .replicationState,
                         node: node.name,
                         target: Endpoint(host: host, port: port).description,
-                        ok: state == "connected",
+                        ok: state == .connected,
                         result: state
                     )
                 }
@@ -113,7 +113,7 @@ struct FollowUp {
                         )
                     }
                     guard (answer ?? nil)?.first?.array?.isEmpty == false else { return nil }
-                    return ProbeFact(kind: "key-events", node: node.name, target: node.name, ok: false, result: "off")
+                    return ProbeFact(kind: .keyEvents, node: node.name, target: node.name, ok: false, result: .off)
                 }
             }
             return await group.reduce(into: []) { if let fact = $1 { $0.append(fact) } }.sorted { $0.node < $1.node }

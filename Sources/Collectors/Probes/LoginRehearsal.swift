@@ -32,40 +32,40 @@ struct LoginRehearsal {
         let started = ContinuousClock.now
         let (result, detail) = await attempt(access, deadline)
         return ProbeFact(
-            kind: "replication-login",
+            kind: .replicationLogin,
             origin: replica,
             node: master.name,
             target: master.endpoint.description,
-            ok: result == "accepted",
+            ok: result == .accepted,
             result: result,
             detail: detail,
             milliseconds: (ContinuousClock.now - started).milliseconds
         )
     }
 
-    private func attempt(_ access: ClusterAccess, _ deadline: ContinuousClock.Instant) async -> (String, String?) {
+    private func attempt(_ access: ClusterAccess, _ deadline: ContinuousClock.Instant) async -> (ProbeResult, String?) {
         do throws(ConnectionError) {
             let connection = try await access.connect(to: master.endpoint, deadline: deadline)
             var commands = [RESPCommand("PING")]
             if let password { commands.insert(NodeInterview.auth(username, password), at: 0) }
             let replies = try await connection.send(commands, deadline: deadline)
             await connection.close()
-            guard let error = replies.compactMap(\.error).first else { return ("accepted", nil) }
+            guard let error = replies.compactMap(\.error).first else { return (.accepted, nil) }
             return (Self.meaning(of: error), error.description)
         } catch {
-            return ("error", error.description)
+            return (.error, error.description)
         }
     }
 
-    private static func meaning(of error: RESPErrorReply) -> String {
+    private static func meaning(of error: RESPErrorReply) -> ProbeResult {
         if error.text.contains("without any password") || error.text.contains("no password is set") {
-            return "no_password_wanted"
+            return .noPasswordWanted
         }
         return switch NodeState(refusal: error) {
-        case .noPassword: "password_needed"
-        case .wrongPassword: "wrong_password"
-        case .noPermission: "no_permission"
-        default: "error"
+        case .noPassword: .passwordNeeded
+        case .wrongPassword: .wrongPassword
+        case .noPermission: .noPermission
+        default: .error
         }
     }
 }

@@ -42,7 +42,7 @@ struct PathProbe {
         for size in [1, 9000, 1, 9000, 1] {
             guard await echoes(size, node.endpoint) == (size == 1) else { return nil }
         }
-        return ProbeFact(kind: "path", node: node.name, target: node.name, ok: false, result: "large_lost")
+        return ProbeFact(kind: .path, node: node.name, target: node.name, ok: false, result: .largeLost)
     }
 
     private func echoes(_ size: Int, _ endpoint: Endpoint) async -> Bool {
@@ -64,11 +64,11 @@ struct PathProbe {
         }
         let isLossy = (1..<Self.attempts).contains(lost)
         return ProbeFact(
-            kind: "path",
+            kind: .path,
             node: node.name,
             target: node.name,
             ok: lost == 0,
-            result: isLossy ? "lossy" : lost == 0 ? "clear" : "silent",
+            result: isLossy ? .lossy : lost == 0 ? .clear : .silent,
             detail: "\(lost) of \(Self.attempts) attempts to connect got no answer within \(Self.patience)"
         )
     }

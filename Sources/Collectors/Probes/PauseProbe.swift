@@ -47,7 +47,7 @@ struct PauseProbe {
         }
         await connection.close()
         guard isStuck else { return nil }
-        return ProbeFact(kind: "pause", node: node.name, target: node.name, ok: false, result: "write")
+        return ProbeFact(kind: .pause, node: node.name, target: node.name, ok: false, result: .write)
     }
 
     /// Writes can be paused from 6.2 on; newer versions report it.

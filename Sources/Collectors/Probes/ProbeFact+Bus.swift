@@ -5,18 +5,18 @@ import ServerConnection
 extension ProbeFact {
     /// A probe of a cluster bus port from here.
     init(bus probe: Sockets.Probe, node: String, target: Endpoint) {
-        let result =
+        let result: ProbeResult =
             switch probe.outcome {
-            case .open: "open"
-            case .refused: "refused"
-            case .timedOut: "timed_out"
-            default: "unreachable"
+            case .open: .open
+            case .refused: .refused
+            case .timedOut: .timedOut
+            default: .unreachable
             }
         self.init(
-            kind: "bus-port",
+            kind: .busPort,
             node: node,
             target: target.description,
-            ok: result == "open",
+            ok: result == .open,
             result: result,
             milliseconds: probe.milliseconds
         )

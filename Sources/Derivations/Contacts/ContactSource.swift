@@ -63,13 +63,7 @@ extension ContactSource {
     private static let scan = ContactSource(
         sql: """
             SELECT 'rcdoctor' AS origin, node AS target, 'client' AS purpose, 1 AS trial, 0 AS age_seconds,
-                CASE WHEN state = 'answered' THEN 'ok'
-                    WHEN state <> 'tls' THEN state
-                    WHEN detail LIKE '%certificate expired%' THEN 'tls_expired'
-                    WHEN detail LIKE '%certificate is signed by%' THEN 'tls_untrusted'
-                    WHEN detail LIKE '%certificate is for%' THEN 'tls_wrong_name'
-                    WHEN detail LIKE '%refused our certificate%' THEN 'tls_distrusts'
-                    ELSE 'tls' END AS result, 'rights' AS rung,
+                CASE state WHEN 'answered' THEN 'ok' ELSE coalesce(tls_failure, state) END AS result, 'rights' AS rung,
                 'connect to ' || node AS source, detail AS text
             FROM node
             """

@@ -56,6 +56,8 @@ package enum ContactResult: String, Sendable, CaseIterable {
     case tlsExpired = "tls_expired"
     case tlsWrongName = "tls_wrong_name"
     case tlsDistrusts = "tls_distrusts"
+    case tlsOnly = "tls_only"
+    case tlsOff = "tls_off"
     case unresponsive, loading, busy, protected, closed
     case maxClients = "max_clients"
     case notRedis = "not_redis"
@@ -80,7 +82,7 @@ package enum ContactResult: String, Sendable, CaseIterable {
         case .unresolvable: .name
         case .otherNode, .clone: .address
         case .refused, .unreachable, .timedOut, .largeLost: .packets
-        case .tls, .tlsUntrusted, .tlsExpired, .tlsWrongName, .tlsDistrusts: .tls
+        case .tls, .tlsUntrusted, .tlsExpired, .tlsWrongName, .tlsDistrusts, .tlsOnly, .tlsOff: .tls
         case .unresponsive, .loading, .busy, .protected, .closed, .maxClients, .notRedis: .server
         case .noPassword, .wrongPassword, .noPasswordWanted, .unknownUser, .userOff: .login
         case .noPermission: .rights

@@ -58,4 +58,7 @@ package struct NodeFact: Fact {
     package var commandCount: Int?
     /// The cloud service that manages it, if any: settings are changed there.
     package var service: String?
+    /// Why, if state is tls: tls_expired, tls_untrusted, tls_wrong_name, tls_distrusts (it refuses our certificate),
+    /// tls_only (the scan used no TLS), tls_off (it speaks plain text), or tls for any other reason.
+    package var tlsFailure: ContactResult?
 }

@@ -5,8 +5,9 @@ package struct ProbeFact: Fact {
     /// bus-port, replication-login, announced-address, replication-state (what a replica without a link does about it),
     /// key-events (clients subscribe to keyspace notifications that are off),
     /// same-server (whether new connections reach the same process; if not, detail is the role of the other one),
+    /// path (packet loss), pause (writes are paused), peer-client-port and peer-bus-port (from the machine of a node),
     /// or replication-start (what would keep it from its master, based on the files of stopped servers).
-    package var kind: String
+    package var kind: ProbeKind
     /// For a login: the node whose password was tried.
     package var origin: String?
     /// Node that was tried.
@@ -21,7 +22,8 @@ package struct ProbeFact: Fact {
     /// the same id), or contradicted (a host name that the node itself does not announce; it is not looked up).
     /// For a login: accepted, wrong_password, password_needed, no_password_wanted, no_permission, error.
     /// For a state: connect, connecting, handshake, sync or connected, as ROLE reports it.
-    package var result: String
+    /// For a path: clear, lossy, silent or large_lost. For a pause: write. For key events: off.
+    package var result: ProbeResult
     /// The verbatim server or system response.
     package var detail: String?
     /// Time it took, milliseconds.

@@ -23,7 +23,7 @@ struct AlignPasswords: Procedure {
         var result = ProcedureResult()
         let open = nodes.filter { $0.state == .answered && $0.config != nil }
         let refused = examination.sample.probes.filter { probe in
-            probe.kind == "replication-login" && probe.result == "wrong_password"
+            probe.kind == .replicationLogin && probe.result == .wrongPassword
                 && probe.origin.map { examination.vault[$0, "masterauth"] == reference.password } == true
         }
         let refusing = Set(refused.map(\.node))

@@ -1,0 +1,17 @@
+import Facts
+import ServerConnection
+
+extension ConnectionError {
+    /// The code that rules see; nil unless TLS failed.
+    var tlsFailure: ContactResult? {
+        guard case .tls(let fault) = kind else { return nil }
+        return switch fault {
+        case .expired: .tlsExpired
+        case .unknownAuthority: .tlsUntrusted
+        case .wrongHost: .tlsWrongName
+        case .clientCertificateRefused: .tlsDistrusts
+        case .notTLS: .tlsOff
+        default: .tls
+        }
+    }
+}

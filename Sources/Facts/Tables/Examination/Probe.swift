@@ -1,0 +1,40 @@
+/// What a probe tries.
+package enum ProbeKind: String, Sendable, FactConvertible {
+    case busPort = "bus-port"
+    case announcedAddress = "announced-address"
+    case replicationLogin = "replication-login"
+    case replicationState = "replication-state"
+    case replicationStart = "replication-start"
+    case keyEvents = "key-events"
+    case sameServer = "same-server"
+    case path, pause
+    case peerClientPort = "peer-client-port"
+    case peerBusPort = "peer-bus-port"
+
+    package var factValue: FactValue { .text(rawValue) }
+}
+
+/// The outcome of a probe; ``ProbeFact/result`` says which kinds have which.
+package enum ProbeResult: String, Sendable, FactConvertible {
+    case open, refused, unreachable, unresolvable, tls
+    case timedOut = "timed_out"
+
+    case sameNode = "same_node"
+    case otherNode = "other_node"
+    case clone, contradicted
+
+    case accepted, error
+    case wrongPassword = "wrong_password"
+    case passwordNeeded = "password_needed"
+    case noPasswordWanted = "no_password_wanted"
+    case noPermission = "no_permission"
+
+    case connect, connecting, handshake, sync, connected
+
+    case clear, lossy, silent
+    case largeLost = "large_lost"
+
+    case write, off
+
+    package var factValue: FactValue { .text(rawValue) }
+}
