@@ -1240,55 +1240,6 @@ accept-queue-full:
     - |
       调大 tcp-backlog 和 net.core.somaxconn，然后重启服务器。如果机器没有记录溢出，就检查防火墙的速率限制：
       >
-key-misuse:
-  title: 各自成功的请求合在一起造成损害
-  message: "{client} {what}：{count:number} 次，首次在第 {first_frame} 帧"
-  impact: "{effect}"
-  explain: "抓包分析按名字的哈希跨连接跟踪键和频道，从而发现锁、缓存和订阅中不产生错误回复的问题。较长的抓包只跟踪一部分槽，因此计数可能偏低。"
-  fix:
-    - |
-      回复在第 {first_frame} 帧；它之前的请求中有键名或频道名。
-      {remedy}
-  words:
-    "waits for a lock that has no TTL, and whose holder has disconnected": "在等待一把没有 TTL 的锁，而锁的持有者已断开"
-    "nobody gets this lock until it is deleted": "在这把锁被删除之前，谁也得不到它"
-    "Make sure that the holder is dead, then delete the lock. Take locks with SET NX PX.": "确认持有者已退出，再删除这把锁。用 SET NX PX 加锁。"
-    "works longer than the TTL of its lock, which another client then takes": "的工作时间超过了锁的 TTL，锁随后被别的客户端取得"
-    "two clients hold the lock at once": "两个客户端同时持有这把锁"
-    "Use a longer TTL, or renew the lock during the work.": "使用更长的 TTL，或在工作期间续期。"
-    "deletes a lock that it has failed to take": "删除了自己没有取得的锁"
-    "Release a lock only if it still holds your token.": "只有锁中仍是自己的令牌时才释放它。"
-    "rebuilds an expired key many times at once (cache stampede)": "同时多次重建一个过期的键（缓存击穿）"
-    "each expiry causes a burst of identical work": "每次过期都引发一阵重复的工作"
-    "Let one client rebuild the key under a lock, or refresh it before it expires.": "让一个客户端加锁重建这个键，或在过期前刷新它。"
-    "updates a key with GET and SET while another connection does the same": "用 GET 和 SET 更新一个键，而另一个连接同时也在这样做"
-    "the later write overwrites the earlier one": "后一次写入会覆盖前一次"
-    "Use an atomic command such as INCR, a script, or WATCH.": "使用 INCR 之类的原子命令、脚本或 WATCH。"
-    "removes the TTL of keys by overwriting them with a plain SET": "用不带选项的 SET 覆盖键，去掉了它们的 TTL"
-    "these keys never expire": "这些键永远不会过期"
-    "Add EX or KEEPTTL to the SET.": "给 SET 加上 EX 或 KEEPTTL。"
-    "reads keys only after they have expired: their TTL is too short, or in the wrong unit": "总在键过期之后才读取：TTL 太短，或单位有误"
-    "what is written is gone before it is needed": "写入的数据在用到之前就消失了"
-    "Check the TTL in the writer: EX takes seconds, PX milliseconds.": "检查写入方的 TTL：EX 的单位是秒，PX 是毫秒。"
-    "publishes to a channel whose subscriber dropped off and did not subscribe again": "向一个频道发布消息，而它的订阅者已掉线且没有重新订阅"
-    "these messages are lost": "这些消息会丢失"
-    "Make the subscriber subscribe again after each reconnect, and after a slot has moved.": "让订阅者在每次重连以及槽迁移之后重新订阅。"
-    "subscribes to keyspace notifications on only one node of the cluster": "只在集群的一个节点上订阅键空间通知"
-    "it misses the events of all other shards": "它收不到其他分片的事件"
-    "Subscribe on every master.": "在每个主节点上订阅。"
-    "reads keys that were written with another prefix, case or serializer": "读取的键是用另一种前缀、大小写或序列化方式写入的"
-    "it never finds them": "它永远找不到这些键"
-    "Build key names in the same way in writer and reader.": "写入方和读取方用同样的方式构造键名。"
-    "reads keys that were written to another database": "读取的键被写入了另一个数据库"
-    "Select the same database in writer and reader.": "写入方和读取方选择同一个数据库。"
-    "publishes to a channel whose subscribers use another prefix or case, or mix plain and sharded channels": "发布到的频道与订阅方的前缀或大小写不同，或者混用了普通和分片发布订阅"
-    "Use the same name on both sides: PUBLISH reaches SUBSCRIBE, SPUBLISH reaches SSUBSCRIBE.": "两边使用同样的名字：PUBLISH 对应 SUBSCRIBE，SPUBLISH 对应 SSUBSCRIBE。"
-    "passes a pattern to SUBSCRIBE, which takes it literally": "把模式传给了 SUBSCRIBE，而它只按字面匹配"
-    "it gets no messages": "它收不到任何消息"
-    "Use PSUBSCRIBE.": "使用 PSUBSCRIBE。"
-    "passes a pattern to DEL, which takes it literally": "把模式传给了 DEL，而它只按字面匹配"
-    "nothing is deleted": "什么也没有删除"
-    "Find the keys with SCAN first.": "先用 SCAN 找出这些键。"
 keys-missing:
   title: 键在一个节点上，却从没有它们的另一个节点读取
   message: "{client} 在 {node:node} 上找不到另一个节点曾有的键（{count:number} 次）：{why}"

@@ -106,7 +106,7 @@ struct ClientRecords: ~Copyable {
     private(set) var secrets: [CommandKey: Occurrences] = [:]
     private(set) var logins: [LoginKey: Occurrences] = [:]
     private(set) var habits: [HabitKey: Occurrences] = [:]
-    private var history = KeyHistory()
+    private var locations = KeyLocations()
     private(set) var actions = ActionRecords()
     private(set) var sentinels = SentinelRecords()
     private(set) var slow: [SlowRequest] = []
@@ -194,10 +194,10 @@ struct ClientRecords: ~Copyable {
             let number = keys?.note(key, slot: pending.slot, isWrite: command.writes, frame: Int(pending.frame))
             pending.key = number ?? 0
         }
-        if history.follows(pending.slot) { follow(key, &pending, bytes, size) }
+        if locations.follows(pending.slot) { follow(key, &pending, bytes, size) }
     }
 
-    /// Marks a request, so that its reply is entered in the history.
+    /// Marks a request, so that its reply is entered in the locations.
     @inline(never)
     private mutating func follow(
         _ name: UnsafeRawBufferPointer,
@@ -206,33 +206,13 @@ struct ClientRecords: ~Copyable {
         _ size: Int
     ) {
         pending.key = KeyTable.hash(name)
-        (pending.use, pending.lifetime) = commands.fast(pending.command).use.withOptions(reader, bytes, size)
-        if !commands.fast(pending.command).special.namesChannel {
-            pending.hasNamesake = history.hasNamesake(key: name, pending.key, pending.use)
-        }
-        guard pending.use == .delete || pending.use == .script else { return }
-        pending.isPattern = pending.use == .delete && name.firstIndex(of: UInt8(ascii: "*")) == name.count - 1
+        (pending.effect, pending.lifetime) = commands.fast(pending.command).effect.withOptions(reader, bytes, size)
+        guard pending.effect == .remove else { return }
         // Any of the other words may be a key, too.
         for place in 2..<RESPSkim.wordLimit {
             guard let word = reader.word(place, bytes, size) else { break }
-            if word.baseAddress != name.baseAddress, word.count < 256 { history.forget(KeyTable.hash(word)) }
+            if word.baseAddress != name.baseAddress, word.count < 256 { locations.forget(KeyTable.hash(word)) }
         }
-    }
-
-    /// Takes a request whose first argument is a channel.
-    mutating func noteChannel(_ pending: inout PendingRequest, at node: Int32, _ bytes: UnsafeRawPointer, _ size: Int) {
-        guard let channel = reader.word(1, bytes, size), let start = channel.baseAddress,
-            history.follows(UInt16(HashSlot.place(of: start, count: channel.count) & 0x3FFF))
-        else { return }
-        follow(channel, &pending, bytes, size)
-        let command = commands.traits[Int(pending.command)].name
-        let isSharded = ["SPUBLISH", "SSUBSCRIBE", "SUNSUBSCRIBE"].contains(command)
-        if pending.special != .unsubscribe, command != "PSUBSCRIBE" {
-            let hash = isSharded ? ~pending.key : pending.key
-            pending.hasNamesake = history.hasNamesake(channel: channel, hash, subscribes: pending.special == .subscribe)
-        }
-        // PUBLISH counts only the subscribers on its own node, unlike SPUBLISH.
-        if !isSharded { pending.key &+= UInt32(truncatingIfNeeded: node) &+ 1 }
     }
 
     /// Keys whose position depends on other arguments.
@@ -374,19 +354,15 @@ struct ClientRecords: ~Copyable {
         _ size: Int,
         _ moment: Moment
     ) {
-        guard !ClientReply.isQueued(bytes, size) else { return history.forget(request.key) }
-        let access = KeyState.Access(
-            use: request.use,
-            lifetime: request.lifetime,
+        guard !ClientReply.isQueued(bytes, size) else { return locations.forget(request.key) }
+        let habit = locations.note(
+            request,
             isEmpty: ClientReply.isNothingOrZero(bytes, size),
             conversation: conversation,
             node: conversations[Int(conversation)].pointee.node,
-            moment: moment,
-            database: request.use == .publish ? nil : request.database,
-            hasNamesake: request.hasNamesake
+            time: moment.time
         )
-        if request.isPattern, access.isEmpty { note(.deletesPattern, conversation, moment) }
-        note(history.note(access, of: request.key), conversation, moment)
+        note(habit, conversation, moment)
     }
 
     @inline(never)
@@ -499,7 +475,6 @@ struct ClientRecords: ~Copyable {
     /// Called when a client connection or the capture ends.
     mutating func close(_ client: ClientSession, wasReset: Bool, endedOpen: Bool, _ start: Moment) {
         guard client.hasBegun else { return }
-        history.close(start.stream)
         let conversation = conversations[Int(client.conversation)]
         conversation.pointee.commands += client.commands
         if wasReset { conversation.pointee.resets += 1 }

@@ -48,7 +48,7 @@ struct CommandTable: ~Copyable {
         var writes = false
         var isContainer = false
         var isAction = false
-        var use = KeyUse.none
+        var effect = KeyEffect.none
     }
 
     init() {
@@ -142,7 +142,7 @@ struct CommandTable: ~Copyable {
             writes: traits.writes,
             isContainer: traits.isContainer,
             isAction: traits.isAction,
-            use: KeyUse(command: traits.name, writes: traits.writes)
+            effect: KeyEffect(command: traits.name, writes: traits.writes)
         )
         self.traits.append(traits)
     }

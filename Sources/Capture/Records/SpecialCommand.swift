@@ -19,6 +19,4 @@ enum SpecialCommand: UInt8 {
     case sentinel
     /// For administrators.
     case admin
-
-    var namesChannel: Bool { self == .publish || self == .subscribe || self == .unsubscribe }
 }

@@ -328,9 +328,6 @@ struct ClientSession {
         let command = records.clients.commands.fast(pending.command)
         let habit = habits.take(command, modes, records.clients.reader, bytes, size, moment)
         records.clients.note(habit, conversation, moment)
-        if pending.special.namesChannel, hasBegun, !modes.contains(.sentinel) {
-            records.clients.noteChannel(&pending, at: node, bytes, size)
-        }
         let words = records.clients.reader.skim.count
         switch pending.special {
         case .subscribe: pending.replies = UInt16(clamping: max(1, words - 1))
@@ -537,7 +534,7 @@ struct ClientSession {
             if head.type == 0x2D || head.type == 0x21 {
                 takeError(pending.command, bytes, size, moment, &records.clients)
             }
-        } else if pending.use != .none, hasBegun {
+        } else if pending.effect != .none, hasBegun {
             records.clients.noteOutcome(pending, conversation, bytes, size, moment)
         }
         if !pending.isBlocked || pending.special == .wait, moment.time >= pending.time {

@@ -40,12 +40,7 @@ struct HabitWatch {
             let ids = (streams + 1..<reader.skim.count).suffix((reader.skim.count - streams) / 2)
             for place in ids where !reader.isWord(place, bytes, size, "$") { return nil }
             return .readsFromNow
-        case .subscribe:
-            guard let channel = reader.word(1, bytes, size) else { return nil }
-            let isPattern = channel.contains(UInt8(ascii: "*"))
-            if isPattern, !reader.isWord(0, bytes, size, "PSUBSCRIBE") { return .subscribesToPattern }
-            if channel.starts(with: "__key".utf8) { return .wantsKeyEvents }
-        case .none where modes.contains(.muted) && command.use == .read: return .readsWhileMuted
+        case .none where modes.contains(.muted) && command.effect == .read: return .readsWhileMuted
         default: break
         }
         return nil

@@ -17,11 +17,8 @@ struct PendingRequest {
     var key: UInt32 = 0
     /// What it does to a key that is followed, and the TTL that it sets in milliseconds.
     var lifetime: UInt32 = 0
-    var use = KeyUse.none
+    var effect = KeyEffect.none
     var database: UInt8?
-    /// Its key or channel is known under a slightly different name.
-    var hasNamesake = false
-    var isPattern = false
 
     static let noSlot: UInt16 = .max
 

@@ -4,8 +4,7 @@ package struct MachineTraitFact: Fact {
 
     /// Address of the node.
     package var node: String
-    /// nat, ipsec, route, netmask, ingress, sysctl, resolver, unit-limit, start-error, overflow,
-    /// cpu-hog, io-limit, memory-high or disk-wait.
+    /// nat, route, netmask, sysctl, resolver, unit-limit, start-error, cpu-hog, io-limit, memory-high or disk-wait.
     package var kind: String
     /// The setting, as the machine shows it.
     package var text: String

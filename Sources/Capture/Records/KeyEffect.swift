@@ -1,0 +1,48 @@
+import RESP
+
+/// What a request tells ``KeyLocations`` about its key.
+enum KeyEffect: UInt8 {
+    case none
+    /// Returns the whole value, so an empty reply means that the key is missing.
+    case read
+    /// Replaces the value and its TTL.
+    case set
+    case expire
+    /// May remove any key among its arguments.
+    case remove
+    /// Any other write; it may remove the key.
+    case change
+
+    init(command: String, writes: Bool) {
+        self =
+            switch command {
+            case "GET", "HGETALL": .read
+            case "SET", "SETEX", "PSETEX": .set
+            case "EXPIRE", "PEXPIRE": .expire
+            case "DEL", "UNLINK", "EVAL", "EVALSHA", "FCALL": .remove
+            default: writes ? .change : .none
+            }
+    }
+
+    /// Applies the options of a request; the lifetime is in milliseconds, 0 without a TTL.
+    func withOptions(
+        _ reader: borrowing RESPStream,
+        _ bytes: UnsafeRawPointer,
+        _ size: Int
+    ) -> (effect: KeyEffect, lifetime: UInt32) {
+        guard self == .set || self == .expire else { return (self, 0) }
+        var (unit, place) = (0, 2)
+        if reader.isWord(0, bytes, size, "SET") {
+            if reader.skim.count == 3 { return (.set, 0) }
+            // Any other option, or one behind a value that was too long to keep, leaves the outcome open.
+            let isExpiry = reader.isWord(3, bytes, size, "EX") ? true : reader.isWord(3, bytes, size, "PX")
+            guard reader.skim.count == 5, isExpiry else { return (.change, 0) }
+            (unit, place) = (3, 4)
+        }
+        guard let word = reader.word(place, bytes, size), let count = UInt32(String(decoding: word, as: UTF8.self)),
+            count > 0
+        else { return (.change, 0) }
+        let isMilliseconds = reader.word(unit, bytes, size)?.first.map(CommandTable.upper) == UInt8(ascii: "P")
+        return (self, isMilliseconds ? count : UInt32(clamping: UInt64(count) * 1000))
+    }
+}
