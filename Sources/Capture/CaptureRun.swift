@@ -1,4 +1,7 @@
 /// Reads captures from start to end and summarizes them.
+///
+/// The input is pcap or pcapng; see ``CaptureReader``. Packet times are nanoseconds, and frames count from 1, as in
+/// Wireshark. A file that can't be read at all throws ``CaptureError``; damage further on is noted in the summary.
 package struct CaptureRun: Sendable {
     /// Files, `-` for standard input.
     package let paths: [String]

@@ -7,6 +7,9 @@
 /// It takes any bytes. Where no message starts it searches for the next one, and accepts it only if its fields make
 /// sense and another follows (or the bytes end there). It holds at most one message, and of a long one only the first
 /// ``keep`` bytes: the rest is counted, not stored.
+///
+/// Source: `clusterMsg` in `cluster.h`; see ``BusLayout``. Lengths are bytes. Nothing throws: damage shows in
+/// ``counters``.
 package struct BusStreamDecoder: Sendable {
     /// How much of a message is kept at most, in bytes: a heartbeat with 1000 entries has 106,256.
     package static let keep = 128 << 10

@@ -7,6 +7,9 @@ import ServerConnection
 ///
 /// An unresponsive node costs one timeout. Meanwhile the other nodes are sampled again, so that ruling out transient
 /// problems needs no extra wait.
+///
+/// Nothing throws: a node that fails is a sample with a ``NodeState`` and the error text. Measured times are
+/// milliseconds.
 package struct LiveCollector: Sendable {
     package let access: ClusterAccess
     /// Where to look for members whose address the cluster has lost.

@@ -14,6 +14,9 @@ package protocol ReplicationDerivation: Sendable {
 }
 
 /// All derivations, in dependency order.
+///
+/// They read collected tables only, so they run again for each snapshot that is loaded. Missing input gives no rows;
+/// only a database error throws.
 package enum Derivations {
     /// INFO's list fields, and cluster membership as all nodes see it.
     private static let first: [any Derivation.Type] = [

@@ -7,6 +7,9 @@ import GRDBSQLite
 /// One file is one snapshot.
 ///
 /// A store lives in memory; `save` writes it out. Rules read it through `read`, collectors fill it through `add`.
+///
+/// The schema is generated from the structs in `Tables`, whose comments give the units; NULL means unknown. A snapshot
+/// that can't be read or written throws ``SnapshotError``, a failed query GRDB's `DatabaseError`.
 package struct FactStore: Sendable {
     package let database: DatabaseQueue
 

@@ -6,6 +6,8 @@ import NIOSSL
 import ServerConnection
 
 /// Sends JSON to one address, and follows no redirect: all that an alert needs.
+///
+/// It speaks HTTP/1.1. It throws for an invalid address, a failed connection, and a status that is not a success.
 package struct HTTPClient: Sendable {
     /// Why delivery failed, without the password that an address may hold.
     package struct Failure: Error, CustomStringConvertible {

@@ -50,6 +50,8 @@ package struct HTTPResponse: Sendable {
 }
 
 /// A small HTTP/1.1 server for a few readers: bounded in connections, header size and idle time.
+///
+/// SwiftNIO parses the requests (RFC 9112). Only `init` throws, if it can't listen; a failed connection is closed.
 package struct HTTPServer: Sendable {
     private typealias Answer = HTTPPart<HTTPResponseHead, ByteBuffer>
     private typealias Connection = NIOAsyncChannel<HTTPServerRequestPart, Answer>

@@ -6,6 +6,9 @@ import GRDB
 ///
 /// Each scan is one transaction, so a killed process loses at most one. Old metrics are averaged, old snapshots
 /// thinned, and the file size is capped.
+///
+/// Times are stored as Unix time in milliseconds. A file of another program or of a newer version throws
+/// ``HistoryError``.
 package struct History: Sendable {
     /// What one scan of the cluster adds.
     package struct Moment: Sendable {

@@ -3,6 +3,9 @@ import Foundation
 import RESP
 
 /// A practice cluster: six servers on this machine, each run from within its own folder.
+///
+/// Its state is in its ``LabFolder``, so any later process can open it. ``LabError`` says why it can't be started,
+/// opened or stopped.
 package struct Lab: Sendable {
     package let folder: LabFolder
     package let record: LabRecord

@@ -7,6 +7,9 @@
 ///     while let token = try parser.next() { handle(token.value) }
 ///
 /// After it has thrown, the stream is lost: throw the parser away.
+///
+/// Source: the RESP2 and RESP3 specifications. It throws ``RESPError`` for malformed input, and for input beyond its
+/// ``RESPLimits``.
 package struct RESPParser: Sendable {
     private static let keptRoom = 64 << 10
 

@@ -6,6 +6,9 @@
 ///
 /// Hand it a connection from the first command for which ``ReplicationRequest/isSign(_:_:)`` holds, that command
 /// included. Values are skipped, not stored: its memory is a few hundred bytes, whatever is replicated.
+///
+/// Source: `syncWithMaster` and `syncCommand` in `replication.c`. Offsets count bytes of the replication stream.
+/// Nothing throws.
 package struct ReplicationDecoder: Sendable {
     enum MasterState: Sendable {
         /// Lines that answer requests, and bare line ends.

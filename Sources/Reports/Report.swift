@@ -4,6 +4,9 @@ package import RuleFormat
 import Rules
 
 /// Everything that a report is made from.
+///
+/// Each format is a function of this value and does no I/O. Texts from servers are still raw here: each format escapes
+/// them.
 package struct Report: Sendable {
     package let diagnosis: Diagnosis
     package let source: ReportSource

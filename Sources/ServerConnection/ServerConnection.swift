@@ -4,6 +4,9 @@ import NIOCore
 package import RESP
 
 /// One connection to one server: it follows no redirect and sends nothing that was not asked for.
+///
+/// It speaks RESP over TCP, TLS or a Unix socket. Deadlines are instants of the monotonic clock. An error reply is a
+/// value; any other failure throws ``ConnectionError``, and so does a command that writes without ``Permission``.
 package final class ServerConnection: Sendable {
     package let address: ServerAddress
     /// How long TCP took to connect, without name resolution and TLS.

@@ -63,11 +63,11 @@ struct ClusterChanges {
                 if change.kind == .master, change.before == master, change.after == node { return true }
                 return part.contains(change.kind) && (change.nodes == [node] || change.nodes == [master])
             }
-            let range = slots.map { style.language.either(", slots \($0)", "，槽 \($0)") } ?? ""
+            let range = slots.map { style.either(", slots \($0)", "，槽 \($0)") } ?? ""
             var event = Event(
                 time,
                 .changed,
-                style.language.either("\(node) took over from \(master)", "\(node) 接替了 \(master)") + range
+                style.either("\(node) took over from \(master)", "\(node) 接替了 \(master)") + range
             )
             event.nodes = [node, master]
             event.subject = "failover"
@@ -85,7 +85,7 @@ struct ClusterChanges {
                 return nil
             }
             changes.removeAll { [.role, .master].contains($0.kind) && $0.nodes == [node] }
-            let words = style.language.either("\(node) is now a replica of \(master)", "\(node) 现在是 \(master) 的从节点")
+            let words = style.either("\(node) is now a replica of \(master)", "\(node) 现在是 \(master) 的从节点")
             var event = Event(time, .changed, words)
             event.nodes = [node, master]
             event.subject = "role"

@@ -28,32 +28,31 @@ extension Event {
     /// - Parameter cluster: its name, where there are several.
     package func line(_ style: TerminalStyle, _ cluster: String? = nil) -> String {
         let time = Self.clock(self.time)
-        func say(_ english: String, _ chinese: String) -> String { style.language.either(english, chinese) }
         var label = severity?.rawValue.uppercased() ?? ""
         var text = [cluster, rule, self.text].compactMap { $0 }.joined(separator: "  ")
         switch kind {
         case .opened:
             if let count {
-                text += say(" (\(count) consequence\(count == 1 ? "" : "s"))", "（\(count) 个连带后果）")
+                text += style.either(" (\(count) consequence\(count == 1 ? "" : "s"))", "（\(count) 个连带后果）")
             }
         case .explained:
-            label = say("explained", "已有原因")
+            label = style.either("explained", "已有原因")
         case .flapping:
-            let times = say("\(count ?? 0) times in ten minutes", "十分钟内 \(count ?? 0) 次")
-            text += say(" (flapping: \(times))", "（反复出现：\(times)）")
+            let times = style.either("\(count ?? 0) times in ten minutes", "十分钟内 \(count ?? 0) 次")
+            text += style.either(" (flapping: \(times))", "（反复出现：\(times)）")
             if severity == nil { label = subject ?? "" }
         case .closed:
-            label = say("closed", "已结束")
+            label = style.either("closed", "已结束")
             // The details were shown when it began.
             let lasted = Rules.Formatter.duration(Int64(seconds ?? 0), in: style.language)
             text = [cluster, rule, nodes.first].compactMap { $0 }.joined(separator: "  ")
-            text += say(", after \(lasted)", "，持续 \(lasted)")
-            if let count { text += say(" (came \(count) times)", "（共出现 \(count) 次）") }
+            text += style.either(", after \(lasted)", "，持续 \(lasted)")
+            if let count { text += style.either(" (came \(count) times)", "（共出现 \(count) 次）") }
         case .changed:
             label = subject ?? ""
         case .packets: label = kind.rawValue
         }
-        if let more { text += say(" (and \(more) more like it)", "（另有 \(more) 处相同）") }
+        if let more { text += style.either(" (and \(more) more like it)", "（另有 \(more) 处相同）") }
         let entry = TerminalText.entry(label, text, indent: time.count + 2, column: 11, width: style.width)
         let painted =
             kind == .closed

@@ -357,7 +357,7 @@ extension Watch {
         let file = history.placeForPackets(time).path
         guard let seconds = try packets.write(to: file) else { return nil }
         lastPackets = time
-        let words = plan.style.language.either("the last \(seconds) s before this", "此前 \(seconds) 秒的数据包")
+        let words = plan.style.either("the last \(seconds) s before this", "此前 \(seconds) 秒的数据包")
         return Event(time, .packets, "\(words): rcdoctor pcap \(file)")
     }
 

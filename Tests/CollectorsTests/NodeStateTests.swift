@@ -1,5 +1,6 @@
 import Facts
 import RESP
+import ServerConnection
 import Testing
 
 @testable import Collectors
@@ -38,6 +39,19 @@ import Testing
         ("CLUSTERDOWN The cluster is down", nil), ("MASTERDOWN Link with MASTER is down", nil),
         ("ERR unknown command 'CLUSTER'", nil), ("MOVED 3999 127.0.0.1:6381", nil),
     ]
+
+    @Test(
+        "a TLS failure has a code, whatever its message says",
+        arguments: [
+            (.tls(.expired(on: "2026-01-01")), .tlsExpired), (.tls(.unknownAuthority(issuer: "ca")), .tlsUntrusted),
+            (.tls(.wrongHost(expected: "a", names: ["b"])), .tlsWrongName), (.tls(.notTLS), .tlsOff),
+            (.tls(.clientCertificateRefused("unknown ca")), .tlsDistrusts),
+            (.tls(.other("its certificate expired")), .tls), (.refused, nil),
+        ] as [(ConnectionError.Kind, ContactResult?)]
+    )
+    func tlsFailure(kind: ConnectionError.Kind, code: ContactResult?) {
+        #expect(ConnectionError(kind, address: .unixSocket("/s")).tlsFailure == code)
+    }
 
     @Test("a refusal means one state, or nothing about the node as a whole", arguments: refusals)
     func refusal(line: String, state: NodeState?) {

@@ -38,6 +38,15 @@ import Testing
         LogEventFact(node: "h:4", file: "/l", kind: kind, count: 3, ageSeconds: age, text: text)
     }
 
+    @Test("the code of a TLS failure is the result, not its text")
+    func tlsFailure() throws {
+        let store = try FactStore()
+        var node = NodeFact(node: "h:1", host: "h", port: 1, state: "tls", detail: "certificate expired", seed: true)
+        node.tlsFailure = .tlsWrongName
+        try store.add([node])
+        #expect(try store.read(ContactDerivation.derive).map(\.result) == [.tlsWrongName])
+    }
+
     @Test("a link that is up and carries no ACK is broken", arguments: [1, 16])
     func silent(seconds: Int) throws {
         let replica = AttachedReplicaFact(

@@ -197,7 +197,7 @@ struct ClientRecords: ~Copyable {
         if locations.follows(pending.slot) { follow(key, &pending, bytes, size) }
     }
 
-    /// Marks a request, so that its reply is entered in the locations.
+    /// Marks a request, so that its reply updates the location of its key.
     @inline(never)
     private mutating func follow(
         _ name: UnsafeRawBufferPointer,

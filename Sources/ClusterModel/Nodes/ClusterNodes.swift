@@ -1,4 +1,7 @@
 /// One observer's view of the whole cluster: the answer to `CLUSTER NODES`.
+///
+/// Source: `clusterGenNodeDescription` in `cluster.c`. Ping and pong times are Unix time in milliseconds. Parsing never
+/// throws: what it can't read is listed in `problems`.
 package struct ClusterNodes: Sendable, Hashable {
     /// In the order of the text, which is random and differs between observers: compare by id.
     package var nodes: [ClusterNode]

@@ -1,4 +1,7 @@
 /// The answer to `INFO`: sections of `field:value` lines, all kept, known or not.
+///
+/// Source: `genRedisInfoString` in `server.c`. Values stay text, in the server's units. Parsing never fails: other
+/// lines are skipped.
 package struct InfoText: Sendable, Hashable {
     package struct Entry: Sendable, Hashable {
         /// Title of the section, as written, `""` before the first title: `Replication`, `Cluster Info`.

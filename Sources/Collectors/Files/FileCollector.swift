@@ -2,6 +2,10 @@ import ClusterModel
 import Facts
 
 /// Reads the config files and related files of nodes, running or not.
+///
+/// The formats are those of `redis.conf`, `nodes.conf`, ACL, RDB and AOF files and server logs, parsed in
+/// `ClusterModel`. It throws ``FileExaminationError`` if the arguments lead to no config file; trouble with a single
+/// file becomes a fact.
 package struct FileCollector: Sendable {
     let configs: [ConfigSample]
     /// The folders and files that were named.

@@ -2,6 +2,9 @@ import ClusterModel
 package import Facts
 
 /// Examines a cluster's machines: the local one, and any others that are accessible.
+///
+/// It reads `/proc`, `/sys` and the output of a few read-only commands through a ``FileTree``. Nothing throws: a
+/// machine that can't be reached becomes a `CollectionFact`.
 package struct MachineCollector: Sendable {
     /// Config files that the operator named besides the nodes.
     package var given: FileCollector?

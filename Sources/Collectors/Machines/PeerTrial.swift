@@ -69,7 +69,7 @@ struct PeerTrial {
         if words.contains("refused") { return .refused }
         // A prohibit or blackhole route, or no free port: the kernel sends nothing.
         let refusals = [
-            "No route", .unreachable, "Permission denied", "Operation not permitted", "Invalid argument",
+            "No route", "unreachable", "Permission denied", "Operation not permitted", "Invalid argument",
             "assign requested address",
         ]
         if refusals.contains(where: { words.contains($0) }) { return .unreachable }

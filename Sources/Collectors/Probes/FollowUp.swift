@@ -21,7 +21,9 @@ struct FollowUp {
             for address in addresses { group.addTask { await inTurn { await address.run(access, until: $0) } } }
             for probe in balancers { group.addTask { await inTurn { await probe.run(access, until: $0) } } }
             return await group.reduce(into: []) { $0.append($1) }
-                .sorted { ($0.kind, $0.origin ?? "", $0.target) < ($1.kind, $1.origin ?? "", $1.target) }
+                .sorted {
+                    ($0.kind.rawValue, $0.origin ?? "", $0.target) < ($1.kind.rawValue, $1.origin ?? "", $1.target)
+                }
         }
         let first = sample
         async let silent = busPorts(first)
@@ -80,7 +82,7 @@ struct FollowUp {
                     let answer = await pool.with(node.endpoint, until: deadline) { connection in
                         try? await connection.send([RESPCommand("ROLE")], deadline: deadline)
                     }
-                    guard let role = (answer ?? nil)?.first?.array, role.count > 3, 
+                    guard let role = (answer ?? nil)?.first?.array, role.count > 3,
                         let state = role[3].string.flatMap(ProbeResult.init)
                     else { return nil }
                     return ProbeFact(

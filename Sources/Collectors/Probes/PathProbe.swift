@@ -23,7 +23,7 @@ struct PathProbe {
             for node in doubtful.prefix(8) { group.addTask { await ask(node) } }
             for node in Self.cutOff(nodes).prefix(8) { group.addTask { await sendLargePacket(to: node) } }
             return await group.reduce(into: []) { if let fact = $1 { $0.append(fact) } }
-                .sorted { ($0.node, $0.result) < ($1.node, $1.result) }
+                .sorted { ($0.node, $0.result.rawValue) < ($1.node, $1.result.rawValue) }
         }
     }
 

@@ -4,6 +4,9 @@ package import Foundation
 /// The record of a repair: one JSON line for each event, on disk before the command goes out.
 ///
 /// Whatever kills the process, the file tells what was done and how to undo it.
+///
+/// The format is JSON Lines, one ``JournalEntry`` each. A file that can't be created, written or parsed throws
+/// ``JournalError``.
 package struct Journal: Sendable {
     package let path: String
 

@@ -9,6 +9,8 @@ import Rules
 /// Turns the findings of an examination into a plan.
 ///
 /// Causes come first; a step that two findings ask for appears once. `RepairPlan.chosen` selects the steps to run.
+///
+/// Planning sends nothing and never throws: a procedure that may not act gives advice instead of steps.
 package struct RepairPlanner: Sendable {
     private static let mergedClusters = "topology/clusters-merged"
 

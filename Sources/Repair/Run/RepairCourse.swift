@@ -8,6 +8,8 @@ import RuleFormat
 ///
 /// Steps for a finding that is already gone are dropped. Only planned steps run: new findings wait for the next round.
 /// A step that fails with no side effects ends only its finding's repair; any other failure ends the whole repair.
+///
+/// A failed step is reported and journalled, and the result is false. It throws if the journal can't be written.
 package struct RepairCourse: Sendable {
     package typealias Report = @Sendable (RepairExecutor.Event) -> Void
 

@@ -93,7 +93,7 @@ struct CaptureSection {
                 """
         }
         let rest = overview.events.count - rows.count + overview.eventsLeftOut
-        let more = rest > 0 ? "<p class=\"legend\">\(language.say(.moreLikeIt(rest)))</p>" : ""
+        let more = rest > 0 ? "<p class=\"legend\">\(language.moreLikeIt(rest))</p>" : ""
         let title = language.either("What happened", "发生了什么")
         return """
             <h3>\(title)</h3><div class="wide" tabindex="0" role="region" aria-label="\(title)"><table class="events"><thead>\

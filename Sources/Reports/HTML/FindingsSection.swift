@@ -10,7 +10,7 @@ struct FindingsSection {
         let problems = report.diagnosis.problems
         let body =
             problems.isEmpty
-            ? "<p class=\"none\">\(nothing) \(language.say(.rules(report.diagnosis.outcomes.count)))</p>"
+            ? "<p class=\"none\">\(nothing) \(language.rules(report.diagnosis.outcomes.count))</p>"
             : filter(problems) + problems.map(article).joined(separator: "\n")
         return """
             <section id="findings" aria-labelledby="findings-title">
@@ -23,8 +23,8 @@ struct FindingsSection {
     private var language: Language { report.language }
 
     private var nothing: String {
-        if report.isUnjudgedCapture { return language.say(.capturesAreNotJudged) }
-        return language.say(report.diagnosis.verdict == .incomplete ? .nothingFoundButIncomplete : .noProblems)
+        if report.isUnjudgedCapture { return language.capturesAreNotJudged }
+        return report.diagnosis.verdict == .incomplete ? language.nothingFoundButIncomplete : language.noProblems
     }
 
     private func filter(_ problems: [Problem]) -> String {
@@ -33,7 +33,7 @@ struct FindingsSection {
             let name = severity.rawValue
             return """
                 <label><input type="checkbox" class="severity-box" value="\(name)" checked> \
-                \(language.say(.severity(severity))) <span class="count">\(report.diagnosis.count(severity))</span></label>
+                \(language.name(of: severity)) <span class="count">\(report.diagnosis.count(severity))</span></label>
                 """
         }
         return """
@@ -54,10 +54,10 @@ struct FindingsSection {
             "<li>\(HTML.text(finding.message))\(evidence(finding))</li>"
         }
         let more =
-            problem.findings.count > 200 ? "<li>\(language.say(.moreLikeIt(problem.findings.count - 200)))</li>" : ""
+            problem.findings.count > 200 ? "<li>\(language.moreLikeIt(problem.findings.count - 200))</li>" : ""
         return """
             <article class="problem \(severity)" data-severity="\(severity)">
-            <h3><span class="label">\(language.say(.severity(problem.severity)))</span> <code>\(HTML.text(problem.rule.id))</code> \
+            <h3><span class="label">\(language.name(of: problem.severity))</span> <code>\(HTML.text(problem.rule.id))</code> \
             \(HTML.text(problem.rule.title))</h3>
             <ul class="messages">\(messages.joined())\(more)</ul>
             \(problem.findings.first.map { "<p><strong>\(language.either("Impact", "影响"))</strong> \(HTML.text($0.impact))</p>" } ?? "")
@@ -86,7 +86,7 @@ struct FindingsSection {
             lines.append("\(step.on)  \(step.run)")
         }
         if !lines.isEmpty {
-            let risk = language.say(.risk(fixes.map(\.risk).max() ?? .safe))
+            let risk = language.name(of: fixes.map(\.risk).max() ?? .safe)
             let count = lines.count
             parts.append(
                 "<h4>\(language.either("Repair", "修复")): \(risk)</h4>\(HTML.copyable("\(report.repairCommand) --apply", copy))"
@@ -105,7 +105,7 @@ struct FindingsSection {
         // The same for other nodes, mostly.
         if advice.count > 1 {
             let rest = advice.dropFirst().map { HTML.copyable($0, copy) }.joined()
-            parts.append("<details><summary>\(language.say(.moreLikeIt(advice.count - 1)))</summary>\(rest)</details>")
+            parts.append("<details><summary>\(language.moreLikeIt(advice.count - 1))</summary>\(rest)</details>")
         }
         return parts.joined()
     }
@@ -116,12 +116,12 @@ struct FindingsSection {
         guard !problem.consequences.isEmpty else { return "" }
         let list = problem.consequences.sorted { $0.rule.id < $1.rule.id }.prefix(200).map { finding in
             """
-            <li><span class="label \(finding.severity.rawValue)">\(language.say(.severity(finding.severity)))</span> \
+            <li><span class="label \(finding.severity.rawValue)">\(language.name(of: finding.severity))</span> \
             <code>\(HTML.text(finding.rule.id))</code> \(HTML.text(finding.message))</li>
             """
         }
         return """
-            <details open class="consequences"><summary>\(language.say(.consequences(problem.consequences.count)))</summary>\
+            <details open class="consequences"><summary>\(language.consequences(problem.consequences.count))</summary>\
             <ul>\(list.joined())</ul></details>
             """
     }

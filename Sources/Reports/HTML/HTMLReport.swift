@@ -42,7 +42,7 @@ package struct HTMLReport {
         \(RulesSection(report: report).html)
         </main>
         <footer>rcdoctor \(HTML.text(report.toolVersion)) · \
-        \(language.say(.rules(report.diagnosis.outcomes.count))) · \
+        \(language.rules(report.diagnosis.outcomes.count)) · \
         \(language.either("this page has no passwords", "本页不含任何密码"))</footer>
         <script nonce="\(nonce)">\(String(decoding: PageFiles.script, as: UTF8.self))</script>
         </body>
@@ -65,7 +65,7 @@ package struct HTMLReport {
 
     private var copy: String { language.either("Copy", "复制") }
 
-    private var verdict: String { language.say(.verdict(report.diagnosis.verdict)) }
+    private var verdict: String { language.name(of: report.diagnosis.verdict) }
 
     private var targets: String { String(report.source.targets.joined(separator: " ").prefix(200)) }
 
@@ -76,17 +76,19 @@ package struct HTMLReport {
         let sentinels = ("Sentinels", "\(cluster.sentinels)")
         let nodes: [(String, String)] = [
             (language.either("nodes answered", "应答的节点"), portion(cluster.reachable, cluster.nodes)),
-            (language.say(.masters), "\(cluster.masters)"), (language.say(.replicas), "\(cluster.replicas)"),
+            (language.either("masters", "主节点"), "\(cluster.masters)"),
+            (language.either("replicas", "从节点"), "\(cluster.replicas)"),
             cluster.topology == .cluster ? slots : sentinels,
             (
-                cluster.topology == .cluster ? language.either("cluster state", "集群状态") : language.say(.state),
+                cluster.topology == .cluster
+                    ? language.either("cluster state", "集群状态") : language.either("state", "状态"),
                 cluster.state
             ),
             (language.either("servers", "服务器"), cluster.version ?? language.either("unknown", "未知")),
         ]
         let scan = [
             (language.either("examined", "检查时间"), report.source.started),
-            (language.either("took", "用时"), language.say(.seconds("\((report.source.seconds * 100).rounded() / 100)"))),
+            (language.either("took", "用时"), language.seconds("\((report.source.seconds * 100).rounded() / 100)")),
         ]
         // A capture tells nothing about nodes that were never asked.
         let facts = (report.capture == nil ? nodes : []) + scan

@@ -21,18 +21,20 @@ struct RulesSection {
                 )
             }
         }
-        let counts: [Phrase] = [.clean(clean), .fired(fired), .notEvaluatedCount(skipped.count)]
-        let tally = language.say(
-            .tally(language.say(.rules(report.diagnosis.outcomes.count)), counts.map(language.say))
+        let tally = language.outcomes(
+            report.diagnosis.outcomes.count,
+            clean: clean,
+            fired: fired,
+            skipped: skipped.count
         )
         return """
             <section id="rules" aria-labelledby="rules-title">
             <h2 id="rules-title">\(language.either("Rules", "规则"))</h2>
-            <p>\(language.say(.ended(tally)))</p>
-            \(table(language.either("Not evaluated", "未评估"), language == .english ? ["rule", "because"] : ["规则", "原因"], skipped))
+            <p>\(language.ended(tally))</p>
+            \(table(language.either("Not evaluated", "未评估"), [language.either("rule", "规则"), language.either("because", "原因")], skipped))
             \(table(
                 language.either("What could not be queried", "无法询问的内容"),
-                language == .english ? ["node", "question", "status", "detail"] : ["节点", "问题", "状态", "详情"],
+                [("node", "节点"), ("query", "查询"), ("status", "状态"), ("detail", "详情")].map { language.either($0, $1) },
                 refusals
             ))
             </section>

@@ -8,7 +8,7 @@ struct StorySection {
         guard let facts = report.facts, let events = try? LogStory(facts).events, !events.isEmpty else { return "" }
         let rows = events.map { event in
             let times = event.count > 1 ? " (\(event.count)×)" : ""
-            let others = event.others > 0 ? report.language.say(.andMoreLikeIt(event.others)) : ""
+            let others = event.others > 0 ? report.language.andMoreLikeIt(event.others) : ""
             return "<tr><th scope=\"row\">\(HTML.text(event.time))</th><td><code>\(HTML.text(event.node))</code></td>"
                 + "<td>\(HTML.text(event.text))\(times)\(others)</td></tr>"
         }

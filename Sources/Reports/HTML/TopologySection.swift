@@ -73,7 +73,7 @@ struct TopologySection {
     private func title(_ shard: PictureShard, _ number: Int) -> String {
         let count = shard.master.slotCount
         if shard.master.slots.isEmpty, count > 0 {
-            return language.say(.servers(masters: 1, replicas: shard.replicas.count, sentinels: 0))
+            return language.servers(masters: 1, replicas: shard.replicas.count, sentinels: 0)
         }
         return language.either("Shard \(number + 1) · \(count) slots", "分片 \(number + 1) · \(count) 个槽")
     }

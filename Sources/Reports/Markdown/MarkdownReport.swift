@@ -14,12 +14,12 @@ package struct MarkdownReport {
         let diagnosis = report.diagnosis
         let targets = report.source.targets.map(Markdown.plain).joined(separator: " ")
         var blocks = [
-            "# rcdoctor: \(language.say(.verdict(diagnosis.verdict)))", "\(targets), \(report.source.started)",
+            "# rcdoctor: \(language.name(of: diagnosis.verdict))", "\(targets), \(report.source.started)",
         ]
         blocks.append(summary)
         blocks += diagnosis.problems.flatMap(problem)
         blocks += notEvaluated
-        blocks.append("rcdoctor \(report.toolVersion), \(language.say(.rules(diagnosis.outcomes.count)))")
+        blocks.append("rcdoctor \(report.toolVersion), \(language.rules(diagnosis.outcomes.count))")
         return blocks.joined(separator: "\n\n") + "\n"
     }
 
@@ -40,8 +40,8 @@ package struct MarkdownReport {
     }
 
     private func problem(_ problem: Problem) -> [String] {
-        let name = "\(language.say(.severity(problem.severity)).uppercased()) \(problem.rule.id)"
-        var blocks = ["## \(Markdown.plain(name))", Markdown.plain(language.say(.ended(problem.rule.title)))]
+        let name = "\(language.name(of: problem.severity).uppercased()) \(problem.rule.id)"
+        var blocks = ["## \(Markdown.plain(name))", Markdown.plain(language.ended(problem.rule.title))]
         blocks.append(problem.findings.map { "- \(Markdown.plain($0.message))" }.joined(separator: "\n"))
         if let first = problem.findings.first {
             let proof = first.evidence.map { "\($0.source): \($0.text)" }.joined(separator: "\n")

@@ -25,7 +25,7 @@ package struct BriefReport {
         problem.findings.enumerated().map { index, finding in
             let message = TerminalText.shortened(TerminalText.clean(finding.message.replacing("\n", with: " ")))
             let consequences = problem.consequences.count
-            let tail = index == 0 && consequences > 0 ? "   (\(style.say(.consequences(consequences))))" : ""
+            let tail = index == 0 && consequences > 0 ? "   (\(style.language.consequences(consequences)))" : ""
             return "\(style.label(finding.severity)) \(TerminalText.clean(finding.rule.id))  \(message)\(tail)\n"
         }.joined()
     }

@@ -26,9 +26,9 @@ struct ProblemBlock {
             text += evidence(finding.evidence.prefix(index == 0 || verbose ? .max : 1))
         }
         if problem.findings.count > Self.shown {
-            text += "  \(style.say(.moreLikeIt(problem.findings.count - Self.shown)))\n"
+            text += "  \(style.language.moreLikeIt(problem.findings.count - Self.shown))\n"
         }
-        if let impact = problem.findings.first?.impact { text += entry(style.say(.impact), impact) }
+        if let impact = problem.findings.first?.impact { text += entry(style.either("impact", "影响"), impact) }
         return text + remedy + consequences
     }
 
@@ -45,13 +45,16 @@ struct ProblemBlock {
     private var remedy: String {
         let own = problem.findings.compactMap { fixes[$0.id] }
         let steps = Set(own.flatMap(\.steps)).count
+        let label = style.either("fix", "修复")
         var text = ""
         if steps > 0 {
             let risk = own.filter(\.available).map(\.risk).max() ?? .safe
-            text += entry(style.say(.fix), style.say(.repairSteps(steps, risk)))
+            let details = [style.language.count(steps, "step", "步"), style.language.name(of: risk)]
+                .joined(separator: style.either(", ", "，"))
+            text += entry(label, style.either("rcdoctor fix (\(details))", "rcdoctor fix（\(details)）"))
         }
         for advice in distinct(own.compactMap(\.advice)).prefix(verbose ? 9 : 2) {
-            text += entry(style.say(steps > 0 ? .also : .fix), advice)
+            text += entry(steps > 0 ? style.either("also", "另外") : label, advice)
         }
         return text
     }
@@ -64,9 +67,9 @@ struct ProblemBlock {
         for (index, group) in groups.enumerated() {
             let mark = index == groups.count - 1 ? style.corner : style.branch
             let findings = group.value
-            let more = findings.count > 1 ? style.say(.andMoreLikeIt(findings.count - 1)) : ""
+            let more = findings.count > 1 ? style.language.andMoreLikeIt(findings.count - 1) : ""
             let id = TerminalText.clean(findings[0].rule.id)
-            text += "  \(mark) \(style.label(findings[0].severity)) \(id)   \(style.say(.consequence))\n"
+            text += "  \(mark) \(style.label(findings[0].severity)) \(id)   \(style.either("consequence", "连带后果"))\n"
             text += line(findings[0].message + more, indent: 6, trunk: index < groups.count - 1)
         }
         return text

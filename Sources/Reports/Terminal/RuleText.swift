@@ -20,27 +20,25 @@ package struct RuleText {
 
     package var text: String {
         var text = "\(style.label(rule.severity)) \(style.bold(TerminalText.clean(rule.id)))\n"
-        text += "\(TerminalText.clean(style.say(.ended(rule.title))))\n\n"
+        text += "\(TerminalText.clean(style.language.ended(rule.title)))\n\n"
         text += paragraph(rule.explain)
         text += finding
-        text += section(say("What to do", "怎么办"), rule.fixes.map(words))
-        text += section(say("Not to be confused with", "不要混淆"), rule.falsePositives)
-        text += section(say("It also explains", "它也会引起"), rule.explains)
-        text += section(say("References", "参考"), rule.references)
+        text += section(style.either("What to do", "怎么办"), rule.fixes.map(words))
+        text += section(style.either("Not to be confused with", "不要混淆"), rule.falsePositives)
+        text += section(style.either("It also explains", "它也会引起"), rule.explains)
+        text += section(style.either("References", "参考"), rule.references)
         guard verbose else { return text }
         text += section(
-            say("Parameters, to be set in .rcdoctor.yaml", "参数（在 .rcdoctor.yaml 中设置）"),
+            style.either("Parameters, to be set in .rcdoctor.yaml", "参数（在 .rcdoctor.yaml 中设置）"),
             rule.parameters.map(Self.words)
         )
-        let found = say("The query (rcdoctor facts lists the tables)", "查询（rcdoctor facts 列出各表）")
+        let found = style.either("The query (rcdoctor facts lists the tables)", "查询（rcdoctor facts 列出各表）")
         return text + "\n\(style.bold(found))\n" + indented(rule.sql)
     }
 
-    private func say(_ english: String, _ chinese: String) -> String { style.language.either(english, chinese) }
-
     /// A finding as a report shows it.
     private var finding: String {
-        guard let example else { return section(say("Impact", "影响"), [filled(rule.impact)]) }
+        guard let example else { return section(style.either("Impact", "影响"), [filled(rule.impact)]) }
         let entry = { (label: String, words: String) in
             TerminalText.entry(
                 label,
@@ -51,8 +49,9 @@ package struct RuleText {
             )
         }
         let proof = example.evidence.map { "    \($0.source)  \($0.text)\n" }.joined()
-        return "\n\(style.bold(say("Example", "示例")))\n" + entry("", example.message) + TerminalText.clean(proof)
-            + entry(style.say(.impact), example.impact)
+        return "\n\(style.bold(style.either("Example", "示例")))\n" + entry("", example.message)
+            + TerminalText.clean(proof)
+            + entry(style.either("impact", "影响"), example.impact)
     }
 
     /// A template with the values of the example.
@@ -66,9 +65,9 @@ package struct RuleText {
     private func words(_ fix: RuleFix) -> String {
         switch fix {
         case .advice(let text): filled(text)
-        case .procedure(_, let title, let risk): "\(filled(title)): rcdoctor fix (\(style.say(.risk(risk))))"
+        case .procedure(_, let title, let risk): "\(filled(title)): rcdoctor fix (\(style.language.name(of: risk)))"
         case .command(let command):
-            "\(filled(command.title)): \(command.run.map(filled).joined(separator: " ")) (\(style.say(.risk(command.risk))))"
+            "\(filled(command.title)): \(command.run.map(filled).joined(separator: " ")) (\(style.language.name(of: command.risk)))"
         }
     }
 

@@ -49,16 +49,16 @@ struct SlotBar {
     /// What the glyphs that occur mean.
     var legend: String {
         Cell.allCases.filter(cells.contains).map { cell in
-            painted(glyph(cell), cell) + " " + style.say(.slotFate(fate(cell)))
+            painted(glyph(cell), cell) + " " + meaning(cell)
         }.joined(separator: "   ")
     }
 
-    private func fate(_ cell: Cell) -> Phrase.SlotFate {
+    private func meaning(_ cell: Cell) -> String {
         switch cell {
-        case .served: .served
-        case .partly: .partly
-        case .unserved: .unserved
-        case .disputed: .disputed
+        case .served: style.either("served", "有主")
+        case .partly: style.either("served in part", "部分有主")
+        case .unserved: style.either("served by nobody", "无主")
+        case .disputed: style.either("claimed by two", "两个主节点都声称拥有")
         }
     }
 

@@ -24,8 +24,9 @@ struct TerminalHead {
 
     private var completeness: String {
         if let capture, report.isCapture { return capture.header.first ?? "" }
-        return isAboutFiles
-            ? style.say(.configFiles(files)) : style.say(.nodesAnswered(cluster.reachable, of: cluster.nodes))
+        if isAboutFiles { return style.language.count(files, "config file", "个配置文件") }
+        let (some, all) = (cluster.reachable, cluster.nodes)
+        return style.either("\(some) of \(all) nodes answered", "\(all) 个节点中 \(some) 个应答")
     }
 
     private var cluster: ClusterSummary { report.diagnosis.cluster }
@@ -53,20 +54,21 @@ struct TerminalHead {
     private var summary: String {
         if let capture, report.isCapture { return capture.counts }
         if isAboutFiles { return "" }
+        let state = style.language.tally(style.either("state", "状态"), [cluster.state])
         if cluster.topology == .replication {
-            let state = style.say(.tally(style.say(.state), [cluster.state]))
             return (capture?.counts ?? "") + "\n  \(servers)   \(state)\n"
         }
         let counts = [
-            "\(style.say(.masters)) \(cluster.masters)", "\(style.say(.replicas)) \(cluster.replicas)",
-            "\(style.say(.slots)) \(cluster.slotsServed)/16384 \(style.say(.served))",
-            style.say(.tally(style.say(.state), [cluster.state])),
+            "\(style.either("masters", "主节点")) \(cluster.masters)",
+            "\(style.either("replicas", "从节点")) \(cluster.replicas)",
+            "\(style.either("slots", "槽")) \(cluster.slotsServed)/16384 \(style.either("served", "可服务"))",
+            state,
         ]
         return (capture?.counts ?? "") + "\n  \(counts.joined(separator: "   "))\n\(slots)"
     }
 
     private var servers: String {
-        style.say(.servers(masters: cluster.masters, replicas: cluster.replicas, sentinels: cluster.sentinels))
+        style.language.servers(masters: cluster.masters, replicas: cluster.replicas, sentinels: cluster.sentinels)
     }
 
     /// Only where there is a slot map; the legend only where it is needed.
@@ -87,6 +89,6 @@ struct TerminalHead {
     private var seconds: String {
         let hundredths = Int((report.source.seconds * 100).rounded())
         let tail = hundredths % 100
-        return style.say(.seconds("\(hundredths / 100).\(tail < 10 ? "0" : "")\(tail)"))
+        return style.language.seconds("\(hundredths / 100).\(tail < 10 ? "0" : "")\(tail)")
     }
 }

@@ -35,6 +35,8 @@ package struct TerminalReport {
         report.capture.map { CaptureText(overview: $0, style: style, verbose: verbose) }
     }
 
+    private var notExamined: String { style.either("not examined", "未检查") }
+
     /// Nodes that returned no replies or no key counts, and that no rule reports.
     private var silentNodes: String {
         let told = Set(report.diagnosis.findings.flatMap(\.nodes))
@@ -48,18 +50,21 @@ package struct TerminalReport {
         let untold = silent.filter { $0.collector != .connect || !told.contains($0.node) }
         let denied = report.diagnosis.collection.filter { $0.collector != .connect && $0.status == .denied }
         let text =
-            entries(.notExamined, untold.map { $0.detail ?? "\($0.node): \($0.status.rawValue)" })
-            + entries(.notAllowed, denied.map { "\($0.node) \($0.collector.rawValue): \($0.detail ?? "")" })
+            entries(notExamined, untold.map { $0.detail ?? "\($0.node): \($0.status.rawValue)" })
+            + entries(
+                style.either("not allowed", "无权限"),
+                denied.map { "\($0.node) \($0.collector.rawValue): \($0.detail ?? "")" }
+            )
         return text.isEmpty ? "" : "\n" + text
     }
 
     /// Lists entries; long lists are truncated unless verbose.
-    private func entries(_ title: Phrase, _ words: [String]) -> String {
+    private func entries(_ title: String, _ words: [String]) -> String {
         var shown = verbose ? words : Array(words.prefix(Self.mostSilent))
         let left = words.count - shown.count
-        if left > 0, let last = shown.indices.last { shown[last] += style.say(.andMoreLikeIt(left)) }
+        if left > 0, let last = shown.indices.last { shown[last] += style.language.andMoreLikeIt(left) }
         return shown.map {
-            TerminalText.entry(style.say(title), $0, indent: 2, column: 14, width: style.width)
+            TerminalText.entry(title, $0, indent: 2, column: 14, width: style.width)
         }.joined()
     }
 
@@ -68,24 +73,26 @@ package struct TerminalReport {
         let diagnosis = report.diagnosis
         var text = ""
         if diagnosis.mutedCount > 0 {
-            let count = style.say(.knownFindings(diagnosis.mutedCount))
-            text += "  \(count)" + (verbose ? ":\n" : " \(style.say(.namedByVerbose))\n")
+            let count =
+                style.language.count(diagnosis.mutedCount, "known finding", "个已知发现")
+                + style.either(" not counted", "不计入")
+            text += "  \(count)" + (verbose ? ":\n" : " \(style.either("(-v lists them)", "（-v 列出）"))\n")
         }
         if verbose {
             for finding in diagnosis.findings {
                 guard let reason = finding.muted else { continue }
                 let words = "\(finding.rule.id): \(finding.message) (\(reason))"
-                text += entry(style.say(.known), words)
+                text += entry(style.either("known", "已知"), words)
             }
         }
         for note in diagnosis.notes {
-            text += entry(style.say(.note), note)
+            text += entry(style.either("note", "说明"), note)
         }
         return text
     }
 
     private var lately: String {
-        report.lately.map { entry(style.language.either("lately", "近来"), $0.text) }.joined()
+        report.lately.map { entry(style.either("lately", "近来"), $0.text) }.joined()
     }
 
     /// Why a capture could not tell more: one line for each reason.
@@ -98,7 +105,9 @@ package struct TerminalReport {
             if counts[reason] == nil { order.append(reason) }
             counts[reason, default: 0] += 1
         }
-        return order.map { entry(style.say(.notEvaluated), "\(style.say(.rules(counts[$0] ?? 0))): \($0)") }.joined()
+        return order.map {
+            entry(style.either("not evaluated", "未评估"), "\(style.language.rules(counts[$0] ?? 0)): \($0)")
+        }.joined()
     }
 
     private func entry(_ label: String, _ text: String) -> String {
@@ -117,26 +126,37 @@ package struct TerminalReport {
         if report.hasMachines || areAllSeen || hosts.contains(where: { $0.status == .unreachable }) {
             // --ssh would add nothing. Machines that refused are listed above; for the others, list what was missing.
             let missing = collection.filter { CollectorName.files.contains($0.collector) && $0.status == .notAsked }
-            return entries(.notExamined, missing.compactMap { fact in fact.detail.map { "\(fact.node): \($0)" } })
+            return entries(notExamined, missing.compactMap { fact in fact.detail.map { "\(fact.node): \($0)" } })
         }
+        let (count, rules) = (least.all - least.seen, style.language.rules(blind.count))
+        let which = count == least.all ? "the nodes' machines" : "\(count) of \(least.all) machines"
         return entry(
-            style.say(.notExamined),
-            style.say(.machinesUnseen(least.all - least.seen, of: least.all, rules: blind.count))
+            notExamined,
+            style.either(
+                "\(which), with logs, files and kernel (\(rules)). To include them: --ssh",
+                "\(least.all) 台机器中有 \(count) 台的日志、文件和内核未检查（\(rules)）。加上 --ssh 即可检查"
+            )
         )
     }
 
     /// On one line whatever the width: it is there to be copied.
     private var rights: String {
         guard let line = RightsAdvice.line(report.diagnosis) else { return "" }
-        return "  \(style.say(.rightsWanted))\n    \(line)\n"
+        let lead = style.either(
+            "To examine everything, run on each node (NAME: the user of this scan):",
+            "要检查全部内容，请在每个节点上授权（NAME 为本次扫描所用的用户）："
+        )
+        return "  \(lead)\n    \(line)\n"
     }
 
     private var next: String {
         var text = ""
-        if let snapshot = report.snapshot { text += "  \(style.say(.saved)) \(TerminalText.clean(snapshot))\n" }
+        if let snapshot = report.snapshot {
+            text += "  \(style.either("saved", "已保存")) \(TerminalText.clean(snapshot))\n"
+        }
         guard let first = report.diagnosis.problems.first else { return text }
         let explain = "rcdoctor explain \(TerminalText.clean(first.rule.id))"
-        let label = "  \(style.say(.next)) "
+        let label = "  \(style.either("next:", "下一步：")) "
         guard report.fixes.values.contains(where: \.available) else { return text + label + explain + "\n" }
         let pad = String(repeating: " ", count: TextWidth.of(label))
         // Without a target fix looks again at what was scanned last; a folder of files is named, as it may be one of many.
@@ -145,7 +165,8 @@ package struct TerminalReport {
             ? TerminalText.clean(report.repairCommand)
             : TerminalText.clean((["rcdoctor fix"] + report.repairOptions).joined(separator: " "))
                 + (report.hasMachines ? " --ssh" : "")
-        return text + "\(label)\(fix)        \(style.say(.showsThePlan))\n\(pad)\(explain)\n"
+        let note = style.either("show the repair plan, changes nothing", "显示修复计划，不做任何改动")
+        return text + "\(label)\(fix)        \(note)\n\(pad)\(explain)\n"
     }
 
     /// The last line: what a snapshot of this does not hold.
@@ -153,6 +174,7 @@ package struct TerminalReport {
         let facts = report.diagnosis.leftOut
         guard !facts.isEmpty else { return "" }
         let list = facts.map { Formatter.plural(Int64($0.count), $0.what) }.joined(separator: ", ")
-        return "  \(style.say(.leftOut)) \(TerminalText.clean(list)) \(style.say(.keepsUserData))\n"
+        let note = style.either("(--include-user-data keeps them)", "（--include-user-data 可保留）")
+        return "  \(style.either("left out:", "未写入：")) \(TerminalText.clean(list)) \(note)\n"
     }
 }

@@ -40,7 +40,7 @@ package struct TerminalStyle: Sendable {
         )
     }
 
-    func say(_ phrase: Phrase) -> String { language.say(phrase) }
+    package func either(_ english: String, _ chinese: String) -> String { language.either(english, chinese) }
 
     package func bold(_ text: String) -> String { paint(text, "1") }
     package func dim(_ text: String) -> String { paint(text, "2") }
@@ -48,7 +48,7 @@ package struct TerminalStyle: Sendable {
 
     /// The severity as a word in its colour.
     package func label(_ severity: Severity) -> String {
-        paint(say(.severity(severity)).uppercased(), Self.code(severity))
+        paint(language.name(of: severity).uppercased(), Self.code(severity))
     }
 
     package func painted(_ text: String, _ severity: Severity) -> String { paint(text, Self.code(severity)) }

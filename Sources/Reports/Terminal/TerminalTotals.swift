@@ -18,14 +18,13 @@ struct TerminalTotals {
     var verdict: String {
         let counts = Severity.allCases.reversed().compactMap { severity -> String? in
             let count = diagnosis.count(severity)
-            return count == 0 ? nil : style.painted(style.say(.problems(severity, count)), severity)
+            return count == 0 ? nil : problems(count, severity)
         }
         let consequences = diagnosis.open.filter { $0.causedBy != nil }
-        var tail = consequences.isEmpty ? "" : "   " + style.say(.consequences(consequences.count))
+        var tail = consequences.isEmpty ? "" : "   " + style.language.consequences(consequences.count)
         // A mere warning can be the cause of an outage.
         if let worst = consequences.map(\.severity).max(), diagnosis.problems.allSatisfy({ $0.severity < worst }) {
-            tail +=
-                " (\(style.painted(style.say(.problems(worst, consequences.count { $0.severity == worst })), worst)))"
+            tail += " (\(problems(consequences.count { $0.severity == worst }, worst)))"
         }
         return counts.joined(separator: "  ") + tail
     }
@@ -36,23 +35,30 @@ struct TerminalTotals {
         let fired = diagnosis.outcomes.count { !$0.rows.isEmpty }
         let broken = diagnosis.outcomes.count { if case .broken = $0.status { true } else { false } }
         let skipped = diagnosis.outcomes.count - clean - fired - broken
-        var counts = [style.say(.clean(clean))]
-        if fired > 0 { counts.append(style.say(.fired(fired))) }
-        if skipped > 0 { counts.append(style.say(.notEvaluatedCount(skipped))) }
-        if broken > 0 { counts.append(style.say(.broken(broken))) }
-        return style.say(.tally(style.say(.rules(diagnosis.outcomes.count)), counts))
+        return style.language.outcomes(
+            diagnosis.outcomes.count,
+            clean: clean,
+            fired: fired > 0 ? fired : nil,
+            skipped: skipped > 0 ? skipped : nil,
+            broken: broken > 0 ? broken : nil
+        )
+    }
+
+    private func problems(_ count: Int, _ severity: Severity) -> String {
+        let noun = severity == .critical ? "critical problem" : severity.rawValue
+        return style.painted(style.language.count(count, noun, "个" + style.language.name(of: severity)), severity)
     }
 
     /// What a reader who scrolled down sees: the verdict again, or that all is well.
     var text: String {
         if diagnosis.problems.isEmpty, report.isUnjudgedCapture {
-            return wrapped("\(style.say(.capturesAreNotJudged)) \(style.say(.ended(rules)))")
+            return wrapped("\(style.language.capturesAreNotJudged) \(style.language.ended(rules))")
         }
         if diagnosis.problems.isEmpty {
             let words =
                 diagnosis.verdict == .incomplete
-                ? style.say(.nothingFoundButIncomplete) : style.green(style.say(.noProblems))
-            return wrapped("\(words) \(style.say(.ended(rules)))")
+                ? style.language.nothingFoundButIncomplete : style.green(style.language.noProblems)
+            return wrapped("\(words) \(style.language.ended(rules))")
         }
         return "  \(verdict)\n  \(rules)\n"
     }

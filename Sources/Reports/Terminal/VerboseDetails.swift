@@ -16,11 +16,11 @@ struct VerboseDetails {
 
     private var story: String {
         guard let facts = report.facts, let events = try? LogStory(facts).events, !events.isEmpty else { return "" }
-        let title = style.language.either("log events of the last few hours", "各节点日志中最近几小时的事件")
+        let title = style.either("log events of the last few hours", "各节点日志中最近几小时的事件")
         return "  \(title)\n"
             + events.map { event in
                 let times = event.count > 1 ? " (\(event.count)×)" : ""
-                let others = event.others > 0 ? style.say(.andMoreLikeIt(event.others)) : ""
+                let others = event.others > 0 ? style.language.andMoreLikeIt(event.others) : ""
                 let text = "\(event.node)  \(event.text)\(times)\(others)"
                 return TerminalText.entry(event.time, text, indent: 4, column: 10, width: style.width)
             }.joined()
@@ -30,9 +30,9 @@ struct VerboseDetails {
         report.diagnosis.outcomes.map { outcome in
             switch outcome.status {
             case .fired, .clean: ""
-            case .notEvaluated(let reason): entry(style.say(.notEvaluated), "\(outcome.rule.id): \(reason)")
+            case .notEvaluated(let reason): entry(style.either("not evaluated", "未评估"), "\(outcome.rule.id): \(reason)")
             // The reason names the rule itself.
-            case .broken(let reason): entry(style.say(.brokenRule), reason)
+            case .broken(let reason): entry(style.either("broken", "规则出错"), reason)
             }
         }.joined()
     }
@@ -46,7 +46,7 @@ struct VerboseDetails {
         let areas = Dictionary(grouping: ids) { String($0.prefix { $0 != "/" }) }
         return areas.sorted { $0.key < $1.key }.map { area, ids in
             entry(
-                style.say(.cleanRules),
+                style.either("clean", "正常"),
                 "\(area): " + ids.map { $0.dropFirst(area.count + 1) }.joined(separator: ", ")
             )
         }.joined()
@@ -60,7 +60,7 @@ struct VerboseDetails {
         let worst = times.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.prefix(Self.nodesShown)
         guard !worst.isEmpty else { return "" }
         let words = worst.map { "\($0.key) \(String(format: "%.1f", $0.value)) ms" }
-        return entry(style.say(.slowest), words.joined(separator: ", "))
+        return entry(style.either("slowest", "最慢"), words.joined(separator: ", "))
     }
 
     private func entry(_ label: String, _ text: String) -> String {

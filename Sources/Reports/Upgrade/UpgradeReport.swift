@@ -21,18 +21,19 @@ package struct UpgradeReport {
     package var text: String {
         let head = TerminalHead(report: report, style: style, verbose: false).line + "\n"
         guard !plan.from.isEmpty else {
-            return head + line(say("All of them already run \(plan.target).", "它们都已经是 \(plan.target)。"), indent: 2)
+            return head
+                + line(style.either("All of them already run \(plan.target).", "它们都已经是 \(plan.target)。"), indent: 2)
         }
         var text = head + "  " + style.bold("\(old) \(style.arrow) \(plan.target)") + "\n"
-        text += entry(say("first", "首先"), trouble)
-        if report.diagnosis.cluster.service == nil { text += entry(say("rollback", "退路"), wayBack) }
+        text += entry(style.either("first", "首先"), trouble)
+        if report.diagnosis.cluster.service == nil { text += entry(style.either("rollback", "退路"), wayBack) }
         for problem in report.diagnosis.problems where Self.isAboutUpgrades(problem) {
             text += "\n" + ProblemBlock(problem, report.fixes, style, verbose: verbose).text
         }
         if let service = report.diagnosis.cluster.service {
             return text + "\n"
                 + line(
-                    say(
+                    style.either(
                         "\(service) restarts the nodes itself: start the upgrade there.",
                         "\(service) 会自行重启节点：请在该服务中发起升级。"
                     ),
@@ -53,21 +54,21 @@ package struct UpgradeReport {
     private var trouble: String {
         let problems = report.diagnosis.problems.filter { !Self.isAboutUpgrades($0) && $0.severity >= .error }
         guard let worst = problems.first else { return "" }
-        let more = problems.count > 1 ? style.say(.andMoreLikeIt(problems.count - 1)) : ""
+        let more = problems.count > 1 ? style.language.andMoreLikeIt(problems.count - 1) : ""
         let words = worst.findings.first?.message ?? worst.rule.title
-        return say("repair what is broken now: \(words)\(more)", "先修复现有的问题：\(words)\(more)")
+        return style.either("repair what is broken now: \(words)\(more)", "先修复现有的问题：\(words)\(more)")
     }
 
     private var wayBack: String {
         guard plan.isPossible else { return "" }
         switch plan.wayBack {
         case .sameOrder:
-            return say(
+            return style.either(
                 "the same steps with the old program. Servers with \(old) read the data of \(plan.target).",
                 "\(old) 能读 \(plan.target) 的数据：用旧程序按同样的步骤进行。"
             )
         case .byReplication:
-            return say(
+            return style.either(
                 "servers with \(old) can't read files from \(plan.target), but can sync from new masters while repl-diskless-sync is yes and "
                     + "nothing new is used, such as expiry of hash fields. Move dump.rdb and the append-only files of a replica away before you start the old "
                     + "program there; then the same order.",
@@ -75,7 +76,7 @@ package struct UpgradeReport {
                     + "在从节点上启动旧程序之前，先移走 dump.rdb 和 AOF 文件，然后按同样的顺序进行。"
             )
         case .backupOnly:
-            return say(
+            return style.either(
                 "none after the first failover: servers with \(old) can't load files or replicate from \(plan.target). Copy dump.rdb of each master "
                     + "after a BGSAVE, before you begin.",
                 "第一次故障转移之后就没有退路：\(old) 既读不了 \(plan.target) 的文件，也不能从它同步。开始之前在每个主节点上执行 BGSAVE，并复制 dump.rdb。"
@@ -86,7 +87,7 @@ package struct UpgradeReport {
     private var order: String {
         let (restarts, failovers) = (count(.restart), count(.failover))
         var text = line(
-            say(
+            style.either(
                 "\(Formatter.plural(Int64(restarts), "restart")), \(Formatter.plural(Int64(failovers), "failover")). "
                     + "Install \(plan.target) first. The last command of each step waits until the next can begin.",
                 "\(restarts) 次重启，\(failovers) 次故障转移。先安装 \(plan.target)。每一步的最后一条命令结束后，才能开始下一步。"
@@ -95,7 +96,7 @@ package struct UpgradeReport {
         )
         if plan.needsPassword {
             text += line(
-                say("Put the password in REDISCLI_AUTH first.", "先把密码放入环境变量 REDISCLI_AUTH。"),
+                style.either("Put the password in REDISCLI_AUTH first.", "先把密码放入环境变量 REDISCLI_AUTH。"),
                 indent: 2
             )
         }
@@ -113,19 +114,17 @@ package struct UpgradeReport {
 
     private func words(_ reason: UpgradeStep.Reason) -> String {
         switch reason {
-        case .replica(let master): say("replica of \(master)", "\(master) 的从节点")
-        case .withoutSlots: say("master without slots", "没有槽的主节点")
-        case .takesOver(let master): say("takes over from \(master)", "接替 \(master)")
+        case .replica(let master): style.either("replica of \(master)", "\(master) 的从节点")
+        case .withoutSlots: style.either("master without slots", "没有槽的主节点")
+        case .takesOver(let master): style.either("takes over from \(master)", "接替 \(master)")
         case .replaced:
-            say("one of its replicas takes over, and clients must follow", "由它的一个从节点接替，客户端必须跟着切换")
-        case .formerMaster: say("now a replica", "现在是从节点")
+            style.either("one of its replicas takes over, and clients must follow", "由它的一个从节点接替，客户端必须跟着切换")
+        case .formerMaster: style.either("now a replica", "现在是从节点")
         case .alone:
-            say("no replica can take over: clients wait until it is back", "没有从节点能接替：恢复之前客户端只能等待")
+            style.either("no replica can take over: clients wait until it is back", "没有从节点能接替：恢复之前客户端只能等待")
         case .sentinel: "Sentinel"
         }
     }
-
-    private func say(_ english: String, _ chinese: String) -> String { style.language.either(english, chinese) }
 
     private func entry(_ label: String, _ text: String) -> String {
         text.isEmpty ? "" : TerminalText.entry(label, text, indent: 2, column: 10, width: style.width)

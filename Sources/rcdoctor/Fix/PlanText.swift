@@ -48,7 +48,7 @@ struct PlanText {
     var text: String {
         let name = targets.joined(separator: " ")
         guard !plan.isEmpty else { return nothing(name) }
-        let title = say(
+        let title = style.either(
             "Plan for \(name).\(purpose == .apply ? "" : " Nothing has been changed.")\n",
             "\(name) 的修复计划。\(purpose == .apply ? "" : "尚未做任何改动。")\n"
         )
@@ -68,17 +68,17 @@ struct PlanText {
 
     /// What is left for a person.
     var advice: String {
-        plan.advice.reduce(say("  not automatic\n", "  需要人工处理\n")) { text, advice in
+        plan.advice.reduce(style.either("  not automatic\n", "  需要人工处理\n")) { text, advice in
             text + "    \(advice.rule)\n"
                 + TerminalText.entry("", advice.text, indent: 6, column: 0, width: style.width)
         }
     }
 
     private func nothing(_ name: String) -> String {
-        let nothing = say("Nothing to repair at \(name).\n", "\(name) 没有需要修复的。\n")
+        let nothing = style.either("Nothing to repair at \(name).\n", "\(name) 没有需要修复的。\n")
         guard !isComplete else { return nothing }
         return nothing
-            + say(
+            + style.either(
                 "Not everything could be examined. For details:  rcdoctor scan \(name)\n",
                 "并非所有内容都能检查。缺什么、为什么：rcdoctor scan \(name)\n"
             )
@@ -88,17 +88,18 @@ struct PlanText {
         let step = group.first
         let numbers = group.count == 1 ? "\(group.number)" : "\(group.number)-\(group.number + group.count - 1)"
         var lines: [(label: String, text: String)] = [
-            (say("on", "节点"), group.nodes.joined(separator: ", "))
+            (style.either("on", "节点"), group.nodes.joined(separator: ", "))
         ]
-        if procedure(step.rule) == nil { lines.append((say("why", "目的"), step.title)) }
+        if procedure(step.rule) == nil { lines.append((style.either("why", "目的"), step.title)) }
         let passwords = (step.run + step.undo).compactMap(password)
-        if let first = passwords.first { lines.append((say("with", "密码"), first)) }
-        if let loses = step.loses { lines.append((say("note", "注意"), loses)) }
-        if let copies = step.copies { lines.append((say("data", "数据"), copies)) }
+        if let first = passwords.first { lines.append((style.either("with", "密码"), first)) }
+        if let loses = step.loses { lines.append((style.either("note", "注意"), loses)) }
+        if let copies = step.copies { lines.append((style.either("data", "数据"), copies)) }
         if !step.undo.isEmpty {
             let byHand =
-                step.undo.needsPassword ? say(" (by hand: the journal holds no passwords)", "（需手动执行：日志中不保存密码）") : ""
-            lines.append((say("undo", "撤回"), StepText.shortened(step.undo) + byHand))
+                step.undo.needsPassword
+                ? style.either(" (by hand: the journal holds no passwords)", "（需手动执行：日志中不保存密码）") : ""
+            lines.append((style.either("undo", "撤回"), StepText.shortened(step.undo) + byHand))
         }
         let pad = String(repeating: " ", count: max(1, 6 - numbers.count))
         let head = "    \(numbers)\(pad)\(StepText.command(step))   \(risk(step.risk))\n"
@@ -109,7 +110,7 @@ struct PlanText {
     /// What a whole procedure is for, said once: it names its steps in English.
     private func reason(_ rule: String) -> String {
         guard let title = procedure(rule) else { return "" }
-        return TerminalText.entry(say("why", "目的"), title, indent: 4, column: 6, width: style.width)
+        return TerminalText.entry(style.either("why", "目的"), title, indent: 4, column: 6, width: style.width)
     }
 
     /// The title of the rule's procedure, where it is translated.
@@ -124,7 +125,7 @@ struct PlanText {
     private func password(_ word: CommandWord) -> String? {
         switch word {
         case .secret(let node, let name, let shown), .marked(_, let node, let name, let shown):
-            say("<\(shown)> is the \(name) of \(node)", "<\(shown)> 即 \(node) 的 \(name)")
+            style.either("<\(shown)> is the \(name) of \(node)", "<\(shown)> 即 \(node) 的 \(name)")
         case .text, .aclRules, .libraryCode: nil
         }
     }
@@ -141,7 +142,7 @@ struct PlanText {
         let (steps, places) = (
             Formatter.plural(Int64(plan.steps.count), "step"), Formatter.plural(Int64(nodes), "node")
         )
-        let total = say(
+        let total = style.either(
             "\(steps) on \(places): \(risks.joined(separator: ", "))",
             "\(nodes) 个节点上共 \(plan.steps.count) 步：\(risks.joined(separator: "，"))"
         )
@@ -149,12 +150,12 @@ struct PlanText {
             switch purpose {
             case .apply: "\n"
             case .offer:
-                say(
+                style.either(
                     "  run it:  rcdoctor fix --apply\(flags)asks before it starts\n",
                     "  执行：   rcdoctor fix --apply\(flags)开始前会先询问\n"
                 ) + confirmation
             case .snapshot:
-                say(
+                style.either(
                     "  this is a snapshot; where the cluster can be reached:  rcdoctor fix HOST:PORT --apply\n",
                     "  这是快照；在能连接集群的机器上执行：rcdoctor fix HOST:PORT --apply\n"
                 )
@@ -166,10 +167,8 @@ struct PlanText {
     private var confirmation: String {
         guard plan.risk == .destructive else { return "" }
         let word = PlanConfirmation.word(for: plan.steps, target: targets.first)
-        return say("  in a script, add:  --confirm \(word)\n", "  在脚本中还需加上：--confirm \(word)\n")
+        return style.either("  in a script, add:  --confirm \(word)\n", "  在脚本中还需加上：--confirm \(word)\n")
     }
-
-    private func say(_ english: String, _ chinese: String) -> String { style.language.either(english, chinese) }
 
     private func risk(_ risk: Risk) -> String { style.language.name(of: risk) }
 }
