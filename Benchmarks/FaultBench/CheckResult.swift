@@ -44,8 +44,8 @@ struct CheckResult: Codable, Sendable {
     ]
     private static let open: Set<String> = [
         "slots/slot-open-migrating-only", "slots/slot-open-importing-only", "slots/slot-migration-interrupted",
-        "slots/slot-open-to-gone-node", "slots/migrate-busykey", "slots/migrate-before-target-ready",
-        "slots/slot-state-on-replica", "slots/migrate-auth", "clients/ask-tryagain-storm",
+        "slots/slot-open-to-gone-node", "slots/target-refuses-keys", "slots/migrate-before-target-ready",
+        "slots/slot-state-on-replica", "slots/target-refuses-keys", "clients/ask-tryagain-storm",
     ]
     private static let views: Set<String> = [
         "slots/slot-owner-dropped", "slots/slot-view-disagreement", "operations/manual-slot-edit-in-history",

@@ -23,19 +23,28 @@ import Testing
         )
     }
 
-    private func login(_ result: String) -> ProbeFact {
+    private func login(_ result: ProbeResult) -> ProbeFact {
         ProbeFact(
-            kind: "replication-login",
+            kind: .replicationLogin,
             origin: "h:4",
             node: "h:1",
             target: "h:1",
-            ok: result == "accepted",
+            ok: result == .accepted,
             result: result
         )
     }
 
     private func log(_ kind: String, _ text: String = "", age: Int) -> LogEventFact {
         LogEventFact(node: "h:4", file: "/l", kind: kind, count: 3, ageSeconds: age, text: text)
+    }
+
+    @Test("the code of a TLS failure is the result, not its text")
+    func tlsFailure() throws {
+        let store = try FactStore()
+        var node = NodeFact(node: "h:1", host: "h", port: 1, state: "tls", detail: "certificate expired", seed: true)
+        node.tlsFailure = .tlsWrongName
+        try store.add([node])
+        #expect(try store.read(ContactDerivation.derive).map(\.result) == [.tlsWrongName])
     }
 
     @Test("a link that is up and carries no ACK is broken", arguments: [1, 16])
@@ -60,7 +69,7 @@ import Testing
     func lowest() throws {
         let cause = try #require(
             try cause {
-                try $0.add([link("down")]); try $0.add([login("wrong_password")])
+                try $0.add([link("down")]); try $0.add([login(.wrongPassword)])
             }
         )
         #expect(cause.rung == .login && cause.result == .wrongPassword && cause.sinceSeconds == 42)
@@ -70,7 +79,7 @@ import Testing
     func works() throws {
         let cause = try cause {
             try $0.add([link("up")])
-            try $0.add([login("wrong_password")])
+            try $0.add([login(.wrongPassword)])
             try $0.add([log("master-refuses-password", age: 60)])
         }
         #expect(cause == nil)
@@ -81,7 +90,7 @@ import Testing
         let cause = try #require(
             try cause {
                 try $0.add([link("down")])
-                try $0.add([login("accepted")])
+                try $0.add([login(.accepted)])
                 try $0.add([log("master-refuses-password", age: 600)])
                 try $0.add([log("sync-failed", "Error condition on socket for SYNC: Connection refused", age: 1)])
             }

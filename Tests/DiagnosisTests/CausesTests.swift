@@ -21,6 +21,53 @@ import Testing
         #expect(cause.causes == [diagnosis.finding("b/effect", "h:1")?.id])
     }
 
+    private func modelled(_ id: String, breaks: [String] = [], symptomOf: [String] = []) -> Rule {
+        var rule = SampleRule.rule(id)
+        (rule.breaks, rule.symptomOf) = (breaks, symptomOf)
+        let needs = ["process": [], "login": [], "replication": ["process", "login"], "failover": ["replication"]]
+        return Dependencies(needs: needs).completing(rule)
+    }
+
+    @Test("a cause explains the symptoms of all that needs what it breaks, without a list")
+    func dependencies() throws {
+        let diagnosis = try Diagnosing.diagnosis([
+            (modelled("a/password", breaks: ["login"]), ["h:1"]), (modelled("b/down", symptomOf: ["process"]), ["h:1"]),
+            (modelled("c/no-failover", symptomOf: ["failover"]), ["h:1", "h:2"]),
+        ])
+        #expect(diagnosis.finding("c/no-failover", "h:1")?.causedBy == diagnosis.finding("a/password")?.id)
+        #expect(diagnosis.finding("c/no-failover", "h:2")?.causedBy == nil)
+        #expect(diagnosis.finding("b/down")?.causedBy == nil)
+    }
+
+    @Test("the first function under symptom_of is the likeliest cause")
+    func likeliest() throws {
+        let diagnosis = try Diagnosing.diagnosis([
+            (modelled("a/crash", breaks: ["process"]), ["h:1"]), (modelled("b/password", breaks: ["login"]), ["h:1"]),
+            (modelled("c/effect", symptomOf: ["login", "process"]), ["h:1"]),
+        ])
+        #expect(diagnosis.finding("c/effect")?.causedBy == diagnosis.finding("b/password")?.id)
+    }
+
+    @Test("of two that break each other neither is the cause, unless one lists the other", arguments: [false, true])
+    func mutual(isListed: Bool) throws {
+        let first = modelled("a/first", breaks: ["login"], symptomOf: ["login"])
+        var second = modelled("b/second", breaks: ["login"], symptomOf: ["login"])
+        second.explains = isListed ? [first.id] : []
+        let diagnosis = try Diagnosing.diagnosis([(first, ["h:1"]), (second, ["h:1"])])
+        #expect(diagnosis.problems.map(\.rule.id) == (isListed ? ["b/second"] : ["a/first", "b/second"]))
+    }
+
+    @Test("explains reaches over one rule that found nothing, and not over two")
+    func transitive() throws {
+        let chain = [rule("a/a", explains: ["b/b"]), rule("b/b", explains: ["c/c"]), rule("c/c", explains: ["d/d"])]
+        func problems(firing ids: String...) throws -> [String] {
+            let outcomes = (chain + [rule("d/d", .error)]).map { ($0, ids.contains($0.id) ? ["h:1" as String?] : []) }
+            return try Diagnosing.diagnosis(outcomes).problems.map(\.rule.id)
+        }
+        #expect(try problems(firing: "a/a", "c/c", "d/d") == ["a/a"])
+        #expect(try problems(firing: "a/a", "d/d") == ["a/a", "d/d"])
+    }
+
     @Test("a cause explains only findings on its topics")
     func topics() throws {
         var (cause, effect) = (rule("a/cause", explains: ["b/effect"]), rule("b/effect"))
@@ -118,11 +165,10 @@ import Testing
 
     @Test("a suspect is reported only where it explains what nothing else does")
     func suspects() throws {
-        let rows = ["h:1", "h:2", "h:3"].map {
-            ResultRow(columns: ["node", "suspected_of"], values: [.text($0), .text("x/y c/effect")])
-        }
+        var suspect = rule("a/suspect", .critical, explains: ["x/y", "c/effect"])
+        suspect.isSuspect = true
         let outcomes = [
-            RuleOutcome(rule: rule("a/suspect", .critical), status: .fired(rows)),
+            Diagnosing.outcome(suspect, ["h:1", "h:2", "h:3"]),
             Diagnosing.outcome(rule("b/cause", explains: ["c/effect"]), ["h:2"]),
             Diagnosing.outcome(rule("c/effect"), ["h:1", "h:2"]),
         ]

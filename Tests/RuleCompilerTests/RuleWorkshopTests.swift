@@ -9,7 +9,7 @@ import Testing
     func skeleton() throws {
         let text = try #require(RuleSkeleton.text(for: "clients/too-slow"))
         let file = try RuleReader.read(text, id: "clients/too-slow", file: "too-slow.yaml")
-        let checker = try RuleChecker(graph: RuleGraph([file.rule]), procedures: [:], clusterNodes: 20)
+        let checker = try RuleChecker(graph: RuleGraph([file.rule]), dependencies: Dependencies(needs: [:]), procedures: [:], clusterNodes: 20)
         #expect(try checker.problems(in: file).map(\.description) == [])
     }
 
@@ -19,7 +19,7 @@ import Testing
         var file = try RuleReader.read(text, id: "clients/too-slow", file: "too-slow.yaml")
         file.rule.fixes = [.procedure(name: "move", title: "move it", risk: .safe)]
         let procedures = ["move": [["node", "peer"], ["owner", "slots", "observer"]]]
-        let checker = try RuleChecker(graph: RuleGraph([file.rule]), procedures: procedures, clusterNodes: nil)
+        let checker = try RuleChecker(graph: RuleGraph([file.rule]), dependencies: Dependencies(needs: [:]), procedures: procedures, clusterNodes: nil)
         #expect(try checker.problems(in: file).contains { $0.description.contains("does not return: peer") })
     }
 

@@ -36,8 +36,8 @@ import Testing
     @Test("a rule says what happens, why, what it is mistaken for, and where to read more", arguments: ids)
     func documented(id: String) throws {
         let rule = try file(id).rule
-        #expect(!rule.title.isEmpty && !rule.impact.isEmpty && rule.explain.count > 100)
-        #expect(!rule.references.isEmpty && !rule.falsePositives.isEmpty && !rule.fixes.isEmpty)
+        #expect(!rule.title.isEmpty && rule.explain.count > 100)
+        #expect(!rule.references.isEmpty && !rule.falsePositives.isEmpty && (!rule.fixes.isEmpty || rule.cases.contains { $0.fixes != nil }))
         // The only form that `applies` knows.
         #expect(rule.applies.wholeMatch(of: #/>=[0-9]+(\.[0-9]+){0,2}/#) != nil)
     }
@@ -51,15 +51,31 @@ import Testing
         #expect(TextsCheck.problems(texts, named).map(\.description) == [])
         for (name, words) in texts.texts {
             #expect(StockTexts.all(in: texts.language)["\(area)/\(name)"] == words)
-            #expect(words.title.unicodeScalars.contains { (0x4E00...0x9FFF).contains($0.value) }, "\(name)")
+            #expect((words.title ?? "").unicodeScalars.contains { (0x4E00...0x9FFF).contains($0.value) }, "\(name)")
         }
     }
 
-    @Test("suspects name rules that exist")
-    func suspects() {
-        let named = StockRules.all.filter { $0.sql.contains("suspected_of") }
-            .flatMap { $0.sql.matches(of: #/[a-z]+/[a-z-]+/#) }.map { String($0.output) }
-        #expect(!named.isEmpty && Set(named).subtracting(Self.ids) == [])
+    @Test("rules stay few and small, and causes are linked by what they break")
+    func size() throws {
+        let rules = try Self.files.get().values.map(\.rule)
+        #expect(rules.count <= 400)
+        #expect(rules.flatMap { $0.explains + $0.cases.flatMap { $0.explains ?? [] } }.count <= 600)
+        #expect(rules.flatMap(\.queries).filter { $0.sql.split(separator: "\n").count > 40 }.map(\.id) == [])
+    }
+
+    @Test("no line of a rule file is wider than 120 columns, commands aside", arguments: paths)
+    func width(path: String) throws {
+        let lines = try ProjectFolder.text("rules/\(path)").split(separator: "\n")
+        #expect(lines.filter { $0.count > 120 && !$0.contains("redis-cli ") } == [])
+    }
+
+    @Test("each function on the page of dependencies is broken by some fault, and shows in some finding")
+    func functions() {
+        let variants = StockRules.all.flatMap { rule in [rule] + rule.cases.map { rule.applying($0.name) } }
+        let dependencies = StockRules.dependencies
+        let symptoms = Set(variants.flatMap(\.symptomOf))
+        #expect(Set(variants.flatMap(\.breaks)) == Set(dependencies.needs.keys))
+        #expect(dependencies.needs.keys.filter { symptoms.isDisjoint(with: dependencies.failing(with: [$0])) } == [])
     }
 
     @Test("the rules in the binary are those of the files")
@@ -67,19 +83,20 @@ import Testing
         let embedded = StockRules.all.map { rule in
             var rule = rule
             rule.reading = nil
+            for index in rule.cases.indices { rule.cases[index].reading = nil }
             return rule
         }
-        #expect(try embedded == Self.ids.map { try file($0).rule })
+        #expect(try embedded == Self.ids.map { try StockRules.dependencies.completing(file($0).rule) })
     }
 
     @Test("without the rows of one table that must have some, facts that make a rule fire do not")
     func decisive() throws {
         let bench = try TestBench()
-        for file in try Self.files.get().values {
-            for table in RuleReading(file.rule.sql).decisive {
+        for file in try Self.files.get().values.flatMap(\.queries) {
+            for table in RuleReading(file.rule).decisive {
                 for test in file.tests where !test.expect.isEmpty {
                     let rows = try bench.with(test.given.filter { $0.table != table }) {
-                        try bench.rows(test, of: file.rule)
+                        try bench.rows(test, of: file.rule).filter { $0.queryName == file.rule.queryName }
                     }
                     #expect(rows.isEmpty, "\(file.rule.id) without \(table): \(test.name)")
                 }
@@ -101,7 +118,7 @@ import Testing
             try bench.with(firing.given) {
                 let hidden = try bench.store.anonymized(Pseudonyms()).store
                 let before = try bench.rows(firing, of: file.rule)
-                let after = try RuleConnection(hidden).prepare(file.rule.sql).rows(file.rule.parameters)
+                let after = try RuleConnection(hidden).rows(of: file.rule, budget: .user)
                 #expect(!before.isEmpty && before.count == after.count, "\(file.rule.id): \(before) is now \(after)")
             }
         }
@@ -110,9 +127,9 @@ import Testing
     @Test("the tables that the binary knows a rule to need are those that SQLite says it reads")
     func neededTables() throws {
         let connection = try RuleConnection(FactStore())
-        for rule in StockRules.all {
-            let statement = try connection.prepare(rule.sql)
-            #expect(rule.reading?.needed == RuleNeeds(rule.sql, statement.reads).tables, "\(rule.id)")
+        for rule in StockRules.all.flatMap(\.queries) {
+            let statement = try connection.prepare(rule.statement)
+            #expect(rule.reading?.needed == RuleNeeds(rule, statement.reads).tables, "\(rule.id)")
         }
     }
 }

@@ -4,7 +4,15 @@ import Testing
 
 /// The compiler's word on texts in other languages.
 @Suite struct TextsCheckTests {
-    private static let rule = Rule(
+    private static let rule = {
+        var rule = plain
+        var late = RuleCase("late")
+        late.message = "{node:node} is late"
+        (rule.words, rule.cases) = (["how": ["half": "half gone"]], [late])
+        return rule
+    }()
+
+    private static let plain = Rule(
         id: "slots/lost",
         title: "Slots are lost",
         severity: .error,
@@ -38,7 +46,9 @@ import Testing
               然后等待。
             - 把它们带到 {node}
           words:
-            half gone: 丢了一半
+            how: { half: 丢了一半 }
+          cases:
+            late: { message: "{node:node} 迟到了" }
 
         """
 
@@ -62,7 +72,7 @@ import Testing
             rule.fixes[0].words
                 == "查看：\n  redis-cli -u redis://{node} PING\n  redis-cli -u redis://{node} INFO\n然后等待。\n"
         )
-        #expect(rule.words == ["half gone": "丢了一半"])
+        #expect(rule.words == ["how": ["half": "丢了一半"]] && rule.applying("late").message == "{node:node} 迟到了")
         #expect(rule.fixes[1].words == "把它们带到 {node}")
     }
 
@@ -76,12 +86,15 @@ import Testing
             ("{seconds:duration}", "{seconds:hours}", "unknown formatter"),
             ("      >\n", "      >\n      >\n", "2 lines '>' for 1 blocks of commands"),
             ("    - 把它们带到 {node}\n", "", "has 2 items under fix, and 1 are translated"),
-            ("half gone:", "all gone:", "the rule's query has no text 'all gone'"),
+            ("half:", "all:", "the rule has no text for 'lost.words.how.all'"),
+            ("half:", "all:", "'lost.words.how.half' is not translated"),
+            ("late:", "early:", "the rule has no case 'early'"),
+            ("{node:node} 迟到了", "迟到了", "the rule says {node} here"),
             ("lost:", "lots:", "there is no rule 'lots' in this area, did you mean 'lost'?"),
             ("lost:", "lots:", "the rule 'lost' has no texts in this language"),
-            ("  title: 丢失了槽\n", "", "the key 'title' is missing"),
+            ("  title: 丢失了槽\n", "", "'lost.title' is not translated"),
             ("impact:", "inpact:", "unknown key 'inpact', did you mean 'impact'?"),
-            ("title: 丢失了槽", "title: \" \"", "the title is empty"),
+            ("title: 丢失了槽", "title: \" \"", "the text is empty"),
         ]
     )
     func mistake(piece: String, other: String, words: String) throws {

@@ -54,7 +54,7 @@ import Testing
     func complete() {
         let text = source(title: "t")
         for piece in [
-            "package static let all: [Rule] = [rule0]", "private static let rule0 = Rule(", "id: \"a/b\"",
+            "package static let all: [Rule] = [rule0]", "private static let rule0: Rule = ", "id: \"a/b\"",
             "key: [\"node\", \"slot\"], subjects: []", "confirmMilliseconds: 2000", "explains: [\"c/d\"]",
             ".info(node: \"node\", field: \"role\"), .text(source: \"s\", text: \"t\")", ".advice(\"pray\")",
             ".procedure(name: \"p\", title: \"t\", risk: .manual)", "goneWithinMilliseconds: 5, loses: nil",

@@ -57,7 +57,7 @@ import Testing
             "a/b",
             sql: "SELECT node FROM node WHERE state = 'refused' UNION SELECT node FROM log_event"
         )
-        rule.reading = RuleReading(rule.sql)
+        rule.reading = RuleReading(rule)
         func status(_ state: String) throws -> RuleOutcome.Status {
             try outcome(rule) { store in
                 try store.add([NodeFact.sample("h:1", state: state)])

@@ -21,7 +21,9 @@ struct FollowUp {
             for address in addresses { group.addTask { await inTurn { await address.run(access, until: $0) } } }
             for probe in balancers { group.addTask { await inTurn { await probe.run(access, until: $0) } } }
             return await group.reduce(into: []) { $0.append($1) }
-                .sorted { ($0.kind, $0.origin ?? "", $0.target) < ($1.kind, $1.origin ?? "", $1.target) }
+                .sorted {
+                    ($0.kind.rawValue, $0.origin ?? "", $0.target) < ($1.kind.rawValue, $1.origin ?? "", $1.target)
+                }
         }
         let first = sample
         async let silent = busPorts(first)
@@ -80,14 +82,14 @@ struct FollowUp {
                     let answer = await pool.with(node.endpoint, until: deadline) { connection in
                         try? await connection.send([RESPCommand("ROLE")], deadline: deadline)
                     }
-                    guard let role = (answer ?? nil)?.first?.array, role.count > 3, let state = role[3].string else {
-                        return nil
-                    }
+                    guard let role = (answer ?? nil)?.first?.array, role.count > 3,
+                        let state = role[3].string.flatMap(ProbeResult.init)
+                    else { return nil }
                     return ProbeFact(
-                        kind: "replication-state",
+                        kind: .replicationState,
                         node: node.name,
                         target: Endpoint(host: host, port: port).description,
-                        ok: state == "connected",
+                        ok: state == .connected,
                         result: state
                     )
                 }
@@ -113,7 +115,7 @@ struct FollowUp {
                         )
                     }
                     guard (answer ?? nil)?.first?.array?.isEmpty == false else { return nil }
-                    return ProbeFact(kind: "key-events", node: node.name, target: node.name, ok: false, result: "off")
+                    return ProbeFact(kind: .keyEvents, node: node.name, target: node.name, ok: false, result: .off)
                 }
             }
             return await group.reduce(into: []) { if let fact = $1 { $0.append(fact) } }.sorted { $0.node < $1.node }

@@ -10,7 +10,7 @@ enum ClientFaults {
         ),
         LabFault(
             "script-unkillable",
-            "clients/script-unkillable",
+            "clients/script-busy",
             "a script that had written kept running, and SCRIPT KILL was refused",
             at: .master,
             settles: 5,

@@ -59,7 +59,7 @@ enum HostFaults {
         ),
         LabFault(
             "protected-mode-off",
-            "auth/protected-mode-off-no-auth",
+            "auth/default-user-open-and-exposed",
             "a master has neither password nor protected mode, and listens on the network (needs an extra address)",
             at: .other,
             ask: .fromAfar,

@@ -59,7 +59,7 @@ enum NodeFileFaults {
         ),
         LabFault(
             "config-epoch-collision",
-            "topology/config-epoch-collision-at-rest",
+            "topology/config-epoch-collision",
             "all nodes are stopped, and two masters have the same config epoch in their nodes.conf",
             at: .other,
             ask: .files,
@@ -104,7 +104,7 @@ enum NodeFileFaults {
         ),
         LabFault(
             "unknown-directive",
-            "config/unknown-directive",
+            "config/refused-by-server",
             "a config file has a misspelt directive: the node does not start",
             at: .replica,
             ask: .files,

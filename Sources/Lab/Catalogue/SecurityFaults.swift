@@ -35,7 +35,7 @@ enum SecurityFaults {
         ),
         LabFault(
             "auth-failure-burst",
-            "auth/auth-failure-burst",
+            "auth/logins-refused",
             "a client with an old password keeps trying to log in (6.0 on)",
             at: .master,
             settles: 2,

@@ -13,7 +13,7 @@ enum SingleSettingFaults {
         ),
         LabFault(
             "announce-port-wrong",
-            "network/announce-port-wrong",
+            "network/announce-ip-wrong",
             "a master announces a client port that nothing listens on (4.0 on)",
             at: .last,
             ask: .also(.last),

@@ -36,7 +36,7 @@ enum SlotFaults {
         ),
         LabFault(
             "migrate-busykey",
-            "slots/migrate-busykey",
+            "slots/target-refuses-keys",
             "a migration is stuck because the target already has a key of that name",
             at: .other,
             slot: true,
@@ -105,7 +105,7 @@ enum SlotFaults {
         ),
         LabFault(
             "migrate-auth",
-            "slots/migrate-auth",
+            "slots/target-refuses-keys",
             "a migration is stuck because the target requires a password and MIGRATE gives none",
             at: .master,
             settles: 1,

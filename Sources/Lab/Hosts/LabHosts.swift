@@ -139,7 +139,7 @@ package struct HostFault: Sendable {
     package static let all: [HostFault] = [
         HostFault(
             name: "host-directive-misspelt",
-            rule: "config/unknown-directive",
+            rule: "config/refused-by-server",
             summary: "a line of redis.conf is misspelt, and the server does not start with it",
             script: "stop $host; on $host sed -i 's/^appendonly/apendonly/' /etc/redis/redis.conf; start $host || true"
         ),

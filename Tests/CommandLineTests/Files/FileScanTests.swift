@@ -29,7 +29,7 @@ import Testing
             #expect(run.output.contains("6 config files"))
             #expect(run.output.contains("topology/cluster-not-formed: it needs running nodes"))
             #expect(run.output.contains("auth/password-not-on-every-node: it needs running nodes"))
-            #expect(!run.output.contains("config/unknown-directive"))
+            #expect(!run.output.contains("config/refused-by-server"))
         }
     }
 
@@ -37,12 +37,12 @@ import Testing
     func capture() async throws {
         try await FileClusterFolder.with { cluster in
             try cluster.append(9001, "requirepass S3cret")
-            let capture = try ProjectFolder.url().appending(path: "fixtures/captures/traffic/acl-denied.pcap.gz").path
+            let capture = try ProjectFolder.url().appending(path: "fixtures/captures/clients/rights-missing.pcap.gz").path
             let run = try await cluster.doctor("scan", cluster.path, "--pcap", capture, "--format", "json")
             let report = try ScanReport(run)
             #expect(report.source.kind == "files" && report.source.targets == [cluster.path])
             let rules = Set(report.findings.map(\.rule))
-            #expect(rules.isSuperset(of: ["config/masterauth-missing-in-file", "traffic/acl-denied"]), "\(rules)")
+            #expect(rules.isSuperset(of: ["config/masterauth-missing-in-file", "clients/rights-missing"]), "\(rules)")
         }
     }
 
@@ -86,7 +86,7 @@ import Testing
             let run = try await cluster.doctor("scan", cluster.path, "--format", "json", "--save", snapshot)
             let report = try ScanReport(run)
             #expect(report.subjects(of: "config/masterauth-missing-in-file") == ["127.0.0.1:9001", "127.0.0.1:9002"])
-            #expect(report.findings(of: "config/unknown-directive").count == 3)
+            #expect(report.findings(of: "config/refused-by-server").count == 3)
             let bytes = try #require(FileManager.default.contents(atPath: snapshot))
             for word in ["S3cret", "s3cret"] {
                 #expect(!run.text.contains(word))

@@ -41,7 +41,7 @@ import Testing
             #expect(Set(names).subtracting(Self.formats) == ["redis.conf", ".local"], "\(names)")
             let sarif = try JSON(parsing: Data(try #require(folder.read("sarif")).utf8))
             let results = try #require(sarif["runs"]?[0]?["results"]?.array)
-            let typo = try #require(results.first { $0["ruleId"]?.string == "config/unknown-directive" })
+            let typo = try #require(results.first { $0["ruleId"]?.string == "config/refused-by-server" })
             let place = typo["locations"]?[0]?["physicalLocation"]
             #expect(place?["region"]?["startLine"]?.number == 3, "\(typo)")
             #expect(place?["artifactLocation"]?["uri"]?.string?.hasSuffix("/redis.conf") == true)
@@ -71,7 +71,7 @@ import Testing
             let locale = try await scan(folder, [], lang: "zh_CN.UTF-8")
             #expect(locale.output.contains("没有服务器认识指令"))
             let other = try await scan(folder, ["--lang", "en", "--brief"], lang: "zh_CN.UTF-8")
-            #expect(other.output.contains("ERROR config/unknown-directive  "), "\(other.text)")
+            #expect(other.output.contains("ERROR config/refused-by-server  "), "\(other.text)")
             #expect(other.output.utf8.allSatisfy { $0 < 0x80 })
             let wrong = try await scan(folder, ["--lang", "fr"])
             #expect(wrong.exit == 64 && wrong.errors.contains("--lang"))

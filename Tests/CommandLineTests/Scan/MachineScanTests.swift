@@ -38,7 +38,7 @@ extension RealClusters {
         }
 
         private static let faults = [
-            Fault(name: "host-directive-misspelt", host: 4, rule: "config/unknown-directive"),
+            Fault(name: "host-directive-misspelt", host: 4, rule: "config/refused-by-server"),
             Fault(name: "host-folder-not-writable", host: 5, rule: "host/data-folder-unwritable"),
             Fault(name: "host-not-started", host: 6, rule: "host/server-not-started"),
             Fault(name: "host-kernel-setting", host: 1, rule: "host/somaxconn-low"),
@@ -95,7 +95,7 @@ extension RealClusters {
                 let undone = try await hosts.doctor(["fix", "--undo", "--yes"] + hosts.ssh)
                 #expect(undone.exit == 0, "\(undone.text)")
                 let before = try await hosts.scan()
-                #expect(before.findings.contains { $0.rule == "config/unknown-directive" }, "\(undone.text)")
+                #expect(before.findings.contains { $0.rule == "config/refused-by-server" }, "\(undone.text)")
                 #expect(before.findings.contains { $0.rule == "host/server-not-started" }, "\(undone.text)")
             }
         }

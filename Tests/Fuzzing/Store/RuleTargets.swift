@@ -6,7 +6,7 @@ import RuleFormat
 enum RuleTargets {
     private nonisolated(unsafe) static let checker: RuleChecker = {
         do {
-            return try RuleChecker(graph: RuleGraph([]), procedures: Procedures.columns, clusterNodes: nil)
+            return try RuleChecker(graph: RuleGraph([]), dependencies: Dependencies(needs: [:]), procedures: Procedures.columns, clusterNodes: nil)
         } catch {
             fatalError("\(error)")
         }
@@ -16,10 +16,10 @@ enum RuleTargets {
     static func rules(_ bytes: [UInt8]) {
         let text = String(decoding: bytes, as: UTF8.self)
         // Also of what is not SQL at all.
-        _ = RuleReading(text)
+        _ = SQLTokens(text).decisiveTables
         do throws(RuleProblems) {
             let file = try RuleReader.read(text, id: "area/name", file: "name.yaml")
-            _ = RuleReading(file.rule.sql)
+            _ = file.rule.queries.map(RuleReading.init)
             guard let problems = try? checker.problems(in: file) else {
                 fatalError("a rule breaks the compiler of rules")
             }

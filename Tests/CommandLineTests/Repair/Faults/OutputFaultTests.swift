@@ -84,7 +84,7 @@ import Testing
                     ["scan", file],
                     environment: state.merging(path) { $1 }
                 ).end()
-                #expect(run.exit == 1 && run.output.contains("config/unknown-directive"), "\(state): \(run.text)")
+                #expect(run.exit == 1 && run.output.contains("config/refused-by-server"), "\(state): \(run.text)")
                 #expect(run.errors.split(separator: "\n").count <= 1, "\(state): \(run.text)")
                 let fix = try await ProgramRun.start(
                     try BuiltBinary.path(),
@@ -121,7 +121,7 @@ import Testing
                 ).end()
             }
             let scan = try await run("scan \"$1\"")
-            #expect(scan.exit == 1 && scan.output.contains("config/unknown-directive"), "\(scan.text)")
+            #expect(scan.exit == 1 && scan.output.contains("config/refused-by-server"), "\(scan.text)")
             #expect(
                 scan.errors.contains("not saved for fix") && scan.errors.contains("No space left on device"),
                 "\(scan.text)"

@@ -5,13 +5,11 @@ import Rules
 import SampleCluster
 import Testing
 
-@Suite struct LadderTests {
+@Suite struct RankingTests {
     private func outcome(_ id: String, _ cells: [(String, String)], since: Int64? = nil) -> RuleOutcome {
-        var rule = SampleRule.rule(id, key: cells.map(\.0).filter { ["node", "from", "to"].contains($0) })
+        var rule = SampleRule.rule(id, key: ["node"])
         rule.message = "unwell"
-        if cells.contains(where: { $0.0 == "from" }) {
-            rule.subjects = [RuleSubject("from", .from), RuleSubject("to", .to)]
-        }
+        rule.isFallback = id == "operations/unexplained"
         let row = ResultRow(
             columns: cells.map(\.0) + ["since_seconds"],
             values: cells.map { .text($0.1) } + [since.map { .integer($0) } ?? .null]
@@ -21,26 +19,6 @@ import Testing
 
     private func diagnosis(_ outcomes: RuleOutcome...) throws -> Diagnosis {
         try Diagnosis(outcomes: outcomes, store: FactStore())
-    }
-
-    @Test("what stands higher on the ladder follows from what is broken lower down, without a list")
-    func ladder() throws {
-        let result = try diagnosis(
-            outcome("a/link", [("from", "h:4"), ("to", "h:1"), ("purpose", "replication"), ("rung", "data")]),
-            outcome("b/frozen", [("node", "h:1"), ("purpose", "client"), ("rung", "server")]),
-            outcome("c/other", [("from", "h:5"), ("to", "h:2"), ("purpose", "replication"), ("rung", "data")])
-        )
-        #expect(result.problems.map(\.rule.id) == ["b/frozen", "c/other"])
-        #expect(result.findings.map(\.rule.id) == ["b/frozen", "a/link", "c/other"])
-    }
-
-    @Test("rights of clients at a node are no reason for a replica's broken link")
-    func purposes() throws {
-        let result = try diagnosis(
-            outcome("a/link", [("from", "h:4"), ("to", "h:1"), ("purpose", "replication"), ("rung", "data")]),
-            outcome("b/rights", [("node", "h:1"), ("purpose", "client"), ("rung", "rights")])
-        )
-        #expect(result.problems.count == 2)
     }
 
     @Test("of two equals the earlier one comes first")
