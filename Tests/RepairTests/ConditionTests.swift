@@ -35,6 +35,18 @@ import Testing
         #expect(!holds(.config(name: "masterauth", oneOf: [.text("")]), .array([])))
     }
 
+    @Test("a sync has ended when the master lists the replica as online")
+    func syncEnded() {
+        let info = """
+            # Replication\r
+            role:master\r
+            slave0:ip=h,port=1,state=wait_bgsave,offset=0,lag=0\r
+            slave1:ip=h,port=2,state=online,offset=14,lag=0\r
+
+            """
+        #expect(!holds(.syncEnded(port: 1), text(info)) && holds(.syncEnded(port: 2), text(info)))
+    }
+
     @Test("a link is up only if the replica says so")
     func link() {
         let up = "# Replication\r\nrole:slave\r\nmaster_host:h\r\nmaster_port:1\r\nmaster_link_status:up\r\n"

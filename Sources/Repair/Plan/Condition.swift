@@ -11,6 +11,8 @@ package struct Condition: Sendable, Hashable, Codable {
         case config(name: String, oneOf: [CommandWord])
         /// master_link_status is up.
         case linkUp
+        /// The master lists no replica at this port as syncing; it may still do so when the replica has its link up.
+        case syncEnded(port: Int)
         /// The node says role:master.
         case leads
         /// The Sentinel has the master of this group at this port.
@@ -58,6 +60,7 @@ extension Condition: CustomStringConvertible {
         case .config(let name, let values):
             "\(node) has \(name) \(values.map { $0.shown }.joined(separator: " or "))"
         case .linkUp: "\(node) has its link to the master up"
+        case .syncEnded(let port): "\(node) has ended the sync of its replica at port \(port)"
         case .leads: "\(node) is a master"
         case .watches(let group, let port): "\(node) has the master of \(group) at port \(port)"
         case .keysInSlot(let slot, let count): "\(node) holds \(count) keys of slot \(slot)"
@@ -84,7 +87,7 @@ extension Condition {
     var question: RESPCommand {
         switch kind {
         case .config(let name, _): RESPCommand("CONFIG", "GET", .text(name))
-        case .linkUp, .leads: RESPCommand("INFO", "replication")
+        case .linkUp, .syncEnded, .leads: RESPCommand("INFO", "replication")
         case .watches(let group, _): RESPCommand("SENTINEL", "GET-MASTER-ADDR-BY-NAME", .text(group))
         case .keysInSlot(let slot, _): RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number(slot))
         case .noKeys: RESPCommand("INFO", "keyspace")
@@ -104,6 +107,9 @@ extension Condition {
         case .linkUp:
             guard let text = reply.string else { return false }
             return ReplicationInfo(InfoText(text))?.linkStatus == .up
+        case .syncEnded(let port):
+            let replicas = reply.string.flatMap { ReplicationInfo(InfoText($0)) }?.replicas
+            return replicas?.allSatisfy { $0.port != port || $0.state == "online" } ?? false
         case .leads: return reply.string.flatMap { ReplicationInfo(InfoText($0)) }?.role == .master
         case .watches(_, let port): return reply.array?.last?.string == String(port)
         case .keysInSlot(_, let count): return reply.integer == Int64(count)

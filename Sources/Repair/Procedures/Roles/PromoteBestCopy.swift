@@ -116,7 +116,8 @@ struct PromoteBestCopy: Procedure {
         if usesDefault, let password = password(of: replica.name) {
             steps.append(step(master, "let it log in to \(replica.name)", .set("masterauth", password)))
         }
-        steps[steps.count - 1].checks.append(Condition(master, .linkUp))
+        // FAILOVER is refused until both ends regard the sync as done.
+        steps[steps.count - 1].checks += [Condition(master, .linkUp), Condition(replica.name, .syncEnded(port: port))]
         steps[steps.count - 1].checkWithin = 120_000
         let version = replica.info.flatMap { ServerVersion(info: $0) }?.number ?? 0
         guard version >= 60_200, let password = password(of: master) ?? password(of: replica.name) else {
