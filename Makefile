@@ -17,8 +17,8 @@ PREFIX = /usr/local
 # As a shell would call it: SwiftPM embeds all rules again if a single variable differs.
 SWIFT = env -u MAKELEVEL -u MAKEFLAGS -u MFLAGS -u MAKE_TERMOUT -u MAKE_TERMERR _="$$(command -v swift)" swift
 
-.PHONY: build share reference demo tools check test test-full golden chaos fuzz scale bench trials starts faults repairs advice pairs hostile machines asan tsan dist install \
-	histories release image picture try-deb format lint clean
+.PHONY: build share reference demo tools check test test-full golden chaos fuzz scale bench trials starts faults \
+	repairs advice pairs hostile machines asan tsan dist install histories release image picture try-deb format lint clean
 
 build:
 	.ci/install

@@ -1,5 +1,5 @@
-// Compiled by scripts/fuzz together with the modules of what is fuzzed, and either Parsers or Store, into one program; no part
-// of the package.
+// Compiled by scripts/fuzz together with the modules of what is fuzzed, and either Parsers or Store, into one program;
+// no part of the package.
 import Glibc
 
 /// One reader of foreign bytes under libFuzzer.
