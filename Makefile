@@ -17,7 +17,7 @@ PREFIX = /usr/local
 # As a shell would call it: SwiftPM embeds all rules again if a single variable differs.
 SWIFT = env -u MAKELEVEL -u MAKEFLAGS -u MFLAGS -u MAKE_TERMOUT -u MAKE_TERMERR _="$$(command -v swift)" swift
 
-.PHONY: build share reference demo tools check test test-full golden chaos fuzz scale bench trials starts faults \
+.PHONY: build share reference demo tools check test test-full golden chaos fuzz scale bench cases starts faults \
 	repairs advice pairs hostile machines asan tsan dist install histories release image picture try-deb format lint clean
 
 build:
@@ -76,20 +76,17 @@ check: lint
 	SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH=$(COMPUTING) $(SWIFT) test --skip-build --skip '$(SERVERS)'
 
 test: tools check
-	.ci/trials
 	.ci/servers
 	SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH=$(WAITING) $(SWIFT) test --skip-build --filter '$(SERVERS)'
 	@.ci/tools --check
 	@echo "test: left to make test-full: $(SLOW)"
 
-# Everything too slow for every change: rules are mutation-tested (each condition of a query is removed in turn, and those
-# that no test covers are printed), the parsers run under libFuzzer, a minute each, up to 1000 nodes are scanned, every fault
-# of the lab is injected, every odd state and a fresh cluster of every server beside them, and rcdoctor is killed two hundred
-# times in the middle of its repairs; then the suites under two sanitizers, and the package on bare machines.
+# Everything too slow for every change: the parsers run under libFuzzer, a minute each, up to 1000 nodes are scanned, every
+# fault of the lab is injected, every odd state and a fresh cluster of every server beside them, and rcdoctor is killed two
+# hundred times in the middle of its repairs; then the suites under two sanitizers, and the package on bare machines.
 test-full: test $(SLOW)
-	"$$(swift build --show-bin-path)/rcdoctor" rules mutate rules --at-most 16
 
-# Updates the expected outputs below fixtures/golden. Read git diff before you commit.
+# Updates the expected outputs below fixtures/golden and fixtures/cases. Read git diff before you commit.
 golden:
 	$(SWIFT) build --build-tests
 	RCDOCTOR_UPDATE_GOLDEN=1 $(SWIFT) test --skip-build --filter Golden
@@ -101,9 +98,9 @@ chaos:
 	RCDOCTOR_TEST_CHAOS=10 RCDOCTOR_TEST_SERVER="$(CURDIR)/.build/servers/valkey-9.1.0/server" \
 		$(SWIFT) test --skip-build --filter FixChaosEverywhere
 
-# The recorded cases, diagnosed again.
-trials: build
-	.ci/trials
+# The recorded cases of fixtures/cases, diagnosed again, and the conditions of rules that no test covers; part of `make check`.
+cases:
+	$(SWIFT) test --filter 'RecordedCaseGoldenTests|MutationTests'
 
 # Config and data files are scanned, and then a real server is started with them: both must agree.
 starts: build

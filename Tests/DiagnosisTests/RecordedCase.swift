@@ -28,11 +28,11 @@ struct RecordedCase {
 
     private init(_ name: String) async throws {
         path = "\(Self.folder)/\(name).txt"
-        let parts = try Data(contentsOf: URL(filePath: path)).split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+        let parts = try [UInt8](Data(contentsOf: URL(filePath: path))).split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
         let head = parts.prefix { !$0.isEmpty }.map { String(decoding: $0, as: UTF8.self) }
         let body = parts.dropFirst(head.count + 1)
         expected = head.map { $0 + "\n" }.joined()
-        facts = String(decoding: body.joined(separator: [UInt8(ascii: "\n")]), as: UTF8.self)
+        facts = String(decoding: Array(body.joined(separator: "\n".utf8)), as: UTF8.self)
 
         let store = try FactStore()
         var transient: Set<String> = []

@@ -34,7 +34,9 @@ import Testing
         return Set(words).sorted()
     }
 
-    private static func name(_ finding: Finding) -> String { finding.rule.id }
+    private static func name(_ finding: Finding) -> String {
+        finding.rule.id + (finding.rule.queryName.map { ":\($0)" } ?? "")
+    }
 
     @Test("exactly these rules fire", arguments: expected.map(\.capture))
     func exact(_ capture: String) async throws {

@@ -21,6 +21,13 @@ import Testing
         }
     }
 
+    /// By rule, with the case of its query after a colon.
+    private static let severities = Dictionary(
+        uniqueKeysWithValues: StockRules.all.flatMap(\.queries).map { query in
+            (query.id + (query.queryName.map { ":\($0)" } ?? ""), query.severity)
+        }
+    )
+
     private func pairs() throws -> [Pair] {
         try ProjectFolder.text("\(TrafficFixtureTests.folder)/pairs.txt").split(separator: "\n")
             .filter { !$0.hasPrefix("#") }.map { try Pair($0) }
@@ -34,9 +41,9 @@ import Testing
 
     @Test("each rule fires on its fault and keeps silent on what looks like it")
     func told() throws {
-        let known = Set(StockRules.all.map(\.id))
+        let known = Set(Self.severities.keys)
         for pair in try pairs() {
-            #expect(known.contains("traffic/\(pair.rule)"))
+            #expect(known.contains(pair.rule))
             #expect(try rules(pair.capture).contains(pair.rule), "\(pair.rule) on \(pair.capture)")
             #expect(try !rules(pair.lookalike).contains(pair.rule), "\(pair.rule) on \(pair.lookalike)")
         }
@@ -55,10 +62,9 @@ import Testing
 
     @Test("ten minutes of a healthy cluster give no error and nothing critical")
     func healthy() throws {
-        let severities = Dictionary(StockRules.all.map { ($0.id, $0.severity) }) { first, _ in first }
         for capture in ["healthy", "healthy-ten-minutes"] {
             for rule in try rules(capture) {
-                let severity = try #require(severities["traffic/\(rule)"])
+                let severity = try #require(Self.severities[rule])
                 #expect(severity < .error, "\(rule) on \(capture)")
             }
         }
