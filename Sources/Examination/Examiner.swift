@@ -88,9 +88,9 @@ package struct Examiner: Sendable {
         return rules.compactMap { rule in
             rule.keepingQueries { query in
                 // Custom rules always run; they report missing data themselves.
-                guard let tables = query.reading?.tables else { return true }
+                guard let tables = query.reading?.needed else { return true }
                 if query.readsTraffic { return hasTraffic }
-                return hasCluster && (sources.upgrade != nil || !tables.contains(UpgradeFact.table.name))
+                return hasCluster && (sources.upgrade != nil || !tables.contains { $0.hasPrefix(UpgradeFact.table.name) })
             }
         }
     }

@@ -51,23 +51,18 @@ package enum Formatter: Sendable, Hashable {
         guard ranges.count > 8 else { return text }
         let rest = ranges.count - 8
         let shown = ranges.prefix(8).joined(separator: ",")
-        return switch language {
-        case .english: "\(shown) and \(rest) more range" + (rest == 1 ? "" : "s")
-        case .chinese: "\(shown) 等 \(ranges.count) 段"
-        }
+        return language.either(
+            "\(shown) and \(rest) more range" + (rest == 1 ? "" : "s"),
+            "\(shown) 等 \(ranges.count) 段"
+        )
     }
 
     package static func duration(_ seconds: Int64, in language: Language = .english) -> String {
-        let units =
-            switch language {
-            case .english: ["s", "min", "h", "days"]
-            case .chinese: ["秒", "分钟", "小时", "天"]
-            }
-        return switch seconds {
-        case ..<120: "\(seconds) \(units[0])"
-        case ..<7200: "\(seconds / 60) \(units[1])"
-        case ..<172_800: "\(seconds / 3600) \(units[2])"
-        default: "\(seconds / 86_400) \(units[3])"
+        switch seconds {
+        case ..<120: "\(seconds) " + language.either("s", "秒")
+        case ..<7200: "\(seconds / 60) " + language.either("min", "分钟")
+        case ..<172_800: "\(seconds / 3600) " + language.either("h", "小时")
+        default: "\(seconds / 86_400) " + language.either("days", "天")
         }
     }
 

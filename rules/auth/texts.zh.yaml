@@ -217,8 +217,8 @@ tls-refused:
       tls_wrong_name: 它的证书属于另一台主机
       tls_distrusts: 它不信任其他节点接受的证书
       tls_only: 与其他节点不同，它只使用 TLS
-      plain_text: "它使用明文，而其他节点使用 TLS"
-      handshake: TLS 握手失败
+      tls_off: "它使用明文，而其他节点使用 TLS"
+      tls: TLS 握手失败
   explain: "同样的证书和选项在其他节点上有效，所以问题出在这个节点：证书已过期，换了由另一个机构签发的证书，或者旧的 \
     tls-ca-cert-file 中没有新的签发机构。已经建立的连接会继续存在，所以这个节点会一条连接一条连接地脱离集群。手动查看：\
     openssl s_client -connect HOST:PORT -CAfile CA 会显示证书以及问题所在。"

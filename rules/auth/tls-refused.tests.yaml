@@ -3,7 +3,7 @@ tests:
     given:
       node: [{ node: "h:9", state: answered }]
       broken_contact:
-        - { origin: rcdoctor, target: "h:1", purpose: client, rung: tls, result: tls, text: "h:1 speaks TLS only" }
+        - { origin: rcdoctor, target: "h:1", purpose: client, rung: tls, result: tls_only }
         - { origin: rcdoctor, target: "h:2", purpose: client, rung: port, result: refused }
         - { origin: rcdoctor, target: "h:3", purpose: client, rung: login, result: wrong_password }
         - { origin: "s:26379", target: "h:2", purpose: watch, rung: data, result: silent }

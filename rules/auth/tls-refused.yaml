@@ -6,9 +6,7 @@ subjects: [node]
 sql: |
   SELECT c.target AS node, c.purpose AS purpose, c.rung AS rung, c.result AS result, c.source AS source,
     c.text AS text,
-    CASE WHEN c.result IN ('tls_expired', 'tls_untrusted', 'tls_wrong_name', 'tls_distrusts') THEN c.result
-      WHEN c.text LIKE '%speaks TLS only%' THEN 'tls_only'
-      WHEN c.text LIKE '%speaks plain text%' THEN 'plain_text' ELSE 'handshake' END AS how
+    c.result AS how
   FROM broken_contact AS c
   WHERE c.origin = 'rcdoctor' AND c.purpose = 'client' AND c.rung = 'tls'
     AND EXISTS (SELECT 1 FROM node AS n WHERE n.state = 'answered')
@@ -24,8 +22,8 @@ words:
     tls_wrong_name: its certificate is for another host
     tls_distrusts: it does not trust the certificate that the others accept
     tls_only: it speaks TLS only, unlike the others
-    plain_text: it speaks plain text, and the others TLS
-    handshake: the TLS handshake fails
+    tls_off: it speaks plain text, and the others TLS
+    tls: the TLS handshake fails
 explain: |
   The same certificates and options work on the other nodes, so it is this node that differs: an expired certificate,
   one that was renewed by another CA, or an old tls-ca-cert-file that does not know the new CA. Open connections stay

@@ -29,7 +29,6 @@ explain: |
   replica has taken over; without a replica it persists.
   By hand: errorstat_CLUSTERDOWN in INFO errorstats, cluster_state in CLUSTER INFO.
 symptom_of: [service]
-explains: [slots/slot-uncovered]
 evidence:
   - { node: node, info: errorstat_CLUSTERDOWN }
   - { source: CLUSTER INFO, text: "cluster_state:fail on {failed} of these nodes" }

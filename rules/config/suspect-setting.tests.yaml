@@ -93,7 +93,7 @@ tests:
       node:
         - { node: "h:1", version_num: 70015 }
         - { node: "h:2", version_num: 70211 }
-        - { node: "h:3", detail: the TLS handshake timed out }
+        - { node: "h:3", tls_failure: tls }
       config:
         - { node: "h:1", name: tls-cluster, value: "yes", origin: live }
         - { node: "h:1", name: appendonly, value: "no", origin: live }

@@ -171,22 +171,28 @@ fix:
 cases:
   latency:
     suspect: true
+    breaks: []
     explains: [clients/slow-commands, clients/event-loop-blocked, clients/cpu-saturated, clients/expire-or-evict-spikes,
       topology/node-slow]
   memory:
     suspect: true
+    breaks: []
     explains: [memory/oom-noeviction, memory/maxmemory-near, memory/evictions-running]
   disk:
     suspect: true
+    breaks: []
     explains: [persistence/disk-full, host/disk-nearly-full]
   main_thread:
     suspect: true
+    breaks: []
     explains: [host/main-thread-waits]
   full_syncs:
     suspect: true
+    breaks: []
     explains: [replication/full-sync-loop]
   command_errors:
     suspect: true
+    breaks: []
     explains: [clients/commands-refused]
   login:
     suspect: true
@@ -196,6 +202,7 @@ cases:
       FROM config AS c
       JOIN node AS n ON n.node = c.node AND n.auth_required = 0
       WHERE c.name = 'aclfile' AND c.origin = 'live' AND c.value <> ''
+    breaks: []
     explains: [replication/masterauth-wrong, auth/password-not-on-every-node]
   address:
     suspect: true
@@ -204,7 +211,7 @@ cases:
     sql: |
       SELECT n.node AS node, 'tls-cluster' AS name, 'no' AS value, 'plain_port' AS effect, n.node AS settable
       FROM node AS n
-      WHERE EXISTS (SELECT 1 FROM node AS o WHERE o.detail LIKE '%TLS handshake%')
+      WHERE EXISTS (SELECT 1 FROM node AS o WHERE o.tls_failure <> 'tls_only')
         AND EXISTS (
           SELECT 1 FROM config AS c JOIN node AS s ON s.node = c.node AND s.version_num < 70200
           WHERE c.name = 'tls-cluster' AND c.value = 'no'
@@ -214,57 +221,75 @@ cases:
       FROM address_claim AS a
       JOIN node AS n ON n.node = a.node
       WHERE a.address GLOB '127.0.0.1:*' AND a.node NOT GLOB '127.*' AND a.own = 0
+    breaks: []
     explains: [auth/tls-refused, topology/node-unresponsive, network/stale-ip-after-restart]
   connections:
     suspect: true
+    breaks: []
     explains: [clients/connection-churn]
   key_size:
     suspect: true
+    breaks: []
     explains: [memory/one-key-takes-most]
   hang:
     suspect: true
+    breaks: []
     explains: [topology/node-unresponsive]
   busy_errors:
     suspect: true
+    breaks: []
     explains: [clients/script-busy]
   hit_rate:
     suspect: true
+    breaks: []
     explains: [memory/evictions-running]
   evictions:
     suspect: true
+    breaks: []
     explains: [memory/evictions-running]
   membership:
     suspect: true
+    breaks: []
     explains: [topology/membership-asymmetric, topology/isolated-node]
   handover:
     suspect: true
+    breaks: []
     explains: [topology/manual-failover-timeout, slots/migration-failed]
   replica_count:
     suspect: true
+    breaks: []
     explains: [topology/orphaned-master]
   outgoing_links:
     suspect: true
+    breaks: []
     explains: [network/bus-way-out-blocked, replication/replication-link-down]
   oom_kill:
     suspect: true
+    breaks: []
     explains: [host/killed-for-memory]
   crash:
     suspect: true
+    breaks: []
     explains: [host/server-crashed]
   loading:
     suspect: true
+    breaks: []
     explains: [persistence/loading-long]
   fsync:
     suspect: true
+    breaks: []
     explains: [persistence/aof-fsync-stall]
   replica_lag:
     suspect: true
+    breaks: []
     explains: [replication/replica-lagging]
   data_loss:
     suspect: true
+    breaks: []
     explains: [persistence/data-lost]
   writes:
     suspect: true
+    breaks: []
     explains: [replication/min-replicas-blocks-writes]
   threads:
     confirm: 2s
@@ -348,7 +373,7 @@ tests:
     expect: [{ case: login, node: "h:1" }]
   - name: Redis 7.0 sends TLS clients to its plain-text port
     given:
-      node: [{ node: "h:1", version_num: 70015 }, { node: "h:2", detail: the TLS handshake timed out }]
+      node: [{ node: "h:1", version_num: 70015 }, { node: "h:2", tls_failure: tls }]
       config: [{ node: "h:1", name: tls-cluster, value: "no", origin: live }]
     expect: [{ case: address, effect: plain_port }, { case: address, effect: plain_port }]
   - name: more I/O threads than CPUs on a busy node, on an idle one, and enough CPUs on a third

@@ -22,7 +22,7 @@ explain: |
   capture the node's own messages show its true address.
   By hand: CLUSTER MYID at the announced address fails or gives another id.
 breaks: [address, saved_settings]
-explains: [traffic/bus-port-refused]
+explains: [topology/machine-unreachable, traffic/bus-port-refused]
 replaces: [network/announce-port-wrong, traffic/announced-address-wrong]
 evidence:
   - { node: node, config: "{setting}" }

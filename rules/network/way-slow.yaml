@@ -31,6 +31,7 @@ explain: |
   a saturated or throttled link, a machine in another region, a delay that somebody has set for a test and forgotten.
   In a capture, the time from SYN to SYN-ACK is the latency, because the kernel answers at once. In one data centre it
   is below a millisecond. It shows only in a capture taken at the client's end.
+symptom_of: [network]
 breaks: [speed, bus]
 explains: [network/packet-loss, replication/link-flapping]
 replaces: [traffic/network-slow]
@@ -72,7 +73,6 @@ cases:
       - advice: |
           Move client and node closer (region, zone), pipeline requests, or find what adds the latency (traceroute, VPN,
           load).
-    symptom_of: [network]
     breaks: [speed]
     explains: []
 tests:

@@ -20,8 +20,7 @@ explain: |
   Usually cluster-announce-port or cluster-announce-ip was copied with a config file.
   By hand: CLUSTER MYID at that address gives one of the ids only.
 symptom_of: [address]
-explains: [network/announce-ip-wrong, topology/ghost-node, topology/replica-of-itself, topology/node-down,
-  topology/machine-unreachable]
+explains: [network/announce-ip-wrong, topology/ghost-node, topology/replica-of-itself, topology/node-down]
 evidence:
   - { source: "CLUSTER SLOTS, where clients are sent for {node}", text: "{address}" }
   - { source: "CLUSTER SLOTS, where clients are sent for {other}", text: "{address}" }

@@ -27,7 +27,7 @@ explain: |
   and CLUSTER SLOTS. No DNS entry or setting corrects that. rcdoctor shows not-an-address.invalid instead of that data.
   By hand: CLUSTER NODES on a Valkey node lists the Redis nodes with 40 hex digits as their host.
 explains: [operations/mixed-versions, network/hostname-unresolvable, network/unreachable-from-here,
-  topology/endpoint-collision]
+  topology/machine-unreachable, topology/endpoint-collision]
 evidence:
   - { source: "{valkey_node:node} CLUSTER NODES", text: "Valkey {valkey_version} has no valid host for {who}" }
 falsepositives:
