@@ -4,13 +4,13 @@ groups:
   - name: rcdoctor-watch
     rules:
       - alert: RcdoctorWatchSilent
-        expr: time() - rcdoctor_last_look_timestamp_seconds > 300
+        expr: time() - rcdoctor_last_scan_timestamp_seconds > 300
         labels: { severity: error }
         annotations:
           summary: "Nobody has looked at {{ $labels.cluster }} for {{ $value | humanizeDuration }}"
           description: "What is wrong with the cluster is not noticed. Look after the process: systemctl status 'rcdoctor-watch@*'"
       - alert: RcdoctorWatchGone
-        expr: absent(rcdoctor_last_look_timestamp_seconds)
+        expr: absent(rcdoctor_last_scan_timestamp_seconds)
         for: 5m
         labels: { severity: error }
         annotations:

@@ -13,9 +13,9 @@ struct ClusterProof: Sendable {
     /// Settings that play machines of their own, and are no part of the fault.
     private let staged: Set<String>
 
-    init(_ lab: Lab, _ question: FaultQuestion) {
+    init(_ lab: Lab, _ query: FaultQuery) {
         self.lab = lab
-        if case .fromAfar = question { staged = ["bind", "cluster-announce-ip"] } else { staged = [] }
+        if case .fromAfar = query { staged = ["bind", "cluster-announce-ip"] } else { staged = [] }
     }
 
     mutating func noteHealthy() { healthy = settings() }
@@ -25,7 +25,7 @@ struct ClusterProof: Sendable {
     func complaints(touched steps: [String], within limit: Duration) async -> [String] {
         let deadline = ContinuousClock.now + limit
         while true {
-            let complaints = look(touched: steps)
+            let complaints = inspect(touched: steps)
             if complaints.isEmpty || ContinuousClock.now > deadline { return complaints }
             try? await Task.sleep(for: .milliseconds(500))
         }
@@ -37,7 +37,7 @@ struct ClusterProof: Sendable {
         (lab.ports.all + lab.extraPorts).filter { lab.process($0).map { !$0.isFrozen } ?? false }
     }
 
-    private func look(touched steps: [String]) -> [String] {
+    private func inspect(touched steps: [String]) -> [String] {
         var complaints: [String] = []
         var maps: [Int: Set<String>] = [:]
         for port in livePorts {

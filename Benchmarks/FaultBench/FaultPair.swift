@@ -40,9 +40,9 @@ struct FaultPair: Sendable {
         {
             let (server, databases) = servers[pairs.count % servers.count]
             // What asks different nodes, or needs another server, can't be tried together.
-            let questions = [one, other].filter { !$0.question.isAnybody }
+            let queries = [one, other].filter { !$0.query.isAnybody }
             let fits = [one, other].compactMap(\.server).allSatisfy { server?.hasPrefix($0) ?? false }
-            guard one.name != other.name, one.rule != other.rule, questions.count < 2, fits,
+            guard one.name != other.name, one.rule != other.rule, queries.count < 2, fits,
                 !exclusive.contains([one.name, other.name])
             else { continue }
             let pair = FaultPair(number: pairs.count + 1, faults: [one, other], server: server, databases: databases)

@@ -59,11 +59,11 @@ struct FaultTrial: Codable, Sendable {
         let cluster = await LabCluster.read(lab) { places.note($0) }
         let subject = fault.subject(in: cluster)
         try await fault.inject(into: cluster)
-        // Evidence needs two or three node timeouts; the scan itself looks twice at what may pass.
+        // Evidence needs two or three node timeouts; the scan itself checks twice at what may pass.
         try await Task.sleep(for: .seconds(fault.settles))
         let extras = subject.orExtras ? lab.extraPorts.map { "\(lab.endpoint($0))" } : []
         let expected = Set(subject.nodes + extras)
-        let view = View(lab: lab, cluster: cluster, question: fault.question, avoid: expected.union(places.nodes))
+        let view = View(lab: lab, cluster: cluster, query: fault.query, avoid: expected.union(places.nodes))
         trial.judge(try await stage.scan(view), places: expected, slot: subject.slot)
         trial.check = try await stage.check(view)
         return trial

@@ -70,7 +70,7 @@ enum OddStates {
             try await cluster.restart(cluster.replicas[0])
             return nil
         },
-        OddState("users-everywhere", "an ACL user with few rights exists on all nodes alike") { cluster in
+        OddState("users-everywhere", "an ACL user with few permissions exists on all nodes alike") { cluster in
             for node in cluster.members {
                 try await cluster.run(
                     RESPCommand("ACL", "SETUSER", "app", "on", ">secret", "~app:*", "+@read", "+@write"),

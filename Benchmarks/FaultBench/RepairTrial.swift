@@ -82,19 +82,19 @@ struct RepairTrial: Codable, Sendable {
         let stage = try Stage(settings)
         defer { stage.remove() }
         let settles = faults.map(\.settles).max() ?? 0
-        let question = faults.map(\.question).first { !$0.isAnybody } ?? .anybody
+        let query = faults.map(\.query).first { !$0.isAnybody } ?? .anybody
         return try await stage.withLab { lab in
             let scene = try await within(.seconds(150 + settles)) {
                 let cluster = await LabCluster.read(lab)
                 let witness = try KeyWitness(lab, databases: settings.databases)
                 try await Task.sleep(for: .milliseconds(500))
-                var proof = ClusterProof(lab, question)
+                var proof = ClusterProof(lab, query)
                 proof.noteHealthy()
                 let places = faults.flatMap { $0.subject(in: cluster).nodes }
                 for fault in faults { try await fault.inject(into: await LabCluster.read(lab)) }
                 try await Task.sleep(for: .seconds(settles))
                 proof.noteBroken()
-                let view = View(lab: lab, cluster: cluster, question: question, avoid: Set(places))
+                let view = View(lab: lab, cluster: cluster, query: query, avoid: Set(places))
                 let unreadable = witness.unreadable()
                 return Scene(stage: stage, view: view, proof: proof, witness: witness, unreadableBefore: unreadable)
             }

@@ -27,7 +27,7 @@ struct StageSettings: Sendable {
 struct View: Sendable {
     let lab: Lab
     let cluster: LabCluster
-    let question: FaultQuestion
+    let query: FaultQuery
     /// Nodes to start from only when no other answers.
     let avoid: Set<String>
 }
@@ -70,7 +70,7 @@ struct Stage: Sendable {
     func scan(_ view: View) async throws -> ScanResult {
         let (targets, password) = try await targets(view)
         var arguments = ["scan"] + targets + ["--format", "json", "--timeout", "3"]
-        if case .fromAfar = view.question { arguments.append("--no-host") }
+        if case .fromAfar = view.query { arguments.append("--no-host") }
         var result = try ScanResult(await doctor(arguments, password: password))
         let list = try await doctor(["rules", "list"])
         result.known = Set(
@@ -81,7 +81,7 @@ struct Stage: Sendable {
 
     /// What `redis-cli --cluster check` says: its exit status and its complaints.
     func check(_ view: View) async throws -> CheckResult? {
-        if case .files = view.question { return nil }
+        if case .files = view.query { return nil }
         // It takes one node, and a node that the fault is in is the last that anybody would choose.
         let (target, password) = try await firstTarget(view)
         var environment = ["PATH": Self.path]
@@ -95,7 +95,7 @@ struct Stage: Sendable {
     func fix(_ view: View, _ words: [String]) async throws -> ProgramRun {
         let (targets, password) = try await targets(view)
         var words = words
-        if case .fromAfar = view.question { words.append("--no-host") }
+        if case .fromAfar = view.query { words.append("--no-host") }
         return try await doctor(["fix"] + targets + words, password: password, within: .seconds(240))
     }
 
@@ -107,7 +107,7 @@ struct Stage: Sendable {
 
     /// `redis-cli --cluster fix`, with yes to whatever it asks.
     func rivalFix(_ view: View) async throws {
-        if case .files = view.question { return }
+        if case .files = view.query { return }
         let (target, password) = try await firstTarget(view)
         var environment = ["PATH": Self.path]
         if let password { environment["REDISCLI_AUTH"] = password }
@@ -126,12 +126,12 @@ struct Stage: Sendable {
         return try await ProgramRun.start(settings.rcdoctor, arguments, environment: environment).end(within: limit)
     }
 
-    /// Whom to ask: whoever needs help starts from a node that answers, and adds what the question adds.
+    /// Whom to ask: whoever needs help starts from a node that answers, and adds what the query adds.
     private func targets(_ view: View) async throws -> (names: [String], password: String?) {
         let lab = view.lab
-        if case .files = view.question { return ([lab.folder.path], nil) }
+        if case .files = view.query { return ([lab.folder.path], nil) }
         let first = try await firstTarget(view)
-        switch view.question {
+        switch view.query {
         case .also(.extra): return ([first.name] + lab.extraPorts.map { "\(lab.endpoint($0))" }, first.password)
         case .also(let place): return ([first.name] + view.cluster.names(place), first.password)
         case .only(let place): return (view.cluster.names(place), first.password)

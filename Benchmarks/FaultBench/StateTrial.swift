@@ -38,7 +38,7 @@ struct StateTrial: Codable, Sendable {
             let findings = try await within(.seconds(150)) {
                 try await stage.withLab { lab in
                     let cluster = await LabCluster.read(lab)
-                    let view = View(lab: lab, cluster: cluster, question: .anybody, avoid: [])
+                    let view = View(lab: lab, cluster: cluster, query: .anybody, avoid: [])
                     let work = try await state.enter(cluster)
                     defer { work?.cancel() }
                     return try await stage.scan(view).findings.map { (rule: $0.rule, isSerious: $0.isSerious) }

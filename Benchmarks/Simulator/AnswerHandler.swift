@@ -53,8 +53,8 @@ final class AnswerHandler: ChannelInboundHandler {
             var isMeasured = true
             while let command = try parser.nextValue() {
                 let words = command.array?.compactMap(\.string) ?? []
-                // The question of `measure`, which is not part of the load.
-                if words == NodeAnswers.loadQuestion { isMeasured = false }
+                // The query of `measure`, which is not part of the load.
+                if words == NodeAnswers.loadQuery { isMeasured = false }
                 commands += 1
                 answers.write(words, to: &replies)
             }

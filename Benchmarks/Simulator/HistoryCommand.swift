@@ -70,7 +70,7 @@ struct HistoryCommand: AsyncParsableCommand {
             }
             moment.numbers = members.values.sorted().enumerated().map { Self.numbers($0.element, $0.offset, time) }
             try history.record(moment)
-            // Older looks are thinned to one in five minutes, so the others are not made.
+            // Older scans are thinned to one in five minutes, so the others are not made.
             time += end.timeIntervalSince(time) > 90_000 ? 300 : 10
             if time.timeIntervalSince(lastThinning) > 3600 {
                 try history.thin(time)

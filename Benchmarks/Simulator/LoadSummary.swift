@@ -33,7 +33,7 @@ struct LoadSummary {
     static func counts(port: Int) throws -> [Int] {
         // The first node's address, 127.1.0.1.
         var client = try NodeClient(port: port, address: 0x7F01_0001)
-        let reply = try client.send([NodeAnswers.loadQuestion]).first
+        let reply = try client.send([NodeAnswers.loadQuery]).first
         return reply?.array?.compactMap(\.integer).map(Int.init) ?? []
     }
 }

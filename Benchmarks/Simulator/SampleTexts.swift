@@ -27,7 +27,7 @@ struct SampleTexts: Sendable {
         let parts = try ProjectFolder.text("\(folder)/info-all.txt")
             .split(separator: "# ====", omittingEmptySubsequences: true)
         guard parts.count >= 2 else { throw TestFailure("\(folder)/info-all.txt holds no two answers") }
-        let changes = isSick ? SickTexts.info : [:]
+        let changes = isSick ? FaultyTexts.info : [:]
         masterInfo = Self.sections(parts[0]).map { $0.changed(changes) }
         replicaInfo = Self.sections(parts[1]).map { $0.changed(changes) }
         let words = try ProjectFolder.text("\(folder)/config-get.txt").split(
@@ -36,7 +36,7 @@ struct SampleTexts: Sendable {
         ).map(String.init)
         settings = words.indices.map { index in
             let isValue = isSick && !index.isMultiple(of: 2)
-            return isValue ? SickTexts.settings[words[index - 1]] ?? words[index] : words[index]
+            return isValue ? FaultyTexts.settings[words[index - 1]] ?? words[index] : words[index]
         }
     }
 

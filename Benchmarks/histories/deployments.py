@@ -45,7 +45,7 @@ class Deployment:
         for server in self.servers:
             lines = [] if history.server.startswith("redis-6") else [f"bind-source-addr {server.host}"]
             if not server.sentinel:
-                # The latency histograms grow with each new command, so a mere look would evict keys.
+                # The latency histograms grow with each new command, so a mere scan would evict keys.
                 lines += ["latency-tracking no"] if lines else []
                 lines += [f"masterauth {PASSWORD}", "repl-diskless-sync-delay 0", "repl-ping-replica-period 1",
                           "maxmemory 64mb", f"maxmemory-policy {history.policy}",

@@ -19,8 +19,8 @@ package struct TrafficSummary: Sendable {
     package internal(set) var secrets: [ClearPasswordFact] = []
     package internal(set) var attempts: [ConnectFailureFact] = []
     package internal(set) var logins: [TrafficLoginFact] = []
-    package internal(set) var habits: [TrafficHabitFact] = []
-    package internal(set) var strangers: [TrafficStrangerFact] = []
+    package internal(set) var accessPatterns: [TrafficPatternFact] = []
+    package internal(set) var unknownProtocols: [TrafficUnparsedFact] = []
     package internal(set) var slow: [SlowRequestFact] = []
     package internal(set) var outages: [TrafficOutageFact] = []
     package internal(set) var resyncs: [ResyncFact] = []
@@ -65,8 +65,8 @@ package struct TrafficSummary: Sendable {
             try writer.add(busGossip)
             try writer.add(events)
             try writer.add(logins)
-            try writer.add(habits)
-            try writer.add(strangers)
+            try writer.add(accessPatterns)
+            try writer.add(unknownProtocols)
             try writer.add(busLags)
             try writer.add(busConflicts)
             if let busCoverage { try writer.add([busCoverage]) }
@@ -124,7 +124,7 @@ extension TrafficSummary {
     }
 
     private var missingClients: String? {
-        if quality.respConnections == 0, quality.commands == 0, logins.isEmpty, strangers.isEmpty {
+        if quality.respConnections == 0, quality.commands == 0, logins.isEmpty, unknownProtocols.isEmpty {
             return quality.tlsConnections > 0
                 ? "clients use TLS, which can't be read" : "the capture has no client connections"
         }

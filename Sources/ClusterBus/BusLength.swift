@@ -34,7 +34,7 @@ enum BusLength: Hashable {
     }
 
     /// Whether an `RCmb` found mid-stream really starts a message.
-    static func isBelievable(_ bytes: UnsafeRawBufferPointer, _ envelope: BusEnvelope) -> BusLength {
+    static func isPlausible(_ bytes: UnsafeRawBufferPointer, _ envelope: BusEnvelope) -> BusLength {
         guard envelope.version <= 1, envelope.type.isKnown, envelope.length <= longestUnknown else { return .wrong }
         if envelope.isLight {
             guard envelope.version == 1, envelope.type.isPublish || envelope.type == .module else { return .wrong }

@@ -20,7 +20,7 @@ package struct BusStreamDecoder: Sendable {
     /// How many bytes came or were missed before the next one.
     package internal(set) var position = 0
     /// Whether messages follow each other without a gap at this moment.
-    package internal(set) var isInStep = true
+    package internal(set) var isInSync = true
     /// Bytes of the current message that are still to come and need not be looked at.
     var passing = 0
     /// The start of an incomplete message.
@@ -69,7 +69,7 @@ package struct BusStreamDecoder: Sendable {
         defer { position += count ?? 0 }
         if let length = held.withUnsafeBytes({ cutMessage($0, body) }) {
             passing = length - held.count
-            isInStep = true
+            isInSync = true
         } else {
             counters.skippedBytes += held.count
         }
@@ -77,13 +77,13 @@ package struct BusStreamDecoder: Sendable {
             passing -= count
         } else {
             passing = 0
-            isInStep = false
+            isInSync = false
         }
     }
 
     /// Delivers a truncated message; returns its length, or nil if it is not a message.
     private mutating func cutMessage(_ bytes: UnsafeRawBufferPointer, _ body: (BusMessageView) -> Void) -> Int? {
-        guard let envelope = BusEnvelope(bytes), isInStep || BusLength.isBelievable(bytes, envelope) != .wrong,
+        guard let envelope = BusEnvelope(bytes), isInSync || BusLength.isPlausible(bytes, envelope) != .wrong,
             BusLength.judge(bytes, envelope) != .wrong
         else { return nil }
         hand(bytes, endingAt: position, body)
@@ -114,7 +114,7 @@ extension BusStreamDecoder {
                 continue
             }
             let rest = window.piece(index, window.count)
-            switch isInStep ? next(rest) : search(rest) {
+            switch isInSync ? next(rest) : search(rest) {
             case .message(let length):
                 index += take(rest.piece(0, length), endingAt: end - rest.count + length, body)
             case .skip(let count): index += count
@@ -136,7 +136,7 @@ extension BusStreamDecoder {
         guard let message = hand(bytes, endingAt: end, body) else { return bytes.count }
         guard message.hasRightLength else {
             // Extensions that do not end where they should: somewhere in them the next message may start.
-            isInStep = false
+            isInSync = false
             return message.lengthWithoutExtensions
         }
         passing = message.envelope.length - bytes.count
@@ -164,7 +164,7 @@ extension BusStreamDecoder {
     private mutating func next(_ bytes: UnsafeRawBufferPointer) -> Step {
         guard bytes.firstSignature(from: 0) == 0 else {
             counters.desyncs += 1
-            isInStep = false
+            isInSync = false
             return .skip(0)
         }
         guard let envelope = BusEnvelope(bytes) else { return .wait(BusEnvelope.size) }
@@ -173,7 +173,7 @@ extension BusStreamDecoder {
         case .wrong:
             counters.wrongLengths += 1
             counters.desyncs += 1
-            isInStep = false
+            isInSync = false
             return refuse()
         case .fits:
             let kept = min(envelope.length, Self.keep)
@@ -189,7 +189,7 @@ extension BusStreamDecoder {
             return .skip(start)
         }
         guard let envelope = BusEnvelope(bytes) else { return .wait(BusEnvelope.size) }
-        switch BusLength.isBelievable(bytes, envelope) {
+        switch BusLength.isPlausible(bytes, envelope) {
         case .wrong: return refuse()
         case .needs(let count): return .wait(count)
         case .fits: break
@@ -202,7 +202,7 @@ extension BusStreamDecoder {
             guard bytes.isSigned(at: length) else { return refuse() }
         }
         counters.resyncs += 1
-        isInStep = true
+        isInSync = true
         return .skip(0)
     }
 

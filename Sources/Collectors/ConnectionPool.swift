@@ -94,7 +94,7 @@ actor ConnectionPool {
         if let kept { return kept }
         guard let connection = try? await access.connect(to: node, deadline: deadline) else { return nil }
         if let password = access.password(for: node) {
-            _ = try? await connection.send([NodeInterview.auth(access.username, password)], deadline: deadline)
+            _ = try? await connection.send([NodeCollector.auth(access.username, password)], deadline: deadline)
         }
         return connection
     }

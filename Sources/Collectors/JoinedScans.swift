@@ -40,12 +40,12 @@ package enum JoinedScans {
                 nodes[node.name] = node
             }
         }
-        let ledger = BeliefLedger(LiveSample(nodes: nodes.sorted { $0.key < $1.key }.map(\.value)))
-        let (beliefs, dissents) = ledger.facts()
+        let ledger = NodeViewTable(LiveSample(nodes: nodes.sorted { $0.key < $1.key }.map(\.value)))
+        let (nodeViews, disagreements) = ledger.facts()
         let joined = try FactStore()
         try joined.add { writer in
-            try writer.add(beliefs)
-            try writer.add(dissents)
+            try writer.add(nodeViews)
+            try writer.add(disagreements)
             try writer.add(ledger.unaware)
         }
         var machines: [String: Int] = [:]
@@ -61,7 +61,7 @@ package enum JoinedScans {
                 machine in
                 // One row describes the whole examination; these three were computed above.
                 if table == "run" { return scan == 0 }
-                if ["belief", "dissent", "unaware"].contains(table) { return false }
+                if ["node_view", "disagreement", "unaware"].contains(table) { return false }
                 if let node, let owner = owners[node] { return owner.scan == scan }
                 guard let machine else { return true }
                 if machines[machine] == nil { machines[machine] = scan }

@@ -17,14 +17,14 @@ package struct LiveCollector: Sendable {
     /// The result of a recent search of the keyspace, to be used instead of a new one.
     package var keys: KeySample?
     /// Delay before rechecking possibly transient problems.
-    package static let secondLook: Duration = .milliseconds(2050)
+    package static let secondScan: Duration = .milliseconds(2050)
     /// The share of a node's timeout for the first batch; the rest is reserved for follow-up queries.
     private static let share = 0.85
     /// Minimum time for follow-ups: the nodes are responsive, but replies from a thousand nodes are being stored
     /// meanwhile.
-    private static let leastForFollowUp: Duration = .seconds(2)
+    private static let minForFollowUp: Duration = .seconds(2)
     /// After this, or twenty times the timeout, nodes still queued are skipped.
-    private static let patience: Duration = .seconds(30)
+    private static let queueLimit: Duration = .seconds(30)
 
     package init(access: ClusterAccess) {
         self.access = access
@@ -40,26 +40,26 @@ package struct LiveCollector: Sendable {
         let visit = Visit(access)
         var discovery = Discovery(seeds: seeds, parallel: access.parallel, lostNodes: lostNodes)
         // Bounds the scan even with thousands of dead addresses.
-        let patience = visit.started + max(Self.patience, access.timeout * 20)
+        let queueLimit = visit.started + max(Self.queueLimit, access.timeout * 20)
         await withTaskGroup(of: DiscoveryEvent.self) { group in
-            for seed in Set(seeds) { group.addTask { await interview(seed, seed: true, visit, patience) } }
+            for seed in Set(seeds) { group.addTask { await query(seed, seed: true, visit, queueLimit) } }
             for name in discovery.names { group.addTask { .resolved(name, await access.addresses(behind: name)) } }
             group.addTask {
-                try? await Task.sleep(until: visit.started + Self.secondLook)
-                return .timeForSecondLook
+                try? await Task.sleep(until: visit.started + Self.secondScan)
+                return .timeForSecondScan
             }
             while !discovery.isFinished, let report = await group.next() {
                 for step in discovery.take(report) {
                     switch step {
-                    case .interview(let endpoint):
+                    case .query(let endpoint):
                         let isNamed = discovery.isNamed(endpoint)
-                        group.addTask { await interview(endpoint, seed: isNamed, visit, patience) }
+                        group.addTask { await query(endpoint, seed: isNamed, visit, queueLimit) }
                     case .probeBus(let node, let target):
                         group.addTask { await probeBus(node, target, visit) }
                     case .listen(let node, let sentinels):
                         group.addTask { .heard(await listen(to: node, for: sentinels)) }
-                    case .lookAgain(let node):
-                        group.addTask { await lookAgain(node, visit) }
+                    case .rescan(let node):
+                        group.addTask { await rescan(node, visit) }
                     }
                 }
             }
@@ -77,7 +77,7 @@ package struct LiveCollector: Sendable {
         let visit = visited.visit
         var (first, second) = (visited.first, visited.second)
         // A large cluster takes longer, but each follow-up query still gets its share of time.
-        let share = max(access.timeout * (1 - Self.share), Self.leastForFollowUp)
+        let share = max(access.timeout * (1 - Self.share), Self.minForFollowUp)
         let end = max(visit.started + access.timeout, ContinuousClock.now + share)
         await FollowUp(access: access, pool: visit.pool, deadline: end).complete(&first, keys: keys)
         first.wasCutShort = Task.isCancelled
@@ -93,23 +93,23 @@ package struct LiveCollector: Sendable {
         return (first, second)
     }
 
-    private func interview(
+    private func query(
         _ endpoint: Endpoint,
         seed: Bool,
         _ visit: Visit,
-        _ patience: ContinuousClock.Instant
+        _ queueLimit: ContinuousClock.Instant
     ) async -> DiscoveryEvent {
         let hasWaited = await visit.pool.enter()
-        if hasWaited, ContinuousClock.now > patience {
+        if hasWaited, ContinuousClock.now > queueLimit {
             await visit.pool.leave()
             return .leftOut
         }
         // Time in the queue doesn't count against the node.
         let deadline = (hasWaited ? .now : visit.started) + access.timeout * Self.share
-        let interview = NodeInterview(access: access, endpoint: endpoint, seed: seed, lines: visit.lines)
-        var (sample, connection) = await interview.run(until: deadline)
-        if seed, let door = sample.nextDoor {
-            let next = NodeInterview(access: access, endpoint: door, seed: true, lines: visit.lines)
+        let query = NodeCollector(access: access, endpoint: endpoint, seed: seed, lines: visit.lines)
+        var (sample, connection) = await query.run(until: deadline)
+        if seed, let alternate = sample.alternateEndpoint {
+            let next = NodeCollector(access: access, endpoint: alternate, seed: true, lines: visit.lines)
             let other = await next.run(until: deadline)
             if other.sample.state == .answered {
                 await connection?.close()
@@ -120,15 +120,15 @@ package struct LiveCollector: Sendable {
         }
         guard let connection else {
             await visit.pool.leave()
-            return .interviewed(sample)
+            return .queried(sample)
         }
         if sample.state == .answered {
-            await SentinelInterview().run(&sample, over: connection, until: deadline)
-            let extra = ExtraInterview(access: access, quotas: visit.quotas)
-            await extra.run(&sample, over: connection, until: deadline)
+            await SentinelCollector().run(&sample, over: connection, until: deadline)
+            let details = DetailCollector(access: access, quotas: visit.quotas)
+            await details.run(&sample, over: connection, until: deadline)
         }
         await visit.pool.keep(connection, to: sample.endpoint)
-        return .interviewed(sample)
+        return .queried(sample)
     }
 
     /// Each Sentinel announces its address every two seconds.
@@ -141,7 +141,7 @@ package struct LiveCollector: Sendable {
             return nil
         }
         if let password = access.password(for: node.endpoint) {
-            _ = try? await connection.send([NodeInterview.auth(access.username, password)], deadline: deadline)
+            _ = try? await connection.send([NodeCollector.auth(access.username, password)], deadline: deadline)
         }
         // ip,port,id,epoch,name of the master,…
         func sender(_ hello: String) -> (id: String, address: Endpoint)? {
@@ -149,7 +149,7 @@ package struct LiveCollector: Sendable {
             guard words.count > 2, let known = sentinels[String(words[2].prefix(8))], let port = Int(words[1]),
                 (1...65535).contains(port)
             else { return nil }
-            let address = Endpoint(host: String(words[0]), port: port).told(by: node.endpoint)
+            let address = Endpoint(host: String(words[0]), port: port).advertised(by: node.endpoint)
             return known.contains(address) ? nil : (String(words[2].prefix(8)), address)
         }
         let hello = await connection.firstMessage(on: "__sentinel__:hello", deadline: deadline) { sender($0) != nil }
@@ -157,20 +157,20 @@ package struct LiveCollector: Sendable {
         return hello.flatMap(sender)
     }
 
-    private func lookAgain(_ sample: NodeSample, _ visit: Visit) async -> DiscoveryEvent {
+    private func rescan(_ sample: NodeSample, _ visit: Visit) async -> DiscoveryEvent {
         let deadline = visit.started + access.timeout * Self.share
-        let interview = NodeInterview(
+        let query = NodeCollector(
             access: access,
             endpoint: sample.endpoint,
             seed: sample.seed,
             lines: visit.lines
         )
         let answer = await visit.pool.with(sample.endpoint, until: deadline) { connection in
-            var again = await interview.ask(connection, authenticate: false, until: deadline)
-            again.extra = sample.extra
+            var again = await query.ask(connection, authenticate: false, until: deadline)
+            again.details = sample.details
             // Rates of errors and of failed commands must cover the same time.
             let statistics = try? await connection.send([RESPCommand("INFO", "commandstats")], deadline: deadline)
-            if let text = statistics?.first?.string { again.extra?.commandStats = InfoText(text).entries }
+            if let text = statistics?.first?.string { again.details?.commandStats = InfoText(text).entries }
             return again
         }
         guard var again = answer else { return .lookedAgain(sample) }

@@ -14,15 +14,15 @@ extension LiveSample {
 
     /// Writes the nodes' first replies: most of the data, available while follow-ups are still running.
     package func writeNodes(to store: FactStore, _ numbers: inout SampleNumbers) throws {
-        let ledger = BeliefLedger(self)
-        let (beliefs, dissents) = ledger.facts()
+        let ledger = NodeViewTable(self)
+        let (nodeViews, disagreements) = ledger.facts()
         let names = Dictionary(nodes.compactMap { node in node.id.map { ($0, node.name) } }) { first, _ in first }
         // Insert by name, in index order, which is much faster.
         let settings = Dictionary(grouping: nodes.lazy.flatMap(\.configFacts), by: \.name)
         try store.add { writer in
             try writer.add(nodes.map(\.fact))
             try writer.add(nodes.flatMap(\.collectionFacts))
-            try writer.add(nodes.flatMap(\.extraCollectionFacts))
+            try writer.add(nodes.flatMap(\.detailCollectionFacts))
             for node in nodes { try writer.add(node.infoFacts) }
             try writer.add(nodes.compactMap { $0.certificateFact(now: Date()) })
             try writer.add(nodes.compactMap(\.clusterInfoFact))
@@ -31,11 +31,11 @@ extension LiveSample {
             for node in nodes {
                 try writer.add(node.secretFacts(&numbers.passwords))
                 try writer.add(node.openHalves)
-                try node.writeExtra(to: writer, &numbers)
+                try node.writeDetails(to: writer, &numbers)
                 try writer.add(node.silences(names))
             }
-            try writer.add(beliefs)
-            try writer.add(dissents)
+            try writer.add(nodeViews)
+            try writer.add(disagreements)
             try writer.add(ledger.unaware)
             try writer.add(aliases.map { AliasFact(address: $0.address.description, node: $0.node) })
             let addresses = NodeNames(self)
@@ -43,7 +43,7 @@ extension LiveSample {
             try writer.add(nodes.flatMap { $0.sentinelMasterFacts(addresses) })
             try writer.add(nodes.flatMap { $0.sentinelReplicaFacts(addresses) })
             try writer.add(nodes.flatMap { $0.sentinelPeerFacts(addresses) })
-            try writeExtra(to: writer)
+            try writeDetails(to: writer)
         }
     }
 
@@ -83,14 +83,14 @@ extension LiveSample {
             collector: .connect,
             status: .timedOut,
             detail:
-                "listed, but not queried: more than \(Discovery.most) nodes, or time ran out. Use a longer "
+                "listed, but not queried: more than \(Discovery.maxCount) nodes, or time ran out. Use a longer "
                 + "--timeout, or scan from a node that lists fewer."
         )
         let cutShort = CollectionFact(
-            node: "follow-up questions",
+            node: "follow-up queries",
             collector: .connect,
             status: .timedOut,
-            detail: "follow-up questions were interrupted."
+            detail: "follow-up queries were interrupted."
         )
         return (leftOut > 0 ? [unasked] : []) + (wasCutShort ? [cutShort] : []) + counted + uncounted
             + probes.map { probe in
@@ -107,23 +107,23 @@ extension LiveSample {
         switch kind {
         case .busPort: .busProbe
         case .announcedAddress: .addressProbe
-        default: .loginRehearsal
+        default: .loginProbe
         }
     }
 }
 
 extension LiveSample {
     /// Writes second-batch facts about other nodes, and what was omitted.
-    func writeExtra(to writer: borrowing FactWriter) throws {
+    func writeDetails(to writer: borrowing FactWriter) throws {
         let names = Dictionary(nodes.compactMap { node in node.id.map { ($0.text, node.name) } }) { first, _ in first }
         for node in nodes {
-            try writer.add((node.extra?.busLinks ?? []).map { named($0, node, names) })
+            try writer.add((node.details?.busLinks ?? []).map { named($0, node, names) })
         }
         let leftOut = nodes.reduce(into: [String: Int]()) { sums, node in
-            sums.merge(node.extra?.leftOut ?? [:]) { $0 + $1 }
+            sums.merge(node.details?.leftOut ?? [:]) { $0 + $1 }
         }
         try writer.add(leftOut.keys.sorted().map { LeftOutFact(what: $0, count: leftOut[$0] ?? 0) })
-        try writer.add(Self.interned(nodes.flatMap { $0.extra?.toldEndpoints ?? [] }, names))
+        try writer.add(Self.interned(nodes.flatMap { $0.details?.advertisedEndpoints ?? [] }, names))
     }
 
     /// Adds the peer's address to a link, using the observer's view if the peer could not be queried.
@@ -136,11 +136,13 @@ extension LiveSample {
     }
 
     /// Each distinct answer once, with the number of nodes that gave it; offsets differ from view to view, the highest counts.
-    private static func interned(_ facts: [ToldEndpointFact], _ names: [String: String]) -> [ToldEndpointFact] {
-        var order: [ToldKey] = []
-        var merged: [ToldKey: ToldEndpointFact] = [:]
+    private static func interned(_ facts: [AdvertisedEndpointFact], _ names: [String: String])
+        -> [AdvertisedEndpointFact]
+    {
+        var order: [AdvertisedKey] = []
+        var merged: [AdvertisedKey: AdvertisedEndpointFact] = [:]
         for fact in facts {
-            let key = ToldKey(fact)
+            let key = AdvertisedKey(fact)
             if var known = merged[key] {
                 known.observers += 1
                 known.replicationOffset = [known.replicationOffset, fact.replicationOffset].compactMap { $0 }.max()
@@ -157,11 +159,11 @@ extension LiveSample {
 }
 
 /// What makes two answers about a node the same.
-private struct ToldKey: Hashable {
+private struct AdvertisedKey: Hashable {
     let texts: [String?]
     let numbers: [Int?]
 
-    init(_ fact: ToldEndpointFact) {
+    init(_ fact: AdvertisedEndpointFact) {
         texts = [fact.source, fact.id, fact.endpoint, fact.hostname, fact.role, fact.health]
         numbers = [fact.port, fact.tlsPort]
     }

@@ -79,7 +79,7 @@ package struct LiveSample: Sendable {
         nodes.contains { node in
             // The acknowledgements of two replicas stay below this.
             let hasInput = node.info?["instantaneous_input_kbps"].flatMap(Double.init) ?? 0 > 0.1
-            let hasClient = node.extra?.clients.contains {
+            let hasClient = node.details?.clients.contains {
                 $0.kind == "normal" && $0.own != true && $0.idleSeconds ?? 0 < 3
             }
             return (hasInput || hasClient == true) && node.counters()?.showsTrouble == true
@@ -92,7 +92,7 @@ package struct LiveSample: Sendable {
         var open = SlotSet()
         var seen: Set<ObjectIdentifier> = []
         for view in nodes.compactMap(\.nodes) {
-            for node in view.nodes where seen.insert(ObjectIdentifier(node.told)).inserted {
+            for node in view.nodes where seen.insert(ObjectIdentifier(node.advertised)).inserted {
                 owned.formUnion(node.slots)
             }
             for half in view.myself?.openSlots ?? [] { open.insert(half.slot) }

@@ -24,7 +24,7 @@ package struct SavedSample {
             nodes[place].info = info[name].map(InfoText.init)
             nodes[place].config = settings[name].map(ConfigReply.init)
             guard let known = users[name] else { continue }
-            nodes[place].extra = ExtraFacts(users: known)
+            nodes[place].details = DetailFacts(users: known)
         }
         try addViews(to: &nodes)
         let keys = try Row.fetchAll(db, sql: "SELECT node, slot, keys FROM slot_keys").map {
@@ -82,18 +82,18 @@ package struct SavedSample {
         }
     }
 
-    /// Gives each node its view of the others: the consensus, except where it dissents or lacks a node.
+    /// Gives each node its view of the others: the consensus, except where it disagrees or lacks a node.
     private func addViews(to nodes: inout [NodeSample]) throws {
-        var beliefs: [Int: ClusterNode] = [:]
+        var nodeViews: [Int: ClusterNode] = [:]
         var consensus: [NodeID: ClusterNode] = [:]
         var own: [NodeID: ClusterNode] = [:]
         let sql = """
-            SELECT belief, subject_id, subject, role, health, connected, master_id, config_epoch, slots, is_consensus, own
-            FROM belief
+            SELECT node_view, subject_id, subject, role, health, connected, master_id, config_epoch, slots, is_consensus, own
+            FROM node_view
             """
         for row in try Row.fetchAll(db, sql: sql) {
             guard let line = Self.line(row) else { continue }
-            beliefs[row["belief"]] = line
+            nodeViews[row["node_view"]] = line
             if row["own"] { own[line.id] = line }
             if row["is_consensus"] { consensus[line.id] = line }
         }
@@ -103,7 +103,9 @@ package struct SavedSample {
             else { continue }
             own[id]?.openSlots.append(OpenSlot(slot: row["slot"], direction: direction, peer: peer))
         }
-        let dissents = try view("SELECT observer, subject_id, belief FROM dissent") { beliefs[$0["belief"]] }
+        let disagreements = try view("SELECT observer, subject_id, node_view FROM disagreement") {
+            nodeViews[$0["node_view"]]
+        }
         let unaware = try view("SELECT observer, subject_id FROM unaware") { _ in true }
         let known = try Row.fetchAll(db, sql: "SELECT node, id, known_nodes FROM node WHERE state = 'answered'")
         let answers = Dictionary(known.map { ($0["node"] as String, $0) }) { first, _ in first }
@@ -114,7 +116,7 @@ package struct SavedSample {
             let isAlone = (row["known_nodes"] as Int? ?? 1) < 2
             let others = consensus.keys.sorted().compactMap { other -> ClusterNode? in
                 guard !isAlone, other != id, unaware[name]?[other] == nil else { return nil }
-                return dissents[name]?[other] ?? consensus[other]
+                return disagreements[name]?[other] ?? consensus[other]
             }
             nodes[place].nodes = ClusterNodes(nodes: [myself] + others)
         }

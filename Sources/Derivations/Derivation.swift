@@ -28,13 +28,14 @@ package enum Derivations {
         ReplicaLinkDerivation.self, AttachedReplicaDerivation.self,
     ]
     private static let last: [any Derivation.Type] = [
-        SlotDissentDerivation.self, UnknownMemberDerivation.self, GhostMemberDerivation.self, BlindSpotDerivation.self,
+        SlotDisagreementDerivation.self, UnknownMemberDerivation.self, GhostMemberDerivation.self,
+        BlindSpotDerivation.self,
         PartitionDerivation.self, TakeoverDerivation.self, ConfigDriftDerivation.self, OutputLimitDerivation.self,
         SavePointDerivation.self, SlotGapDerivation.self, OpenSlotDerivation.self, StrayKeysDerivation.self,
         AddressClaimDerivation.self, SlotConflictDerivation.self, SlotDisownedDerivation.self,
         TakeoverLoginDerivation.self, ConfigDifferenceDerivation.self, ACLDifferenceDerivation.self,
-        PlacementDerivation.self, ContactDerivation.self, BrokenContactDerivation.self,
-        OddityDerivation.self, UpgradeSettingDerivation.self, CopyDerivation.self,
+        PlacementDerivation.self, ConnectionAttemptDerivation.self, BrokenConnectionDerivation.self,
+        AnomalyDerivation.self, UpgradeSettingDerivation.self, CopyDerivation.self,
     ]
 
     /// Fills all derived tables of a store that holds what was collected.

@@ -8,7 +8,9 @@ enum Causes {
         guard findings.count > 1 else { return }
         // Thousands of findings are of a few kinds, so decide once for each pair of kinds.
         let names = RuleNames(rules)
-        let lists = rules.map { ($0.id, $0.explains + $0.cases.flatMap { $0.isSuspect == true ? [] : $0.explains ?? [] }) }
+        let lists = rules.map {
+            ($0.id, $0.explains + $0.cases.flatMap { $0.isSuspect == true ? [] : $0.explains ?? [] })
+        }
         let listed = Dictionary(lists) { first, _ in first }
         let kinds = Dictionary(grouping: findings.indices) { Kind(findings[$0].rule, listed, names) }
         let places = Dictionary(findings.enumerated().map { ($1.id, $0) }) { first, _ in first }

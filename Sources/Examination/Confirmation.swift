@@ -21,7 +21,7 @@ enum Confirmation {
     static func cutShort(_ doubtful: [Rule]) -> CollectionFact {
         let ids = Set(doubtful.map(\.id)).sorted().joined(separator: ", ")
         return CollectionFact(
-            node: "second look",
+            node: "second scan",
             collector: .connect,
             status: .timedOut,
             detail: "the second check was interrupted. Unconfirmed findings may be transient and are omitted: \(ids)"
@@ -45,7 +45,9 @@ enum Confirmation {
     static func keep(_ outcomes: [RuleOutcome], where isLasting: (Rule, ResultRow) -> Bool) -> [RuleOutcome] {
         outcomes.map { outcome in
             guard case .fired(let rows) = outcome.status else { return outcome }
-            let lasting = rows.filter { outcome.rule.applying($0).confirmMilliseconds == nil || isLasting(outcome.rule, $0) }
+            let lasting = rows.filter {
+                outcome.rule.applying($0).confirmMilliseconds == nil || isLasting(outcome.rule, $0)
+            }
             var kept = outcome
             kept.status = lasting.isEmpty ? .clean : .fired(lasting)
             return kept

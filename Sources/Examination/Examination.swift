@@ -63,14 +63,14 @@ package struct Examination: Sendable {
         places = Dictionary(answered.map { (sample.nodes[$0].name, $0) }) { first, _ in first }
     }
 
-    init(_ sources: Sources, _ look: Look, _ diagnosis: Diagnosis) throws {
-        let run = try look.store.run()
+    init(_ sources: Sources, _ scan: Scan, _ diagnosis: Diagnosis) throws {
+        let run = try scan.store.run()
         let saved = (run?.targets ?? "").split(separator: " ").map(String.init)
         self.init(
             kind: run.flatMap { Kind(rawValue: $0.kind) } ?? .live,
-            store: look.store,
+            store: scan.store,
             diagnosis: diagnosis,
-            sample: look.sample,
+            sample: scan.sample,
             started: run?.started ?? "unknown",
             targets: sources.snapshot == nil ? sources.targets : saved,
             seconds: (ContinuousClock.now - sources.clock) / .seconds(1),

@@ -26,50 +26,50 @@ package struct Examiner: Sendable {
         _ sources: Sources,
         note: @Sendable (String) -> Void = { _ in }
     ) async throws -> Examination {
-        var look = try await sources.look(toolVersion)
-        var outcomes = try await judge(look.store, sources)
-        var diagnosis = try diagnose(outcomes, look.store)
+        var scan = try await sources.scan(toolVersion)
+        var outcomes = try await judge(scan.store, sources)
+        var diagnosis = try diagnose(outcomes, scan.store)
 
-        if needsRates(sources, look, diagnosis) {
-            if let later = try await sources.lookAgain(after: look, for: [], toolVersion, note) {
-                look = later
-                outcomes = try await judge(look.store, sources)
+        if needsRates(sources, scan, diagnosis) {
+            if let later = try await sources.rescan(after: scan, for: [], toolVersion, note) {
+                scan = later
+                outcomes = try await judge(scan.store, sources)
             } else {
-                try look.store.add([Confirmation.ratesCutShort])
+                try scan.store.add([Confirmation.ratesCutShort])
             }
-            diagnosis = try diagnose(outcomes, look.store)
+            diagnosis = try diagnose(outcomes, scan.store)
         }
-        // A transient condition, such as a failover, is reported only if a second look finds it again.
-        if let watch = sources.earlierLooks {
-            if let lasting = watch.confirm(outcomes, diagnosis, look.sample, at: sources.started) {
-                diagnosis = try diagnose(lasting, look.store)
+        // A transient condition, such as a failover, is reported only if a second scan finds it again.
+        if let watch = sources.earlierScans {
+            if let lasting = watch.confirm(outcomes, diagnosis, scan.sample, at: sources.started) {
+                diagnosis = try diagnose(lasting, scan.store)
             }
         } else if sources.isLive {
             var earlier = (outcomes: outcomes, doubtful: Confirmation.doubtful(in: diagnosis).map(\.rule))
             for _ in 1...2 where !earlier.doubtful.isEmpty {
-                guard let later = try await sources.lookAgain(after: look, for: earlier.doubtful, toolVersion, note)
+                guard let later = try await sources.rescan(after: scan, for: earlier.doubtful, toolVersion, note)
                 else {
-                    try look.store.add([Confirmation.cutShort(earlier.doubtful)])
-                    diagnosis = try diagnose(Confirmation.keep(earlier.outcomes, seenIn: []), look.store)
+                    try scan.store.add([Confirmation.cutShort(earlier.doubtful)])
+                    diagnosis = try diagnose(Confirmation.keep(earlier.outcomes, seenIn: []), scan.store)
                     break
                 }
-                look = later
-                outcomes = try await judge(look.store, sources)
-                diagnosis = try diagnose(Confirmation.keep(outcomes, seenIn: earlier.outcomes), look.store)
+                scan = later
+                outcomes = try await judge(scan.store, sources)
+                diagnosis = try diagnose(Confirmation.keep(outcomes, seenIn: earlier.outcomes), scan.store)
                 // A node that fails during the scan shows one fault first and another then; neither is transient.
                 guard !diagnosis.isComplete, !diagnosis.problems.contains(where: { $0.worst >= .error }) else { break }
-                let new = Confirmation.doubtful(in: try diagnose(outcomes, look.store)).filter { $0.severity >= .error }
+                let new = Confirmation.doubtful(in: try diagnose(outcomes, scan.store)).filter { $0.severity >= .error }
                 earlier = (outcomes, new.map(\.rule))
             }
         }
 
-        try diagnosis.write(to: look.store)
-        return try Examination(sources, look, diagnosis)
+        try diagnosis.write(to: scan.store)
+        return try Examination(sources, scan, diagnosis)
     }
 
-    /// One look takes milliseconds, too few to see what happens to clients; but a certain outage is reported at once.
-    private func needsRates(_ sources: Sources, _ look: Look, _ diagnosis: Diagnosis) -> Bool {
-        guard sources.measuresRates, look.second == nil, look.sample.needsRates else { return false }
+    /// One scan takes milliseconds, too few to see what happens to clients; but a certain outage is reported at once.
+    private func needsRates(_ sources: Sources, _ scan: Scan, _ diagnosis: Diagnosis) -> Bool {
+        guard sources.measuresRates, scan.second == nil, scan.sample.needsRates else { return false }
         return diagnosis.problems.first?.worst != .critical || !Confirmation.doubtful(in: diagnosis).isEmpty
     }
 
@@ -90,7 +90,8 @@ package struct Examiner: Sendable {
                 // Custom rules always run; they report missing data themselves.
                 guard let tables = query.reading?.needed else { return true }
                 if query.readsTraffic { return hasTraffic }
-                return hasCluster && (sources.upgrade != nil || !tables.contains { $0.hasPrefix(UpgradeFact.table.name) })
+                return hasCluster
+                    && (sources.upgrade != nil || !tables.contains { $0.hasPrefix(UpgradeFact.table.name) })
             }
         }
     }

@@ -12,7 +12,7 @@ package struct Sources: Sendable {
     package var access = ClusterAccess()
     /// Whether to also examine this machine if nodes run on it.
     package var examinesHost = true
-    /// Whether to take a second look only to measure rates; the rescans during a repair do without.
+    /// Whether to take a second scan only to measure rates; the rescans during a repair do without.
     package var measuresRates = false
     /// Where servers had their files when they last answered.
     package var known = KnownServers()
@@ -21,7 +21,7 @@ package struct Sources: Sendable {
     /// An earlier scan whose data on machines, files and keys is reused, for callers that scan often.
     package var surroundings: LiveSample?
     /// Results of earlier scans, for callers that scan repeatedly.
-    package var earlierLooks: EarlierLooks?
+    package var earlierScans: EarlierScans?
     /// Also checks the tools on this machine.
     package var tools: ToolCollector?
     /// Config files of nodes, which need not be running.
@@ -51,8 +51,8 @@ package struct Sources: Sendable {
     var isLive: Bool { !seeds.isEmpty }
 
     /// Collects from all sources and stores the results.
-    func look(_ toolVersion: String) async throws -> Look {
-        if let snapshot { return Look(store: snapshot.store, sample: snapshot.sample) }
+    func scan(_ toolVersion: String) async throws -> Scan {
+        if let snapshot { return Scan(store: snapshot.store, sample: snapshot.sample) }
         let collector = liveCollector
         async let empty = newStore(toolVersion)
         let visit = await collector.visit(seeds)
@@ -65,14 +65,14 @@ package struct Sources: Sendable {
         var (sample, second) = await answers
         sample.machines = await around
         // A node that nobody lists may still be named in the logs.
-        if lostNodes.told.isEmpty, earlierLooks == nil, isLive, !Task.isCancelled {
+        if lostNodes.advertised.isEmpty, earlierScans == nil, isLive, !Task.isCancelled {
             var wider = self
-            wider.lostNodes.told = LostNodes.placesInLogs(sample)
-            if !wider.lostNodes.told.isEmpty { return try await wider.look(toolVersion) }
+            wider.lostNodes.advertised = LostNodes.placesInLogs(sample)
+            if !wider.lostNodes.advertised.isEmpty { return try await wider.scan(toolVersion) }
         }
         sample.tools = tools?.collect()
         sample.commandLine = access.commandLine
-        if let earlier = earlierLooks?.counters(before: started) { sample.setRates(since: earlier) }
+        if let earlier = earlierScans?.counters(before: started) { sample.setRates(since: earlier) }
         if kind == .files {
             let servers = sample.machines.atRest
             try servers.writeNodes(to: store, &numbers)
@@ -80,18 +80,18 @@ package struct Sources: Sendable {
         }
         try sample.writeRest(to: store, &numbers)
         try traffic?.write(to: store, isAlone: seeds.isEmpty && files == nil)
-        return Look(store: store, sample: sample, second: second, told: lostNodes.told)
+        return Scan(store: store, sample: sample, second: second, advertised: lostNodes.advertised)
     }
 
     /// Queries the nodes again after the delay that the unconfirmed rules require, or a second; nil if interrupted.
     ///
     /// Files are read again, as what they are compared with changes, too; the machine is not looked at again.
-    func lookAgain(
-        after first: Look,
+    func rescan(
+        after first: Scan,
         for doubtful: [Rule],
         _ toolVersion: String,
         _ note: @Sendable (String) -> Void
-    ) async throws -> Look? {
+    ) async throws -> Scan? {
         if Task.isCancelled { return nil }
         var sample: LiveSample
         if let second = first.second {
@@ -106,7 +106,7 @@ package struct Sources: Sendable {
             // Outside a cluster, a replica that keeps reconnecting is listed only now and then.
             let replicas = first.sample.nodes.filter { $0.nodes == nil && $0.info?["master_link_status"] == "down" }
             var collector = liveCollector
-            collector.lostNodes.told = first.told.union(replicas.map(\.endpoint))
+            collector.lostNodes.advertised = first.advertised.union(replicas.map(\.endpoint))
             collector.keys = first.sample.keys
             sample = await collector.collect(from: seeds).first
         }
@@ -117,7 +117,7 @@ package struct Sources: Sendable {
         let store = try newStore(toolVersion)
         try sample.write(to: store)
         try traffic?.write(to: store, isAlone: false)
-        return Look(store: store, sample: sample, told: first.told)
+        return Scan(store: store, sample: sample, advertised: first.advertised)
     }
 
     private func collectMachines(_ nodes: [NodeSample]) async -> MachineSample {
@@ -168,12 +168,12 @@ package struct Sources: Sendable {
 }
 
 /// The data from one collection pass.
-struct Look: Sendable {
+struct Scan: Sendable {
     let store: FactStore
     /// The raw data behind the facts, with passwords; empty for a snapshot or a capture.
     var sample = LiveSample()
     /// A second sample, taken while the first pass waited for an unresponsive node.
     var second: LiveSample?
     /// Addresses that were tried because logs name them.
-    var told: Set<Endpoint> = []
+    var advertised: Set<Endpoint> = []
 }

@@ -9,7 +9,7 @@ package enum CollectorName: String, Sendable, CaseIterable {
     case clusterInfo = "CLUSTER INFO"
     case slotKeys = "CLUSTER COUNTKEYSINSLOT"
     case busProbe = "bus port probe"
-    case loginRehearsal = "login rehearsal"
+    case loginProbe = "login probe"
     case configFile = "config file"
     case nodesConf = "nodes.conf"
     case clientList = "CLIENT LIST"
@@ -44,9 +44,9 @@ package enum CollectorName: String, Sendable, CaseIterable {
     package static let answeredByNodes: [CollectorName] = [.info, .config, .clusterNodes, .clusterInfo]
     /// Collectors that need a running node.
     package static let live =
-        [.connect] + answeredByNodes + questions + [.slotKeys, .busProbe, .loginRehearsal, .addressProbe]
+        [.connect] + answeredByNodes + queries + [.slotKeys, .busProbe, .loginProbe, .addressProbe]
     /// Collectors that only some versions support, or that query only some nodes.
-    package static let questions: [CollectorName] = [
+    package static let queries: [CollectorName] = [
         .clientList, .slowlog, .commandLog, .latency, .aclUsers, .aclLog, .modules, .functions, .busLinks,
         .clusterSlots, .clusterShards, .memoryStats, .memoryDoctor, .slotStats, .slotMigrations,
         .sentinel,

@@ -13,15 +13,15 @@ package enum FactCatalogue {
         ClusterInfoFact.table,
         ProbeFact.table,
         BusSilenceFact.table,
-        BeliefFact.table,
-        DissentFact.table,
+        NodeViewFact.table,
+        DisagreementFact.table,
         UnawareFact.table,
         OpenHalfFact.table,
         SlotKeysFact.table,
         ConfigFileFact.table,
         ConfigPortFact.table,
         ConfigProblemFact.table,
-        YoungDirectiveFact.table,
+        RecentDirectiveFact.table,
         NodesConfFact.table,
         RunsFromFact.table,
         ClientFact.table,
@@ -33,8 +33,8 @@ package enum FactCatalogue {
         MissingCommandFact.table,
         FunctionLibraryFact.table,
         BusLinkFact.table,
-        ToldEndpointFact.table,
-        DoctorWordFact.table,
+        AdvertisedEndpointFact.table,
+        DoctorMessageFact.table,
         MemoryStatFact.table,
         SlotStatFact.table,
         SlotMigrationFact.table,
@@ -54,10 +54,10 @@ package enum FactCatalogue {
         FirewallRuleFact.table,
         NetworkCardFact.table,
         NetworkPathFact.table,
-        MissingRightFact.table,
+        MissingPermissionFact.table,
         KernelTroubleFact.table,
         PodFact.table,
-        MachineTraitFact.table,
+        HostSettingFact.table,
         PackageFixFact.table,
         LogEventFact.table,
         ServerLogFact.table,
@@ -94,8 +94,8 @@ package enum FactCatalogue {
         BusGossipFact.table,
         TrafficEventFact.table,
         TrafficLoginFact.table,
-        TrafficHabitFact.table,
-        TrafficStrangerFact.table,
+        TrafficPatternFact.table,
+        TrafficUnparsedFact.table,
         BusLagFact.table,
         BusSlotClaimFact.table,
         BusCoverageFact.table,
@@ -122,7 +122,7 @@ package enum FactCatalogue {
         CommandStatFact.table,
         ErrorStatFact.table,
         SlotConflictFact.table,
-        SlotDissentFact.table,
+        SlotDisagreementFact.table,
         SlotDisownedFact.table,
         StrayKeysFact.table,
         UnknownMemberFact.table,
@@ -139,9 +139,9 @@ package enum FactCatalogue {
         ConfigDifferenceFact.table,
         ACLDifferenceFact.table,
         PlacementFact.table,
-        ContactFact.table,
-        BrokenContactFact.table,
-        OddityFact.table,
+        ConnectionAttemptFact.table,
+        BrokenConnectionFact.table,
+        AnomalyFact.table,
         UpgradeFact.table,
         UpgradeSettingFact.table,
         FindingFact.table,
@@ -157,8 +157,8 @@ package enum FactCatalogue {
 
     /// The names of the tables that have no row in a store.
     package static func emptyTables(in db: Database) throws -> Set<String> {
-        let questions = tables.map { "EXISTS (SELECT 1 FROM \($0.name))" }.joined(separator: ", ")
-        let answers = try Row.fetchOne(db.cachedStatement(sql: "SELECT \(questions)"))
+        let queries = tables.map { "EXISTS (SELECT 1 FROM \($0.name))" }.joined(separator: ", ")
+        let answers = try Row.fetchOne(db.cachedStatement(sql: "SELECT \(queries)"))
         return Set(tables.indices.filter { answers?[$0] == false }.map { tables[$0].name })
     }
 }

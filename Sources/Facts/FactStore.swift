@@ -71,8 +71,8 @@ package struct FactStore: Sendable {
 extension FactStore {
     /// SQLite's application id of our snapshots: "rcdr".
     static let applicationID: Int32 = 0x7263_6472
-    /// Snapshot schema version; older readers reject newer snapshots.
-    static let formatVersion = 1
+    /// Snapshot schema version; snapshots of any other version are rejected.
+    static let formatVersion = 2
     /// Row limit per snapshot table: far more than any real cluster needs, yet small enough to fit in memory.
     private static let rowLimit = 5_000_000
 

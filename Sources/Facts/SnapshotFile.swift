@@ -80,8 +80,13 @@ struct SnapshotFile {
             throw SnapshotError("is not an rcdoctor snapshot. Make one with: rcdoctor scan HOST:PORT --save FILE.rcd")
         }
         let format = try Int.fetchOne(db, sql: "PRAGMA user_version") ?? 0
-        // 0: written before formats were versioned, and the same as 1.
         guard format >= 0 else { throw SnapshotError("is damaged: it says that its format is \(format)") }
+        guard format >= FactStore.formatVersion else {
+            throw SnapshotError(
+                "was written by an older rcdoctor: its format is \(format), and this version reads "
+                    + "\(FactStore.formatVersion). Make a new one: rcdoctor scan HOST:PORT --save FILE.rcd"
+            )
+        }
         guard format <= FactStore.formatVersion else {
             throw SnapshotError(
                 "was written by a newer rcdoctor: its format is \(format), and this version reads up to "

@@ -57,9 +57,9 @@ package struct HTTPServer: Sendable {
     private typealias Connection = NIOAsyncChannel<HTTPServerRequestPart, Answer>
 
     /// Maximum concurrent clients; further ones are rejected.
-    private static let mostConnections = 128
+    private static let maxConnections = 128
     /// Clients idle for this long are disconnected.
-    private static let patience = TimeAmount.seconds(60)
+    private static let timeout = TimeAmount.seconds(60)
 
     private let listener: NIOAsyncChannel<Connection, Never>
 
@@ -71,7 +71,7 @@ package struct HTTPServer: Sendable {
             .bind(host: host, port: port) { channel in
                 channel.eventLoop.makeCompletedFuture {
                     let pipeline = channel.pipeline.syncOperations
-                    try pipeline.addHandler(IdleStateHandler(allTimeout: Self.patience))
+                    try pipeline.addHandler(IdleStateHandler(allTimeout: Self.timeout))
                     try pipeline.configureHTTPServerPipeline()
                     try pipeline.addHandler(HTTPBodyHandler<HTTPServerRequestPart, HTTPResponseHead>())
                     return try Connection(wrappingChannelSynchronously: channel)
@@ -89,7 +89,7 @@ package struct HTTPServer: Sendable {
             try? await listener.executeThenClose { connections in
                 for try await connection in connections {
                     group.addTask {
-                        if await count.enter(Self.mostConnections) {
+                        if await count.enter(Self.maxConnections) {
                             try? await Self.serve(connection, answer)
                         } else {
                             try? await connection.executeThenClose { _, _ in }
@@ -105,9 +105,9 @@ package struct HTTPServer: Sendable {
     private actor ConnectionCount {
         private var count = 0
 
-        func enter(_ most: Int) -> Bool {
+        func enter(_ maxCount: Int) -> Bool {
             count += 1
-            return count <= most
+            return count <= maxCount
         }
 
         func leave() { count -= 1 }

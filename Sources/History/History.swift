@@ -52,7 +52,7 @@ package struct History: Sendable {
     private static let applicationID: Int32 = 0x7263_6468
     private static let format = 1
     /// Pages of 4 kB: half a gigabyte, whatever happens.
-    private static let mostPages = 131_072
+    private static let maxPages = 131_072
     /// The share available to snapshots.
     private static let snapshotBytes = 128 << 20
     /// The separate budget for capture files.
@@ -73,7 +73,7 @@ package struct History: Sendable {
             try db.execute(
                 sql: """
                     PRAGMA auto_vacuum = INCREMENTAL; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL;
-                    PRAGMA journal_size_limit = 4194304; PRAGMA max_page_count = \(Self.mostPages)
+                    PRAGMA journal_size_limit = 4194304; PRAGMA max_page_count = \(Self.maxPages)
                     """
             )
         }
@@ -286,9 +286,11 @@ extension History {
 
 extension History {
     /// Events in a time range, oldest first; limited to the newest `most`.
-    package func events(_ range: Range<Date> = .distantPast..<(.distantFuture), most: Int = 100_000) throws -> [Event] {
+    package func events(_ range: Range<Date> = .distantPast..<(.distantFuture), maxCount: Int = 100_000) throws
+        -> [Event]
+    {
         let sql = "SELECT json FROM event WHERE time >= ? AND time < ? ORDER BY time DESC, number DESC LIMIT ?"
-        return try values(sql, [range.lowerBound.milliseconds, range.upperBound.milliseconds, most]).reversed()
+        return try values(sql, [range.lowerBound.milliseconds, range.upperBound.milliseconds, maxCount]).reversed()
     }
 
     /// Problems that were open at a time, oldest first.

@@ -116,8 +116,8 @@ extension Lab {
         if process(port) == nil, !said.isEmpty { throw didNotStart(port, said: said) }
     }
 
-    func waitForAnswers(_ ports: [Int], patience: Int = 15) async throws {
-        let deadline = ContinuousClock.now + .seconds(patience)
+    func waitForAnswers(_ ports: [Int], timeout: Int = 15) async throws {
+        let deadline = ContinuousClock.now + .seconds(timeout)
         for port in ports {
             while await !LabSession.answers(endpoint(port)) {
                 guard ContinuousClock.now < deadline, process(port) != nil else {
@@ -209,10 +209,10 @@ extension Lab {
 
     /// Asks every node at once; the answers come in the order of the ports, nil where there was none.
     func askAll<Answer: Sendable>(
-        _ question: @escaping @Sendable (Int) async throws -> Answer?
+        _ query: @escaping @Sendable (Int) async throws -> Answer?
     ) async -> [Answer?] {
         await withTaskGroup(of: (Int, Answer?).self) { group in
-            for port in ports.all { group.addTask { (port, try? await question(port)) } }
+            for port in ports.all { group.addTask { (port, try? await query(port)) } }
             var answers: [Int: Answer] = [:]
             for await (port, answer) in group { answers[port] = answer }
             return ports.all.map { answers[$0] }
@@ -280,8 +280,8 @@ extension Lab {
         if process == nil { status.condition = .stopped }
         if process?.isFrozen == true { status.condition = .frozen }
         guard let process, !process.isFrozen else { return status }
-        let questions = [RESPCommand("INFO", "replication"), RESPCommand("CLUSTER", "INFO")]
-        guard let replies = try? await send(questions, to: port), replies.count == 2 else {
+        let queries = [RESPCommand("INFO", "replication"), RESPCommand("CLUSTER", "INFO")]
+        guard let replies = try? await send(queries, to: port), replies.count == 2 else {
             // A process stops shortly after the signal; on a busy host that may be mid-query.
             if self.process(port)?.isFrozen == true { status.condition = .frozen }
             return status

@@ -16,7 +16,7 @@ package struct LabFault: Sendable {
     /// The finding must name the slot too.
     let namesSlot: Bool
     /// Whom to ask about it.
-    package let question: FaultQuestion
+    package let query: FaultQuery
     /// The name prefix of the servers that show it, if not all do: `redis-8`, `valkey`.
     ///
     /// nil: any.
@@ -33,7 +33,7 @@ package struct LabFault: Sendable {
         _ summary: String,
         at place: FaultPlace?,
         slot: Bool = false,
-        ask question: FaultQuestion = .anybody,
+        ask query: FaultQuery = .anybody,
         on server: String? = nil,
         settles: Double = 0,
         needs: (masters: Int, replicas: Int) = (3, 3),
@@ -44,7 +44,7 @@ package struct LabFault: Sendable {
         self.summary = summary
         self.place = place
         namesSlot = slot
-        self.question = question
+        self.query = query
         self.server = server
         self.settles = settles
         self.needs = needs

@@ -54,11 +54,11 @@ extension Lab {
             lines.append("\(endpoint(port))  resumed (kill -CONT)")
         }
         for port in ports.all { await ServerLimit.raise(process(port)) }
-        return lines + (try await takeBack())
+        return lines + (try await runUndo())
     }
 
     /// Undoes what faults remembered, files and restarts first, then commands; a line for each.
-    package func takeBack() async throws -> [String] {
+    package func runUndo() async throws -> [String] {
         let all = remembered()
         var lines: [String] = []
         let files = all.filter { $0.file != nil }

@@ -34,7 +34,7 @@ package struct ReplicationDecoder: Sendable {
     /// The last requested resume offset.
     var asked: Int?
     /// The highest of (acknowledged - streamed), where the true start is not known.
-    var leastBase: Int?
+    var minBase: Int?
 
     /// Whether slots move here, so that commands may come from both sides.
     package internal(set) var isSlotMigration = false
@@ -87,7 +87,7 @@ package struct ReplicationDecoder: Sendable {
     package var lag: ReplicationLag? {
         guard let acknowledged else { return nil }
         if let streamOffset { return ReplicationLag(bytes: max(0, streamOffset - acknowledged), isExact: true) }
-        return leastBase.map { ReplicationLag(bytes: max(0, $0 + streamedBytes - acknowledged), isExact: false) }
+        return minBase.map { ReplicationLag(bytes: max(0, $0 + streamedBytes - acknowledged), isExact: false) }
     }
 
     /// Skips bytes that were sent but are not in the capture; nil when nobody knows how many.
@@ -319,7 +319,7 @@ extension ReplicationDecoder {
         case .ack(let offset, let fsynced):
             acknowledged = max(acknowledged ?? 0, offset)
             if let streamOffset, offset > streamOffset { isAhead() }
-            leastBase = max(leastBase ?? .min, offset - streamedBytes)
+            minBase = max(minBase ?? .min, offset - streamedBytes)
             body(.acknowledged(offset: offset, fsynced: fsynced, lag: lag))
             return
         case .syncSlots(let words):

@@ -16,7 +16,9 @@ enum GraphCheck {
         return [file.source.problem(place, "the rule explains itself through other rules: \(words)")]
     }
 
-    private static func names(_ names: [String], _ key: String, _ kind: String, among known: [String], _ file: RuleFile) -> [RuleProblem] {
+    private static func names(_ names: [String], _ key: String, _ kind: String, among known: [String], _ file: RuleFile)
+        -> [RuleProblem]
+    {
         names.enumerated().compactMap { index, name in
             let path = "\(key).\(index)"
             if name == file.rule.id { return file.source.problem(path, "a rule can't explain itself") }

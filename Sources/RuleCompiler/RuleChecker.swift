@@ -17,7 +17,12 @@ package final class RuleChecker {
     ///   - dependencies: the functions that `breaks` and `symptom_of` may name.
     ///   - procedures: names that `fix` may call, each with the lists of columns of which a rule must return one.
     ///   - clusterNodes: size of the generated cluster on which queries are timed; nil for no such check.
-    package init(graph: RuleGraph, dependencies: Dependencies, procedures: [String: [[String]]], clusterNodes: Int? = 1000) throws {
+    package init(
+        graph: RuleGraph,
+        dependencies: Dependencies,
+        procedures: [String: [[String]]],
+        clusterNodes: Int? = 1000
+    ) throws {
         self.graph = graph
         self.dependencies = dependencies
         self.procedures = procedures
@@ -60,6 +65,8 @@ package final class RuleChecker {
         }
         problems += TestCheck.caseProblems(file, rows)
         if problems.isEmpty, let clock { problems += try file.queries.flatMap(clock.problems) }
-        return Set(problems).sorted { ($0.file, $0.line, $0.column, $0.message) < ($1.file, $1.line, $1.column, $1.message) }
+        return Set(problems).sorted {
+            ($0.file, $0.line, $0.column, $0.message) < ($1.file, $1.line, $1.column, $1.message)
+        }
     }
 }

@@ -1,5 +1,5 @@
-package import RuleFormat
 package import Facts
+package import RuleFormat
 package import Rules
 
 /// Tests the tests: each condition of a query is taken out in turn, and some test of the rule must then fail.
@@ -29,11 +29,16 @@ package final class RuleMutator {
     /// Those survivors that the facts of a scan don't catch either.
     ///
     /// - Parameter isUnnoticed: whether these rows, in place of the query's own, would leave the findings as they are.
-    package func survivors(_ survivors: [Survivor], in store: FactStore, isUnnoticed: (_ query: Rule, [ResultRow]) -> Bool) throws -> [Survivor] {
+    package func survivors(
+        _ survivors: [Survivor],
+        in store: FactStore,
+        isUnnoticed: (_ query: Rule, [ResultRow]) -> Bool
+    ) throws -> [Survivor] {
         try bench.store.replaceFacts(with: store)
         defer { try? bench.store.replaceFacts(with: FactStore()) }
         return survivors.filter { survivor in
-            (try? survivor.mutant.rows(of: survivor.query, budget: .stock)).map { isUnnoticed(survivor.query, $0) } ?? true
+            (try? survivor.mutant.rows(of: survivor.query, budget: .stock)).map { isUnnoticed(survivor.query, $0) }
+                ?? true
         }
     }
 
@@ -45,7 +50,10 @@ package final class RuleMutator {
         }
         var alive: [(range: Range<Int>, statement: RuleStatement)] = conditions.compactMap { range in
             var mutant = file.rule
-            mutant.sql = String(decoding: sql[..<range.lowerBound] + Array("1".utf8) + sql[range.upperBound...], as: UTF8.self)
+            mutant.sql = String(
+                decoding: sql[..<range.lowerBound] + Array("1".utf8) + sql[range.upperBound...],
+                as: UTF8.self
+            )
             // A mutant that fails to prepare counts as caught.
             return (try? bench.connection.prepare(mutant.statement)).map { (range, $0) }
         }

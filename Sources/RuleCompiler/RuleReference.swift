@@ -37,7 +37,10 @@ package enum RuleReference {
         if !rule.falsePositives.isEmpty {
             text += "\nNot to be confused with:\n\n" + rule.falsePositives.map { "- \(line($0))\n" }.joined()
         }
-        let lists = [("Cases", rule.cases.map(\.name)), ("Breaks", rule.breaks), ("Symptom of", rule.symptomOf), ("Replaces", rule.replaces)]
+        let lists = [
+            ("Cases", rule.cases.map(\.name)), ("Breaks", rule.breaks), ("Symptom of", rule.symptomOf),
+            ("Replaces", rule.replaces),
+        ]
         for (label, names) in lists where !names.isEmpty { text += "\n\(label): \(names.joined(separator: ", "))\n" }
         if !rule.explains.isEmpty {
             text += "\nExplains: " + rule.explains.map { "[\($0)](#\(anchor($0)))" }.joined(separator: ", ") + "\n"

@@ -7,7 +7,7 @@ package struct RuleSheet: Sendable {
     /// Columns by table.
     package let reads: [(table: String, columns: [String])]
     /// For each required table, the queries of which one must have succeeded.
-    package let needs: [(table: String, questions: [String])]
+    package let needs: [(table: String, queries: [String])]
     package let columns: [(name: String, type: String?)]
 
     package init(_ rule: Rule) throws {

@@ -27,7 +27,7 @@ package enum RuleSkeleton {
             # Rules whose findings follow from this one.
             explains: []
             evidence:
-              - { source: "rcdoctor", text: "{reply_ms} ms from the questions to the last answer" }
+              - { source: "rcdoctor", text: "{reply_ms} ms from the queries to the last answer" }
             falsepositives:
               - "What looks the same and is healthy: each has a silent test below."
             references:

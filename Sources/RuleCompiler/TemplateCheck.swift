@@ -37,7 +37,9 @@ struct TemplateCheck {
             for (index, subject) in rule.subjects.enumerated() { name(subject.column, "subjects.\(index)") }
         }
         if rule.message.isEmpty || rule.impact.isEmpty {
-            problems.append(file.source.problem("cases", "a row gets no message or no impact, from its case or the rule"))
+            problems.append(
+                file.source.problem("cases", "a row gets no message or no impact, from its case or the rule")
+            )
         }
         template(rule.message, "message")
         template(rule.impact, "impact")

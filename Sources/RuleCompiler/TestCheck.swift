@@ -21,7 +21,9 @@ enum TestCheck {
         let reached = Set(rows.flatMap { [$0.queryName, $0[Rule.caseColumn]?.text] }.compactMap(\.self))
         let known = Set(file.rule.cases.map(\.name))
         return known.subtracting(reached).map { file.source.problem("cases.\($0)", "no test in which '\($0)' fires") }
-            + reached.subtracting(known).map { file.source.problem("cases", "the query returns '\($0)', which is not a case") }
+            + reached.subtracting(known).map {
+                file.source.problem("cases", "the query returns '\($0)', which is not a case")
+            }
     }
 
     /// What is wrong with each of the tests, however many there are.

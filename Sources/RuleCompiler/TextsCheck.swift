@@ -80,7 +80,9 @@ package struct TextsCheck {
     private mutating func compare(_ translation: String?, _ original: String?, _ path: String) {
         guard let original else { return translation == nil ? () : report(path, "the rule has no text for '\(path)'") }
         guard let translation else { return report(path, "'\(path)' is not translated") }
-        if translation.allSatisfy(\.isWhitespace), !original.allSatisfy(\.isWhitespace) { return report(path, "the text is empty") }
+        if translation.allSatisfy(\.isWhitespace), !original.allSatisfy(\.isWhitespace) {
+            return report(path, "the text is empty")
+        }
         let parsed: Template
         do throws(TemplateError) {
             parsed = try Template(translation)

@@ -45,7 +45,8 @@ struct RuleEmbedder {
             }
             guard problems.isEmpty else { fail(RuleProblems(problems: problems).description) }
             let source =
-                SwiftLiteral.source(of: rules.map(dependencies.completing)) + SwiftLiteral.source(of: dependencies) + SwiftLiteral.source(of: texts, in: .chinese)
+                SwiftLiteral.source(of: rules.map(dependencies.completing)) + SwiftLiteral.source(of: dependencies)
+                + SwiftLiteral.source(of: texts, in: .chinese)
                 + SwiftLiteral.source(of: examples)
             try source.write(toFile: arguments[2], atomically: true, encoding: .utf8)
         } catch {

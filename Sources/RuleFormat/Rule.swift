@@ -170,6 +170,7 @@ extension Rule {
         guard let first = SQLTokens(sql).all.first, first.isWord("WITH") else { return definitions + " " + sql }
         // The comma takes the room of WITH, so that all offsets move by the same amount.
         let bytes = Array(sql.utf8)
-        return definitions + String(decoding: bytes[..<first.start] + Array("   ,".utf8) + bytes[first.end...], as: UTF8.self)
+        return definitions
+            + String(decoding: bytes[..<first.start] + Array("   ,".utf8) + bytes[first.end...], as: UTF8.self)
     }
 }

@@ -15,10 +15,10 @@ package struct RuleGraph: Sendable {
     package func circle(through id: String) -> [String]? {
         var open: [[String]] = [[id]]
         var reached: Set<String> = []
-        while let way = open.popLast() {
-            for next in explains[way[way.count - 1]] ?? [] {
-                if next == id { return way + [id] }
-                if reached.insert(next).inserted { open.append(way + [next]) }
+        while let path = open.popLast() {
+            for next in explains[path[path.count - 1]] ?? [] {
+                if next == id { return path + [id] }
+                if reached.insert(next).inserted { open.append(path + [next]) }
             }
         }
         return nil

@@ -5,7 +5,9 @@ extension RuleReader {
     ///
     /// - Parameter keyIsSubject: whether the key names the subjects where the mapping has none.
     static func parts(_ map: YAMLMapping, of name: String, keyIsSubject: Bool = true) -> RuleCase {
-        func given<Value>(_ key: String, _ read: (String) -> Value?) -> Value? { map.node(key) == nil ? nil : read(key) }
+        func given<Value>(_ key: String, _ read: (String) -> Value?) -> Value? {
+            map.node(key) == nil ? nil : read(key)
+        }
         var parts = RuleCase(name)
         parts.sql = map.optionalString("sql")
         parts.optionalTables = map.strings("optional")
@@ -14,7 +16,8 @@ extension RuleReader {
         parts.harm = given("harm") { map.choice($0, Harm.self) }
         parts.topology = given("for") { map.choice($0, Topology.self) }
         parts.key = given("key", map.strings)
-        parts.subjects = given("subjects") { _ in subjects(map) } ?? (keyIsSubject ? parts.key?.map { RuleSubject($0) } : nil)
+        parts.subjects =
+            given("subjects") { _ in subjects(map) } ?? (keyIsSubject ? parts.key?.map { RuleSubject($0) } : nil)
         parts.confirmMilliseconds = confirm(map)
         parts.message = map.optionalString("message")
         parts.impact = map.optionalString("impact")
@@ -45,7 +48,9 @@ extension RuleReader {
                 return nil
             }
             let columns = map.strings("columns")
-            if columns.isEmpty || map.items("rows").isEmpty { context.report("a table needs columns and rows", at: value) }
+            if columns.isEmpty || map.items("rows").isEmpty {
+                context.report("a table needs columns and rows", at: value)
+            }
             for column in columns { map.requireName(column, at: map.node("columns") ?? value) }
             let rows = map.items("rows").map { row in
                 let cells = row.sequence.map(Array.init) ?? []

@@ -11,7 +11,8 @@ package enum RuleReader {
     ]
     private static let keys =
         caseKeys + [
-            "applies", "parameters", "tables", "words", "cases", "explain", "replaces", "fallback", "stops_repairs", "falsepositives",
+            "applies", "parameters", "tables", "words", "cases", "explain", "replaces", "fallback", "stops_repairs",
+            "falsepositives",
             "references", "tests",
         ]
 

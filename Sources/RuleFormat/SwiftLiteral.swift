@@ -59,11 +59,13 @@ package enum SwiftLiteral {
         return assigning(
             [
                 "breaks": list(rule.breaks), "symptomOf": list(rule.symptomOf), "isSuspect": "\(rule.isSuspect)",
-                "isFallback": "\(rule.isFallback)", "stopsRepairs": "\(rule.stopsRepairs)", "optionalTables": list(rule.optionalTables),
+                "isFallback": "\(rule.isFallback)", "stopsRepairs": "\(rule.stopsRepairs)",
+                "optionalTables": list(rule.optionalTables),
                 "tables": list(rule.tables) { "RuleTable(definition: \(quote($0.definition)))" },
                 "cases": list(rule.cases) { literal($0, of: rule) }, "words": literal(rule.words),
             ],
-            to: value, "Rule"
+            to: value,
+            "Rule"
         )
     }
 
@@ -82,12 +84,15 @@ package enum SwiftLiteral {
                 "topics": part.topics.map(list), "evidence": part.evidence.map { list($0, literal) },
                 "fixes": part.fixes.map { list($0, literal) },
             ],
-            to: "RuleCase(\(quote(part.name)))", "RuleCase"
+            to: "RuleCase(\(quote(part.name)))",
+            "RuleCase"
         )
     }
 
     /// One statement for each property that has a value: the compiler checks those faster than one expression.
-    private static func assigning(_ properties: KeyValuePairs<String, String?>, to value: String, _ type: String) -> String {
+    private static func assigning(_ properties: KeyValuePairs<String, String?>, to value: String, _ type: String)
+        -> String
+    {
         let lines = properties.compactMap { name, text in text.map { "value.\(name) = \($0)\n" } }
         return "{ () -> \(type) in\nvar value = \(value)\n\(lines.joined())return value\n}()"
     }

@@ -46,7 +46,7 @@ struct EvaluationScope {
         let booked = try String.fetchSet(db, sql: "SELECT DISTINCT collector FROM collection")
         if !booked.isEmpty {
             let optional =
-                CollectorName.files + CollectorName.machine + CollectorName.questions
+                CollectorName.files + CollectorName.machine + CollectorName.queries
                 + CollectorName.traffic
             unused.formUnion(optional.filter { !booked.contains($0.rawValue) })
         }
@@ -74,11 +74,11 @@ struct EvaluationScope {
         let sql = "SELECT count(DISTINCT host) FROM node WHERE NOT EXISTS (SELECT 1 FROM run WHERE kind = 'files')"
         let all = try Int.fetchOne(db, sql: sql) ?? 0
         guard all > 0 else { return [:] }
-        let looks = """
+        let scans = """
             SELECT c.collector, count(DISTINCT n.host) FROM collection AS c JOIN node AS n ON n.node = c.node
             WHERE c.status = 'ok' GROUP BY c.collector
             """
-        let seen = try Row.fetchAll(db, sql: looks).map { (($0[0] as String?) ?? "", ($0[1] as Int?) ?? 0) }
+        let seen = try Row.fetchAll(db, sql: scans).map { (($0[0] as String?) ?? "", ($0[1] as Int?) ?? 0) }
         let counts = Dictionary(seen) { first, _ in first }
         let fromWithin: Set<CollectorName> = [.host, .configFile, .nodesConf, .serverLog, .dataFiles]
         let tables = FactCatalogue.tables.filter { !$0.filledBy.isEmpty && fromWithin.isSuperset(of: $0.filledBy) }
@@ -110,7 +110,9 @@ struct EvaluationScope {
     }
 
     func versionReason(_ rule: Rule) -> String? {
-        guard !rule.readsTraffic, let newestVersion, let least = VersionBound(rule.applies), newestVersion < least.number else {
+        guard !rule.readsTraffic, let newestVersion, let least = VersionBound(rule.applies),
+            newestVersion < least.number
+        else {
             return nil
         }
         return "it applies to servers \(rule.applies), and no node is that new"

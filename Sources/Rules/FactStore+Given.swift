@@ -12,9 +12,9 @@ extension FactStore {
                 }
                 let known = table.columns.map(\.name)
                 for row in given.rows {
-                    if let stranger = row.keys.first(where: { !known.contains($0) }) {
-                        let hint = didYouMean(stranger, among: known).map { ", did you mean '\($0)'?" } ?? ""
-                        throw GivenError("table '\(given.table)' has no column '\(stranger)'\(hint)")
+                    if let unknown = row.keys.first(where: { !known.contains($0) }) {
+                        let hint = didYouMean(unknown, among: known).map { ", did you mean '\($0)'?" } ?? ""
+                        throw GivenError("table '\(given.table)' has no column '\(unknown)'\(hint)")
                     }
                     let values = known.map { row[$0].map(FactValue.init) ?? .null }
                     try db.execute(sql: table.insertStatement, arguments: StatementArguments(values))

@@ -8,7 +8,9 @@ package struct RuleNeeds: Sendable, Hashable {
 
     /// - Parameter reads: columns by table, as SQLite's authorizer reported them.
     package init(_ query: Rule, _ reads: [String: Set<String>]) {
-        tables = Set(reads.keys).subtracting(SQLTokens(query.statement).optionalTables).subtracting(query.optionalTables).sorted()
+        tables = Set(reads.keys).subtracting(SQLTokens(query.statement).optionalTables).subtracting(
+            query.optionalTables
+        ).sorted()
     }
 
     /// For each required table, the collectors of which one must have succeeded somewhere.

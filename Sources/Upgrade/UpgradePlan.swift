@@ -9,7 +9,7 @@ package import Facts
 /// plan covers the rest.
 package struct UpgradePlan: Sendable {
     /// How to roll back to the old version.
-    package enum WayBack: String, Sendable {
+    package enum Rollback: String, Sendable {
         /// It reads the new data: use the same procedure to go back.
         case sameOrder = "same-order"
         /// It does not read the new files, but new masters send it data that it reads.
@@ -23,7 +23,7 @@ package struct UpgradePlan: Sendable {
     package let from: [ServerVersion]
     /// False if the new version can't read the data: then there is no order of restarts.
     package let isPossible: Bool
-    package let wayBack: WayBack
+    package let rollback: Rollback
     /// The commands must log in.
     package let needsPassword: Bool
     package private(set) var steps: [UpgradeStep] = []
@@ -37,12 +37,12 @@ package struct UpgradePlan: Sendable {
         self.program = program
         from = Set(servers.map(\.version).filter { !target.isReached(by: $0) }).sorted()
         isPossible = from.allSatisfy { old in old.rdbVersion.flatMap(target.version.reads) ?? true }
-        wayBack = Self.wayBack(to: from, from: target.version)
+        rollback = Self.rollback(to: from, from: target.version)
         needsPassword = servers.contains(where: \.needsPassword)
         if isPossible { plan(servers, sentinels) }
     }
 
-    private static func wayBack(to old: [ServerVersion], from new: ServerVersion) -> WayBack {
+    private static func rollback(to old: [ServerVersion], from new: ServerVersion) -> Rollback {
         guard let rdb = new.rdbVersion else { return .backupOnly }
         if old.allSatisfy({ $0.reads(rdb: rdb) ?? false }) { return .sameOrder }
         // From Valkey 9.1 on a master sends RDB 11 to replicas that read no newer one, unless it syncs via disk.
@@ -78,7 +78,7 @@ package struct UpgradePlan: Sendable {
     private mutating func restart(
         _ server: UpgradeServer,
         _ reason: UpgradeStep.Reason,
-        until question: String,
+        until query: String,
         shows answer: String
     ) {
         steps.append(
@@ -87,7 +87,7 @@ package struct UpgradePlan: Sendable {
                 node: server.node,
                 reason: reason,
                 run: server.restart(with: program, as: target.version.flavour, keepsData: reason == .alone),
-                wait: Self.wait(for: server.node, question, answer)
+                wait: Self.wait(for: server.node, query, answer)
             )
         )
     }
@@ -123,7 +123,7 @@ package struct UpgradePlan: Sendable {
         return step(master.node, .replaced, UpgradeServer.ask(master.node, "FAILOVER"))
     }
 
-    private static func wait(for node: String, _ question: String, _ answer: String) -> String {
-        "until \(UpgradeServer.ask(node, question)) | grep -q \(answer); do sleep 1; done"
+    private static func wait(for node: String, _ query: String, _ answer: String) -> String {
+        "until \(UpgradeServer.ask(node, query)) | grep -q \(answer); do sleep 1; done"
     }
 }

@@ -28,7 +28,7 @@ package actor Alertmanager {
     private var open: [String: Episode] = [:]
     private var over: [String: Episode] = [:]
     /// Findings that the Alertmanager considers open.
-    private var told: Set<String> = []
+    private var reported: Set<String> = []
     private var lastSent = Date.distantPast
     /// Whether there are unsent updates.
     private var isStale = false
@@ -64,7 +64,7 @@ package actor Alertmanager {
 
     private func send(_ now: Date, _ lifetime: TimeInterval) async {
         // A problem that came and went between two scans is also sent: as firing now, as resolved next time.
-        let news = over.filter { !told.contains($0.key) && $0.value.opened >= began }
+        let news = over.filter { !reported.contains($0.key) && $0.value.opened >= began }
         let done = over.filter { news[$0.key] == nil }
         let running = Array(open.values) + news.values
         let alerts =
@@ -74,7 +74,7 @@ package actor Alertmanager {
         do {
             try await client.post(try JSONText.line(alerts))
             lastSent = now
-            told = Set(running.map(\.finding))
+            reported = Set(running.map(\.finding))
             over = over.filter { done[$0.key] != $0.value }
             if !over.isEmpty { isStale = true }
             trouble = nil

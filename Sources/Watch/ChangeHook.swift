@@ -7,8 +7,8 @@ import Subprocess
 ///
 /// Node data goes only to stdin, never into the command. One hook runs at a time; new events wait for the next run.
 package actor ChangeHook {
-    private static let patience: Duration = .seconds(60)
-    private static let mostWaiting = 1000
+    private static let timeout: Duration = .seconds(60)
+    private static let maxWaiting = 1000
 
     private let command: String
     private let complain: @Sendable (String) -> Void
@@ -21,7 +21,7 @@ package actor ChangeHook {
     }
 
     package func take(_ events: [Event]) async {
-        waiting = (waiting + events).suffix(Self.mostWaiting)
+        waiting = (waiting + events).suffix(Self.maxWaiting)
         guard !isRunning else { return }
         isRunning = true
         while !waiting.isEmpty {
@@ -48,7 +48,7 @@ package actor ChangeHook {
                     return result.terminationStatus.isSuccess
                 }
                 group.addTask {
-                    try await Task.sleep(for: Self.patience)
+                    try await Task.sleep(for: Self.timeout)
                     return nil
                 }
                 defer { group.cancelAll() }

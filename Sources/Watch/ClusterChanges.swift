@@ -7,7 +7,7 @@ import RuleFormat
 /// What changed between two scans, as an operator would describe it: a failover is one event, not five facts.
 struct ClusterChanges {
     /// A change reported this often within the window is only counted until it settles.
-    private static let most = 3
+    private static let maxCount = 3
     private static let window: TimeInterval = 600
 
     private var picture: ComparedCluster?
@@ -23,7 +23,7 @@ struct ClusterChanges {
         defer { picture = now }
         guard let before = picture else { return [] }
         now.remember(before)
-        var changes = Difference.changes(before, now).filter(Self.isTold)
+        var changes = Difference.changes(before, now).filter(Self.isReported)
         var events = takeovers(&changes, before, time)
         events += newReplicas(&changes, time)
         for change in changes {
@@ -43,7 +43,7 @@ struct ClusterChanges {
     ]
 
     /// Epochs and `replicaof` follow from the rest, and what a node's state means is for the rules.
-    private static func isTold(_ change: Difference.Change) -> Bool {
+    private static func isReported(_ change: Difference.Change) -> Bool {
         kinds.contains(change.kind) && !["replicaof", "slaveof"].contains(change.name)
     }
 
@@ -102,8 +102,8 @@ struct ClusterChanges {
         let recent = (times[key] ?? []).filter { time.timeIntervalSince($0) < Self.window } + [time]
         times[key] = recent
         if times.count > 1000 { times = times.filter { time.timeIntervalSince($0.value.last ?? time) < Self.window } }
-        guard recent.count >= Self.most else { return event }
-        guard recent.count == Self.most else { return nil }
+        guard recent.count >= Self.maxCount else { return event }
+        guard recent.count == Self.maxCount else { return nil }
         var event = event
         event.kind = .flapping
         event.count = recent.count

@@ -7,20 +7,20 @@ import Rules
 extension Event {
     /// The events to show: findings of one rule are one problem, as in reports, and only three identical changes are
     /// listed.
-    package static func told(_ events: [Event]) -> [Event] {
-        var told: [Event] = []
+    package static func reported(_ events: [Event]) -> [Event] {
+        var reported: [Event] = []
         var places: [String: [Int]] = [:]
         for event in events {
             let subject = event.rule ?? "\(event.subject ?? "") \(event.name ?? "")"
             let key = "\(event.time.timeIntervalSince1970) \(event.kind) \(subject)"
             if let known = places[key], let last = known.last, known.count >= (event.rule == nil ? 3 : 1) {
-                told[last].more = (told[last].more ?? 0) + 1
+                reported[last].more = (reported[last].more ?? 0) + 1
             } else {
-                places[key, default: []].append(told.count)
-                told.append(event)
+                places[key, default: []].append(reported.count)
+                reported.append(event)
             }
         }
-        return told
+        return reported
     }
 
     /// The event as a line or two for a person.

@@ -28,7 +28,7 @@ package struct ProblemTracker: Sendable {
 
     private struct Tracked {
         var episode: Episode
-        var isTold = false
+        var isReported = false
         var hadAnswer = true
         var wasExplained = false
         /// Consecutive scans that found it without a cause, with one, or not at all.
@@ -41,15 +41,15 @@ package struct ProblemTracker: Sendable {
 
     /// Reopening within this time counts as flapping.
     private static let flapWindow: TimeInterval = 600
-    private static let mostOpenings = 3
+    private static let maxOpenings = 3
     /// How long a flapping problem must stay away.
     private static let rest: TimeInterval = 300
     /// How long an unresponsive node keeps its last known state.
-    private static let patience: TimeInterval = 600
+    private static let gracePeriod: TimeInterval = 600
 
     private var tracked: [String: Tracked] = [:]
     private var openings: [String: [Date]] = [:]
-    private var isFirstLook = true
+    private var isFirstScan = true
     /// New or changed episodes; the caller clears this after saving them.
     package var changed: [Episode] = []
     /// Reported problems that the last scan found resolved.
@@ -61,7 +61,7 @@ package struct ProblemTracker: Sendable {
     package mutating func resume(_ episodes: [Episode]) {
         for episode in episodes where tracked[episode.finding] == nil {
             var known = Tracked(episode: episode)
-            known.isTold = episode.cause == nil
+            known.isReported = episode.cause == nil
             known.wasExplained = episode.cause != nil
             tracked[episode.finding] = known
         }
@@ -69,14 +69,14 @@ package struct ProblemTracker: Sendable {
 
     /// Reported problems that are still open, worst first, without consequences.
     package var open: [Episode] {
-        tracked.values.filter(\.isTold).map(\.episode)
+        tracked.values.filter(\.isReported).map(\.episode)
             .sorted { ($1.severity, $0.opened, $0.finding) < ($0.severity, $1.opened, $1.finding) }
     }
 
     /// Whether a prompt recheck would settle a finding.
     package var isUndecided: Bool {
         tracked.values.contains { known in
-            known.missing > 0 ? !known.isFlapping : !known.isTold && known.alone > 0
+            known.missing > 0 ? !known.isFlapping : !known.isReported && known.alone > 0
         }
     }
 
@@ -98,7 +98,7 @@ package struct ProblemTracker: Sendable {
         for sighting in sightings { events += see(sighting, now) }
         let seen = Set(sightings.map(\.episode.finding))
         for id in tracked.keys.sorted() where !seen.contains(id) { events += miss(id, now, isSilent) }
-        isFirstLook = false
+        isFirstScan = false
         return events.sorted { ($1.severity ?? .notice, $0.time) < ($0.severity ?? .notice, $1.time) }
     }
 
@@ -118,21 +118,21 @@ package struct ProblemTracker: Sendable {
             known.alone = 0
             known.explained += 1
             known.wasExplained = true
-            if !known.isTold || known.explained > 1 {
+            if !known.isReported || known.explained > 1 {
                 known.episode.cause = cause
-                if known.isTold { event = Event(now, .explained, known.episode) }
-                known.isTold = false
+                if known.isReported { event = Event(now, .explained, known.episode) }
+                known.isReported = false
             }
         } else {
             known.explained = 0
             known.alone += 1
             // The consequences of a cause that has just cleared usually clear too.
-            let needed = isFirstLook ? 1 : known.wasExplained ? 5 : sighting.isCertain ? 1 : 2
-            if known.isTold, known.episode.severity > before.severity {
+            let needed = isFirstScan ? 1 : known.wasExplained ? 5 : sighting.isCertain ? 1 : 2
+            if known.isReported, known.episode.severity > before.severity {
                 // Whoever has seen a warning must hear that it has become an error.
                 event = Event(now, .opened, known.episode)
-            } else if !known.isTold, known.alone >= needed {
-                known.isTold = true
+            } else if !known.isReported, known.alone >= needed {
+                known.isReported = true
                 known.episode.cause = nil
                 event = tell(&known, sighting.consequences, now)
             }
@@ -146,7 +146,7 @@ package struct ProblemTracker: Sendable {
         let id = known.episode.finding
         let times = (openings[id] ?? []).filter { now.timeIntervalSince($0) < Self.flapWindow } + [now]
         openings[id] = times
-        guard times.count >= Self.mostOpenings else {
+        guard times.count >= Self.maxOpenings else {
             return Event(known.episode.opened, .opened, known.episode, count: consequences == 0 ? nil : consequences)
         }
         known.isFlapping = true
@@ -165,7 +165,7 @@ package struct ProblemTracker: Sendable {
         known.alone = 0
         known.explained = 0
         let away = now.timeIntervalSince(since)
-        if isSilent(known.episode, known.hadAnswer), away < Self.patience {
+        if isSilent(known.episode, known.hadAnswer), away < Self.gracePeriod {
             tracked[id] = known
             return []
         }
@@ -179,8 +179,8 @@ package struct ProblemTracker: Sendable {
         let count = known.isFlapping ? known.episode.count : nil
         let end = Event(known.episode.closed ?? now, .closed, known.episode, count: count)
         // A serious problem that ended before the recheck is reported afterwards.
-        guard known.isTold || known.episode.severity >= .error && !known.wasExplained else { return [] }
+        guard known.isReported || known.episode.severity >= .error && !known.wasExplained else { return [] }
         ended.append(known.episode)
-        return known.isTold ? [end] : [tell(&known, 0, since), end]
+        return known.isReported ? [end] : [tell(&known, 0, since), end]
     }
 }

@@ -68,12 +68,12 @@ package struct Watch {
     /// The problem raised when no node answers.
     static let noAnswer = "watch/no-answer"
     /// The delay before a recheck.
-    private static let secondLook: Duration = .seconds(1)
+    private static let secondScan: Duration = .seconds(1)
     /// For this long after a change, scan more often while something is wrong.
     private static let unrest: TimeInterval = 300
     /// The snapshot interval when nothing changes.
     private static let snapshotEvery: TimeInterval = 6 * 3600
-    private static let mostUnwritten = 1000
+    private static let maxUnwritten = 1000
     /// Machine, logs and config files cost more than the nodes: they are read at this interval, and once when something
     /// new is seen.
     private static let machineEvery: TimeInterval = 60
@@ -83,7 +83,7 @@ package struct Watch {
     private var number = 0
     private var tracker = ProblemTracker()
     private var changes: ClusterChanges
-    private let earlierLooks = EarlierLooks()
+    private let earlierScans = EarlierScans()
     private var lastUnrest = Date.distantPast
     /// Members that answered last, as a fallback if the seeds are gone.
     private var known: [String] = []
@@ -110,7 +110,7 @@ package struct Watch {
     }
 
     /// One round; nil if it was cancelled: what an interrupted scan does not see proves nothing.
-    package mutating func look() async -> Round? {
+    package mutating func scan() async -> Round? {
         number += 1
         let clock = ContinuousClock.now
         let time = Date.now
@@ -157,12 +157,12 @@ package struct Watch {
     }
 
     /// Whether a prompt recheck would settle a finding.
-    private var isUndecided: Bool { tracker.isUndecided || earlierLooks.isUndecided }
+    private var isUndecided: Bool { tracker.isUndecided || earlierScans.isUndecided }
 
     /// Scans from the seeds; if none answers, from the last known members.
     private mutating func examine(_ time: Date) async throws -> Examination {
         var sources = try await plan.sources()
-        sources.earlierLooks = earlierLooks
+        sources.earlierScans = earlierScans
         if let known = surroundings, time.timeIntervalSince(known.time) < Self.machineEvery,
             known.time > doubtful ?? .distantPast
         {
@@ -172,7 +172,7 @@ package struct Watch {
         if sources.surroundings == nil { surroundings = (time, examination.sample) }
         if Self.hasAnswer(examination) || sources.seeds.isEmpty { return examination }
         var others = try await plan.sources()
-        others.earlierLooks = earlierLooks
+        others.earlierScans = earlierScans
         others.seeds += known.compactMap { Endpoint($0) }.filter { !others.seeds.contains($0) }
         if others.seeds.count > sources.seeds.count {
             let second = try await plan.examiner.examine(others)
@@ -187,7 +187,7 @@ package struct Watch {
     }
 }
 
-// MARK: What came of a look
+// MARK: What came of a scan
 
 extension Watch {
     private mutating func judge(_ report: Report, _ examination: Examination, _ time: Date) -> [Event] {
@@ -217,10 +217,10 @@ extension Watch {
     }
 
     private func interval(_ time: Date) -> Duration {
-        if isUndecided { return min(plan.every, Self.secondLook) }
+        if isUndecided { return min(plan.every, Self.secondScan) }
         let isWrong = tracker.open.contains { $0.severity >= .error }
         let isRecent = time.timeIntervalSince(lastUnrest) < Self.unrest
-        return isWrong && isRecent ? min(plan.every, max(Self.secondLook, plan.every / 5)) : plan.every
+        return isWrong && isRecent ? min(plan.every, max(Self.secondScan, plan.every / 5)) : plan.every
     }
 
     private func sightings(
@@ -230,7 +230,7 @@ extension Watch {
     ) -> [ProblemTracker.Sighting] {
         report.diagnosis.problems.flatMap { problem in
             (problem.findings + problem.consequences).map { finding -> ProblemTracker.Sighting in
-                let beginning = min(earlierLooks.beginning(of: finding.id) ?? time, time)
+                let beginning = min(earlierScans.beginning(of: finding.id) ?? time, time)
                 let episode = Episode(
                     finding: finding.id,
                     rule: finding.rule.id,
@@ -240,7 +240,7 @@ extension Watch {
                     impact: finding.impact,
                     nodes: finding.nodes,
                     remedy: report.fixes[finding.id].flatMap(Self.remedy),
-                    cause: finding.causedBy ?? earlierLooks.cause(of: finding.id),
+                    cause: finding.causedBy ?? earlierScans.cause(of: finding.id),
                     opened: beginning
                 )
                 return ProblemTracker.Sighting(
@@ -304,7 +304,7 @@ extension Watch {
         _ time: Date
     ) -> String? {
         guard plan.histories != nil else { return nil }
-        unwritten = (unwritten + events).suffix(Self.mostUnwritten)
+        unwritten = (unwritten + events).suffix(Self.maxUnwritten)
         guard let history else { return nil }
         var moment = History.Moment(time, watchingSince: began)
         moment.members = members

@@ -15,7 +15,7 @@ package final class WatchSite: Sendable {
     private struct Board {
         var round: Watch.Round
         var history: History?
-        var looks = 0
+        var scans = 0
         var failures = 0
     }
 
@@ -56,8 +56,8 @@ package final class WatchSite: Sendable {
     }
 
     private static let heartbeat: Duration = .seconds(15)
-    private static let mostReaders = 64
-    private static let mostNodes = 1000
+    private static let maxReaders = 64
+    private static let maxNodes = 1000
 
     private let state = Mutex(State())
     private let token: String?
@@ -85,7 +85,7 @@ package final class WatchSite: Sendable {
             var board = state.boards[cluster] ?? Board(round: round)
             board.round = round
             board.history = history
-            board.looks += 1
+            board.scans += 1
             board.failures += round.report == nil ? 1 : 0
             state.boards[cluster] = board
             return state.readers.values.filter { $0.cluster == cluster || $0.cluster.isEmpty }
@@ -216,7 +216,7 @@ extension WatchSite {
     private func live(_ cluster: String) -> HTTPResponse {
         let (stream, continuation) = AsyncStream<Data>.makeStream(bufferingPolicy: .bufferingNewest(4))
         let number = state.withLock { state -> Int? in
-            guard state.readers.count < Self.mostReaders else { return nil }
+            guard state.readers.count < Self.maxReaders else { return nil }
             state.nextReader += 1
             state.readers[state.nextReader] = Reader(cluster: cluster, send: continuation)
             return state.nextReader
@@ -344,7 +344,7 @@ extension WatchSite {
                 since: since,
                 until: until,
                 episodes: try history.episodes(since..<until).filter { $0.cause == nil }.suffix(500),
-                events: Event.told(try history.events(since..<until, most: 500)),
+                events: Event.reported(try history.events(since..<until, maxCount: 500)),
                 watched: try history.watches().filter { $0.upperBound > since }.map { [$0.lowerBound, $0.upperBound] },
                 numbers: numbers
             )
@@ -374,13 +374,13 @@ extension WatchSite {
             let round = board.round
             page.gauge("rcdoctor_up", "1 if any node answered the last scan.", [([], round.report == nil ? 0 : 1)])
             page.counter(
-                "rcdoctor_looks_total",
+                "rcdoctor_scans_total",
                 "Scans of the cluster since the watch began.",
-                [([], Double(board.looks))]
+                [([], Double(board.scans))]
             )
-            page.counter("rcdoctor_failed_looks_total", "Scans that no node answered.", [([], Double(board.failures))])
+            page.counter("rcdoctor_failed_scans_total", "Scans that no node answered.", [([], Double(board.failures))])
             page.gauge(
-                "rcdoctor_last_look_timestamp_seconds",
+                "rcdoctor_last_scan_timestamp_seconds",
                 "When the last scan began.",
                 [([], round.time.timeIntervalSince1970.rounded(.down))]
             )
@@ -395,7 +395,7 @@ extension WatchSite {
                 open.sorted { $0.key < $1.key }.map { ($0.value.labels, $0.value.count) }
             )
             if let report = round.report { PrometheusReport(report).write(to: &page) }
-            nodes(round.numbers.prefix(Self.mostNodes), &page)
+            nodes(round.numbers.prefix(Self.maxNodes), &page)
         }
         return page.text
     }

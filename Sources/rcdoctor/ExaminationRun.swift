@@ -10,7 +10,7 @@ import RuleFormat
 /// Examinations as the commands run them: interruptible, with the exit codes for targets that can't be reached.
 struct ExaminationRun {
     /// Reports name them all as the target.
-    private static let mostNeighbours = 3
+    private static let maxNeighbours = 3
 
     var access: ClusterAccess
     var book = RuleBook()
@@ -24,7 +24,7 @@ struct ExaminationRun {
     }
 
     /// Like `examine`, but during a repair, which handles interruptions itself.
-    func lookAgain(_ seeds: [Endpoint]) async throws -> Examination {
+    func rescan(_ seeds: [Endpoint]) async throws -> Examination {
         let examination = try await book.examiner.examine(sources(seeds)) { Output.progress($0) }
         try Self.requireAnswer(examination)
         return examination
@@ -51,7 +51,7 @@ struct ExaminationRun {
         let work = Task {
             let first = try await examiner.examine(sources) { Output.progress($0) }
             // The node that is asked may be the one that is down.
-            let others = isDown(first) ? LastScan.neighbours(of: sources.seeds).prefix(mostNeighbours) : []
+            let others = isDown(first) ? LastScan.neighbours(of: sources.seeds).prefix(maxNeighbours) : []
             guard !others.isEmpty, !Task.isCancelled else { return first }
             Output.error(
                 "rcdoctor: \(reasons(first.sample.nodes))\n          "
@@ -104,23 +104,23 @@ struct ExaminationRun {
         if examination.sample.machines.knowsStopped, !examination.diagnosis.problems.isEmpty { return }
         let words = reasons(nodes)
         if Interrupt.happened { throw Failure(.interrupted, "interrupted before any node was examined: \(words)") }
-        let way = "\n          Set REDISCLI_AUTH, or use --askpass (and --user)."
+        let hint = "\n          Set REDISCLI_AUTH, or use --askpass (and --user)."
         if nodes.contains(where: { $0.state == .wrongPassword }) {
-            throw Failure(.authentication, "the password was refused: \(words)\(way)")
+            throw Failure(.authentication, "the password was refused: \(words)\(hint)")
         }
         let closed = nodes.filter { $0.state == .noPassword }.map(\.name)
         if !closed.isEmpty {
             let verb = closed.count == 1 ? "requires" : "require"
             throw Failure(
                 .authentication,
-                "\(closed.joined(separator: ", ")) \(verb) a password, and none was given.\(way)"
+                "\(closed.joined(separator: ", ")) \(verb) a password, and none was given.\(hint)"
             )
         }
         if nodes.contains(where: { $0.state == .noPermission }) {
             throw Failure(
                 .authentication,
                 "the user of this scan lacks permissions: \(words)\n          "
-                    + "Grant them on each node (NAME: that user): \(RightsAdvice.line(version: nil))"
+                    + "Grant them on each node (NAME: that user): \(PermissionsAdvice.line(version: nil))"
             )
         }
         throw Failure(.unreachable, "no target could be examined: \(words)")

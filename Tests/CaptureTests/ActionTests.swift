@@ -31,7 +31,7 @@ import Testing
         #expect(!"\(actions)".contains("geheim"))
     }
 
-    @Test("reads that find nothing are told from before and after the keys were deleted")
+    @Test("reads that find nothing are distinguished from before and after the keys were deleted")
     func misses() throws {
         let found = (["GET", "a"], "$1\r\nx\r\n")
         let none = (["GET", "a"], "$-1\r\n")
@@ -61,11 +61,11 @@ import Testing
         #expect([word.sentinel, word.name, word.master] == ["10.0.0.5:26379", "shop", "10.0.0.1:6379"])
         #expect(word.runID == Self.id)
         #expect([word.epoch, word.firstEpoch, word.configEpoch, word.count] == [3, 3, 2, 1])
-        #expect([word.downQuestions, word.voteRequests] == [2, 1])
+        #expect([word.downQueries, word.voteRequests] == [2, 1])
         #expect(summary.actions.map(\.isSentinel) == [true])
     }
 
-    @Test("Sentinels with one id are told from one that has moved", arguments: [[5, 6, 5], [5, 5, 6]])
+    @Test("Sentinels with one id are distinguished from one that has moved", arguments: [[5, 6, 5], [5, 5, 6]])
     func sentinelTwins(hosts: [Int]) throws {
         let capture = Reading.conversation(
             hosts.map { host in
@@ -110,7 +110,7 @@ import Testing
         return try Reading.summary(capture.pcap()).collisions.filter { $0.kind == "node_id" }
     }
 
-    @Test("two servers with one id are told from a node that has moved")
+    @Test("two servers with one id are distinguished from a node that has moved")
     func copies() throws {
         let ports = try Self.twins([(1, 7001), (1, 7002), (1, 7001), (1, 7002)])
         #expect(ports.map { [$0.node, $0.otherNode, $0.id] } == [["10.0.0.1:7001", "10.0.0.1:7002", Self.id]])

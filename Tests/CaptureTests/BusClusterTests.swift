@@ -4,7 +4,7 @@ import Testing
 
 @testable import Capture
 
-/// Members of one cluster are told from those of another, and named although they say nothing themselves.
+/// Members of one cluster are distinguished from those of another, and named although they say nothing themselves.
 @Suite struct BusClusterTests {
     private static func id(_ member: Int) -> String { String(repeating: "\(member)", count: 40) }
 

@@ -54,7 +54,7 @@ struct Pairing {
     var holes = 0
     var unpaired = 0
     var calls = 0
-    var lostSteps = 0
+    var desyncs = 0
     let summary: TrafficSummary
 
     init(_ frames: [CaptureBuilder.Frame]) {
@@ -78,11 +78,12 @@ struct Pairing {
         holes = summary.quality.holes
         unpaired = summary.quality.unpaired
         calls = summary.commands.reduce(0) { $0 + $1.calls }
-        lostSteps = summary.flows.reduce(0) { $0 + $1.lostSteps }
+        desyncs = summary.flows.reduce(0) { $0 + $1.desyncs }
     }
 }
 
-/// Clients of several habits, their requests and replies cut into segments in many ways; every reply is unlike.
+/// Clients of several access patterns, their requests and replies cut into segments in many ways; every reply is
+/// unlike.
 struct RandomTraffic {
     var capture = CaptureBuilder()
     private(set) var requests = 0
@@ -107,25 +108,25 @@ struct RandomTraffic {
         }
         for index in scripts.indices { scripts[index].handshake(&capture) }
         for _ in 0..<turns {
-            for index in scripts.indices { turn(&scripts[index], habit: index % 3) }
+            for index in scripts.indices { turn(&scripts[index], accessPattern: index % 3) }
         }
         for index in scripts.indices { scripts[index].close(&capture) }
     }
 
-    /// Habit 0: one request, one reply; 1: pipelines; 2: values of many sizes, in small segments.
-    private mutating func turn(_ script: inout TCPScript, habit: Int) {
-        let depth = habit == 1 ? Int.random(in: 1...8, using: &random) : 1
+    /// Access pattern 0: one request, one reply; 1: pipelines; 2: values of many sizes, in small segments.
+    private mutating func turn(_ script: inout TCPScript, accessPattern: Int) {
+        let depth = accessPattern == 1 ? Int.random(in: 1...8, using: &random) : 1
         var request: [UInt8] = []
         var reply: [UInt8] = []
         for _ in 0..<depth {
             requests += 1
-            let size = habit == 2 ? Int.random(in: 0...5000, using: &random) : 3
+            let size = accessPattern == 2 ? Int.random(in: 0...5000, using: &random) : 3
             let text = "\(requests):" + String(repeating: "x", count: size)
-            request += TCPScript.command("SET", "key:\(requests)", habit == 2 ? text : "v")
+            request += TCPScript.command("SET", "key:\(requests)", accessPattern == 2 ? text : "v")
             reply += Array("$\(text.utf8.count)\r\n\(text)\r\n".utf8)
         }
-        send(request, &script, isRequest: true, small: habit == 2)
-        send(reply, &script, isRequest: false, small: habit == 2)
+        send(request, &script, isRequest: true, small: accessPattern == 2)
+        send(reply, &script, isRequest: false, small: accessPattern == 2)
     }
 
     private mutating func send(_ bytes: [UInt8], _ script: inout TCPScript, isRequest: Bool, small: Bool) {

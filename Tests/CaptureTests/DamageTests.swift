@@ -13,7 +13,7 @@ import Testing
         #expect(pairing.pairs.count == traffic.requests)
         #expect(pairing.calls == traffic.requests)
         #expect(pairing.holes == 0)
-        #expect(pairing.lostSteps == 0)
+        #expect(pairing.desyncs == 0)
     }
 
     @Test("no wrong pair after damage", arguments: Damage.allCases, [0.01, 0.1])

@@ -118,7 +118,7 @@ import Testing
     }
 
     @Test("what is not a capture is told apart")
-    func strangers() throws {
+    func unknownProtocols() throws {
         #expect(throws: CaptureError.self) { try Reading.summary([UInt8]()) }
         for (bytes, kind, words) in [
             ([], CaptureError.Kind.empty, "is empty"), (Array("hello world".utf8), .noCapture, "not a capture"),

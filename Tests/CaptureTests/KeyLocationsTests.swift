@@ -8,7 +8,7 @@ import Testing
     /// Plays lines like `a GET k $-1`, 100 ms apart: a client, its request and the reply.
     ///
     /// Client `c` talks to another node.
-    private func habits(_ lines: [String]) throws -> [String] {
+    private func accessPatterns(_ lines: [String]) throws -> [String] {
         var capture = CaptureBuilder()
         var scripts = [
             TCPScript(client: [10, 0, 4, 1]), TCPScript(client: [10, 0, 4, 2]), TCPScript(server: [10, 0, 0, 16]),
@@ -21,7 +21,7 @@ import Testing
             scripts[index].request(&capture, request, after: 100_000_000)
             scripts[index].reply(&capture, try #require(words.last) + "\r\n")
         }
-        return try Reading.summary(capture.pcap()).habits.map(\.habit)
+        return try Reading.summary(capture.pcap()).accessPatterns.map(\.accessPattern)
     }
 
     @Test(
@@ -41,7 +41,7 @@ import Testing
         ] as [(String, [String])]
     )
     func order(lines: String, expected: [String]) throws {
-        #expect(try habits(lines.split(separator: ",").map(String.init)) == expected)
+        #expect(try accessPatterns(lines.split(separator: ",").map(String.init)) == expected)
     }
 
     @Test("a long capture follows fewer slots")

@@ -113,7 +113,7 @@ import Testing
         #expect(summary.counts("PING") == [1, 1, 0])
         #expect(summary.counts("QUIT") == [1, 1, 0])
         #expect(summary.flows.first?.unasked == 3)
-        #expect(summary.flows.first?.lostSteps == 0)
+        #expect(summary.flows.first?.desyncs == 0)
         #expect(summary.flows.first?.saidQuit == true)
     }
 
@@ -131,7 +131,7 @@ import Testing
         #expect(summary.counts("GET") == [1, 1, 0])
         #expect(summary.counts("SUBSCRIBE") == [1, 1, 0])
         #expect(summary.flows.first?.protocolVersion == 3)
-        #expect(summary.flows.first?.lostSteps == 1, "the stray boolean answers nothing")
+        #expect(summary.flows.first?.desyncs == 1, "the stray boolean answers nothing")
     }
 
     @Test("CLIENT REPLY OFF, SKIP and ON")

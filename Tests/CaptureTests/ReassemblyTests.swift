@@ -49,13 +49,13 @@ import Testing
         let summary = try Reading.summary(capture.pcap())
         let set = try #require(summary.commands.first { $0.command == "SET" })
         #expect(set.replies < set.calls)
-        #expect(set.replies > 20, "the step is found again")
+        #expect(set.replies > 20, "it resynchronizes")
         #expect(set.maximum == 100)
         #expect(summary.quality.holes == 1)
         #expect(summary.quality.holeBytes == 5)
     }
 
-    @Test("a snap length that cuts values is said, and known lengths keep the step")
+    @Test("a snap length that cuts values is said, and known lengths keep it in sync")
     func snapLength() throws {
         let value = String(repeating: "v", count: 5000)
         let capture = Reading.conversation((0..<5).map { (["SET", "k\($0)", value], "+OK\r\n") })

@@ -137,7 +137,7 @@ import Testing
         #expect(resyncs[1].transferSeen == 9 && resyncs[1].transferFinished == true)
     }
 
-    @Test("two channels of Redis: the offset of the first is told on the second")
+    @Test("two channels of Redis: the offset of the first is reported on the second")
     func twoChannelsOfRedis() throws {
         var capture = CaptureBuilder()
         var main = TCPScript(clientPort: 50001)

@@ -14,7 +14,7 @@ import Testing
         let (messages, decoder) = decode(Self.stream, pieces: size)
         #expect(messages == whole.messages)
         #expect(decoder.counters == whole.decoder.counters)
-        #expect(decoder.position == Self.stream.count && decoder.pendingBytes == 0 && decoder.isInStep)
+        #expect(decoder.position == Self.stream.count && decoder.pendingBytes == 0 && decoder.isInSync)
     }
 
     @Test func offsetsAreThoseOfTheStream() {
@@ -68,7 +68,7 @@ import Testing
             messages += feed(&decoder, ping)
             #expect(messages.map(\.envelope) == decode(bytes + ping).messages.map(\.envelope))
             #expect(decoder.counters.cut == 1 && decoder.counters.holes == 1 && decoder.counters.skippedBytes == 0)
-            #expect(decoder.isInStep && decoder.position == bytes.count + ping.count)
+            #expect(decoder.isInSync && decoder.position == bytes.count + ping.count)
         }
     }
 
@@ -125,7 +125,7 @@ import Testing
             messages += hole(&decoder, lost)
             messages += feed(&decoder, ping[(lost % ping.count)...] + ping + ping)
             #expect(messages.count == (lost % ping.count == 0 ? 4 : 3))
-            #expect(decoder.isInStep)
+            #expect(decoder.isInSync)
         }
     }
 

@@ -8,7 +8,7 @@ import Testing
     @Test("a host name is tried only if its own node announces it; an IP address always")
     func contradicted() throws {
         let (one, other) = (try SampleCluster.id(9001).text, try SampleCluster.id(9002).text)
-        func probes(told host: String) throws -> [Bool] {
+        func probes(advertised host: String) throws -> [Bool] {
             var nodes = Array(try SampleCluster(replicas: false).samples.prefix(2))
             nodes[0].nodes = .parse("\(one) 127.0.0.1:9001@19001,a.example myself,master - 0 0 1 connected\n")
             nodes[1].nodes = .parse(
@@ -19,8 +19,8 @@ import Testing
             )
             return AddressProbe.needed(in: LiveSample(nodes: nodes)).map(\.isContradicted)
         }
-        #expect(try probes(told: "a.example") == [false])
-        #expect(try probes(told: "10.0.0.7") == [false])
-        #expect(try probes(told: "b.example") == [true])
+        #expect(try probes(advertised: "a.example") == [false])
+        #expect(try probes(advertised: "10.0.0.7") == [false])
+        #expect(try probes(advertised: "b.example") == [true])
     }
 }

@@ -46,7 +46,7 @@ import Testing
                     #expect(pong == "PONG")
                 }
                 await pool.closeAll()
-                // Logged in once for each connection: the second question went over the first one's.
+                // Logged in once for each connection: the second query went over the first one's.
                 #expect(first.commands == [["AUTH", "secret"], ["PING"], ["PING"], ["AUTH", "secret"], ["PING"]])
                 #expect(second.commands == [["AUTH", "secret"], ["PING"]])
             }

@@ -8,8 +8,8 @@ import Testing
 @Suite struct DiscoveryTests {
     private let seed = Endpoint(host: "127.0.0.1", port: 9001)
 
-    private func interviews(_ steps: [Discovery.Step]) -> [Int] {
-        steps.compactMap { if case .interview(let endpoint) = $0 { endpoint.port } else { nil } }.sorted()
+    private func queries(_ steps: [Discovery.Step]) -> [Int] {
+        steps.compactMap { if case .query(let endpoint) = $0 { endpoint.port } else { nil } }.sorted()
     }
 
     private func probes(_ steps: [Discovery.Step]) -> [String] {
@@ -20,11 +20,11 @@ import Testing
     func once() throws {
         let samples = try SampleCluster().samples
         var discovery = Discovery(seeds: [seed])
-        let first = discovery.take(.interviewed(samples[0]))
-        #expect(interviews(first) == [9002, 9003, 9004, 9005, 9006] && probes(first) == ["127.0.0.1:9001 19001"])
+        let first = discovery.take(.queried(samples[0]))
+        #expect(queries(first) == [9002, 9003, 9004, 9005, 9006] && probes(first) == ["127.0.0.1:9001 19001"])
         for sample in samples.dropFirst() {
-            let steps = discovery.take(.interviewed(sample))
-            #expect(interviews(steps) == [] && probes(steps) == ["\(sample.name) \(sample.endpoint.port + 10_000)"])
+            let steps = discovery.take(.queried(sample))
+            #expect(queries(steps) == [] && probes(steps) == ["\(sample.name) \(sample.endpoint.port + 10_000)"])
         }
         #expect(!discovery.isFinished)
         for sample in samples {
@@ -32,16 +32,16 @@ import Testing
             #expect(discovery.take(.probed(probe)).isEmpty)
         }
         #expect(discovery.isFinished)
-        let (look, second) = discovery.samples()
-        #expect(look.nodes.map(\.endpoint.port) == Array(9001...9006) && look.probes.count == 6 && second == nil)
+        let (scan, second) = discovery.samples()
+        #expect(scan.nodes.map(\.endpoint.port) == Array(9001...9006) && scan.probes.count == 6 && second == nil)
     }
 
     @Test("of two seeds neither is asked again by what the other knows")
     func seeds() throws {
         let samples = try SampleCluster().samples
         var discovery = Discovery(seeds: [seed, seed, Endpoint(host: "127.0.0.1", port: 9002)])
-        #expect(interviews(discovery.take(.interviewed(samples[0]))) == [9003, 9004, 9005, 9006])
-        #expect(interviews(discovery.take(.interviewed(samples[1]))) == [])
+        #expect(queries(discovery.take(.queried(samples[0]))) == [9003, 9004, 9005, 9006])
+        #expect(queries(discovery.take(.queried(samples[1]))) == [])
     }
 
     @Test("one node under two names is one node")
@@ -50,14 +50,14 @@ import Testing
         var alias = samples[0]
         alias.endpoint = Endpoint(host: "localhost", port: 9001)
         var discovery = Discovery(seeds: [alias.endpoint])
-        #expect(interviews(discovery.take(.interviewed(alias))) == [9002, 9003, 9004, 9005, 9006])
+        #expect(queries(discovery.take(.queried(alias))) == [9002, 9003, 9004, 9005, 9006])
         // The others know it as 127.0.0.1, but its id tells that it has been asked.
-        #expect(interviews(discovery.take(.interviewed(samples[1]))) == [])
+        #expect(queries(discovery.take(.queried(samples[1]))) == [])
         #expect(discovery.samples().first.nodes.count == 2)
 
         var both = Discovery(seeds: [alias.endpoint, seed])
-        _ = both.take(.interviewed(alias))
-        #expect(both.take(.interviewed(samples[0])).isEmpty && both.samples().first.nodes.count == 1)
+        _ = both.take(.queried(alias))
+        #expect(both.take(.queried(samples[0])).isEmpty && both.samples().first.nodes.count == 1)
     }
 
     @Test("entries in handshake and without an address are not asked", arguments: ["handshake", "noaddr"])
@@ -65,51 +65,51 @@ import Testing
         var cluster = try SampleCluster()
         cluster[9003].trouble = flag
         var discovery = Discovery(seeds: [seed])
-        #expect(interviews(discovery.take(.interviewed(cluster.samples[0]))) == [9002, 9004, 9005, 9006])
+        #expect(queries(discovery.take(.queried(cluster.samples[0]))) == [9002, 9004, 9005, 9006])
     }
 
     @Test("a node that gave no answer is kept, leads nowhere, and its bus is not tried")
     func silent() throws {
         var discovery = Discovery(seeds: [seed])
-        let steps = discovery.take(.interviewed(NodeSample(endpoint: seed, seed: true, state: .refused)))
+        let steps = discovery.take(.queried(NodeSample(endpoint: seed, seed: true, state: .refused)))
         #expect(steps.isEmpty && discovery.isFinished && discovery.samples().first.nodes.map(\.state) == [.refused])
     }
 
     @Test("who is not at its announced port is looked for at the port that fits its bus port")
     func announcedElsewhere() throws {
         let samples = try SampleCluster().samples
-        var told = samples[0]
-        let place = try #require(told.nodes?.nodes.firstIndex { $0.endpoint?.port == 9002 })
-        told.nodes?.nodes[place].port = 9500
+        var advertised = samples[0]
+        let place = try #require(advertised.nodes?.nodes.firstIndex { $0.endpoint?.port == 9002 })
+        advertised.nodes?.nodes[place].port = 9500
         var discovery = Discovery(seeds: [seed])
-        #expect(interviews(discovery.take(.interviewed(told))) == [9003, 9004, 9005, 9006, 9500])
+        #expect(queries(discovery.take(.queried(advertised))) == [9003, 9004, 9005, 9006, 9500])
         for sample in samples.dropFirst() where sample.endpoint.port != 9002 {
             var sample = sample
-            sample.nodes = told.nodes
+            sample.nodes = advertised.nodes
             sample.nodes?.nodes.removeAll(where: \.isMyself)
-            _ = discovery.take(.interviewed(sample))
+            _ = discovery.take(.queried(sample))
         }
         let nobody = Endpoint(host: seed.host, port: 9500)
-        let steps = discovery.take(.interviewed(NodeSample(endpoint: nobody, seed: false, state: .refused)))
-        #expect(interviews(steps) == [9002])
-        _ = discovery.take(.interviewed(samples[1]))
+        let steps = discovery.take(.queried(NodeSample(endpoint: nobody, seed: false, state: .refused)))
+        #expect(queries(steps) == [9002])
+        _ = discovery.take(.queried(samples[1]))
         #expect(discovery.samples().first.nodes.allSatisfy { $0.endpoint != nobody })
     }
 
-    @Test("a second look is taken at those who answered, and only while someone keeps us waiting")
-    func secondLook() throws {
+    @Test("a second scan is taken at those who answered, and only while someone keeps us waiting")
+    func secondScan() throws {
         var samples = try SampleCluster(replicas: false).samples
         samples[0].connectMilliseconds = 1
         var discovery = Discovery(seeds: [seed])
-        _ = discovery.take(.interviewed(samples[0]))
-        let steps = discovery.take(.timeForSecondLook)
-        let names = steps.compactMap { if case .lookAgain(let sample) = $0 { sample.name } else { nil } }
+        _ = discovery.take(.queried(samples[0]))
+        let steps = discovery.take(.timeForSecondScan)
+        let names = steps.compactMap { if case .rescan(let sample) = $0 { sample.name } else { nil } }
         #expect(steps.count == 1 && names == ["127.0.0.1:9001"])
         var again = samples[0]
         again.detail = "second"
         #expect(discovery.take(.lookedAgain(again)).isEmpty)
-        for sample in samples.dropFirst() { _ = discovery.take(.interviewed(sample)) }
-        #expect(discovery.take(.timeForSecondLook).isEmpty)
+        for sample in samples.dropFirst() { _ = discovery.take(.queried(sample)) }
+        #expect(discovery.take(.timeForSecondScan).isEmpty)
         let (first, second) = discovery.samples()
         #expect(first.nodes.map(\.detail) == [nil, nil, nil] && second?.nodes.map(\.detail) == ["second", nil, nil])
     }
@@ -119,7 +119,7 @@ import Testing
         var samples = try SampleCluster().samples
         samples[0].connectMilliseconds = 1
         var discovery = Discovery(seeds: [seed], parallel: 5)
-        _ = discovery.take(.interviewed(samples[0]))
-        #expect(discovery.take(.timeForSecondLook).isEmpty)
+        _ = discovery.take(.queried(samples[0]))
+        #expect(discovery.take(.timeForSecondScan).isEmpty)
     }
 }

@@ -8,23 +8,23 @@ import Testing
 /// What a shell tells of files is what we would have read ourselves.
 @Suite struct FileTreeTests {
     /// Asks a shell until nothing is open, as a look at a machine does.
-    private func seen<Answer: Sendable>(_ look: (FileTree) throws -> Answer) async throws -> (Answer, Answer) {
+    private func seen<Answer: Sendable>(_ scan: (FileTree) throws -> Answer) async throws -> (Answer, Answer) {
         let remote = RemoteFiles("m")
         let session = try ShellSession(["sh"], within: .seconds(10), silence: .seconds(10))
         defer { session.close() }
         var isFirst = true
         while true {
-            let answer = Result { try look(FileTree(remote)) }
-            let questions = remote.takeOpen()
-            guard !questions.isEmpty else { return (try answer.get(), try look(FileTree())) }
-            let (answers, trouble) = await session.ask(questions, isFirst: isFirst)
+            let answer = Result { try scan(FileTree(remote)) }
+            let queries = remote.takeOpen()
+            guard !queries.isEmpty else { return (try answer.get(), try scan(FileTree())) }
+            let (answers, trouble) = await session.ask(queries, isFirst: isFirst)
             isFirst = false
             if let trouble { throw trouble }
-            remote.learn(questions, answers)
+            remote.learn(queries, answers)
         }
     }
 
-    @Test("bytes, ends, sizes, rights, links and folders")
+    @Test("bytes, ends, sizes, permissions, links and folders")
     func reading() async throws {
         let folder = try TemporaryFolder("tree")
         defer { folder.remove() }
@@ -76,7 +76,7 @@ import Testing
             do {
                 let session = try ShellSession(command, within: .seconds(10), silence: .milliseconds(300))
                 defer { session.close() }
-                said = await session.ask([ShellQuestion.clock], isFirst: true).trouble.map { "\($0)" } ?? "nothing"
+                said = await session.ask([ShellQuery.clock], isFirst: true).trouble.map { "\($0)" } ?? "nothing"
             } catch {
                 said = "\(error)"
             }

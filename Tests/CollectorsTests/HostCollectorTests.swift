@@ -97,7 +97,7 @@ import Testing
         #expect(sample.processes.map(\.hugeBytes) == [0])
     }
 
-    @Test("listeners, ours and strangers', in either family")
+    @Test("listeners, ours and others', in either family")
     func listeners() async throws {
         let listeners = try await collect(machine()).listeners
         #expect(listeners.map(\.address) == ["127.0.0.1", "::1"] && listeners.map(\.port) == [9001, 8080])
@@ -111,7 +111,7 @@ import Testing
     }
 
     @Test("a process with that number that does not listen on the node's port is somebody else")
-    func stranger() async throws {
+    func foreign() async throws {
         let sample = try await collect(machine(listensOn: 9999))
         #expect(sample.hosts.isEmpty && sample.processes.isEmpty && sample.listeners.isEmpty)
     }

@@ -16,9 +16,9 @@ import Testing
     ) -> (asked: Bool, nodes: Int) {
         var discovery = Discovery(seeds: [seed], lostNodes: places)
         var steps: [Discovery.Step] = []
-        for sample in samples { steps = discovery.take(.interviewed(sample)) }
-        let isAsked = steps.contains { if case .interview(let endpoint) = $0 { endpoint.port == port } else { false } }
-        if isAsked { _ = discovery.take(.interviewed(answer)) }
+        for sample in samples { steps = discovery.take(.queried(sample)) }
+        let isAsked = steps.contains { if case .query(let endpoint) = $0 { endpoint.port == port } else { false } }
+        if isAsked { _ = discovery.take(.queried(answer)) }
         return (isAsked, discovery.samples().first.nodes.count)
     }
 
@@ -34,7 +34,9 @@ import Testing
         #expect(found.asked && found.nodes == 6)
     }
 
-    @Test("a member whose address is lost is looked for where it was, and beside the cluster; strangers are left alone")
+    @Test(
+        "a member whose address is lost is looked for where it was, and beside the cluster; foreign nodes are left alone"
+    )
     func lostAddress() throws {
         var cluster = try SampleCluster()
         let id = try SampleCluster.id(9006)
@@ -42,8 +44,8 @@ import Testing
         let others = Array(cluster.samples.dropLast())
         var alone = try SampleCluster([SampleCluster.member(9015)]).samples[0]
         let ports = LostNodes(listeningPorts: { [9001, 19001, 9015, 19015, 9017, 9050, 19050] })
-        let stranger = found(others, ports, at: 9015, alone)
-        #expect(stranger.asked && stranger.nodes == 5)
+        let foreignNode = found(others, ports, at: 9015, alone)
+        #expect(foreignNode.asked && foreignNode.nodes == 5)
         #expect(!found(others, ports, at: 9017, alone).asked && !found(others, ports, at: 9050, alone).asked)
         let remembered = LostNodes(remembered: { $0 == id ? Endpoint(host: "127.0.0.1", port: 9015) : nil })
         let former = found(others, remembered, at: 9015, alone)

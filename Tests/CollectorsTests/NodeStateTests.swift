@@ -47,9 +47,9 @@ import Testing
             (.tls(.wrongHost(expected: "a", names: ["b"])), .tlsWrongName), (.tls(.notTLS), .tlsOff),
             (.tls(.clientCertificateRefused("unknown ca")), .tlsDistrusts),
             (.tls(.other("its certificate expired")), .tls), (.refused, nil),
-        ] as [(ConnectionError.Kind, ContactResult?)]
+        ] as [(ConnectionError.Kind, ConnectionResult?)]
     )
-    func tlsFailure(kind: ConnectionError.Kind, code: ContactResult?) {
+    func tlsFailure(kind: ConnectionError.Kind, code: ConnectionResult?) {
         #expect(ConnectionError(kind, address: .unixSocket("/s")).tlsFailure == code)
     }
 
@@ -59,7 +59,7 @@ import Testing
     }
 
     @Test(
-        "how the questions fared follows from the state",
+        "how the queries fared follows from the state",
         arguments: [
             (.answered, .ok), (.noPassword, .denied), (.wrongPassword, .denied), (.noPermission, .denied),
             (.protected, .denied), (.maxClients, .denied), (.timedOut, .timedOut), (.unresponsive, .timedOut),

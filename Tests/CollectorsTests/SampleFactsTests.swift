@@ -13,7 +13,7 @@ import Testing
         try store.read { try Int.fetchOne($0, sql: "SELECT count(*) FROM \(sql)") }
     }
 
-    @Test("what nodes said becomes rows, and each question is booked")
+    @Test("what nodes said becomes rows, and each query is booked")
     func rows() throws {
         var cluster = try SampleCluster()
         cluster[9001].keys = 12
@@ -35,12 +35,12 @@ import Testing
         #expect(try count(store, "cluster_info") == 5)
     }
 
-    @Test("a question that was refused is booked with the refusal")
+    @Test("a query that was refused is booked with the refusal")
     func refused() throws {
         var sample = try SampleCluster().samples[0]
         let before = sample.config
-        Question.config.take(.error(RESPErrorReply(line: "NOPERM no permission")), &sample)
-        Question.clusterInfo.take(.error(RESPErrorReply(line: "ERR unknown subcommand")), &sample)
+        NodeQuery.config.take(.error(RESPErrorReply(line: "NOPERM no permission")), &sample)
+        NodeQuery.clusterInfo.take(.error(RESPErrorReply(line: "ERR unknown subcommand")), &sample)
         #expect(sample.config == before)
         let booked = Dictionary(sample.collectionFacts.map { ($0.collector, $0) }) { first, _ in first }
         #expect(booked[.config]?.status == .denied && booked[.config]?.detail == "NOPERM no permission")
@@ -74,15 +74,15 @@ import Testing
         #expect(LiveSample(nodes: cluster.samples).doubtfulSlots.isEmpty)
     }
 
-    @Test("a login is rehearsed where a link is down and the master speaks")
-    func rehearsals() throws {
+    @Test("a login is probed where a link is down and the master speaks")
+    func probes() throws {
         var cluster = try SampleCluster()
-        #expect(LoginRehearsal.needed(in: LiveSample(nodes: cluster.samples)).isEmpty)
+        #expect(LoginProbe.needed(in: LiveSample(nodes: cluster.samples)).isEmpty)
         cluster[9004].linkStatus = "down"
         cluster[9004].masterauth = "x"
         cluster[9005].linkStatus = "down"
         cluster[9002].answers = false
-        let needed = LoginRehearsal.needed(in: LiveSample(nodes: cluster.samples))
+        let needed = LoginProbe.needed(in: LiveSample(nodes: cluster.samples))
         #expect(needed.map(\.replica) == ["127.0.0.1:9004"] && needed.map(\.master.name) == ["127.0.0.1:9001"])
         #expect(needed[0].password == Secret("x") && needed[0].username == nil)
     }

@@ -27,9 +27,12 @@ import Testing
             #expect(copy.info?["config_file"] == node.info?["config_file"])
             #expect(copy.config?["cluster-node-timeout"] == node.config?["cluster-node-timeout"])
             for line in node.nodes?.nodes ?? [] {
-                let told = try #require(copy.nodes?[line.id])
-                #expect(told.flags == line.flags && told.slots == line.slots && told.masterID == line.masterID)
-                #expect(told.endpoint == line.endpoint && told.configEpoch == line.configEpoch)
+                let advertised = try #require(copy.nodes?[line.id])
+                #expect(
+                    advertised.flags == line.flags && advertised.slots == line.slots
+                        && advertised.masterID == line.masterID
+                )
+                #expect(advertised.endpoint == line.endpoint && advertised.configEpoch == line.configEpoch)
             }
         }
         let passwords = [9001, 9003, 9004].map { saved.vault["127.0.0.1:\($0)", "requirepass"]?.reveal() }

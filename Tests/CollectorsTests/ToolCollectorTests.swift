@@ -38,7 +38,7 @@ import Testing
         #expect(tools["apt-get"] != nil && tools["yum"] == nil)
     }
 
-    @Test("a program that hangs, one that fails and one that is not a program cost seconds and are told")
+    @Test("a program that hangs, one that fails and one that is not a program cost seconds and are reported")
     func broken() throws {
         let path = try programs([
             "redis-server": nil, "redis-cli": "error while loading shared libraries: libssl.so.1.1",

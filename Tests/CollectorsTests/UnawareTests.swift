@@ -8,7 +8,7 @@ import Testing
 @Suite struct UnawareTests {
     /// Who lacks whom when these nodes say this, port by port.
     private func unaware(_ samples: [NodeSample]) -> [String] {
-        BeliefLedger(LiveSample(nodes: samples)).unaware.map { "\($0.observer) \($0.subjectID.suffix(4))" }
+        NodeViewTable(LiveSample(nodes: samples)).unaware.map { "\($0.observer) \($0.subjectID.suffix(4))" }
     }
 
     @Test("nodes that know one another lack nobody")
@@ -37,9 +37,9 @@ import Testing
     @Test("an id that stands in handshake somewhere and nowhere else is made up")
     func handshake() throws {
         var samples = try SampleCluster().samples
-        var stranger = ClusterNode(id: try SampleCluster.id(9999))
-        stranger.flags = [.handshake]
-        samples[0].nodes?.nodes.append(stranger)
+        var foreignNode = ClusterNode(id: try SampleCluster.id(9999))
+        foreignNode.flags = [.handshake]
+        samples[0].nodes?.nodes.append(foreignNode)
         #expect(unaware(samples).isEmpty)
     }
 }

@@ -4,7 +4,7 @@ import Facts
 
 /// Facts from which tables are derived.
 enum Given {
-    static func belief(
+    static func nodeView(
         _ subject: String,
         id: String? = nil,
         role: String = "master",
@@ -17,9 +17,9 @@ enum Given {
         own: Bool = false,
         number: Int = 0,
         epoch: Int64 = 1
-    ) -> BeliefFact {
-        BeliefFact(
-            belief: number,
+    ) -> NodeViewFact {
+        NodeViewFact(
+            nodeView: number,
             subjectID: id ?? "id-\(subject)",
             subject: subject,
             role: role,

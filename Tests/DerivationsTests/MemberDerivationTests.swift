@@ -4,21 +4,21 @@ import Testing
 @testable import Derivations
 
 @Suite struct MemberDerivationTests {
-    private func members(_ beliefs: [BeliefFact], _ nodes: [NodeFact] = []) throws -> [MemberFact] {
+    private func members(_ nodeViews: [NodeViewFact], _ nodes: [NodeFact] = []) throws -> [MemberFact] {
         let store = try FactStore()
-        try store.add(beliefs)
+        try store.add(nodeViews)
         try store.add(nodes)
         return try store.read(MemberDerivation.derive)
     }
 
-    @Test("votes are counted over the others' beliefs, not the node's own")
+    @Test("votes are counted over the others' views, not the node's own")
     func votes() throws {
         let member = try #require(
             members([
-                Given.belief("h:1", health: "ok", observers: 1, own: true),
-                Given.belief("h:1", health: "fail", connected: false, slots: "0-99", observers: 4, consensus: true),
-                Given.belief("h:1", health: "pfail", connected: false, slots: "0-99", observers: 2),
-                Given.belief("h:1", health: "ok", slots: "0-99", observers: 1),
+                Given.nodeView("h:1", health: "ok", observers: 1, own: true),
+                Given.nodeView("h:1", health: "fail", connected: false, slots: "0-99", observers: 4, consensus: true),
+                Given.nodeView("h:1", health: "pfail", connected: false, slots: "0-99", observers: 2),
+                Given.nodeView("h:1", health: "ok", slots: "0-99", observers: 1),
             ]).first
         )
         #expect(member.observers == 7 && member.failVotes == 4 && member.pfailVotes == 2)
@@ -28,9 +28,9 @@ import Testing
     @Test("a node's own word on its role and master counts before the others'")
     func ownRole() throws {
         let found = try members([
-            Given.belief("h:1", slots: "0-16383", observers: 2, consensus: true),
-            Given.belief("h:2", role: "master", observers: 2, consensus: true),
-            Given.belief("h:2", role: "replica", masterID: "id-h:1", own: true),
+            Given.nodeView("h:1", slots: "0-16383", observers: 2, consensus: true),
+            Given.nodeView("h:2", role: "master", observers: 2, consensus: true),
+            Given.nodeView("h:2", role: "replica", masterID: "id-h:1", own: true),
         ])
         #expect(found.map(\.node) == ["h:1", "h:2"] && found.map(\.role) == ["master", "replica"])
         #expect(found[1].masterID == "id-h:1" && found[1].master == "h:1" && found[0].masterID == nil)
@@ -39,7 +39,7 @@ import Testing
     @Test("a master whose address nobody knows is named by its id alone")
     func unknownMaster() throws {
         let member = try #require(
-            members([Given.belief("h:2", role: "replica", masterID: "gone", consensus: true)]).first
+            members([Given.nodeView("h:2", role: "replica", masterID: "gone", consensus: true)]).first
         )
         #expect(member.masterID == "gone" && member.master == nil)
     }
@@ -47,16 +47,16 @@ import Testing
     @Test("an entry in handshake is not a member yet, one that some know already is")
     func handshake() throws {
         let found = try members([
-            Given.belief("h:1", id: "new", health: "handshake", consensus: true),
-            Given.belief("h:2", health: "handshake", observers: 1),
-            Given.belief("h:2", health: "ok", observers: 3, consensus: true),
+            Given.nodeView("h:1", id: "new", health: "handshake", consensus: true),
+            Given.nodeView("h:2", health: "handshake", observers: 1),
+            Given.nodeView("h:2", health: "ok", observers: 3, consensus: true),
         ])
         #expect(found.map(\.node) == ["h:2"])
     }
 
     @Test("a lone node is a member by its own word")
     func alone() throws {
-        let member = try #require(members([Given.belief("h:1", slots: "5", own: true)]).first)
+        let member = try #require(members([Given.nodeView("h:1", slots: "5", own: true)]).first)
         #expect(member.observers == 0 && member.slotCount == 1)
     }
 
@@ -69,7 +69,7 @@ import Testing
         ]
     )
     func alive(state: String, answered: Bool) throws {
-        let found = try members([Given.belief("h:1", consensus: true)], [Given.node("h:1", state: state)])
+        let found = try members([Given.nodeView("h:1", consensus: true)], [Given.node("h:1", state: state)])
         #expect(found.map(\.answered) == [answered])
     }
 
@@ -83,7 +83,7 @@ import Testing
     )
     func elsewhere(connected: Bool, pingAge: Int?, elsewhere: Bool) throws {
         let store = try FactStore()
-        try store.add([Given.belief("h:1", connected: connected, observers: 5, consensus: true)])
+        try store.add([Given.nodeView("h:1", connected: connected, observers: 5, consensus: true)])
         var observer = Given.node("h:2")
         observer.nodeTimeoutMilliseconds = 15_000
         try store.add([Given.node("h:1", state: "refused"), observer])
@@ -94,10 +94,10 @@ import Testing
     @Test("a node that some suspect, or that answers, does not live elsewhere")
     func notElsewhere() throws {
         let suspected = [
-            Given.belief("h:1", health: "pfail", observers: 1), Given.belief("h:1", observers: 4, consensus: true),
+            Given.nodeView("h:1", health: "pfail", observers: 1), Given.nodeView("h:1", observers: 4, consensus: true),
         ]
         #expect(try members(suspected, [Given.node("h:1", state: "refused")]).map(\.elsewhere) == [false])
-        let answering = [Given.belief("h:1", observers: 5, consensus: true)]
+        let answering = [Given.nodeView("h:1", observers: 5, consensus: true)]
         #expect(try members(answering, [Given.node("h:1")]).map(\.elsewhere) == [false])
     }
 }

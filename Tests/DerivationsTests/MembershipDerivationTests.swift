@@ -11,22 +11,22 @@ import Testing
 
     @Test("a node that forgot a member is named with it")
     func forgotten() throws {
-        var six = Opinions.six()
+        var six = NodeViewBuilder.six()
         six.forget("h:4", at: "h:2")
         #expect(try six.derived().lines(unknown) == ["h:2 h:4 4 1"])
     }
 
     @Test("an id without an address is a ghost, one at an address where another lives too, one that is down is not")
     func ghost() throws {
-        var six = Opinions.six()
+        var six = NodeViewBuilder.six()
         six.silence("h:4")
         six.everyone(of: "h:4") { $0.health = "noaddr" }
         six.silence("h:5")
         six.everyone(of: "h:5") { $0.health = "fail" }
         let store = try six.derived { store in
             try store.add([
-                Given.belief("h:9", id: "old", health: "fail", slots: "", observers: 3, consensus: true, number: 90),
-                Given.belief("node 1234", id: "lost", health: "noaddr", observers: 2, consensus: true, number: 91),
+                Given.nodeView("h:9", id: "old", health: "fail", slots: "", observers: 3, consensus: true, number: 90),
+                Given.nodeView("node 1234", id: "lost", health: "noaddr", observers: 2, consensus: true, number: 91),
             ])
             try store.add([Given.node("h:9")])
         }
@@ -41,7 +41,7 @@ import Testing
 
     @Test("who lost whom, in one direction or in both; the one that everybody lost is spread to everybody")
     func blindSpots() throws {
-        var six = Opinions.six()
+        var six = NodeViewBuilder.six()
         six.say("h:5", of: "h:1") { $0.connected = false }
         six.say("h:2", of: "h:3") { $0.health = "pfail" }
         six.say("h:3", of: "h:2") {
@@ -50,7 +50,7 @@ import Testing
         #expect(
             try six.derived().lines(blind) == ["h:2 h:3 pfail 1 1", "h:3 h:2 pfail 0 1", "h:5 h:1 ok 0 0"]
         )
-        var alone = Opinions.six()
+        var alone = NodeViewBuilder.six()
         alone.everyone(of: "h:4") { $0.health = "fail" }
         let store = try alone.derived()
         #expect(try store.lines(blind).count == 5)
@@ -60,7 +60,7 @@ import Testing
 
     @Test("two sides that suspect one another are two parts, the one with most owners first")
     func partition() throws {
-        var six = Opinions.six()
+        var six = NodeViewBuilder.six()
         for (near, far) in [
             ("h:3", "h:1"), ("h:3", "h:2"), ("h:3", "h:4"), ("h:6", "h:1"), ("h:6", "h:2"), ("h:6", "h:4"),
         ]
@@ -78,9 +78,11 @@ import Testing
 
     @Test("a thousand nodes that agree, one of them cut off: quick, and no row too many")
     func scale() throws {
-        var nodes = (0..<500).map { ("h:\($0)", Opinions.Word(slots: "\($0 * 32)-\($0 * 32 + 31)", epoch: Int64($0))) }
-        nodes += (500..<1000).map { ("h:\($0)", Opinions.Word(role: "replica", master: "h:\($0 - 500)")) }
-        var cluster = Opinions(nodes)
+        var nodes = (0..<500).map {
+            ("h:\($0)", NodeViewBuilder.Word(slots: "\($0 * 32)-\($0 * 32 + 31)", epoch: Int64($0)))
+        }
+        nodes += (500..<1000).map { ("h:\($0)", NodeViewBuilder.Word(role: "replica", master: "h:\($0 - 500)")) }
+        var cluster = NodeViewBuilder(nodes)
         cluster.everyone(of: "h:7") { $0.health = "fail" }
         for (node, _) in nodes where node != "h:7" { cluster.say("h:7", of: node) { $0.health = "pfail" } }
         let store = try FactStore()

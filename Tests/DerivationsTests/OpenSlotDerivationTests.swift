@@ -10,7 +10,9 @@ import Testing
         let store = try FactStore()
         try store.add([Given.node("h:1"), Given.node("h:2", state: target)])
         try store.add([Given.member("h:1", slots: "0-9"), Given.member("h:2", slots: "10-16383")])
-        try store.add([Given.belief("h:1", slots: "0-9", own: true), Given.belief("h:2", slots: "10-16383", own: true)])
+        try store.add([
+            Given.nodeView("h:1", slots: "0-9", own: true), Given.nodeView("h:2", slots: "10-16383", own: true),
+        ])
         try store.add(halves)
         try store.add(keys)
         return try store.read(OpenSlotDerivation.derive)
@@ -40,7 +42,7 @@ import Testing
     }
 
     @Test("a partner that is not a member has no address")
-    func stranger() throws {
+    func foreignNode() throws {
         let found = try open([OpenHalfFact(node: "h:1", slot: 5, direction: "migrating", peerID: "gone")])
         #expect(found.map(\.peer) == [nil] && found.map(\.peerID) == ["gone"] && found.map(\.partnerOpen) == [nil])
     }

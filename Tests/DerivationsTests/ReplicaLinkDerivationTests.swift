@@ -78,7 +78,7 @@ import Testing
     }
 
     @Test("a replica of a node that is not a member keeps the address that it gives")
-    func stranger() throws {
+    func foreignNode() throws {
         let link = try #require(links([], replica("h:2", of: ("::1", 9001))).first)
         #expect(link.master == "[::1]:9001" && link.attached == nil)
     }

@@ -9,7 +9,7 @@ import Testing
         -> [SlotGapFact]
     {
         let store = try FactStore()
-        try store.add(owned.map { Given.belief($0.0, slots: $0.1, own: true) })
+        try store.add(owned.map { Given.nodeView($0.0, slots: $0.1, own: true) })
         try store.add(owned.map { Given.member($0.0, slots: $0.1, answered: !silent.contains($0.0)) })
         try store.add(keys.map { SlotKeysFact(node: $0.0, slot: $0.1, keys: $0.2) })
         return try store.read(SlotGapDerivation.derive)
@@ -76,8 +76,8 @@ import Testing
     func claimed() throws {
         let store = try FactStore()
         try store.add([
-            Given.belief("h:1", slots: "0-16382", own: true),
-            Given.belief("h:9", slots: "16383", observers: 4, consensus: true),
+            Given.nodeView("h:1", slots: "0-16382", own: true),
+            Given.nodeView("h:9", slots: "16383", observers: 4, consensus: true),
         ])
         #expect(try store.read(SlotGapDerivation.derive).isEmpty)
     }
@@ -86,9 +86,9 @@ import Testing
     func remembered() throws {
         let store = try FactStore()
         try store.add([
-            Given.belief("h:1", slots: "0-16382", own: true),
-            Given.belief("h:1", slots: "0-16382", observers: 3, consensus: true),
-            Given.belief("h:1", slots: "0-16383", observers: 2),
+            Given.nodeView("h:1", slots: "0-16382", own: true),
+            Given.nodeView("h:1", slots: "0-16382", observers: 3, consensus: true),
+            Given.nodeView("h:1", slots: "0-16383", observers: 2),
         ])
         #expect(try store.read(SlotGapDerivation.derive).map(\.slots) == ["16383"])
     }

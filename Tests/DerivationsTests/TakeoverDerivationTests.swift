@@ -86,7 +86,7 @@ import Testing
         ]
     }
 
-    @Test("passwords are compared for each ordered pair of a shard, and a real trial counts before them")
+    @Test("passwords are compared for each ordered pair of a shard, and a real probe counts before them")
     func passwords() throws {
         #expect(
             try logins { store in

@@ -4,7 +4,7 @@ import Testing
 @testable import Derivations
 
 @Suite struct TakeoverLoginDerivationTests {
-    private func result(mayReplicate: Bool?, trial: ProbeResult) throws -> String? {
+    private func result(mayReplicate: Bool?, probe: ProbeResult) throws -> String? {
         let store = try FactStore()
         try store.add([Given.member("h:1", slots: "0-9"), Given.member("h:4", role: "replica", master: "h:1")])
         try store.add(
@@ -22,18 +22,18 @@ import Testing
                 origin: "h:4",
                 node: "h:1",
                 target: "h:1",
-                ok: trial == .accepted,
-                result: trial
+                ok: probe == .accepted,
+                result: probe
             )
         ])
         return try store.read(TakeoverLoginDerivation.derive).first { $0.node == "h:4" && $0.target == "h:1" }?.result
     }
 
     @Test("a login that is accepted is not enough: the user must be allowed to replicate")
-    func rights() throws {
-        #expect(try result(mayReplicate: true, trial: .accepted) == "works")
-        #expect(try result(mayReplicate: nil, trial: .accepted) == "works")
-        #expect(try result(mayReplicate: false, trial: .accepted) == "no_permission")
-        #expect(try result(mayReplicate: false, trial: .wrongPassword) == "wrong_password")
+    func permissions() throws {
+        #expect(try result(mayReplicate: true, probe: .accepted) == "works")
+        #expect(try result(mayReplicate: nil, probe: .accepted) == "works")
+        #expect(try result(mayReplicate: false, probe: .accepted) == "no_permission")
+        #expect(try result(mayReplicate: false, probe: .wrongPassword) == "wrong_password")
     }
 }

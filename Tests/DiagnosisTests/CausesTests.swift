@@ -152,8 +152,8 @@ import Testing
             (rule("c/c", .critical, explains: ["a/a"]), Array(nodes.suffix(3))),
             (rule("d/d", .notice, explains: ["d/d"]), nodes),
         ])
-        let told = diagnosis.problems.flatMap { $0.findings + $0.consequences }.map(\.id)
-        #expect(told.sorted() == diagnosis.findings.map(\.id).sorted() && Set(told).count == told.count)
+        let reported = diagnosis.problems.flatMap { $0.findings + $0.consequences }.map(\.id)
+        #expect(reported.sorted() == diagnosis.findings.map(\.id).sorted() && Set(reported).count == reported.count)
         for finding in diagnosis.findings {
             #expect(
                 finding.causes.allSatisfy { id in

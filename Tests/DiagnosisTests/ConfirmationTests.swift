@@ -36,9 +36,9 @@ import Testing
         }
     }
 
-    @Test("a watch waits for no second look: its next looks tell what lasts")
+    @Test("a watch waits for no second scan: its next scans tell what lasts")
     func watching() {
-        let earlier = EarlierLooks()
+        let earlier = EarlierScans()
         let rule = rule("a/b", confirmed: true)
         func lasting(_ second: Double, _ nodes: [String?]) -> Int {
             earlier.take([Diagnosing.outcome(rule, nodes)], at: Date(timeIntervalSince1970: second)).count
@@ -57,12 +57,12 @@ import Testing
         #expect(kept(outcome(5), [outcome(3)]) == ["h:1"])
     }
 
-    @Test("a rule without a second look keeps what it finds now")
+    @Test("a rule without a second scan keeps what it finds now")
     func certain() {
         #expect(kept(Diagnosing.outcome(rule("a/b", confirmed: false), ["h:1"]), []) == ["h:1"])
     }
 
-    @Test("a second look is needed for what may pass, unless a certain cause explains it")
+    @Test("a second scan is needed for what may pass, unless a certain cause explains it")
     func needed() throws {
         func needed(_ outcomes: (Rule, [String?])...) throws -> [String] {
             Confirmation.doubtful(in: try Diagnosing.diagnosis(outcomes)).map(\.rule.id)

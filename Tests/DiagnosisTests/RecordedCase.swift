@@ -17,7 +17,9 @@ struct RecordedCase {
         .filter { $0.hasSuffix(".txt") }.map { String($0.dropLast(4)) }.sorted()
 
     /// Each case is examined once, for all tests.
-    static let all = Dictionary(uniqueKeysWithValues: names.map { name in (name, Task { try await RecordedCase(name) }) })
+    static let all = Dictionary(
+        uniqueKeysWithValues: names.map { name in (name, Task { try await RecordedCase(name) }) }
+    )
 
     let expected: String
     /// Rules whose findings were gone when the scan checked them again.
@@ -28,7 +30,10 @@ struct RecordedCase {
 
     private init(_ name: String) async throws {
         path = "\(Self.folder)/\(name).txt"
-        let parts = try [UInt8](Data(contentsOf: URL(filePath: path))).split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+        let parts = try [UInt8](Data(contentsOf: URL(filePath: path))).split(
+            separator: UInt8(ascii: "\n"),
+            omittingEmptySubsequences: false
+        )
         let head = parts.prefix { !$0.isEmpty }.map { String(decoding: $0, as: UTF8.self) }
         let body = parts.dropFirst(head.count + 1)
         expected = head.map { $0 + "\n" }.joined()
@@ -59,10 +64,13 @@ struct RecordedCase {
         let lines = diagnosis.findings.map { finding in
             depths[finding.id] = depth(finding)
             let name = finding.rule.id + (finding.row[Rule.caseColumn]?.text.map { ":\($0)" } ?? "")
-            let words = [finding.severity.rawValue, name] + finding.key.map { $0.value.description.replacing("\n", with: " ") }
+            let words =
+                [finding.severity.rawValue, name] + finding.key.map { $0.value.description.replacing("\n", with: " ") }
             return String(repeating: "  ", count: depth(finding)) + words.joined(separator: " ") + "\n"
         }
-        let broken = diagnosis.outcomes.compactMap { if case .broken(let why) = $0.status { "broken \(why)\n" } else { nil } }
+        let broken = diagnosis.outcomes.compactMap {
+            if case .broken(let why) = $0.status { "broken \(why)\n" } else { nil }
+        }
         return "verdict \(diagnosis.verdict.rawValue)\n" + (lines + broken).joined()
     }
 

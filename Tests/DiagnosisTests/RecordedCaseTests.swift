@@ -51,7 +51,9 @@ import Testing
                     }
             }
         }
-        let list = alive.map { "\($0.problem.file):\($0.problem.line): \($0.condition)" }.sorted().joined(separator: "\n")
+        let list = alive.map { "\($0.problem.file):\($0.problem.line): \($0.condition)" }.sorted().joined(
+            separator: "\n"
+        )
         #expect(alive.count <= Self.maxUntested, "\(list)")
         // Versions of SQLite may differ in a few.
         #expect(alive.count > Self.maxUntested - 10, "lower maxUntested to \(alive.count)")

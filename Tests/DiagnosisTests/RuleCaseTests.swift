@@ -45,7 +45,12 @@ import Testing
 
     private func problems(_ text: String) throws -> [String] {
         let dependencies = Dependencies(needs: ["replication": []])
-        let checker = try RuleChecker(graph: RuleGraph([]), dependencies: dependencies, procedures: [:], clusterNodes: nil)
+        let checker = try RuleChecker(
+            graph: RuleGraph([]),
+            dependencies: dependencies,
+            procedures: [:],
+            clusterNodes: nil
+        )
         do {
             return try checker.problems(in: RuleReader.read(text, id: "a/b", file: "b.yaml")).map(\.description)
         } catch let error as RuleProblems {
@@ -67,7 +72,8 @@ import Testing
         #expect(try problems(Self.text) == [])
         #expect(
             try findings(Self.text) == [
-                "critical h:3 complains", "error h:1 is down: nothing listens at h:1", "notice h:2 is starting: it's busy",
+                "critical h:3 complains", "error h:1 is down: nothing listens at h:1",
+                "notice h:2 is starting: it's busy",
             ]
         )
     }

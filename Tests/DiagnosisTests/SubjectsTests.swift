@@ -15,7 +15,7 @@ import Testing
         return rule
     }
 
-    /// Whether the second finding is told below the first, in a cluster where h:4 and h:5 are replicas of h:1.
+    /// Whether the second finding is reported below the first, in a cluster where h:4 and h:5 are replicas of h:1.
     private func folds(
         _ cause: ([RuleSubject], String?, String?),
         _ consequence: ([RuleSubject], String?, String?)

@@ -3,7 +3,7 @@ import StockRules
 import TestSupport
 import Testing
 
-/// The claim that faults are told from what looks like them, counted.
+/// The claim that faults are distinguished from what looks like them, counted.
 ///
 /// What fires on each capture is looked at by `TrafficFixtureTests`.
 @Suite struct TrafficPairTests {
@@ -40,7 +40,7 @@ import Testing
     }
 
     @Test("each rule fires on its fault and keeps silent on what looks like it")
-    func told() throws {
+    func reported() throws {
         let known = Set(Self.severities.keys)
         for pair in try pairs() {
             #expect(known.contains(pair.rule))

@@ -32,7 +32,7 @@ import Testing
         )
     }
 
-    @Test("each step is guarded by the old value, checked by the new one, and knows its way back")
+    @Test("each step is guarded by the old value, checked by the new one, and knows its rollback")
     func guarded() throws {
         let steps = try Examining(broken()).plan(AlignPasswords()).steps
         let word = CommandWord.secret(node: "127.0.0.1:9001", name: "requirepass", shown: "masterauth")
@@ -44,7 +44,7 @@ import Testing
         #expect(steps[9].undo.shown == "CONFIG REWRITE" && steps[9].undoLast)
     }
 
-    @Test("a password that is replaced is named in the way back, never written")
+    @Test("a password that is replaced is named in the rollback, never written")
     func oldPassword() throws {
         var cluster = try broken()
         cluster[9004].masterauth = "wrong"

@@ -15,7 +15,7 @@ import Testing
         return step
     }
 
-    @Test("what is left open between two nodes is one move, with one check for each view, and a way back for all of it")
+    @Test("what is left open between two nodes is one move, with one check for each view, and a rollback for all of it")
     func joined() throws {
         let steps = try [step(7), step(13, to: 9003), step(8), step(12)].joiningMoves()
         #expect(
@@ -91,8 +91,8 @@ import Testing
 
     @Test("batches end at their bounds; a big key stands alone, one of unknown size counts a kilobyte")
     func cut() {
-        let many = KeyBatch.cut(keys(KeyCarrier.batchKeys + 1), Array(repeating: 50, count: KeyCarrier.batchKeys + 1))
-        #expect(many.map(\.keys.count) == [KeyCarrier.batchKeys, 1])
+        let many = KeyBatch.cut(keys(KeyMigrator.batchKeys + 1), Array(repeating: 50, count: KeyMigrator.batchKeys + 1))
+        #expect(many.map(\.keys.count) == [KeyMigrator.batchKeys, 1])
         let mixed = KeyBatch.cut(keys(4), [50, 5 << 20, 50, nil])
         #expect(mixed.map(\.keys.count) == [1, 1, 2] && mixed.map(\.bytes) == [50, 5 << 20, 50 + 1024])
         #expect(mixed[1].timeout > mixed[0].timeout + 2_000)

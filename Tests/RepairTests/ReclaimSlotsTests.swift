@@ -42,13 +42,14 @@ import Testing
         let keys = [SlotKeysFact(node: "127.0.0.1:9002", slot: 42, keys: 3)]
         let made = try Examining(cluster, row: row, slotKeys: keys)
         var sample = made.examination.sample
-        let heir = try SampleCluster.id(9002)
-        let line = try #require(sample.nodes[0].nodes?.nodes.firstIndex { $0.id == heir })
+        let successor = try SampleCluster.id(9002)
+        let line = try #require(sample.nodes[0].nodes?.nodes.firstIndex { $0.id == successor })
         sample.nodes[0].nodes?.nodes[line].slots.insert(42)
         let steps = ReclaimSlots().plan(made.finding, made.with(sample)).steps
-        #expect(steps.lines == ["9002: CLUSTER SETSLOT 42 NODE \(heir.text)"])
+        #expect(steps.lines == ["9002: CLUSTER SETSLOT 42 NODE \(successor.text)"])
         #expect(
-            steps[0].checks.count == 6 && steps[0].checks[0].kind == .slotsBelong(SlotSet(range: 42...42), to: heir)
+            steps[0].checks.count == 6
+                && steps[0].checks[0].kind == .slotsBelong(SlotSet(range: 42...42), to: successor)
         )
     }
 }

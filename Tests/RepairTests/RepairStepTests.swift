@@ -9,12 +9,12 @@ import Testing
     }
 
     @Test("a limit that was raised for a replica is not made equal to the other nodes' again")
-    func takesBack() {
+    func undoes() {
         let raised = step("a/loop", "h:1", "CONFIG", "SET", "repl-backlog-size", "64mb")
-        #expect(step("a/drift", "h:1", "CONFIG", "SET", "repl-backlog-size", "1mb").takesBack(raised))
-        #expect(!step("a/drift", "h:2", "CONFIG", "SET", "repl-backlog-size", "1mb").takesBack(raised))
-        #expect(!step("a/drift", "h:1", "CONFIG", "SET", "maxmemory", "1mb").takesBack(raised))
-        #expect(!step("a/loop", "h:1", "CONFIG", "SET", "repl-backlog-size", "128mb").takesBack(raised))
-        #expect(!step("a/drift", "h:1", "CONFIG", "REWRITE").takesBack(step("a/loop", "h:1", "CONFIG", "REWRITE")))
+        #expect(step("a/drift", "h:1", "CONFIG", "SET", "repl-backlog-size", "1mb").undoes(raised))
+        #expect(!step("a/drift", "h:2", "CONFIG", "SET", "repl-backlog-size", "1mb").undoes(raised))
+        #expect(!step("a/drift", "h:1", "CONFIG", "SET", "maxmemory", "1mb").undoes(raised))
+        #expect(!step("a/loop", "h:1", "CONFIG", "SET", "repl-backlog-size", "128mb").undoes(raised))
+        #expect(!step("a/drift", "h:1", "CONFIG", "REWRITE").undoes(step("a/loop", "h:1", "CONFIG", "REWRITE")))
     }
 }

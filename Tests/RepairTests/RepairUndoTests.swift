@@ -44,8 +44,8 @@ import Testing
         #expect(undo.steps.map(\.number) == [4, 1])
     }
 
-    @Test("a step without a way back is passed over")
-    func noWayBack() throws {
+    @Test("a step without a rollback is passed over")
+    func noRollback() throws {
         #expect(try undo([(.begin, 1, nil, false), (.done, 1, nil, false)]).steps.isEmpty)
     }
 

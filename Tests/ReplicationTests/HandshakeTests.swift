@@ -47,8 +47,8 @@ import Testing
             .acknowledged(offset: ended, fsynced: 4316, lag: ReplicationLag(bytes: 0, isExact: true)),
             .stream(.ping, offset: ended + 14), .stream(.getAck, offset: ended + 51),
         ]
-        let told = exchange.events.filter { if case .snapshotHead = $0 { false } else { true } }
-        #expect(told == expected)
+        let reported = exchange.events.filter { if case .snapshotHead = $0 { false } else { true } }
+        #expect(reported == expected)
         #expect(head.first?.magic == "REDIS0011" && head.count == 1)
         #expect(head.first?.fields == ["redis-ver": "7.4.1", "redis-bits": "64", "used-mem": "1048576"])
         #expect(exchange.decoder.replicaPort == 17201 && exchange.decoder.replicaAddress == "10.0.0.7")

@@ -12,10 +12,10 @@ import Testing
 struct BrowserTests {
     @Test(
         "nothing is fetched, no error, the pictures are there, the filter works, labels and contrast are right",
-        arguments: Browser.Look.allCases
+        arguments: Browser.Appearance.allCases
     )
-    func page(look: Browser.Look) async throws {
-        let store = try PictureSamples.cluster(shards: look == .phone ? 150 : 3)
+    func page(appearance: Browser.Appearance) async throws {
+        let store = try PictureSamples.cluster(shards: appearance == .phone ? 150 : 3)
         let evil = "<script>document.title='pwned'</script>\u{202E}" + String(repeating: "x", count: 10_000) + ":1"
         try store.add([SecretFact(node: "h2:2", name: "masterauth", isSet: false)])
         try store.add([NodeFact.sample(evil), NodeFact.sample("h9:9")])
@@ -23,11 +23,11 @@ struct BrowserTests {
         try store.add([ReplicaLinkFact(node: evil, master: evil, status: "down", neverConnected: true, syncing: false)])
         var report = try SampleReport.report(store)
         report.facts = store
-        if look == .dark { report.language = .chinese }
-        let result = try await Browser.inspect(try HTMLReport(report).text, look)
-        #expect(result.console == [], "\(look)")
-        #expect(result.findings == [], "\(look)")
-        #expect(result.title.hasPrefix("rcdoctor: \(look == .dark ? "有严重问题" : "critical")"))
+        if appearance == .dark { report.language = .chinese }
+        let result = try await Browser.inspect(try HTMLReport(report).text, appearance)
+        #expect(result.console == [], "\(appearance)")
+        #expect(result.findings == [], "\(appearance)")
+        #expect(result.title.hasPrefix("rcdoctor: \(appearance == .dark ? "有严重问题" : "critical")"))
     }
 }
 
@@ -41,13 +41,13 @@ extension Browser {
     }
 
     /// Loads a page with a script that looks at it.
-    static func inspect(_ page: String, _ look: Look) async throws -> Result {
+    static func inspect(_ page: String, _ appearance: Appearance) async throws -> Result {
         let folder = try TemporaryFolder("page")
         defer { folder.remove() }
         let nonce = try #require(page.firstMatch(of: /nonce-([0-9a-z]+)/)).1
         let watched = page.replacing("</body>", with: "<script nonce=\"\(nonce)\">\(script)</script></body>")
         try folder.write(watched, to: "page.html")
-        let loaded = try await load("file://\(folder.path)/page.html", look)
+        let loaded = try await load("file://\(folder.path)/page.html", appearance)
         guard let found = loaded.page.firstMatch(of: /data-findings="([^"]*)"/)?.1,
             let title = loaded.page.firstMatch(of: /<title>([^<]*)<\/title>/)?.1
         else { throw TestFailure("the page's script did not run: \(loaded.page.suffix(500)) \(loaded.console)") }

@@ -154,8 +154,8 @@ enum PictureSamples {
         try store.add(members.filter { $0.failVotes == 0 }.map { ClusterInfoFact.sample($0.node) })
         try store.add(
             members.enumerated().map { number, member in
-                BeliefFact(
-                    belief: number,
+                NodeViewFact(
+                    nodeView: number,
                     subjectID: member.id,
                     subject: member.node,
                     role: member.role,

@@ -10,7 +10,7 @@ import Testing
 ///
 /// `make golden` writes the files again; look at the difference before it is committed.
 @Suite struct TerminalGoldenTests {
-    struct Look: Sendable, CustomTestStringConvertible {
+    struct Appearance: Sendable, CustomTestStringConvertible {
         let width: Int
         let color: Bool
         let unicode: Bool
@@ -19,7 +19,7 @@ import Testing
         static let all = [80, 120].flatMap { width in
             [false, true].flatMap { color in
                 [true, false].flatMap { unicode in
-                    Language.allCases.map { Look(width: width, color: color, unicode: unicode, language: $0) }
+                    Language.allCases.map { Appearance(width: width, color: color, unicode: unicode, language: $0) }
                 }
             }
         }
@@ -31,14 +31,14 @@ import Testing
         }
     }
 
-    @Test("a broken cluster", arguments: Look.all)
-    func broken(look: Look) throws {
-        let text = TerminalReport(try GoldenReport.broken(look.language), style: look.style).text
-        #expect(try text == GoldenFile.expected("terminal/broken-\(look.testDescription).txt", actual: text))
-        if !look.color { #expect(!text.contains("\u{1B}")) }
-        if !look.unicode, look.language == .english { #expect(text.utf8.allSatisfy { $0 < 0x80 }) }
+    @Test("a broken cluster", arguments: Appearance.all)
+    func broken(appearance: Appearance) throws {
+        let text = TerminalReport(try GoldenReport.broken(appearance.language), style: appearance.style).text
+        #expect(try text == GoldenFile.expected("terminal/broken-\(appearance.testDescription).txt", actual: text))
+        if !appearance.color { #expect(!text.contains("\u{1B}")) }
+        if !appearance.unicode, appearance.language == .english { #expect(text.utf8.allSatisfy { $0 < 0x80 }) }
         let widest = text.replacing(/\u{1B}\[[0-9;]*m/, with: "").split(separator: "\n").map { TextWidth.of($0) }.max()
-        #expect(widest ?? 0 <= look.width)
+        #expect(widest ?? 0 <= appearance.width)
     }
 
     @Test("a healthy cluster, in full detail", arguments: Language.allCases)

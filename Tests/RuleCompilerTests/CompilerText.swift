@@ -36,7 +36,12 @@ enum CompilerText {
         let graph = RuleGraph([
             try rule("a/b", explains: ["b/other"]), try rule("b/other"), try rule("c/circle", explains: ["a/b"]),
         ])
-        let checker = try RuleChecker(graph: graph, dependencies: Dependencies(needs: [:]), procedures: ["align-passwords": [[]]], clusterNodes: nil)
+        let checker = try RuleChecker(
+            graph: graph,
+            dependencies: Dependencies(needs: [:]),
+            procedures: ["align-passwords": [[]]],
+            clusterNodes: nil
+        )
         do {
             return (text, try checker.problems(in: RuleReader.read(text, id: "a/b", file: "b.yaml")))
         } catch let error as RuleProblems {

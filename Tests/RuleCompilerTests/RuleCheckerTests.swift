@@ -8,11 +8,14 @@ import Testing
         #expect(try CompilerText.problems("title", "title").problems.isEmpty)
     }
 
-    @Test("a mistake is told with its words, its place, its line and a caret below it", arguments: CompilerMistake.all)
+    @Test(
+        "a mistake is reported with its words, its place, its line and a caret below it",
+        arguments: CompilerMistake.all
+    )
     func mistake(_ mistake: CompilerMistake) throws {
         let (text, problems) = try CompilerText.problems(mistake.piece, mistake.other)
-        let told = problems.map { "\($0.line):\($0.column) \($0.message)" }
-        try #require(told.contains("\(mistake.place) \(mistake.message)"), "\(told)")
+        let reported = problems.map { "\($0.line):\($0.column) \($0.message)" }
+        try #require(reported.contains("\(mistake.place) \(mistake.message)"), "\(reported)")
         let problem = try #require(problems.first { $0.message == mistake.message })
         let line = text.split(separator: "\n", omittingEmptySubsequences: false)[problem.line - 1]
         let caret = String(repeating: " ", count: problem.column - 1) + "^"
@@ -22,7 +25,7 @@ import Testing
         )
     }
 
-    @Test("several mistakes of one file are told together, in the order of their lines")
+    @Test("several mistakes of one file are reported together, in the order of their lines")
     func several() throws {
         let other = "on: nodes, run: [PIN] }"
         let (_, problems) = try CompilerText.problems("on: node, run: [CONFIG, SET, timeout, \"0\"] }", other)
@@ -30,14 +33,19 @@ import Testing
         #expect(Set(problems.map(\.column)).count == 2)
     }
 
-    @Test("a rule that explains itself over others is told with the way")
+    @Test("a rule that explains itself over others is reported with the way")
     func circle() throws {
         var rule = try RuleReader.read(CompilerText.good, id: "a/b", file: "b.yaml")
         rule.rule.explains = ["c/circle"]
         let second = try RuleReader.read(CompilerText.good, id: "c/circle", file: "c.yaml").rule
         var cause = second
         cause.explains = ["a/b"]
-        let checker = try RuleChecker(graph: RuleGraph([rule.rule, cause]), dependencies: Dependencies(needs: [:]), procedures: [:], clusterNodes: nil)
+        let checker = try RuleChecker(
+            graph: RuleGraph([rule.rule, cause]),
+            dependencies: Dependencies(needs: [:]),
+            procedures: [:],
+            clusterNodes: nil
+        )
         #expect(
             try checker.problems(in: rule).first?.description
                 == """
@@ -57,7 +65,12 @@ import Testing
                     THEN n.state = 'refused' END
                 """
         )
-        let checker = try RuleChecker(graph: RuleGraph([]), dependencies: Dependencies(needs: [:]), procedures: [:], clusterNodes: 160)
+        let checker = try RuleChecker(
+            graph: RuleGraph([]),
+            dependencies: Dependencies(needs: [:]),
+            procedures: [:],
+            clusterNodes: 160
+        )
         let problems = try checker.problems(in: RuleReader.read(text, id: "a/b", file: "b.yaml"))
         #expect(problems.count == 1)
         #expect(problems.first?.description.hasPrefix("b.yaml:8:3: error: the query takes ") == true)
@@ -75,7 +88,8 @@ import Testing
                 with: "expect: [{ state: refused }, { node: \"h:1\" }]"
             )
         let checker = try RuleChecker(
-            graph: RuleGraph([try RuleReader.read(CompilerText.good, id: "b/other", file: "o.yaml").rule]), dependencies: Dependencies(needs: [:]),
+            graph: RuleGraph([try RuleReader.read(CompilerText.good, id: "b/other", file: "o.yaml").rule]),
+            dependencies: Dependencies(needs: [:]),
             procedures: [:],
             clusterNodes: nil
         )

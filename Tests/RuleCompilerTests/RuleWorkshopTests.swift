@@ -9,7 +9,12 @@ import Testing
     func skeleton() throws {
         let text = try #require(RuleSkeleton.text(for: "clients/too-slow"))
         let file = try RuleReader.read(text, id: "clients/too-slow", file: "too-slow.yaml")
-        let checker = try RuleChecker(graph: RuleGraph([file.rule]), dependencies: Dependencies(needs: [:]), procedures: [:], clusterNodes: 20)
+        let checker = try RuleChecker(
+            graph: RuleGraph([file.rule]),
+            dependencies: Dependencies(needs: [:]),
+            procedures: [:],
+            clusterNodes: 20
+        )
         #expect(try checker.problems(in: file).map(\.description) == [])
     }
 
@@ -19,7 +24,12 @@ import Testing
         var file = try RuleReader.read(text, id: "clients/too-slow", file: "too-slow.yaml")
         file.rule.fixes = [.procedure(name: "move", title: "move it", risk: .safe)]
         let procedures = ["move": [["node", "peer"], ["owner", "slots", "observer"]]]
-        let checker = try RuleChecker(graph: RuleGraph([file.rule]), dependencies: Dependencies(needs: [:]), procedures: procedures, clusterNodes: nil)
+        let checker = try RuleChecker(
+            graph: RuleGraph([file.rule]),
+            dependencies: Dependencies(needs: [:]),
+            procedures: procedures,
+            clusterNodes: nil
+        )
         #expect(try checker.problems(in: file).contains { $0.description.contains("does not return: peer") })
     }
 
@@ -56,7 +66,7 @@ import Testing
         #expect(sheet.reads.map(\.table) == ["node", "replica_link", "secret"])
         #expect(sheet.reads[1].columns == ["master", "node", "status"])
         #expect(sheet.needs.map(\.table) == ["node", "replica_link"])
-        #expect(sheet.needs.first { $0.table == "node" }?.questions == ["connect"])
+        #expect(sheet.needs.first { $0.table == "node" }?.queries == ["connect"])
         #expect(sheet.columns.map(\.name) == ["node", "master"] && sheet.columns.map(\.type) == ["text", "text"])
     }
 

@@ -37,7 +37,10 @@ import Testing
     func documented(id: String) throws {
         let rule = try file(id).rule
         #expect(!rule.title.isEmpty && rule.explain.count > 100)
-        #expect(!rule.references.isEmpty && !rule.falsePositives.isEmpty && (!rule.fixes.isEmpty || rule.cases.contains { $0.fixes != nil }))
+        #expect(
+            !rule.references.isEmpty && !rule.falsePositives.isEmpty
+                && (!rule.fixes.isEmpty || rule.cases.contains { $0.fixes != nil })
+        )
         // The only form that `applies` knows.
         #expect(rule.applies.wholeMatch(of: #/>=[0-9]+(\.[0-9]+){0,2}/#) != nil)
     }

@@ -77,7 +77,7 @@ import Testing
     }
 
     @Test(
-        "each mistake is told at its line",
+        "each mistake is reported at its line",
         arguments: [
             ("丢失了 {count:number} 个槽", "丢失了槽", "3:12: error: the rule says {count} here"),
             ("{count:number} 个", "{count:number} {nodes} 个", "3:12: error: {nodes} is not in the rule's own text"),

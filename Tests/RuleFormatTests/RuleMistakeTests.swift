@@ -23,7 +23,7 @@ import Testing
         #expect(problem.description.hasSuffix("\n    " + String(repeating: " ", count: problem.column - 1) + "^"))
     }
 
-    @Test("all mistakes of a file are told at once")
+    @Test("all mistakes of a file are reported at once")
     func all() {
         let found = problems("severty: error\nkey: node\ntests: [{}]\n").map(\.message)
         #expect(found.contains("unknown key 'severty', did you mean 'severity'?"))
@@ -34,7 +34,7 @@ import Testing
         )
     }
 
-    @Test("a text that is not YAML is told with its place")
+    @Test("a text that is not YAML is reported with its place")
     func noYAML() throws {
         let problem = try #require(problems("title: x\nsql: [a, b\nimpact: y\n").first)
         #expect(problem.line >= 2 && problem.column >= 1 && problem.source != nil && !problem.message.isEmpty)

@@ -47,7 +47,7 @@ import Testing
     }
 
     @Test(
-        "a mistake is told with its place",
+        "a mistake is reported with its place",
         arguments: [
             ("mute:", "mutes:", "1:1 unknown key 'mutes', did you mean 'mute'?"),
             ("reason: known, ", "", "2:5 the key 'reason' is missing"),

@@ -38,7 +38,7 @@ import Testing
         }
     }
 
-    @Test("a rule whose question was refused everywhere is not evaluated, with the server's words")
+    @Test("a rule whose query was refused everywhere is not evaluated, with the server's words")
     func refusedEverywhere() throws {
         let rule = SampleRule.rule("a/b", sql: "SELECT node FROM secret WHERE is_set")
         let status = try outcome(rule) { store in

@@ -4,7 +4,7 @@ import ServerConnection
 import Testing
 
 @Suite struct PermissionTests {
-    static let looks: [RESPCommand] = [
+    static let reads: [RESPCommand] = [
         RESPCommand("INFO", "everything"), RESPCommand("ping"), RESPCommand("cluster", "nodes"),
         RESPCommand("CLUSTER", "GETKEYSINSLOT", "5", "10"), RESPCommand("CONFIG", "GET", "*"), RESPCommand("COMMAND"),
         RESPCommand("ACL", "LOG"), RESPCommand("ACL", "LOG", "10"), RESPCommand("ACL", "DRYRUN", "u", "GET", "k"),
@@ -25,8 +25,8 @@ import Testing
         RESPCommand("FLUSHALL"), RESPCommand("MIGRATE"), RESPCommand("NEWCOMMAND"), RESPCommand("BGSAVE"),
     ]
 
-    @Test("looking is permitted", arguments: looks)
-    func look(command: RESPCommand) {
+    @Test("looking is permitted", arguments: reads)
+    func read(command: RESPCommand) {
         #expect(Permission.observe.allows(command))
     }
 
@@ -37,7 +37,7 @@ import Testing
     }
 
     @Test("no command of which servers say that it writes is permitted")
-    func told() {
+    func reported() {
         for command in ServerCommand.all where command.writes {
             let words = command.name.split(separator: " ").map(String.init)
             let call = RESPCommand(words[0], arguments: words.dropFirst().map { .text($0) } + ["key"])

@@ -2,7 +2,7 @@ import Foundation
 
 /// A headless Chromium.
 package enum Browser {
-    package enum Look: CaseIterable, Sendable {
+    package enum Appearance: CaseIterable, Sendable {
         case light, dark, phone
     }
 
@@ -11,16 +11,18 @@ package enum Browser {
     /// That time stops while the page waits for an answer, so no answer may be endless.
     ///
     /// - Returns: also errors and warnings of the console.
-    package static func load(_ address: String, _ look: Look) async throws -> (page: String, console: [String]) {
+    package static func load(_ address: String, _ appearance: Appearance) async throws -> (
+        page: String, console: [String]
+    ) {
         let path = try Requirement.chromium.path
         let folder = try TemporaryFolder("browser")
         defer { folder.remove() }
         var arguments = [
             "--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--hide-scrollbars",
             "--user-data-dir=\(folder.path)/profile", "--enable-logging=stderr", "--virtual-time-budget=4000",
-            "--window-size=\(look == .phone ? "500,900" : "1200,900")", "--dump-dom",
+            "--window-size=\(appearance == .phone ? "500,900" : "1200,900")", "--dump-dom",
         ]
-        if look == .dark { arguments.append("--blink-settings=preferredColorScheme=0") }
+        if appearance == .dark { arguments.append("--blink-settings=preferredColorScheme=0") }
         let run = try await ProgramRun.start(path, arguments + [address]).end(within: .seconds(120))
         let console = run.errors.split(separator: "\n").filter {
             // Chromium itself calls the network slow on a busy machine; the page has none.

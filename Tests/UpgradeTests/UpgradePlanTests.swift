@@ -83,7 +83,7 @@ import Upgrade
         )
         #expect(plan.steps[2].run == ["redis-cli -u redis://h:3 CLUSTER FAILOVER"])
         #expect(plan.steps[2].wait.contains("redis://h:1 INFO replication | grep -q role:slave"))
-        #expect(plan.wayBack == .sameOrder)
+        #expect(plan.rollback == .sameOrder)
     }
 
     @Test func `a half-done upgrade has its rest as plan`() throws {
@@ -109,17 +109,17 @@ import Upgrade
         #expect(order(plan) == ["restart h:2", "failover h:1", "restart h:1"])
         #expect(plan.steps[1].run == ["redis-cli -u redis://h:1 FAILOVER"])
         #expect(plan.steps[2].run[0] == "redis-cli -u redis://h:1 CONFIG REWRITE")
-        #expect(plan.wayBack == .backupOnly)
+        #expect(plan.rollback == .backupOnly)
     }
 
-    @Test func `the way back depends on what the old version reads`() throws {
-        func way(_ from: (Flavour, Int), _ to: String) throws -> UpgradePlan.WayBack {
-            try plan(to, [Server(node: "h:1", version: from, slots: 1)]).wayBack
+    @Test func `the rollback back depends on what the old version reads`() throws {
+        func rollback(_ from: (Flavour, Int), _ to: String) throws -> UpgradePlan.Rollback {
+            try plan(to, [Server(node: "h:1", version: from, slots: 1)]).rollback
         }
-        #expect(try way((.valkey, 80_108), "valkey-9.1") == .byReplication)
-        #expect(try way((.valkey, 80_108), "valkey-9.0") == .backupOnly)
-        #expect(try way((.redis, 70_200), "valkey-8.1") == .sameOrder)
-        #expect(try way((.redis, 70_015), "valkey-9.1") == .backupOnly)
+        #expect(try rollback((.valkey, 80_108), "valkey-9.1") == .byReplication)
+        #expect(try rollback((.valkey, 80_108), "valkey-9.0") == .backupOnly)
+        #expect(try rollback((.redis, 70_200), "valkey-8.1") == .sameOrder)
+        #expect(try rollback((.redis, 70_015), "valkey-9.1") == .backupOnly)
     }
 
     @Test func `there is no order where the new version can't read the data`() throws {

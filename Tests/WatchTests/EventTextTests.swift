@@ -37,16 +37,16 @@ struct EventTextTests {
             opened("a/b", "h:1", at: now), opened("a/b", "h:2", at: now), opened("a/b", "h:3", at: now),
             opened("a/c", "h:1", at: now), opened("a/b", "h:4", at: now + 10),
         ]
-        let told = Event.told(events)
-        #expect(told.map(\.more) == [2, nil, nil])
-        let line = try #require(told.first).line(style)
+        let reported = Event.reported(events)
+        #expect(reported.map(\.more) == [2, nil, nil])
+        let line = try #require(reported.first).line(style)
         #expect(line.contains("ERROR      a/b h:1 is ill (4 consequences) (and 2 more like it)"), "\(line)")
     }
 
     @Test("of changes that are alike three are named")
     func changes() {
-        let told = Event.told((1...6).map { restarted("h:\($0)") })
-        #expect(told.map(\.text) == ["h:1 was restarted", "h:2 was restarted", "h:3 was restarted"])
-        #expect(told.map(\.more) == [nil, nil, 3])
+        let reported = Event.reported((1...6).map { restarted("h:\($0)") })
+        #expect(reported.map(\.text) == ["h:1 was restarted", "h:2 was restarted", "h:3 was restarted"])
+        #expect(reported.map(\.more) == [nil, nil, 3])
     }
 }

@@ -79,10 +79,10 @@ struct HistoryTests {
             func size() throws -> Int { try Data(contentsOf: URL(filePath: log)).count }
             var sizes = [try size()]
             for step in 0..<3 {
-                var look = moment(now + Double(step))
-                look.events = [Event(look.time, .changed, "look \(step)")]
-                look.snapshots = [History.Snapshot(look.time, Data(repeating: 7, count: 9000))]
-                try history.record(look)
+                var scan = moment(now + Double(step))
+                scan.events = [Event(scan.time, .changed, "look \(step)")]
+                scan.snapshots = [History.Snapshot(scan.time, Data(repeating: 7, count: 9000))]
+                try history.record(scan)
                 sizes.append(try size())
             }
             let (file, written) = (try Data(contentsOf: history.file), try Data(contentsOf: URL(filePath: log)))
@@ -110,15 +110,15 @@ struct HistoryTests {
         }
     }
 
-    @Test("old looks are thinned to curves that keep their shape")
+    @Test("old scans are thinned to curves that keep their shape")
     func thinning() throws {
         try with { folder in
             let history = try folder.open(["a"])
             for age in [30.0, 3, 0.5] {
                 for step in 0..<240 {
-                    var look = moment(now - age * 86_400 + Double(step) * 30)
-                    look.numbers = [NodeNumbers(node: "a:1", memory: 1000)]
-                    try history.record(look)
+                    var scan = moment(now - age * 86_400 + Double(step) * 30)
+                    scan.numbers = [NodeNumbers(node: "a:1", memory: 1000)]
+                    try history.record(scan)
                 }
             }
             try history.thin(now)

@@ -40,13 +40,13 @@ struct LivePageTests {
         )
     }
 
-    @Test("it shows each look as it comes, no name from a server does harm, and the console stays empty")
+    @Test("it shows each scan as it comes, no name from a server does harm, and the console stays empty")
     func live() async throws {
         let folder = try TemporaryFolder("live")
         defer { folder.remove() }
         let history = try HistoryFolder(URL(filePath: folder.path)).open(["a"])
         let site = WatchSite(clusters: ["one"], token: nil, every: .seconds(10)) { _ in throw HistoryError("none") }
-        let rounds = [round(1, problem("the first look", at: .now - 1)), round(2, problem("then \(evil)", at: .now))]
+        let rounds = [round(1, problem("the first scan", at: .now - 1)), round(2, problem("then \(evil)", at: .now))]
         for round in rounds {
             var moment = History.Moment(round.time, watchingSince: round.time)
             moment.events = round.events
@@ -60,7 +60,7 @@ struct LivePageTests {
                 site.take(rounds[0], of: "one", history)
                 var response = await site.answer(request)
                 guard case .stream(let pieces) = response.body else { return response }
-                // Two looks, and then the stream ends: the browser waits for that.
+                // Two scans, and then the stream ends: the browser waits for that.
                 site.take(rounds[1], of: "one", history)
                 var data = Data()
                 for await piece in pieces.prefix(2) { data += piece }

@@ -25,12 +25,12 @@ struct ProblemTrackerTests {
         )
     }
 
-    /// Each string is one look, ten seconds after the one before: letters are problems, `b<a` is one that a explains.
-    private func watch(_ looks: [String], from tracker: ProblemTracker = ProblemTracker()) -> [String] {
+    /// Each string is one scan, ten seconds after the one before: letters are problems, `b<a` is one that a explains.
+    private func watch(_ scans: [String], from tracker: ProblemTracker = ProblemTracker()) -> [String] {
         var tracker = tracker
-        return looks.enumerated().flatMap { index, look in
+        return scans.enumerated().flatMap { index, scan in
             let now = start + Double(index) * 10
-            let sightings = look.split(separator: " ").map { word in
+            let sightings = scan.split(separator: " ").map { word in
                 let parts = word.split(separator: "<").map(String.init)
                 return sighting(parts[0], cause: parts.count > 1 ? parts[1] : nil, at: now)
             }
@@ -40,7 +40,7 @@ struct ProblemTrackerTests {
         }
     }
 
-    @Test("a problem is told at the second look with the time of the first, and over when two looks miss it")
+    @Test("a problem is reported at the second scan with the time of the first, and over when two scans miss it")
     func once() {
         #expect(watch(["", "a", "a", "a", "", ""]) == ["opened a 10", "closed a 40"])
     }
@@ -56,7 +56,7 @@ struct ProblemTrackerTests {
         #expect(events.map(\.severity) == [.warning, .error, .error] && events.last?.kind == .closed)
     }
 
-    @Test("what earlier looks have found as well is told at once, with its true beginning")
+    @Test("what earlier scans have found as well is reported at once, with its true beginning")
     func certain() {
         var tracker = ProblemTracker()
         _ = tracker.take([], at: start) { _, _ in false }
@@ -66,7 +66,7 @@ struct ProblemTrackerTests {
         #expect(events.map(\.kind) == [.opened] && events.map(\.time) == [start + 10])
     }
 
-    @Test("problems that were told are handed over when they end, also those that only one look saw")
+    @Test("problems that were told are handed over when they end, also those that only one scan saw")
     func ended() {
         var tracker = ProblemTracker()
         for second in 0...4 {
@@ -76,16 +76,16 @@ struct ProblemTrackerTests {
         }
     }
 
-    @Test("a gap of one look does not end a problem, and what only one look saw is reported when it is over")
+    @Test("a gap of one scan does not end a problem, and what only one scan saw is reported when it is over")
     func flicker() {
         #expect(watch(["", "b", "b", "", "b"]) == ["opened b 10"])
         #expect(watch(["", "a", "", ""]) == ["opened a 10", "closed a 20"])
     }
 
-    @Test("consequences are not told, not even while they outlive their cause for some looks")
+    @Test("consequences are not told, not even while they outlive their cause for some scans")
     func consequences() {
-        let looks = ["", "b", "a b<a", "a b<a", "b", "b", "b", "", ""]
-        #expect(watch(looks) == ["opened a 20", "closed a 40"])
+        let scans = ["", "b", "a b<a", "a b<a", "b", "b", "b", "", ""]
+        #expect(watch(scans) == ["opened a 20", "closed a 40"])
     }
 
     @Test("a problem that gets a cause is explained once")
@@ -97,11 +97,11 @@ struct ProblemTrackerTests {
         )
     }
 
-    @Test("what comes back again and again is told once more and then counted")
+    @Test("what comes back again and again is reported once more and then counted")
     func flapping() {
         let once = ["a", "a", "", ""]
-        let told = watch([""] + once + once + once + once + once)
-        #expect(told == ["opened a 10", "closed a 30", "opened a 50", "closed a 70", "flapping a 90"])
+        let reported = watch([""] + once + once + once + once + once)
+        #expect(reported == ["opened a 10", "closed a 30", "opened a 50", "closed a 70", "flapping a 90"])
     }
 
     @Test("a new watch goes on where the last one ended")

@@ -34,7 +34,7 @@ struct WatchSiteTests {
         #expect(await status("/", token: token, [:]) == 200)
     }
 
-    @Test("the files of the page are served, others are not, and a watch without a look is not well")
+    @Test("the files of the page are served, others are not, and a watch without a scan is not well")
     func files() async {
         let host = ["host": "localhost"]
         for file in ["watch.js", "watch.css", "report.css", "report.js", "icon.svg"] {

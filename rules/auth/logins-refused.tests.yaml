@@ -53,12 +53,12 @@ tests:
         - { client_host: c, server: "h:2", kind: resp, sent_password: 1, replies: 2, errors: 2 }
         - { client_host: c, server: "h:3", kind: resp, sent_password: 0, replies: 50, errors: 0 }
         - { client_host: c, server: "i:1", kind: resp, sent_password: 1, replies: 50, errors: 0 }
-      traffic_habit: [{ client: d, node: "h:2", habit: names_user }]
+      traffic_pattern: [{ client: d, node: "h:2", access_pattern: names_user }]
     expect: [{ difference: none }]
   - name: other clients of the node send a user name
     given:
       traffic_login: [{ client: c, node: "h:1", is_replica: 0, outcome: wrong_password, count: 9 }]
-      traffic_habit: [{ client: d, node: "h:1", habit: names_user }]
+      traffic_pattern: [{ client: d, node: "h:1", access_pattern: names_user }]
     expect: [{ difference: no_user_name }]
   - name: a client forgets its password when it reconnects
     given:

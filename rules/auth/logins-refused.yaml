@@ -133,7 +133,7 @@ cases:
     title: A client keeps trying a wrong password
     key: [node, client]
     subjects: { node: node, client: about }
-    optional: [traffic_habit, flow, bus_node]
+    optional: [traffic_pattern, flow, bus_node]
     sql: |
       -- Clients that a node of the cluster lets in.
       WITH accepted AS MATERIALIZED (
@@ -149,7 +149,8 @@ cases:
         CASE WHEN l.node IN (SELECT b.node FROM bus_node AS b) AND l.client IN (SELECT a.client FROM accepted AS a)
           THEN 'accepted_elsewhere'
           WHEN (
-            SELECT MIN(h.client <> l.client) FROM traffic_habit AS h WHERE h.habit = 'names_user' AND h.node = l.node
+            SELECT MIN(h.client <> l.client) FROM traffic_pattern AS h WHERE h.access_pattern = 'names_user'
+              AND h.node = l.node
           ) THEN 'no_user_name' ELSE 'none' END AS difference
       FROM traffic_login AS l
       WHERE l.is_replica = 0 AND l.outcome = 'wrong_password' AND l.count >= 3

@@ -3,7 +3,7 @@ tests:
     given:
       node: [{ node: "h:1", state: answered }, { node: "h:2", state: answered }]
       member: [{ node: "h:1", role: master }, { node: "a:1", role: replica }]
-      broken_contact:
+      broken_connection:
         - { origin: "i:1", target: "h:1", purpose: replication, result: protected }
         - { origin: "i:2", target: "h:2", purpose: replication, result: wrong_password }
     expect: [{ node: "h:1", role: master }]

@@ -11,7 +11,7 @@ sql: |
   FROM node AS n
   LEFT JOIN member AS m ON m.node = n.node
   -- It may answer rcdoctor, which runs on its machine, and refuse its replicas.
-  LEFT JOIN broken_contact AS c ON c.target = n.node AND c.purpose = 'replication' AND c.result = 'protected'
+  LEFT JOIN broken_connection AS c ON c.target = n.node AND c.purpose = 'replication' AND c.result = 'protected'
   -- If only the master is scanned: it keeps rejecting connections, with room for many more clients.
   LEFT JOIN config AS p ON p.node = n.node AND p.name = 'protected-mode' AND p.value = 'yes' AND p.origin = 'live'
   LEFT JOIN client_load AS l ON l.node = n.node AND l.connected * 2 < l.limit_clients
@@ -64,7 +64,7 @@ tests:
   - name: its replica on another machine is refused, and rcdoctor is not
     given:
       node: [{ node: "10.0.0.1:7000", state: answered }]
-      broken_contact:
+      broken_connection:
         - { origin: "10.0.0.2:7000", target: "10.0.0.1:7000", purpose: replication, result: protected,
             source: 10.0.0.2:7000 log }
     expect: [{ node: "10.0.0.1:7000", refused: "10.0.0.2:7000", refuses_us: null }]

@@ -51,7 +51,7 @@ cases:
     sql: |
       SELECT s.client AS client, COALESCE(s.node, s.server) AS server, s.server AS port, s.count AS count,
         s.first_frame AS first_frame, s.stream AS stream
-      FROM traffic_stranger AS s
+      FROM traffic_unparsed AS s
       WHERE s.bus = 1 AND s.kind = 'tls' AND s.count >= 3
         -- Its own messages can't be read, but the others gossip about it.
         AND (EXISTS (SELECT 1 FROM bus_node AS b WHERE b.host = s.client)
@@ -97,14 +97,14 @@ tests:
     expect: []
   - name: one node with TLS
     given:
-      traffic_stranger:
+      traffic_unparsed:
         - { client: 10.0.0.2, server: "10.0.0.1:17001", node: "10.0.0.1:7001", kind: tls, bus: 1, count: 3,
             first_frame: 5 }
       bus_node: [{ node: "10.0.0.2:7001", host: 10.0.0.2 }]
     expect: [{ client: 10.0.0.2, server: "10.0.0.1:7001", count: 3, case: capture }]
   - name: a scanner with TLS, a node's text, a client port
     given:
-      traffic_stranger:
+      traffic_unparsed:
         - { client: 10.0.0.9, server: "10.0.0.1:17001", node: "10.0.0.1:7001", kind: tls, bus: 1, count: 3 }
         - { client: 10.0.0.2, server: "10.0.0.1:17001", node: "10.0.0.1:7001", kind: text, bus: 1, count: 3 }
         - { client: 10.0.0.2, server: "10.0.0.1:7001", kind: tls, bus: 0, count: 3 }
@@ -112,7 +112,7 @@ tests:
     expect: []
   - name: somebody on the machine of a node tries TLS twice; a node would go on
     given:
-      traffic_stranger:
+      traffic_unparsed:
         - { client: 10.0.0.2, server: "10.0.0.1:17001", node: "10.0.0.1:7001", kind: tls, bus: 1, count: 2 }
       bus_node: [{ node: "10.0.0.2:7001", host: 10.0.0.2 }]
     expect: []

@@ -4,14 +4,14 @@ applies: ">=6.0"
 key: [node]
 subjects: [node]
 sql: |
-  SELECT c.target AS node, c.purpose AS purpose, c.rung AS rung, c.result AS result, c.source AS source,
+  SELECT c.target AS node, c.purpose AS purpose, c.layer AS layer, c.result AS result, c.source AS source,
     c.text AS text,
     c.result AS how
-  FROM broken_contact AS c
-  WHERE c.origin = 'rcdoctor' AND c.purpose = 'client' AND c.rung = 'tls'
+  FROM broken_connection AS c
+  WHERE c.origin = 'rcdoctor' AND c.purpose = 'client' AND c.layer = 'tls'
     AND EXISTS (SELECT 1 FROM node AS n WHERE n.state = 'answered')
     -- That Sentinels don't speak TLS is a finding of its own.
-    AND NOT EXISTS (SELECT 1 FROM broken_contact AS w WHERE w.purpose = 'watch' AND w.target = c.target)
+    AND NOT EXISTS (SELECT 1 FROM broken_connection AS w WHERE w.purpose = 'watch' AND w.target = c.target)
 message: "no connection to {node:node}: {how}"
 impact: >-
   clients that verify certificates can't connect; with tls-cluster or tls-replication neither can the other nodes
@@ -43,20 +43,20 @@ fix:
 tests:
   - name: an expired certificate
     given:
-      broken_contact:
-        - { origin: rcdoctor, target: "h:7000", purpose: client, rung: tls, result: tls_expired, source: x, text: t }
+      broken_connection:
+        - { origin: rcdoctor, target: "h:7000", purpose: client, layer: tls, result: tls_expired, source: x, text: t }
       node: [{ node: "i:7000", state: answered }]
     expect: [{ node: "h:7000", how: tls_expired }]
   - name: servers that speak TLS only, and Sentinels that don't
     given:
-      broken_contact:
-        - { origin: rcdoctor, target: "h:7000", purpose: client, rung: tls, result: tls,
+      broken_connection:
+        - { origin: rcdoctor, target: "h:7000", purpose: client, layer: tls, result: tls,
             text: "h:7000 speaks TLS only" }
-        - { origin: "s:26379", target: "h:7000", purpose: watch, rung: data, result: silent }
+        - { origin: "s:26379", target: "h:7000", purpose: watch, layer: data, result: silent }
       node: [{ node: "s:26379", state: answered }]
     expect: []
   - name: no node accepts the connection
     given:
-      broken_contact: [{ origin: rcdoctor, target: "h:7000", purpose: client, rung: tls, result: tls_untrusted }]
+      broken_connection: [{ origin: rcdoctor, target: "h:7000", purpose: client, layer: tls, result: tls_untrusted }]
       node: [{ node: "h:7000", state: tls }]
     expect: []

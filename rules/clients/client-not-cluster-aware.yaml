@@ -133,7 +133,7 @@ tests:
         - { node: "h:9002", name: errorstat_MOVED, difference: 30.0, per_second: 15.0, window_ms: 2000 }
         - { node: "h:9002", name: total_commands_processed, difference: 90000.0, per_second: 45000.0, window_ms: 2000 }
     expect: []
-  - name: sixty MOVED and no question
+  - name: sixty MOVED and no query
     given:
       redirect:
         - { client: 10.0.0.9, node: "h:1", kind: moved, slot: 5, target: "h:2", count: 12, first_frame: 5, stream: 0 }

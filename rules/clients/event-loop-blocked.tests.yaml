@@ -21,9 +21,9 @@ tests:
         - { node: "h:1", command: KEYS, ms: 4000, began_s: 10, ended_s: 14 }
         - { node: "h:3", command: KEYS, ms: 4000, began_s: 10, ended_s: 14 }
       traffic_sentinel:
-        - { sentinel: "s:1", name: a, master: "h:1", config_epoch: 1, down_questions: 3, first_s: 0 }
-        - { sentinel: "s:1", name: a, master: "h:2", config_epoch: 2, down_questions: 0, first_s: 15 }
-        - { sentinel: "s:2", name: a, master: "h:2", config_epoch: 2, down_questions: 0, first_s: 15 }
-        - { sentinel: "s:1", name: b, master: "h:3", config_epoch: 1, down_questions: 0, first_s: 0 }
-        - { sentinel: "s:1", name: b, master: "h:4", config_epoch: 2, down_questions: 0, first_s: 15 }
+        - { sentinel: "s:1", name: a, master: "h:1", config_epoch: 1, down_queries: 3, first_s: 0 }
+        - { sentinel: "s:1", name: a, master: "h:2", config_epoch: 2, down_queries: 0, first_s: 15 }
+        - { sentinel: "s:2", name: a, master: "h:2", config_epoch: 2, down_queries: 0, first_s: 15 }
+        - { sentinel: "s:1", name: b, master: "h:3", config_epoch: 1, down_queries: 0, first_s: 0 }
+        - { sentinel: "s:1", name: b, master: "h:4", config_epoch: 2, down_queries: 0, first_s: 15 }
     expect: [{ node: "h:1", reporters: 1, outcome: replaced }]

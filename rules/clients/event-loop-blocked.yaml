@@ -25,7 +25,7 @@ sql: |
     WHERE l.event NOT IN ('command', 'fast-command')
   )
   SELECT s.node AS node, s.kind AS kind, s.what AS what, MAX(s.ms) AS longest_ms, n.node_timeout_ms AS node_timeout_ms,
-    COUNT(*) AS times, s.age_seconds AS age_seconds, 'server' AS rung
+    COUNT(*) AS times, s.age_seconds AS age_seconds, 'server' AS layer
   FROM stop AS s
   JOIN node AS n ON n.node = s.node
   WHERE s.age_seconds <= 3600 AND s.ms * 2 >= n.node_timeout_ms
@@ -90,7 +90,7 @@ cases:
         FROM traffic_sentinel AS s
         JOIN traffic_sentinel AS n ON n.sentinel = s.sentinel AND n.name = s.name AND n.master <> s.master
           AND n.config_epoch > s.config_epoch
-        WHERE s.down_questions > 0
+        WHERE s.down_queries > 0
       )
       SELECT b.node AS node, b.client AS client, b.command AS command, CAST(b.ms AS INTEGER) AS ms, b.began_at AS at,
         b.request_frame AS request_frame, b.stream AS stream, COUNT(DISTINCT e.node) AS reporters,

@@ -9,7 +9,7 @@ sql: |
     CASE
       WHEN n.detail LIKE '%FUNCTION KILL%' THEN 'FUNCTION KILL'
       WHEN n.detail LIKE '%module%' THEN 'CLIENT KILL'
-      ELSE 'SCRIPT KILL' END AS way_out,
+      ELSE 'SCRIPT KILL' END AS kill_command,
     IIF(s.live_replicas > 0, 'failover', 'shutdown') AS last_resort
   FROM node AS n
   LEFT JOIN member AS m ON m.node = n.node
@@ -17,7 +17,8 @@ sql: |
   WHERE n.state = 'busy'
 message: "{node:node} is busy with a script and answers BUSY to everything else"
 impact: >-
-  nobody is served, and no replica takes over, as the process is alive. {way_out} kills the script unless it has written
+  nobody is served, and no replica takes over, as the process is alive. {kill_command} kills the script unless it has
+  written
   (UNKILLABLE); then wait for it to finish, or use {last_resort}
 words:
   last_resort:
@@ -44,7 +45,7 @@ fix:
   - { title: kill the script, risk: disruptive, procedure: stop-script }
   - advice: |
       Stop the script; clients waiting for it get an error, and the node resumes:
-        redis-cli -u redis://{node} {way_out}
+        redis-cli -u redis://{node} {kill_command}
       If it answers UNKILLABLE, the script has written: wait for it to finish, or stop the process. In a cluster let a
       replica take over first, in redis-cli at the replica: CLUSTER FAILOVER FORCE. Stop the process and start it again.
       With an AOF only the script's own writes are lost, without one everything since the last save:
@@ -109,13 +110,13 @@ tests:
         - { node: "h:9001", state: busy,
             detail: BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE. }
       member: [{ node: "h:9001", role: master, slots: "0-5460", slot_count: 5461 }]
-    expect: [{ node: "h:9001", slot_count: 5461, way_out: SCRIPT KILL }]
+    expect: [{ node: "h:9001", slot_count: 5461, kill_command: SCRIPT KILL }]
   - name: a function, of a node that no other one names
     given:
       node:
         - { node: "h:9001", state: busy,
             detail: BUSY Redis is busy running a script. You can only call FUNCTION KILL or SHUTDOWN NOSAVE. }
-    expect: [{ node: "h:9001", way_out: FUNCTION KILL }]
+    expect: [{ node: "h:9001", kill_command: FUNCTION KILL }]
   - name: frozen, dead, loading and answering nodes
     given:
       node: [{ node: "h:9001", state: unresponsive }, { node: "h:9002", state: refused },

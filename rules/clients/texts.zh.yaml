@@ -443,7 +443,7 @@ rights-missing:
 script-busy:
   title: 脚本运行过久，节点应答 BUSY
   message: "{node:node} 正忙于一个脚本，对其他一切应答 BUSY"
-  impact: "没有人得到服务；由于进程还活着，没有从节点接管。{way_out} 可以结束脚本，除非它已经写入过数据（UNKILLABLE）；那时只能等它自己结束，或者{last_resort}"
+  impact: "没有人得到服务；由于进程还活着，没有从节点接管。{kill_command} 可以结束脚本，除非它已经写入过数据（UNKILLABLE）；那时只能等它自己结束，或者{last_resort}"
   words:
     last_resort:
       failover: 在从节点上执行 CLUSTER FAILOVER FORCE，再在这里执行 SHUTDOWN NOSAVE

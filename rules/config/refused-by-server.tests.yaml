@@ -2,7 +2,7 @@ tests:
   - name: of two files, only the one that Valkey last ran with may have a directive of Valkey
     given:
       config_file: [{ node: "h:1", file: /1 }, { node: "h:2", file: /2 }]
-      young_directive:
+      recent_directive:
         - { node: "h:1", origin: /1, file: /1, line: 5, name: primaryauth, valkey_since: 80000 }
         - { node: "h:2", origin: /2, file: /2, line: 5, name: primaryauth, valkey_since: 80000 }
       tool: [{ name: redis-server, path: /r, version: 7.0.15, version_num: 70015 }, { name: valkey-server }]
@@ -13,7 +13,7 @@ tests:
   - name: a node runs on an older server than the one that is installed, and than another node
     given:
       config_file: [{ node: "h:1", file: /1 }, { node: "h:2", file: /2 }]
-      young_directive: [{ node: "h:1", origin: /1, file: /1, line: 5, name: cluster-port, redis_since: 70000 }]
+      recent_directive: [{ node: "h:1", origin: /1, file: /1, line: 5, name: cluster-port, redis_since: 70000 }]
       runs_from: [{ node: "h:1", origin: /1 }]
       node:
         - { node: "h:1", flavour: redis, version: 6.2.6, version_num: 60206 }
@@ -23,7 +23,7 @@ tests:
   - name: only redis-cli is installed, and the version of a running node is unknown
     given:
       config_file: [{ node: "h:1", file: /1 }, { node: "h:2", file: /2 }]
-      young_directive:
+      recent_directive:
         - { node: "h:1", origin: /1, file: /1, line: 5, name: cluster-port, redis_since: 70000 }
         - { node: "h:2", origin: /2, file: /2, line: 5, name: cluster-port, redis_since: 70000 }
       runs_from: [{ node: "h:2", origin: /2 }]

@@ -80,7 +80,7 @@ cases:
       SELECT y.node AS node, y.origin AS origin, y.file AS file, y.line AS line, y.name AS name,
         MIN(s.version) AS server, (y.redis_since / 10000) || '.' || (y.redis_since / 100 % 100) AS redis_since,
         (y.valkey_since / 10000) || '.' || (y.valkey_since / 100 % 100) AS valkey_since
-      FROM young_directive AS y
+      FROM recent_directive AS y
       JOIN server AS s ON s.origin = y.origin
       GROUP BY y.node, y.origin, y.file, y.line
       HAVING TOTAL(s.num >= IIF(s.flavour = 'valkey', y.valkey_since, y.redis_since)) = 0
@@ -130,7 +130,7 @@ tests:
   - name: a file for 7 and a server of 4
     given:
       config_file: [{ node: "h:1", file: /c/redis.conf }]
-      young_directive:
+      recent_directive:
         - { node: "h:1", origin: /c/redis.conf, file: /c/redis.conf, line: 5, name: cluster-port, redis_since: 70000,
             valkey_since: 70200 }
       tool: [{ name: redis-server, path: /usr/bin/redis-server, version: 4.0.14, version_num: 40014 }]
@@ -138,7 +138,7 @@ tests:
   - name: a file for Valkey, a node of Redis
     given:
       config_file: [{ node: "h:1", file: /c/redis.conf }]
-      young_directive:
+      recent_directive:
         - { node: "h:1", origin: /c/redis.conf, file: /c/redis.conf, line: 5, name: primaryauth, valkey_since: 80000 }
       runs_from: [{ node: "h:1", file: /c/redis.conf, origin: /c/redis.conf }]
       node: [{ node: "h:1", flavour: redis, version: 8.2.3, version_num: 80203 }]
@@ -146,7 +146,7 @@ tests:
   - name: new enough, one of the two servers here is, or no server is known
     given:
       config_file: [{ node: "h:1", file: /c/1 }, { node: "h:2", file: /c/2 }]
-      young_directive:
+      recent_directive:
         - { node: "h:1", origin: /c/1, file: /c/1, line: 5, name: cluster-port, redis_since: 70000,
             valkey_since: 70200 }
         - { node: "h:2", origin: /c/2, file: /c/2, line: 5, name: primaryauth, valkey_since: 80000 }

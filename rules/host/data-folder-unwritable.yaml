@@ -5,25 +5,25 @@ key: [node]
 subjects: [node]
 sql: |
   WITH missing AS (
-    SELECT d.node AS node, d.path AS path, COALESCE(s.user, p.user) AS user, 'write' AS right, NULL AS owner
+    SELECT d.node AS node, d.path AS path, COALESCE(s.user, p.user) AS user, 'write' AS permission, NULL AS owner
     FROM disk AS d
     LEFT JOIN host_process AS p ON p.node = d.node
     LEFT JOIN stopped_server AS s ON s.node = d.node
     WHERE d.writable = 0 AND COALESCE(p.user, s.user) IS NOT NULL
     UNION ALL
-    SELECT m.node, m.path, m.user, CASE m.right WHEN 'read' THEN 'read' ELSE 'write' END, m.owner
-      FROM missing_right AS m
+    SELECT m.node, m.path, m.user, CASE m.permission WHEN 'read' THEN 'read' ELSE 'write' END, m.owner
+      FROM missing_permission AS m
   )
-  SELECT m.node AS node, m.path AS path, m.user AS user, m.right AS right, m.owner AS owner,
+  SELECT m.node AS node, m.path AS path, m.user AS user, m.permission AS permission, m.owner AS owner,
     (SELECT GROUP_CONCAT(DISTINCT o.path) FROM missing AS o WHERE o.node = m.node) AS paths
   FROM missing AS m
   GROUP BY m.node
-message: "{node:node} runs as {user} and may not {right} {path}"
+message: "{node:node} runs as {user} and may not {permission} {path}"
 impact: >-
   a server that can't open its log, its data or nodes.conf exits at once; a running one can't save and exits at the next
   cluster change
 words:
-  right: { read: read, write: write }
+  permission: { read: read, write: write }
 explain: |
   A cluster node writes nodes.conf whenever a role, an address or an epoch changes, and exits if it can't. Its dumps and
   AOF go into the same folder. Usually the server was started once as root, or the folder was restored from a backup,
@@ -31,7 +31,7 @@ explain: |
 breaks: [startup, disk]
 explains: [topology/failover-stuck, config/no-config-file, persistence/dump-not-loaded]
 evidence:
-  - { source: "{path}", text: "{user} may not {right} it" }
+  - { source: "{path}", text: "{user} may not {permission} it" }
   - { source: "{path}", text: "belongs to {owner}" }
 falsepositives:
   - "File system ACLs may allow what owner, group and mode do not."
@@ -51,8 +51,8 @@ tests:
     given:
       disk: [{ node: "h:9001", path: /data, writable: 1 }]
       stopped_server: [{ node: "h:9001", machine: m, user: redis }]
-      missing_right: [{ node: "h:9001", user: redis, path: /var/log/redis.log, right: write, owner: root }]
-    expect: [{ node: "h:9001", path: /var/log/redis.log, right: write }]
+      missing_permission: [{ node: "h:9001", user: redis, path: /var/log/redis.log, permission: write, owner: root }]
+    expect: [{ node: "h:9001", path: /var/log/redis.log, permission: write }]
   - name: the folder belongs to root
     given: { disk: [{ node: "h:9001", path: /data, writable: 0 }], host_process: [{ node: "h:9001", user: redis }] }
     expect: [{ node: "h:9001", user: redis }]

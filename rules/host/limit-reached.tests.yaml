@@ -10,7 +10,7 @@ tests:
     given:
       host: [{ machine: a, local_ports: 3 }, { machine: b, local_ports: 3 }]
       host_process: [{ node: "a:1", machine: a }, { node: "b:1", machine: b }]
-      broken_contact:
+      broken_connection:
         - { origin: "a:1", text: Cannot assign requested address }
         - { origin: "b:1", text: Cannot assign requested address }
       client: [{ host: b, idle_seconds: 60 }, { host: b, idle_seconds: 70 }]
@@ -27,5 +27,5 @@ tests:
   - name: a quota of two CPUs throttles only saves, and the full conntrack table is on a machine without nodes
     given:
       host_process: [{ node: "h:1", machine: m, processor_limit: 200, throttled_percent: 20 }]
-      host: [{ machine: n, tracked_connections: 1000, tracked_connections_most: 1000 }]
+      host: [{ machine: n, tracked_connections: 1000, tracked_connections_max: 1000 }]
     expect: []

@@ -80,10 +80,10 @@ cases:
   conntrack:
     sql: |
       SELECT MIN(p.node) AS node, h.machine AS machine, 'conntrack' AS resource,
-        h.tracked_connections_most AS amount, h.tracked_connections AS tracked
+        h.tracked_connections_max AS amount, h.tracked_connections AS tracked
       FROM host AS h
       JOIN host_process AS p ON p.machine = h.machine
-      WHERE h.tracked_connections * 20 > h.tracked_connections_most * 19
+      WHERE h.tracked_connections * 20 > h.tracked_connections_max * 19
       GROUP BY h.machine
     evidence: [{ source: nf_conntrack_count, text: "{tracked} now" }]
     fix:
@@ -95,7 +95,7 @@ cases:
       WITH idle AS (SELECT l.host AS host, SUM(l.idle_seconds > 0) AS connections FROM client AS l GROUP BY l.host)
       SELECT c.origin AS node, h.machine AS machine, 'ports' AS resource, h.local_ports AS amount,
         c.source AS source, c.text AS text, IIF(k.connections * 2 > h.local_ports, 'ports_leaked', 'ports') AS "case"
-      FROM broken_contact AS c
+      FROM broken_connection AS c
       JOIN host_process AS p ON p.node = c.origin
       JOIN host AS h ON h.machine = p.machine
       LEFT JOIN idle AS k ON c.origin LIKE k.host || ':%'
@@ -127,14 +127,14 @@ tests:
   - name: a CPU quota of 5 %, and a full conntrack table
     given:
       host_process: [{ node: "h:1", machine: m, pid: 7, processor_limit: 5, throttled_percent: 80 }]
-      host: [{ machine: m, tracked_connections: 1000, tracked_connections_most: 1000 }]
+      host: [{ machine: m, tracked_connections: 1000, tracked_connections_max: 1000 }]
     expect: [{ case: cpu, amount: 5 }, { case: conntrack, amount: 1000 }]
   - name: limits that nobody reaches, and saves that fail for other reasons
     given:
       host_process:
         - { node: "h:1", machine: m, pid: 7, process_limit: 90000, tasks: 6, task_limit: 600, processor_limit: 50,
             throttled_percent: 0, file_size_limit: 9 }
-      host: [{ machine: m, tracked_connections: 10, tracked_connections_most: 1000 }]
+      host: [{ machine: m, tracked_connections: 10, tracked_connections_max: 1000 }]
       persistence: [{ node: "h:1", save_status: err }]
       log_event:
         - { node: "h:1", file: /l, kind: save-failed,

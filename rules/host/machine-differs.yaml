@@ -22,8 +22,8 @@ tables:
       - [11, sysctl, any]
       - [12, unit-limit, dead]
 sql: |
-  WITH seen AS (SELECT COUNT(DISTINCT t.node) AS nodes FROM machine_trait AS t),
-  counted AS (SELECT t.*, COUNT(*) OVER (PARTITION BY t.kind, t.text) AS nodes FROM machine_trait AS t),
+  WITH seen AS (SELECT COUNT(DISTINCT t.node) AS nodes FROM host_setting AS t),
+  counted AS (SELECT t.*, COUNT(*) OVER (PARTITION BY t.kind, t.text) AS nodes FROM host_setting AS t),
   rare AS MATERIALIZED (
     SELECT t.node AS node, t.kind AS kind, t.text AS text FROM counted AS t JOIN seen AS s ON t.nodes * 3 <= s.nodes
     UNION SELECT n.node, 'address', n.host
@@ -37,9 +37,9 @@ sql: |
   odd AS (SELECT r.kind AS kind FROM rare AS r JOIN seen AS s GROUP BY 1 HAVING COUNT(DISTINCT r.node) * 3 <= s.nodes),
   lost AS (
     SELECT c.origin AS origin, c.target AS target, n.state AS state,
-      CASE WHEN c.rung = 'name' THEN 'unresolved' WHEN c.filter IS NOT NULL THEN 'filtered' ELSE 'cut_off' END AS how
-    FROM broken_contact AS c JOIN host_process AS p ON p.node = c.target JOIN node AS n ON n.node = c.target
-    WHERE c.rung IN ('name', 'packets', 'data')
+      CASE WHEN c.layer = 'name' THEN 'unresolved' WHEN c.filter IS NOT NULL THEN 'filtered' ELSE 'cut_off' END AS how
+    FROM broken_connection AS c JOIN host_process AS p ON p.node = c.target JOIN node AS n ON n.node = c.target
+    WHERE c.layer IN ('name', 'packets', 'data')
   ),
   troubled AS MATERIALIZED (
     SELECT l.origin AS node, l.how AS how FROM lost AS l WHERE l.state = 'answered'
@@ -59,7 +59,7 @@ sql: |
   JOIN troubled AS t ON t.node = r.node AND CASE t.how WHEN 'filtered' THEN r.text LIKE '%SNAT%'
     WHEN 'dead' THEN e.trouble = 'dead' ELSE e.trouble IN (t.how, 'any') END
   -- Its own firewall is the better explanation.
-  WHERE r.node NOT IN (SELECT c.filter_node FROM broken_contact AS c WHERE c.filter_node IS NOT NULL)
+  WHERE r.node NOT IN (SELECT c.filter_node FROM broken_connection AS c WHERE c.filter_node IS NOT NULL)
   GROUP BY r.node
 message: "{node:node} {how}, probably because {what}, unlike on the other machines: {text}"
 impact: "clients, replicas or other nodes wait for this node, or cannot reach it"
@@ -101,32 +101,32 @@ fix:
   - advice: |
       Find out whether this is intended. If not, make the machine of {node} like the others. To see everything that was
       compared:
-        rcdoctor query "SELECT * FROM machine_trait WHERE kind = '{kind}'"
+        rcdoctor query "SELECT * FROM host_setting WHERE kind = '{kind}'"
 tests:
   - name: a stale DNAT rule on the machine that nobody reaches
     given:
-      machine_trait: &traits
+      host_setting: &settings
         - { node: "a:1", kind: netmask, text: /24 }
         - { node: "b:1", kind: netmask, text: /24 }
         - { node: "c:1", kind: netmask, text: /24 }
         - { node: "c:1", kind: nat, text: "-A DOCKER --dport 1 -j DNAT" }
       node: [{ node: "c:1", state: timed_out }]
       host_process: [{ node: "c:1" }]
-      broken_contact: &contacts [{ origin: "a:1", target: "c:1", rung: packets }]
+      broken_connection: &attempts [{ origin: "a:1", target: "c:1", layer: packets }]
     expect: [{ node: "c:1", kind: nat }]
   - name: the same rule, and everything works
     given:
-      machine_trait: *traits
+      host_setting: *settings
       node: [{ node: "c:1", state: answered, reply_ms: 1 }]
       host_process: [{ node: "c:1" }]
     expect: []
   - name: the same rule, and the server is not running
-    given: { machine_trait: *traits, node: [{ node: "c:1", state: refused }], broken_contact: *contacts }
+    given: { host_setting: *settings, node: [{ node: "c:1", state: refused }], broken_connection: *attempts }
     expect: []
   - name: NAT does not make a server hang
     given:
-      machine_trait: *traits
+      host_setting: *settings
       node: [{ node: "c:1", state: unresponsive }]
       host_process: [{ node: "c:1" }]
-      broken_contact: *contacts
+      broken_connection: *attempts
     expect: []

@@ -1,9 +1,9 @@
 data-folder-unwritable:
   title: 服务器没有访问自己文件的权限
-  message: "{node:node} 以用户 {user} 运行，不能{right} {path}"
+  message: "{node:node} 以用户 {user} 运行，不能{permission} {path}"
   impact: 打不开日志、数据或 nodes.conf 的服务器会立即退出；正在运行的则无法保存，并在集群下次变化时退出
   words:
-    right: { read: 读取, write: 写入 }
+    permission: { read: 读取, write: 写入 }
   explain: "角色、地址或纪元变化时，集群节点都会写入 nodes.conf，写不了就退出。转储和 AOF 也在同一个目录。通常是因为服务器曾经以 root 启动，或目录是从备份恢复的，现在属于别的用户。"
   fix:
     - |

@@ -14,7 +14,7 @@ tests:
         - { machine: b, address: y, port: 1, node: "y:1" }
         - { machine: c, address: c, port: 1 }
         - { machine: c, address: "::", port: 1 }
-      broken_contact:
+      broken_connection:
         - { origin: "e:1", target: "a:1", purpose: bus, result: refused }
         - { origin: "e:1", target: "b:1", purpose: bus, result: refused }
         - { origin: "e:1", target: "c:1", purpose: bus, result: refused }

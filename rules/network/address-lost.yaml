@@ -10,7 +10,7 @@ sql: |
   SELECT m.id AS id, m.node AS node, m.role AS role, m.slot_count AS slot_count, m.observers AS observers,
     m.node AS address,
     CASE WHEN e.node IS NOT NULL THEN 'bound_elsewhere'
-      WHEN (SELECT COUNT(DISTINCT b.purpose) FROM broken_contact AS b
+      WHEN (SELECT COUNT(DISTINCT b.purpose) FROM broken_connection AS b
         WHERE b.target = m.node AND b.origin = 'rcdoctor' AND b.result = 'refused') > 1 THEN 'refused'
       ELSE 'unreachable' END AS how
   FROM member AS m
@@ -21,7 +21,7 @@ sql: |
       OR l.machine IN (SELECT x.machine FROM host AS x WHERE ' ' || x.addresses || ' ' LIKE '% ' || n.host || ' %'))
   ) AS e ON e.node = m.node
   WHERE m.elsewhere = 1
-    AND (SELECT COUNT(*) FROM broken_contact AS b
+    AND (SELECT COUNT(*) FROM broken_connection AS b
       WHERE b.purpose = 'bus' AND b.target = m.node AND b.origin <> 'rcdoctor') * 2 > m.observers
 message: >-
   {observers:plural(node)} can't direct clients to {node}, a {role} with {slot_count:plural(slot)}: it announces
@@ -126,9 +126,9 @@ tests:
   - name: nothing answers at its address
     given:
       member: [{ id: aa, node: "h:9001", role: master, slot_count: 10, observers: 2, elsewhere: 1 }]
-      broken_contact:
-        - { origin: "h:9002", target: "h:9001", purpose: bus, rung: data, result: silent }
-        - { origin: "h:9003", target: "h:9001", purpose: bus, rung: data, result: silent }
+      broken_connection:
+        - { origin: "h:9002", target: "h:9001", purpose: bus, layer: data, result: silent }
+        - { origin: "h:9003", target: "h:9001", purpose: bus, layer: data, result: silent }
     expect: [{ id: aa, address: "h:9001" }]
   - name: the address of another node
     given:

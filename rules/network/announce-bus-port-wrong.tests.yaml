@@ -8,7 +8,7 @@ tests:
         - { kind: bus-port, node: "h:2", result: refused }
         - { kind: path, node: "h:1", result: clear }
       member: [{ node: "h:1", observers: 5, disconnected_votes: 1 }]
-      broken_contact:
+      broken_connection:
         - { origin: "h:1", target: "h:2", purpose: bus }
         - { origin: "h:3", target: "h:1", purpose: replication }
     expect: []

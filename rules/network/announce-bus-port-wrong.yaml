@@ -19,7 +19,7 @@ sql: |
     AND CASE WHEN p.result <> 'open' THEN m.disconnected_votes > 0 OR m.observers = 0
       -- Another process listens there, or it is the node's own client port.
       WHEN p.result = 'open' THEN EXISTS (
-        SELECT 1 FROM broken_contact AS b WHERE b.purpose = 'bus' AND b.target = n.node AND b.origin <> 'rcdoctor'
+        SELECT 1 FROM broken_connection AS b WHERE b.purpose = 'bus' AND b.target = n.node AND b.origin <> 'rcdoctor'
       ) END
 message: "{node:node} announces bus port {announced}, but listens on {listening}"
 impact: "only its outgoing connections keep it alive in the cluster; new nodes can't join through it"
@@ -63,7 +63,7 @@ tests:
       config: [{ node: "h:9001", name: cluster-announce-bus-port, value: "19002", origin: live }]
       probe: [{ kind: bus-port, node: "h:9001", result: open }]
       member: [{ id: aa, node: "h:9001", observers: 5, disconnected_votes: 0 }]
-      broken_contact: [{ origin: "h:9002", target: "h:9001", purpose: bus, rung: data, result: silent }]
+      broken_connection: [{ origin: "h:9002", target: "h:9001", purpose: bus, layer: data, result: silent }]
     expect: [{ node: "h:9001", announced: 19002, listening: 19001 }]
   - name: it is not set
     given:

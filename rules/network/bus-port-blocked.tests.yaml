@@ -42,7 +42,7 @@ tests:
       member: [{ node: "h:1", role: master, slot_count: 0, observers: 1 }]
       shard: [{ master: "h:2", live_replicas: 1 }, { master: "h:4", live_replicas: 0 }]
       bus_silence: [{ observer: "h:2", node: "h:1", ping_age_ms: 8300 }]
-      broken_contact:
+      broken_connection:
         - { origin: "h:4", target: "h:1", purpose: replication, holds: packets }
         - { origin: "h:2", target: "h:3", purpose: bus, holds: packets }
     expect: [{ node: "h:1", successor: "h:4" }]
@@ -50,11 +50,11 @@ tests:
     given:
       node: [{ node: "h:1", port: 1, state: answered }]
       member: [{ node: "h:1", observers: 1 }]
-      broken_contact:
-        - { origin: "h:2", target: "h:1", purpose: replication, rung: packets, trial: 1 }
-        - { origin: "h:2", target: "h:1", purpose: bus, rung: tls, trial: 1 }
-        - { origin: "h:3", target: "h:1", purpose: bus, rung: packets, trial: 0 }
-        - { origin: "h:2", target: "h:3", purpose: bus, rung: packets, trial: 1 }
+      broken_connection:
+        - { origin: "h:2", target: "h:1", purpose: replication, layer: packets, probed: 1 }
+        - { origin: "h:2", target: "h:1", purpose: bus, layer: tls, probed: 1 }
+        - { origin: "h:3", target: "h:1", purpose: bus, layer: packets, probed: 0 }
+        - { origin: "h:2", target: "h:3", purpose: bus, layer: packets, probed: 1 }
     expect: []
   - name: in a capture, the machine that fails to connect is cut off itself
     given:

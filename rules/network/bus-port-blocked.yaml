@@ -24,15 +24,15 @@ sql: |
   LEFT JOIN probe AS p ON p.kind = 'bus-port' AND p.node = n.node
   LEFT JOIN complaint AS c ON c.node = n.node
   LEFT JOIN (
-    SELECT x.target AS node, COUNT(*) AS tried FROM broken_contact AS x
-    WHERE x.purpose = 'bus' AND x.rung = 'packets' AND x.trial AND x.origin <> 'rcdoctor' GROUP BY x.target
+    SELECT x.target AS node, COUNT(*) AS tried FROM broken_connection AS x
+    WHERE x.purpose = 'bus' AND x.layer = 'packets' AND x.probed AND x.origin <> 'rcdoctor' GROUP BY x.target
   ) AS t ON t.node = n.node
   WHERE n.state = 'answered' AND (
     -- Where only a few complain, the path between two nodes is blocked, not a port.
     c.trusted * 2 > COALESCE(m.observers, 0)
       -- Connections that are made and then get no answer point to TLS, or to the size of packets.
       AND NOT EXISTS (
-        SELECT 1 FROM broken_contact AS x WHERE x.purpose = 'bus' AND x.target = n.node AND x.holds = 'packets'
+        SELECT 1 FROM broken_connection AS x WHERE x.purpose = 'bus' AND x.target = n.node AND x.holds = 'packets'
       )
     OR p.result IN ('timed_out', 'refused')
       AND (c.observers > 0 OR m.disconnected_votes > 0 OR COALESCE(m.observers, 0) = 0
@@ -174,10 +174,10 @@ tests:
     given:
       node: [{ node: "h:9001", host: h, port: 9001, state: answered, bus_port: 19001 }]
       member: [{ node: "h:9001", observers: 3, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }]
-      broken_contact:
-        - { origin: "h:9002", target: "h:9001", purpose: bus, rung: packets, result: timed_out, trial: 1, source: x }
-        - { origin: "h:9003", target: "h:9001", purpose: bus, rung: packets, result: timed_out, trial: 1, source: x }
-        - { origin: rcdoctor, target: "h:9001", purpose: bus, rung: packets, result: timed_out, trial: 1, source: x }
+      broken_connection:
+        - { origin: "h:9002", target: "h:9001", purpose: bus, layer: packets, result: timed_out, probed: 1, source: x }
+        - { origin: "h:9003", target: "h:9001", purpose: bus, layer: packets, result: timed_out, probed: 1, source: x }
+        - { origin: rcdoctor, target: "h:9001", purpose: bus, layer: packets, result: timed_out, probed: 1, source: x }
     expect: [{ node: "h:9001", tried: 2 }]
   - name: a single node before the cluster is formed
     given:

@@ -1,7 +1,7 @@
 tests:
   - name: only the replication of a TLS node and the connections from here fail
     given:
-      broken_contact:
+      broken_connection:
         - { origin: "h:1", target: "h:2", purpose: replication }
         - { origin: "h:3", target: "h:1", purpose: replication }
         - { origin: rcdoctor, target: "h:1", purpose: bus }
@@ -12,7 +12,8 @@ tests:
     expect: []
   - name: nodes that are frozen, have a closed bus port, or have TLS only in their file
     given:
-      broken_contact: [{ origin: "h:1", target: "h:2", purpose: bus }, { origin: "h:1", target: "h:3", purpose: bus }]
+      broken_connection: [{ origin: "h:1", target: "h:2", purpose: bus }, { origin: "h:1", target: "h:3",
+          purpose: bus }]
       node: [{ node: "h:1", state: unresponsive }, { node: "h:2", state: answered }, { node: "h:3", state: answered }]
       member: [{ node: "h:1", observers: 1 }, { node: "h:2", observers: 1 }, { node: "h:3", observers: 1 }]
       config:
@@ -26,7 +27,7 @@ tests:
     expect: []
   - name: old TLS errors and those of other nodes are not quoted
     given:
-      broken_contact: [{ origin: "h:2", target: "h:1", purpose: bus }]
+      broken_connection: [{ origin: "h:2", target: "h:1", purpose: bus }]
       node: [{ node: "h:1", port: 1, state: answered }]
       member: [{ node: "h:1", observers: 1 }]
       config: [{ node: "h:1", name: tls-cluster, value: "yes", origin: live }]

@@ -7,12 +7,12 @@ subjects: [node]
 confirm: 2s
 sql: |
   WITH lost AS (
-    SELECT c.origin AS node, c.target AS peer FROM broken_contact AS c WHERE c.purpose = 'bus'
+    SELECT c.origin AS node, c.target AS peer FROM broken_connection AS c WHERE c.purpose = 'bus'
     UNION
-    SELECT c.target, c.origin FROM broken_contact AS c WHERE c.purpose = 'bus' AND c.origin <> 'rcdoctor'
+    SELECT c.target, c.origin FROM broken_connection AS c WHERE c.purpose = 'bus' AND c.origin <> 'rcdoctor'
   )
   SELECT l.node AS node, COUNT(*) AS peers, m.observers AS observers,
-    COALESCE(n.bus_port, n.port + 10000) AS bus_port, 'tls' AS rung,
+    COALESCE(n.bus_port, n.port + 10000) AS bus_port, 'tls' AS layer,
     'bus' AS purpose, e.file AS log, e.text AS text
   FROM lost AS l
   JOIN node AS n ON n.node = l.node AND n.state = 'answered'
@@ -52,9 +52,9 @@ fix:
 tests:
   - name: one node does not know the new CA
     given:
-      broken_contact:
-        - { origin: "h:1", target: "h:2", purpose: bus, rung: data, result: silent }
-        - { origin: "h:3", target: "h:1", purpose: bus, rung: data, result: silent }
+      broken_connection:
+        - { origin: "h:1", target: "h:2", purpose: bus, layer: data, result: silent }
+        - { origin: "h:3", target: "h:1", purpose: bus, layer: data, result: silent }
       node: [{ node: "h:1", port: 1, state: answered }, { node: "h:2", port: 2, state: answered }]
       member: [{ node: "h:1", observers: 2 }, { node: "h:2", observers: 2 }]
       config:
@@ -64,7 +64,7 @@ tests:
     expect: [{ node: "h:1", peers: 2, bus_port: 10001 }]
   - name: the bus speaks no TLS
     given:
-      broken_contact: [{ origin: "h:2", target: "h:1", purpose: bus, rung: data, result: silent }]
+      broken_connection: [{ origin: "h:2", target: "h:1", purpose: bus, layer: data, result: silent }]
       node: [{ node: "h:1", port: 1, state: answered }]
       member: [{ node: "h:1", observers: 1 }]
       config: [{ node: "h:1", name: tls-cluster, value: "no", origin: live }]

@@ -5,9 +5,9 @@ key: [node]
 subjects: [node]
 confirm: 2s
 sql: |
-  SELECT c.origin AS node, c.purpose AS purpose, c.rung AS rung, COUNT(*) AS peers, m.observers AS observers,
+  SELECT c.origin AS node, c.purpose AS purpose, c.layer AS layer, COUNT(*) AS peers, m.observers AS observers,
     MAX(c.since_seconds) AS since_seconds, MIN(c.target) AS example, n.host AS host, c.source AS source, c.text AS text
-  FROM broken_contact AS c
+  FROM broken_connection AS c
   JOIN member AS m ON m.node = c.origin
   JOIN node AS n ON n.node = c.origin
   JOIN node AS t ON t.node = c.target AND t.state = 'answered'
@@ -41,10 +41,10 @@ fix:
 tests:
   - name: an outgoing filter
     given:
-      broken_contact:
-        - { origin: "h:2", target: "h:1", purpose: bus, rung: packets, result: timed_out, since_seconds: 35, source: x,
+      broken_connection:
+        - { origin: "h:2", target: "h:1", purpose: bus, layer: packets, result: timed_out, since_seconds: 35, source: x,
             text: t }
-        - { origin: "h:2", target: "h:3", purpose: bus, rung: packets, result: timed_out, since_seconds: 30, source: x,
+        - { origin: "h:2", target: "h:3", purpose: bus, layer: packets, result: timed_out, since_seconds: 30, source: x,
             text: t }
       member: [{ node: "h:2", observers: 2, fail_votes: 0, pfail_votes: 0 }]
       node:
@@ -54,15 +54,15 @@ tests:
     expect: [{ node: "h:2", peers: 2, since_seconds: 35, example: "h:1" }]
   - name: one of them only, which is peer-link-broken
     given:
-      broken_contact: [{ origin: "h:2", target: "h:1", purpose: bus, rung: packets, result: timed_out }]
+      broken_connection: [{ origin: "h:2", target: "h:1", purpose: bus, layer: packets, result: timed_out }]
       member: [{ node: "h:2", observers: 2, fail_votes: 0, pfail_votes: 0 }]
       node: [{ node: "h:1", state: answered }, { node: "h:2", host: h, state: answered }]
     expect: []
   - name: the others have lost it as well
     given:
-      broken_contact:
-        - { origin: "h:2", target: "h:1", purpose: bus, rung: data, result: silent }
-        - { origin: "h:2", target: "h:3", purpose: bus, rung: data, result: silent }
+      broken_connection:
+        - { origin: "h:2", target: "h:1", purpose: bus, layer: data, result: silent }
+        - { origin: "h:2", target: "h:3", purpose: bus, layer: data, result: silent }
       member: [{ node: "h:2", observers: 2, fail_votes: 2, pfail_votes: 0 }]
       node:
         - { node: "h:1", state: answered }

@@ -12,7 +12,7 @@ sql: |
       ELSE 'from_here' END AS what,
     MIN(c.source) AS source, MIN(c.text) AS text,
     CASE WHEN COUNT(DISTINCT c.origin) = 1 THEN NULLIF(c.origin, 'rcdoctor') END AS sender
-  FROM broken_contact AS c
+  FROM broken_connection AS c
   LEFT JOIN host_process AS h ON h.node = c.filter_node
   LEFT JOIN stopped_server AS s ON s.node = c.filter_node
   WHERE c.filter IS NOT NULL
@@ -26,7 +26,7 @@ sql: |
   WHERE f.direction IS NOT 'out' AND f.packets > 0
     AND (f.text LIKE '%connlimit%' OR f.text LIKE '%hashlimit%' OR f.text LIKE '%ct count%'
       OR f.text LIKE '%limit rate%')
-    AND NOT EXISTS (SELECT 1 FROM broken_contact AS c WHERE c.filter = f.text)
+    AND NOT EXISTS (SELECT 1 FROM broken_connection AS c WHERE c.filter = f.text)
 message: "the firewall of {machine} drops, for {node:node}, {what}"
 impact: "blocked nodes consider healthy ones down, a blocked replica gets no data, and blocked clients can't connect"
 words:
@@ -59,12 +59,14 @@ fix:
 tests:
   - name: an outgoing filter, which blocks two other nodes
     given:
-      broken_contact:
-        - { origin: "h:2", target: "h:1", purpose: bus, rung: packets, result: timed_out, source: x, filter_node: "h:2",
+      broken_connection:
+        - { origin: "h:2", target: "h:1", purpose: bus, layer: packets, result: timed_out, source: x,
+            filter_node: "h:2",
             filter: "out: dport 17000 drop" }
-        - { origin: "h:2", target: "h:3", purpose: bus, rung: packets, result: timed_out, source: x, filter_node: "h:2",
+        - { origin: "h:2", target: "h:3", purpose: bus, layer: packets, result: timed_out, source: x,
+            filter_node: "h:2",
             filter: "out: dport 17000 drop" }
-        - { origin: rcdoctor, target: "h:2", purpose: client, rung: packets, result: timed_out, source: x,
+        - { origin: rcdoctor, target: "h:2", purpose: client, layer: packets, result: timed_out, source: x,
             filter_node: "h:2", filter: other }
       host_process: [{ node: "h:2", machine: db2 }]
     expect: [{ node: "h:2", machine: db2, others: 2, what: bus }, { node: "h:2", others: 0, what: from_here }]
@@ -82,5 +84,5 @@ tests:
     expect: [{ node: "h:1", what: limit_clients }]
   - name: no rule is known to drop it
     given:
-      broken_contact: [{ origin: "h:2", target: "h:1", purpose: bus, rung: packets, result: timed_out, source: x }]
+      broken_connection: [{ origin: "h:2", target: "h:1", purpose: bus, layer: packets, result: timed_out, source: x }]
     expect: []

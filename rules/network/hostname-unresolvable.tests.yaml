@@ -1,9 +1,9 @@
 tests:
   - name: one node has the name in cluster-announce-ip, the other in cluster-announce-hostname
     given:
-      broken_contact:
-        - { origin: rcdoctor, target: "h:1", purpose: redirect, rung: name }
-        - { origin: rcdoctor, target: "h:2", purpose: redirect, rung: name }
+      broken_connection:
+        - { origin: rcdoctor, target: "h:1", purpose: redirect, layer: name }
+        - { origin: rcdoctor, target: "h:2", purpose: redirect, layer: name }
       probe:
         - { kind: announced-address, node: "h:1", target: "db:1", result: unresolvable }
         - { kind: announced-address, node: "h:2", target: "db:2", result: unresolvable }

@@ -5,14 +5,14 @@ for: cluster
 key: [node]
 subjects: [node]
 sql: |
-  SELECT c.target AS node, c.purpose AS purpose, c.rung AS rung, c.source AS source, c.text AS text,
+  SELECT c.target AS node, c.purpose AS purpose, c.layer AS layer, c.source AS source, c.text AS text,
     p.target AS name,
     IIF(EXISTS (SELECT 1 FROM config AS s
       WHERE s.name = 'cluster-announce-ip' AND s.node = c.target AND p.target LIKE s.value || ':%'),
       'cluster-announce-ip', 'cluster-announce-hostname') AS setting
-  FROM broken_contact AS c
+  FROM broken_connection AS c
   JOIN probe AS p ON p.kind = 'announced-address' AND p.node = c.target AND p.result = 'unresolvable'
-  WHERE c.purpose = 'redirect' AND c.rung = 'name'
+  WHERE c.purpose = 'redirect' AND c.layer = 'name'
   GROUP BY c.target
 message: "{node:node} is announced to clients as {name}, which does not resolve"
 impact: >-
@@ -39,13 +39,13 @@ fix:
 tests:
   - name: the name does not resolve
     given:
-      broken_contact:
-        - { origin: rcdoctor, target: "h:1", purpose: redirect, rung: name, result: unresolvable, source: x, text: t }
+      broken_connection:
+        - { origin: rcdoctor, target: "h:1", purpose: redirect, layer: name, result: unresolvable, source: x, text: t }
       probe: [{ kind: announced-address, node: "h:1", target: "redis-1.nowhere:1", result: unresolvable }]
     expect: [{ node: "h:1", name: "redis-1.nowhere:1" }]
   - name: another node answers there
     given:
-      broken_contact:
-        - { origin: rcdoctor, target: "h:1", purpose: redirect, rung: address, result: other_node, source: x, text: t }
+      broken_connection:
+        - { origin: rcdoctor, target: "h:1", purpose: redirect, layer: address, result: other_node, source: x, text: t }
       probe: [{ kind: announced-address, node: "h:1", target: "i:1", result: other_node }]
     expect: []

@@ -11,7 +11,7 @@ sql: |
     a.device AS device, a.mtu AS mtu, b.device AS other_device, b.mtu AS other_mtu, u.mtu AS usual_mtu,
     MAX(CASE WHEN c.result = 'large_lost' THEN c.source END) AS source,
     IIF(MIN(a.mtu, b.mtu) > u.mtu, 'interfaces', 'path') AS why, NULL AS "case"
-  FROM broken_contact AS c
+  FROM broken_connection AS c
   JOIN node AS o ON o.node = MAX(c.origin, c.target)
   LEFT JOIN network_card AS a ON a.node = MIN(c.origin, c.target)
   LEFT JOIN network_card AS b ON b.node = MAX(c.origin, c.target)
@@ -90,8 +90,8 @@ cases:
 tests:
   - name: jumbo frames on two machines, and a switch that doesn't take them
     given:
-      broken_contact:
-        - { origin: "d:7000", target: "a:7000", purpose: replication, rung: packets, result: large_lost, source: x }
+      broken_connection:
+        - { origin: "d:7000", target: "a:7000", purpose: replication, layer: packets, result: large_lost, source: x }
       network_card:
         - { node: "a:7000", device: eth0, mtu: 9000 }
         - { node: "b:7000", device: eth0, mtu: 1500 }
@@ -101,15 +101,15 @@ tests:
     expect: [{ node: "a:7000", other: "d:7000", mtu: 9000, usual_mtu: 1500 }]
   - name: all are alike, and the path between two takes less
     given:
-      broken_contact:
-        - { origin: "a:7000", target: "d:7000", purpose: bus, rung: packets, result: large_lost, source: x }
+      broken_connection:
+        - { origin: "a:7000", target: "d:7000", purpose: bus, layer: packets, result: large_lost, source: x }
       network_card: [{ node: "a:7000", device: eth0, mtu: 1500 }, { node: "d:7000", device: eth0, mtu: 1500 }]
       node: [{ node: "d:7000", host: d }]
     expect: [{ why: path }]
   - name: silence between machines with usual interfaces
     given:
-      broken_contact:
-        - { origin: "a:7000", target: "d:7000", purpose: bus, rung: data, result: silent, holds: packets, source: x }
+      broken_connection:
+        - { origin: "a:7000", target: "d:7000", purpose: bus, layer: data, result: silent, holds: packets, source: x }
       network_card: [{ node: "a:7000", device: eth0, mtu: 1500 }, { node: "d:7000", device: eth0, mtu: 1500 }]
       node: [{ node: "d:7000", host: d }]
     expect: []

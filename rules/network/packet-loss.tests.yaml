@@ -10,7 +10,7 @@ tests:
       probe: [{ kind: path, node: "h:2", result: lossy }, { kind: path, node: "localhost:1", result: lossy }]
       node: [{ node: "h:2", host: h }, { node: "localhost:1", host: localhost }]
       network_card: [{ node: "h:1", device: eth1 }]
-      broken_contact:
+      broken_connection:
         - { origin: "h:1", target: "h:2", purpose: bus }
         - { origin: "h:1", target: "h:2", purpose: replication }
         - { origin: "h:1", target: "h:3", purpose: bus }

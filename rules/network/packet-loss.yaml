@@ -19,8 +19,8 @@ sql: |
     SELECT l.peer, SUM(l.resent), SUM(l.sent) FROM lossy AS l GROUP BY l.peer HAVING SUM(l.is_bad) * 2 > COUNT(*)
   )
   SELECT n.node AS node, p.detail AS detail, n.state AS state, n.host AS host, n.port AS port,
-    'packets' AS rung, 'client' AS purpose,
-    (SELECT COUNT(*) FROM broken_contact AS b
+    'packets' AS layer, 'client' AS purpose,
+    (SELECT COUNT(*) FROM broken_connection AS b
       WHERE b.purpose = 'bus' AND b.origin <> 'rcdoctor' AND n.node IN (b.origin, b.target)) AS peers,
     MAX(m.resent) AS resent, MAX(m.sent) AS sent, k.device AS device, k.errors AS errors,
     CASE WHEN k.queue IN ('netem', 'tbf', 'red', 'choke', 'sfb') THEN k.queue END AS queue,

@@ -54,9 +54,9 @@ tests:
     expect: []
   - name: their replication works, that of another pair does not, and the port is closed from here too
     given:
-      broken_contact:
-        - { origin: "h:1", target: "h:5", purpose: bus, rung: packets }
-        - { origin: rcdoctor, target: "h:5", purpose: bus, rung: packets }
+      broken_connection:
+        - { origin: "h:1", target: "h:5", purpose: bus, layer: packets }
+        - { origin: rcdoctor, target: "h:5", purpose: bus, layer: packets }
       member: [{ node: "h:1", observers: 5 }, { node: "h:5", observers: 5 }]
       node: [{ node: "h:1", port: 1, state: answered }, { node: "h:5", port: 5, state: answered }]
       replica_link: [{ node: "h:1", master: "h:5", status: up }, { node: "h:2", master: "h:3", status: down }]

@@ -6,20 +6,20 @@ subjects: { observer: from, node: to }
 confirm: 2s
 sql: |
   WITH lost AS (
-    SELECT c.origin AS origin, c.target AS target, c.rung AS rung, c.result AS result, c.holds AS holds,
+    SELECT c.origin AS origin, c.target AS target, c.layer AS layer, c.result AS result, c.holds AS holds,
       c.since_seconds AS since_seconds, c.source AS source, c.text AS text,
       COUNT(*) OVER (PARTITION BY c.target) AS losers, COUNT(*) OVER (PARTITION BY c.origin) AS losses
-    FROM broken_contact AS c
+    FROM broken_connection AS c
     JOIN node AS n ON n.node = c.target AND n.state = 'answered'
     WHERE c.purpose = 'bus' AND c.origin <> 'rcdoctor'
   )
-  SELECT l.origin AS observer, l.target AS node, 'bus' AS purpose, l.rung AS rung, l.result AS result,
+  SELECT l.origin AS observer, l.target AS node, 'bus' AS purpose, l.layer AS layer, l.result AS result,
     l.since_seconds AS since_seconds, l.source AS source, l.text AS text, n.host AS host,
     COALESCE(n.bus_port, n.port + 10000) AS bus_port,
     CASE WHEN EXISTS (SELECT 1 FROM replica_link AS r WHERE r.status = 'down'
         AND (r.node = l.origin AND r.master = l.target OR r.node = l.target AND r.master = l.origin))
       THEN 'same_shard' END AS "case",
-    CASE WHEN l.rung = 'packets' THEN 'no_connection' WHEN l.holds = 'packets' THEN 'packets_lost'
+    CASE WHEN l.layer = 'packets' THEN 'no_connection' WHEN l.holds = 'packets' THEN 'packets_lost'
       ELSE 'no_pong' END AS how
   FROM lost AS l
   JOIN node AS n ON n.node = l.target
@@ -107,39 +107,39 @@ cases:
 tests:
   - name: a firewall between two machines, in one direction
     given:
-      broken_contact:
-        - { origin: "h:9001", target: "h:9005", purpose: bus, rung: packets, result: timed_out, since_seconds: 62,
+      broken_connection:
+        - { origin: "h:9001", target: "h:9005", purpose: bus, layer: packets, result: timed_out, since_seconds: 62,
             source: x, text: t }
       member: [{ id: ee, node: "h:9005", observers: 5 }]
       node: [{ node: "h:9005", host: h, port: 9005, state: answered }]
     expect: [{ observer: "h:9001", node: "h:9005", bus_port: 19005, how: no_connection }]
   - name: large packets are lost
     given:
-      broken_contact:
-        - { origin: "h:9001", target: "h:9005", purpose: bus, rung: data, result: silent, holds: packets, source: x,
+      broken_connection:
+        - { origin: "h:9001", target: "h:9005", purpose: bus, layer: data, result: silent, holds: packets, source: x,
             text: t }
       member: [{ id: ee, node: "h:9005", observers: 5 }]
       node: [{ node: "h:9005", host: h, port: 9005, bus_port: 7, state: answered }]
     expect: [{ bus_port: 7, how: packets_lost }]
   - name: most have lost it, another finding
     given:
-      broken_contact:
-        - { origin: "h:9001", target: "h:9005", purpose: bus, rung: data, result: silent }
-        - { origin: "h:9002", target: "h:9005", purpose: bus, rung: data, result: silent }
+      broken_connection:
+        - { origin: "h:9001", target: "h:9005", purpose: bus, layer: data, result: silent }
+        - { origin: "h:9002", target: "h:9005", purpose: bus, layer: data, result: silent }
       member: [{ id: ee, node: "h:9005", observers: 3 }]
       node: [{ node: "h:9005", host: h, port: 9005, state: answered }]
     expect: []
   - name: the observer has lost most others, another finding
     given:
-      broken_contact:
-        - { origin: "h:9001", target: "h:9002", purpose: bus, rung: data, result: silent }
-        - { origin: "h:9001", target: "h:9003", purpose: bus, rung: data, result: silent }
+      broken_connection:
+        - { origin: "h:9001", target: "h:9002", purpose: bus, layer: data, result: silent }
+        - { origin: "h:9001", target: "h:9003", purpose: bus, layer: data, result: silent }
       member: [{ id: bb, node: "h:9002", observers: 3 }, { id: cc, node: "h:9003", observers: 3 }]
       node: [{ node: "h:9002", state: answered }, { node: "h:9003", state: answered }]
     expect: []
   - name: a replica can't reach its master
     given:
-      broken_contact: [{ origin: "h:9001", target: "h:9005", purpose: bus, rung: data, result: silent }]
+      broken_connection: [{ origin: "h:9001", target: "h:9005", purpose: bus, layer: data, result: silent }]
       member: [{ id: ee, node: "h:9005", observers: 5 }]
       node: [{ node: "h:9005", state: answered }]
       replica_link: [{ node: "h:9001", master: "h:9005", status: down }]

@@ -4,7 +4,7 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
-  SELECT k.node AS node, k.device AS device, k.shaper AS shaper, 'packets' AS rung
+  SELECT k.node AS node, k.device AS device, k.shaper AS shaper, 'packets' AS layer
   FROM network_card AS k
   WHERE k.shaper IS NOT NULL
 message: "a traffic shaper (tc) on {device} of the machine of {node:node} delays or drops its packets"

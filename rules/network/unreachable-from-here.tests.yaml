@@ -32,7 +32,7 @@ tests:
     expect: [{ node: "h:2" }]
   - name: one node is unreachable from here, the seed announces a working address, and other links fail too
     given:
-      broken_contact:
+      broken_connection:
         - { origin: rcdoctor, target: "h:2", purpose: client, result: timed_out }
         - { origin: rcdoctor, target: "h:2", purpose: bus, result: timed_out }
         - { origin: rcdoctor, target: "h:3", purpose: client, result: refused }

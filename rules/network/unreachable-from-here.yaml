@@ -7,7 +7,7 @@ confirm: 2s
 parameters:
   minimum: { default: 3, unit: "attempts", meaning: "fewer are a restart, if an attempt succeeds after them" }
 sql: |
-  SELECT c.target AS node, c.rung AS rung, c.result AS result, c.source AS source, m.observers AS observers,
+  SELECT c.target AS node, c.layer AS layer, c.result AS result, c.source AS source, m.observers AS observers,
     b.result AS bus, s.host AS host, s.port AS port,
     CASE
       WHEN b.result = 'open' THEN 'client_port'
@@ -18,7 +18,7 @@ sql: |
       WHEN c.result = 'refused' THEN 'refused'
       ELSE 'no_answer'
     END AS how
-  FROM broken_contact AS c
+  FROM broken_connection AS c
   JOIN member AS m ON m.node = c.target AND m.elsewhere = 1 AND m.observers > 0
   JOIN node AS s ON s.node = c.target
   LEFT JOIN probe AS b ON b.kind = 'bus-port' AND b.node = c.target
@@ -109,30 +109,30 @@ cases:
 tests:
   - name: a firewall before the client port
     given:
-      broken_contact:
-        - { origin: rcdoctor, target: "h:7000", purpose: client, rung: packets, result: timed_out, source: x }
+      broken_connection:
+        - { origin: rcdoctor, target: "h:7000", purpose: client, layer: packets, result: timed_out, source: x }
       member: [{ node: "h:7000", observers: 5, elsewhere: 1 }]
       node: [{ node: "h:7000", host: h, port: 7000, state: timed_out }]
       probe: [{ kind: bus-port, node: "h:7000", result: open }]
     expect: [{ node: "h:7000", how: client_port }]
   - name: bound to another address
     given:
-      broken_contact:
-        - { origin: rcdoctor, target: "h:7000", purpose: client, rung: packets, result: refused, source: x }
+      broken_connection:
+        - { origin: rcdoctor, target: "h:7000", purpose: client, layer: packets, result: refused, source: x }
       member: [{ node: "h:7000", observers: 5, elsewhere: 1 }]
       node: [{ node: "h:7000", host: h, port: 7000, state: refused }]
     expect: [{ node: "h:7000", how: refused }]
   - name: down for the others as well
     given:
-      broken_contact:
-        - { origin: rcdoctor, target: "h:7000", purpose: client, rung: packets, result: refused, source: x }
+      broken_connection:
+        - { origin: rcdoctor, target: "h:7000", purpose: client, layer: packets, result: refused, source: x }
       member: [{ node: "h:7000", observers: 5, elsewhere: 0 }]
       node: [{ node: "h:7000", host: h, port: 7000, state: refused }]
     expect: []
   - name: a cluster in containers, scanned through one published port
     given:
-      broken_contact:
-        - { origin: rcdoctor, target: "in:2", purpose: client, rung: packets, result: timed_out, source: x }
+      broken_connection:
+        - { origin: rcdoctor, target: "in:2", purpose: client, layer: packets, result: timed_out, source: x }
       member: [{ node: "in:2", elsewhere: 1, observers: 1 }]
       node: [{ node: "in:2", state: timed_out }, { node: "out:1", state: answered, seed: 1 }]
       probe: [{ kind: announced-address, node: "out:1", target: "in:1", ok: 0 }]

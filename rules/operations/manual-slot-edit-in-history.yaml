@@ -17,7 +17,7 @@ sql: |
     AND CASE WHEN c.command IN ('cluster|forget', 'cluster|reset')
       THEN EXISTS (SELECT 1 FROM unknown_member AS u) OR EXISTS (SELECT 1 FROM ghost_member AS g)
       ELSE EXISTS (SELECT 1 FROM slot_gap AS s) OR EXISTS (SELECT 1 FROM slot_disowned AS d)
-        OR EXISTS (SELECT 1 FROM slot_conflict AS f) OR EXISTS (SELECT 1 FROM slot_dissent AS t)
+        OR EXISTS (SELECT 1 FROM slot_conflict AS f) OR EXISTS (SELECT 1 FROM slot_disagreement AS t)
     END
   HAVING COUNT(*) > 0
 message: "someone ran {commands} on {nodes:plural(node)}, for example on {node:node}"

@@ -1,7 +1,7 @@
 tests:
   - name: a link is down for no reason, while one replica syncs and another has lost its master
     given:
-      oddity: [{ node: "h:2", name: master_link_status, text: "master_link_status:down" }]
+      anomaly: [{ node: "h:2", name: master_link_status, text: "master_link_status:down" }]
       replication: [{ node: "h:4", syncing: 1 }]
       replica_link: [{ node: "h:6", master: "h:5", status: down }]
       node: [{ node: "h:5", state: refused }]

@@ -7,7 +7,7 @@ subjects: [node]
 confirm: 2s
 sql: |
   SELECT o.node AS node, o.name AS name, o.source AS source, o.text AS text
-  FROM oddity AS o
+  FROM anomaly AS o
   LEFT JOIN replication AS p ON p.node = o.node
   LEFT JOIN node AS s ON s.node = p.master_host || ':' || p.master_port
   -- A link that is down is normal during a sync, or if the master is gone or has another address.
@@ -61,30 +61,34 @@ cases:
             rcdoctor scan {node}
 tests:
   - name: a status that isn't ok
-    given: { oddity: [{ node: "h:1", name: some_new_status, source: "h:1 INFO x", text: "some_new_status:err" }] }
+    given: { anomaly: [{ node: "h:1", name: some_new_status, source: "h:1 INFO x", text: "some_new_status:err" }] }
     expect: [{ node: "h:1", name: some_new_status }]
   - name: a replica whose master is gone
     given:
-      oddity: [{ node: "h:2", name: master_link_status, source: h:2 INFO replication, text: "master_link_status:down" }]
+      anomaly: [{ node: "h:2", name: master_link_status, source: h:2 INFO replication,
+          text: "master_link_status:down" }]
       replica_link: [{ node: "h:2", master: "h:1" }]
       node: [{ node: "h:1", state: refused }]
     expect: []
   - name: a replica that looks for its master where nobody is
     given:
-      oddity: [{ node: "h:2", name: master_link_status, source: h:2 INFO replication, text: "master_link_status:down" }]
+      anomaly: [{ node: "h:2", name: master_link_status, source: h:2 INFO replication,
+          text: "master_link_status:down" }]
       replication: [{ node: "h:2", master_host: h, master_port: 9 }]
       node: [{ node: "h:1", state: answered }]
     expect: []
   - name: a new replica gets its first copy
     given:
-      oddity: [{ node: "h:2", name: master_link_status, source: h:2 INFO replication, text: "master_link_status:down" }]
+      anomaly: [{ node: "h:2", name: master_link_status, source: h:2 INFO replication,
+          text: "master_link_status:down" }]
       replica_link: [{ node: "h:2", master: "h:1" }]
       replication: [{ node: "h:2", syncing: 1 }]
       node: [{ node: "h:1", state: answered }]
     expect: []
   - name: a replica whose master answers
     given:
-      oddity: [{ node: "h:2", name: master_link_status, source: h:2 INFO replication, text: "master_link_status:down" }]
+      anomaly: [{ node: "h:2", name: master_link_status, source: h:2 INFO replication,
+          text: "master_link_status:down" }]
       replica_link: [{ node: "h:2", master: "h:1" }]
       node: [{ node: "h:1", state: answered }, { node: "h:3", state: refused }]
     expect: [{ node: "h:2" }]

@@ -18,7 +18,7 @@ tests:
         - { node: "h:2", kind: replica, hard_bytes: 512 }
       memory: [{ node: "h:1", dataset_bytes: 900 }, { node: "h:2", dataset_bytes: 0 }]
       replication: [{ node: "h:1", backlog_bytes: 100 }, { node: "h:2", backlog_bytes: 200 }]
-      broken_contact:
+      broken_connection:
         - { origin: "h:2", target: "h:1", result: down }
         - { origin: "h:3", target: "h:1", result: cut_off }
         - { origin: "g:2", target: "g:1", result: no_room }

@@ -24,8 +24,8 @@ sql: |
   LEFT JOIN output_limit AS o ON o.node = l.master AND o.kind = 'replica'
   LEFT JOIN memory AS m ON m.node = l.master
   LEFT JOIN replication AS r ON r.node = l.master
-  LEFT JOIN broken_contact AS c ON c.origin = l.node AND c.target = l.master AND c.result = 'cut_off'
-  LEFT JOIN broken_contact AS d ON d.origin = l.node AND d.result = 'no_room'
+  LEFT JOIN broken_connection AS c ON c.origin = l.node AND c.target = l.master AND c.result = 'cut_off'
+  LEFT JOIN broken_connection AS d ON d.origin = l.node AND d.result = 'no_room'
   LEFT JOIN log_event AS e ON e.node IN (l.node, l.master) AND e.age_seconds < 300
     AND e.kind IN ('disk-full', 'fork-failed', 'rdb-version-too-old', 'rdb-version-too-new')
   LEFT JOIN node AS n ON n.node = l.node
@@ -145,7 +145,7 @@ tests:
       replica_link: [{ node: "h:2", master: "h:1", status: down }]
       activity: [{ node: "h:1", full_syncs: 9 }]
       process: [{ node: "h:1", uptime_seconds: 60 }]
-      broken_contact: [{ origin: "h:2", target: "h:1", purpose: replication, result: no_room }]
+      broken_connection: [{ origin: "h:2", target: "h:1", purpose: replication, result: no_room }]
     expect: [{ replica: "h:2", tunable: null }]
   - name: the replica's disk is full, so no buffer is changed
     given:

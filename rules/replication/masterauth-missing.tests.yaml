@@ -9,7 +9,7 @@ tests:
     expect: [{ replica: r }, { replica: "s:4" }, { replica: "r:5" }]
   - name: the master's password was set at runtime, and the replica's file has none
     given:
-      broken_contact: [{ origin: "h:4", target: "h:1", purpose: replication, result: no_password }]
+      broken_connection: [{ origin: "h:4", target: "h:1", purpose: replication, result: no_password }]
       config_file: [{ node: "h:1", file: /1.conf }, { node: "h:4", file: /4.conf }]
       secret:
         - { node: "g:1", name: requirepass, is_set: 1, origin: /0.conf, file: /0.conf }

@@ -5,10 +5,10 @@ replaces: [traffic/masterauth-missing]
 key: [replica]
 subjects: { replica: from, master: to }
 sql: |
-  SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.rung AS rung, c.result AS result,
+  SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.layer AS layer, c.result AS result,
     c.since_seconds AS since_seconds, c.since_seconds AS down_seconds, c.source AS source, c.text AS text,
     f.file AS file, p.file AS master_file, MAX(own.is_set) AS has_password
-  FROM broken_contact AS c
+  FROM broken_connection AS c
   LEFT JOIN config_file AS f ON f.node = c.origin
   LEFT JOIN secret AS p ON p.node = c.target AND p.name = 'requirepass' AND p.is_set = 1 AND p.file IS NOT NULL
   LEFT JOIN secret AS own ON own.origin = f.file AND own.name = 'requirepass'
@@ -82,14 +82,14 @@ cases:
 tests:
   - name: the master requires a password, and the replica has none
     given:
-      broken_contact:
-        - { origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: no_password,
+      broken_connection:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, layer: login, result: no_password,
             since_seconds: 42 }
     expect: [{ replica: "h:9004", master: "h:9001" }]
   - name: it has a wrong one, which is masterauth-wrong
     given:
-      broken_contact:
-        - { origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: wrong_password,
+      broken_connection:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, layer: login, result: wrong_password,
             since_seconds: 42 }
     expect: []
   - name: in a capture, it sends PSYNC without AUTH, and one connection began earlier

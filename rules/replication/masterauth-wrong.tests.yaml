@@ -9,7 +9,7 @@ tests:
     expect: [{ replica: r }, { replica: "s:4" }, { replica: "r:5" }]
   - name: one replica lacks the usual masteruser, and the other has a different one
     given:
-      broken_contact:
+      broken_connection:
         - { origin: "h:2", target: "h:1", purpose: replication, result: wrong_password }
         - { origin: "h:3", target: "h:1", purpose: replication, result: wrong_password }
       config_drift:

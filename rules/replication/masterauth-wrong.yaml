@@ -5,12 +5,12 @@ replaces: [traffic/masterauth-wrong]
 key: [replica]
 subjects: { replica: from, master: to }
 sql: |
-  SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.rung AS rung, c.result AS result,
+  SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.layer AS layer, c.result AS result,
     c.since_seconds AS since_seconds, c.since_seconds AS down_seconds, c.source AS source, c.text AS text,
     CASE WHEN d.node IS NOT NULL THEN 'no_masteruser'
       WHEN c.result = 'no_password_wanted' THEN 'master_is_open'
       ELSE 'wrong_password' END AS why
-  FROM broken_contact AS c
+  FROM broken_connection AS c
   LEFT JOIN config_drift AS d ON d.node = c.origin AND d.name = 'masteruser' AND d.value = ''
   WHERE c.purpose = 'replication' AND c.result IN ('wrong_password', 'no_password_wanted')
 message: "{replica:node} cannot sync: {master:node} {why}"
@@ -83,20 +83,20 @@ cases:
 tests:
   - name: the master refuses the password
     given:
-      broken_contact:
-        - { origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: wrong_password,
+      broken_connection:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, layer: login, result: wrong_password,
             since_seconds: 42 }
     expect: [{ replica: "h:9004", master: "h:9001" }]
   - name: the master has no password, and refuses any
     given:
-      broken_contact:
-        - { origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: no_password_wanted,
+      broken_connection:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, layer: login, result: no_password_wanted,
             since_seconds: 42 }
     expect: [{ replica: "h:9004", master: "h:9001" }]
   - name: it has none, which is masterauth-missing
     given:
-      broken_contact:
-        - { origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: no_password,
+      broken_connection:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, layer: login, result: no_password,
             since_seconds: 42 }
     expect: []
   - name: in a capture, AUTH is refused, and one connection began earlier

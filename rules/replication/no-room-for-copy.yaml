@@ -5,9 +5,9 @@ key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s
 sql: |
-  SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.rung AS rung, c.source AS source,
+  SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.layer AS layer, c.source AS source,
     c.text AS text, c.count AS times, d.path AS folder, d.free_bytes AS free_bytes
-  FROM broken_contact AS c
+  FROM broken_connection AS c
   LEFT JOIN disk AS d ON d.node = c.origin
   WHERE c.result = 'no_room'
 message: "{replica:node} gets a full sync from {master:node} and can't write it to its disk"
@@ -34,11 +34,11 @@ fix:
 tests:
   - name: the disk is full
     given:
-      broken_contact:
-        - { origin: "h:4", target: "h:1", purpose: replication, rung: data, result: no_room, source: x, text: t,
+      broken_connection:
+        - { origin: "h:4", target: "h:1", purpose: replication, layer: data, result: no_room, source: x, text: t,
             count: 307 }
       disk: [{ node: "h:4", path: /d, free_bytes: 0 }, { node: "h:1", path: /m, free_bytes: 9000 }]
     expect: [{ replica: "h:4", folder: /d, times: 307 }]
   - name: the link is down for another reason
-    given: { broken_contact: [{ origin: "h:4", target: "h:1", purpose: replication, rung: data, result: down }] }
+    given: { broken_connection: [{ origin: "h:4", target: "h:1", purpose: replication, layer: data, result: down }] }
     expect: []

@@ -5,13 +5,13 @@ key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s
 sql: |
-  SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.rung AS rung, c.result AS result,
+  SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.layer AS layer, c.result AS result,
     c.since_seconds AS since_seconds, c.source AS source,
     CASE WHEN c.result <> 'down' THEN c.text END AS text,
     CASE WHEN c.result IN ('timed_out', 'silent', 'refused', 'unresponsive') THEN c.result
-      WHEN c.rung = 'tls' THEN 'tls' WHEN c.result = 'refused_step' THEN c.result ELSE 'down' END AS how
-  FROM broken_contact AS c
-  WHERE c.purpose = 'replication' AND c.rung NOT IN ('login', 'rights')
+      WHEN c.layer = 'tls' THEN 'tls' WHEN c.result = 'refused_step' THEN c.result ELSE 'down' END AS how
+  FROM broken_connection AS c
+  WHERE c.purpose = 'replication' AND c.layer NOT IN ('login', 'permissions')
     AND (c.since_seconds >= 10 OR c.since_seconds IS NULL
       -- With a known reason there is no need to wait as long.
       OR c.result NOT IN ('down', 'unresponsive') AND c.since_seconds >= 4)
@@ -65,23 +65,23 @@ fix:
 tests:
   - name: for a minute already
     given:
-      broken_contact:
-        - { origin: "h:9004", target: "h:9001", purpose: replication, rung: data, result: down, since_seconds: 42 }
+      broken_connection:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, layer: data, result: down, since_seconds: 42 }
     expect: [{ replica: "h:9004", master: "h:9001" }]
   - name: no answer to its packets
     given:
-      broken_contact:
-        - { origin: "h:9004", target: "h:9001", purpose: replication, rung: packets, result: timed_out,
+      broken_connection:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, layer: packets, result: timed_out,
             since_seconds: 42 }
     expect: [{ replica: "h:9004", master: "h:9001" }]
   - name: a login that is refused has its own rules
     given:
-      broken_contact:
-        - { origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: wrong_password,
+      broken_connection:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, layer: login, result: wrong_password,
             since_seconds: 42 }
     expect: []
   - name: it broke a moment ago and is being made again
     given:
-      broken_contact:
-        - { origin: "h:9004", target: "h:9001", purpose: replication, rung: data, result: down, since_seconds: 2 }
+      broken_connection:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, layer: data, result: down, since_seconds: 2 }
     expect: []

@@ -9,7 +9,7 @@ tests:
     expect: [{ replica: r }, { replica: "s:4" }, { replica: "r:5" }]
   - name: masteruser is set only in the replica's file and on the master
     given:
-      broken_contact: [{ origin: "h:2", target: "h:1", purpose: replication, result: user_off }]
+      broken_connection: [{ origin: "h:2", target: "h:1", purpose: replication, result: user_off }]
       config:
         - { node: "h:1", name: masteruser, value: repl, origin: live }
         - { node: "h:2", name: masteruser, value: repl, origin: /2.conf }

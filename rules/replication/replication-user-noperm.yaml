@@ -5,10 +5,10 @@ replaces: [traffic/replica-no-permission]
 key: [replica]
 subjects: { replica: from, master: to }
 sql: |
-  SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.rung AS rung, c.result AS result,
+  SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.layer AS layer, c.result AS result,
     c.since_seconds AS since_seconds, c.source AS source, c.text AS text, u.value AS user,
     COALESCE(u.value, 'default') AS account, COALESCE(NULLIF(u.value, 'default'), 'replicator') AS wanted
-  FROM broken_contact AS c
+  FROM broken_connection AS c
   LEFT JOIN config AS u ON u.name = 'masteruser' AND u.node = c.origin AND u.origin = 'live' AND u.value <> ''
   WHERE c.purpose = 'replication' AND c.result IN ('unknown_user', 'user_off', 'no_permission')
 message: "{replica:node} logs in to {master:node} as user {account}, which {result} there"
@@ -72,24 +72,25 @@ cases:
 tests:
   - name: the master has lost the user
     given:
-      broken_contact: [{ origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: unknown_user }]
+      broken_connection: [{ origin: "h:9004", target: "h:9001", purpose: replication, layer: login,
+          result: unknown_user }]
       config: [{ node: "h:9004", name: masteruser, value: repl, origin: live }]
     expect: [{ replica: "h:9004", master: "h:9001", user: repl, account: repl, result: unknown_user }]
   - name: a command is missing
     given:
-      broken_contact:
-        - { origin: "h:9004", target: "h:9001", purpose: replication, rung: rights, result: no_permission }
+      broken_connection:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, layer: permissions, result: no_permission }
       config: [{ node: "h:9004", name: masteruser, value: repl, origin: live }]
     expect: [{ user: repl, result: no_permission }]
   - name: the default user is off, and the replica has no other
     given:
-      broken_contact: [{ origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: user_off }]
+      broken_connection: [{ origin: "h:9004", target: "h:9001", purpose: replication, layer: login, result: user_off }]
       config: [{ node: "h:9004", name: masteruser, value: "", origin: live }]
     expect: [{ user: ~, account: default, result: user_off }]
   - name: the password is wrong, which is masterauth-wrong
     given:
-      broken_contact:
-        - { origin: "h:9004", target: "h:9001", purpose: replication, rung: login, result: wrong_password }
+      broken_connection:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, layer: login, result: wrong_password }
     expect: []
   - name: in a capture, PSYNC is refused, and one connection began earlier
     given:

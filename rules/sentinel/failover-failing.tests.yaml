@@ -9,7 +9,7 @@ tests:
   - name: in a capture, the machine of the master had two of three Sentinels
     given:
       traffic_sentinel:
-        - { sentinel: "b:26379", name: shop, master: "a:6379", epoch: 0, config_epoch: 0, down_questions: 0,
+        - { sentinel: "b:26379", name: shop, master: "a:6379", epoch: 0, config_epoch: 0, down_queries: 0,
             vote_requests: 0, last_frame: 90 }
       connect_failure:
         - { client: b, server: "a:6379", server_host: a, outcome: unanswered, count: 9, syns: 9, seconds: 9.0,
@@ -22,9 +22,9 @@ tests:
   - name: in a capture, two of three Sentinels are left, and a replica is down
     given:
       traffic_sentinel:
-        - { sentinel: "b:26379", name: shop, master: "a:6379", epoch: 0, config_epoch: 0, down_questions: 0,
+        - { sentinel: "b:26379", name: shop, master: "a:6379", epoch: 0, config_epoch: 0, down_queries: 0,
             vote_requests: 0, last_frame: 90 }
-        - { sentinel: "c:26379", name: shop, master: "a:6379", epoch: 0, config_epoch: 0, down_questions: 0,
+        - { sentinel: "c:26379", name: shop, master: "a:6379", epoch: 0, config_epoch: 0, down_queries: 0,
             vote_requests: 0, last_frame: 90 }
       connect_failure:
         - { client: b, server: "a:6379", server_host: a, outcome: refused, count: 9, syns: 9, seconds: 9.0,
@@ -52,9 +52,9 @@ tests:
   - name: in a capture, a Sentinel that was silent since then is gone
     given:
       traffic_sentinel:
-        - { sentinel: "b:26379", name: shop, master: "a:6379", epoch: 0, config_epoch: 0, down_questions: 0,
+        - { sentinel: "b:26379", name: shop, master: "a:6379", epoch: 0, config_epoch: 0, down_queries: 0,
             vote_requests: 0, last_frame: 90 }
-        - { sentinel: "c:26379", name: shop, master: "a:6379", epoch: 0, config_epoch: 0, down_questions: 0,
+        - { sentinel: "c:26379", name: shop, master: "a:6379", epoch: 0, config_epoch: 0, down_queries: 0,
             vote_requests: 0, last_frame: 3 }
       connect_failure:
         - { client: b, server: "a:6379", server_host: a, outcome: refused, count: 9, syns: 9, seconds: 9.0,
@@ -69,7 +69,7 @@ tests:
   - name: in a capture, an application looks for the Sentinel
     given:
       traffic_sentinel:
-        - { sentinel: "b:26379", name: shop, master: "a:6379", epoch: 0, config_epoch: 0, down_questions: 0,
+        - { sentinel: "b:26379", name: shop, master: "a:6379", epoch: 0, config_epoch: 0, down_queries: 0,
             vote_requests: 0, last_frame: 90 }
       connect_failure:
         - { client: b, server: "a:6379", server_host: a, outcome: refused, count: 9, syns: 9, seconds: 9.0,
@@ -80,7 +80,7 @@ tests:
   - name: in a capture, the last packet of the capture
     given:
       traffic_sentinel:
-        - { sentinel: "b:26379", name: shop, master: "a:6379", epoch: 0, config_epoch: 0, down_questions: 0,
+        - { sentinel: "b:26379", name: shop, master: "a:6379", epoch: 0, config_epoch: 0, down_queries: 0,
             vote_requests: 0, last_frame: 90 }
       connect_failure:
         - { client: b, server: "a:6379", server_host: a, outcome: refused, count: 9, syns: 9, seconds: 9.0,
@@ -91,7 +91,7 @@ tests:
   - name: in a capture, the other Sentinel is back
     given:
       traffic_sentinel:
-        - { sentinel: "b:26379", name: shop, master: "a:6379", epoch: 0, config_epoch: 0, down_questions: 0,
+        - { sentinel: "b:26379", name: shop, master: "a:6379", epoch: 0, config_epoch: 0, down_queries: 0,
             vote_requests: 0, last_frame: 90 }
       connect_failure:
         - { client: b, server: "a:6379", server_host: a, outcome: refused, count: 9, syns: 9, seconds: 9.0,

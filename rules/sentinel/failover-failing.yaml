@@ -99,7 +99,7 @@ cases:
       FROM traffic_sentinel AS s
       JOIN gone AS g ON g.server = s.master AND s.last_frame > g.frame
       -- Each attempt to fail over raises the epoch; one that succeeds, that of the master, too.
-      WHERE (s.epoch > s.config_epoch OR s.down_questions >= 5 AND s.vote_requests = 0
+      WHERE (s.epoch > s.config_epoch OR s.down_queries >= 5 AND s.vote_requests = 0
           OR s.master IN (SELECT master FROM few))
         AND NOT EXISTS (SELECT 1 FROM traffic_sentinel AS o
           WHERE o.name = s.name AND o.master <> s.master AND o.last_frame > s.last_frame)
@@ -145,7 +145,7 @@ tests:
   - name: in a capture, the quorum needs a Sentinel that is down
     given:
       traffic_sentinel:
-        - { sentinel: "b:26379", name: shop, master: "a:6379", epoch: 0, config_epoch: 0, down_questions: 9,
+        - { sentinel: "b:26379", name: shop, master: "a:6379", epoch: 0, config_epoch: 0, down_queries: 9,
             vote_requests: 0, last_frame: 90 }
       connect_failure: [{ client: b, server: "a:6379", outcome: refused, count: 9, seconds: 9.0, first_frame: 5 }]
     expect: [{ case: capture, reason: no_quorum }]

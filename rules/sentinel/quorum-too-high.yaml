@@ -10,7 +10,7 @@ sql: |
   HAVING MAX(m.quorum) > MAX(m.sentinels)
     -- Who can't log in at the master can't hear of the others there.
     AND NOT (MAX(m.sentinels) = 1 AND EXISTS (
-      SELECT 1 FROM broken_contact AS c WHERE c.purpose = 'watch' AND c.rung = 'login' AND c.target = m.master
+      SELECT 1 FROM broken_connection AS c WHERE c.purpose = 'watch' AND c.layer = 'login' AND c.target = m.master
     ))
 message: "{name} has a quorum of {quorum}, but only {sentinels:plural(Sentinel)} to reach it"
 impact: "if {master:node} dies, no replica will ever be promoted"
@@ -37,10 +37,10 @@ tests:
   - name: it hears of nobody, since the master refuses its password
     given:
       sentinel_master: [{ node: "s:1", name: main, master: "h:1", quorum: 2, sentinels: 1 }]
-      broken_contact: [{ origin: "s:1", target: "h:1", purpose: watch, rung: login, result: no_password }]
+      broken_connection: [{ origin: "s:1", target: "h:1", purpose: watch, layer: login, result: no_password }]
     expect: []
   - name: another Sentinel is refused
     given:
       sentinel_master: [{ node: "s:1", name: main, master: "h:1", quorum: 4, sentinels: 3 }]
-      broken_contact: [{ origin: "s:2", target: "h:1", purpose: watch, rung: login, result: no_password }]
+      broken_connection: [{ origin: "s:2", target: "h:1", purpose: watch, layer: login, result: no_password }]
     expect: [{ name: main, quorum: 4, sentinels: 3 }]

@@ -10,7 +10,7 @@ sql: |
     MIN(m.name) AS name,
     -- Sentinels that can't reach each other replace no master.
     CASE WHEN n.role = 'sentinel' THEN MIN(m.master) END AS watched,
-    c.purpose AS purpose, c.rung AS rung, MAX(c.since_seconds) AS since_seconds, c.source AS source,
+    c.purpose AS purpose, c.layer AS layer, MAX(c.since_seconds) AS since_seconds, c.source AS source,
     CASE WHEN n.state = 'tls' THEN 'tls'
       WHEN c.result = 'silent' AND n.host LIKE '127.%' THEN 'loopback'
       WHEN c.result = 'silent' THEN 'silent'
@@ -20,11 +20,11 @@ sql: |
     CASE WHEN c.result = 'silent' AND n.state <> 'tls' THEN n.host END AS host, n.port AS port,
     CASE WHEN n.role = 'master' AND MAX(m.master = c.target) = 0 THEN c.target END AS deposed,
     CASE WHEN n.role = 'master' AND MAX(m.master = c.target) = 0 THEN 'replaced' ELSE '' END AS split
-  FROM broken_contact AS c
+  FROM broken_connection AS c
   JOIN node AS n ON n.node = c.target AND n.state IN ('answered', 'tls')
   LEFT JOIN sentinel_master AS m ON m.node = c.origin
   -- Logins have a finding of their own.
-  WHERE c.purpose = 'watch' AND c.rung <> 'login'
+  WHERE c.purpose = 'watch' AND c.layer <> 'login'
   GROUP BY c.target
 message: "{server:node} is up, but {sentinels:plural(Sentinel)} can't reach it: {how}{split}"
 impact: "they consider it down: an unnecessary failover, or none when one is needed"
@@ -66,29 +66,29 @@ tests:
   - name: a firewall before the Sentinel's machine
     given:
       node: [{ node: "h:1", host: h, port: 1, state: answered }]
-      broken_contact:
-        - { origin: "s:26379", target: "h:1", purpose: watch, rung: data, result: silent, since_seconds: 40 }
+      broken_connection:
+        - { origin: "s:26379", target: "h:1", purpose: watch, layer: data, result: silent, since_seconds: 40 }
       sentinel_master: [{ node: "s:26379", name: main, master: "h:1" }]
     expect: [{ server: "h:1", sentinels: 1, node: "s:26379", master: "h:1", how: silent, blocked: "s:26379" }]
   - name: the servers were switched to TLS
     given:
       node: [{ node: "h:1", host: h, port: 1, state: tls }]
-      broken_contact:
-        - { origin: "s:26379", target: "h:1", purpose: watch, rung: data, result: silent, since_seconds: 40 }
+      broken_connection:
+        - { origin: "s:26379", target: "h:1", purpose: watch, layer: data, result: silent, since_seconds: 40 }
       sentinel_master: [{ node: "s:26379", name: main, master: "h:1" }]
     expect: [{ server: "h:1", how: tls, encrypted: "h:1", blocked: null }]
   - name: it is down
     given:
       node: [{ node: "h:1", host: h, port: 1, state: refused }]
-      broken_contact: [{ origin: "s:26379", target: "h:1", purpose: watch, rung: packets, result: refused }]
+      broken_connection: [{ origin: "s:26379", target: "h:1", purpose: watch, layer: packets, result: refused }]
     expect: []
   - name: the password is missing
     given:
       node: [{ node: "h:1", host: h, port: 1, state: answered }]
-      broken_contact: [{ origin: "s:26379", target: "h:1", purpose: watch, rung: login, result: no_password }]
+      broken_connection: [{ origin: "s:26379", target: "h:1", purpose: watch, layer: login, result: no_password }]
     expect: []
   - name: a replica without its master is another matter
     given:
       node: [{ node: "h:1", host: h, port: 1, state: answered }]
-      broken_contact: [{ origin: "h:2", target: "h:1", purpose: replication, rung: data, result: down }]
+      broken_connection: [{ origin: "h:2", target: "h:1", purpose: replication, layer: data, result: down }]
     expect: []

@@ -34,7 +34,7 @@ references: ["valkey-io/valkey#539", "redis/redis#11589", "redis/redis#115"]
 fix:
   - title: "move the keys to the owners of their slots"
     risk: disruptive
-    procedure: send-keys-home
+    procedure: migrate-stray-keys
   - advice: |
       List them and compare with the owner {owner} before anything is moved or deleted:
         redis-cli -u redis://{node} CLUSTER GETKEYSINSLOT SLOT 100

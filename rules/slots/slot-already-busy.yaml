@@ -26,7 +26,7 @@ references: ["redis/redis#1952", "redis/redis#1085", "redis/redis#3154", "redis/
 fix:
   - title: "clear its leftover slots"
     risk: disruptive
-    procedure: clear-stranger
+    procedure: clear-foreign-node
   - advice: |
       Does it hold data that is needed ({keys} keys)? Save it first. To clear an empty node:
         redis-cli -u redis://{node} CLUSTER RESET HARD

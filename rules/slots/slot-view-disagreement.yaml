@@ -8,7 +8,7 @@ sql: |
   SELECT d.observer AS observer, d.owner AS owner, GROUP_CONCAT(d.slots, ',') AS slots,
     SUM(d.slot_count) AS slot_count, MIN(d.seen_owner) AS seen_owner, MAX(d.seen_epoch) AS seen_epoch,
     MAX(d.owner_epoch) AS owner_epoch, n.id AS owner_id
-  FROM slot_dissent AS d
+  FROM slot_disagreement AS d
   LEFT JOIN node AS n ON n.node = d.owner
   WHERE NOT EXISTS (SELECT 1 FROM unknown_member AS u WHERE u.observer = d.observer AND u.node = d.owner)
   GROUP BY d.observer, d.owner
@@ -41,20 +41,20 @@ fix:
 tests:
   - name: an old owner in one view
     given:
-      slot_dissent:
+      slot_disagreement:
         - { observer: "h:9003", slots: "42", slot_count: 1, seen_owner: "h:9002", owner: "h:9001", seen_epoch: 7,
             owner_epoch: 5 }
       node: [{ node: "h:9001", id: aa }]
     expect: [{ observer: "h:9003", owner: "h:9001", slots: "42", seen_owner: "h:9002", owner_id: aa }]
   - name: nobody in one view, two ranges are one finding
     given:
-      slot_dissent:
+      slot_disagreement:
         - { observer: "h:9003", slots: "42", slot_count: 1, owner: "h:9001" }
         - { observer: "h:9003", slots: "44-45", slot_count: 2, owner: "h:9001" }
     expect: [{ observer: "h:9003", slot_count: 3, seen_owner: null }]
   - name: it does not know the owner, another finding
     given:
-      slot_dissent: [{ observer: "h:9003", slots: "42", slot_count: 1, owner: "h:9001" }]
+      slot_disagreement: [{ observer: "h:9003", slots: "42", slot_count: 1, owner: "h:9001" }]
       unknown_member: [{ observer: "h:9003", id: aa, node: "h:9001", known_by: 4 }]
     expect: []
   - name: all agree

@@ -1,7 +1,7 @@
 tests:
   - name: one node has a copy, another announces the address of a third
     given:
-      broken_contact:
+      broken_connection:
         - { origin: rcdoctor, target: "h:1", purpose: redirect, result: clone }
         - { origin: rcdoctor, target: "h:1", purpose: bus, result: refused }
       probe:

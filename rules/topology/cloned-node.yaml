@@ -6,8 +6,8 @@ subjects: [node, clone]
 sql: |
   -- Which of the two was met first differs from scan to scan.
   SELECT MIN(c.target, p.target) AS node, MAX(c.target, p.target) AS clone, p.detail AS id,
-    c.rung AS rung
-  FROM broken_contact AS c
+    c.layer AS layer
+  FROM broken_connection AS c
   JOIN probe AS p ON p.node = c.target AND p.result = 'clone'
   WHERE c.result = 'clone'
 message: "{node:node} and {clone:node} have the same node id: one is a copy of the other"
@@ -41,7 +41,7 @@ cases:
     optional: [log_event]
     sql: |
       -- Only one was reached, but the others log another address for it with every ping.
-      SELECT n.node AS node, NULL AS clone, n.id AS id, 'address' AS rung, e.file AS file, e.text AS text,
+      SELECT n.node AS node, NULL AS clone, n.id AS id, 'address' AS layer, e.file AS file, e.text AS text,
         MAX(e.recent_count) AS times
       FROM node AS n
       JOIN log_event AS e ON e.subject_id = n.id AND e.kind = 'address-changed'
@@ -68,12 +68,12 @@ cases:
 tests:
   - name: a machine was copied
     given:
-      broken_contact: [{ target: "h:7000", rung: address, result: clone }]
+      broken_connection: [{ target: "h:7000", layer: address, result: clone }]
       probe: [{ kind: announced-address, node: "h:7000", target: "i:7000", result: clone, detail: aa }]
     expect: [{ node: "h:7000", clone: "i:7000", id: aa }]
   - name: another node answers there
     given:
-      broken_contact: [{ target: "h:7000", rung: address, result: other_node }]
+      broken_connection: [{ target: "h:7000", layer: address, result: other_node }]
       probe: [{ kind: announced-address, node: "h:7000", target: "i:7000", result: other_node, detail: bb }]
     expect: []
   - name: one address keeps changing, another changed once

@@ -1,7 +1,7 @@
 tests:
   - name: emptied masters keep the epoch, and others remember an old epoch of a master
     given:
-      belief:
+      node_view:
         - { role: master, config_epoch: 5, own: 1, subject_id: aa, slots: "" }
         - { role: master, config_epoch: 5, own: 0, subject_id: bb, slots: "0-9" }
         - { role: master, config_epoch: 5, own: 1, subject_id: cc, slots: "10-19" }

@@ -8,8 +8,8 @@ parameters:
   seconds: { default: 2, unit: "s", meaning: "time that both must have been heard for" }
 sql: |
   SELECT a.subject AS node, b.subject AS other, a.config_epoch AS epoch
-  FROM belief AS a
-  JOIN belief AS b ON b.own = 1 AND b.slots <> '' AND b.config_epoch = a.config_epoch
+  FROM node_view AS a
+  JOIN node_view AS b ON b.own = 1 AND b.slots <> '' AND b.config_epoch = a.config_epoch
     AND b.subject_id > a.subject_id
   WHERE a.own = 1 AND a.slots <> ''
 message: "{node:node} and {other:node} both have config epoch {epoch}"
@@ -90,20 +90,20 @@ cases:
 tests:
   - name: two owners
     given:
-      belief:
+      node_view:
         - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 5, own: 1 }
         - { subject_id: bb, subject: "h:9002", role: master, slots: "10-19", config_epoch: 5, own: 1 }
         - { subject_id: bb, subject: "h:9002", role: master, slots: "10-19", config_epoch: 5, own: 0 }
     expect: [{ node: "h:9001", other: "h:9002", epoch: 5 }]
   - name: a master and its replica
     given:
-      belief:
+      node_view:
         - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 5, own: 1 }
         - { subject_id: dd, subject: "h:9004", role: replica, slots: "", config_epoch: 5, own: 1 }
     expect: []
   - name: two masters without slots
     given:
-      belief:
+      node_view:
         - { subject_id: aa, subject: "h:9001", role: master, slots: "", config_epoch: 0, own: 1 }
         - { subject_id: bb, subject: "h:9002", role: master, slots: "", config_epoch: 0, own: 1 }
     expect: []

@@ -7,8 +7,9 @@ confirm: 2s
 sql: |
   SELECT a.node AS node, b.node AS other, COUNT(DISTINCT a.observer) AS observers, MIN(a.observer) AS observer,
     m.config_epoch AS epoch, o.config_epoch AS other_epoch
-  FROM told_endpoint AS a
-  JOIN told_endpoint AS b ON b.source = a.source AND b.observer = a.observer AND b.shard_no = a.shard_no AND b.id > a.id
+  FROM advertised_endpoint AS a
+  JOIN advertised_endpoint AS b ON b.source = a.source AND b.observer = a.observer AND b.shard_no = a.shard_no
+    AND b.id > a.id
     AND b.role = 'master' AND b.health = 'online'
   LEFT JOIN member AS m ON m.id = a.id
   LEFT JOIN member AS o ON o.id = b.id
@@ -40,7 +41,7 @@ fix:
 tests:
   - name: two masters online
     given:
-      told_endpoint:
+      advertised_endpoint:
         - { source: CLUSTER SHARDS, id: aa, node: "h:9001", role: master, health: online, shard_no: 1,
             observer: "h:9002" }
         - { source: CLUSTER SHARDS, id: dd, node: "h:9004", role: master, health: online, shard_no: 1,
@@ -49,7 +50,7 @@ tests:
     expect: [{ node: "h:9001", other: "h:9004", epoch: 1, other_epoch: 7 }]
   - name: the old master is marked fail
     given:
-      told_endpoint:
+      advertised_endpoint:
         - { source: CLUSTER SHARDS, id: aa, node: "h:9001", role: master, health: fail, shard_no: 1,
             observer: "h:9002" }
         - { source: CLUSTER SHARDS, id: dd, node: "h:9004", role: master, health: online, shard_no: 1,
@@ -57,7 +58,7 @@ tests:
     expect: []
   - name: a master and its replica
     given:
-      told_endpoint:
+      advertised_endpoint:
         - { source: CLUSTER SHARDS, id: aa, node: "h:9001", role: master, health: online, shard_no: 1,
             observer: "h:9002" }
         - { source: CLUSTER SHARDS, id: dd, node: "h:9004", role: replica, health: online, shard_no: 1,
@@ -65,7 +66,7 @@ tests:
     expect: []
   - name: masters of two shards
     given:
-      told_endpoint:
+      advertised_endpoint:
         - { source: CLUSTER SHARDS, id: aa, node: "h:9001", role: master, health: online, shard_no: 1,
             observer: "h:9002" }
         - { source: CLUSTER SHARDS, id: bb, node: "h:9002", role: master, health: online, shard_no: 2,

@@ -32,7 +32,7 @@ references:
 fix:
   - title: "make the node that is reached elsewhere announce its real address"
     risk: safe
-    procedure: announce-truth
+    procedure: reset-announced-address
   - advice: |
       On the node that is wrong, set the address where it is really reached:
         redis-cli -u redis://{other} CONFIG SET cluster-announce-ip REAL-IP

@@ -1,7 +1,7 @@
 tests:
   - name: the old epoch belongs to a view of it as a replica, as failed, or to an empty master
     given:
-      belief:
+      node_view:
         - { subject_id: aa, role: master, own: 1, config_epoch: 7, health: ok, slots: "0-9" }
         - { subject_id: aa, role: replica, own: 0, config_epoch: 5, health: ok }
         - { subject_id: aa, role: master, own: 0, config_epoch: 5, health: fail }

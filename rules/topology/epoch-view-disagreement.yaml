@@ -8,8 +8,8 @@ parameters:
   seconds: { default: 5, unit: "s", meaning: "time in which an epoch reaches everybody" }
 sql: |
   SELECT a.subject AS node, a.config_epoch AS epoch, o.config_epoch AS seen_epoch, SUM(o.observers) AS observers
-  FROM belief AS a
-  JOIN belief AS o ON o.subject_id = a.subject_id AND o.role = 'master' AND o.config_epoch <> a.config_epoch
+  FROM node_view AS a
+  JOIN node_view AS o ON o.subject_id = a.subject_id AND o.role = 'master' AND o.config_epoch <> a.config_epoch
     AND o.health IN ('ok', 'pfail')
   WHERE a.own = 1 AND a.slots <> ''
   GROUP BY a.subject_id
@@ -66,7 +66,7 @@ cases:
 tests:
   - name: two nodes are behind
     given:
-      belief:
+      node_view:
         - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 7, own: 1, observers: 1 }
         - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 5, own: 0, observers: 2,
             health: ok }
@@ -75,14 +75,14 @@ tests:
     expect: [{ node: "h:9001", epoch: 7, seen_epoch: 5, observers: 2 }]
   - name: all agree
     given:
-      belief:
+      node_view:
         - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 7, own: 1 }
         - { subject_id: aa, subject: "h:9001", role: master, slots: "0-9", config_epoch: 7, own: 0, observers: 5,
             health: ok }
     expect: []
   - name: a replica's epoch means nothing
     given:
-      belief:
+      node_view:
         - { subject_id: dd, subject: "h:9004", role: replica, slots: "", config_epoch: 7, own: 1 }
         - { subject_id: dd, subject: "h:9004", role: replica, slots: "", config_epoch: 1, own: 0, observers: 5,
             health: ok }

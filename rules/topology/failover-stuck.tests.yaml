@@ -5,11 +5,11 @@ tests:
       takeover:
         - { replica: "h:4", master: "h:1", eligible: 0, obstacle: too-old }
         - { replica: "h:3", master: "h:2", eligible: 1 }
-      contact:
-        - { origin: "h:4", target: "h:1", purpose: replication, rung: packets }
-        - { origin: "h:5", target: "h:1", purpose: replication, rung: login }
-        - { origin: "h:4", target: "h:2", purpose: replication, rung: login }
-        - { origin: "h:4", target: "h:1", purpose: migrate, rung: login }
+      connection_attempt:
+        - { origin: "h:4", target: "h:1", purpose: replication, layer: packets }
+        - { origin: "h:5", target: "h:1", purpose: replication, layer: login }
+        - { origin: "h:4", target: "h:2", purpose: replication, layer: login }
+        - { origin: "h:4", target: "h:1", purpose: migrate, layer: login }
     expect: [{ replica: "h:4", why: too_old }]
   - name: no election starts, and it is another node that was forgotten
     given:

@@ -15,9 +15,9 @@ sql: |
     CASE COALESCE(MIN(NULLIF(t.obstacle, 'no-data')), 'no-data')
       WHEN 'failover-disabled' THEN 'disabled'
       WHEN 'too-old' THEN IIF(MAX(EXISTS (
-        SELECT 1 FROM contact AS c
+        SELECT 1 FROM connection_attempt AS c
         WHERE c.origin = t.replica AND c.target = s.master AND c.purpose = 'replication'
-          AND c.rung IN ('login', 'rights')
+          AND c.layer IN ('login', 'permissions')
       )), 'login_refused', 'too_old')
       WHEN 'no-data' THEN 'no_data'
       WHEN 'no-majority' THEN 'no_majority'
@@ -83,7 +83,7 @@ cases:
     sql: |
       SELECT f.subject AS master, MIN(f.frame) AS frame, MIN(f.at) AS at, b.slot_count AS slot_count, b.slots AS slots,
         COUNT(DISTINCT r.id) AS replicas, MIN(r.node) AS replica,
-        MIN(CASE WHEN r.replication_offset > 1 THEN r.node END) AS heir,
+        MIN(CASE WHEN r.replication_offset > 1 THEN r.node END) AS successor,
         CASE WHEN COUNT(r.id) = 0 THEN 'no_replica'
           WHEN MIN(r.no_failover) = 1 THEN 'all_disabled'
           WHEN MAX(r.replication_offset) <= 1 THEN 'never_synced'
@@ -111,7 +111,7 @@ cases:
       - advice: |
           Restart {master} only if its files are current: its replicas copy whatever it loads. Otherwise promote a
           replica first (writes may be lost):
-            redis-cli -u redis://{heir} CLUSTER FAILOVER FORCE
+            redis-cli -u redis://{successor} CLUSTER FAILOVER FORCE
 tests:
   - name: its replica is forbidden to
     given:
@@ -122,7 +122,7 @@ tests:
     given:
       shard: [{ master: "h:9001", slots: "0-9", slot_count: 10, master_alive: 0, live_replicas: 1 }]
       takeover: [{ replica: "h:9004", master: "h:9001", eligible: 0, obstacle: too-old }]
-      contact: [{ origin: "h:9004", target: "h:9001", purpose: replication, rung: login }]
+      connection_attempt: [{ origin: "h:9004", target: "h:9001", purpose: replication, layer: login }]
     expect: [{ why: login_refused }]
   - name: the first of two replicas has no data
     given:

@@ -1,7 +1,7 @@
 tests:
   - name: the masters that replicas cannot reach are empty, already marked fail, or alive
     given:
-      broken_contact:
+      broken_connection:
         - { origin: "h:4", target: "h:1" }
         - { origin: "h:5", target: "h:2" }
         - { origin: "h:6", target: "h:3" }
@@ -19,7 +19,7 @@ tests:
     expect: []
   - name: only the replica of another shard has a long timeout
     given:
-      broken_contact: [{ origin: "h:4", target: "h:1" }, { origin: "h:5", target: "h:1" }]
+      broken_connection: [{ origin: "h:4", target: "h:1" }, { origin: "h:5", target: "h:1" }]
       member:
         - { node: "h:1", slot_count: 9, fail_votes: 0, answered: 0 }
         - { node: "h:4", master: "h:1" }
@@ -28,7 +28,7 @@ tests:
     expect: []
   - name: only rcdoctor cannot reach the master; its replica has lost another node
     given:
-      broken_contact: [{ origin: rcdoctor, target: "h:1" }, { origin: "h:4", target: "h:2" }]
+      broken_connection: [{ origin: rcdoctor, target: "h:1" }, { origin: "h:4", target: "h:2" }]
       member: [{ node: "h:1", slot_count: 9, fail_votes: 0, answered: 0 }, { node: "h:4", master: "h:1" }]
       node: [{ node: "h:4", node_timeout_ms: 3600000 }]
     expect: []

@@ -6,7 +6,7 @@ key: [node]
 subjects: { node: shard }
 sql: |
   SELECT m.node AS node, r.node AS replica, n.node_timeout_ms AS timeout_ms, n.node_timeout_ms / 1000 AS seconds
-  FROM broken_contact AS c
+  FROM broken_connection AS c
   JOIN member AS m ON m.node = c.target AND m.slot_count > 0 AND m.fail_votes = 0 AND m.answered = 0
   JOIN member AS r ON r.node = c.origin AND r.master = m.node
   JOIN node AS n ON n.node = r.node AND n.node_timeout_ms > 60000
@@ -31,13 +31,13 @@ fix:
 tests:
   - name: an hour
     given:
-      broken_contact: [{ origin: "h:4", target: "h:1" }]
+      broken_connection: [{ origin: "h:4", target: "h:1" }]
       member: [{ node: "h:1", slot_count: 9, fail_votes: 0, answered: 0 }, { node: "h:4", master: "h:1" }]
       node: [{ node: "h:4", node_timeout_ms: 3600000 }]
     expect: [{ node: "h:1", seconds: 3600 }]
   - name: the default
     given:
-      broken_contact: [{ origin: "h:4", target: "h:1" }]
+      broken_connection: [{ origin: "h:4", target: "h:1" }]
       member: [{ node: "h:1", slot_count: 9, fail_votes: 0, answered: 0 }, { node: "h:4", master: "h:1" }]
       node: [{ node: "h:4", node_timeout_ms: 15000 }]
     expect: []

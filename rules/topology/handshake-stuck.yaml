@@ -8,7 +8,7 @@ parameters:
   seconds: { default: 3, unit: "s", meaning: "time for which a handshake may last" }
 sql: |
   SELECT b.subject AS address, SUM(b.observers) AS observers
-  FROM belief AS b
+  FROM node_view AS b
   WHERE b.health = 'handshake'
   GROUP BY b.subject
 message: "{observers:plural(node)} can't complete a handshake with {address:node}"
@@ -86,14 +86,14 @@ cases:
 tests:
   - name: somebody met a closed port
     given:
-      belief:
+      node_view:
         - { subject: "h:9999", health: handshake, observers: 1 }
         - { subject: "h:9999", health: handshake, observers: 2 }
         - { subject: "h:9001", health: ok, observers: 5 }
     expect: [{ address: "h:9999", observers: 3 }]
   - name: all handshakes are complete
     given:
-      belief: [{ subject: "h:9001", health: ok, observers: 5 }]
+      node_view: [{ subject: "h:9001", health: ok, observers: 5 }]
     expect: []
   - name: in a capture, ten seconds
     given:

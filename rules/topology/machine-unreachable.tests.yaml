@@ -1,7 +1,7 @@
 tests:
   - name: a replaced master, which applications cannot reach either
     given:
-      broken_contact:
+      broken_connection:
         - { target: "h:1", purpose: client, result: timed_out, origin: rcdoctor }
         - { target: "h:1", purpose: client, result: timed_out, origin: app }
       member: [{ node: "h:1", role: master, slot_count: 0, observers: 5, fail_votes: 5, pfail_votes: 0 }]
@@ -11,7 +11,7 @@ tests:
         - { node: "h:1", kind: bus-port, result: timed_out }
         - { node: "h:2", kind: bus-port, result: open }
         - { node: "h:1", kind: announced-address, result: timed_out }
-    expect: [{ node: "h:1", heir: "h:4", bus: timed_out }]
+    expect: [{ node: "h:1", successor: "h:4", bus: timed_out }]
   - name: it answered before, and later attempts fail, too
     given:
       connect_failure:

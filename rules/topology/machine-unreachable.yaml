@@ -2,9 +2,9 @@ title: A node's machine can't be reached, from here or from the other nodes
 severity: error
 applies: ">=3.0"
 key: [node]
-subjects: { node: node, heir: shard }
+subjects: { node: node, successor: shard }
 sql: |
-  SELECT c.target AS node, c.purpose AS purpose, c.rung AS rung, c.result AS result, c.source AS source, m.id AS id,
+  SELECT c.target AS node, c.purpose AS purpose, c.layer AS layer, c.result AS result, c.source AS source, m.id AS id,
     m.role AS role, m.slot_count AS slot_count, m.fail_votes + m.pfail_votes AS votes, m.observers AS observers,
     m.observers - m.fail_votes - m.pfail_votes AS seeing, COALESCE(b.result, 'not_tried') AS bus, n.host AS host,
     IIF(m.slot_count = 0, 'copy_lost', 'slots_down') AS effect,
@@ -12,8 +12,8 @@ sql: |
     IIF(c.target IN (SELECT p.node FROM host_process AS p), 'running', 'unknown') AS alive,
     -- A former master was replaced, and now its successor lacks a replica.
     CASE WHEN m.role = 'master' AND m.slot_count = 0 THEN
-      (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) END AS heir
-  FROM broken_contact AS c
+      (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) END AS successor
+  FROM broken_connection AS c
   JOIN member AS m ON m.node = c.target
   JOIN node AS n ON n.node = c.target
   LEFT JOIN probe AS b ON b.kind = 'bus-port' AND b.node = c.target
@@ -94,22 +94,22 @@ cases:
 tests:
   - name: a master's machine is cut off
     given:
-      broken_contact:
-        - { origin: rcdoctor, target: "h:7000", purpose: client, rung: packets, result: timed_out, source: x }
+      broken_connection:
+        - { origin: rcdoctor, target: "h:7000", purpose: client, layer: packets, result: timed_out, source: x }
       member: [{ node: "h:7000", id: aa, role: master, slot_count: 0, observers: 5, fail_votes: 5, pfail_votes: 0 }]
       node: [{ node: "h:7000", host: h, state: timed_out }, { node: "i:7000", state: answered }]
     expect: [{ node: "h:7000", votes: 5, seeing: 0, living: "i:7000" }]
   - name: the others hear it
     given:
-      broken_contact:
-        - { origin: rcdoctor, target: "h:7000", purpose: client, rung: packets, result: timed_out, source: x }
+      broken_connection:
+        - { origin: rcdoctor, target: "h:7000", purpose: client, layer: packets, result: timed_out, source: x }
       member: [{ node: "h:7000", observers: 5, fail_votes: 0, pfail_votes: 1 }]
       node: [{ node: "h:7000", host: h, state: timed_out }]
     expect: []
   - name: the machine is there, its server is not
     given:
-      broken_contact:
-        - { origin: rcdoctor, target: "h:7000", purpose: client, rung: packets, result: refused, source: x }
+      broken_connection:
+        - { origin: rcdoctor, target: "h:7000", purpose: client, layer: packets, result: refused, source: x }
       member: [{ node: "h:7000", observers: 5, fail_votes: 5, pfail_votes: 0 }]
       node: [{ node: "h:7000", host: h, state: refused }]
     expect: []

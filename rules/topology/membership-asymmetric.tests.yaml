@@ -22,11 +22,11 @@ tests:
         - { node: "h:4", keys: 0 }
         - { node: "h:5", keys: 5 }
         - { node: "h:6", keys: 5 }
-    expect: [{ heir: "h:5", port: 1 }]
+    expect: [{ successor: "h:5", port: 1 }]
   - name: a replica is still linked to the forgotten master, so it lives
     given:
       unknown_member: [{ node: "h:1", id: aa, observer: "h:2", answered: 0 }]
       member: [{ node: "h:1", id: aa, slot_count: 9 }, { node: "h:4", id: dd, master_id: aa }]
       replication: [{ node: "h:4", link_status: up }]
       node: [{ node: "h:4", keys: 5 }]
-    expect: [{ heir: ~ }]
+    expect: [{ successor: ~ }]

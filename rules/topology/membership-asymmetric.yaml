@@ -15,7 +15,7 @@ sql: |
         SELECT 1 FROM member AS o JOIN replication AS q ON q.node = o.node
         WHERE o.master_id = u.id AND q.link_status = 'up'
       )
-      ORDER BY p.applied_offset DESC LIMIT 1) END AS heir
+      ORDER BY p.applied_offset DESC LIMIT 1) END AS successor
   FROM unknown_member AS u
   LEFT JOIN node AS n ON n.node = u.node
   LEFT JOIN member AS m ON m.id = u.id
@@ -57,8 +57,8 @@ fix:
     risk: safe
     procedure: meet-node
   - advice: |
-      Masters do not vote for the replica of a node that they have forgotten. If it is dead for good, promote {heir}:
-        redis-cli -u redis://{heir} CLUSTER FAILOVER TAKEOVER
+      Masters do not vote for the replica of a node that they have forgotten. If it is dead for good, promote {successor}:
+        redis-cli -u redis://{successor} CLUSTER FAILOVER TAKEOVER
       If {node} belongs to the cluster, introduce it again on each node that lacks it:
         redis-cli -u redis://{observer} CLUSTER MEET {host} {port}
       If it should be gone, stop or reset it (CLUSTER RESET HARD, which drops its cluster data), then make all nodes
@@ -97,4 +97,4 @@ tests:
         - { node: "h:4", link_status: down, applied_offset: 1 }
         - { node: "h:5", link_status: down, applied_offset: 900 }
       node: [{ node: "h:4", keys: 0 }, { node: "h:5", keys: 500 }]
-    expect: [{ heir: "h:5" }]
+    expect: [{ successor: "h:5" }]

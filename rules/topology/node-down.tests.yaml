@@ -8,7 +8,7 @@ tests:
         - { node: "h:1", collector: host, detail: Permission denied }
         - { node: "h:1", collector: connect, detail: Connection refused }
         - { node: "h:2", collector: host, detail: Connection refused }
-    expect: [{ heir: "h:4", hint: none }]
+    expect: [{ successor: "h:4", hint: none }]
   - name: ssh is refused, too
     given:
       member: [{ node: "h:1", role: master, slot_count: 0 }]

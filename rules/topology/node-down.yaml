@@ -3,7 +3,7 @@ severity: error
 applies: ">=3.0"
 for: cluster
 key: [node]
-subjects: { node: node, heir: shard }
+subjects: { node: node, successor: shard }
 confirm: 2s
 sql: |
   SELECT m.node AS node, m.id AS id, m.slot_count AS slot_count, n.state AS state, n.detail AS detail,
@@ -11,7 +11,7 @@ sql: |
     m.fail_votes AS fail_votes, m.observers AS observers, IIF(m.slot_count = 0, 'replaced', NULL) AS "case",
     (SELECT MIN(a.node) FROM node AS a WHERE a.state = 'answered') AS living,
     -- A former master was replaced, and now its successor lacks a replica.
-    CASE WHEN m.slot_count = 0 THEN (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) END AS heir
+    CASE WHEN m.slot_count = 0 THEN (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) END AS successor
   FROM member AS m
   JOIN node AS n ON n.node = m.node
   LEFT JOIN collection AS s ON s.node = m.node AND s.collector = 'host' AND s.detail LIKE '%Connection refused%'

@@ -2,12 +2,12 @@ title: A node accepts connections but does not respond
 severity: error
 applies: ">=3.0"
 key: [node]
-subjects: { node: node, master: about, heir: shard }
+subjects: { node: node, master: about, successor: shard }
 sql: |
   SELECT n.node AS node, n.port AS port, m.role AS role, m.master AS master, m.slot_count AS slot_count,
     COALESCE(m.fail_votes, 0) AS fail_votes, COALESCE(m.observers, 0) AS observers,
     -- A former master was replaced, and now its successor lacks a replica.
-    CASE WHEN m.role = 'master' AND m.slot_count = 0 THEN MIN(s.master) END AS heir,
+    CASE WHEN m.role = 'master' AND m.slot_count = 0 THEN MIN(s.master) END AS successor,
     -- A process that is stalled leaves the pings of the cluster bus unanswered, too.
     IIF(m.fail_votes > 0 OR b.node IS NOT NULL, 'frozen', 'frozen_or_paused') AS why
   FROM node AS n

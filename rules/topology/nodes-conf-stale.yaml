@@ -18,7 +18,7 @@ sql: |
     n.known_nodes AS known_nodes
   FROM nodes_conf AS f
   JOIN node AS n ON n.node = f.node AND n.state = 'answered'
-  JOIN belief AS b ON b.subject_id = n.id AND b.own = 1
+  JOIN node_view AS b ON b.subject_id = n.id AND b.own = 1
   LEFT JOIN nodes_conf_member AS w ON w.node = f.node AND w.file = f.file AND w.is_self = 1
   WHERE f.state = 'empty'
     -- Only where its name is known: servers before 7.0 don't tell what their command line said.
@@ -72,20 +72,20 @@ tests:
     given:
       nodes_conf: [{ node: "h:9001", file: /d/nodes.conf, state: missing }]
       node: [{ node: "h:9001", id: a, state: answered, known_nodes: 6, config_file: /c }]
-      belief: [{ belief: 1, subject_id: a, role: master, slots: "0-5460", own: 1 }]
+      node_view: [{ node_view: 1, subject_id: a, role: master, slots: "0-5460", own: 1 }]
     expect: [{ node: "h:9001", what: missing }]
   - name: nobody knows what the file is called
     given:
       nodes_conf: [{ node: "h:9001", file: /d/nodes.conf, state: missing }]
       node: [{ node: "h:9001", id: a, state: answered, known_nodes: 6, config_file: "" }]
-      belief: [{ belief: 1, subject_id: a, role: master, slots: "0-5460", own: 1 }]
+      node_view: [{ node_view: 1, subject_id: a, role: master, slots: "0-5460", own: 1 }]
     expect: []
   - name: slots are being moved, and the file follows
     given:
       nodes_conf: [{ node: "h:9001", file: /d/1, state: ok, my_id: a, known_nodes: 6, age_seconds: 0 }]
       nodes_conf_member: [{ node: "h:9001", file: /d/1, id: a, is_self: 1, role: master, slots: "20-5460" }]
       node: [{ node: "h:9001", id: a, state: answered, known_nodes: 6 }]
-      belief: [{ belief: 1, subject_id: a, role: master, slots: "10-5460", own: 1 }]
+      node_view: [{ node_view: 1, subject_id: a, role: master, slots: "10-5460", own: 1 }]
     expect: []
   - name: other slots, another id
     given:
@@ -98,32 +98,32 @@ tests:
       node:
         - { node: "h:9001", id: a, state: answered, known_nodes: 6 }
         - { node: "h:9002", id: b, state: answered, known_nodes: 6 }
-      belief:
-        - { belief: 1, subject_id: a, role: master, slots: "0-5460", own: 1 }
-        - { belief: 2, subject_id: b, role: master, slots: 5461-10922, own: 1 }
+      node_view:
+        - { node_view: 1, subject_id: a, role: master, slots: "0-5460", own: 1 }
+        - { node_view: 2, subject_id: b, role: master, slots: 5461-10922, own: 1 }
     expect: [{ node: "h:9001", what: slots }, { node: "h:9002", what: other_id }]
   - name: they agree
     given:
       nodes_conf: [{ node: "h:9001", file: /d/1, state: ok, my_id: a, known_nodes: 6 }]
       nodes_conf_member: [{ node: "h:9001", file: /d/1, id: a, is_self: 1, role: replica, master_id: m, slots: "" }]
       node: [{ node: "h:9001", id: a, state: answered, known_nodes: 6 }]
-      belief: [{ belief: 1, subject_id: a, role: replica, master_id: m, slots: "", own: 1 }]
+      node_view: [{ node_view: 1, subject_id: a, role: replica, master_id: m, slots: "", own: 1 }]
     expect: []
   - name: it was written before the node met the others
     given:
       nodes_conf: [{ node: "h:9001", file: /d/1, state: ok, my_id: a, known_nodes: 1 }]
       nodes_conf_member: [{ node: "h:9001", file: /d/1, id: a, is_self: 1, role: master, slots: "0-1" }]
       node: [{ node: "h:9001", id: a, state: answered, known_nodes: 6 }]
-      belief: [{ belief: 1, subject_id: a, role: master, slots: "0-1", own: 1 }]
+      node_view: [{ node_view: 1, subject_id: a, role: master, slots: "0-1", own: 1 }]
     expect: [{ node: "h:9001", what: members, written_nodes: 1 }]
   - name: somebody is being met just now, or is known from gossip only
     given:
       nodes_conf: [{ node: "h:9001", file: /d/1, state: ok, my_id: a, known_nodes: 5 }]
       nodes_conf_member: [{ node: "h:9001", file: /d/1, id: a, is_self: 1, role: master, slots: "0-1" }]
       node: [{ node: "h:9001", id: a, state: answered, known_nodes: 6 }]
-      belief:
-        - { belief: 1, subject_id: a, role: master, slots: "0-1", own: 1 }
-        - { belief: 2, subject_id: z, role: master, slots: "", own: 0 }
+      node_view:
+        - { node_view: 1, subject_id: a, role: master, slots: "0-1", own: 1 }
+        - { node_view: 2, subject_id: z, role: master, slots: "", own: 0 }
     expect: []
   - name: a node that was never started
     given:

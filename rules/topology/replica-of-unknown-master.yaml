@@ -10,7 +10,7 @@ sql: |
     (SELECT s.master_id FROM shard AS s ORDER BY s.live_replicas, s.master LIMIT 1) AS neediest_id
   FROM member AS m
   -- Its own view: the others may still take it for a replica of the master that it had.
-  JOIN belief AS b ON b.subject_id = m.id AND b.own = 1 AND b.master_id IS NOT NULL
+  JOIN node_view AS b ON b.subject_id = m.id AND b.own = 1 AND b.master_id IS NOT NULL
   WHERE m.observers > 0
     -- The replica itself lists the id that it follows; nobody else does.
     AND b.master_id NOT IN (SELECT o.id FROM member AS o WHERE o.answered = 1 OR o.observers > 1)
@@ -46,7 +46,7 @@ tests:
         - { id: aa, node: "h:9001", observers: 1, answered: 1 }
         - { id: dd, node: "h:9004", master_id: zz, observers: 1, answered: 1 }
       shard: [{ master: "h:9001", master_id: aa, live_replicas: 0 }]
-      belief: [{ subject_id: dd, master_id: zz, own: 1 }]
+      node_view: [{ subject_id: dd, master_id: zz, own: 1 }]
     expect: [{ node: "h:9004", master_id: zz, neediest: "h:9001", neediest_id: aa }]
   - name: the replica alone lists it
     given:
@@ -54,17 +54,17 @@ tests:
         - { id: aa, node: "h:9001", observers: 5, answered: 1 }
         - { id: dd, node: "h:9004", master_id: zz, observers: 5, answered: 1 }
         - { id: zz, observers: 1, answered: 0 }
-      belief: [{ subject_id: dd, master_id: zz, own: 1 }]
+      node_view: [{ subject_id: dd, master_id: zz, own: 1 }]
     expect: [{ node: "h:9004", master_id: zz }]
   - name: the master is down, but listed
     given:
       member:
         - { id: aa, node: "h:9001", observers: 5, answered: 0 }
         - { id: dd, node: "h:9004", master_id: aa, observers: 5, answered: 1 }
-      belief: [{ subject_id: dd, master_id: aa, own: 1 }]
+      node_view: [{ subject_id: dd, master_id: aa, own: 1 }]
     expect: []
   - name: a lone node that nobody else knows
     given:
       member: [{ id: dd, node: "h:9004", master_id: zz, observers: 0, answered: 1 }]
-      belief: [{ subject_id: dd, master_id: zz, own: 1 }]
+      node_view: [{ subject_id: dd, master_id: zz, own: 1 }]
     expect: []

@@ -6,7 +6,7 @@ subjects: { server: node, client: about }
 sql: |
   SELECT s.client AS client, COALESCE(s.node, s.server) AS server, s.server AS port, s.kind AS kind, s.count AS count,
     s.first_frame AS first_frame, s.stream AS stream
-  FROM traffic_stranger AS s
+  FROM traffic_unparsed AS s
   WHERE s.bus = 1 AND NOT EXISTS (SELECT 1 FROM bus_node AS b
     WHERE b.host = s.client AND s.kind = 'tls' AND s.count >= 3)
 message: >-
@@ -29,21 +29,21 @@ fix:
 tests:
   - name: INFO to the bus port
     given:
-      traffic_stranger:
+      traffic_unparsed:
         - { client: h9, server: "h1:17001", node: "h1:7001", kind: text, bus: 1, count: 2, first_frame: 5, stream: 1 }
         - { client: h9, server: "h2:17001", kind: tls, bus: 1, count: 4, first_frame: 5, stream: 1 }
       bus_node: [{ node: "h1:7001", host: h1 }]
     expect: [{ client: h9, server: "h1:7001", kind: text, count: 2 }, { server: "h2:17001" }]
   - name: a client port, and a node that uses TLS
     given:
-      traffic_stranger:
+      traffic_unparsed:
         - { client: h9, server: "h1:7001", kind: text, bus: 0, count: 2, first_frame: 5, stream: 1 }
         - { client: h2, server: "h1:17001", node: "h1:7001", kind: tls, bus: 1, count: 3, first_frame: 5, stream: 1 }
       bus_node: [{ node: "h2:7001", host: h2 }]
     expect: []
   - name: somebody on the machine of a node tries TLS twice; a node would go on
     given:
-      traffic_stranger:
+      traffic_unparsed:
         - { client: h2, server: "h1:17001", node: "h1:7001", kind: tls, bus: 1, count: 2, first_frame: 5, stream: 1 }
       bus_node: [{ node: "h2:7001", host: h2 }]
     expect: [{ client: h2, server: "h1:7001" }]

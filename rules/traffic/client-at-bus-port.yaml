@@ -8,7 +8,7 @@ parameters:
 sql: |
   SELECT s.client AS client, COALESCE(s.node, s.server) AS node, s.server AS port, s.count AS count,
     s.first_frame AS first_frame, s.stream AS stream
-  FROM traffic_stranger AS s
+  FROM traffic_unparsed AS s
   WHERE s.bus = 1 AND s.kind = 'resp' AND s.count >= :minimum
 message: >-
   {client} sends its commands to {port}, the cluster bus port of {node:node}: {count:plural(connection)}, first in frame
@@ -31,12 +31,12 @@ fix:
 tests:
   - name: the port behind the @
     given:
-      traffic_stranger:
+      traffic_unparsed:
         - { client: h9, server: "h1:17001", node: "h1:7001", kind: resp, bus: 1, count: 3, first_frame: 4 }
     expect: [{ client: h9, node: "h1:7001", port: "h1:17001", count: 3 }]
   - name: once, another protocol, a client port
     given:
-      traffic_stranger:
+      traffic_unparsed:
         - { client: h9, server: "h1:17001", node: "h1:7001", kind: resp, bus: 1, count: 2 }
         - { client: h9, server: "h2:17001", node: "h2:7001", kind: http, bus: 1, count: 9 }
         - { client: h9, server: "h3:7001", kind: resp, bus: 0, count: 9 }

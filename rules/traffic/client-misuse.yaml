@@ -1,11 +1,11 @@
 title: A client misuses its connections
 severity: error
 applies: ">=3.0"
-key: [client, habit]
+key: [client, access_pattern]
 subjects: { node: node, client: about }
 tables:
   threshold:
-    columns: [habit, minimum]
+    columns: [access_pattern, minimum]
     rows:
       - [behind_blocking, 10]
       - [abandons_blocking, 10]
@@ -18,21 +18,22 @@ tables:
       - [expiry_in_past, 10]
       - [expiry_in_ms, 10]
 sql: |
-  SELECT h.client AS client, h.node AS node, h.habit AS habit, SUM(h.count) AS count, MIN(h.first_frame) AS first_frame,
-    h.stream AS stream, h.habit AS "case"
-  FROM traffic_habit AS h
-  JOIN threshold AS k ON k.habit = h.habit
+  SELECT h.client AS client, h.node AS node, h.access_pattern AS access_pattern, SUM(h.count) AS count,
+    MIN(h.first_frame) AS first_frame,
+    h.stream AS stream, h.access_pattern AS "case"
+  FROM traffic_pattern AS h
+  JOIN threshold AS k ON k.access_pattern = h.access_pattern
   -- Workers that are shut down hang up all at once.
   WHERE h.seconds >= 1.5
     -- A client that gets the server's timeout reply waits long enough.
-    AND NOT (h.habit = 'abandons_blocking' AND EXISTS (
+    AND NOT (h.access_pattern = 'abandons_blocking' AND EXISTS (
       SELECT 1 FROM traffic_command AS c
       WHERE c.client = h.client AND c.misses > 0 AND (c.command GLOB 'B[LRZ]*' OR c.command GLOB 'XREAD*')))
     -- As long as nothing arrives, there is no last id.
-    AND (h.habit <> 'reads_from_now' OR EXISTS (SELECT 1 FROM traffic_command AS c
+    AND (h.access_pattern <> 'reads_from_now' OR EXISTS (SELECT 1 FROM traffic_command AS c
       WHERE c.client = h.client AND c.node = h.node AND c.command = 'XREAD' AND h.count - c.misses >= k.minimum
         AND h.count * 10 >= c.calls * 9))
-  GROUP BY h.client, h.habit
+  GROUP BY h.client, h.access_pattern
   HAVING SUM(h.count) >= k.minimum
 explain: |
   The server does what it is asked, so neither its counters nor its slow log show anything. The mistake is visible only
@@ -117,28 +118,28 @@ cases:
       - advice: "Change the application on {client}. EXPIREAT takes seconds, PEXPIREAT milliseconds."
 tests:
   - name: it hangs up again and again
-    given: { traffic_habit: [{ client: c, node: "h:1", habit: abandons_blocking, count: 18, seconds: 6 }] }
+    given: { traffic_pattern: [{ client: c, node: "h:1", access_pattern: abandons_blocking, count: 18, seconds: 6 }] }
     expect: [{ case: abandons_blocking, client: c, count: 18 }]
   - name: workers shut down
-    given: { traffic_habit: [{ client: c, node: "h:1", habit: abandons_blocking, count: 18, seconds: 0.1 }] }
+    given: { traffic_pattern: [{ client: c, node: "h:1", access_pattern: abandons_blocking, count: 18, seconds: 0.1 }] }
     expect: []
   - name: a reader of an idle stream has no id yet
     given:
-      traffic_habit: [{ client: c, node: "h:1", habit: reads_from_now, count: 18, seconds: 6 }]
+      traffic_pattern: [{ client: c, node: "h:1", access_pattern: reads_from_now, count: 18, seconds: 6 }]
       traffic_command: [{ client: c, node: "h:1", command: XREAD, calls: 18, misses: 17 }]
     expect: []
   - name: each mistake is reported with its own text
     given:
-      traffic_habit:
-        - { client: c, node: "h:1", habit: abandons_pipeline, count: 20, seconds: 6 }
-        - { client: c, node: "h:1", habit: behind_blocking, count: 20, seconds: 6 }
-        - { client: c, node: "h:1", habit: expiry_in_ms, count: 20, seconds: 6 }
-        - { client: c, node: "h:1", habit: expiry_in_past, count: 20, seconds: 6 }
-        - { client: c, node: "h:1", habit: malformed_request, count: 20, seconds: 6 }
-        - { client: c, node: "h:1", habit: open_transaction, count: 20, seconds: 6 }
-        - { client: c, node: "h:1", habit: reads_from_now, count: 20, seconds: 6 }
-        - { client: c, node: "h:1", habit: reads_while_muted, count: 20, seconds: 6 }
-        - { client: c, node: "h:1", habit: split_request, count: 20, seconds: 6 }
+      traffic_pattern:
+        - { client: c, node: "h:1", access_pattern: abandons_pipeline, count: 20, seconds: 6 }
+        - { client: c, node: "h:1", access_pattern: behind_blocking, count: 20, seconds: 6 }
+        - { client: c, node: "h:1", access_pattern: expiry_in_ms, count: 20, seconds: 6 }
+        - { client: c, node: "h:1", access_pattern: expiry_in_past, count: 20, seconds: 6 }
+        - { client: c, node: "h:1", access_pattern: malformed_request, count: 20, seconds: 6 }
+        - { client: c, node: "h:1", access_pattern: open_transaction, count: 20, seconds: 6 }
+        - { client: c, node: "h:1", access_pattern: reads_from_now, count: 20, seconds: 6 }
+        - { client: c, node: "h:1", access_pattern: reads_while_muted, count: 20, seconds: 6 }
+        - { client: c, node: "h:1", access_pattern: split_request, count: 20, seconds: 6 }
       traffic_command: [{ client: c, node: "h:1", command: XREAD, calls: 20, misses: 0 }]
     expect:
       - { case: abandons_pipeline }

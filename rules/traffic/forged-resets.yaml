@@ -5,9 +5,9 @@ key: [client, node]
 subjects: { node: node, client: about }
 sql: |
   SELECT h.client AS client, h.node AS node, h.count AS count, h.first_frame AS first_frame, h.stream AS stream
-  FROM traffic_habit AS h
+  FROM traffic_pattern AS h
   -- In merged captures, the order of packets depends on the clocks of the machines.
-  WHERE h.habit = 'forged_reset' AND h.count >= 3 AND (SELECT COUNT(*) FROM capture_file) = 1
+  WHERE h.access_pattern = 'forged_reset' AND h.count >= 3 AND (SELECT COUNT(*) FROM capture_file) = 1
 message: >-
   a firewall or intrusion prevention system resets connections between {client} and {node:node}: {count:plural(time)},
   first in frame {first_frame}
@@ -31,11 +31,11 @@ fix:
 tests:
   - name: a packet filter dislikes a value
     given:
-      traffic_habit: [{ client: c, node: "h:1", habit: forged_reset, count: 40 }]
+      traffic_pattern: [{ client: c, node: "h:1", access_pattern: forged_reset, count: 40 }]
       capture_file: [{ file: a }]
     expect: [{ node: "h:1" }]
   - name: captures of two machines
     given:
-      traffic_habit: [{ client: c, node: "h:1", habit: forged_reset, count: 40 }]
+      traffic_pattern: [{ client: c, node: "h:1", access_pattern: forged_reset, count: 40 }]
       capture_file: [{ file: a }, { file: b }]
     expect: []

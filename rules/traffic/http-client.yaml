@@ -11,7 +11,7 @@ sql: |
     FROM traffic_command AS c WHERE c.command IN ('POST', 'HOST:')
     UNION ALL
     SELECT s.client, s.server, s.count, s.first_frame, s.stream
-    FROM traffic_stranger AS s WHERE s.kind = 'http' AND s.bus = 0
+    FROM traffic_unparsed AS s WHERE s.kind = 'http' AND s.bus = 0
   ) AS h
   GROUP BY h.client, h.node
 message: "{client} speaks HTTP to {node:node}: {count:plural(request)}, first in frame {first_frame}"
@@ -41,11 +41,11 @@ tests:
     expect: [{ client: h9, node: "h1:7001", count: 2, first_frame: 4 }]
   - name: the server closed without an answer
     given:
-      traffic_stranger: [{ client: h9, server: "h1:7001", kind: http, bus: 0, count: 2, first_frame: 4, stream: 0 }]
+      traffic_unparsed: [{ client: h9, server: "h1:7001", kind: http, bus: 0, count: 2, first_frame: 4, stream: 0 }]
     expect: [{ client: h9, node: "h1:7001", count: 2, first_frame: 4 }]
   - name: commands, a bus port, other text
     given:
-      traffic_stranger:
+      traffic_unparsed:
         - { client: h9, server: "h1:17001", kind: http, bus: 1, count: 2, first_frame: 4, stream: 0 }
         - { client: h9, server: "h1:7001", kind: text, bus: 0, count: 2, first_frame: 4, stream: 0 }
       traffic_command: [{ client: h9, node: "h1:7001", command: GET, calls: 1, first_frame: 4, stream: 0 }]

@@ -1,7 +1,7 @@
 tests:
   - name: reads miss on a master before it gets a slot and is promoted; a refused SETSLOT and other nodes do not count
     given:
-      traffic_habit: [{ client: c, node: "h:2", habit: misses_elsewhere, count: 60, first_frame: 90 }]
+      traffic_pattern: [{ client: c, node: "h:2", access_pattern: misses_elsewhere, count: 60, first_frame: 90 }]
       traffic_action:
         - { node: "h:2", name: importing, frame: 10 }
         - { node: "h:2", name: node, refusal: ERR, frame: 20 }
@@ -15,17 +15,17 @@ tests:
     expect: []
   - name: a replica misses a few times, and has other anomalies
     given:
-      traffic_habit:
-        - { client: c, node: "h:2", habit: misses_elsewhere, count: 3 }
-        - { client: c, node: "h:2", habit: split_request, count: 60 }
+      traffic_pattern:
+        - { client: c, node: "h:2", access_pattern: misses_elsewhere, count: 3 }
+        - { client: c, node: "h:2", access_pattern: split_request, count: 60 }
       bus_node: [{ node: "h:2", role: replica }]
     expect: []
   - name: two servers miss for one client, but one of them refuses its writes, and a third misses for another client
     given:
-      traffic_habit:
-        - { client: c, node: "h:1", habit: misses_elsewhere, count: 60 }
-        - { client: c, node: "h:2", habit: misses_elsewhere, count: 60 }
-        - { client: d, node: "h:3", habit: misses_elsewhere, count: 60 }
+      traffic_pattern:
+        - { client: c, node: "h:1", access_pattern: misses_elsewhere, count: 60 }
+        - { client: c, node: "h:2", access_pattern: misses_elsewhere, count: 60 }
+        - { client: d, node: "h:3", access_pattern: misses_elsewhere, count: 60 }
       traffic_command:
         - { node: "h:1", command: SET, writes: 1, replies: 100, errors: 0 }
         - { node: "h:2", command: SET, writes: 1, replies: 100, errors: 100 }

@@ -8,7 +8,7 @@ sql: |
   WITH missed AS (
     SELECT h.node AS node, h.client AS client, SUM(h.count) AS count, MIN(h.first_frame) AS first_frame,
       h.stream AS stream
-    FROM traffic_habit AS h WHERE h.habit = 'misses_elsewhere' GROUP BY h.node HAVING SUM(h.count) >= 10
+    FROM traffic_pattern AS h WHERE h.access_pattern = 'misses_elsewhere' GROUP BY h.node HAVING SUM(h.count) >= 10
   ),
   explained AS (
     SELECT m.*, CASE
@@ -21,7 +21,8 @@ sql: |
       -- Unrelated servers may use the same names, but then only one of them misses, or their clients differ.
       WHEN (SELECT COUNT(*) FROM missed AS o WHERE o.client = m.client
           AND o.node IN (SELECT c.node FROM traffic_command AS c WHERE c.writes = 1 AND c.errors < c.replies)) > 1
-        AND m.node NOT IN (SELECT f.node FROM traffic_habit AS f WHERE f.habit = 'refills' AND f.count * 2 > m.count)
+        AND m.node NOT IN (SELECT f.node FROM traffic_pattern AS f WHERE f.access_pattern = 'refills'
+          AND f.count * 2 > m.count)
         THEN 'independent' END AS why
     FROM missed AS m
   )
@@ -62,23 +63,24 @@ cases:
 tests:
   - name: a slot moves without its keys
     given:
-      traffic_habit: [{ client: c, node: "h:2", habit: misses_elsewhere, count: 60, first_frame: 90 }]
+      traffic_pattern: [{ client: c, node: "h:2", access_pattern: misses_elsewhere, count: 60, first_frame: 90 }]
       traffic_action: [{ client: o, node: "h:2", command: CLUSTER SETSLOT, name: node, frame: 50 }]
     expect: [{ node: "h:2", case: slot }]
   - name: two unrelated servers use the same names
-    given: { traffic_habit: [{ client: c, node: "h:2", habit: misses_elsewhere, count: 60, first_frame: 90 }] }
+    given: { traffic_pattern: [{ client: c, node: "h:2", access_pattern: misses_elsewhere, count: 60,
+        first_frame: 90 }] }
     expect: []
   - name: a load balancer alternates between two masters
     given:
-      traffic_habit:
-        - { client: lb, node: "h:1", habit: misses_elsewhere, count: 60, first_frame: 90 }
-        - { client: lb, node: "h:2", habit: misses_elsewhere, count: 50, first_frame: 95 }
+      traffic_pattern:
+        - { client: lb, node: "h:1", access_pattern: misses_elsewhere, count: 60, first_frame: 90 }
+        - { client: lb, node: "h:2", access_pattern: misses_elsewhere, count: 50, first_frame: 95 }
       traffic_command:
         - { client: lb, node: "h:1", command: SET, writes: 1, replies: 100, errors: 0 }
         - { client: lb, node: "h:2", command: SET, writes: 1, replies: 100, errors: 0 }
     expect: [{ case: independent }, { case: independent }]
   - name: a lagging replica was promoted
     given:
-      traffic_habit: [{ client: c, node: "h:2", habit: misses_elsewhere, count: 60, first_frame: 90 }]
+      traffic_pattern: [{ client: c, node: "h:2", access_pattern: misses_elsewhere, count: 60, first_frame: 90 }]
       traffic_event: [{ node: "h:2", kind: promoted, frame: 50 }]
     expect: [{ case: failover }]

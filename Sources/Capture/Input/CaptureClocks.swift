@@ -18,7 +18,7 @@ enum CaptureClocks {
     }
 
     /// Packets that are looked at in each capture.
-    private static let most = 100_000
+    private static let maxCount = 100_000
 
     /// Nanoseconds to add to the times of each capture, so that they fit those of the first.
     static func shifts(_ paths: [String]) -> [String: Int64] {
@@ -28,10 +28,10 @@ enum CaptureClocks {
         // The shortest delay from one machine's packet to the other's response, across both clocks.
         var delays: [[Int64?]] = Array(repeating: Array(repeating: nil, count: paths.count), count: paths.count)
         for (mark, answer) in received {
-            guard let question = sent[mark], question.file != answer.file else { continue }
-            let delay = Int64(bitPattern: answer.time &- question.time)
-            let known = delays[question.file][answer.file]
-            delays[question.file][answer.file] = min(known ?? delay, delay)
+            guard let query = sent[mark], query.file != answer.file else { continue }
+            let delay = Int64(bitPattern: answer.time &- query.time)
+            let known = delays[query.file][answer.file]
+            delays[query.file][answer.file] = min(known ?? delay, delay)
         }
         var shifts: [Int: Int64] = paths.isEmpty ? [:] : [0: 0]
         var open = [0]
@@ -50,7 +50,7 @@ enum CaptureClocks {
         guard var input = try? CaptureInput.open(path) else { return }
         var packet = Packet(in: input.reader.source.bytes)
         var segment = Segment()
-        var left = most
+        var left = maxCount
         while left > 0, input.reader.next(&packet) {
             left -= 1
             guard segment.read(packet) == .segment, segment.flags & (Segment.syn | Segment.rst) == 0 else { continue }

@@ -45,7 +45,7 @@ struct CaptureReader: ~Copyable {
             return
         }
         guard let format = ClassicFormat(magic: magic) else {
-            throw CaptureError(.noCapture, Self.stranger(name, UInt32(littleEndian: magic)))
+            throw CaptureError(.noCapture, Self.wrongFormat(name, UInt32(littleEndian: magic)))
         }
         guard self.source.require(24) else { throw CaptureError(.cut, "\(name) ends inside its file header.") }
         swapped = format.swapped
@@ -58,7 +58,7 @@ struct CaptureReader: ~Copyable {
     }
 
     /// The error for a file that is not a capture.
-    private static func stranger(_ name: String, _ magic: UInt32) -> String {
+    private static func wrongFormat(_ name: String, _ magic: UInt32) -> String {
         switch magic & 0xFFFF {
         case 0x8B1F: return "\(name) is compressed: gzip -dc FILE | rcdoctor pcap -"
         case 0xB528 where magic == 0xFD2F_B528: return "\(name) is compressed: zstd -dc FILE | rcdoctor pcap -"

@@ -17,7 +17,7 @@ package final class PacketRing: Sendable {
         var size = 0
 
         mutating func drop(before second: Int) {
-            while let first = pieces.first, first.second < second || size > PacketRing.mostBytes {
+            while let first = pieces.first, first.second < second || size > PacketRing.maxBytes {
                 size -= first.bytes.count
                 pieces.removeFirst()
             }
@@ -26,10 +26,10 @@ package final class PacketRing: Sendable {
 
     private static let pieceBytes = 1 << 20
     /// The size limit, however little time it covers.
-    package static let mostBytes = 64 << 20
+    package static let maxBytes = 64 << 20
     private static let kernelBytes: Int32 = 8 << 20
     /// A filter that names more ports is slower than none.
-    private static let mostPorts = 64
+    private static let maxPorts = 64
 
     private let interface: String
     package let seconds: Int
@@ -85,7 +85,7 @@ package final class PacketRing: Sendable {
     private func listen() -> Bool {
         let ports = state.withLock(\.ports)
         let words = ports.sorted().map { "port \($0)" }.joined(separator: " or ")
-        let filter = ports.isEmpty || ports.count > Self.mostPorts ? "tcp" : "tcp and (\(words))"
+        let filter = ports.isEmpty || ports.count > Self.maxPorts ? "tcp" : "tcp and (\(words))"
         guard let handle = try? LiveHandle(interface, filter, buffer: Self.kernelBytes) else { return false }
         state.withLock { $0.link = handle.link }
         while true {

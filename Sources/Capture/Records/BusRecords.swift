@@ -75,7 +75,7 @@ struct BusRecords {
     }
 
     /// A broadcast, which is counted once.
-    private struct Told: Hashable {
+    private struct Reported: Hashable {
         let kind: BusEvent.Kind
         let node: NodeID
         let number: UInt64
@@ -93,7 +93,7 @@ struct BusRecords {
     private var opinions: [Pair: BusNodeFlags] = [:]
     private(set) var events: [BusEvent] = []
     private(set) var eventsLeftOut = 0
-    private var told: Set<Told> = []
+    private var reported: Set<Reported> = []
     private(set) var lags: [NodeID: Lag] = [:]
     /// Masters that others name and do not consider failed.
     private(set) var namedMasters: Set<NodeID> = []
@@ -222,7 +222,7 @@ struct BusRecords {
 
     /// Whether this has not been recorded yet.
     private mutating func tell(_ kind: BusEvent.Kind, _ node: NodeID, _ number: UInt64) -> Bool {
-        told.count < Self.limit && told.insert(Told(kind: kind, node: node, number: number)).inserted
+        reported.count < Self.limit && reported.insert(Reported(kind: kind, node: node, number: number)).inserted
     }
 
     /// Nodes that talk to each other share a cluster; records when a MEET merges two.

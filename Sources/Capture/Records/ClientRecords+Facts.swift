@@ -81,17 +81,17 @@ extension ClientRecords {
                 seconds: seen.seconds
             )
         }.sorted { ($0.firstFrame, $0.outcome) < ($1.firstFrame, $1.outcome) }
-        summary.habits = habits.map { key, seen in
-            TrafficHabitFact(
+        summary.accessPatterns = accessPatterns.map { key, seen in
+            TrafficPatternFact(
                 client: client(key.conversation),
                 node: node(key.conversation),
-                habit: key.habit.rawValue,
+                accessPattern: key.accessPattern.rawValue,
                 count: seen.count,
                 firstFrame: seen.firstFrame,
                 stream: seen.stream,
                 seconds: seen.seconds
             )
-        }.sorted { ($0.firstFrame, $0.habit) < ($1.firstFrame, $1.habit) }
+        }.sorted { ($0.firstFrame, $0.accessPattern) < ($1.firstFrame, $1.accessPattern) }
         summary.slow = slow.sorted { $0.latency > $1.latency }.map { request in
             let ended = origin.seconds(request.moment.time)
             return SlowRequestFact(

@@ -49,9 +49,9 @@ struct ClientRecords: ~Copyable {
         let command: UInt16
     }
 
-    struct HabitKey: Hashable {
+    struct AccessPatternKey: Hashable {
         let conversation: Int32
-        let habit: ClientHabit
+        let accessPattern: AccessPattern
     }
 
     struct ErrorKey: Hashable {
@@ -105,7 +105,7 @@ struct ClientRecords: ~Copyable {
     private(set) var redirects: [RedirectKey: Occurrences] = [:]
     private(set) var secrets: [CommandKey: Occurrences] = [:]
     private(set) var logins: [LoginKey: Occurrences] = [:]
-    private(set) var habits: [HabitKey: Occurrences] = [:]
+    private(set) var accessPatterns: [AccessPatternKey: Occurrences] = [:]
     private var locations = KeyLocations()
     private(set) var actions = ActionRecords()
     private(set) var sentinels = SentinelRecords()
@@ -236,9 +236,12 @@ struct ClientRecords: ~Copyable {
     /// CLUSTER SLOTS and similar commands.
     func noteMapRead(_ conversation: Int32) { conversations[Int(conversation)].pointee.mapReads += 1 }
 
-    mutating func note(_ habit: ClientHabit?, _ conversation: Int32, _ moment: Moment) {
-        guard let habit, conversation >= 0 else { return }
-        habits[HabitKey(conversation: conversation, habit: habit), default: Occurrences()].add(moment)
+    mutating func note(_ accessPattern: AccessPattern?, _ conversation: Int32, _ moment: Moment) {
+        guard let accessPattern, conversation >= 0 else { return }
+        accessPatterns[
+            AccessPatternKey(conversation: conversation, accessPattern: accessPattern),
+            default: Occurrences()
+        ].add(moment)
     }
 
     /// Records an administrative command.
@@ -275,13 +278,13 @@ struct ClientRecords: ~Copyable {
     }
 
     /// What one Sentinel asks another.
-    mutating func noteSentinelQuestion(_ bytes: UnsafeRawPointer, _ size: Int) {
+    mutating func noteSentinelQuery(_ bytes: UnsafeRawPointer, _ size: Int) {
         guard reader.isWord(1, bytes, size, "IS-MASTER-DOWN-BY-ADDR"), let host = reader.word(2, bytes, size),
             host.count <= 255,
             let port = reader.word(3, bytes, size).flatMap({ Int(String(decoding: $0, as: UTF8.self)) })
         else { return }
         let isVote = reader.word(5, bytes, size).map { $0.count == 40 } == true
-        sentinels.noteQuestion(String(decoding: host, as: UTF8.self), port, isVote: isVote)
+        sentinels.noteQuery(String(decoding: host, as: UTF8.self), port, isVote: isVote)
     }
 
     /// Whether this PUBLISH is a Sentinel hello.
@@ -355,14 +358,14 @@ struct ClientRecords: ~Copyable {
         _ moment: Moment
     ) {
         guard !ClientReply.isQueued(bytes, size) else { return locations.forget(request.key) }
-        let habit = locations.note(
+        let accessPattern = locations.note(
             request,
             isEmpty: ClientReply.isNothingOrZero(bytes, size),
             conversation: conversation,
             node: conversations[Int(conversation)].pointee.node,
             time: moment.time
         )
-        note(habit, conversation, moment)
+        note(accessPattern, conversation, moment)
     }
 
     @inline(never)

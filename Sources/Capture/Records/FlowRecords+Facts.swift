@@ -28,9 +28,9 @@ extension FlowRecords {
                 node: members[server]
             )
         }.sorted { ($0.firstFrame, $0.outcome) < ($1.firstFrame, $1.outcome) }
-        summary.strangers = strangers.map { key, seen in
+        summary.unknownProtocols = unknownProtocols.map { key, seen in
             let server = key.server.text
-            return TrafficStrangerFact(
+            return TrafficUnparsedFact(
                 client: key.client.text,
                 server: server,
                 kind: key.kind.rawValue,

@@ -15,7 +15,7 @@ struct FlowRecords {
         case refused, unanswered
     }
 
-    enum Stranger: String {
+    enum UnknownProtocol: String {
         /// A RESP request with no reply.
         case resp
         case tls
@@ -31,14 +31,14 @@ struct FlowRecords {
     /// Sums over all connections, those without a row of their own included.
     private(set) var totals = FlowTotals()
     private(set) var failures: [Key<Failure>: (seen: Occurrences, packets: Int)] = [:]
-    private(set) var strangers: [Key<Stranger>: Occurrences] = [:]
+    private(set) var unknownProtocols: [Key<UnknownProtocol>: Occurrences] = [:]
     /// A limit was reached, so some numbers are too small.
     private(set) var isIncomplete = false
 
     /// Called when a connection or the capture ends.
     mutating func add(_ flow: UnsafeMutablePointer<Flow>, endedOpen: Bool) {
         totals.count(flow)
-        noteStranger(flow)
+        noteUnknownProtocol(flow)
         noteFailure(flow)
         if flow.pointee.kind == .unknown {
             // Opened but unused, or older than the capture and stuck: what it carries does not matter then.
@@ -62,12 +62,12 @@ struct FlowRecords {
     }
 
     /// A client that sent neither RESP nor cluster bus messages.
-    private mutating func noteStranger(_ flow: UnsafeMutablePointer<Flow>) {
-        let kind: Stranger
+    private mutating func noteUnknownProtocol(_ flow: UnsafeMutablePointer<Flow>) {
+        let kind: UnknownProtocol
         switch flow.pointee.kind {
         case .bus, .replication: return
         case .resp:
-            guard !flow.pointee.client.step.isKnown || flow.pointee.client.replies == 0 else { return }
+            guard !flow.pointee.client.sync.isKnown || flow.pointee.client.replies == 0 else { return }
             kind = .resp
         case .tls: kind = .tls
         case .unknown:
@@ -76,8 +76,8 @@ struct FlowRecords {
         case .other: kind = .other
         }
         guard let key = key(flow, kind), flow.directions[Int(flow.pointee.clientDirection)].bytes > 0 else { return }
-        guard strangers.count < Self.limit || strangers[key] != nil else { return isIncomplete = true }
-        strangers[key, default: Occurrences()].add(flow.pointee.start)
+        guard unknownProtocols.count < Self.limit || unknownProtocols[key] != nil else { return isIncomplete = true }
+        unknownProtocols[key, default: Occurrences()].add(flow.pointee.start)
     }
 
     /// Nil if the client side is unknown.
@@ -136,7 +136,7 @@ extension UnsafeMutablePointer<Flow> {
         let client = isSecond ? 1 : 0
         let (asking, answering) = (directions[client], directions[client ^ 1])
         let session = flow.client
-        let isIdle = flow.closeTime > session.step.lastTime && session.step.lastTime > 0
+        let isIdle = flow.closeTime > session.sync.lastTime && session.sync.lastTime > 0
         return FlowFact(
             stream: Int(flow.stream),
             file: "",
@@ -166,7 +166,7 @@ extension UnsafeMutablePointer<Flow> {
             isOneSided: !asking.isSeen || !answering.isSeen,
             holes: asking.holes + answering.holes,
             holeBytes: asking.holeBytes + answering.holeBytes,
-            lostSteps: session.lostSteps,
+            desyncs: session.desyncs,
             retransmissions: asking.retransmissions + answering.retransmissions,
             outOfOrder: asking.outOfOrder + answering.outOfOrder,
             duplicates: asking.duplicates + answering.duplicates,
@@ -175,7 +175,7 @@ extension UnsafeMutablePointer<Flow> {
             serverZeroWindows: answering.zeroWindows,
             sentPassword: session.modes.contains(.authenticated),
             busMessages: flow.bus?.messages ?? 0,
-            idleSeconds: isIdle ? Double(flow.closeTime - session.step.lastTime) / 1e9 : nil,
+            idleSeconds: isIdle ? Double(flow.closeTime - session.sync.lastTime) / 1e9 : nil,
             unansweredProbes: max(asking.probes, answering.probes),
             answeredTLS: session.marks.contains(.answeredTLS),
             saidQuit: session.marks.contains(.quit),

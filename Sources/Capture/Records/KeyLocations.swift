@@ -33,7 +33,7 @@ struct KeyLocations {
         conversation: Int32,
         node: Int32,
         time: UInt64
-    ) -> ClientHabit? {
+    ) -> AccessPattern? {
         requests += 1
         if requests.isMultiple(of: Self.budget) { skippedBits = skippedBits << 3 | 7 }
         var known = keys[request.key]

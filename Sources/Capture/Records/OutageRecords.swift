@@ -89,7 +89,7 @@ struct OutageRecords {
     }
 
     /// A connection worked from `start` to `end`, so the server was up, whoever else was refused meanwhile.
-    mutating func acquit(_ server: NodeKey, from start: UInt64, to end: UInt64) {
+    mutating func dismiss(_ server: NodeKey, from start: UInt64, to end: UInt64) {
         guard ports[server]?.outage != nil else { return }
         for number in outages.indices where outages[number].server == server {
             let refusal = outages[number].first.time

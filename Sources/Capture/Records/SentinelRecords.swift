@@ -29,14 +29,14 @@ struct SentinelRecords {
     /// The last source address of each id, per server; a Sentinel with two addresses uses one of them for each server.
     private var speakers: [Speaker: String] = [:]
     /// How often Sentinels asked each other whether this master is down, and for their votes.
-    private var questions: [String: (down: Int, votes: Int)] = [:]
+    private var queries: [String: (down: Int, votes: Int)] = [:]
 
     /// `SENTINEL IS-MASTER-DOWN-BY-ADDR ip port epoch runid`: with a run id it asks for a vote.
-    mutating func noteQuestion(_ host: String, _ port: Int, isVote: Bool) {
+    mutating func noteQuery(_ host: String, _ port: Int, isVote: Bool) {
         let master = Endpoint(host: host, port: port).description
-        guard questions.count < Self.limit || questions[master] != nil else { return }
-        questions[master, default: (0, 0)].down += 1
-        if isVote { questions[master]?.votes += 1 }
+        guard queries.count < Self.limit || queries[master] != nil else { return }
+        queries[master, default: (0, 0)].down += 1
+        if isVote { queries[master]?.votes += 1 }
     }
 
     /// `ip,port,runid,epoch,name,master ip,master port,config epoch`; returns whether it is a hello.
@@ -77,8 +77,8 @@ struct SentinelRecords {
                 epoch: word.epoch,
                 firstEpoch: word.firstEpoch,
                 configEpoch: word.configEpoch,
-                downQuestions: questions[key.master]?.down ?? 0,
-                voteRequests: questions[key.master]?.votes ?? 0,
+                downQueries: queries[key.master]?.down ?? 0,
+                voteRequests: queries[key.master]?.votes ?? 0,
                 count: word.seen.count,
                 firstAt: word.seen.firstAt,
                 lastAt: word.seen.lastAt,

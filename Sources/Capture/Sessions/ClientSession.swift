@@ -5,7 +5,7 @@ import Replication
 ///
 /// Anything that can't be matched while out of sync is counted as unpaired.
 struct ClientSession {
-    private(set) var step = ClientStep()
+    private(set) var sync = SyncState()
     /// The client sent an invalid request: the server returns an error and closes, nothing after it is read.
     private var isBroken = false
     private(set) var modes: ClientModes = []
@@ -16,7 +16,7 @@ struct ClientSession {
     private var queue = RequestQueue()
     private(set) var deepestPipeline = 0
     private var blockedInQueue: Int32 = 0
-    private var habits = HabitWatch()
+    private var accessPatterns = AccessPatternDetector()
     private var request = PartialValue()
     /// The long request being skipped; it is queued once complete.
     private var open: PendingRequest?
@@ -41,7 +41,7 @@ struct ClientSession {
     private(set) var errors = 0
     private(set) var unpaired = 0
     private(set) var unasked = 0
-    private(set) var lostSteps = 0
+    private(set) var desyncs = 0
     private var subscriptions = Subscriptions()
 
     /// A replica in handshake: its requests are paired with their answers like a client's, and also forwarded.
@@ -54,7 +54,7 @@ struct ClientSession {
 
     /// The oldest pending request; nil if none expects a prompt reply.
     var oldestRequest: PendingRequest? {
-        guard step.isKnown, blockedInQueue == 0, !modes.contains(.monitor), let first = queue.first?.pointee,
+        guard sync.isKnown, blockedInQueue == 0, !modes.contains(.monitor), let first = queue.first?.pointee,
             !first.isBlocked, first.special != .quit
         else { return nil }
         return first
@@ -63,12 +63,12 @@ struct ClientSession {
     // MARK: Begin and end
 
     /// Nothing is in flight: the first reply answers the first request.
-    mutating func startsInStep() { step.begin() }
+    mutating func startsInSync() { sync.begin() }
 
     /// The TCP handshake was seen.
     mutating func opens() {
-        step.begin()
-        habits.database = 0
+        sync.begin()
+        accessPatterns.database = 0
     }
 
     /// Called once client and server are identified.
@@ -100,7 +100,7 @@ struct ClientSession {
             session?.begin(.unknown, moment, &records.replication)
         }
         free()
-        step.lose()
+        sync.lose()
         return session
     }
 
@@ -154,18 +154,18 @@ struct ClientSession {
         _ moment: Moment,
         _ records: inout TrafficRecords
     ) -> ReplicationTurn? {
-        let pause = moment.time &- step.lastTime
-        step.hear(.client, at: moment.time)
+        let pause = moment.time &- sync.lastTime
+        sync.hear(.client, at: moment.time)
         truncated = nil
         if isBroken { return nil }
-        guard step.isKnown else { return unsyncedRequests(bytes, count, moment, &records) }
+        guard sync.isKnown else { return unsyncedRequests(bytes, count, moment, &records) }
         var base = bytes
         var length = count
         if request.isPassing {
             switch request.goOn(bytes, count, &records.clients.reader) {
             case .goesOn: return nil
             case .broken:
-                loseStep()
+                desync()
                 return nil
             case .ended(let used):
                 base += used
@@ -174,7 +174,7 @@ struct ClientSession {
             }
         } else if request.kept > 0 {
             if queue.isEmpty {
-                records.clients.note(HabitWatch.continuing(request.kept, after: pause), conversation, moment)
+                records.clients.note(AccessPatternDetector.continuing(request.kept, after: pause), conversation, moment)
             }
             (base, length) = records.clients.reader.join(&request, bytes, count)
         }
@@ -185,7 +185,7 @@ struct ClientSession {
             let isArray = start.byte(0) == 0x2A
             let size = isArray ? records.clients.reader.request(start, rest) : records.clients.reader.line(start, rest)
             guard size > 0 else {
-                if size < 0 { sendNonsense(rest, moment, &records.clients) }
+                if size < 0 { noteMalformedRequest(rest, moment, &records.clients) }
                 if size < 0, isArray { records.clients.note(.malformedRequest, conversation, moment) }
                 if size == 0 { return incompleteRequest(start, rest, isArray, moment, &records) }
                 return nil
@@ -229,7 +229,7 @@ struct ClientSession {
         if fast.keyWord != 0 { records.clients.noteKey(&pending, fast, bytes, size, node) }
         let statistic = statistic(command, &records.clients)
         statistic.pointee.note(call: size, moment)
-        pending.database = habits.database
+        pending.database = accessPatterns.database
         pending.special = fast.special
         pending.isBlocked = isBlocked
         if isBlocked || modes.contains(.transaction), fast.special == .none { noteWaiting(moment, &records.clients) }
@@ -240,7 +240,7 @@ struct ClientSession {
     /// An ordinary request that has to wait for a blocking command, or for EXEC.
     @inline(never)
     private func noteWaiting(_ moment: Moment, _ records: inout ClientRecords) {
-        records.note(habits.waiting(modes, behind: queue.first?.pointee, moment), conversation, moment)
+        records.note(accessPatterns.waiting(modes, behind: queue.first?.pointee, moment), conversation, moment)
     }
 
     @inline(__always)
@@ -270,7 +270,7 @@ struct ClientSession {
         }
         // Without a name nothing is known of it; 4 kB are not a name.
         guard records.clients.reader.word(0, start, count) != nil else {
-            loseStep()
+            desync()
             return nil
         }
         let skim = records.clients.reader.skim
@@ -295,7 +295,7 @@ struct ClientSession {
     }
 
     /// An invalid request gets one error reply, and the connection is closed.
-    private mutating func sendNonsense(_ rest: Int, _ moment: Moment, _ records: inout ClientRecords) {
+    private mutating func noteMalformedRequest(_ rest: Int, _ moment: Moment, _ records: inout ClientRecords) {
         isBroken = true
         statistic(CommandTable.unknown, &records).pointee.note(call: rest, moment)
         commands += 1
@@ -308,7 +308,7 @@ struct ClientSession {
     @inline(never)
     private mutating func noteDepth() {
         deepestPipeline = queue.count
-        if queue.count > RequestQueue.limit { loseStep() }
+        if queue.count > RequestQueue.limit { desync() }
     }
 
     /// Requests after which request and reply do not simply alternate.
@@ -326,8 +326,8 @@ struct ClientSession {
             records.clients.reader.isWord(index, bytes, size, word)
         }
         let command = records.clients.commands.fast(pending.command)
-        let habit = habits.take(command, modes, records.clients.reader, bytes, size, moment)
-        records.clients.note(habit, conversation, moment)
+        let accessPattern = accessPatterns.take(command, modes, records.clients.reader, bytes, size, moment)
+        records.clients.note(accessPattern, conversation, moment)
         let words = records.clients.reader.skim.count
         switch pending.special {
         case .subscribe: pending.replies = UInt16(clamping: max(1, words - 1))
@@ -398,7 +398,7 @@ struct ClientSession {
         } else if fast.special == .publish {
             if records.noteHello(bytes, size, moment, at: node) { modes.insert(.sentinel) }
         } else if fast.special == .sentinel {
-            records.noteSentinelQuestion(bytes, size)
+            records.noteSentinelQuery(bytes, size)
         }
     }
 
@@ -417,21 +417,21 @@ struct ClientSession {
         _ moment: Moment,
         _ records: inout TrafficRecords
     ) -> ReplicationTurn? {
-        step.hear(.server, at: moment.time)
-        guard step.isKnown else { return unsyncedReplies(bytes, count, moment, &records) }
+        sync.hear(.server, at: moment.time)
+        guard sync.isKnown else { return unsyncedReplies(bytes, count, moment, &records) }
         var base = bytes
         var length = count
         if reply.isPassing {
             switch reply.goOn(bytes, count, &records.clients.reader) {
             case .goesOn: return nil
             case .broken:
-                loseStep()
+                desync()
                 return nil
             case .ended(let used):
                 base += used
                 length -= used
                 endReply(moment, &records)
-                guard step.isKnown else { return nil }
+                guard sync.isKnown else { return nil }
             }
         } else if reply.kept > 0 {
             (base, length) = records.clients.reader.join(&reply, bytes, count)
@@ -452,7 +452,7 @@ struct ClientSession {
                 if modes.contains(.handshake), replica?.isStream == true {
                     return ReplicationTurn(kind: .handshake, bytes: start + size, count: rest - size)
                 }
-                guard step.isKnown else { return nil }
+                guard sync.isKnown else { return nil }
             } else if size == 0 {
                 incompleteReply(start, rest, moment, records.clients.reader.skim)
                 return nil
@@ -462,7 +462,7 @@ struct ClientSession {
                 position &+= 1
             } else {
                 if StreamStart.isTLS(start, rest) { marks.insert(.answeredTLS) }
-                loseStep()
+                desync()
                 return nil
             }
         }
@@ -633,10 +633,10 @@ struct ClientSession {
     /// Bytes are missing.
     mutating func miss(fromClient: Bool, _ count: Int, _ moment: Moment, _ records: inout TrafficRecords) {
         if fromClient { truncated = PendingRequest(moment, command: CommandTable.unknown) }
-        guard step.isKnown else { return loseStep() }
+        guard sync.isKnown else { return desync() }
         switch fromClient ? request.miss(count) : reply.miss(count) {
         case .goesOn: break
-        case .broken: loseStep()
+        case .broken: desync()
         case .ended where fromClient:
             // When it was sent is not known.
             open?.isBlocked = true
@@ -647,31 +647,31 @@ struct ClientSession {
 
     /// Pending requests can no longer be matched to replies.
     @inline(never)
-    mutating func loseStep() {
-        if hasBegun, step.isKnown { lostSteps += 1 }
+    mutating func desync() {
+        if hasBegun, sync.isKnown { desyncs += 1 }
         unpaired += queue.count
         queue.removeAll()
         blockedInQueue = 0
         replica = nil
-        step.lose()
+        sync.lose()
         modes.subtract([.skipsNext, .transaction, .handshake])
         dropValues()
         partialFrame = 0
     }
 
     private mutating func doubt() {
-        step.doubt()
-        loseStep()
+        sync.doubt()
+        desync()
     }
 
     /// Resynchronizes if the client's next bytes start a request that is certain to get the next reply.
     ///
     /// - Parameter isAtRest: each side has received all that the other one sent before.
-    mutating func findStep(_ bytes: UnsafeRawPointer, _ count: Int, _ moment: Moment, isAtRest: Bool) {
+    mutating func resync(_ bytes: UnsafeRawPointer, _ count: Int, _ moment: Moment, isAtRest: Bool) {
         guard !isBroken else { return }
         let isAtRest = isAtRest && StreamStart.isRequest(bytes, count)
-        step.find(at: moment.time, isAtRest: isAtRest, pipelines: deepestPipeline > 1, pairs: replies)
-        guard step.isKnown else { return }
+        sync.find(at: moment.time, isAtRest: isAtRest, pipelines: deepestPipeline > 1, pairs: replies)
+        guard sync.isKnown else { return }
         dropValues()
         partialFrame = 0
     }

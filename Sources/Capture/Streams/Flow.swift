@@ -128,8 +128,8 @@ extension UnsafeMutablePointer<Flow> {
         case .resp:
             let turn: ReplicationTurn?
             if direction == Int(pointee.clientDirection) {
-                if !pointee.client.step.isKnown {
-                    pointee.client.findStep(bytes, count, moment, isAtRest: isAtRest(direction, count, moment))
+                if !pointee.client.sync.isKnown {
+                    pointee.client.resync(bytes, count, moment, isAtRest: isAtRest(direction, count, moment))
                 }
                 turn = pointee.client.requests(bytes, count, moment, &records)
             } else {
@@ -155,7 +155,7 @@ extension UnsafeMutablePointer<Flow> {
         case .bus: pointee.bus?.miss(direction, count, moment, &records.bus)
         case .replication: pointee.replication?.miss(fromReplica: isClient, count)
         case .resp: pointee.client.miss(fromClient: isClient, count, moment, &records)
-        case .unknown, .tls, .other: pointee.client.loseStep()
+        case .unknown, .tls, .other: pointee.client.desync()
         }
     }
 
@@ -171,7 +171,7 @@ extension UnsafeMutablePointer<Flow> {
             if directions[0].isSeen, directions[1].isSeen {
                 records.clients.noteUnanswered(pointee.client, at: moment(end, pointee.lastFrame, direction: 0, 0))
                 if !endedOpen, pointee.closer == pointee.clientDirection {
-                    note(HabitWatch.closing(pointee.client, at: pointee.closeTime), &records)
+                    note(AccessPatternDetector.closing(pointee.client, at: pointee.closeTime), &records)
                 }
             }
         }
@@ -197,9 +197,9 @@ extension UnsafeMutablePointer<Flow> {
         note(.forgedReset, &records)
     }
 
-    private func note(_ habit: ClientHabit?, _ records: inout TrafficRecords) {
+    private func note(_ accessPattern: AccessPattern?, _ records: inout TrafficRecords) {
         let last = moment(pointee.lastTime, pointee.lastFrame, direction: 0, 0)
-        records.clients.note(habit, pointee.client.conversation, last)
+        records.clients.note(accessPattern, pointee.client.conversation, last)
     }
 
     /// Records whether the server refused or closed the connection.
@@ -209,7 +209,7 @@ extension UnsafeMutablePointer<Flow> {
         let server = pointee.address(Int(client ^ 1))
         // The kernel goes on sending what a dead process left in a full buffer.
         if pointee.client.replies > 0, directions[Int(client)].zeroWindows == 0 {
-            outages.acquit(server, from: pointee.firstTime, to: directions[Int(client ^ 1)].lastTime)
+            outages.dismiss(server, from: pointee.firstTime, to: directions[Int(client ^ 1)].lastTime)
         }
         guard pointee.closer == client ^ 1 else { return }
         if pointee.handshake == .refused {
@@ -324,8 +324,8 @@ extension UnsafeMutablePointer<Flow> {
         let (text, length) = pointee.client.takeText(with: UnsafeRawPointer(self), 0, &records.clients.reader)
         becomeClient(asker, &records.clients)
         // After an idle period, nothing older is in flight.
-        let hasRested = earlier.time &- records.start >= ClientStep.rest
-        if hasRested, directions[asker ^ 1].isSeen { pointee.client.startsInStep() }
+        let hasRested = earlier.time &- records.start >= SyncState.rest
+        if hasRested, directions[asker ^ 1].isSeen { pointee.client.startsInSync() }
         if length > 0 { receive(asker, text, length, earlier, &records) }
     }
 
@@ -334,7 +334,7 @@ extension UnsafeMutablePointer<Flow> {
         let asker = Int(pointee.asker)
         guard pointee.kind == .unknown, asker < 2, isHigherPort(asker) else { return }
         // If the server was captured but sent no data, all requests are unanswered.
-        if directions[asker ^ 1].isSeen, directions[asker ^ 1].bytes == 0 { pointee.client.startsInStep() }
+        if directions[asker ^ 1].isSeen, directions[asker ^ 1].bytes == 0 { pointee.client.startsInSync() }
         believeAsker(unread: 0, moment(pointee.lastTime, pointee.lastFrame, direction: asker, 0), &records)
     }
 
@@ -369,7 +369,7 @@ extension UnsafeMutablePointer<Flow> {
             becomeClient(direction ^ 1, &records.clients)
             // The text is already buffered.
             receive(direction ^ 1, bytes, 0, earlier, &records)
-        } else if pointee.client.step.isKnown && StreamStart.isRefusal(start, rest)
+        } else if pointee.client.sync.isKnown && StreamStart.isRefusal(start, rest)
             || isServersWord(direction, start, rest)
         {
             becomeClient(direction ^ 1, &records.clients)

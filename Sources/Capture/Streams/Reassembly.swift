@@ -13,9 +13,9 @@ struct Reassembly {
     private static let flowBytes = 512 << 10
     private static let allBytes = 8 << 20
     /// Packets of the connection after which bytes that were received, but not captured, count as lost.
-    private static let patience = 16
+    private static let holdLimit = 16
     /// The same in nanoseconds.
-    private static let patienceTime: UInt64 = 1_000_000_000
+    private static let holdTimeout: UInt64 = 1_000_000_000
     /// A mirror port shows a packet twice within this time, in nanoseconds.
     private static let mirrorTime: UInt64 = 50_000
     /// A sequence number jump too large for a real stream.
@@ -214,7 +214,7 @@ struct Reassembly {
         _ flow: UnsafeMutablePointer<Flow>,
         _ half: UnsafeMutablePointer<StreamDirection>
     ) {
-        flow.pointee.client.loseStep()
+        flow.pointee.client.desync()
         half.pointee.holes += 1
         half.pointee.next = segment.sequence &+ UInt32(truncatingIfNeeded: segment.length)
         drop(flow)
@@ -226,7 +226,7 @@ struct Reassembly {
         if flow.pointee.held.count > Self.flowSegments || flow.pointee.held.bytes > Self.flowBytes { return true }
         if heldBytes > Self.allBytes { return true }
         let waited = flow.pointee.packets - oldest.arrival
-        let late = waited > Self.patience || flow.pointee.lastTime &- oldest.time > Self.patienceTime
+        let late = waited > Self.holdLimit || flow.pointee.lastTime &- oldest.time > Self.holdTimeout
         guard late else { return false }
         let half = flow.directions + oldest.direction
         let other = flow.directions + (oldest.direction ^ 1)

@@ -29,7 +29,7 @@ extension ClusterNode {
             problems.note(number, .badLinkState(fields[7].excerpt))
         }
         words.readSlots(fields[8...], number, &problems)
-        self.init(told: NodeDescription(words), pingSent: ping, pongReceived: pong)
+        self.init(advertised: NodeDescription(words), pingSent: ping, pongReceived: pong)
     }
 
     /// A time or an epoch; 0, which means unknown for both, when it is not a number.

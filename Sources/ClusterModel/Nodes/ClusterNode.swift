@@ -2,7 +2,7 @@
 @dynamicMemberLookup
 package struct ClusterNode: Sendable, Hashable {
     /// All that the line says apart from times; observers that say the same share it.
-    package private(set) var told: NodeDescription
+    package private(set) var advertised: NodeDescription
     /// When the pending ping was sent, Unix time in milliseconds; 0 if none is pending.
     package var pingSent: Int64 = 0
     /// When the last pong came, Unix time in milliseconds; 0 if none came.
@@ -10,52 +10,54 @@ package struct ClusterNode: Sendable, Hashable {
     /// Meaningless on the `myself` line, where some versions put the time of the answer.
     package var pongReceived: Int64 = 0
 
-    package init(id: NodeID) { told = NodeDescription(NodeDescription.Words(id: id)) }
+    package init(id: NodeID) { advertised = NodeDescription(NodeDescription.Words(id: id)) }
 
-    init(told: NodeDescription, pingSent: Int64, pongReceived: Int64) {
-        self.told = told
+    init(advertised: NodeDescription, pingSent: Int64, pongReceived: Int64) {
+        self.advertised = advertised
         self.pingSent = pingSent
         self.pongReceived = pongReceived
     }
 
     /// A field of the description: `node.slots`, `node.flags`.
     package subscript<Value>(dynamicMember part: WritableKeyPath<NodeDescription.Words, Value>) -> Value {
-        @inlinable get { told.words[keyPath: part] }
+        @inlinable get { advertised.words[keyPath: part] }
         set {
-            var words = told.words
+            var words = advertised.words
             words[keyPath: part] = newValue
-            told = NodeDescription(words)
+            advertised = NodeDescription(words)
         }
     }
 
     // These are read for each pair of nodes, and from other modules a key path is resolved at run time.
     package var id: NodeID {
-        get { told.words.id }
+        get { advertised.words.id }
         set { self[dynamicMember: \.id] = newValue }
     }
     package var flags: NodeFlags {
-        get { told.words.flags }
+        get { advertised.words.flags }
         set { self[dynamicMember: \.flags] = newValue }
     }
     package var masterID: NodeID? {
-        get { told.words.masterID }
+        get { advertised.words.masterID }
         set { self[dynamicMember: \.masterID] = newValue }
     }
 
     /// Whether the observer hears from it: a link may count as connected while nobody answers at its other end.
     package var isHeard: Bool {
-        isMyself || told.words.linkConnected && told.words.flags.isDisjoint(with: [.handshake, .noaddr, .pfail, .fail])
+        isMyself
+            || advertised.words.linkConnected
+                && advertised.words.flags.isDisjoint(with: [.handshake, .noaddr, .pfail, .fail])
     }
 
-    package var isMyself: Bool { told.words.flags.contains(.myself) }
-    package var isMaster: Bool { told.words.flags.contains(.master) }
-    package var isReplica: Bool { told.words.flags.contains(.replica) }
+    package var isMyself: Bool { advertised.words.flags.contains(.myself) }
+    package var isMaster: Bool { advertised.words.flags.contains(.master) }
+    package var isReplica: Bool { advertised.words.flags.contains(.replica) }
 
     /// Where clients reach it, nil while host or port is unknown.
-    package var endpoint: Endpoint? { told.words.endpoint }
+    package var endpoint: Endpoint? { advertised.words.endpoint }
 
-    package var shardID: String? { told.words.extras["shard-id"] }
+    package var shardID: String? { advertised.words.extras["shard-id"] }
 
     /// Client port for TLS, nil if there is none or none is written.
-    package var tlsPort: Int? { told.words.extras["tls-port"].flatMap { Int($0) }.flatMap { $0 == 0 ? nil : $0 } }
+    package var tlsPort: Int? { advertised.words.extras["tls-port"].flatMap { Int($0) }.flatMap { $0 == 0 ? nil : $0 } }
 }

@@ -9,7 +9,7 @@ package struct ClusterNodes: Sendable, Hashable {
     /// The cached index of `myself`: searching for it at every step would take quadratic time.
     private var ownPlace: Int?
     /// No cluster has more masters than slots, and none that was ever seen has a tenth of this.
-    package static let most = 16_384
+    package static let maxCount = 16_384
 
     package init(nodes: [ClusterNode], problems: [ParseProblem] = []) {
         self.nodes = nodes
@@ -23,7 +23,7 @@ package struct ClusterNodes: Sendable, Hashable {
     package static func parse(_ text: String, sharing lines: SharedLines? = nil) -> ClusterNodes {
         var view = ClusterNodes(nodes: [])
         // A line of a healthy cluster has some 120 bytes.
-        view.nodes.reserveCapacity(min(text.utf8.count / 100, Self.most))
+        view.nodes.reserveCapacity(min(text.utf8.count / 100, Self.maxCount))
         text.forEachRawLine { number, place, bytes in
             view.read(text, number, place, bytes, sharing: lines)
         }
@@ -47,7 +47,7 @@ package struct ClusterNodes: Sendable, Hashable {
         _ bytes: UnsafeBufferPointer<UInt8>,
         sharing lines: SharedLines?
     ) {
-        guard nodes.count < Self.most else { return problems.note(0, .tooManyEntries(Self.most)) }
+        guard nodes.count < Self.maxCount else { return problems.note(0, .tooManyEntries(Self.maxCount)) }
         if let lines, let node = Self.shared(bytes, text, place, lines) {
             nodes.append(node)
         } else if let node = ClusterNode(line: text.bytes(at: place), number: number, problems: &problems) {
@@ -63,14 +63,14 @@ package struct ClusterNodes: Sendable, Hashable {
         _ lines: SharedLines
     ) -> ClusterNode? {
         guard let pieces = LinePieces(bytes) else { return nil }
-        var told = lines.told(pieces)
-        if told == nil {
+        var advertised = lines.advertised(pieces)
+        if advertised == nil {
             var problems: [ParseProblem] = []
             let node = ClusterNode(line: text.bytes(at: place), number: 0, problems: &problems)
-            if problems.isEmpty, let node { told = lines.keep(node.told, pieces) }
+            if problems.isEmpty, let node { advertised = lines.keep(node.advertised, pieces) }
         }
-        return told.map {
-            ClusterNode(told: $0, pingSent: pieces.pingSent, pongReceived: pieces.pongReceived)
+        return advertised.map {
+            ClusterNode(advertised: $0, pingSent: pieces.pingSent, pongReceived: pieces.pongReceived)
         }
     }
 

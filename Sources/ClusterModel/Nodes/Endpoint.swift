@@ -45,7 +45,7 @@ package struct Endpoint: Sendable, Hashable {
     }
 
     /// Resolves an address reported by another machine: loopback means that machine.
-    package func told(by speaker: Endpoint) -> Endpoint {
+    package func advertised(by speaker: Endpoint) -> Endpoint {
         isOnlyLocal && !speaker.isOnlyLocal ? Endpoint(host: speaker.host, port: port) : self
     }
 

@@ -8,7 +8,7 @@ package final class SharedLines: Sendable {
         /// The line up to the times, and what follows them.
         let head: [UInt8]
         let tail: [UInt8]
-        let told: NodeDescription
+        let advertised: NodeDescription
     }
 
     private let lines = Mutex<[Int: [Line]]>([:])
@@ -18,21 +18,23 @@ package final class SharedLines: Sendable {
     /// How many distinct lines there were.
     package var count: Int { lines.withLock { $0.values.reduce(0) { $0 + $1.count } } }
 
-    func told(_ pieces: LinePieces) -> NodeDescription? {
+    func advertised(_ pieces: LinePieces) -> NodeDescription? {
         let hash = pieces.hash
         return lines.withLock { lines in
-            lines[hash]?.first { pieces.head.holds($0.head) && pieces.tail.holds($0.tail) }?.told
+            lines[hash]?.first { pieces.head.holds($0.head) && pieces.tail.holds($0.tail) }?.advertised
         }
     }
 
     /// Returns the stored copy: another thread may have added the same line first.
-    func keep(_ told: NodeDescription, _ pieces: LinePieces) -> NodeDescription {
+    func keep(_ advertised: NodeDescription, _ pieces: LinePieces) -> NodeDescription {
         let hash = pieces.hash
         return lines.withLock { lines in
             let known = lines[hash]?.first { pieces.head.holds($0.head) && pieces.tail.holds($0.tail) }
-            if let known { return known.told }
-            lines[hash, default: []].append(Line(head: Array(pieces.head), tail: Array(pieces.tail), told: told))
-            return told
+            if let known { return known.advertised }
+            lines[hash, default: []].append(
+                Line(head: Array(pieces.head), tail: Array(pieces.tail), advertised: advertised)
+            )
+            return advertised
         }
     }
 }

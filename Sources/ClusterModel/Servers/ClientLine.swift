@@ -47,9 +47,9 @@ package struct ClientLine: Sendable, Hashable {
         return counts.isEmpty ? nil : counts.reduce(0) { $0.plus($1) }
     }
 
-    /// - Parameter most: how many lines are read, at most.
-    package static func parse(_ text: String, most: Int = .max) -> [ClientLine] {
-        text.utf8.split(maxSplits: most) { $0 == UInt8(ascii: "\n") || $0 == UInt8(ascii: "\r") }.prefix(most)
+    /// - Parameter maxCount: how many lines are read, at most.
+    package static func parse(_ text: String, maxCount: Int = .max) -> [ClientLine] {
+        text.utf8.split(maxSplits: maxCount) { $0 == UInt8(ascii: "\n") || $0 == UInt8(ascii: "\r") }.prefix(maxCount)
             .compactMap { ClientLine($0) }
     }
 }

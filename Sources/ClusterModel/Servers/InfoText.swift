@@ -18,17 +18,17 @@ package struct InfoText: Sendable, Hashable {
 
     /// In the order of the text.
     ///
-    /// At most ``mostEntries``: a server that counts its errors by their text may list a million, and a hostile one more.
+    /// At most ``maxEntries``: a server that counts its errors by their text may list a million, and a hostile one more.
     package private(set) var entries: [Entry] = []
     package private(set) var problems: [ParseProblem] = []
     private var index: [String: Int] = [:]
-    package static let mostEntries = 10_000
+    package static let maxEntries = 10_000
 
     /// Reads the text of any version; no text can make it fail.
     package init(_ text: String) {
         var section = ""
         // Reserve for about 30 bytes per line, to avoid reallocations.
-        let expected = min(text.utf8.count / 30, Self.mostEntries)
+        let expected = min(text.utf8.count / 30, Self.maxEntries)
         entries.reserveCapacity(expected)
         index.reserveCapacity(expected)
         text.forEachRawLine { number, place, line in
@@ -71,7 +71,7 @@ package struct InfoText: Sendable, Hashable {
 
     // A module writes its section after the server's own, so that the first one can't be a module's imitation.
     private mutating func add(_ entry: Entry) {
-        guard entries.count < Self.mostEntries else { return problems.note(0, .tooManyEntries(Self.mostEntries)) }
+        guard entries.count < Self.maxEntries else { return problems.note(0, .tooManyEntries(Self.maxEntries)) }
         if let first = index.updateValue(entries.count, forKey: entry.field) { index[entry.field] = first }
         entries.append(entry)
     }

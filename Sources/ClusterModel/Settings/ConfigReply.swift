@@ -10,7 +10,7 @@ package struct ConfigReply: Sendable, Hashable {
     package private(set) var settings: [Setting] = []
     private var index: [String: Int] = [:]
     /// Servers have some three hundred, modules add theirs.
-    private static let most = 5_000
+    private static let maxCount = 5_000
 
     /// Takes the answer as RESP2 sends it: name, value, name, value; a name without a value is left out.
     package init(flat: [String]) {
@@ -19,9 +19,9 @@ package struct ConfigReply: Sendable, Hashable {
 
     /// Takes the answer as RESP3 sends it; the first alias of a setting wins.
     package init(pairs: [(name: String, value: String)]) {
-        index.reserveCapacity(min(pairs.count, Self.most))
-        settings.reserveCapacity(min(pairs.count, Self.most))
-        for pair in pairs.prefix(Self.most) {
+        index.reserveCapacity(min(pairs.count, Self.maxCount))
+        settings.reserveCapacity(min(pairs.count, Self.maxCount))
+        for pair in pairs.prefix(Self.maxCount) {
             let name = ConfigName.canonical(pair.name)
             if let first = index.updateValue(settings.count, forKey: name) {
                 index[name] = first

@@ -3,7 +3,7 @@ import ClusterModel
 /// Finds the config files of nodes below a folder.
 struct ConfigFinder {
     private static let deepest = 3
-    private static let mostEntries = 20_000
+    private static let maxEntries = 20_000
     private let files: FileTree
     private var entries = 0
     private var found: [String] = []
@@ -11,7 +11,7 @@ struct ConfigFinder {
     /// Paths in order; a file that another one includes is not a node of its own.
     static func files(below folder: String, in files: FileTree) -> [String] {
         var finder = ConfigFinder(files: files)
-        finder.look(in: folder, depth: 0)
+        finder.search(in: folder, depth: 0)
         var seen: Set<String> = []
         let unique = finder.found.sorted().filter { seen.insert(files.identity($0)).inserted }
         let candidates = unique.map { Candidate($0, files) }
@@ -50,15 +50,15 @@ struct ConfigFinder {
 
     private init(files: FileTree) { self.files = files }
 
-    private mutating func look(in folder: String, depth: Int) {
+    private mutating func search(in folder: String, depth: Int) {
         for entry in files.entries(in: folder) {
-            guard entries < Self.mostEntries else { return }
+            guard entries < Self.maxEntries else { return }
             entries += 1
             guard !entry.name.hasPrefix(".") else { continue }
             let path = FilePath.absolute(entry.name, in: folder)
             // A link to a folder is not followed: it may form a cycle. A link to a file is a file.
             if entry.isFolder {
-                if depth < Self.deepest { look(in: path, depth: depth + 1) }
+                if depth < Self.deepest { search(in: path, depth: depth + 1) }
             } else if entry.name.hasSuffix(".conf"), !files.isFolder(path) {
                 found.append(path)
             }

@@ -18,9 +18,9 @@ struct ConfigLines: Sendable {
 
     /// A server has no such bound and crashes on a cycle; real files include one or two levels.
     private static let deepest = 8
-    private static let mostFiles = 200
+    private static let maxFiles = 200
     /// How far above its config file a server may have been started.
-    private static let mostLevelsUp = 3
+    private static let maxLevelsUp = 3
 
     private(set) var lines: [Line] = []
     private(set) var problems: [Problem] = []
@@ -49,7 +49,7 @@ struct ConfigLines: Sendable {
         if above.contains(real) {
             return note(at, "include-cycle", "\(file) includes itself", missing: true)
         }
-        guard above.count < Self.deepest, filesRead < Self.mostFiles else {
+        guard above.count < Self.deepest, filesRead < Self.maxFiles else {
             return note(at, "include-depth", "too many includes or include levels at \(file)", missing: true)
         }
         filesRead += 1
@@ -99,7 +99,7 @@ struct ConfigLines: Sendable {
         guard !argument.hasPrefix("/") else { return paths(argument, in: startFolder) }
         let dir = lines.last { $0.directive.name == "dir" }?.directive.arguments.first
         var folder = startFolder
-        for _ in 0...(isStartFolderKnown ? 0 : Self.mostLevelsUp) {
+        for _ in 0...(isStartFolderKnown ? 0 : Self.maxLevelsUp) {
             let found = paths(argument, in: FilePath.absolute(dir ?? ".", in: folder))
             if found.contains(where: files.isFile) {
                 (startFolder, isStartFolderKnown) = (folder, true)

@@ -58,10 +58,10 @@ extension ConfigSample {
         }
     }
 
-    var youngDirectives: [YoungDirectiveFact] {
+    var recentDirectives: [RecentDirectiveFact] {
         lines.lines.compactMap { line in
             DirectiveAge.of(line.directive.name).map { age in
-                YoungDirectiveFact(
+                RecentDirectiveFact(
                     node: node,
                     origin: file,
                     file: line.file,
@@ -133,7 +133,7 @@ extension ConfigSample {
     var missingCommands: [MissingCommandFact] {
         lines.lines.compactMap { line in
             guard line.directive.name == "rename-command", let words = line.directive.value.secret?.reveal(),
-                let command = words.split(separator: " ").first?.lowercased(), ExtraQuestion.needed.contains(command)
+                let command = words.split(separator: " ").first?.lowercased(), DetailQuery.needed.contains(command)
             else { return nil }
             return MissingCommandFact(node: node, command: command)
         }

@@ -5,8 +5,8 @@ import Facts
 struct DataFileSample: Sendable {
     /// Far longer than most commands; a file that ends in a longer one is not checked.
     private static let tail = 256 << 10
-    private static let mostTemporary = 20
-    private static let mostOthers = 5
+    private static let maxTemporary = 20
+    private static let maxOthers = 5
     /// Backups are often restored without being unpacked.
     private static let wrappers: [(name: String, magic: [UInt8])] = [
         ("gzip", [0x1F, 0x8B]), ("zstd", [0x28, 0xB5, 0x2F, 0xFD]), ("xz", [0xFD, 0x37, 0x7A]),
@@ -25,12 +25,12 @@ struct DataFileSample: Sendable {
         addRDB(data.rdb, "rdb")
         addAOF(data)
         let names = files.names(in: data.folder).sorted()
-        for name in names.filter(Self.isTemporary).prefix(Self.mostTemporary) {
+        for name in names.filter(Self.isTemporary).prefix(Self.maxTemporary) {
             addTemporary(FilePath.absolute(name, in: data.folder))
         }
         let dumps = names.filter { $0.hasSuffix(".rdb") && !Self.isTemporary($0) }
         let others = dumps.map { FilePath.absolute($0, in: data.folder) }.filter { $0 != data.rdb }
-        for path in others.prefix(Self.mostOthers) { addRDB(path, "other-rdb") }
+        for path in others.prefix(Self.maxOthers) { addRDB(path, "other-rdb") }
         if let stray, files.written(stray) != nil { addRDB(stray, "other-rdb") }
     }
 
@@ -44,7 +44,7 @@ struct DataFileSample: Sendable {
     }
 
     /// The head and tail of a file; nil if it can't be checked further.
-    private func look(
+    private func inspect(
         _ fact: inout DataFileFact,
         head: Int,
         tail: Int
@@ -68,7 +68,7 @@ struct DataFileSample: Sendable {
 
     private mutating func addRDB(_ path: String, _ kind: String) {
         var fact = fact(kind, path)
-        if let (head, tail) = look(&fact, head: RDBHeader.length, tail: 16) {
+        if let (head, tail) = inspect(&fact, head: RDBHeader.length, tail: 16) {
             if let header = RDBHeader(head) {
                 fact.rdbVersion = header.version
                 fact.serverVersion = header.serverVersion
@@ -107,7 +107,7 @@ struct DataFileSample: Sendable {
     private mutating func addManifest(_ data: DataFolder) {
         var fact = fact("aof-manifest", data.manifest)
         var manifest: AOFManifest?
-        if let (head, _) = look(&fact, head: 1 << 20, tail: 16) {
+        if let (head, _) = inspect(&fact, head: 1 << 20, tail: 16) {
             let content = AOFManifest(String(decoding: head, as: UTF8.self))
             manifest = content
             if let problem = content.problem {
@@ -136,7 +136,7 @@ struct DataFileSample: Sendable {
     /// - Parameter isLast: only the last file may end within a command.
     private mutating func addCommands(_ path: String, _ kind: String, isLast: Bool) {
         var fact = fact(kind, path)
-        if let (head, tail) = look(&fact, head: RDBHeader.length, tail: Self.tail) {
+        if let (head, tail) = inspect(&fact, head: RDBHeader.length, tail: Self.tail) {
             let header = RDBHeader(head)
             fact.rdbVersion = header?.version
             fact.serverVersion = header?.serverVersion
@@ -171,7 +171,7 @@ struct DataFileSample: Sendable {
 
     private mutating func addTemporary(_ path: String) {
         var fact = fact("temp", path)
-        _ = look(&fact, head: 1, tail: 1)
+        _ = inspect(&fact, head: 1, tail: 1)
         if fact.state != "missing" { facts.append(fact) }
     }
 

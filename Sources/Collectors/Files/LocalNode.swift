@@ -7,7 +7,7 @@ struct LocalNode: Sendable {
     let process: HostProcessFact
     /// The file system as its server sees it.
     private let tree: FileTree
-    private let rights: ProcessRights?
+    private let permissions: ProcessPermissions?
     /// Where its standard output goes.
     private let output: String?
 
@@ -18,7 +18,7 @@ struct LocalNode: Sendable {
         // The owner of a process's folder in /proc is its effective user.
         let owner = try? machine.status("/proc/\(process.pid)")
         output = machine.link("/proc/\(process.pid)/fd/1")
-        rights = owner.map { ProcessRights(user: $0.user, group: $0.group) }
+        permissions = owner.map { ProcessPermissions(user: $0.user, group: $0.group) }
     }
 
     var name: String { sample.name }
@@ -86,9 +86,9 @@ struct LocalNode: Sendable {
     /// From 7.0 on the server writes a new file and renames it, before that it writes into the file.
     private func isWritable(_ path: String) -> Bool? {
         if tree.isFolder(path) { return false }
-        guard let version, let rights else { return nil }
+        guard let version, let permissions else { return nil }
         let target = version.number >= 70_000 ? FilePath.folder(of: path) : path
-        return (try? tree.status(target)).map(rights.mayWrite)
+        return (try? tree.status(target)).map(permissions.mayWrite)
     }
 
     /// The config file that the server reports.

@@ -73,7 +73,7 @@ struct NodesConfSample: Sendable {
     }
 
     private static func member(_ line: ClusterNode, of fact: NodesConfFact) -> NodesConfMemberFact {
-        let texts = line.told.texts
+        let texts = line.advertised.texts
         return NodesConfMemberFact(
             node: fact.node,
             file: fact.file,

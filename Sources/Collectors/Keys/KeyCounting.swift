@@ -19,10 +19,10 @@ struct KeyCounting {
     private func keys(in slots: SlotSet, at masters: [NodeSample]) async -> KeyCounts {
         guard !slots.isEmpty, slots.count <= Self.slotLimit else { return KeyCounts() }
         let numbers = Array(slots)
-        return await ask(masters) { question, _ throws(Uncounted) in
+        return await ask(masters) { query, _ throws(Uncounted) in
             var counts = KeyCounts()
-            for (slot, keys) in zip(numbers, try await question.keys(in: numbers)) {
-                counts.slotKeys.append(SlotKeysFact(node: question.node, slot: slot, keys: keys))
+            for (slot, keys) in zip(numbers, try await query.keys(in: numbers)) {
+                counts.slotKeys.append(SlotKeysFact(node: query.node, slot: slot, keys: keys))
             }
             return counts
         }
@@ -31,23 +31,23 @@ struct KeyCounting {
     private func census(of masters: [NodeSample]) async -> KeyCounts {
         // An empty database has no key anywhere.
         let holders = masters.filter { $0.info?.entries(in: "keyspace").isEmpty == false }
-        return await ask(holders) { question, node throws(Uncounted) in
-            try await KeyCensus(question: question, owned: node.nodes?.myself?.slots ?? SlotSet()).count()
+        return await ask(holders) { query, node throws(Uncounted) in
+            try await KeyCensus(query: query, owned: node.nodes?.myself?.slots ?? SlotSet()).count()
         }
     }
 
     private func ask(
         _ masters: [NodeSample],
-        _ body: @escaping @Sendable (KeyQuestion, NodeSample) async throws(Uncounted) -> KeyCounts
+        _ body: @escaping @Sendable (KeyQuery, NodeSample) async throws(Uncounted) -> KeyCounts
     ) async -> KeyCounts {
         await withTaskGroup(of: KeyCounts.self) { group in
             for node in masters {
                 group.addTask {
-                    let start = max(deadline, .now + KeyQuestion.patience)
+                    let start = max(deadline, .now + KeyQuery.timeout)
                     let counts = await pool.with(node.endpoint, until: start) { connection in
-                        let question = KeyQuestion(connection: connection, node: node, deadline: deadline)
+                        let query = KeyQuery(connection: connection, node: node, deadline: deadline)
                         do throws(Uncounted) {
-                            return try await body(question, node)
+                            return try await body(query, node)
                         } catch {
                             return KeyCounts(error)
                         }

@@ -9,10 +9,10 @@ import ServerConnection
 struct KeySearch {
     /// Minimum size of interest; smaller keys can't fill a server.
     private static let least = 8 << 20
-    private static let leastIfFull = 2 << 20
+    private static let minIfFull = 2 << 20
     private static let groupedKeys = 2_000
     private static let fewKeys = 1_000
-    private static let mostKeys = 20_000
+    private static let maxKeys = 20_000
     /// Where keys are as large as this on average, one of them may be far larger.
     private static let largeMean = 4_096
 
@@ -35,7 +35,7 @@ struct KeySearch {
 
     private func largest(of node: NodeSample, over connection: ServerConnection) async -> Found? {
         let isFull = Self.isFull(node)
-        let isGrouping = isFull && node.extra?.mayRead(with: ["ttl"]) == true
+        let isGrouping = isFull && node.details?.mayRead(with: ["ttl"]) == true
         var groups = KeyGroups()
         let first = RESPCommand("SELECT", "0")
         var best: LargestKeyFact?
@@ -58,7 +58,7 @@ struct KeySearch {
                 }
                 searched += keys.count
                 if let (place, bytes) = Self.peak(sizes),
-                    bytes > best?.bytes ?? (isFull ? Self.leastIfFull : Self.least)
+                    bytes > best?.bytes ?? (isFull ? Self.minIfFull : Self.least)
                 {
                     let kind = try? await connection.send([RESPCommand("TYPE", keys[place])], deadline: deadline)
                     best = LargestKeyFact(
@@ -69,7 +69,7 @@ struct KeySearch {
                         searched: 0
                     )
                 }
-            } while cursor != "0" && searched < Self.mostKeys
+            } while cursor != "0" && searched < Self.maxKeys
             // Later queries on this connection expect the first database.
             if database != 0 { _ = try? await connection.send([first], deadline: deadline) }
         }
@@ -93,9 +93,9 @@ struct KeySearch {
         guard node.state == .answered, !node.isSentinel, let info = node.info, info["role"] == "master",
             info.integer("loading") != 1,
             !node.refusals.values.contains(where: { $0.hasPrefix("NOPERM") }),
-            let data = info.integer("used_memory_dataset"), data >= (isFull(node) ? leastIfFull : least)
+            let data = info.integer("used_memory_dataset"), data >= (isFull(node) ? minIfFull : least)
         else { return false }
         let keys = info.databases.values.reduce(0) { $0.plus($1) }
-        return isFull(node) || keys <= fewKeys || keys <= mostKeys && data / keys >= largeMean
+        return isFull(node) || keys <= fewKeys || keys <= maxKeys && data / keys >= largeMean
     }
 }

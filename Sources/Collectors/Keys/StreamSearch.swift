@@ -9,7 +9,7 @@ import ServerConnection
 struct StreamSearch {
     private static let pages = 20
     /// Of streams on a node, and of groups in a stream.
-    private static let most = 10
+    private static let maxCount = 10
 
     let pool: ConnectionPool
     let deadline: ContinuousClock.Instant
@@ -35,9 +35,9 @@ struct StreamSearch {
         for _ in 0..<Self.pages {
             guard let page = await connection.scan(&cursor, type: "stream", until: deadline) else { break }
             keys += page
-            if cursor == "0" || keys.count >= Self.most { break }
+            if cursor == "0" || keys.count >= Self.maxCount { break }
         }
-        return keys.prefix(Self.most)
+        return keys.prefix(Self.maxCount)
     }
 
     private func groups(of key: [UInt8], _ node: String, _ connection: ServerConnection) async -> [ConsumerGroupFact] {
@@ -45,7 +45,7 @@ struct StreamSearch {
             let groups = await ask(RESPCommand("XINFO", "GROUPS", .bytes(key)), connection)?.array
         else { return [] }
         var facts: [ConsumerGroupFact] = []
-        for group in groups.prefix(Self.most) {
+        for group in groups.prefix(Self.maxCount) {
             guard let name = group["name"]?.bytes, let consumers = group["consumers"]?.integer else { continue }
             let list = RESPCommand("XINFO", "CONSUMERS", .bytes(key), .bytes(name))
             let members = consumers > 1000 ? nil : await ask(list, connection)?.array
@@ -76,11 +76,11 @@ struct StreamSearch {
     }
 
     private static func isWorthSearching(_ node: NodeSample) -> Bool {
-        guard node.state == .answered, node.info?["role"] == "master", let extra = node.extra,
-            extra.commandStats.contains(where: {
+        guard node.state == .answered, node.info?["role"] == "master", let details = node.details,
+            details.commandStats.contains(where: {
                 $0.field == "cmdstat_xreadgroup" || $0.field.hasPrefix("cmdstat_xgroup")
             })
         else { return false }
-        return extra.mayRead(with: ["scan", "xlen", "xinfo|groups", "xinfo|consumers", "xpending"])
+        return details.mayRead(with: ["scan", "xlen", "xinfo|groups", "xinfo|consumers", "xpending"])
     }
 }

@@ -3,7 +3,7 @@ import ServerConnection
 
 extension ConnectionError {
     /// The code that rules see; nil unless TLS failed.
-    var tlsFailure: ContactResult? {
+    var tlsFailure: ConnectionResult? {
         guard case .tls(let fault) = kind else { return nil }
         return switch fault {
         case .expired: .tlsExpired

@@ -3,7 +3,7 @@ import Facts
 
 /// What a task of the collector comes back with.
 enum DiscoveryEvent: Sendable {
-    case interviewed(NodeSample)
+    case queried(NodeSample)
     case lookedAgain(NodeSample)
     /// A Sentinel that watches a server, by the first digits of its id.
     case heard((id: String, address: Endpoint)?)
@@ -11,7 +11,7 @@ enum DiscoveryEvent: Sendable {
     case resolved(Endpoint, [Endpoint])
     /// Nil for a port that can't be tried from here.
     case probed(ProbeFact?)
-    case timeForSecondLook
+    case timeForSecondScan
     /// The scan timed out before its turn.
     case leftOut
 }
@@ -21,9 +21,9 @@ enum DiscoveryEvent: Sendable {
 /// No sockets, so it is tested alone.
 struct Discovery {
     enum Step {
-        case interview(Endpoint)
+        case query(Endpoint)
         case probeBus(node: NodeSample, target: Endpoint)
-        case lookAgain(NodeSample)
+        case rescan(NodeSample)
         /// Finds unlisted Sentinels, which announce their address on a channel of each server that they monitor.
         ///
         /// Keyed by id prefix, with the addresses already known for that id.
@@ -31,14 +31,14 @@ struct Discovery {
     }
 
     /// Maximum nodes to query, however many are listed: no known cluster is this large.
-    static let most = 4_096
+    static let maxCount = 4_096
 
     private let parallel: Int
-    private let most: Int
+    private let maxCount: Int
     /// Nodes discovered but not queried.
     private(set) var leftOut = 0
     private var asked: Set<Endpoint>
-    private var openInterviews: Int
+    private var openQueries: Int
     private var openOthers = 0
     private var first: [NodeSample] = []
     private var ids: Set<NodeID> = []
@@ -66,12 +66,12 @@ struct Discovery {
     private var probes: [ProbeFact] = []
 
     /// - Parameter parallel: how many nodes are asked at once.
-    init(seeds: [Endpoint], parallel: Int = 64, most: Int = Self.most, lostNodes: LostNodes = LostNodes()) {
+    init(seeds: [Endpoint], parallel: Int = 64, maxCount: Int = Self.maxCount, lostNodes: LostNodes = LostNodes()) {
         self.lostNodes = lostNodes
         self.parallel = parallel
-        self.most = most
+        self.maxCount = maxCount
         asked = Set(seeds)
-        openInterviews = asked.count
+        openQueries = asked.count
         names = asked.filter { !$0.hostIsAddress && $0.port != 0 }.sorted()
         openOthers = names.count
     }
@@ -79,16 +79,16 @@ struct Discovery {
     /// Whether a user-supplied name resolves to it.
     func isNamed(_ endpoint: Endpoint) -> Bool { behind[endpoint] != nil }
 
-    var isFinished: Bool { openInterviews == 0 && openOthers == 0 }
+    var isFinished: Bool { openQueries == 0 && openOthers == 0 }
 
     mutating func take(_ report: DiscoveryEvent) -> [Step] {
         switch report {
-        case .interviewed(let sample):
-            openInterviews -= 1
+        case .queried(let sample):
+            openQueries -= 1
             let steps = admit(sample)
-            guard openInterviews == 0 else { return steps }
-            let elsewhere = lookElsewhere()
-            return steps + (elsewhere.isEmpty ? listenForStrangers() : elsewhere)
+            guard openQueries == 0 else { return steps }
+            let elsewhere = searchElsewhere()
+            return steps + (elsewhere.isEmpty ? listenForForeignNodes() : elsewhere)
         case .lookedAgain(let sample):
             openOthers -= 1
             second[sample.endpoint] = sample
@@ -97,31 +97,31 @@ struct Discovery {
             // If nothing was heard, listening again won't help.
             guard let sentinel else { return [] }
             sentinels[sentinel.id, default: []].insert(sentinel.address)
-            guard asked.insert(sentinel.address).inserted else { return listenForStrangers() }
-            openInterviews += 1
-            return [.interview(sentinel.address)]
+            guard asked.insert(sentinel.address).inserted else { return listenForForeignNodes() }
+            openQueries += 1
+            return [.query(sentinel.address)]
         case .resolved(let name, let addresses):
             openOthers -= 1
             guard addresses.count > 1 else { return [] }
             let new = addresses.filter { asked.insert($0).inserted }
             for address in new { behind[address] = name }
-            openInterviews += new.count
-            return new.map { .interview($0) }
+            openQueries += new.count
+            return new.map { .query($0) }
         case .leftOut:
-            openInterviews -= 1
+            openQueries -= 1
             leftOut += 1
         case .probed(let probe):
             openOthers -= 1
             if let probe { probes.append(probe) }
-        case .timeForSecondLook:
+        case .timeForSecondScan:
             // While nodes are queued there is no idle time, and a delay says nothing about any node.
-            guard openInterviews > 0, asked.count <= parallel else { return [] }
+            guard openQueries > 0, asked.count <= parallel else { return [] }
             // Where the password was wrong nothing more is asked over that connection: the answer would be NOAUTH, which
             // is another finding.
             let steps = first.filter { $0.connectMilliseconds != nil && $0.state != .wrongPassword }
-                .map { Step.lookAgain($0) }
+                .map { Step.rescan($0) }
             openOthers += steps.count
-            return steps + lookElsewhere()
+            return steps + searchElsewhere()
         }
         return []
     }
@@ -133,16 +133,16 @@ struct Discovery {
             sample.seed || sample.id != nil || members[sample.endpoint]?.allSatisfy { ids.contains($0.id) } != true
         }
         let ordered = found.sorted { $0.endpoint < $1.endpoint }.map(judged)
-        var look = LiveSample(nodes: ordered, probes: probes)
+        var scan = LiveSample(nodes: ordered, probes: probes)
         let named = Dictionary(ordered.compactMap { node in node.id.map { ($0, node) } }) { first, _ in first }
-        look.aliases = aliases.sorted { $0.key < $1.key }.compactMap { address, id in
+        scan.aliases = aliases.sorted { $0.key < $1.key }.compactMap { address, id in
             named[id].flatMap { $0.endpoint == address ? nil : Alias(address: address, node: $0.name) }
         }
-        look.leftOut = leftOut
-        guard !second.isEmpty else { return (look, nil) }
-        var later = look
+        scan.leftOut = leftOut
+        guard !second.isEmpty else { return (scan, nil) }
+        var later = scan
         later.nodes = ordered.map { second[$0.endpoint].map(judged) ?? $0 }
-        return (look, later)
+        return (scan, later)
     }
 
     /// Two processes with one id: the machine of a node was cloned.
@@ -162,12 +162,12 @@ struct Discovery {
     }
 
     /// Runs after all listed Sentinels were queried: each Sentinel among the clients of a server should be one of them.
-    private mutating func listenForStrangers() -> [Step] {
+    private mutating func listenForForeignNodes() -> [Step] {
         for node in first where node.nodes == nil {
-            let strangers = (node.extra?.sentinels ?? [:]).filter { $0.value > sentinels[$0.key]?.count ?? 0 }
-            guard !strangers.isEmpty else { continue }
+            let foreignNodes = (node.details?.sentinels ?? [:]).filter { $0.value > sentinels[$0.key]?.count ?? 0 }
+            guard !foreignNodes.isEmpty else { continue }
             openOthers += 1
-            return [.listen(node, sentinels: strangers.reduce(into: [:]) { $0[$1.key] = sentinels[$1.key] ?? [] })]
+            return [.listen(node, sentinels: foreignNodes.reduce(into: [:]) { $0[$1.key] = sentinels[$1.key] ?? [] })]
         }
         return []
     }
@@ -184,7 +184,7 @@ struct Discovery {
 
     /// Once all listed nodes have answered or stalled, looks for members that have moved, and replicas known only to
     /// their masters.
-    private mutating func lookElsewhere() -> [Step] {
+    private mutating func searchElsewhere() -> [Step] {
         let silent = first.filter { [.refused, .timedOut, .unreachable, .unresolvable].contains($0.state) }
         let waiting = asked.subtracting(first.map(\.endpoint))
         let missing = (waiting.union(silent.map(\.endpoint)).flatMap { members[$0] ?? [] } + homeless)
@@ -193,18 +193,18 @@ struct Discovery {
         sought.formUnion(new)
         former.formUnion(lostNodes.formerPlaces(of: new))
         var places = first.flatMap { $0.unlistedReplicas(ids) } + former.sorted()
-        places += LostNodes.places(of: missing, toldBy: first)
+        places += LostNodes.places(of: missing, advertisedBy: first)
         if missing.contains(where: { $0.endpoint == nil || $0.flags.contains(.noaddr) }) {
             places += lostNodes.places(beside: first)
         }
         places += first.flatMap(lostNodes.places(ofSentinelsRefusedBy:))
-        if members.isEmpty { places += lostNodes.told.sorted() }
+        if members.isEmpty { places += lostNodes.advertised.sorted() }
         let untried = places.filter {
-            !$0.host.isEmpty && (1...65535).contains($0.port) && asked.count < most && asked.insert($0).inserted
+            !$0.host.isEmpty && (1...65535).contains($0.port) && asked.count < maxCount && asked.insert($0).inserted
         }
         unlisted.formUnion(untried)
-        openInterviews += untried.count
-        return untried.map { .interview($0) }
+        openQueries += untried.count
+        return untried.map { .query($0) }
     }
 
     /// Whether a lone, empty node started when a member with no address was last heard from: that member lost its
@@ -223,7 +223,7 @@ struct Discovery {
     private mutating func admit(_ sample: NodeSample) -> [Step] {
         // A server at an unlisted address must prove that it is or was a member.
         if unlisted.contains(sample.endpoint), let view = sample.sentinel {
-            let watched = Set(view.endpoints.map { $0.told(by: sample.endpoint) })
+            let watched = Set(view.endpoints.map { $0.advertised(by: sample.endpoint) })
             guard first.contains(where: { watched.contains($0.endpoint) }) else { return [] }
         } else if unlisted.contains(sample.endpoint), sample.isOutsideCluster {
             guard first.contains(where: { $0.isOutsideCluster && sample.neighbours.contains($0.endpoint) }) else {
@@ -264,35 +264,37 @@ struct Discovery {
         if let view = sample.sentinel {
             if let id = view.id { sentinels[String(id.prefix(8)), default: []].insert(sample.endpoint) }
             for other in view.others {
-                sentinels[other.id, default: []].insert(other.address.told(by: sample.endpoint))
+                sentinels[other.id, default: []].insert(other.address.advertised(by: sample.endpoint))
             }
         }
-        var told: [Endpoint] = []
+        var advertised: [Endpoint] = []
         for node in sample.nodes?.nodes ?? []
-        where lines.insert(ObjectIdentifier(node.told)).inserted && !node.isMyself && !node.flags.contains(.handshake) {
+        where lines.insert(ObjectIdentifier(node.advertised)).inserted && !node.isMyself
+            && !node.flags.contains(.handshake)
+        {
             guard !node.flags.contains(.noaddr), let endpoint = node.endpoint else {
                 homeless.append(node)
                 continue
             }
             members[endpoint, default: []].append(node)
             guard !asked.contains(endpoint) else { continue }
-            guard asked.count < most else {
+            guard asked.count < maxCount else {
                 leftOut += 1
                 continue
             }
             asked.insert(endpoint)
             if ids.contains(node.id) { continue }
-            told.append(endpoint)
+            advertised.append(endpoint)
         }
-        for endpoint in sample.neighbours where asked.count < most && asked.insert(endpoint).inserted {
-            told.append(endpoint)
+        for endpoint in sample.neighbours where asked.count < maxCount && asked.insert(endpoint).inserted {
+            advertised.append(endpoint)
         }
         // A master that came back with a new id has no address in any view, but its replicas still connect to it.
-        if let master = sample.masterWithoutAddress, asked.count < most, asked.insert(master).inserted {
-            told.append(master)
+        if let master = sample.masterWithoutAddress, asked.count < maxCount, asked.insert(master).inserted {
+            advertised.append(master)
         }
-        told.sort()
-        openInterviews += told.count
-        return steps + told.map { .interview($0) }
+        advertised.sort()
+        openQueries += advertised.count
+        return steps + advertised.map { .query($0) }
     }
 }

@@ -11,12 +11,12 @@ package struct LostNodes: Sendable {
     /// With more machines than this, a node is not searched for on the others.
     private static let fewMachines = 3
     /// Hosts on which Sentinels are looked for.
-    private static let mostHosts = 8
+    private static let maxHosts = 8
 
     private let remembered: @Sendable (NodeID) -> Endpoint?
     private let listeningPorts: @Sendable () -> Set<Int>
     /// Additional candidate addresses.
-    package var told: Set<Endpoint> = []
+    package var advertised: Set<Endpoint> = []
 
     /// - Parameters:
     ///   - listeningPorts: of this machine.
@@ -34,14 +34,16 @@ package struct LostNodes: Sendable {
 
     /// Candidate addresses for members that are not at their announced one: the port that fits their bus port, another
     /// member's machine, or the address at which their master or their replicas have them.
-    static func places(of lost: [ClusterNode], toldBy nodes: [NodeSample]) -> [Endpoint] {
+    static func places(of lost: [ClusterNode], advertisedBy nodes: [NodeSample]) -> [Endpoint] {
         guard !lost.isEmpty else { return [] }
         var places = lost.compactMap { node in
             node.busPort.flatMap { $0 > 10_000 ? Endpoint(host: node.host, port: $0 - 10_000) : nil }
         }
         let hosts = Set(nodes.filter { $0.id != nil }.map(\.endpoint.host))
         if hosts.count <= fewMachines {
-            places += lost.compactMap(\.endpoint).flatMap { told in hosts.map { Endpoint(host: $0, port: told.port) } }
+            places += lost.compactMap(\.endpoint).flatMap { advertised in
+                hosts.map { Endpoint(host: $0, port: advertised.port) }
+            }
         }
         let masters = Set(lost.map(\.id)), replicated = Set(lost.compactMap(\.masterID))
         for node in nodes {
@@ -59,7 +61,7 @@ package struct LostNodes: Sendable {
     }
 
     func formerPlaces(of ids: Set<NodeID>) -> Set<Endpoint> {
-        ids.isEmpty ? [] : told.union(ids.compactMap(remembered))
+        ids.isEmpty ? [] : advertised.union(ids.compactMap(remembered))
     }
 
     /// Replication partners that only logs name, while a cluster misses a member whose address it has dropped, or a
@@ -79,7 +81,7 @@ package struct LostNodes: Sendable {
     /// Candidate addresses of Sentinels that a server rejects: the default port, and on loopback also ports near the
     /// server's.
     func places(ofSentinelsRefusedBy node: NodeSample) -> [Endpoint] {
-        let hosts = (node.extra?.refusedSentinels ?? []).sorted().prefix(Self.mostHosts)
+        let hosts = (node.details?.refusedSentinels ?? []).sorted().prefix(Self.maxHosts)
         let ports = hosts.isEmpty ? [] : listeningPorts().sorted()
         let near = ports.filter { abs($0 - node.endpoint.port) <= Self.distance }
         return hosts.flatMap { host in

@@ -9,8 +9,8 @@ struct NodeNames {
         names = Dictionary(sample.aliases.map { ($0.address, $0.node) }) { first, _ in first }
     }
 
-    func name(of told: Endpoint, by speaker: NodeSample) -> String {
-        let endpoint = told.told(by: speaker.endpoint)
+    func name(of advertised: Endpoint, by speaker: NodeSample) -> String {
+        let endpoint = advertised.advertised(by: speaker.endpoint)
         return names[endpoint] ?? endpoint.description
     }
 }

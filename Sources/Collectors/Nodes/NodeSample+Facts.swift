@@ -32,9 +32,9 @@ extension NodeSample {
             configFile: info?["config_file"],
             busPort: busEndpoint?.port,
             nodeTimeoutMilliseconds: nodeTimeout,
-            user: extra?.user,
-            shardID: extra?.shardID,
-            commandCount: extra?.commandCount,
+            user: details?.user,
+            shardID: details?.shardID,
+            commandCount: details?.commandCount,
             service: service,
             tlsFailure: tlsFailure
         )
@@ -58,7 +58,7 @@ extension NodeSample {
         let name = name
         // Entries come section by section.
         var section = (title: "", key: "")
-        return ((info?.entries ?? []) + (extra?.commandStats ?? [])).map { entry in
+        return ((info?.entries ?? []) + (details?.commandStats ?? [])).map { entry in
             if entry.section != section.title { section = (entry.section, entry.section.lowercased()) }
             return InfoFact(node: name, section: section.key, field: entry.field, value: entry.value)
         }
@@ -170,14 +170,14 @@ extension NodeSample {
             detail: detail
         )
         guard state == .answered || info != nil else { return [connect] }
-        var asked: [CollectionFact] = Question.allCases.compactMap { question in
-            guard let collector = question.collector else { return nil }
+        var asked: [CollectionFact] = NodeQuery.allCases.compactMap { query in
+            guard let collector = query.collector else { return nil }
             let refusal = refusals[collector]
             var status = refusal.map { CollectionStatus(refusal: $0) } ?? .ok
             // On a Sentinel, an unknown command is unsupported, not renamed.
             if refusal != nil, isSentinel { status = .unsupported }
             // A plain server has nothing to hide by refusing these.
-            if isOutsideCluster, [.clusterNodes, .clusterInfo].contains(question), status == .denied {
+            if isOutsideCluster, [.clusterNodes, .clusterInfo].contains(query), status == .denied {
                 status = .unsupported
             }
             return CollectionFact(
@@ -233,13 +233,13 @@ extension NodeSample {
     func sentinelMasterFacts(_ names: NodeNames) -> [SentinelMasterFact] {
         (sentinel?.masters ?? []).compactMap { master in
             let line = master.line
-            guard let told = line.endpoint, let title = line.text("name") else { return nil }
+            guard let advertised = line.endpoint, let title = line.text("name") else { return nil }
             return SentinelMasterFact(
                 node: name,
                 name: title,
-                master: names.name(of: told, by: self),
-                host: told.host,
-                port: told.port,
+                master: names.name(of: advertised, by: self),
+                host: advertised.host,
+                port: advertised.port,
                 flags: line.text("flags") ?? "",
                 down: line.has("s_down"),
                 agreedDown: line.has("o_down"),
@@ -266,14 +266,14 @@ extension NodeSample {
     func sentinelReplicaFacts(_ names: NodeNames) -> [SentinelReplicaFact] {
         (sentinel?.masters ?? []).flatMap { master in
             master.replicas.compactMap { line in
-                guard let told = line.endpoint else { return nil }
+                guard let advertised = line.endpoint else { return nil }
                 let followed = line.text("master-host").flatMap { host in
                     line.integer("master-port").map { Endpoint(host: host, port: $0) }
                 }
                 return SentinelReplicaFact(
                     node: name,
                     name: master.line.text("name") ?? "",
-                    replica: names.name(of: told, by: self),
+                    replica: names.name(of: advertised, by: self),
                     master: followed.flatMap { $0.port == 0 || $0.host == "?" ? nil : names.name(of: $0, by: self) },
                     down: line.has("s_down"),
                     linkStatus: line.text("master-link-status"),
@@ -291,11 +291,11 @@ extension NodeSample {
     func sentinelPeerFacts(_ names: NodeNames) -> [SentinelPeerFact] {
         (sentinel?.masters ?? []).flatMap { master in
             master.sentinels.compactMap { line in
-                guard let told = line.endpoint else { return nil }
+                guard let advertised = line.endpoint else { return nil }
                 return SentinelPeerFact(
                     node: name,
                     name: master.line.text("name") ?? "",
-                    peer: names.name(of: told, by: self),
+                    peer: names.name(of: advertised, by: self),
                     peerID: line.text("runid"),
                     down: line.has("s_down"),
                     helloAgeMilliseconds: line.integer("last-hello-message")
@@ -305,23 +305,23 @@ extension NodeSample {
     }
 }
 
-// MARK: - What the second batch of questions brought
+// MARK: - What the second batch of queries brought
 
 extension NodeSample {
     /// Writes second-batch facts, except those about other nodes; passwords and code become numbers.
-    func writeExtra(to writer: borrowing FactWriter, _ numbers: inout SampleNumbers) throws {
-        guard let extra else { return }
-        try writer.add(extra.clients)
-        try writer.add(extra.slowEntries)
-        try writer.add(extra.latencyEvents)
+    func writeDetails(to writer: borrowing FactWriter, _ numbers: inout SampleNumbers) throws {
+        guard let details else { return }
+        try writer.add(details.clients)
+        try writer.add(details.slowEntries)
+        try writer.add(details.latencyEvents)
         try writer.add(
-            extra.users.map { ACLUserFact($0, node: name, origin: "live", &numbers.passwords, &numbers.wholes) }
+            details.users.map { ACLUserFact($0, node: name, origin: "live", &numbers.passwords, &numbers.wholes) }
         )
-        try writer.add(extra.refusedByACL)
-        try writer.add(extra.modules)
-        try writer.add(extra.missingCommands)
+        try writer.add(details.refusedByACL)
+        try writer.add(details.modules)
+        try writer.add(details.missingCommands)
         try writer.add(
-            extra.libraries.map { library in
+            details.libraries.map { library in
                 FunctionLibraryFact(
                     node: name,
                     name: library.name,
@@ -331,35 +331,35 @@ extension NodeSample {
                 )
             }
         )
-        try writer.add(extra.doctorWords)
-        try writer.add(extra.memoryStats)
-        try writer.add(extra.slotStats)
-        try writer.add(extra.slotMigrations)
+        try writer.add(details.doctorMessages)
+        try writer.add(details.memoryStats)
+        try writer.add(details.slotStats)
+        try writer.add(details.slotMigrations)
     }
 
     /// The outcome of each second-batch query, including unsupported ones.
-    var extraCollectionFacts: [CollectionFact] {
+    var detailCollectionFacts: [CollectionFact] {
         guard state == .answered, writtenIn == nil else { return [] }
-        return ExtraQuestion.allCases.compactMap { question in
-            guard let collector = question.collector else { return nil }
-            let (status, detail) = extraStatus(question)
+        return DetailQuery.allCases.compactMap { query in
+            guard let collector = query.collector else { return nil }
+            let (status, detail) = detailStatus(query)
             return CollectionFact(node: name, collector: collector, status: status, detail: detail)
         }
     }
 
-    private func extraStatus(_ question: ExtraQuestion) -> (CollectionStatus, String?) {
-        guard let extra else { return (.notAsked, nil) }
-        guard extra.asked.contains(question) else {
-            switch question {
-            case _ where nodes == nil && question.isAboutCluster: return (.unsupported, "it is not in a cluster")
-            case .clientList where info?.integer("connected_clients") ?? 0 > ExtraQuestion.clientLimit:
-                return (.notAsked, "it has more than \(ExtraQuestion.clientLimit) clients")
+    private func detailStatus(_ query: DetailQuery) -> (CollectionStatus, String?) {
+        guard let details else { return (.notAsked, nil) }
+        guard details.asked.contains(query) else {
+            switch query {
+            case _ where nodes == nil && query.isAboutCluster: return (.unsupported, "it is not in a cluster")
+            case .clientList where info?.integer("connected_clients") ?? 0 > DetailQuery.clientLimit:
+                return (.notAsked, "it has more than \(DetailQuery.clientLimit) clients")
             case .clusterSlots, .clusterShards: return (.notAsked, nil)
             case .busLinks where nodes?.nodes.count ?? 0 > LargeAnswerQuotas.smallCluster: return (.notAsked, nil)
             default: return (.unsupported, "this version has no such command")
             }
         }
-        guard let refusal = extra.refusals[question] else { return (.ok, nil) }
+        guard let refusal = details.refusals[query] else { return (.ok, nil) }
         return (CollectionStatus(refusal: refusal), refusal)
     }
 }

@@ -13,7 +13,7 @@ package struct NodeSample: Sendable {
     package var state: NodeState
     package var detail: String?
     /// Set if the state is `tls`.
-    var tlsFailure: ContactResult?
+    var tlsFailure: ConnectionResult?
     package var connectMilliseconds: Double?
     /// Certificate expiry, Unix time in seconds.
     package var certificateEnd: Int?
@@ -36,7 +36,7 @@ package struct NodeSample: Sendable {
     /// Its view as a Sentinel.
     var sentinel: SentinelView?
     /// Its replies to the second batch; nil if not sent.
-    var extra: ExtraFacts?
+    var details: DetailFacts?
     /// Rejected queries, with the server's error.
     var refusals: [CollectorName: String] = [:]
 
@@ -66,9 +66,9 @@ package struct NodeSample: Sendable {
     /// Renames a node given by its external address or socket to the address that other nodes use.
     mutating func takeInsideName(_ routes: Routes) {
         if endpoint.port == 0 {
-            let told = nodes?.myself?.endpoint
+            let advertised = nodes?.myself?.endpoint
             let port = info?.integer("tcp_port").flatMap { $0 > 0 ? $0 : nil }
-            if let own = told ?? port.map({ Endpoint(host: "127.0.0.1", port: $0) }) { endpoint = own }
+            if let own = advertised ?? port.map({ Endpoint(host: "127.0.0.1", port: $0) }) { endpoint = own }
         } else if !routes.isEmpty, let own = nodes?.myself?.endpoint, routes.address(of: own) == .tcp(endpoint) {
             endpoint = own
         }
@@ -88,11 +88,11 @@ package struct NodeSample: Sendable {
     }
 
     /// The permissions of an ACL user on this node.
-    package func rules(of user: String) -> ACLRules? { extra?.users.first { $0.user == user } }
+    package func rules(of user: String) -> ACLRules? { details?.users.first { $0.user == user } }
 
     /// Whether an ACL user exists here; nil if that could not be asked.
     package func hasUser(_ name: String) -> Bool? {
-        guard let users = extra?.users, !users.isEmpty else { return nil }
+        guard let users = details?.users, !users.isEmpty else { return nil }
         return users.contains { $0.user == name }
     }
 }
@@ -110,7 +110,7 @@ extension NodeSample {
     }
 
     /// The port that may have been meant: the client port where a bus port was named, or a Sentinel's where no server listens.
-    var nextDoor: Endpoint? {
+    var alternateEndpoint: Endpoint? {
         let isBus = [.closed, .notRedis].contains(state) && endpoint.port > 10_000
         if isBus { return Endpoint(host: endpoint.host, port: endpoint.port - 10_000) }
         return state == .refused && endpoint.port == 6379 ? Endpoint(host: endpoint.host, port: 26_379) : nil
@@ -122,15 +122,17 @@ extension NodeSample {
     /// Sentinel watches.
     var neighbours: [Endpoint] {
         guard nodes == nil else { return [] }
-        var told = sentinel?.endpoints ?? []
+        var advertised = sentinel?.endpoints ?? []
         if let replication = info.flatMap({ ReplicationInfo($0) }) {
             if let host = replication.masterHost, let port = replication.masterPort {
-                told.append(Endpoint(host: host, port: port))
+                advertised.append(Endpoint(host: host, port: port))
             }
-            told += replication.replicas.map { Endpoint(host: $0.ip, port: $0.port) }
+            advertised += replication.replicas.map { Endpoint(host: $0.ip, port: $0.port) }
         }
         // Programs that only read the stream announce no port.
-        return told.filter { !$0.host.isEmpty && (1...65535).contains($0.port) }.map { $0.told(by: endpoint) }
+        return advertised.filter { !$0.host.isEmpty && (1...65535).contains($0.port) }.map {
+            $0.advertised(by: endpoint)
+        }
     }
 
     /// Where this replica looks for its master, if the cluster has lost the master's address.
@@ -155,8 +157,8 @@ extension NodeSample {
 extension NodeSample {
     /// Whether it was reached at a loopback address and announces no other.
     package var isOnLoopback: Bool {
-        let told = nodes?.myself?.host ?? ""
-        return endpoint.isOnlyLocal && Endpoint(host: told, port: endpoint.port).isOnlyLocal
+        let advertised = nodes?.myself?.host ?? ""
+        return endpoint.isOnlyLocal && Endpoint(host: advertised, port: endpoint.port).isOnlyLocal
     }
 
     /// The host that it announces: reaching a node at another address doesn't put it on another machine.

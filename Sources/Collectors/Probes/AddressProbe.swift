@@ -17,8 +17,8 @@ struct AddressProbe: Hashable {
     var isContradicted = false
 
     /// Limit per node: enough for a few interfaces and their names.
-    private static let mostOfOne = 8
-    private static let most = 2_048
+    private static let maxPerNode = 8
+    private static let maxCount = 2_048
 
     /// Addresses worth probing: what members say about others, and where clients are sent.
     static func needed(in sample: LiveSample) -> [AddressProbe] {
@@ -38,30 +38,30 @@ struct AddressProbe: Hashable {
         var seen: Set<ObjectIdentifier> = []
         for view in sample.nodes.compactMap(\.nodes) {
             for line in view.nodes
-            where seen.insert(ObjectIdentifier(line.told)).inserted && !line.flags.contains(.handshake) {
+            where seen.insert(ObjectIdentifier(line.advertised)).inserted && !line.flags.contains(.handshake) {
                 if let endpoint = line.endpoint { note(line.id, endpoint) }
             }
         }
         // Many nodes report the same addresses.
-        var told: Set<Told> = []
-        for fact in sample.nodes.flatMap({ $0.extra?.toldEndpoints ?? [] }) {
+        var advertised: Set<Advertised> = []
+        for fact in sample.nodes.flatMap({ $0.details?.advertisedEndpoints ?? [] }) {
             guard let id = fact.id, let host = fact.endpoint, !host.isEmpty, host != "?", let port = fact.port,
                 (1...65535).contains(port)
             else { continue }
-            told.insert(Told(id: id, endpoint: Endpoint(host: host, port: port)))
+            advertised.insert(Advertised(id: id, endpoint: Endpoint(host: host, port: port)))
         }
-        for told in told {
-            if let id = NodeID(told.id) { note(id, told.endpoint) }
+        for advertised in advertised {
+            if let id = NodeID(advertised.id) { note(id, advertised.endpoint) }
         }
         var counts: [String: Int] = [:]
         let few = probes.sorted { ($0.node, $0.target) < ($1.node, $1.target) }.filter { probe in
             counts[probe.node, default: 0] += 1
-            return counts[probe.node, default: 0] <= mostOfOne
+            return counts[probe.node, default: 0] <= maxPerNode
         }
-        return Array(few.prefix(most))
+        return Array(few.prefix(maxCount))
     }
 
-    private struct Told: Hashable {
+    private struct Advertised: Hashable {
         let id: String
         let endpoint: Endpoint
     }
@@ -88,7 +88,7 @@ struct AddressProbe: Hashable {
             let connection = try await access.connect(to: target, deadline: deadline)
             var commands = [RESPCommand("INFO", "server"), RESPCommand("CLUSTER", "MYID")]
             let password = access.password(for: target)
-            if let password { commands.insert(NodeInterview.auth(access.username, password), at: 0) }
+            if let password { commands.insert(NodeCollector.auth(access.username, password), at: 0) }
             let replies = try? await connection.send(commands, deadline: deadline)
             await connection.close()
             // CLUSTER MYID came with 3.0, and any refusal of it still means that somebody listens.

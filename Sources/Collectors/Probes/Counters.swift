@@ -83,6 +83,6 @@ package struct Counters: Sendable {
 extension NodeSample {
     func counters(own: Int = 0) -> Counters? {
         guard let info, let answeredAt else { return nil }
-        return Counters(info, commandStats: extra?.commandStats ?? [], at: answeredAt, own: own)
+        return Counters(info, commandStats: details?.commandStats ?? [], at: answeredAt, own: own)
     }
 }

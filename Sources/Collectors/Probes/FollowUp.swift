@@ -11,12 +11,12 @@ struct FollowUp {
     let deadline: ContinuousClock.Instant
 
     func complete(_ sample: inout LiveSample, keys: KeySample?) async {
-        let rehearsals = LoginRehearsal.needed(in: sample)
+        let logins = LoginProbe.needed(in: sample)
         let addresses = AddressProbe.needed(in: sample)
         let balancers = BalancerProbe.needed(in: sample)
         async let probes = withTaskGroup(of: ProbeFact.self) { group in
-            for rehearsal in rehearsals {
-                group.addTask { await inTurn { await rehearsal.run(access, until: $0) } }
+            for login in logins {
+                group.addTask { await inTurn { await login.run(access, until: $0) } }
             }
             for address in addresses { group.addTask { await inTurn { await address.run(access, until: $0) } } }
             for probe in balancers { group.addTask { await inTurn { await probe.run(access, until: $0) } } }
@@ -105,7 +105,7 @@ struct FollowUp {
                 // Listing takes the server as long as KEYS would.
                 guard let channels = node.info?["pubsub_channels"].flatMap({ Int($0) }),
                     (1...10_000).contains(channels),
-                    node.extra?.mayRead(with: ["pubsub|channels"]) == true
+                    node.details?.mayRead(with: ["pubsub|channels"]) == true
                 else { continue }
                 group.addTask {
                     let answer = await pool.with(node.endpoint, until: deadline) { connection in

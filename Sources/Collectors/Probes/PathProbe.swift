@@ -10,7 +10,7 @@ import ServerConnection
 struct PathProbe {
     private static let attempts = 12
     /// A lost first packet is retransmitted after a second.
-    private static let patience: Duration = .milliseconds(700)
+    private static let timeout: Duration = .milliseconds(700)
 
     let access: ClusterAccess
 
@@ -46,9 +46,9 @@ struct PathProbe {
     }
 
     private func echoes(_ size: Int, _ endpoint: Endpoint) async -> Bool {
-        let deadline = ContinuousClock.now + Self.patience
+        let deadline = ContinuousClock.now + Self.timeout
         guard let connection = try? await access.connect(to: endpoint, deadline: deadline) else { return false }
-        let login = access.password(for: endpoint).map { [NodeInterview.auth(access.username, $0)] } ?? []
+        let login = access.password(for: endpoint).map { [NodeCollector.auth(access.username, $0)] } ?? []
         let ping = RESPCommand("PING", .text(String(repeating: "x", count: size)))
         let replies = try? await connection.send(login + [ping], deadline: deadline)
         await connection.close()
@@ -58,7 +58,7 @@ struct PathProbe {
     private func ask(_ node: NodeSample) async -> ProbeFact {
         let lost = await withTaskGroup(of: Bool.self) { group in
             for _ in 0..<Self.attempts {
-                group.addTask { await access.probe(node.endpoint, deadline: .now + Self.patience).outcome == .timedOut }
+                group.addTask { await access.probe(node.endpoint, deadline: .now + Self.timeout).outcome == .timedOut }
             }
             return await group.reduce(into: 0) { $0 += $1 ? 1 : 0 }
         }
@@ -69,7 +69,7 @@ struct PathProbe {
             target: node.name,
             ok: lost == 0,
             result: isLossy ? .lossy : lost == 0 ? .clear : .silent,
-            detail: "\(lost) of \(Self.attempts) attempts to connect got no answer within \(Self.patience)"
+            detail: "\(lost) of \(Self.attempts) attempts to connect got no answer within \(Self.timeout)"
         )
     }
 

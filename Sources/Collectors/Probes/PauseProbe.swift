@@ -7,7 +7,7 @@ import ServerConnection
 ///
 /// PFCOUNT on a missing key changes nothing, but still blocks during a pause.
 struct PauseProbe {
-    private static let patience: Duration = .milliseconds(400)
+    private static let timeout: Duration = .milliseconds(400)
 
     let access: ClusterAccess
     let pool: ConnectionPool
@@ -30,13 +30,13 @@ struct PauseProbe {
 
     /// Uses a separate connection, as it may block.
     private func ask(_ node: NodeSample) async -> ProbeFact? {
-        let deadline = ContinuousClock.now + Self.patience
+        let deadline = ContinuousClock.now + Self.timeout
         guard let key = Self.freeKey(of: node),
             let connection = try? await access.connect(to: node.endpoint, deadline: deadline)
         else { return nil }
         var commands = [RESPCommand("PING"), RESPCommand("PFCOUNT", .text(key))]
         if let password = access.password(for: node.endpoint) {
-            commands.insert(NodeInterview.auth(access.username, password), at: 0)
+            commands.insert(NodeCollector.auth(access.username, password), at: 0)
         }
         var isStuck = false
         do throws(ConnectionError) {

@@ -31,7 +31,7 @@ package struct Copies: Sendable {
         set { copies[node] = newValue }
     }
 
-    /// Whether a server, and not a Sentinel or a stranger, has this address.
+    /// Whether a server, and not a Sentinel or a foreign node, has this address.
     package func contains(_ node: String) -> Bool { copies[node] != nil }
 
     /// The node at an address.
@@ -138,8 +138,8 @@ extension Copies {
     /// A replica syncs from whatever answers at its master's address, even if that has another node id by now.
     private mutating func follow(_ node: String, address host: String, _ port: Int?) {
         guard let port else { return }
-        let told = Endpoint(host: host, port: port)
-        let address = (Endpoint(node).map(told.told(by:)) ?? told).description
+        let advertised = Endpoint(host: host, port: port)
+        let address = (Endpoint(node).map(advertised.advertised(by:)) ?? advertised).description
         let master = self.node(at: address)
         if copies[master] == nil, let known = copies[node]?.master {
             names[address] = known

@@ -4,15 +4,15 @@ package import GRDB
 /// Addresses that are announced for each node, with what answers there.
 package enum AddressClaimDerivation: Derivation {
     package static func derive(from db: Database) throws -> [AddressClaimFact] {
-        // The address that the node itself announces shows in the others' beliefs; where clients are sent is in told_endpoint.
+        // The address that the node itself announces shows in the others' views; where clients are sent is in advertised_endpoint.
         let sql = """
             WITH claim AS (
                 SELECT subject_id AS id, subject AS address, sum(observers) AS observers, max(own) AS own
-                FROM belief WHERE health NOT IN ('handshake', 'noaddr') GROUP BY subject_id, subject
+                FROM node_view WHERE health NOT IN ('handshake', 'noaddr') GROUP BY subject_id, subject
                 UNION
                 SELECT t.id, CASE WHEN instr(t.endpoint, ':') THEN '[' || t.endpoint || ']' ELSE t.endpoint END
                     || ':' || t.port, sum(t.observers), 0
-                FROM told_endpoint AS t
+                FROM advertised_endpoint AS t
                 WHERE t.id IS NOT NULL AND t.endpoint NOT IN ('', '?') AND t.port > 0
                 GROUP BY t.id, t.endpoint, t.port, t.source
             )

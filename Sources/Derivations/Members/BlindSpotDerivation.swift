@@ -7,21 +7,21 @@ package import GRDB
 package enum BlindSpotDerivation: Derivation {
     package static func derive(from db: Database) throws -> [BlindSpotFact] {
         let views = try Views(db)
-        var spots: [Pair: Views.Belief] = [:]
+        var spots: [Pair: Views.NodeView] = [:]
         for (id, own) in views.own {
             if let said = views.consensus[id], isBad(said) {
                 for observer in views.followers(of: id) { spots[Pair(observer, own.subject)] = said }
             }
-            for (observer, belief) in views.dissents[id] ?? [] where isBad(belief) {
-                spots[Pair(observer, own.subject)] = belief
+            for (observer, nodeView) in views.disagreements[id] ?? [] where isBad(nodeView) {
+                spots[Pair(observer, own.subject)] = nodeView
             }
         }
-        return spots.sorted { ($0.key.observer, $0.key.node) < ($1.key.observer, $1.key.node) }.map { pair, belief in
+        return spots.sorted { ($0.key.observer, $0.key.node) < ($1.key.observer, $1.key.node) }.map { pair, nodeView in
             BlindSpotFact(
                 observer: pair.observer,
                 node: pair.node,
-                health: belief.health,
-                connected: belief.connected,
+                health: nodeView.health,
+                connected: nodeView.connected,
                 mutual: spots[Pair(pair.node, pair.observer)] != nil
             )
         }
@@ -38,7 +38,7 @@ package enum BlindSpotDerivation: Derivation {
     }
 
     /// A node in handshake is still joining, and an id without an address is a ghost.
-    private static func isBad(_ belief: Views.Belief) -> Bool {
-        belief.isTroubled || (belief.health == "ok" && !belief.connected)
+    private static func isBad(_ nodeView: Views.NodeView) -> Bool {
+        nodeView.isTroubled || (nodeView.health == "ok" && !nodeView.connected)
     }
 }

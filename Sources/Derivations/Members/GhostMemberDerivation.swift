@@ -10,11 +10,11 @@ package enum GhostMemberDerivation: Derivation {
         let sql = """
             SELECT m.id, m.node, m.role, m.slot_count, max(m.observers, 1) AS observers, o.id AS new_id,
                 (SELECT group_concat(health) FROM (
-                    SELECT DISTINCT b.health AS health FROM belief AS b
+                    SELECT DISTINCT b.health AS health FROM node_view AS b
                     WHERE b.subject_id = m.id AND b.health <> 'ok' ORDER BY b.health)) AS flags
             FROM member AS m LEFT JOIN node AS o ON o.node = m.node AND o.state = 'answered' AND o.id <> m.id
             WHERE m.id NOT IN (SELECT id FROM node WHERE state = 'answered' AND id IS NOT NULL)
-                AND (o.id IS NOT NULL OR m.id IN (SELECT subject_id FROM belief WHERE health = 'noaddr'))
+                AND (o.id IS NOT NULL OR m.id IN (SELECT subject_id FROM node_view WHERE health = 'noaddr'))
             ORDER BY m.id
             """
         return try db.rows(sql).map { row in

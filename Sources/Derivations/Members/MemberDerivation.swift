@@ -13,8 +13,8 @@ package enum MemberDerivation: Derivation {
     package static func derive(from db: Database) throws -> [MemberFact] {
         let nodes = try db.rows("SELECT node, id, state FROM node")
             .reduce(into: [String: (id: String?, state: String)]()) { $0[$1["node"]] = ($1["id"], $1["state"]) }
-        let beliefs = try db.rows("SELECT * FROM belief ORDER BY subject_id, observers DESC")
-        let groups = Dictionary(grouping: beliefs) { $0["subject_id"] as String }
+        let nodeViews = try db.rows("SELECT * FROM node_view ORDER BY subject_id, observers DESC")
+        let groups = Dictionary(grouping: nodeViews) { $0["subject_id"] as String }
         let silences = try silences(db)
         // When only files are examined, a member without files counts as alive like the rest.
         let isOfFiles = try Bool.fetchOne(db, sql: "SELECT EXISTS (SELECT 1 FROM run WHERE kind = 'files')") ?? false
@@ -32,13 +32,13 @@ package enum MemberDerivation: Derivation {
 
     private static func member(
         _ id: String,
-        _ beliefs: [Row],
+        _ nodeViews: [Row],
         nodes: [String: (id: String?, state: String)],
         silences: [String: Bool],
         addresses: [String: String]
     ) -> MemberFact? {
-        let others = beliefs.filter { $0["own"] == 0 }
-        let own = beliefs.first { $0["own"] == 1 }
+        let others = nodeViews.filter { $0["own"] == 0 }
+        let own = nodeViews.first { $0["own"] == 1 }
         guard let consensus = others.first(where: { $0["is_consensus"] == 1 }) ?? own else { return nil }
         let address: String = consensus["subject"]
         let role: String = (own ?? consensus)["role"]

@@ -40,8 +40,8 @@ package enum PlacementDerivation: Derivation {
             guard let reached = row["host"] as String? ?? Endpoint(node)?.host else { return nil }
             // Where clients are sent, if it is this node that answers there; we may have come by another way, say by loopback on its own machine.
             // A host name may resolve to loopback, too.
-            let told: Endpoint? = announcements[row["id"] as String].flatMap { Endpoint($0) }
-            let announced = told.flatMap { $0.hostIsAddress ? $0.host : nil } ?? reached
+            let advertised: Endpoint? = announcements[row["id"] as String].flatMap { Endpoint($0) }
+            let announced = advertised.flatMap { $0.hostIsAddress ? $0.host : nil } ?? reached
             let host = isLoopback(reached) ? announced : reached
             let machine = machines[node]
             let zone: String? = row["zone"]

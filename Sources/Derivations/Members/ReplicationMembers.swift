@@ -49,14 +49,14 @@ struct ReplicationMembers {
 
     private mutating func take(_ report: ReplicationInfo, of node: String) {
         if report.role == .replica, let host = report.masterHost, let port = report.masterPort {
-            let master = name(Endpoint(host: host, port: port), told: node)
+            let master = name(Endpoint(host: host, port: port), advertised: node)
             words[node, default: Word()].isReplica = true
             words[node, default: Word()].master = master
             note(node, about: master, isHeard: report.linkStatus == .up)
             if report.linkStatus == .up { words[master, default: Word()].isStreaming = true }
         }
         for replica in report.replicas where replica.port > 0 {
-            let other = name(Endpoint(host: replica.ip, port: replica.port), told: node)
+            let other = name(Endpoint(host: replica.ip, port: replica.port), advertised: node)
             note(node, about: other, isHeard: true)
             if replica.state == "online" { words[other, default: Word()].isStreaming = true }
             // The server's own report takes precedence.
@@ -94,8 +94,8 @@ struct ReplicationMembers {
         }
     }
 
-    private func name(_ address: Endpoint, told speaker: String) -> String {
-        let address = (Endpoint(speaker).map(address.told(by:)) ?? address).description
+    private func name(_ address: Endpoint, advertised speaker: String) -> String {
+        let address = (Endpoint(speaker).map(address.advertised(by:)) ?? address).description
         return aliases[address] ?? address
     }
 

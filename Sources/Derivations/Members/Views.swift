@@ -4,7 +4,7 @@ import GRDB
 
 /// How the responding nodes see one another, still interned: shared by the derivations that compare views.
 struct Views {
-    struct Belief {
+    struct NodeView {
         let number: Int
         let id: String
         let subject: String
@@ -15,61 +15,61 @@ struct Views {
         let slots: String
         let observers: Int
 
-        /// Whether the holder of this belief thinks the subject failed or failing.
+        /// Whether the holder of this node view thinks the subject failed or failing.
         var isTroubled: Bool { health == "pfail" || health == "fail" }
     }
 
     /// Nodes that gave their view, by address, in order.
     let observers: [String]
     /// Each node's own view of itself, by id.
-    let own: [String: Belief]
+    let own: [String: NodeView]
     /// What most others say, by id.
-    let consensus: [String: Belief]
+    let consensus: [String: NodeView]
     /// Observers that disagree, by subject id.
-    let dissents: [String: [(observer: String, belief: Belief)]]
+    let disagreements: [String: [(observer: String, nodeView: NodeView)]]
     /// Observers that don't know the subject, by subject id.
     let unaware: [String: Set<String>]
 
     init(_ db: Database) throws {
-        var own: [String: Belief] = [:]
-        var consensus: [String: Belief] = [:]
-        var beliefs: [Int: Belief] = [:]
-        let rows = try db.cursor("SELECT * FROM belief ORDER BY observers DESC, belief")
+        var own: [String: NodeView] = [:]
+        var consensus: [String: NodeView] = [:]
+        var nodeViews: [Int: NodeView] = [:]
+        let rows = try db.cursor("SELECT * FROM node_view ORDER BY observers DESC, node_view")
         while let row = try rows.next() {
-            let belief = Belief(row)
-            beliefs[belief.number] = belief
+            let nodeView = NodeView(row)
+            nodeViews[nodeView.number] = nodeView
             if row["own"] == 1 {
-                own[belief.id] = belief
+                own[nodeView.id] = nodeView
             } else if row["is_consensus"] == 1 {
-                consensus[belief.id] = belief
+                consensus[nodeView.id] = nodeView
             }
         }
-        var dissents: [String: [(observer: String, belief: Belief)]] = [:]
-        let dissenting = try db.cursor("SELECT observer, subject_id, belief FROM dissent")
+        var disagreements: [String: [(observer: String, nodeView: NodeView)]] = [:]
+        let dissenting = try db.cursor("SELECT observer, subject_id, node_view FROM disagreement")
         while let row = try dissenting.next() {
-            guard let belief = beliefs[row["belief"]] else { continue }
-            dissents[row["subject_id"], default: []].append((row["observer"], belief))
+            guard let nodeView = nodeViews[row["node_view"]] else { continue }
+            disagreements[row["subject_id"], default: []].append((row["observer"], nodeView))
         }
         unaware = try db.rows("SELECT observer, subject_id FROM unaware")
             .reduce(into: [:]) { $0[$1["subject_id"] as String, default: []].insert($1["observer"] as String) }
         observers = own.values.map(\.subject).sorted()
         self.own = own
         self.consensus = consensus
-        self.dissents = dissents
+        self.disagreements = disagreements
     }
 
-    /// Observers that share the consensus about a node: all except the dissenting and unaware.
+    /// Observers that share the consensus about a node: all except those that disagree or are unaware.
     func followers(of id: String) -> [String] {
-        let others = Set((dissents[id] ?? []).map(\.observer))
+        let others = Set((disagreements[id] ?? []).map(\.observer))
         let lacking = unaware[id] ?? []
         let subject = own[id]?.subject
         return observers.filter { $0 != subject && !others.contains($0) && !lacking.contains($0) }
     }
 }
 
-extension Views.Belief {
+extension Views.NodeView {
     init(_ row: Row) {
-        number = row["belief"]
+        number = row["node_view"]
         id = row["subject_id"]
         subject = row["subject"]
         role = row["role"]

@@ -6,8 +6,8 @@ package import GRDB
 /// Only pairs within a shard: there a failover makes one the master of the other.
 package enum TakeoverLoginDerivation: Derivation {
     package static func derive(from db: Database) throws -> [TakeoverLoginFact] {
-        let doors = try doors(db)
-        let trials = try db.rows(
+        let credentials = try credentials(db)
+        let probes = try db.rows(
             "SELECT origin, node, result FROM probe WHERE kind = 'replication-login' AND origin IS NOT NULL"
         ).reduce(into: [Pair: String]()) { $0[Pair(node: $1["origin"], target: $1["node"])] = $1["result"] as String }
         let members = try db.rows(
@@ -20,7 +20,7 @@ package enum TakeoverLoginDerivation: Derivation {
             .flatMap { _, shard in
                 shard.flatMap { node in
                     shard.filter { $0["node"] != node["node"] as String }.compactMap { target in
-                        login(node, target, doors, trials)
+                        login(node, target, credentials, probes)
                     }
                 }
             }
@@ -32,7 +32,7 @@ package enum TakeoverLoginDerivation: Derivation {
     }
 
     /// The credentials that a node presents as a replica and requires as a master.
-    private struct Door {
+    private struct Credentials {
         var user: String?
         var hasKey: Bool?
         var key: Int?
@@ -42,17 +42,22 @@ package enum TakeoverLoginDerivation: Derivation {
         var users: [String: Row] = [:]
     }
 
-    private static func login(_ node: Row, _ target: Row, _ doors: [String: Door], _ trials: [Pair: String])
+    private static func login(
+        _ node: Row,
+        _ target: Row,
+        _ credentials: [String: Credentials],
+        _ probes: [Pair: String]
+    )
         -> TakeoverLoginFact?
     {
         let name: String = node["node"]
         let goal: String = target["node"]
-        guard let visitor = doors[name], let door = doors[goal] else { return nil }
-        let trial = trials[Pair(node: name, target: goal)].flatMap(seen)
-        var result = trial ?? expected(visitor, door)
+        guard let replica = credentials[name], let master = credentials[goal] else { return nil }
+        let probe = probes[Pair(node: name, target: goal)].flatMap(seen)
+        var result = probe ?? expected(replica, master)
         // A server returns the same error for a wrong password, an unknown user and a disabled user.
-        let account = door.users[visitor.user ?? "default"]
-        if result != "works", !door.users.isEmpty {
+        let account = master.users[replica.user ?? "default"]
+        if result != "works", !master.users.isEmpty {
             if account == nil { result = "unknown_user" } else if account?.number("is_on") == 0 { result = "user_off" }
         }
         // A login that is accepted says nothing about what the user may do then.
@@ -61,7 +66,7 @@ package enum TakeoverLoginDerivation: Derivation {
             node: name,
             target: goal,
             result: result,
-            user: visitor.user,
+            user: replica.user,
             now: node.text("master") == goal
         )
     }
@@ -76,49 +81,49 @@ package enum TakeoverLoginDerivation: Derivation {
         }
     }
 
-    private static func expected(_ visitor: Door, _ door: Door) -> String {
-        guard let hasKey = visitor.hasKey else { return "unknown" }
-        if let user = visitor.user { return expected(user, hasKey, door) }
-        guard let isLocked = door.isLocked else { return "unknown" }
+    private static func expected(_ replica: Credentials, _ master: Credentials) -> String {
+        guard let hasKey = replica.hasKey else { return "unknown" }
+        if let user = replica.user { return expected(user, hasKey, master) }
+        guard let isLocked = master.isLocked else { return "unknown" }
         if !isLocked { return hasKey ? "no_password_wanted" : "works" }
         guard hasKey else { return "no_password" }
         // A node that requires auth without requirepass has its password from ACL SETUSER, which can't be compared.
-        guard let key = visitor.key, let lock = door.lock else { return "unknown" }
+        guard let key = replica.key, let lock = master.lock else { return "unknown" }
         if key == lock { return "works" }
         // During a rotation the user has further passwords, which requirepass does not show.
-        return door.users["default"]?.number("passwords") ?? 0 > 1 ? "unknown" : "wrong_password"
+        return master.users["default"]?.number("passwords") ?? 0 > 1 ? "unknown" : "wrong_password"
     }
 
-    private static func expected(_ user: String, _ hasKey: Bool, _ door: Door) -> String {
-        guard !door.users.isEmpty else { return "unknown" }
-        guard let account = door.users[user], account.number("is_on") != 0 else { return "unknown_user" }
+    private static func expected(_ user: String, _ hasKey: Bool, _ master: Credentials) -> String {
+        guard !master.users.isEmpty else { return "unknown" }
+        guard let account = master.users[user], account.number("is_on") != 0 else { return "unknown_user" }
         if account.number("can_replicate") == 0 { return "no_permission" }
         return account.number("nopass") == 1 && hasKey ? "works" : "unknown"
     }
 
-    private static func doors(_ db: Database) throws -> [String: Door] {
-        var doors: [String: Door] = [:]
+    private static func credentials(_ db: Database) throws -> [String: Credentials] {
+        var credentials: [String: Credentials] = [:]
         let secrets = try db.rows("SELECT node, name, is_set, value_no FROM secret WHERE origin IS NULL")
         for row in secrets {
             switch row["name"] as String {
             case "masterauth":
-                doors[row["node"], default: Door()].hasKey = row["is_set"]
-                doors[row["node"], default: Door()].key = row["value_no"]
+                credentials[row["node"], default: Credentials()].hasKey = row["is_set"]
+                credentials[row["node"], default: Credentials()].key = row["value_no"]
             case "requirepass":
-                doors[row["node"], default: Door()].lock = row["value_no"]
-                doors[row["node"], default: Door()].isLocked = row["is_set"]
+                credentials[row["node"], default: Credentials()].lock = row["value_no"]
+                credentials[row["node"], default: Credentials()].isLocked = row["is_set"]
             default: break
             }
         }
         for row in try db.rows("SELECT node, auth_required FROM node WHERE auth_required IS NOT NULL") {
-            guard doors[row["node"]] != nil else { continue }
-            doors[row["node"], default: Door()].isLocked = row["auth_required"]
+            guard credentials[row["node"]] != nil else { continue }
+            credentials[row["node"], default: Credentials()].isLocked = row["auth_required"]
         }
         let names = "SELECT node, value FROM config WHERE origin = 'live' AND name = 'masteruser' AND value <> ''"
-        for row in try db.rows(names) { doors[row["node"]]?.user = row["value"] }
+        for row in try db.rows(names) { credentials[row["node"]]?.user = row["value"] }
         for row in try db.rows("SELECT * FROM acl_user WHERE origin = 'live'") {
-            doors[row["node"]]?.users[row["user"]] = row
+            credentials[row["node"]]?.users[row["user"]] = row
         }
-        return doors
+        return credentials
     }
 }

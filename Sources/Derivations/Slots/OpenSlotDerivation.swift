@@ -19,7 +19,7 @@ package enum OpenSlotDerivation: Derivation {
             LEFT JOIN slot_keys AS kt ON kt.node = p.node AND kt.slot = h.slot
             ORDER BY h.slot, h.node
             """
-        let claims = try db.rows("SELECT subject, slots FROM belief WHERE own AND slots <> ''")
+        let claims = try db.rows("SELECT subject, slots FROM node_view WHERE own AND slots <> ''")
             .map { (node: $0["subject"] as String, slots: SlotText.set($0["slots"])) }
         let rows = try db.rows(sql)
         let views = rows.isEmpty ? nil : try Views(db)
@@ -28,8 +28,8 @@ package enum OpenSlotDerivation: Derivation {
             guard row.text("direction") == "importing", let peer = row.text("peer"), let id = row.text("own_id"),
                 let views
             else { return false }
-            let dissent = views.dissents[id]?.first { $0.observer == peer }?.belief
-            return SlotText.set((dissent ?? views.consensus[id])?.slots ?? "").contains(row["slot"])
+            let disagreement = views.disagreements[id]?.first { $0.observer == peer }?.nodeView
+            return SlotText.set((disagreement ?? views.consensus[id])?.slots ?? "").contains(row["slot"])
         }
         return rows.map { row in
             let slot: Int = row["slot"]

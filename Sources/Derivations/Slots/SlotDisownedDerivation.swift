@@ -14,13 +14,13 @@ package enum SlotDisownedDerivation: Derivation {
             else { return nil }
             let slots = SlotText.set(said.slots).subtracting(claims.claimed)
             guard !slots.isEmpty else { return nil }
-            let dissenters = (views.dissents[id] ?? [])
-                .filter { !SlotText.set($0.belief.slots).intersection(slots).isEmpty }
+            let disagreeing = (views.disagreements[id] ?? [])
+                .filter { !SlotText.set($0.nodeView.slots).intersection(slots).isEmpty }
             return SlotDisownedFact(
                 node: own.subject,
                 slots: slots.description,
                 slotCount: slots.count,
-                observers: said.observers.plus(dissenters.count),
+                observers: said.observers.plus(disagreeing.count),
                 keys: keys.keys(of: slots, at: own.subject)
             )
         }

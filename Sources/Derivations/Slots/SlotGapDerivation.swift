@@ -9,7 +9,7 @@ package import GRDB
 /// master with the fewest slots. A cluster in which nobody owns anything is not formed, and has no gaps.
 package enum SlotGapDerivation: Derivation {
     package static func derive(from db: Database) throws -> [SlotGapFact] {
-        let sql = "SELECT DISTINCT slots FROM belief WHERE slots <> '' AND (own OR is_consensus)"
+        let sql = "SELECT DISTINCT slots FROM node_view WHERE slots <> '' AND (own OR is_consensus)"
         let owned = try db.strings(sql).reduce(SlotSet()) { $0.union(SlotText.set($1)) }
         guard !owned.isEmpty else { return [] }
         let evidence = try Evidence(db)

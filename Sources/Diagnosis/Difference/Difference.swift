@@ -77,12 +77,12 @@ package struct Difference: Sendable {
         Set(before.nodes.keys).intersection(after.nodes.keys).sorted().flatMap { node -> [Change] in
             guard let old = before.nodes[node], let new = after.nodes[node] else { return [] }
             // Values of a node that did not answer are unknown, not changed.
-            let told = [
+            let reported = [
                 Change(.restart, node, old.run, new.run), Change(.version, node, old.version, new.version),
                 Change(.clusterState, node, old.clusterState, new.clusterState),
                 Change(.currentEpoch, node, number(old.currentEpoch), number(new.currentEpoch)),
             ].filter { $0.before != nil && $0.after != nil }
-            return ([Change(.reachability, node, old.state, new.state)] + told).filter { $0.before != $0.after }
+            return ([Change(.reachability, node, old.state, new.state)] + reported).filter { $0.before != $0.after }
         }
     }
 

@@ -90,11 +90,11 @@ enum NodeFileFaults {
                 .stop(.replica),
                 .edit(.replica, "nodes.conf", "another master's id in its own line") { text, run in
                     let own = run.members(.replica).first?.id.text ?? ""
-                    let stranger = String(repeating: "ab", count: 20)
+                    let foreignNode = String(repeating: "ab", count: 20)
                     return text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
                         var fields = line.split(separator: " ").map(String.init)
                         guard line.hasPrefix(own), fields.count > 3 else { return String(line) }
-                        fields[3] = stranger
+                        fields[3] = foreignNode
                         return fields.joined(separator: " ")
                     }
                     .joined(separator: "\n")

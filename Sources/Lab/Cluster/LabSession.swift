@@ -15,7 +15,7 @@ struct LabSession: Sendable {
             let login = password.map { [RESPCommand("AUTH", .secret($0.reveal(), named: "password")), ping] } ?? [ping]
             let replies: [RESPValue]
             do {
-                replies = try await connection.send(login, deadline: .now + patience)
+                replies = try await connection.send(login, deadline: .now + timeout)
             } catch {
                 await connection.close()
                 throw LabError.noAnswer(node: endpoint, detail: "\(error)")
@@ -29,7 +29,7 @@ struct LabSession: Sendable {
     /// Whether anything that speaks the protocol answers, with or without a password.
     static func answers(_ endpoint: Endpoint) async -> Bool {
         guard let connection = try? await connect(endpoint) else { return false }
-        let replies = try? await connection.send([RESPCommand("PING")], deadline: .now + patience)
+        let replies = try? await connection.send([RESPCommand("PING")], deadline: .now + timeout)
         await connection.close()
         return replies?.isEmpty == false
     }
@@ -45,13 +45,13 @@ struct LabSession: Sendable {
 
     func close() async { await connection.close() }
 
-    private static let patience = Duration.seconds(2)
+    private static let timeout = Duration.seconds(2)
     /// For hundreds of commands on a busy machine, at a node that has answered.
     private static let work = Duration.seconds(10)
 
     private static func connect(_ endpoint: Endpoint) async throws(LabError) -> ServerConnection {
         do {
-            return try await ServerConnection.connect(to: .tcp(endpoint), deadline: .now + patience)
+            return try await ServerConnection.connect(to: .tcp(endpoint), deadline: .now + timeout)
         } catch {
             throw LabError.noAnswer(node: endpoint, detail: "\(error)")
         }

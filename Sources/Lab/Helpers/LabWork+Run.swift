@@ -41,11 +41,11 @@ extension LabWork {
 
     /// Reads until nothing more comes for a moment: a load generator need not count replies.
     private func drain(_ socket: PlainSocket) -> Bool {
-        var patience: Int32 = 500
+        var timeout: Int32 = 500
         while true {
-            guard let bytes = socket.receive(within: patience) else { return false }
+            guard let bytes = socket.receive(within: timeout) else { return false }
             if bytes.isEmpty { return true }
-            patience = 2
+            timeout = 2
         }
     }
 

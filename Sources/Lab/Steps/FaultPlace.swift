@@ -22,7 +22,7 @@ package enum FaultPlace: String, Sendable, CaseIterable {
 }
 
 /// Whom an operator would ask about a fault.
-package enum FaultQuestion: Sendable {
+package enum FaultQuery: Sendable {
     /// Any node that answers.
     case anybody
     /// Any node, and these by their own address too, because the cluster no longer leads there.

@@ -41,7 +41,7 @@ extension FaultStep {
             for member in run.members(place) {
                 do {
                     try await run.lab.launch(member.port, prelude: run.fill(prelude))
-                    try await run.lab.waitForAnswers([member.port], patience: mayFail ? 2 : 15)
+                    try await run.lab.waitForAnswers([member.port], timeout: mayFail ? 2 : 15)
                 } catch  where mayFail {
                     run.cluster.did("does not start", on: member)
                     continue

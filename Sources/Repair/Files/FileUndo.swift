@@ -23,7 +23,7 @@ package struct FileUndo: Sendable {
         var stamps: [String: String] = [:]
         for (number, var restore) in restores {
             restore.stamp = stamps[restore.file] ?? restore.stamp
-            let problem = bringBack(restore)
+            let problem = restoreBackup(restore)
             report(restore, problem)
             if problem != nil { return false }
             if restore.stamp != nil { stamps[restore.file] = FileSwap.stamp(of: restore.file) }
@@ -34,7 +34,7 @@ package struct FileUndo: Sendable {
         return true
     }
 
-    private func bringBack(_ restore: FileRestore) -> String? {
+    private func restoreBackup(_ restore: FileRestore) -> String? {
         guard let old = FileManager.default.contents(atPath: restore.backup) else {
             // Interrupted before the backup was written: then the file was not touched either.
             return restore.stamp == nil ? nil : "\(restore.backup) is gone"

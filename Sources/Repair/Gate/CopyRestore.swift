@@ -35,10 +35,10 @@ package struct CopyRestore {
     /// Loads the files into a temporary server on a Unix socket, and saves its keys.
     private static func keys(in folder: String, _ program: String) async throws -> String {
         let here = Endpoint(host: "127.0.0.1", port: 1)
-        let call = ShellOrder.load(folder, with: program)
+        let call = ShellCommand.load(folder, with: program)
         let answer = try await MachineAccess.here.call(
             [call],
-            functions: ShellOrder.functions,
+            functions: ShellCommand.functions,
             at: here,
             Routes(),
             within: .seconds(600)

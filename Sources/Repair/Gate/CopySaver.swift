@@ -84,10 +84,10 @@ struct CopySaver {
                 // Big keys go alone: the replies to one batch are limited.
                 let sizes = try await ask(keys.map { RESPCommand("MEMORY", "USAGE", .bytes($0)) })
                 for part in KeyBatch.cut(keys, sizes.map { $0.integer.map(Int.init) }) {
-                    let questions = part.keys.flatMap {
+                    let queries = part.keys.flatMap {
                         [RESPCommand("PTTL", .bytes($0)), RESPCommand("DUMP", .bytes($0))]
                     }
-                    let commands = Self.commands(part.keys, try await ask(questions))
+                    let commands = Self.commands(part.keys, try await ask(queries))
                     try file.write(contentsOf: RESPEncoder.encode(commands))
                     count += commands.count
                 }

@@ -116,8 +116,8 @@ struct Gate: Sendable {
             for follower in copies.followers(of: node) { sync(follower, from: copies[node], &verdict) }
         case .switchOver(let address):
             verdict.risk = .disruptive
-            let heir = copies.node(at: address.description)
-            verdict.refusal = nodes[heir]?.evictionAsMaster(heir)
+            let successor = copies.node(at: address.description)
+            verdict.refusal = nodes[successor]?.evictionAsMaster(successor)
         case .follow(let address): follow(node, copies.node(at: address.description), &verdict)
         case .replicate(let id): follow(node, name(of: id) ?? id.short, &verdict)
         case .machine(.start(let server)): start(node, server, &verdict)
@@ -213,8 +213,8 @@ struct Gate: Sendable {
         verdict.refusal = nodes[node]?.evictionAsMaster(node)
         guard let master = copies[node].master else { return }
         // A server that has come back under another id is not a member, and follows nobody.
-        let isStranger = nodes[master]?.id != nil && nodes[node]?.masterID.map { $0 != nodes[master]?.id } == true
-        if !isCoordinated, !isStranger {
+        let isForeignNode = nodes[master]?.id != nil && nodes[node]?.masterID.map { $0 != nodes[master]?.id } == true
+        if !isCoordinated, !isForeignNode {
             sync(copies[master], from: copies[node], &verdict)
             if copies[master].place == .memory { verdict.replaced = master }
         }

@@ -72,8 +72,8 @@ actor LiveGate {
     private func hasStaleCopies(_ move: SlotMove) async -> Bool {
         guard move.kind == .keys, gate.nodes[move.target.node]?.hasDeleted == true else { return false }
         let slots = move.slots.filter { gate.nodes[move.source.node]?.counts[$0] ?? 0 > 0 }.prefix(10)
-        let questions = slots.map { RESPCommand("CLUSTER", "GETKEYSINSLOT", .number($0), "1000") }
-        let lists = (try? await connections.sendAll(questions, to: move.source.node, lane: .gate)) ?? []
+        let queries = slots.map { RESPCommand("CLUSTER", "GETKEYSINSLOT", .number($0), "1000") }
+        let lists = (try? await connections.sendAll(queries, to: move.source.node, lane: .gate)) ?? []
         let checks = lists.flatMap { $0.array ?? [] }.compactMap(\.bytes).map { RESPCommand("EXISTS", .bytes($0)) }
         let answers = (try? await connections.sendAll(checks, to: move.target.node, lane: .gate)) ?? []
         return Set(answers.compactMap(\.integer)) == [0, 1]
@@ -82,13 +82,13 @@ actor LiveGate {
     private var masters: [String] { gate.nodes.filter { $1.isMaster && $1.id != nil }.map(\.key) }
 
     private func refresh(_ nodes: Set<String>) async {
-        let questions = [RESPCommand("INFO"), RESPCommand("INFO", "commandstats"), RESPCommand("CLUSTER", "NODES")]
+        let queries = [RESPCommand("INFO"), RESPCommand("INFO", "commandstats"), RESPCommand("CLUSTER", "NODES")]
         let answers = await withTaskGroup(of: (String, [RESPValue]?).self) { group in
             for node in nodes where connections.endpoints[node] != nil {
                 // One that was silent during the scan costs its timeout once more at the next scan, not at each step.
                 let within: Duration = gate.copies[node].place == .unknown ? .milliseconds(300) : .seconds(5)
                 group.addTask { [connections] in
-                    (node, try? await connections.sendAll(questions, to: node, lane: .gate, within: within))
+                    (node, try? await connections.sendAll(queries, to: node, lane: .gate, within: within))
                 }
             }
             var answers: [(String, [RESPValue]?)] = []
@@ -117,8 +117,10 @@ actor LiveGate {
             // A master that was replaced has not heard of it yet.
             return old.process?.isMaster == false ? nil : old.master
         }
-        let told = Endpoint(host: host, port: port)
-        let master = gate.copies.node(at: (Endpoint(old.node).map(told.told(by:)) ?? told).description)
+        let advertised = Endpoint(host: host, port: port)
+        let master = gate.copies.node(
+            at: (Endpoint(old.node).map(advertised.advertised(by:)) ?? advertised).description
+        )
         return gate.copies.contains(master) ? master : old.master ?? master
     }
 

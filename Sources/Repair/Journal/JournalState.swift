@@ -13,10 +13,10 @@ package struct JournalState: Sendable {
     package let plan: RepairPlan
     package let steps: [Int: Step]
     package let isFinished: Bool
-    package let isTakenBack: Bool
+    package let isUndone: Bool
 
     /// Whether anything is left to resume.
-    package var isOpen: Bool { !isFinished && !isTakenBack && !steps.isEmpty }
+    package var isOpen: Bool { !isFinished && !isUndone && !steps.isEmpty }
 
     /// Whether it was about the cluster with these node ids.
     package func concerns(_ ids: [String]) -> Bool { members.map { !$0.isDisjoint(with: ids) } ?? true }
@@ -49,6 +49,6 @@ package struct JournalState: Sendable {
         }
         self.steps = steps
         isFinished = entries[last...].contains { $0.event == .finished }
-        isTakenBack = entries.contains { $0.event == .undone }
+        isUndone = entries.contains { $0.event == .undone }
     }
 }

@@ -18,30 +18,30 @@ extension RepairConnections {
             let old = try await file(step.file, at: node)
             let new = try edited(old, step)
             guard new != old, let backup else { return }
-            try await order(.replace(step.file, keeping: backup, with: new), at: node)
+            try await shellCommand(.replace(step.file, keeping: backup, with: new), at: node)
         case .restore(let step, let backup):
             // Without a backup the file was not touched either.
             guard let old = try? await file(backup, at: node) else { return }
             guard try await file(step.file, at: node) == edited(old, step) else {
                 throw RepairFailure("\(step.file) has since changed; compare it with \(backup) and decide")
             }
-            try await order(.restore(step.file, from: backup), at: node)
+            try await shellCommand(.restore(step.file, from: backup), at: node)
         case .start(let server):
             // Without systemd the program is only our guess.
             if server.unit == nil, let version = server.version {
-                try await order(.require(version, of: server.program, as: server.user), at: node)
+                try await shellCommand(.require(version, of: server.program, as: server.user), at: node)
             }
-            let answer = try await call([ShellOrder.start(server)], at: node)[0]
+            let answer = try await call([ShellCommand.start(server)], at: node)[0]
             if await comesUp(node) { return }
             let reason = await reason(server, answer.text, at: node)
             throw RepairFailure("it does not come up: \(reason)")
         case .stop(let server):
-            if let unit = server.unit { return try await order(.stop(unit: unit), at: node) }
+            if let unit = server.unit { return try await shellCommand(.stop(unit: unit), at: node) }
             let reply = try await send(RESPCommand("INFO", "server"), to: node)
             guard let process = reply.string.flatMap({ InfoText($0).integer("process_id") }) else {
                 throw RepairFailure("\(node) does not report its process")
             }
-            try await order(.stop(process: process), at: node)
+            try await shellCommand(.stop(process: process), at: node)
         }
     }
 
@@ -62,7 +62,7 @@ extension RepairConnections {
             default: "appendonly yes\nappenddirname aof\nappendfilename \"\(file.dropLast(".manifest".count))\"\n"
             }
         let bytes = copy.bytes ?? 0
-        try await order(.save(files.map(\.path), bytes: bytes, to: folder, config: config), at: copy.node)
+        try await shellCommand(.save(files.map(\.path), bytes: bytes, to: folder, config: config), at: copy.node)
         return SavedCopy(node: copy.node, path: folder, bytes: bytes, keys: nil, program: program ?? "redis-server")
     }
 
@@ -78,7 +78,7 @@ extension RepairConnections {
         do {
             return try await machines.call(
                 calls,
-                functions: ShellOrder.functions,
+                functions: ShellCommand.functions,
                 at: endpoint,
                 access.routes,
                 within: .seconds(120)
@@ -88,15 +88,15 @@ extension RepairConnections {
         }
     }
 
-    private func order(_ order: ShellOrder, at node: String) async throws(RepairFailure) {
-        let answer = try await call([order], at: node)[0]
+    private func shellCommand(_ shellCommand: ShellCommand, at node: String) async throws(RepairFailure) {
+        let answer = try await call([shellCommand], at: node)[0]
         guard answer.status != 0 else { return }
         let words = answer.text.split(whereSeparator: \.isNewline).last.map(String.init)
         throw RepairFailure("the machine of \(node) refuses: \(words ?? "no reason given")")
     }
 
     private func file(_ path: String, at node: String) async throws(RepairFailure) -> String {
-        let answer = try await call([ShellQuestion.file(path)], at: node)[0]
+        let answer = try await call([ShellQuery.file(path)], at: node)[0]
         guard answer.status == 0, let text = String(bytes: answer.bytes, encoding: .utf8) else {
             throw RepairFailure("\(path) can't be read on the machine of \(node)")
         }
@@ -129,10 +129,10 @@ extension RepairConnections {
 
     /// Why a server exited: from its startup output, its log, or its unit's journal.
     private func reason(_ server: ServerStart, _ said: String, at node: String) async -> String {
-        var questions: [ShellQuestion] = []
-        if let log = server.log { questions.append(.end(of: log, 64 << 10)) }
-        if let unit = server.unit { questions.append(.journal(of: unit)) }
-        let answers = (try? await call(questions, at: node)) ?? []
+        var queries: [ShellQuery] = []
+        if let log = server.log { queries.append(.end(of: log, 64 << 10)) }
+        if let unit = server.unit { queries.append(.journal(of: unit)) }
+        let answers = (try? await call(queries, at: node)) ?? []
         for text in [said] + answers.filter({ $0.status == 0 }).map(\.text) {
             let summary = LogSummary(text, isTail: true)
             let start = summary[.started]?.line ?? 0

@@ -84,7 +84,7 @@ extension Condition: CustomStringConvertible {
 
 extension Condition {
     /// The query to send to the node.
-    var question: RESPCommand {
+    var query: RESPCommand {
         switch kind {
         case .config(let name, _): RESPCommand("CONFIG", "GET", .text(name))
         case .linkUp, .syncEnded, .leads: RESPCommand("INFO", "replication")

@@ -152,7 +152,7 @@ package struct RepairStep: Sendable, Hashable, Codable {
     }
 
     /// Whether it changes a setting again that was set for another reason.
-    package func takesBack(_ earlier: RepairStep) -> Bool {
+    package func undoes(_ earlier: RepairStep) -> Bool {
         rule != earlier.rule && node == earlier.node && run != earlier.run && setting != nil
             && setting == earlier.setting
     }

@@ -90,8 +90,8 @@ extension Examination {
     /// One side of a move, at the address under which the other side knows it.
     func party(_ node: NodeSample, knownTo other: NodeSample) -> SlotMove.Party? {
         guard let id = node.id else { return nil }
-        let told = other.nodes?[id]?.endpoint ?? node.endpoint
-        return SlotMove.Party(node: node.name, id: id, host: told.host, port: told.port)
+        let advertised = other.nodes?[id]?.endpoint ?? node.endpoint
+        return SlotMove.Party(node: node.name, id: id, host: advertised.host, port: advertised.port)
     }
 
     func move(_ kind: SlotMove.Kind, _ slots: SlotSet, from source: NodeSample, to target: NodeSample) -> SlotMove? {

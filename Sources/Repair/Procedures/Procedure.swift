@@ -60,10 +60,10 @@ struct ProcedureResult {
 package enum Procedures {
     private static let all: [any Procedure] = [
         AlignPasswords(), FormCluster(), AddUncoveredSlots(), CloseOpenSlot(), ReclaimSlots(), FinishMove(),
-        SendKeysHome(),
+        MigrateStrayKeys(),
         ShareSlots(), UseEmptyMaster(), AddReplica(), FollowOwner(), ForgetNode(), MeetNode(), MeetAgain(),
         PromoteReplica(),
-        SettleOwners(), GrantReplication(), AnnounceTruth(), ClearStranger(), StopScript(), KeepRunning(),
+        SettleOwners(), GrantReplication(), ResetAnnouncedAddress(), ClearForeignNode(), StopScript(), KeepRunning(),
         KeepUsers(), AlignSetting(), AllowFailover(), EndPause(), CopyLibrary(), SaveLikeOthers(), RaiseNodeTimeout(),
         LowerMinReplicas(), TellSentinels(),
         CloseOrphanedSlot(), SwapReplicas(), FailoverElsewhere(), CorrectFile(), StartServer(), CopyAgain(),

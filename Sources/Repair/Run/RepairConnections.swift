@@ -131,7 +131,7 @@ actor RepairConnections {
         )
     }
 
-    // MARK: - Questions
+    // MARK: - Queries
 
     func holds(_ condition: Condition) async throws(RepairFailure) -> Bool {
         let reply: RESPValue
@@ -145,7 +145,7 @@ actor RepairConnections {
         } else if case .keysInSlot(let slot, _) = condition.kind {
             reply = .integer(Int64(try await keys(in: [slot], at: condition.node).reduce(0) { $0.plus($1) }))
         } else {
-            reply = try await send(condition.question, to: condition.node)
+            reply = try await send(condition.query, to: condition.node)
         }
         return condition.holds(reply, vault)
     }
@@ -173,10 +173,10 @@ actor RepairConnections {
 
     /// How many keys a node holds in each of the slots, in all databases together.
     func keys(in slots: [Int], at node: String, lane: Lane = .main) async throws(RepairFailure) -> [Int] {
-        let questions = slots.map { RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number($0)) }
+        let queries = slots.map { RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number($0)) }
         var sums = slots.map { _ in 0 }
         for database in try await databases(of: node, lane: lane) {
-            let replies = try await sendAll(questions, to: node, lane: lane, database: database, within: .seconds(20))
+            let replies = try await sendAll(queries, to: node, lane: lane, database: database, within: .seconds(20))
             for (index, reply) in replies.enumerated() {
                 guard let count = reply.integer else {
                     throw RepairFailure("\(node) does not count its keys: \(reply.error?.description ?? "\(reply)")")
@@ -236,8 +236,8 @@ actor RepairConnections {
     }
 
     private func code(of library: String, at node: String) async throws(RepairFailure) -> String {
-        let question = RESPCommand("FUNCTION", "LIST", "LIBRARYNAME", .text(library), "WITHCODE")
-        let reply = try await send(question, to: node)
+        let query = RESPCommand("FUNCTION", "LIST", "LIBRARYNAME", .text(library), "WITHCODE")
+        let reply = try await send(query, to: node)
         guard let code = reply.array?.first?["library_code"]?.string else {
             throw RepairFailure("\(node) has no library \(library): \(reply.error?.description ?? "no such library")")
         }

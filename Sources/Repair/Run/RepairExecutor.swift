@@ -202,11 +202,11 @@ package struct RepairExecutor: Sendable {
             guard step.isUndoneUnlessProved, !step.undo.isEmpty, !Task.isCancelled else {
                 return RepairFailure(failure, leavesTrace: true)
             }
-            let (isBack, words) = try await takeBack(step, number)
-            return RepairFailure("\(failure); \(words)", leavesTrace: !isBack)
+            let (isUndone, words) = try await runUndo(step, number)
+            return RepairFailure("\(failure); \(words)", leavesTrace: !isUndone)
         }
         guard let harm = await vitalSigns.harm(by: step, merged: merged) else { return nil }
-        let words = try await takeBack(step, number).words
+        let words = try await runUndo(step, number).words
         return RepairFailure(
             "carried out, and the cluster is worse off than before: \(harm); \(words)",
             leavesTrace: true
@@ -322,11 +322,11 @@ package struct RepairExecutor: Sendable {
         return nil
     }
 
-    private func takeBack(_ step: RepairStep, _ number: Int) async throws -> (isBack: Bool, words: String) {
+    private func runUndo(_ step: RepairStep, _ number: Int) async throws -> (isUndone: Bool, words: String) {
         guard let back = UndoStep(entry(.begin, step, number), isCertain: true), !step.undoLast else {
             return (false, "it can't be undone")
         }
-        if let problem = await back.takeBack(connections, gate, remembersPasswords: true) {
+        if let problem = await back.runUndo(connections, gate, remembersPasswords: true) {
             return (false, "it could not be undone: \(problem)")
         }
         try journal.append(entry(.undone, step, number))

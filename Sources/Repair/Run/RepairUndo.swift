@@ -38,7 +38,7 @@ package struct RepairUndo: Sendable {
         let gate = LiveGate(connections: connections, examination: examination)
         var complete = true
         for step in steps {
-            let problem = await step.takeBack(connections, gate, progress)
+            let problem = await step.runUndo(connections, gate, progress)
             report(step, problem)
             if problem == nil {
                 var entry = journal.entry(.undone)
@@ -85,7 +85,7 @@ package struct UndoStep: Sendable {
 
     /// - Parameter remembersPasswords: those from before the step are still in memory.
     /// - Returns: why it could not be undone; nil if it was.
-    func takeBack(
+    func runUndo(
         _ connections: RepairConnections,
         _ gate: LiveGate,
         remembersPasswords: Bool = false,

@@ -66,7 +66,7 @@ struct VitalSigns: Sendable {
         var explained = 0
         // Replicas repeat the deletions of their masters, and get MIGRATE as DEL.
         for (name, node) in nodes where node.isMaster && before.nodes[name]?.isMaster == true {
-            explained = explained.plus(node.losses.most(since: before.nodes[name]?.losses ?? KeyLosses()))
+            explained = explained.plus(node.losses.upperBound(since: before.nodes[name]?.losses ?? KeyLosses()))
         }
         return missing > explained ? "\(missing) of \(before.keys) keys are gone" : nil
     }
@@ -136,7 +136,7 @@ struct KeyLosses: Sendable {
     }
 
     /// Upper bound on the keys removed since then by expiry, eviction and the commands of clients.
-    func most(since before: KeyLosses) -> Int {
+    func upperBound(since before: KeyLosses) -> Int {
         // Counters reset on restart.
         func rise(_ count: KeyPath<KeyLosses, Int>) -> Int {
             let (old, new) = (before[keyPath: count], self[keyPath: count])

@@ -11,7 +11,7 @@ actor VitalSignsMonitor {
     /// Larger clusters are checked only after risky steps: each check takes as long as a step.
     private static let smallCluster = 100
     /// How long gossip, links and elections may take to recover.
-    private static let patience: Duration = .seconds(15)
+    private static let timeout: Duration = .seconds(15)
 
     private let connections: RepairConnections
     private let nodes: [String]
@@ -28,7 +28,7 @@ actor VitalSignsMonitor {
 
     /// Records the baseline that no step may worsen.
     func begin() async {
-        if last == nil { last = await look() }
+        if last == nil { last = await measure() }
     }
 
     /// Waits until the cluster is as healthy as before the step.
@@ -36,9 +36,9 @@ actor VitalSignsMonitor {
     /// - Returns: what is still worse; nil if nothing is.
     func harm(by step: RepairStep, merged: Int) async -> String? {
         guard let before = last, nodes.count <= Self.smallCluster || step.risk > .safe else { return nil }
-        let deadline = ContinuousClock.now + Self.patience
+        let deadline = ContinuousClock.now + Self.timeout
         while true {
-            let now = await look()
+            let now = await measure()
             let words = now.worsening(since: before, except: step.unsettles, merged: merged)
             if words.isEmpty {
                 last = now
@@ -51,9 +51,9 @@ actor VitalSignsMonitor {
         }
     }
 
-    // MARK: - One look
+    // MARK: - One scan
 
-    private func look() async -> VitalSigns {
+    private func measure() async -> VitalSigns {
         var signs = VitalSigns()
         var maps: [String: ClusterNodes] = [:]
         let distance = max(1, nodes.count / Self.observers)
@@ -78,8 +78,8 @@ actor VitalSignsMonitor {
     private func ask(_ node: String, _ observes: Bool) async -> (String, VitalSigns.Node?, ClusterNodes?) {
         let sections = ["keyspace", "replication", "stats", "commandstats"].map { RESPCommand("INFO", .text($0)) }
         let own = sections + [RESPCommand("CLUSTER", "MYID"), RESPCommand("CLUSTER", "INFO")]
-        let questions = own + (observes ? [RESPCommand("CLUSTER", "NODES")] : [])
-        let replies = try? await connections.sendAll(questions, to: node, lane: .vitalSigns, within: .seconds(2))
+        let queries = own + (observes ? [RESPCommand("CLUSTER", "NODES")] : [])
+        let replies = try? await connections.sendAll(queries, to: node, lane: .vitalSigns, within: .seconds(2))
         guard let replies, replies[0].string != nil else { return (node, nil, nil) }
         let info = InfoText(replies[..<sections.count].compactMap(\.string).joined(separator: "\n"))
         let replication = ReplicationInfo(info)
@@ -96,70 +96,70 @@ actor VitalSignsMonitor {
 
     // MARK: - As a client asks
 
-    private struct Question: Hashable {
+    private struct NodeQuery: Hashable {
         let address: String
         let slot: Int
     }
 
     /// Follows each slot map as a client would, and requests a key in each slot range.
     private func served(_ maps: [String: ClusterNodes], _ refusing: Set<String>) async -> [String: SlotSet] {
-        var ranges: [String: [(question: Question, slots: ClosedRange<Int>)]] = [:]
+        var ranges: [String: [(query: NodeQuery, slots: ClosedRange<Int>)]] = [:]
         for (node, map) in maps {
             ranges[node] = map.nodes.filter { $0.isMaster && $0.flags.isDisjoint(with: [.fail, .pfail, .noaddr]) }
                 .flatMap { owner in
-                    let told = owner.endpoint?.description ?? node
-                    let address = owner.isMyself ? node : names[told] ?? told
-                    return owner.slots.ranges.map { (Question(address: address, slot: $0.lowerBound), $0) }
+                    let advertised = owner.endpoint?.description ?? node
+                    let address = owner.isMyself ? node : names[advertised] ?? advertised
+                    return owner.slots.ranges.map { (NodeQuery(address: address, slot: $0.lowerBound), $0) }
                 }
         }
         let answered = await answered(
-            Set(ranges.values.joined().map(\.question).filter { !refusing.contains($0.address) })
+            Set(ranges.values.joined().map(\.query).filter { !refusing.contains($0.address) })
         )
-        return ranges.mapValues { SlotSet($0.filter { answered.contains($0.question) }.map(\.slots)) }
+        return ranges.mapValues { SlotSet($0.filter { answered.contains($0.query) }.map(\.slots)) }
     }
 
     /// Which requests are served, directly or after following MOVED.
-    private func answered(_ questions: Set<Question>) async -> Set<Question> {
-        let replies = await ask(questions)
-        var answered: Set<Question> = []
-        var moved: [Question: Question] = [:]
-        for (question, reply) in replies {
+    private func answered(_ queries: Set<NodeQuery>) async -> Set<NodeQuery> {
+        let replies = await ask(queries)
+        var answered: Set<NodeQuery> = []
+        var moved: [NodeQuery: NodeQuery] = [:]
+        for (query, reply) in replies {
             guard let error = reply.error else {
-                answered.insert(question)
+                answered.insert(query)
                 continue
             }
             switch error.code {
             case "MOVED":
-                guard let told = error.text.split(separator: " ").last.map(String.init) else { continue }
-                moved[question] = Question(address: names[told] ?? told, slot: question.slot)
+                guard let advertised = error.text.split(separator: " ").last.map(String.init) else { continue }
+                moved[query] = NodeQuery(address: names[advertised] ?? advertised, slot: query.slot)
             case "CLUSTERDOWN", "LOADING", "MASTERDOWN", "BUSY", "NOAUTH": continue
             // ASK counts as served; so does an error because the user may not read keys.
-            default: answered.insert(question)
+            default: answered.insert(query)
             }
         }
         let second = await ask(Set(moved.values))
-        for (question, other) in moved where second[other].map({ $0.error == nil }) == true {
-            answered.insert(question)
+        for (query, other) in moved where second[other].map({ $0.error == nil }) == true {
+            answered.insert(query)
         }
         return answered
     }
 
-    private func ask(_ questions: Set<Question>) async -> [Question: RESPValue] {
-        await withTaskGroup(of: [(Question, RESPValue)].self) { group in
-            for (address, questions) in Dictionary(grouping: questions, by: \.address) {
+    private func ask(_ queries: Set<NodeQuery>) async -> [NodeQuery: RESPValue] {
+        await withTaskGroup(of: [(NodeQuery, RESPValue)].self) { group in
+            for (address, queries) in Dictionary(grouping: queries, by: \.address) {
                 group.addTask {
                     // It counts neither as a hit nor as a miss.
-                    let commands = questions.map { RESPCommand("MEMORY", "USAGE", .bytes(HashSlot.key(in: $0.slot))) }
+                    let commands = queries.map { RESPCommand("MEMORY", "USAGE", .bytes(HashSlot.key(in: $0.slot))) }
                     let replies = try? await self.connections.sendAll(
                         commands,
                         to: address,
                         lane: .vitalSigns,
                         within: .seconds(1)
                     )
-                    return Array(zip(questions, replies ?? []))
+                    return Array(zip(queries, replies ?? []))
                 }
             }
-            var all: [Question: RESPValue] = [:]
+            var all: [NodeQuery: RESPValue] = [:]
             for await part in group { all.merge(part) { $1 } }
             return all
         }

@@ -17,7 +17,7 @@ struct KeyBatch {
         for (key, size) in zip(keys, sizes) {
             // A key of unknown size counts as one kilobyte.
             let size = size ?? 1024
-            let isFull = current.keys.count >= KeyCarrier.batchKeys || current.bytes + size > KeyCarrier.batchBytes
+            let isFull = current.keys.count >= KeyMigrator.batchKeys || current.bytes + size > KeyMigrator.batchBytes
             if isFull, !current.keys.isEmpty {
                 batches.append(current)
                 current = KeyBatch(keys: [], bytes: 0)
@@ -35,7 +35,7 @@ struct KeyBatch {
         var keys = 0
         var bytes = 0
         for batch in batches {
-            let fits = keys + batch.keys.count <= KeyCarrier.batchKeys && bytes + batch.bytes <= KeyCarrier.bigBytes
+            let fits = keys + batch.keys.count <= KeyMigrator.batchKeys && bytes + batch.bytes <= KeyMigrator.bigBytes
             if fits, !groups.isEmpty {
                 groups[groups.count - 1].append(batch)
             } else {

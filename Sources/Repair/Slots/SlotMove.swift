@@ -28,7 +28,7 @@ package struct SlotMove: Sendable, Hashable, Codable {
     package var slots: SlotSet
     package var source: Party
     package var target: Party
-    /// Other masters, which are told at the end rather than left to gossip.
+    /// Other masters, which are reported at the end rather than left to gossip.
     package var others: [String] = []
 
     package init(_ kind: Kind, slots: SlotSet, source: Party, target: Party, others: [String] = []) {

@@ -37,7 +37,7 @@ struct SlotMover {
         case .keys: todo = Array(move.slots)
         }
         var done = 0
-        var carried = CarriedKeys()
+        var carried = MigratedKeys()
         var known: KeySurvey?
         var handingOver: Task<Result<Void, RepairFailure>, Never>?
         while done < todo.count {
@@ -49,7 +49,7 @@ struct SlotMover {
             done += slots.count
             // While this window's keys move, the next window is measured and the previous one changes owner.
             let ahead = lookAhead(Array(todo[done..<min(done + Self.window, todo.count)]))
-            let result: Result<CarriedKeys, RepairFailure>
+            let result: Result<MigratedKeys, RepairFailure>
             do throws(RepairFailure) {
                 result = .success(try await carry(slots, known))
             } catch {
@@ -67,31 +67,33 @@ struct SlotMover {
 
     private func lookAhead(_ slots: [Int]) -> Task<KeySurvey?, Never>? {
         guard move.kind == .slots, !slots.isEmpty else { return nil }
-        let carrier = KeyCarrier(connections: connections, move: move)
+        let carrier = KeyMigrator(connections: connections, move: move)
         return Task { try? await carrier.survey(slots, lane: .survey) }
     }
 
-    private func carry(_ slots: [Int], _ known: KeySurvey?) async throws(RepairFailure) -> CarriedKeys {
+    private func carry(_ slots: [Int], _ known: KeySurvey?) async throws(RepairFailure) -> MigratedKeys {
         switch move.kind {
         case .slots:
             let known =
-                if let known { known } else { try await KeyCarrier(connections: connections, move: move).survey(slots) }
+                if let known { known } else {
+                    try await KeyMigrator(connections: connections, move: move).survey(slots)
+                }
             try await connections.requireRoom(for: known.sizes.joined().reduce(0) { $0.plus($1 ?? 0) }, at: target)
             try await setSlots(slots, target, "IMPORTING", move.source.id)
             try await setSlots(slots, source, "MIGRATING", move.target.id)
             return try await carryKeys(slots, known: known)
         case .keys:
-            return try await carryHome(slots)
+            return try await migrateToOwner(slots)
         }
     }
 
     /// The keys of all databases.
     ///
     /// - Parameter known: what was found in the first database already.
-    private func carryKeys(_ slots: [Int], known: KeySurvey? = nil) async throws(RepairFailure) -> CarriedKeys {
-        var carried = CarriedKeys()
+    private func carryKeys(_ slots: [Int], known: KeySurvey? = nil) async throws(RepairFailure) -> MigratedKeys {
+        var carried = MigratedKeys()
         for database in try await connections.databases(of: source) {
-            let carrier = KeyCarrier(connections: connections, move: move, database: database)
+            let carrier = KeyMigrator(connections: connections, move: move, database: database)
             carried += try await carrier.carry(slots, known: database == 0 ? known : nil)
         }
         guard carried.conflicts.isEmpty else { throw conflict(carried.conflicts) }
@@ -221,7 +223,7 @@ struct SlotMover {
     // MARK: - Keys that go home
 
     /// Moves keys on the source whose slots belong to the target.
-    private func carryHome(_ slots: [Int]) async throws(RepairFailure) -> CarriedKeys {
+    private func migrateToOwner(_ slots: [Int]) async throws(RepairFailure) -> MigratedKeys {
         let view = try await view(of: source)
         let claimed = view.myself?.slots ?? SlotSet()
         let (strays, disputed) = (slots.filter { !claimed.contains($0) }, slots.filter { claimed.contains($0) })
@@ -231,7 +233,7 @@ struct SlotMover {
         try await setSlots(unowned, source, "NODE", move.target.id)
         try await setSlots(strays, source, "IMPORTING", move.target.id)
         try await setSlots(disputed, source, "MIGRATING", move.target.id)
-        let result: Result<CarriedKeys, RepairFailure>
+        let result: Result<MigratedKeys, RepairFailure>
         do throws(RepairFailure) {
             result = .success(try await carryKeys(slots))
         } catch {
@@ -259,8 +261,8 @@ struct SlotMover {
     ///
     /// What clients write between the last MIGRATE and DELSLOTS is found afterwards, and moved as well. Until the
     /// source has released the slots, the two must not hear each other: the servers would drop the keys of one of them.
-    private func giveWay(_ slots: [Int]) async throws(RepairFailure) -> CarriedKeys {
-        var carried = CarriedKeys()
+    private func giveWay(_ slots: [Int]) async throws(RepairFailure) -> MigratedKeys {
+        var carried = MigratedKeys()
         let hidden = try await connections.hiddenKeys(at: source)
         for _ in 0..<5 {
             carried += try await carryKeys(slots)

@@ -89,12 +89,12 @@ package struct CaptureOverview: Sendable {
             "SELECT node, id, role, config_epoch, slot_count, failed, cluster_down, messages FROM bus_node ORDER BY node"
         )
         // A replica that is refused again and again is reported once.
-        let told = """
+        let reported = """
             FROM traffic_event WHERE kind <> 'resync_refused'
                 OR rowid IN (SELECT min(rowid) FROM traffic_event WHERE kind = 'resync_refused' GROUP BY node, subject)
             """
-        events = try lines("SELECT * \(told) ORDER BY at, frame, kind LIMIT \(Self.eventLimit)")
-        let all = try Int.fetchOne(db, sql: "SELECT count(*) \(told)") ?? 0
+        events = try lines("SELECT * \(reported) ORDER BY at, frame, kind LIMIT \(Self.eventLimit)")
+        let all = try Int.fetchOne(db, sql: "SELECT count(*) \(reported)") ?? 0
         eventsLeftOut = max(0, all - Self.eventLimit)
     }
 }

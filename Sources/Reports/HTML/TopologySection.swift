@@ -8,7 +8,7 @@ struct TopologySection {
     private static let width = 250
     private static let step = 44
     /// With more shards than this, healthy ones are collapsed below the others.
-    private static let most = 48
+    private static let maxCount = 48
 
     var html: String {
         let loose = picture.loose.map(looseNode)
@@ -28,7 +28,7 @@ struct TopologySection {
 
     private var cards: String {
         let shards = Array(picture.shards.enumerated())
-        guard shards.count > Self.most else { return grid(shards) }
+        guard shards.count > Self.maxCount else { return grid(shards) }
         let (unwell, well) = (shards.filter { !isWell($0.element) }, shards.filter { isWell($0.element) })
         let summary = language.either("\(well.count) healthy shards", "\(well.count) 个正常的分片")
         let isOpen = unwell.isEmpty ? " open" : ""

@@ -35,7 +35,7 @@ package enum JSONReport {
             "leftOut": .array(
                 diagnosis.leftOut.map { ["what": .string($0.what), "count": .integer($0.count)] }
             ),
-            "aclLine": RightsAdvice.line(diagnosis).map { .string($0) } ?? .null,
+            "aclLine": PermissionsAdvice.line(diagnosis).map { .string($0) } ?? .null,
         ]
         if !report.lately.isEmpty { document["lately"] = .array(report.lately.map(lately)) }
         if let capture = report.capture { document["capture"] = capture.json }

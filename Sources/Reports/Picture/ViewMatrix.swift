@@ -28,11 +28,12 @@ package struct ViewMatrix: Sendable {
     init?(_ members: [PictureNode], _ db: Database) throws {
         let observers = try String.fetchAll(db, sql: "SELECT node FROM cluster_info ORDER BY node")
         guard !observers.isEmpty, members.count > 1 else { return nil }
-        let consensus = try Row.fetchAll(db, sql: "SELECT * FROM belief WHERE own = 0 ORDER BY is_consensus")
+        let consensus = try Row.fetchAll(db, sql: "SELECT * FROM node_view WHERE own = 0 ORDER BY is_consensus")
             .reduce(into: [String: Cell]()) { $0[$1["subject_id"]] = Self.cell($1) }
         var odd: [Pair: Cell] = [:]
-        let dissent = "SELECT d.observer, b.* FROM dissent AS d JOIN belief AS b ON b.belief = d.belief WHERE b.own = 0"
-        for row in try Row.fetchAll(db, sql: dissent) {
+        let disagreement =
+            "SELECT d.observer, b.* FROM disagreement AS d JOIN node_view AS b ON b.node_view = d.node_view WHERE b.own = 0"
+        for row in try Row.fetchAll(db, sql: disagreement) {
             odd[Pair(observer: row["observer"], id: row["subject_id"])] = Self.cell(row)
         }
         for row in try Row.fetchAll(db, sql: "SELECT observer, subject_id FROM unaware") {

@@ -19,7 +19,7 @@ struct LogStory {
     }
 
     private static let seconds = 6 * 3600
-    private static let most = 40
+    private static let maxCount = 40
 
     /// The oldest first.
     let events: [Event]
@@ -33,7 +33,7 @@ struct LogStory {
                 AND kind NOT IN ('other', 'ready', 'no-config-file', 'known-identity', 'overcommit-warning', 'huge-pages-warning',
                     'backlog-warning', 'clocksource-warning', 'kernel-bug-warning', 'file-limit')
             GROUP BY kind, substr(last_at, 1, 19)
-            ORDER BY min(age_seconds), min(last_at) DESC, min(node) LIMIT \(Self.most)
+            ORDER BY min(age_seconds), min(last_at) DESC, min(node) LIMIT \(Self.maxCount)
             """
         events = try facts.read { db in
             try Row.fetchAll(db, sql: sql).reversed().map { row in

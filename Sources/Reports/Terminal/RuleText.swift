@@ -26,8 +26,14 @@ package struct RuleText {
         text += section(style.either("What to do", "怎么办"), (example?.rule ?? rule).fixes.map(words))
         text += section(style.either("Not to be confused with", "不要混淆"), rule.falsePositives)
         text += section(style.either("Its cases", "各种情形"), rule.cases.map(words))
-        text += section(style.either("It breaks", "它会破坏"), rule.breaks.isEmpty ? [] : [rule.breaks.joined(separator: ", ")])
-        text += section(style.either("It can follow from a failure of", "它可能源于以下故障"), rule.symptomOf.isEmpty ? [] : [rule.symptomOf.joined(separator: ", ")])
+        text += section(
+            style.either("It breaks", "它会破坏"),
+            rule.breaks.isEmpty ? [] : [rule.breaks.joined(separator: ", ")]
+        )
+        text += section(
+            style.either("It can follow from a failure of", "它可能源于以下故障"),
+            rule.symptomOf.isEmpty ? [] : [rule.symptomOf.joined(separator: ", ")]
+        )
         text += section(style.either("It also explains", "它也会引起"), rule.explains)
         text += section(style.either("References", "参考"), rule.references)
         guard verbose else { return text }

@@ -25,11 +25,11 @@ package struct TerminalReport {
         text += silentNodes
         text += "\n" + TerminalTotals(report: report, style: style).text + known + lately
         if verbose { text += VerboseDetails(report: report, style: style).text } else { text += unjudged }
-        return text + rights + unseenMachines + next + leftOut
+        return text + permissions + unseenMachines + next + leftOut
     }
 
     /// How many nodes without an answer are named.
-    private static let mostSilent = 10
+    private static let maxSilent = 10
 
     private var capture: CaptureText? {
         report.capture.map { CaptureText(overview: $0, style: style, verbose: verbose) }
@@ -39,7 +39,7 @@ package struct TerminalReport {
 
     /// Nodes that returned no replies or no key counts, and that no rule reports.
     private var silentNodes: String {
-        let told = Set(report.diagnosis.findings.flatMap(\.nodes))
+        let reported = Set(report.diagnosis.findings.flatMap(\.nodes))
         let silent = report.diagnosis.collection.filter { fact in
             let isFile = CollectorName.files.contains(fact.collector) && fact.status == .unreachable
             let isUncounted = fact.collector == .slotKeys && [.timedOut, .unreachable].contains(fact.status)
@@ -47,10 +47,10 @@ package struct TerminalReport {
             return isFile || isUncounted || isMachine
                 || (fact.collector == .connect && ![.ok, .notAsked].contains(fact.status))
         }
-        let untold = silent.filter { $0.collector != .connect || !told.contains($0.node) }
+        let unreported = silent.filter { $0.collector != .connect || !reported.contains($0.node) }
         let denied = report.diagnosis.collection.filter { $0.collector != .connect && $0.status == .denied }
         let text =
-            entries(notExamined, untold.map { $0.detail ?? "\($0.node): \($0.status.rawValue)" })
+            entries(notExamined, unreported.map { $0.detail ?? "\($0.node): \($0.status.rawValue)" })
             + entries(
                 style.either("not allowed", "无权限"),
                 denied.map { "\($0.node) \($0.collector.rawValue): \($0.detail ?? "")" }
@@ -60,7 +60,7 @@ package struct TerminalReport {
 
     /// Lists entries; long lists are truncated unless verbose.
     private func entries(_ title: String, _ words: [String]) -> String {
-        var shown = verbose ? words : Array(words.prefix(Self.mostSilent))
+        var shown = verbose ? words : Array(words.prefix(Self.maxSilent))
         let left = words.count - shown.count
         if left > 0, let last = shown.indices.last { shown[last] += style.language.andMoreLikeIt(left) }
         return shown.map {
@@ -140,8 +140,8 @@ package struct TerminalReport {
     }
 
     /// On one line whatever the width: it is there to be copied.
-    private var rights: String {
-        guard let line = RightsAdvice.line(report.diagnosis) else { return "" }
+    private var permissions: String {
+        guard let line = PermissionsAdvice.line(report.diagnosis) else { return "" }
         let lead = style.either(
             "To examine everything, run on each node (NAME: the user of this scan):",
             "要检查全部内容，请在每个节点上授权（NAME 为本次扫描所用的用户）："
@@ -159,7 +159,7 @@ package struct TerminalReport {
         let label = "  \(style.either("next:", "下一步：")) "
         guard report.fixes.values.contains(where: \.available) else { return text + label + explain + "\n" }
         let pad = String(repeating: " ", count: TextWidth.of(label))
-        // Without a target fix looks again at what was scanned last; a folder of files is named, as it may be one of many.
+        // Without a target fix rescans what was scanned last; a folder of files is named, as it may be one of many.
         let fix =
             report.isOfFiles
             ? TerminalText.clean(report.repairCommand)

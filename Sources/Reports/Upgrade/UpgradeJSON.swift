@@ -10,7 +10,7 @@ package enum UpgradeJSON {
             "to": .string(plan.target.description),
             "from": .strings(plan.from.map(\.description)),
             "possible": .bool(plan.isPossible),
-            "wayBack": .string(plan.wayBack.rawValue),
+            "rollback": .string(plan.rollback.rawValue),
             "steps": .array(plan.steps.map(step)),
         ]
         return try JSONReport.data(.object(document))

@@ -26,7 +26,7 @@ package struct UpgradeReport {
         }
         var text = head + "  " + style.bold("\(old) \(style.arrow) \(plan.target)") + "\n"
         text += entry(style.either("first", "首先"), trouble)
-        if report.diagnosis.cluster.service == nil { text += entry(style.either("rollback", "退路"), wayBack) }
+        if report.diagnosis.cluster.service == nil { text += entry(style.either("rollback", "退路"), rollback) }
         for problem in report.diagnosis.problems where Self.isAboutUpgrades(problem) {
             text += "\n" + ProblemBlock(problem, report.fixes, style, verbose: verbose).text
         }
@@ -59,9 +59,9 @@ package struct UpgradeReport {
         return style.either("repair what is broken now: \(words)\(more)", "先修复现有的问题：\(words)\(more)")
     }
 
-    private var wayBack: String {
+    private var rollback: String {
         guard plan.isPossible else { return "" }
-        switch plan.wayBack {
+        switch plan.rollback {
         case .sameOrder:
             return style.either(
                 "the same steps with the old program. Servers with \(old) read the data of \(plan.target).",

@@ -56,7 +56,7 @@ extension GeneratedStore {
         SELECT g.node, '5', 1, 7, o.node, 0 FROM g JOIN g AS o ON o.i = g.i + 1 WHERE g.odd
         """,
         """
-        INSERT INTO slot_dissent (observer, slots, slot_count, seen_owner, owner, seen_epoch, owner_epoch)
+        INSERT INTO slot_disagreement (observer, slots, slot_count, seen_owner, owner, seen_epoch, owner_epoch)
         SELECT o.node, s.slots, s.slot_count, o.node, s.node, 1, 2 FROM g AS s JOIN g AS o ON o.i % 50 = 3 WHERE s.odd
         """,
         """

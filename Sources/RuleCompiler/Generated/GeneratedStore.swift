@@ -70,7 +70,7 @@ extension GeneratedStore {
             UNION SELECT 'ACL LIST' UNION SELECT 'ACL LOG' UNION SELECT 'MODULE LIST' UNION SELECT 'CLUSTER LINKS'
             UNION SELECT 'CLUSTER SLOTS' UNION SELECT 'CLUSTER SHARDS' UNION SELECT 'MEMORY STATS'
             UNION SELECT 'MEMORY DOCTOR' UNION SELECT 'FUNCTION LIST' UNION SELECT 'CLUSTER SLOT-STATS'
-            UNION SELECT 'bus port probe' UNION SELECT 'login rehearsal' UNION SELECT 'announced address probe'
+            UNION SELECT 'bus port probe' UNION SELECT 'login probe' UNION SELECT 'announced address probe'
             UNION SELECT 'CLUSTER COUNTKEYSINSLOT' UNION SELECT 'host' UNION SELECT 'server log' UNION SELECT 'config file'
             UNION SELECT 'nodes.conf' UNION SELECT 'aclfile' UNION SELECT 'data files' UNION SELECT 'COMMANDLOG'
         ) AS c
@@ -93,7 +93,7 @@ extension GeneratedStore {
         FROM g
         """,
         """
-        INSERT INTO belief (belief, subject_id, subject, role, health, connected, master_id, config_epoch, slots, observers,
+        INSERT INTO node_view (node_view, subject_id, subject, role, health, connected, master_id, config_epoch, slots, observers,
             is_consensus, own)
         SELECT i, id, node, role, 'ok', 1, master_id, epoch, slots, (SELECT count(*) - 1 FROM g), 1, 0 FROM g
         UNION ALL SELECT 10000 + i, id, node, role, 'ok', 1, master_id, epoch, slots, 1, 0, 1 FROM g
@@ -101,7 +101,7 @@ extension GeneratedStore {
             slots, 20, 0, 0 FROM g WHERE odd
         """,
         """
-        INSERT INTO dissent (observer, subject_id, belief)
+        INSERT INTO disagreement (observer, subject_id, node_view)
         SELECT o.node, s.id, 20000 + s.i FROM g AS s JOIN g AS o ON o.i % 50 = 3 WHERE s.odd
         """,
         """
@@ -129,7 +129,7 @@ extension GeneratedStore {
             (SELECT 'to' AS direction UNION SELECT 'from') AS d
         """,
         """
-        INSERT INTO told_endpoint (source, id, node, endpoint, port, role, health, replication_offset, shard_no, observers)
+        INSERT INTO advertised_endpoint (source, id, node, endpoint, port, role, health, replication_offset, shard_no, observers)
         SELECT s.source, id, node, host, 7000 + i % 4, role, 'online', 1000, coalesce(master_i, i), 999
         FROM g, (SELECT 'CLUSTER SLOTS' AS source UNION SELECT 'CLUSTER SHARDS') AS s
         """,

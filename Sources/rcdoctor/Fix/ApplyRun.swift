@@ -10,7 +10,7 @@ import RuleFormat
 /// Runs or resumes a plan: confirms, locks, runs each step, rescans.
 struct ApplyRun {
     /// One problem may hide another; new findings get their own plan.
-    private static let mostRounds = 6
+    private static let maxRounds = 6
 
     /// How the cluster is scanned before, between and after the steps.
     private(set) var examining: ExaminationRun
@@ -44,8 +44,8 @@ struct ApplyRun {
         let folder = try RepairSession.stateFolder().appending(path: "journals")
         learnPasswords(examination)
         // Once the others forget an outsider's old id, no node may list it any more.
-        let strangers = examination.sample.nodes.filter { $0.state == .answered && $0.nodes?.nodes.count == 1 }
-        let seeds = seeds + strangers.map(\.endpoint).filter { !seeds.contains($0) }
+        let foreignNodes = examination.sample.nodes.filter { $0.state == .answered && $0.nodes?.nodes.count == 1 }
+        let seeds = seeds + foreignNodes.map(\.endpoint).filter { !seeds.contains($0) }
         try await operate(examination, seeds) {
             // Created under the locks, so that a refused run leaves no journal.
             let members = examination.sample.nodes.compactMap(\.id?.text)
@@ -62,15 +62,15 @@ struct ApplyRun {
         _ examination: Examination,
         _ journal: Journal,
         _ seeds: [Endpoint],
-        _ report: @escaping RepairCourse.Report
+        _ report: @escaping RepairRun.Report
     ) async throws -> Bool {
         var (plan, view) = (plan, examination)
         var tried: [RepairStep] = []
         let skipped = JournalBox()
         var count = 0
-        for round in 1...Self.mostRounds {
-            let course = course(view, journal, seeds)
-            let isComplete = try await course.run(plan, after: count) { event in
+        for round in 1...Self.maxRounds {
+            let repairRun = repairRun(view, journal, seeds)
+            let isComplete = try await repairRun.run(plan, after: count) { event in
                 if case .replanned(let number, _) = event { skipped.replanned.insert(number) }
                 report(event)
             }
@@ -79,11 +79,11 @@ struct ApplyRun {
                 \.element
             )
             count += plan.steps.count
-            guard let next, confirmation.yes, round < Self.mostRounds, !Task.isCancelled else { break }
-            view = try await lookAfterElections(seeds)
+            guard let next, confirmation.yes, round < Self.maxRounds, !Task.isCancelled else { break }
+            view = try await scanAfterElections(seeds)
             plan = next(view)
             // A limit that was raised for a replica now differs from those of the other nodes, and has to.
-            plan.steps.removeAll { step in tried.contains { step.takesBack($0) } }
+            plan.steps.removeAll { step in tried.contains { step.undoes($0) } }
             plan.steps.removeAll { step in step.action == .saveCopy && tried.contains { $0.isSameWork(as: step) } }
             plan = plan.withoutDestructive(view)
             guard plan.steps.contains(where: { step in !tried.contains { $0.isSameWork(as: step) } }) else { break }
@@ -93,24 +93,24 @@ struct ApplyRun {
     }
 
     /// A repair may unblock an election, and what is left depends on who wins it.
-    private func lookAfterElections(_ seeds: [Endpoint]) async throws -> Examination {
+    private func scanAfterElections(_ seeds: [Endpoint]) async throws -> Examination {
         let deadline = ContinuousClock.now + .seconds(30)
-        var view = try await examining.lookAgain(seeds)
+        var view = try await examining.rescan(seeds)
         while view.awaitsElection, ContinuousClock.now < deadline, !Task.isCancelled {
             try? await Task.sleep(for: .seconds(1))
-            view = try await examining.lookAgain(seeds)
+            view = try await examining.rescan(seeds)
         }
         return view
     }
 
-    private func course(_ examination: Examination, _ journal: Journal, _ seeds: [Endpoint]) -> RepairCourse {
-        RepairCourse(
+    private func repairRun(_ examination: Examination, _ journal: Journal, _ seeds: [Endpoint]) -> RepairRun {
+        RepairRun(
             access: examining.access,
             examination: examination,
             journal: journal,
             allowsDestructive: confirmation.allowDestructive
         ) { [examining] in
-            try await examining.lookAgain(seeds)
+            try await examining.rescan(seeds)
         }
     }
 
@@ -128,7 +128,7 @@ struct ApplyRun {
         try await operate(examination, seeds) {
             journal
         } run: { [self] examination, journal, report in
-            try await course(examination, journal, seeds).resume(state, report: report)
+            try await repairRun(examination, journal, seeds).resume(state, report: report)
         }
     }
 
@@ -142,7 +142,7 @@ struct ApplyRun {
         _ examination: Examination,
         _ seeds: [Endpoint],
         journal makeJournal: @escaping @Sendable () throws -> Journal,
-        run: @escaping @Sendable (Examination, Journal, @escaping RepairCourse.Report) async throws -> Bool
+        run: @escaping @Sendable (Examination, Journal, @escaping RepairRun.Report) async throws -> Bool
     ) async throws {
         let style = ReportWriter(flags: flags).style
         let session = RepairSession(access: examining.access)
@@ -174,7 +174,7 @@ struct ApplyRun {
             showAdvice(journals.failed, examination)
             throw ExitCode(ExitStatus.fixFailed.rawValue)
         }
-        try await lookAfterwards(seeds)
+        try await scanAfterwards(seeds)
     }
 
     private func show(_ journal: Journal) {
@@ -199,7 +199,7 @@ struct ApplyRun {
         Output.result(words.advice)
     }
 
-    private func lookAfterwards(_ seeds: [Endpoint]) async throws {
+    private func scanAfterwards(_ seeds: [Endpoint]) async throws {
         let after = try await examining.examine(seeds)
         let reports = ReportWriter(flags: flags)
         try await reports.write(after, examining.book)

@@ -130,7 +130,7 @@ struct FixCommand: AsyncParsableCommand {
         if undo {
             return try await UndoRun(access: try await access([]), confirmation: confirmation).run(targets.first)
         }
-        if let restore { return try await bringBack(restore) }
+        if let restore { return try await restoreBackup(restore) }
         // A saved plan is later compared verbatim with a fresh one.
         let language = plan == nil && planOut == nil ? flags.words.language : .english
         let book = try RuleBook(ruleFlags, language: language)
@@ -202,9 +202,9 @@ struct FixCommand: AsyncParsableCommand {
         try await run.apply(plan, examination, seeds)
     }
 
-    private func bringBack(_ path: String) async throws {
+    private func restoreBackup(_ path: String) async throws {
         let access = try await access(targets)
-        let examination = try await ExaminationRun(access: access).lookAgain(seeds())
+        let examination = try await ExaminationRun(access: access).rescan(seeds())
         var restore = CopyRestore(access: access, examination: examination)
         var summary: String {
             "\(restore.restored) keys were restored; \(restore.kept) exist already, and keep their values."

@@ -48,10 +48,10 @@ struct PlanConfirmation {
     private func ask(_ question: String, word: String) throws {
         if word == "yes", yes || confirm == word { return }
         guard isatty(STDIN_FILENO) == 1 else {
-            let way = word == "yes" ? "Add --yes." : "Look at the steps, then add --confirm \(word)."
+            let hint = word == "yes" ? "Add --yes." : "Look at the steps, then add --confirm \(word)."
             throw Failure(
                 .fixFailed,
-                "this needs confirmation, but there is no terminal. \(way) Nothing was changed."
+                "this needs confirmation, but there is no terminal. \(hint) Nothing was changed."
             )
         }
         Output.error(question)

@@ -15,7 +15,7 @@ enum ResumeRun {
         } catch {
             throw Failure(.unreadableInput, "\(error)")
         }
-        if state.isTakenBack {
+        if state.isUndone {
             throw Failure(.fixFailed, "\(journal.path) was undone. Make a new plan: rcdoctor fix")
         }
         if state.isFinished {

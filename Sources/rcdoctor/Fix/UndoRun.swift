@@ -13,7 +13,7 @@ struct UndoRun {
 
     func run(_ path: String?) async throws {
         let journal = try ResumeRun.journal(path)
-        if let files = try? FileUndo(journal), !files.restores.isEmpty { return try bringBack(files, journal) }
+        if let files = try? FileUndo(journal), !files.restores.isEmpty { return try restoreBackup(files, journal) }
         let undo: RepairUndo
         do {
             undo = try RepairUndo(journal)
@@ -31,7 +31,7 @@ struct UndoRun {
         }
         try confirmation.ask("\(Formatter.plural(Int64(undo.steps.count), "step")) will be undone.")
         let seeds = undo.targets.compactMap { Endpoint($0) }
-        let examination = try await ExaminationRun(access: access).lookAgain(seeds)
+        let examination = try await ExaminationRun(access: access).rescan(seeds)
         let complete = try await RepairSession(access: access).operate(examination) { [access] in
             try await undo.run(access: access, examination: examination) { step, problem in
                 let words = StepText.shortened(step.words)
@@ -51,7 +51,7 @@ struct UndoRun {
 
     private static func nodes(_ step: UndoStep) -> String { step.nodes.joined(separator: ", ") }
 
-    private func bringBack(_ files: FileUndo, _ journal: Journal) throws {
+    private func restoreBackup(_ files: FileUndo, _ journal: Journal) throws {
         Output.result("Undoing \(journal.path), last step first.\n\n")
         if !confirmation.yes {
             for (_, restore) in files.restores { Output.result("  \(restore.file)   from \(restore.backup)\n") }

@@ -25,13 +25,13 @@ struct LabForming {
         // Forming a practice cluster is never undone, so its journal is kept only if it fails.
         let folder = FileManager.default.temporaryDirectory.appending(path: "rcdoctor-lab-\(UUID().uuidString)")
         let journal = try Journal(in: folder, targets: examination.targets, tool: Version.text)
-        let course = RepairCourse(
+        let repairRun = RepairRun(
             access: access,
             examination: examination,
             journal: journal,
             reexamine: examine
         )
-        let complete = try await course.run(plan) { event in
+        let complete = try await repairRun.run(plan) { event in
             if case .failed = event { LabConsole.progress(StepText.line(event, unicode: false)) }
         }
         guard complete else { throw FormingFailure("the cluster was not formed; its journal is \(journal.path)") }

@@ -43,7 +43,7 @@ struct MachineFlags: ParsableArguments {
 
     /// Adds machine access, if requested.
     func open(_ access: inout ClusterAccess) async throws {
-        access.machines = try await way()
+        access.machines = try await transport()
         // A longer node timeout also applies to machines.
         if access.timeout > .seconds(5) { access.machines?.timeout = access.timeout }
     }
@@ -60,12 +60,12 @@ struct MachineFlags: ParsableArguments {
         return words + (sudo ? ["--sudo"] : [])
     }
 
-    private func way() async throws -> MachineAccess? {
+    private func transport() async throws -> MachineAccess? {
         guard kubernetes else {
             guard namespace == nil, selector == nil else {
                 throw Failure(.usage, "-n and -l select pods: add --kubernetes")
             }
-            return try directWay()
+            return try directTransport()
         }
         guard !ssh, sshUser == nil, sshConfig == nil, via == nil else {
             throw Failure(.usage, "give only one of --kubernetes, --ssh and --via")
@@ -77,7 +77,7 @@ struct MachineFlags: ParsableArguments {
         }
     }
 
-    private func directWay() throws -> MachineAccess? {
+    private func directTransport() throws -> MachineAccess? {
         if let via {
             guard !ssh, sshUser == nil, sshConfig == nil else { throw Failure(.usage, "give --ssh or --via, not both") }
             guard let words = ArgumentSplitter.words(via), !words.isEmpty else {

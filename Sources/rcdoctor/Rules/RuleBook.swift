@@ -63,7 +63,9 @@ struct RuleBook {
                 examples[rule.id] = RuleExample(read.tests)
                 rule.isUserMade = true
                 rule.fixes = rule.fixes.map(\.withOwnRisk)
-                for index in rule.cases.indices { rule.cases[index].fixes = rule.cases[index].fixes?.map(\.withOwnRisk) }
+                for index in rule.cases.indices {
+                    rule.cases[index].fixes = rule.cases[index].fixes?.map(\.withOwnRisk)
+                }
                 rules.removeAll { $0.id == rule.id }
                 rules.append(rule)
             } catch let error as RuleProblems {

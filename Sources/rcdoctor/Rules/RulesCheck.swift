@@ -47,7 +47,10 @@ struct RulesCheck: ParsableCommand {
         var broken = sources.brokenIDs.count
         for problem in sources.problems { Output.result("\(problem)\n") }
         for file in sources.files {
-            let problems = try checker.problems(in: file, further: sources.furtherTests.first { $0.rule.id == file.rule.id })
+            let problems = try checker.problems(
+                in: file,
+                further: sources.furtherTests.first { $0.rule.id == file.rule.id }
+            )
             if !problems.isEmpty { broken += 1 }
             for problem in problems { Output.result("\(problem)\n") }
         }

@@ -46,7 +46,7 @@ struct RulesShow: ParsableCommand {
         text += "\nreads\n"
         for read in sheet.reads { text += "  \(read.table): \(read.columns.joined(separator: ", "))\n" }
         text += "\nneeds\n"
-        for need in sheet.needs { text += "  \(need.table), from \(need.questions.joined(separator: " or "))\n" }
+        for need in sheet.needs { text += "  \(need.table), from \(need.queries.joined(separator: " or "))\n" }
         text += "\ngives\n  "
         text += sheet.columns.map { $0.name + ($0.type.map { " \($0)" } ?? "") }.joined(separator: ", ") + "\n"
         return text + "\nquery\n" + rule.sql.split(separator: "\n").map { "  \($0)\n" }.joined()

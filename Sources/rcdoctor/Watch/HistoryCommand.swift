@@ -99,7 +99,7 @@ struct HistoryCommand: AsyncParsableCommand {
             head(gap.0)
             Output.result(style.dim("\(Event.clock(gap.0))  nobody watched until \(Event.clock(gap.1))") + "\n")
         }
-        for event in Event.told(events) {
+        for event in Event.reported(events) {
             while let gap = rest.first, gap.0 <= event.time {
                 tell(gap)
                 rest.removeFirst()

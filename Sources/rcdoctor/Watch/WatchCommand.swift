@@ -125,7 +125,7 @@ struct WatchCommand: AsyncParsableCommand {
         func run(_ screen: WatchScreen, _ site: WatchSite?, _ hook: ChangeHook?) async {
             var watch = Watch(plan)
             var pause = delay
-            while (try? await Task.sleep(for: pause)) != nil, let round = await watch.look() {
+            while (try? await Task.sleep(for: pause)) != nil, let round = await watch.scan() {
                 screen.show(round, name)
                 site?.take(round, of: name, watch.history)
                 if let alerts { Task { await alerts.take(round) } }

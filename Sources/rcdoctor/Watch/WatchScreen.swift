@@ -20,7 +20,7 @@ struct WatchScreen {
             }
             return
         }
-        for event in Event.told(round.events) { Output.result(event.line(style, isAlone ? nil : cluster)) }
+        for event in Event.reported(round.events) { Output.result(event.line(style, isAlone ? nil : cluster)) }
         status(round, cluster)
     }
 

@@ -15,7 +15,7 @@ import Testing
         }
     }
 
-    @Test("start, identity, roles, a manual failover and the cluster's state are told", arguments: Samples.versions)
+    @Test("start, identity, roles, a manual failover and the cluster's state are reported", arguments: Samples.versions)
     func life(version: String) throws {
         let log = LogSummary(try Samples.text("\(version)/server-log.txt"))
         #expect(log[.started] != nil && log[.ready] != nil, "\(log.events.map(\.kind))")
@@ -212,8 +212,8 @@ import Testing
             isTail: true
         )
         #expect(tail.lines == 1 && tail.unparsed == 0)
-        let stranger = LogSummary("hello world\n\(Self.head("x"))\nanother\n")
-        #expect(stranger.lines == 3 && stranger.unparsed == 2 && stranger[.other]?.count == 1)
+        let foreign = LogSummary("hello world\n\(Self.head("x"))\nanother\n")
+        #expect(foreign.lines == 3 && foreign.unparsed == 2 && foreign[.other]?.count == 1)
         #expect(LogSummary("").events.isEmpty)
     }
 

@@ -24,7 +24,7 @@ import Testing
             .parse("\(id) 10.0.0.1:7000@17000 master - \(ping) \(pong) 3 connected 0-100", sharing: lines)
         }
         let (first, second) = (view(0, 5), view(77, 6))
-        #expect(first.nodes[0].told === second.nodes[0].told && lines.count == 1)
+        #expect(first.nodes[0].advertised === second.nodes[0].advertised && lines.count == 1)
         #expect(second.nodes[0].pingSent == 77 && second.nodes[0].pongReceived == 6)
         #expect(second.nodes[0].slots.count == 101)
         var changed = second.nodes[0]
@@ -33,7 +33,7 @@ import Testing
     }
 
     @Test(
-        "a line with a problem is read again each time, so that the problem is told each time",
+        "a line with a problem is read again each time, so that the problem is reported each time",
         arguments: ["-1 0 3 connected", "0 x 3 connected", "0 0 3 odd", "0  0 3 connected", "0 0"]
     )
     func problems(tail: String) {

@@ -36,6 +36,7 @@ import Testing
             (try write("empty.rcd", Data()), "is empty"), (huge, "MB"),
             (try change("other.rcd", 68, [0, 0, 0, 1]), "is not an rcdoctor snapshot"),
             (try change("later.rcd", 60, [0, 0, 0, 99]), "newer rcdoctor"),
+            (try change("earlier.rcd", 60, [0, 0, 0, 1]), "older rcdoctor"),
             (try change("odd.rcd", 60, [255, 255, 255, 255]), "its format is -1"),
             (try link("nowhere.rcd", to: "/nowhere/at/all"), "broken symbolic link"),
             (try link("loop.rcd", to: folder.file("loop.rcd")), "can't be read"),

@@ -5,7 +5,7 @@ import Testing
 
 /// A wall clock that jumps, played by a library that is loaded before the system's.
 @Suite(.serialized, .requires(.compiler)) struct ClockTests {
-    @Test("a clock that jumps a day back and forth at every look changes neither verdict nor patience")
+    @Test("a clock that jumps a day back and forth at every scan changes neither verdict nor timeouts")
     func jumps() async throws {
         try await with { folder, library in
             let script = ServerScript(port: 7_000)
@@ -54,7 +54,7 @@ import Testing
         try await body(folder, library)
     }
 
-    /// CLOCK_AHEAD seconds are added always, CLOCK_JUMP seconds at every other look; the monotonic clock is left alone.
+    /// CLOCK_AHEAD seconds are added always, CLOCK_JUMP seconds at every other scan; the monotonic clock is left alone.
     private static let source = """
         #define _GNU_SOURCE
         #include <dlfcn.h>

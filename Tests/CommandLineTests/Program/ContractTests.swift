@@ -69,7 +69,7 @@ extension RealClusters {
             }
         }
 
-        @Test("fix without a target looks again at what was scanned last, and its plan changes nothing")
+        @Test("fix without a target rescans what was scanned last, and its plan changes nothing")
         func lastScan() async throws {
             try await TestCluster.with(3) { cluster in
                 let slot = "77"

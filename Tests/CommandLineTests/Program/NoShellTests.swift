@@ -8,7 +8,8 @@ import Testing
     /// Where a shell is meant: the practice cluster, whose servers are limited by a shell that then becomes the server; the
     /// scripts that are sent to other machines, the same each time; and the operator's own command for `watch --on-change`.
     private static let places = [
-        "Lab/", "Collectors/Machines/MachineAccess.swift", "Repair/Machines/ShellOrder.swift", "Watch/ChangeHook.swift",
+        "Lab/", "Collectors/MachineAccess/MachineAccess.swift", "Repair/Machines/ShellCommand.swift",
+        "Watch/ChangeHook.swift",
     ]
 
     @Test("no shell, and no program by way of one, in anything that examines or repairs")

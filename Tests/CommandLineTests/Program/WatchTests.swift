@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    /// A watch over a real cluster, from the first look to its end.
+    /// A watch over a real cluster, from the first scan to its end.
     struct WatchTests {
         @Test("a fault comes and goes as one line each, with its cause; it is served, remembered, and survives kill -9")
         func life() async throws {
@@ -14,7 +14,7 @@ extension RealClusters {
                     ["watch", cluster.names[0], "--every", "1s", "--no-host", "--listen", "127.0.0.1:\(port)"]
                     + (canCapture ? ["--capture", "10s"] : [])
                 var watch = try cluster.startDoctor(call)
-                try await cluster.wait("the first look", atMost: .seconds(60)) {
+                try await cluster.wait("the first scan", atMost: .seconds(60)) {
                     LoopbackHTTP.get("/healthz", port: port)?.status == 200
                 }
 
@@ -31,7 +31,7 @@ extension RealClusters {
                 watch.process.signal(SIGKILL)
                 _ = try await watch.end()
                 watch = try cluster.startDoctor(call)
-                try await cluster.wait("the first look", atMost: .seconds(60)) {
+                try await cluster.wait("the first scan", atMost: .seconds(60)) {
                     LoopbackHTTP.get("/healthz", port: port)?.status == 200
                 }
                 replica.thaw()
@@ -54,8 +54,8 @@ extension RealClusters {
                 #expect(run.exit == 0, "\(run.text)")
 
                 let history = try await cluster.doctor("history", "--format", "json")
-                let told = history.output.split(separator: "\n").filter { $0.contains(fault) }
-                #expect(told.count == 2, "\(history.text)")
+                let reported = history.output.split(separator: "\n").filter { $0.contains(fault) }
+                #expect(reported.count == 2, "\(history.text)")
                 let then = try await cluster.doctor("history", "--at", "1s", "--brief")
                 #expect([0, 1].contains(then.exit) && then.output.contains("of 6 nodes answered"), "\(then.text)")
             }

@@ -108,7 +108,7 @@ extension RealClusters {
         }
 
         @Test("of two nodes that announce one address the liar tells the truth again, keeps it, and undo takes it back")
-        func announceTruth() async throws {
+        func resetAnnouncedAddress() async throws {
             try await TestCluster.with { cluster in
                 let shards = try cluster.shards()
                 let (liar, other) = (shards[0].replicas[0], shards[1].replicas[0])

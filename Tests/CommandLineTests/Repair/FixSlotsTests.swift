@@ -44,14 +44,16 @@ extension RealClusters {
         func lostTarget() async throws {
             try await TestCluster.with { cluster in
                 let shards = try cluster.shards()
-                let (source, target, heir) = (shards[0].master, shards[1].master, shards[1].replicas[0])
+                let (source, target, successor) = (shards[0].master, shards[1].master, shards[1].replicas[0])
                 let keys = try fill(slot, 20, at: source)
                 try open(slot, from: source, to: target, cluster)
                 let move = ["MIGRATE", "127.0.0.1", "\(target.port)", "", "0", "5000", "KEYS"] + keys.prefix(5)
                 try source.askAll([move])
                 try target.ask("WAIT", "1", "2000")
                 target.killAtOnce()
-                try await cluster.wait("the failover") { try cluster.view(of: heir).myself?.slots.isEmpty == false }
+                try await cluster.wait("the failover") {
+                    try cluster.view(of: successor).myself?.slots.isEmpty == false
+                }
                 try await cluster.wait("all to hear of it") {
                     try source.ask("CLUSTER", "INFO").string?.contains("cluster_state:ok") == true
                 }
@@ -59,7 +61,7 @@ extension RealClusters {
                 let fix = try await cluster.apply()
                 #expect(fix.exit == 1, "\(fix.text)")
                 #expect(!fix.output.contains("not done") && !fix.output.contains("check failed"), "\(fix.text)")
-                #expect(try heir.askAll(keys.map { ["EXISTS", $0] }).allSatisfy { $0.integer == 1 })
+                #expect(try successor.askAll(keys.map { ["EXISTS", $0] }).allSatisfy { $0.integer == 1 })
                 #expect(try cluster.view(of: source).myself?.openSlots.isEmpty == true)
             }
         }

@@ -72,7 +72,7 @@ extension RealClusters {
                 #expect(try cluster.shards().map(\.replicas.count) == [1, 1, 1])
                 let undo = try await cluster.doctor("fix", "--undo", "--yes")
                 #expect(undo.exit == 0, "\(undo.text)")
-                try await cluster.wait("the way back") { try cluster.shards()[1].replicas.count == 2 }
+                try await cluster.wait("the rollback") { try cluster.shards()[1].replicas.count == 2 }
             }
         }
 

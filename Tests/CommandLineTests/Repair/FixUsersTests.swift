@@ -7,10 +7,12 @@ extension RealClusters {
     @Suite(.serialized) struct FixUsersTests {
         private let secret = "s3cr3t-user"
 
-        @Test("a replication user without rights, or missing on some nodes, may replicate on all; hashes stand nowhere")
+        @Test(
+            "a replication user without permissions, or missing on some nodes, may replicate on all; hashes stand nowhere"
+        )
         func replicationUser() async throws {
             try await TestCluster.with { cluster in
-                // Made by the first three only, and without the rights.
+                // Made by the first three only, and without the permissions.
                 for member in cluster.members.prefix(3) {
                     try member.order("ACL", "SETUSER", "repl", "on", ">\(secret)", "+ping")
                 }

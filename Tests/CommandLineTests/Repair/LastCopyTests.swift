@@ -293,10 +293,10 @@ extension RealClusters {
                     "MIGRATE", "127.0.0.1", "\(group.ports[1])", "", "0", "5000", "AUTH", DaemonGroup.password, "KEYS",
                 ]
                 try group.askAll(0, [move + (0..<5).map { "\(tag)\($0)" }])
-                let heir = try #require(
+                let successor = try #require(
                     try group.ports.indices.first { try group.info($0, "master_port") == "\(group.ports[side])" }
                 )
-                try group.ask(heir, "CLUSTER", "FAILOVER")
+                try group.ask(successor, "CLUSTER", "FAILOVER")
                 try await group.wait("the failover") { try group.info(side, "master_link_status") == "up" }
                 let fix = try await group.doctor("fix", "--apply", "--yes")
                 let reads = try group.ports.indices.map {

@@ -9,7 +9,7 @@ extension RealClusters {
         func announced() async throws {
             try await TestCluster.with { cluster in
                 let deaf = try cluster.masters()[1]
-                // The others are sent to a door that swallows them: what a firewall that drops packets does.
+                // The others are sent to a port that swallows them: what a firewall that drops packets does.
                 let queue = try FullAcceptQueue(port: Ports.claim())
                 defer { queue.close() }
                 try deaf.order("CONFIG", "SET", "cluster-announce-bus-port", "\(queue.port)")

@@ -59,8 +59,8 @@ import Testing
     private func replies(_ sample: String, _ number: String) throws -> [String: String] {
         let info = try ProjectFolder.text("fixtures/samples/\(sample)/info-all.txt")
             .components(separatedBy: "# ====")[1]
-        let told: [Substring] = info.split(whereSeparator: \.isNewline)
-        let lines: [String] = told.dropFirst().map { (line: Substring) -> String in
+        let reported: [Substring] = info.split(whereSeparator: \.isNewline)
+        let lines: [String] = reported.dropFirst().map { (line: Substring) -> String in
             let keeps = ["redis_version", "valkey_version", "server_name", "run_id", "role"].contains {
                 line.hasPrefix($0)
             }

@@ -39,7 +39,7 @@ import Testing
     }
 
     @Test(
-        "a million lines of CLUSTER NODES: so many are read, so many asked, and the rest is told",
+        "a million lines of CLUSTER NODES: so many are read, so many asked, and the rest is reported",
         .onlyWith("RCDOCTOR_TEST_HOSTILE", make: "hostile")
     )
     func gossip() async throws {
@@ -121,7 +121,7 @@ import Testing
             let run = try await folder.doctor(["scan"] + seeds + ["--no-host", "--timeout", "2", "--format", "json"])
             let report = try ScanReport(run)
             #expect(run.exit == 1 || run.exit == 2, "\(run.errors)")
-            #expect(report.cluster.reachable == 1, "one look of them all came to its end: \(run.errors)")
+            #expect(report.cluster.reachable == 1, "one scan of them all came to its end: \(run.errors)")
             let cut = report.collection.filter { $0.collector == "connect" && $0.status == "unreachable" }
             #expect((50..<length).contains(cut.count), "\(cut.count) of \(length)")
         } catch {

@@ -33,7 +33,7 @@ extension RealClusters {
                     "topology/failover-disabled",
                     on: touched["topology/failover-disabled"] ?? ""
                 )
-                #expect(disabled?.causes.isEmpty == false, "the rehearsal is a consequence")
+                #expect(disabled?.causes.isEmpty == false, "the probe is a consequence")
                 let fix = try await lab.fix()
                 #expect(fix.exit == 0, "\(fix.text)")
                 let fixed = try await lab.scan()
@@ -86,8 +86,8 @@ extension RealClusters {
                     #expect(named.problems.map(\.rule) == ["network/\(fault)"], "\(target)\n\(named.overview)")
                 }
                 try lab.order(liar, "CONFIG", "SET", setting, value)
-                let told = try await lab.scan(until: \.isQuietAboutAddresses)
-                #expect(told.isQuietAboutAddresses, "\(told.overview)")
+                let reported = try await lab.scan(until: \.isQuietAboutAddresses)
+                #expect(reported.isQuietAboutAddresses, "\(reported.overview)")
             }
         }
 

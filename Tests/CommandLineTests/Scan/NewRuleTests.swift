@@ -74,7 +74,7 @@ extension RealClusters {
                 #expect(broken["bad/hangs"]?.contains("it was stopped after 1.0 s") == true)
                 #expect(broken["bad/floods"]?.contains("it returns more than 10000 rows") == true)
                 #expect(report.cluster.reachable == 3 && report.rules.clean > 80)
-                #expect(run.errors.contains("unreadable.yaml:"), "the mistake is told with its place")
+                #expect(run.errors.contains("unreadable.yaml:"), "the mistake is reported with its place")
                 let words = try await cluster.doctor(
                     "scan",
                     cluster.names[0],

@@ -34,14 +34,14 @@ extension RealClusters {
 
                 let plain = try await cluster.doctor("scan", cluster.names[0])
                 #expect(plain.exit == 69 && plain.errors.contains("--tls"), "\(plain.text)")
-                let stranger = try await cluster.doctor(
+                let foreignNode = try await cluster.doctor(
                     "scan",
                     cluster.names[0],
                     "--tls",
                     "--cacert",
                     certificates.otherAuthority
                 )
-                #expect(stranger.exit == 69 && stranger.errors.contains("not trusted"), "\(stranger.text)")
+                #expect(foreignNode.exit == 69 && foreignNode.errors.contains("not trusted"), "\(foreignNode.text)")
                 guard authenticatesClients else { return }
                 let nameless = try await cluster.doctor(["scan", cluster.names[0]] + trust)
                 #expect(nameless.exit == 69 && nameless.errors.contains("--cert and --key"), "\(nameless.text)")

@@ -6,7 +6,12 @@ import RuleFormat
 enum RuleTargets {
     private nonisolated(unsafe) static let checker: RuleChecker = {
         do {
-            return try RuleChecker(graph: RuleGraph([]), dependencies: Dependencies(needs: [:]), procedures: Procedures.columns, clusterNodes: nil)
+            return try RuleChecker(
+                graph: RuleGraph([]),
+                dependencies: Dependencies(needs: [:]),
+                procedures: Procedures.columns,
+                clusterNodes: nil
+            )
         } catch {
             fatalError("\(error)")
         }

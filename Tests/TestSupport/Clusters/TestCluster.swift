@@ -9,7 +9,7 @@ package struct TestCluster: Sendable {
     private static let ports = 12_000...14_999
 
     /// Six clusters at once: most of the time they wait for each other's pings, and some of them retry without a pause.
-    private static let turnstile = Turnstile(6)
+    private static let concurrencyLimit = ConcurrencyLimit(6)
 
     package let folder: TemporaryFolder
     package let members: [ClusterMember]
@@ -23,7 +23,7 @@ package struct TestCluster: Sendable {
     ///   - server: the program that runs as each of them.
     ///   - settings: further lines of every redis.conf, with `{port}` for its port.
     ///   - password: what `settings` make the servers ask for.
-    ///   - formed: false leaves them strangers to each other.
+    ///   - formed: false leaves them unknown to each other.
     package static func with<Result>(
         _ count: Int = 6,
         server: String = RealServer.executable,
@@ -34,7 +34,7 @@ package struct TestCluster: Sendable {
         _ body: (TestCluster) async throws -> Result
     ) async throws -> Result {
         let folder = try TemporaryFolder("cluster")
-        await turnstile.enter()
+        await concurrencyLimit.enter()
         var members: [ClusterMember] = []
         do {
             let ports = try (0..<count).map { _ in try Ports.claim(in: Self.ports) }.sorted()
@@ -60,7 +60,7 @@ package struct TestCluster: Sendable {
         for member in members { kill(member.processID, SIGKILL) }
         for member in members { await member.end() }
         folder.remove()
-        await turnstile.leave()
+        await concurrencyLimit.leave()
     }
 
     /// A server that has just started takes two seconds before it serves its slots.

@@ -34,7 +34,7 @@ package struct ServerScript: Sendable {
         if let reply = replies[line] { return .bytes(reply) }
         if line.hasPrefix("INFO") { return .bytes(replies["INFO"] ?? "*0\r\n") }
         if line.hasPrefix("CLUSTER COUNTKEYSINSLOT") { return .bytes(replies["CLUSTER COUNTKEYSINSLOT"] ?? ":0\r\n") }
-        // An empty list answers every other question.
+        // An empty list answers every other query.
         let name = replies.keys.first { line.hasPrefix($0 + " ") }
         return .bytes(name.flatMap { replies[$0] } ?? "*0\r\n")
     }

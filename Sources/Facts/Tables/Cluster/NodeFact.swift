@@ -60,5 +60,5 @@ package struct NodeFact: Fact {
     package var service: String?
     /// Why, if state is tls: tls_expired, tls_untrusted, tls_wrong_name, tls_distrusts (it refuses our certificate),
     /// tls_only (the scan used no TLS), tls_off (it speaks plain text), or tls for any other reason.
-    package var tlsFailure: ContactResult?
+    package var tlsFailure: ConnectionResult?
 }

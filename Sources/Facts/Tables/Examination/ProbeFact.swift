@@ -1,6 +1,6 @@
 /// Probes run from here: bus ports, announced addresses, and whether a master accepts its replica's password.
 package struct ProbeFact: Fact {
-    static let filledBy: [CollectorName] = [.busProbe, .loginRehearsal, .addressProbe]
+    static let filledBy: [CollectorName] = [.busProbe, .loginProbe, .addressProbe]
 
     /// bus-port, replication-login, announced-address, replication-state (what a replica without a link does about it),
     /// key-events (clients subscribe to keyspace notifications that are off),

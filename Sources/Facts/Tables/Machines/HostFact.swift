@@ -39,7 +39,7 @@ package struct HostFact: Fact {
     /// Connections that its firewall keeps track of.
     package var trackedConnections: Int?
     /// Connection tracking limit; packets of further connections are dropped.
-    package var trackedConnectionsMost: Int?
+    package var trackedConnectionsMax: Int?
     /// Ports for outgoing connections.
     package var localPorts: Int?
     /// Seconds since the machine started.

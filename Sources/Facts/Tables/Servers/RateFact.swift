@@ -1,4 +1,4 @@
-/// Current rate of an INFO counter, from two samples: a few milliseconds apart, or seconds after a second look and in
+/// Current rate of an INFO counter, from two samples: a few milliseconds apart, or seconds after a second scan and in
 /// a watch.
 package struct RateFact: Fact {
     static let filledBy: [CollectorName] = [.info]

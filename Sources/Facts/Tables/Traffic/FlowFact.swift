@@ -59,7 +59,7 @@ package struct FlowFact: Fact {
     /// Bytes missing there.
     package var holeBytes: Int
     /// How often request/reply matching was lost.
-    package var lostSteps: Int
+    package var desyncs: Int
     /// Retransmitted segments.
     package var retransmissions: Int
     /// Out-of-order segments.

@@ -19,7 +19,7 @@ package struct TrafficSentinelFact: Fact {
     /// Epoch of the last failover that succeeded.
     package var configEpoch: Int
     /// How often Sentinels asked each other whether the master is down, which they do while they think so.
-    package var downQuestions: Int
+    package var downQueries: Int
     /// How many of these requested a vote.
     package var voteRequests: Int
     /// How often it said so.

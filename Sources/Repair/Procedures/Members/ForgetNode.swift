@@ -20,11 +20,11 @@ struct ForgetNode: Procedure {
             return ProcedureResult()
         }
         // The id shows whose data the node at its address holds, so repair that node first.
-        if let heir = examination.sample.nodes.first(where: { examination.past(of: $0)?.id == id }),
-            heir.nodes?.myself?.slots.isEmpty == false
+        if let successor = examination.sample.nodes.first(where: { examination.past(of: $0)?.id == id }),
+            successor.nodes?.myself?.slots.isEmpty == false
         {
             return ProcedureResult(advice: [
-                "\(heir.name) came back under a new id with the old data; it is forgotten as part of that repair."
+                "\(successor.name) came back under a new id with the old data; it is forgotten as part of that repair."
             ])
         }
         return ProcedureResult(steps: Self.steps(id, finding, examination))
@@ -45,9 +45,9 @@ struct ForgetNode: Procedure {
         }
         guard var last = steps.popLast() else { return [] }
         last.checks = listing.map { Condition($0.name, .forgotten(id)) }
-        let untold = examination.sample.nodes.contains { $0.state != .answered && $0.id != id }
+        let someAreSilent = examination.sample.nodes.contains { $0.state != .answered && $0.id != id }
         let isAlive = examination.sample.nodes.contains { $0.id == id }
-        if untold || isAlive { last.settle = Self.ban(listing) + 2_000 }
+        if someAreSilent || isAlive { last.settle = Self.ban(listing) + 2_000 }
         steps.append(last)
         return steps
     }

@@ -27,12 +27,12 @@ struct MeetNode: Procedure {
                     + "settled: the one with the lower config epoch would drop the slots with all its keys."
             ])
         }
-        let isStranger = (node.nodes?.nodes.count ?? 0) <= 1
+        let isForeignNode = (node.nodes?.nodes.count ?? 0) <= 1
         let others = examination.formed.filter { $0.id != id }
         // Nodes that have only its old address are given the new one; the rest learn it by gossip.
         let misled = others.filter { $0.nodes?[id]?.isHeard == false }.prefix(1)
         let lacking = others.filter { $0.nodes?[id] == nil } + misled
-        guard isStranger else {
+        guard isForeignNode else {
             var result = meet(finding, node, id, from: lacking, examination)
             // The remaining nodes learn of it by gossip.
             if !result.steps.isEmpty { result.steps[result.steps.count - 1].goneWithin = 30_000 }

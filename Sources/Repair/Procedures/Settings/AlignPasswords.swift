@@ -36,7 +36,7 @@ struct AlignPasswords: Procedure {
             let user = node.replicationUser ?? usual.flatMap { logins[$0]??.password == own ? $0 : nil }
             let login = user.flatMap { logins[$0] }
             var change = NodeChange(node, examination.vault, reference, login, refuses: refusing.contains(node.name))
-            change.door = node.nodes?.myself?.masterID.flatMap { examination.sample.name(of: $0) }
+            change.master = node.nodes?.myself?.masterID.flatMap { examination.sample.name(of: $0) }
             return change
         }
         // Until all have the new password, a node with a different one accepts both.
@@ -83,7 +83,7 @@ struct AlignPasswords: Procedure {
         step.run.append(word)
         step.undo = .plain("CONFIG", "SET", "masterauth") + [change.previous("masterauth")]
         step.guards = [.init(change.name, .config(name: "masterauth", oneOf: [change.previous("masterauth")]))]
-        if let login = change.login, let master = change.door {
+        if let login = change.login, let master = change.master {
             step.guards.append(.init(master, .admits(user: login.user, password: word)))
         }
         step.checks = [.init(change.name, .config(name: "masterauth", oneOf: [word]))]
@@ -190,7 +190,7 @@ private struct NodeChange {
     /// Set if it replicates as a dedicated user.
     let login: ReplicationLogin?
     /// Its master, if reachable.
-    var door: String?
+    var master: String?
     let masterauth: Bool
     let requirepass: Bool
     let holdsReference: Bool

@@ -37,7 +37,7 @@ struct GrantReplication: Procedure {
             if let rules, rules.isOn, rules.canReplicate { continue }
             var step = RepairStep(finding, on: node, "let \(user) replicate")
             step.run = .plain("ACL", "SETUSER", user, "on", "+psync", "+replconf", "+ping")
-            if let rules { step.undo = .plain("ACL", "SETUSER", user) + rules.rights.map { .text($0) } }
+            if let rules { step.undo = .plain("ACL", "SETUSER", user) + rules.permissions.map { .text($0) } }
             steps.append(step)
         }
         if var last = steps.popLast() {

@@ -10,18 +10,18 @@ import Rules
 struct StopScript: Procedure {
     static let name = "stop-script"
     static let stage = RepairStage.answers
-    static let columns: [[String]] = [["node", "way_out"]]
+    static let columns: [[String]] = [["node", "kill_command"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
-        guard let node = finding.row["node"]?.text, let way = finding.row["way_out"]?.text,
-            ["SCRIPT KILL", "FUNCTION KILL"].contains(way)
+        guard let node = finding.row["node"]?.text, let kill = finding.row["kill_command"]?.text,
+            ["SCRIPT KILL", "FUNCTION KILL"].contains(kill)
         else { return ProcedureResult() }
         var step = RepairStep(
             rule: finding.rule.id,
             findings: [finding.id],
             title: "kill the script",
             node: node,
-            run: way.split(separator: " ").map { .text(String($0)) },
+            run: kill.split(separator: " ").map { .text(String($0)) },
             risk: .disruptive
         )
         step.loses = "its client gets an error"

@@ -26,7 +26,7 @@ struct CloseOpenSlot: Procedure {
         let keys = importer.flatMap { examination.keys(in: slot, at: $0) }
         // Keys that were moved already sit on the importing side; closing would make them unreachable.
         if half.direction == .importing, keys ?? 0 > 0 {
-            return SendKeysHome().plan(finding, examination)
+            return MigrateStrayKeys().plan(finding, examination)
         }
         if half.direction == .migrating, let peer, keys ?? 0 > 0 || examination.hidesKeys(peer.name, of: slot) {
             return FinishMove.steps(slot, from: node, to: peer, finding, examination)
@@ -57,7 +57,9 @@ struct CloseOpenSlot: Procedure {
         _ slot: Int,
         _ owner: NodeSample
     ) -> ProcedureResult {
-        guard examination.keys(in: slot, at: node.name) == 0 else { return SendKeysHome().plan(finding, examination) }
+        guard examination.keys(in: slot, at: node.name) == 0 else {
+            return MigrateStrayKeys().plan(finding, examination)
+        }
         var step = RepairStep(
             finding,
             on: node,

@@ -43,8 +43,8 @@ struct ReclaimSlots: Procedure {
         var (handed, steps): ([RepairStep], [RepairStep]) = ([], [])
         var own = slots
         for slot in slots.subtracting(unowned) {
-            if let heir = heir(of: slot, from: node, examination), let heirID = heir.id {
-                handed.append(handOver(slot, to: heir, heirID, finding, examination))
+            if let successor = successor(of: slot, from: node, examination), let successorID = successor.id {
+                handed.append(handOver(slot, to: successor, successorID, finding, examination))
                 own.remove(slot)
             } else {
                 var step = RepairStep(finding, on: node, title)
@@ -69,22 +69,23 @@ struct ReclaimSlots: Procedure {
     ///
     /// A reshard ended after the source gave the slot away and before the target took it. Back at the source, clients would
     /// find it empty.
-    private func heir(of slot: Int, from node: NodeSample, _ examination: Examination) -> NodeSample? {
+    private func successor(of slot: Int, from node: NodeSample, _ examination: Examination) -> NodeSample? {
         guard let target = node.nodes?.nodes.first(where: { $0.slots.contains(slot) })?.id,
-            let heir = examination.sample.nodes.first(where: { $0.id == target }),
-            (examination.keys(in: slot, at: heir.name) ?? 0) > 0, (examination.keys(in: slot, at: node.name) ?? 0) == 0
+            let successor = examination.sample.nodes.first(where: { $0.id == target }),
+            (examination.keys(in: slot, at: successor.name) ?? 0) > 0,
+            (examination.keys(in: slot, at: node.name) ?? 0) == 0
         else { return nil }
-        return heir
+        return successor
     }
 
     private func handOver(
         _ slot: Int,
-        to heir: NodeSample,
+        to successor: NodeSample,
         _ id: NodeID,
         _ finding: Finding,
         _ examination: Examination
     ) -> RepairStep {
-        var step = RepairStep(finding, on: heir, "take the slot whose keys it already has")
+        var step = RepairStep(finding, on: successor, "take the slot whose keys it already has")
         step.run = .plain("CLUSTER", "SETSLOT", String(slot), "NODE", id.text)
         step.checks = views(examination).map { Condition($0, .slotsBelong(SlotSet(range: slot...slot), to: id)) }
         step.checkWithin = 20_000

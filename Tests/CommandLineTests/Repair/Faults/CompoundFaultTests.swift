@@ -119,7 +119,7 @@ extension RealClusters {
                 for finding in report.consequences(of: "auth/password-differs-between-nodes") {
                     #expect(!finding.nodes.contains(frozen.name), "\(report.tree)")
                 }
-                // A replica has taken over meanwhile, and the scan looks twice: the password is as wrong as before.
+                // A replica has taken over meanwhile, and the scan checks twice: the password is as wrong as before.
                 try await cluster.wait("the failover") {
                     try cluster.view(of: shards[1].replicas[0], password: "usual").myself?.slots.isEmpty == false
                 }

@@ -13,14 +13,14 @@ struct ChaosCase: Sendable, CustomTestStringConvertible {
     let targets: @Sendable (TestCluster) -> [String]
     let breakIt: @Sendable (TestCluster) async throws -> Void
     /// How many kills it must at least have seen.
-    let leastKills: Int
+    let minKills: Int
 
     init(
         _ name: String,
         members: Int = 3,
         settings: [String] = [],
         targets: @escaping @Sendable (TestCluster) -> [String] = { [$0.names[0]] },
-        leastKills: Int = 4,
+        minKills: Int = 4,
         _ breakIt: @escaping @Sendable (TestCluster) async throws -> Void
     ) {
         self.name = name
@@ -28,7 +28,7 @@ struct ChaosCase: Sendable, CustomTestStringConvertible {
         self.settings = settings
         self.targets = targets
         self.breakIt = breakIt
-        self.leastKills = leastKills
+        self.minKills = minKills
     }
 
     var testDescription: String { name }
@@ -44,7 +44,7 @@ struct ChaosCase: Sendable, CustomTestStringConvertible {
     static let all: [ChaosCase] = [
         ChaosCase("finish-move") { try $0.cutOffMove(of: slot) },
         ChaosCase("close-open-slot") { try $0.openHalf(slot) },
-        ChaosCase("send-keys-home") { try $0.strand(slot, TestCluster.key(inSlot: slot) + "stray") },
+        ChaosCase("migrate-stray-keys") { try $0.strand(slot, TestCluster.key(inSlot: slot) + "stray") },
         ChaosCase("reclaim-slots") { try $0.dropAtOwner(slot) },
         ChaosCase("add-uncovered-slots") { try await $0.uncover([slot, slot + 1]) },
         ChaosCase("share-slots", targets: { [$0.names[0], "--only", "slots/slots-unbalanced"] }) {
@@ -69,12 +69,12 @@ struct ChaosCase: Sendable, CustomTestStringConvertible {
             }
         },
         // A server may leave the chain by itself as soon as it hears gossip; then there is nothing to repair in that round.
-        ChaosCase("follow-owner", members: 6, settings: ["enable-debug-command yes"], leastKills: 1) { cluster in
+        ChaosCase("follow-owner", members: 6, settings: ["enable-debug-command yes"], minKills: 1) { cluster in
             let shards = try cluster.shards()
             guard let replica = shards[0].replicas.first, let upstream = shards[1].replicas.first else { return }
             try? await cluster.chain(replica, to: upstream)
         },
-        ChaosCase("announce-truth", members: 6, targets: { $0.names }) { cluster in
+        ChaosCase("reset-announced-address", members: 6, targets: { $0.names }) { cluster in
             let (liar, other) = (try cluster.shards()[0].replicas[0], try cluster.shards()[1].replicas[0])
             try liar.order("CONFIG", "SET", "cluster-announce-port", "\(other.port)")
         },

@@ -46,7 +46,7 @@ extension RealClusters {
                     }
                 }
                 print("chaos: \(kills) kills of \(chaos.name); \(ChaosKills.soFar) so far")
-                #expect(kills >= chaos.leastKills)
+                #expect(kills >= chaos.minKills)
             }
         }
 

@@ -8,7 +8,7 @@ extension RealClusters {
     @Suite(.serialized) struct FixUndoTests {
         /// Keys that went home stay there, and what was forgotten or met is not a setting, role or owner.
         private static let reversible: Set<String> = [
-            "config drift", "share-slots", "close-open-slot", "finish-move", "add-replica", "announce-truth",
+            "config drift", "share-slots", "close-open-slot", "finish-move", "add-replica", "reset-announced-address",
             "reclaim-slots", "add-uncovered-slots",
         ]
 

@@ -28,15 +28,15 @@ extension RealClusters {
             }
         }
 
-        @Test("Ctrl-C while waiting for the second look: what was seen once is named, and held against nobody")
-        func secondLook() async throws {
+        @Test("Ctrl-C while waiting for the second scan: what was seen once is named, and held against nobody")
+        func secondScan() async throws {
             try await TestCluster.with(3) { cluster in
                 try cluster.members[2].order("CONFIG", "SET", "cluster-announce-bus-port", "9")
                 try await cluster.wait("a link that is gone") {
                     try cluster.view(of: cluster.members[0]).nodes.contains { !$0.linkConnected }
                 }
                 let scan = try cluster.startDoctor(["scan", cluster.names[0], "--no-host"])
-                // Between its two looks a scan asks nothing for two seconds.
+                // Between its two samples a scan asks nothing for two seconds.
                 try await cluster.waitUntilAsked(cluster.members[1])
                 scan.process.signal(SIGINT)
                 let run = try await scan.end()
@@ -58,7 +58,7 @@ extension RealClusters {
                 #expect(repair.process.isRunning, "the first one still waits for the link")
                 repair.process.signal(SIGKILL)
                 #expect(try await repair.end().exit == -Int(SIGKILL))
-                try await expectTakenBack(cluster)
+                try await expectUndone(cluster)
             }
         }
 
@@ -91,7 +91,7 @@ extension RealClusters {
                 #expect(run.exit == 130, "\(run.text)")
                 #expect(run.output.contains("undo       rcdoctor fix --undo"))
                 #expect(try cluster.settings("requirepass", password: password).count { $0.isEmpty } == 3)
-                try await expectTakenBack(cluster)
+                try await expectUndone(cluster)
             }
         }
 
@@ -115,7 +115,7 @@ extension RealClusters {
             }
         }
 
-        private func expectTakenBack(_ cluster: TestCluster) async throws {
+        private func expectUndone(_ cluster: TestCluster) async throws {
             let undo = try await cluster.doctor("fix", "--undo", "--yes", password: password)
             #expect(undo.exit == 0, "\(undo.text)")
             #expect(try cluster.settings("masterauth", password: password) == Array(repeating: "", count: 6))
@@ -137,7 +137,7 @@ extension TestCluster {
         var hasBegun = false
         try await wait("a scan to have asked \(member.name)") {
             let now = try commands()
-            // This question is one of them.
+            // This query is one of them.
             if now != last + 1 { (hasBegun, quietSince) = (true, .now) }
             last = now
             return hasBegun && ContinuousClock.now - quietSince > .milliseconds(500)

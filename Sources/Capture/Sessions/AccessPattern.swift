@@ -1,0 +1,40 @@
+/// A way to use a connection or a key that gets no error reply, and so shows only in the order and timing of requests.
+enum AccessPattern: String {
+    /// A request is sent while a blocking command has long been waiting on the same connection.
+    case behindBlocking = "behind_blocking"
+    /// The client hangs up on a blocking command.
+    case abandonsBlocking = "abandons_blocking"
+    /// It hangs up right after it has sent a batch.
+    case abandonsPipeline = "abandons_pipeline"
+    /// It reads a key after CLIENT REPLY OFF.
+    case readsWhileMuted = "reads_while_muted"
+    /// A length in a request does not match its data.
+    case malformedRequest = "malformed_request"
+    /// XREAD with `$` instead of an id.
+    case readsFromNow = "reads_from_now"
+    /// Not the client's doing: the end that seemed to reset the connection went on using it.
+    case forgedReset = "forged_reset"
+    /// A request is queued long after MULTI.
+    case openTransaction = "open_transaction"
+    /// The rest of a small request waits for a delayed ACK.
+    case splitRequest = "split_request"
+    case expiryInPast = "expiry_in_past"
+    case expiryInMilliseconds = "expiry_in_ms"
+    /// AUTH or HELLO names a user.
+    case namesUser = "names_user"
+    /// A key that was seen on one node is missing on another.
+    case missesElsewhere = "misses_elsewhere"
+    /// After such a miss it writes the key, as a cache does.
+    case refills
+
+    /// What is wrong with an expiry time, both in seconds since 1970; 0 and 1 delete a key on purpose.
+    init?(expiry: UInt64, now: UInt64) {
+        if expiry > 1, expiry < now, now - expiry > 5 {
+            self = .expiryInPast
+        } else if expiry / 900 > now, expiry / 1100 < now {
+            self = .expiryInMilliseconds
+        } else {
+            return nil
+        }
+    }
+}

@@ -1,0 +1,67 @@
+import RESP
+
+/// Notices the access patterns of a client that show on a single connection.
+struct AccessPatternDetector {
+    /// Nil on a connection that is older than the capture, until it selects one.
+    var database: UInt8?
+    /// When MULTI was sent.
+    private var transactionStart: UInt64 = 0
+
+    /// So many requests without a reply are a batch.
+    private static let batch = 10
+    /// Nanoseconds after which a request is not part of the same pipeline or transaction.
+    private static let pipeline: UInt64 = 100_000_000
+    private static let transaction: UInt64 = 1_000_000_000
+    /// A client that hangs up sooner has not run into a timeout.
+    private static let atOnce: UInt64 = 30_000_000
+    /// Linux delays an ACK by 40 ms.
+    private static let delayedAcknowledgement: ClosedRange<UInt64> = 35_000_000...55_000_000
+
+    /// Takes a request that is special, or that is sent in a special mode.
+    mutating func take(
+        _ command: CommandTable.Fast,
+        _ modes: ClientModes,
+        _ reader: borrowing RESPStream,
+        _ bytes: UnsafeRawPointer,
+        _ size: Int,
+        _ moment: Moment
+    ) -> AccessPattern? {
+        func number(_ place: Int) -> UInt64? {
+            reader.word(place, bytes, size).flatMap { UInt64(String(decoding: $0, as: UTF8.self)) }
+        }
+        switch command.special {
+        case .multi where !modes.contains(.transaction): transactionStart = moment.time
+        case .select: database = number(1).flatMap(UInt8.init(exactly:))
+        case .expireAt:
+            let unit: UInt64 = reader.isWord(0, bytes, size, "PEXPIREAT") ? 1000 : 1
+            return number(2).flatMap { AccessPattern(expiry: $0 / unit, now: moment.time / 1_000_000_000) }
+        case .mayBlock:
+            guard let streams = reader.place(of: "STREAMS", bytes, size) else { return nil }
+            let ids = (streams + 1..<reader.skim.count).suffix((reader.skim.count - streams) / 2)
+            for place in ids where !reader.isWord(place, bytes, size, "$") { return nil }
+            return .readsFromNow
+        case .none where modes.contains(.muted) && command.effect == .read: return .readsWhileMuted
+        default: break
+        }
+        return nil
+    }
+
+    /// An ordinary request that has to wait for EXEC, or behind the oldest pending request.
+    func waiting(_ modes: ClientModes, behind oldest: PendingRequest?, _ moment: Moment) -> AccessPattern? {
+        if modes.contains(.transaction) {
+            return moment.time > transactionStart &+ Self.transaction ? .openTransaction : nil
+        }
+        return oldest.flatMap { moment.time > $0.time &+ Self.pipeline ? .behindBlocking : nil }
+    }
+
+    /// The rest of a request arrives after a pause.
+    static func continuing(_ bytes: Int, after pause: UInt64) -> AccessPattern? {
+        bytes < 1000 && delayedAcknowledgement.contains(pause) ? .splitRequest : nil
+    }
+
+    /// The client closes its connection.
+    static func closing(_ client: ClientSession, at time: UInt64) -> AccessPattern? {
+        if client.isBlocked { return .abandonsBlocking }
+        return client.unanswered >= batch && time < client.sync.lastTime &+ atOnce ? .abandonsPipeline : nil
+    }
+}

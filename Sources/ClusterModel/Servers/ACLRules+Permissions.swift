@@ -1,0 +1,62 @@
+import Glibc
+
+extension ACLRules {
+    /// Whether its command rules let a replica work: PSYNC, REPLCONF and PING.
+    package var canReplicate: Bool {
+        ["psync", "replconf", "ping"].allSatisfy(allows)
+    }
+
+    /// What Sentinels send to a server: without any of these they consider it down, or can't promote it.
+    private static let neededBySentinels = [
+        "ping", "info", "publish", "subscribe", "multi", "exec", "slaveof", "config|rewrite", "client|kill",
+    ]
+
+    /// Rules that the user lacks for Sentinel, in ACL SETUSER syntax: `+slaveof +exec`.
+    package var missingForSentinels: [String] {
+        Self.neededBySentinels.filter { !allows($0) }.map { "+\($0)" }
+    }
+
+    /// Whether it may use the channel on which Sentinels find each other (6.2 on).
+    package var hearsSentinels: Bool {
+        channels.contains { fnmatch(String($0.dropFirst()), "__sentinel__:hello", 0) == 0 }
+    }
+
+    /// ACL SETUSER arguments that reproduce the command rules and on/off state, without passwords.
+    package var permissions: [String] {
+        let startsAnew = ["+@all", "-@all"].contains(commands.first)
+        return [isOn ? "on" : "off"] + (startsAnew ? [] : ["-@all"]) + commands
+    }
+
+    /// Whether they allow a command that reaches beyond the data: one of the worst of the category @dangerous.
+    package var allowsDangerous: Bool {
+        ["config|set", "debug", "flushall", "flushdb", "module|load", "replicaof", "shutdown", "swapdb"].contains(
+            where: allows
+        )
+    }
+
+    package func allows(_ command: String) -> Bool { Self.allows(command, by: commands) }
+
+    /// Drops rules for single commands that change nothing, such as the last one of `+@all -@dangerous +get`.
+    package static func withoutRedundant(_ rules: [String]) -> [String] {
+        rules.reduce(into: []) { kept, rule in
+            let name = String(rule.dropFirst())
+            // Subcommands differ in their categories, and those of modules' commands are not known.
+            let isPlain =
+                !name.hasPrefix("@") && ServerCommand.find([name]) != nil
+                && ServerCommand.containers[name.uppercased()] == nil
+                && !kept.contains { $0.dropFirst().hasPrefix(name + "|") }
+            if !isPlain || allows(name, by: kept) != rule.hasPrefix("+") { kept.append(rule) }
+        }
+    }
+
+    /// The last rule that matches a command decides; without one it is forbidden.
+    private static func allows(_ command: String, by rules: [String]) -> Bool {
+        let container = command.prefix { $0 != "|" }
+        return rules.last { rule in
+            let name = rule.dropFirst()
+            // `+config|get` is about one subcommand and leaves the others as they are.
+            guard name.hasPrefix("@") else { return name == command || name == container }
+            return name == "@all" || ServerCommand.categories[String(name)]?.contains(command[...]) == true
+        }?.hasPrefix("+") ?? false
+    }
+}

@@ -1,0 +1,59 @@
+import ClusterModel
+import Facts
+import RESP
+import ServerConnection
+
+/// The second batch to a node that has answered the first one.
+///
+/// It never changes the node's state: an error is recorded, and a timeout skips the remaining queries.
+struct DetailCollector {
+    let access: ClusterAccess
+    /// Queries whose replies grow with the cluster go to only a few nodes.
+    let quotas: LargeAnswerQuotas
+
+    func run(_ sample: inout NodeSample, over connection: ServerConnection, until deadline: ContinuousClock.Instant)
+        async
+    {
+        guard sample.state == .answered, !sample.isSentinel,
+            let version = sample.info.flatMap({ ServerVersion(info: $0) })
+        else { return }
+        var details = DetailFacts()
+        let asksForMap = sample.nodes != nil && quotas.takeMaps()
+        let asksForLinks = sample.nodes.map { quotas.takeLinks(clusterSize: $0.nodes.count) } ?? false
+        let queries = DetailQuery.allCases.filter { query in
+            switch query {
+            case .clusterSlots, .clusterShards: asksForMap && query.isKnown(to: version)
+            case .busLinks: asksForLinks && query.isKnown(to: version)
+            default: isAsked(query, version, sample)
+            }
+        }
+        let replies: [RESPValue]
+        do throws(ConnectionError) {
+            replies = try await connection.send(queries.map { $0.command(for: version) }, deadline: deadline)
+        } catch {
+            replies = error.replies
+        }
+        let reader = DetailReader(
+            node: sample.name,
+            clockSeconds: sample.clockMilliseconds.map { Int($0 / 1000) },
+            includesUserData: access.includesUserData
+        )
+        for (query, reply) in zip(queries, replies) {
+            details.asked.insert(query)
+            if let error = reply.error {
+                details.refusals[query] = error.description
+            } else {
+                reader.read(reply, to: query, &details)
+            }
+        }
+        sample.details = details
+    }
+
+    private func isAsked(_ query: DetailQuery, _ version: ServerVersion, _ sample: NodeSample) -> Bool {
+        guard query.isKnown(to: version), sample.nodes != nil || !query.isAboutCluster else { return false }
+        switch query {
+        case .clientList: return sample.info?.integer("connected_clients") ?? 0 <= DetailQuery.clientLimit
+        default: return true
+        }
+    }
+}

@@ -1,0 +1,212 @@
+import ClusterModel
+import Facts
+import RESP
+
+/// Turns the answers of the second batch into facts.
+///
+/// Tolerant: what a version leaves out stays NULL, and any other answer gives no row.
+struct DetailReader {
+    let node: String
+    /// The node's clock, Unix time in seconds; ages are counted from it.
+    let clockSeconds: Int?
+    let includesUserData: Bool
+
+    func read(_ reply: RESPValue, to query: DetailQuery, _ details: inout DetailFacts) {
+        switch query {
+        case .whoAmI: details.user = reply.string
+        case .myShardID: details.shardID = reply.string
+        case .commandCount: details.commandCount = reply.integer.map { Int($0) }
+        case .neededCommands:
+            details.missingCommands = zip(DetailQuery.needed, items(reply)).filter { $1.isNull }.map {
+                MissingCommandFact(node: node, command: $0.0)
+            }
+        case .commandStats: details.commandStats = InfoText(reply.string ?? "").entries
+        case .aclList: details.users = items(reply).compactMap(\.string).compactMap { ACLRules($0) }
+        case .aclLog:
+            details.refusedByACL = items(reply).map(refusal)
+            let names = items(reply).count { reply in
+                reply["reason"]?.string.map { ["key", "channel"].contains($0) } ?? false
+            }
+            leaveOut("key or channel name", names, &details)
+        case .clientList:
+            let lines = ClientLine.parse(reply.string ?? "", maxCount: Self.maxCount)
+            details.clients = lines.map(client)
+            // Each has two connections.
+            details.sentinels = Dictionary(grouping: lines.compactMap(Self.sentinel)) { $0 }
+                .mapValues { max(1, $0.count / 2) }
+            leaveOut("client name", lines.count { $0["name"]?.isEmpty == false }, &details)
+        case .slowlog: details.slowEntries += items(reply).compactMap { slowEntry($0, "slow") }
+        case .largeRequests: details.slowEntries += items(reply).compactMap { slowEntry($0, "large-request") }
+        case .largeReplies: details.slowEntries += items(reply).compactMap { slowEntry($0, "large-reply") }
+        case .latencyLatest: details.latencyEvents = items(reply).compactMap(latencyEvent)
+        case .memoryStats: details.memoryStats = memoryStats(reply, prefix: "")
+        case .memoryDoctor: details.doctorMessages = doctorMessages(reply.string ?? "")
+        case .moduleList: details.modules = items(reply).compactMap(module)
+        case .functionList: details.libraries = items(reply).compactMap(library)
+        case .busLinks: details.busLinks = items(reply).compactMap(busLink)
+        case .clusterSlots: details.advertisedEndpoints += ClusterMapReader(observer: node).slots(reply)
+        case .clusterShards: details.advertisedEndpoints += ClusterMapReader(observer: node).shards(reply)
+        case .slotStats: details.slotStats = items(reply).compactMap(slotStat)
+        case .slotMigrations:
+            let reader = SlotMigrationReader(node: node, clockSeconds: clockSeconds)
+            details.slotMigrations += items(reply).compactMap(reader.fact)
+        }
+    }
+
+    /// No real server lists more; anything beyond this is ignored.
+    private static let maxCount = 10_000
+
+    private func items(_ reply: RESPValue) -> ArraySlice<RESPValue> { (reply.array ?? []).prefix(Self.maxCount) }
+
+    private func leaveOut(_ what: String, _ count: Int, _ details: inout DetailFacts) {
+        if !includesUserData, count > 0 { details.leftOut[what, default: 0] += count }
+    }
+
+    /// Sentinels call their connections `sentinel-`, the first digits of their id, and `-cmd` or `-pubsub`.
+    private static func sentinel(_ line: ClientLine) -> String? {
+        guard let name = line["name"], name.hasPrefix("sentinel-") else { return nil }
+        return String(name.dropFirst(9).prefix(8))
+    }
+
+    private func client(_ line: ClientLine) -> ClientFact {
+        let command = line["cmd"]?.lowercased()
+        let library = [line["lib-name"], line["lib-ver"]].compactMap { $0 }.filter { !$0.isEmpty }
+        return ClientFact(
+            node: node,
+            clientID: line.integer("id"),
+            host: line.endpoint?.host ?? line["addr"] ?? "",
+            port: line.endpoint?.port,
+            name: includesUserData ? line["name"].flatMap { $0.isEmpty ? nil : $0 } : nil,
+            sentinel: Self.sentinel(line),
+            user: line["user"],
+            kind: line.kind.rawValue,
+            flags: line.flags,
+            ageSeconds: line.integer("age"),
+            idleSeconds: line.integer("idle"),
+            command: command,
+            database: line.integer("db"),
+            subscriptions: line.subscriptions,
+            queryBytes: line.integer("qbuf"),
+            outputBytes: line.integer("omem"),
+            memoryBytes: line.integer("tot-mem"),
+            library: library.isEmpty ? nil : library.joined(separator: " "),
+            libraryNumber: line["lib-ver"].flatMap { ServerVersion(.redis, text: $0)?.number },
+            protocolVersion: line.integer("resp"),
+            // Only one connection runs CLIENT LIST while the server answers it.
+            own: command == "client|list" || command == "client"
+        )
+    }
+
+    /// `[id, time, microseconds or bytes, [word…], client, name]`; the last two from 4.0 on.
+    private func slowEntry(_ reply: RESPValue, _ kind: String) -> SlowEntryFact? {
+        guard let parts = reply.array, parts.count >= 4, let words = parts[3].array else { return nil }
+        let amount = parts[2].integer.map { Int($0) }
+        return SlowEntryFact(
+            node: node,
+            kind: kind,
+            entryID: parts[0].integer.map { Int($0) },
+            ageSeconds: age(parts[1].integer),
+            durationMicroseconds: kind == "slow" ? amount : nil,
+            bytes: kind == "slow" ? nil : amount,
+            command: CommandTitle.of(words.prefix(2).compactMap(\.string)),
+            arguments: CommandTitle.count(words.compactMap(\.string)),
+            clientHost: parts.count > 4 ? parts[4].string.flatMap { Endpoint($0)?.host } : nil
+        )
+    }
+
+    private func latencyEvent(_ reply: RESPValue) -> LatencyEventFact? {
+        guard let parts = reply.array, parts.count >= 4, let event = parts[0].string else { return nil }
+        return LatencyEventFact(
+            node: node,
+            event: event,
+            ageSeconds: age(parts[1].integer),
+            lastMilliseconds: parts[2].integer.map { Int($0) },
+            maxMilliseconds: parts[3].integer.map { Int($0) }
+        )
+    }
+
+    private func refusal(_ reply: RESPValue) -> ACLLogFact {
+        let reason = reply["reason"]?.string ?? ""
+        let client = reply["client-info"]?.string.flatMap { ClientLine.parse($0).first }
+        let object = reply["object"]?.string
+        return ACLLogFact(
+            node: node,
+            reason: reason,
+            context: reply["context"]?.string,
+            // For keys and channels the object is their name.
+            object: reason == "command" || includesUserData ? object?.lowercased() : nil,
+            user: reply["username"]?.string,
+            clientHost: client?.endpoint?.host,
+            count: reply["count"]?.integer.map { Int($0) },
+            ageSeconds: reply["age-seconds"]?.double
+        )
+    }
+
+    private func module(_ reply: RESPValue) -> ModuleFact? {
+        guard let name = reply["name"]?.string else { return nil }
+        return ModuleFact(node: node, name: name, version: reply["ver"]?.integer.map { Int($0) })
+    }
+
+    private func library(_ reply: RESPValue) -> DetailFacts.Library? {
+        guard let name = reply["library_name"]?.string else { return nil }
+        return DetailFacts.Library(
+            name: name,
+            engine: reply["engine"]?.string,
+            functions: reply["functions"]?.array?.count,
+            code: Secret(reply["library_code"]?.string ?? "")
+        )
+    }
+
+    private func busLink(_ reply: RESPValue) -> BusLinkFact? {
+        guard let peer = reply["node"]?.string, let direction = reply["direction"]?.string else { return nil }
+        let created = reply["create-time"]?.integer
+        return BusLinkFact(
+            observer: node,
+            peerID: peer,
+            direction: direction,
+            // The server reads from a connection as soon as it is established.
+            made: reply["events"]?.string.map { $0.contains("r") },
+            ageMilliseconds: created.flatMap { created in
+                clockSeconds.map { max(0, $0.times(1000).minus(Int(created))) }
+            },
+            bufferBytes: reply["send-buffer-allocated"]?.integer.map { Int($0) },
+            waitingBytes: reply["send-buffer-used"]?.integer.map { Int($0) }
+        )
+    }
+
+    /// Names and values; nested values are prefixed with the outer name and a dot.
+    private func memoryStats(_ reply: RESPValue, prefix: String) -> [MemoryStatFact] {
+        (reply.pairs ?? []).prefix(Self.maxCount).flatMap { pair -> [MemoryStatFact] in
+            guard let key = pair.key.string else { return [] }
+            if let value = pair.value.double {
+                return value.isFinite ? [MemoryStatFact(node: node, name: prefix + key, value: value)] : []
+            }
+            return memoryStats(pair.value, prefix: "\(prefix)\(key).")
+        }
+    }
+
+    /// The advice of MEMORY DOCTOR: a paragraph for each complaint, marked with ` * `.
+    private func doctorMessages(_ text: String) -> [DoctorMessageFact] {
+        text.split(separator: "\n").filter { $0.hasPrefix(" * ") }.prefix(100).map {
+            DoctorMessageFact(node: node, doctor: "memory", text: String($0.dropFirst(3)))
+        }
+    }
+
+    private func slotStat(_ reply: RESPValue) -> SlotStatFact? {
+        guard let parts = reply.array, parts.count == 2, let slot = parts[0].integer else { return nil }
+        func number(_ name: String) -> Int? { parts[1][name]?.integer.map { Int($0) } }
+        return SlotStatFact(
+            node: node,
+            slot: Int(slot),
+            keys: number("key-count"),
+            cpuMicroseconds: number("cpu-usec"),
+            inputBytes: number("network-bytes-in"),
+            outputBytes: number("network-bytes-out")
+        )
+    }
+
+    private func age(_ time: Int64?) -> Int? {
+        guard let time, let clockSeconds else { return nil }
+        return max(0, clockSeconds.minus(Int(time)))
+    }
+}

@@ -1,0 +1,128 @@
+import ClusterModel
+import Facts
+import RESP
+import ServerConnection
+
+/// Queries one node for key counts, summed over its databases.
+struct KeyQuery {
+    private static let batch = 2048
+    /// Time allowed to a busy node for a batch, or for a new connection.
+    static let timeout = Duration.seconds(2)
+
+    let connection: ServerConnection
+    let node: String
+    /// Databases that hold keys; the server counts only the selected one.
+    let databases: [Int]
+    let deadline: ContinuousClock.Instant
+    private let hidesKeys: Bool
+
+    init(connection: ServerConnection, node: NodeSample, deadline: ContinuousClock.Instant) {
+        self.connection = connection
+        self.node = node.name
+        databases = node.info?.databases.keys.sorted() ?? [0]
+        self.deadline = deadline
+        hidesKeys = node.hidesForeignKeys
+    }
+
+    /// Keys in each of the slots, in their order.
+    func keys(in slots: [Int]) async throws(Uncounted) -> [Int] {
+        let counts = slots.map { RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number($0)) }
+        return Self.sums(try await numbers(counts), of: slots.count)
+    }
+
+    /// Keys per slot and the total; the smaller total is used, since writes continue meanwhile.
+    func keysAndTotal(in slots: [Int]) async throws(Uncounted) -> (keys: [Int], total: Int) {
+        let size = RESPCommand("DBSIZE")
+        let counts = slots.map { RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number($0)) }
+        let numbers = try await numbers([size] + counts + [size])
+        let total = numbers.reduce(0) { $0.plus(min($1.first ?? 0, $1.last ?? 0)) }
+        return (Self.sums(numbers.map { $0.dropFirst().dropLast() }, of: slots.count), total)
+    }
+
+    /// Keys that no slot shows; nil if the server hides none or does not say.
+    func hiddenKeys() async -> Int? {
+        guard hidesKeys else { return nil }
+        return (try? await send(HiddenKeys.commands))?.last.flatMap(HiddenKeys.count)
+    }
+
+    private static func sums(_ numbers: [some Collection<Int>], of count: Int) -> [Int] {
+        numbers.reduce(into: Array(repeating: 0, count: count)) { sums, counts in
+            for (index, count) in counts.enumerated() { sums[index] = sums[index].plus(count) }
+        }
+    }
+
+    /// The answers of each database.
+    private func numbers(_ commands: [RESPCommand]) async throws(Uncounted) -> [[Int]] {
+        var all: [[Int]] = []
+        for database in databases {
+            // Later queries on this connection expect the first database.
+            let isFirst = database == 0
+            let batch =
+                isFirst
+                ? commands : [RESPCommand("SELECT", .number(database))] + commands + [RESPCommand("SELECT", "0")]
+            let replies: [RESPValue]
+            do throws(ConnectionError) {
+                replies = try await send(batch)
+            } catch {
+                throw Uncounted(node, error)
+            }
+            if let refusal = replies.first(where: { $0.error != nil }) { throw Uncounted(node, refusal) }
+            var numbers: [Int] = []
+            for reply in isFirst ? replies[...] : replies.dropFirst().dropLast() {
+                guard let number = reply.integer else { throw Uncounted(node, reply) }
+                numbers.append(Int(number))
+            }
+            all.append(numbers)
+        }
+        return all
+    }
+
+    /// Thousands of queries can be slow on a busy node; the deadline is extended while it keeps answering.
+    ///
+    /// If the first commands are rejected, the rest are skipped: the server would count and log each rejection.
+    private func send(_ commands: [RESPCommand]) async throws(ConnectionError) -> [RESPValue] {
+        var replies: [RESPValue] = []
+        while replies.count < commands.count, !replies.contains(where: { $0.error != nil }) {
+            let part = commands[replies.count...].prefix(replies.isEmpty ? 2 : Self.batch)
+            replies += try await connection.send(Array(part), deadline: max(deadline, .now + Self.timeout))
+        }
+        return replies
+    }
+}
+
+/// Why the keys of a node were not counted.
+struct Uncounted: Error {
+    /// Nil if interrupted, which is reported once for all nodes.
+    let fact: CollectionFact?
+
+    private init(_ fact: CollectionFact?) {
+        self.fact = fact
+    }
+
+    init(_ node: String, _ error: ConnectionError) {
+        let status: CollectionStatus? =
+            switch error.kind {
+            case .cancelled: nil
+            case .replyTimedOut: .timedOut
+            default: .unreachable
+            }
+        self.init(status.map { Self.fact(node, $0, "\(error) \(Self.consequence)") })
+    }
+
+    /// For a reply that is not a number.
+    init(_ node: String, _ reply: RESPValue) {
+        let refusal = reply.error.map(String.init(describing:)) ?? "no key count"
+        self.init(Self.fact(node, CollectionStatus(refusal: refusal), refusal))
+    }
+
+    static func noConnection(_ node: String) -> Uncounted {
+        Uncounted(fact(node, .unreachable, "\(node) accepted no connection to count its keys. \(consequence)"))
+    }
+
+    private static func fact(_ node: String, _ status: CollectionStatus, _ detail: String) -> CollectionFact {
+        CollectionFact(node: node, collector: .slotKeys, status: status, detail: detail)
+    }
+
+    private static let consequence =
+        "So its keys were not counted, and it was not checked for keys in other nodes' slots."
+}

@@ -1,0 +1,131 @@
+import ClusterModel
+import Facts
+
+/// Interns what nodes believe about each other: each distinct node view is kept once, and only disagreements are
+/// listed.
+///
+/// A thousand nodes that agree about a thousand others make a thousand rows, not a million.
+struct NodeViewTable {
+    struct NodeView: Hashable {
+        var subject: NodeID
+        var role: String
+        var health: String
+        var connected: Bool
+        var masterID: NodeID?
+        var configEpoch: Int64
+        var slots: SlotSet
+        var own: Bool
+    }
+
+    /// A node view and who holds it.
+    struct Held {
+        let nodeView: NodeView
+        /// Indexes into `names`, in order.
+        var holders: [Int32]
+    }
+
+    private(set) var held: [Held] = []
+    /// Nodes that have a view, sorted.
+    private(set) var names: [String] = []
+    /// How many nodes each node lists, itself included.
+    private(set) var views: [String: Int] = [:]
+    private var addresses: [NodeID: String] = [:]
+
+    init(_ sample: LiveSample) {
+        let named = sample.nodes.map { (name: $0.name, node: $0) }.sorted { $0.name < $1.name }
+        for (name, node) in named {
+            if let id = node.id { addresses[id] = name }
+        }
+        let reached = Dictionary(named.map { ($0.node.endpoint, $0.name) }) { first, _ in first }
+        // Lines that observers share are processed once.
+        var known: [ObjectIdentifier: Int] = [:]
+        var places: [NodeView: Int] = [:]
+        for (name, node) in named {
+            guard let view = node.nodes else { continue }
+            let holder = Int32(names.count)
+            names.append(name)
+            views[name] = view.nodes.count
+            for line in view.nodes {
+                let identity = ObjectIdentifier(line.advertised)
+                let old = known[identity]
+                let place = old ?? place(of: line, &places, reached)
+                if old == nil { known[identity] = place }
+                held[place].holders.append(holder)
+            }
+        }
+    }
+
+    func observers(_ held: Held) -> [String] { held.holders.map { names[Int($0)] } }
+
+    private mutating func place(
+        of line: ClusterNode,
+        _ places: inout [NodeView: Int],
+        _ reached: [Endpoint: String]
+    ) -> Int {
+        if addresses[line.id] == nil, let endpoint = line.endpoint {
+            addresses[line.id] = reached[endpoint] ?? endpoint.description
+        }
+        let nodeView = NodeView(
+            subject: line.id,
+            role: line.isReplica ? "replica" : "master",
+            health: Self.health(line.flags),
+            connected: line.isMyself || line.linkConnected,
+            masterID: line.masterID,
+            configEpoch: line.configEpoch,
+            slots: line.slots,
+            own: line.isMyself
+        )
+        if let place = places[nodeView] { return place }
+        places[nodeView] = held.count
+        held.append(Held(nodeView: nodeView, holders: []))
+        return held.count - 1
+    }
+
+    private static func health(_ flags: NodeFlags) -> String {
+        if flags.contains(.handshake) { return "handshake" }
+        if flags.contains(.noaddr) { return "noaddr" }
+        if flags.contains(.fail) { return "fail" }
+        return flags.contains(.pfail) ? "pfail" : "ok"
+    }
+
+    func facts() -> (nodeViews: [NodeViewFact], disagreements: [DisagreementFact]) {
+        var nodeViews: [NodeViewFact] = []
+        var disagreements: [DisagreementFact] = []
+        let groups = Dictionary(grouping: held) { $0.nodeView.subject }
+        for subject in groups.keys.sorted() {
+            let held = (groups[subject] ?? []).sorted { left, right in
+                // The first holder is the one whose name sorts first.
+                left.holders.count == right.holders.count
+                    ? left.holders.first ?? 0 < right.holders.first ?? 0 : left.holders.count > right.holders.count
+            }
+            let consensus = held.first { !$0.nodeView.own }?.nodeView
+            for entry in held {
+                let number = nodeViews.count + 1
+                let isConsensus = entry.nodeView == consensus
+                nodeViews.append(fact(entry.nodeView, number, observers: entry.holders.count, isConsensus: isConsensus))
+                guard !isConsensus, !entry.nodeView.own else { continue }
+                disagreements += observers(entry).map {
+                    DisagreementFact(observer: $0, subjectID: subject.text, nodeView: number)
+                }
+            }
+        }
+        return (nodeViews, disagreements)
+    }
+
+    private func fact(_ nodeView: NodeView, _ number: Int, observers: Int, isConsensus: Bool) -> NodeViewFact {
+        NodeViewFact(
+            nodeView: number,
+            subjectID: nodeView.subject.text,
+            subject: addresses[nodeView.subject] ?? "node \(nodeView.subject.short)",
+            role: nodeView.role,
+            health: nodeView.health,
+            connected: nodeView.connected,
+            masterID: nodeView.masterID?.text,
+            configEpoch: nodeView.configEpoch,
+            slots: nodeView.slots.description,
+            observers: observers,
+            isConsensus: isConsensus,
+            own: nodeView.own
+        )
+    }
+}

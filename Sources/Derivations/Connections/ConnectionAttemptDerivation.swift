@@ -1,0 +1,85 @@
+package import Facts
+package import GRDB
+
+/// Derives from all facts how far each party gets when contacting each node.
+package enum ConnectionAttemptDerivation: Derivation {
+    package static func derive(from db: Database) throws -> [ConnectionAttemptFact] {
+        try ConnectionAttemptSource.all.flatMap { try $0.attempts(db) }
+    }
+}
+
+/// The cause of each broken connection: the lowest layer that fails.
+///
+/// Reaching a layer implies passing those below it, so they are cleared if it works or fails for its own reason. Only
+/// `data` proves nothing by failing: silence may come from any layer.
+package enum BrokenConnectionDerivation: Derivation {
+    package static func derive(from db: Database) throws -> [BrokenConnectionFact] {
+        let attempts = try ConnectionAttemptSource(sql: "SELECT * FROM connection_attempt").attempts(db)
+        let firewalls = try Firewalls(db)
+        return Dictionary(grouping: attempts, by: Relation.init).sorted { $0.key < $1.key }
+            .compactMap { broken($0.value, firewalls) }
+    }
+
+    private struct Relation: Hashable, Comparable {
+        let purpose: String
+        let origin: String
+        let target: String
+
+        init(_ attempt: ConnectionAttemptFact) {
+            purpose = attempt.purpose.rawValue
+            origin = attempt.origin
+            target = attempt.target
+        }
+
+        static func < (left: Self, right: Self) -> Bool {
+            (left.purpose, left.target, left.origin) < (right.purpose, right.target, right.origin)
+        }
+    }
+
+    private static func broken(_ words: [ConnectionAttemptFact], _ firewalls: Firewalls) -> BrokenConnectionFact? {
+        let failures = words.filter { $0.result != .ok }
+        // A past failure may be over, but it can still explain a current one.
+        guard failures.contains(where: \.isNow) else { return nil }
+        let standing = failures.filter { failure in !words.contains { $0.refutes(failure) } }
+        guard standing.contains(where: \.isNow),
+            let cause = standing.min(by: { ($0.layer, $0.vagueness, $0.age) < ($1.layer, $1.vagueness, $1.age) })
+        else { return nil }
+        let filter = firewalls.filter(of: cause)
+        return BrokenConnectionFact(
+            origin: cause.origin,
+            target: cause.target,
+            purpose: cause.purpose,
+            layer: cause.layer,
+            result: cause.result,
+            probed: cause.probed,
+            sinceSeconds: standing.compactMap(\.sinceSeconds).max(),
+            count: cause.count,
+            holds: words.filter { $0.result == .ok }.map(\.layer).max(),
+            filterNode: filter?.node,
+            filter: filter?.rule,
+            source: cause.source,
+            text: cause.text
+        )
+    }
+}
+
+extension ConnectionAttemptFact {
+    /// A party that keeps retrying reports the failure at least once a minute.
+    fileprivate var isNow: Bool { age <= 60 }
+
+    /// Silence is the least specific result.
+    fileprivate var vagueness: Int { [.silent, .down].contains(result) ? 1 : 0 }
+
+    /// Undated observations count as the oldest.
+    fileprivate var age: Int { ageSeconds ?? .max }
+
+    /// Whether this equally recent observation proves that the failure is over or never happened.
+    fileprivate func refutes(_ failure: ConnectionAttemptFact) -> Bool {
+        guard age <= failure.age else { return false }
+        // Connecting takes only small packets.
+        if failure.result == .largeLost, layer == .packets { return false }
+        // A probe on another's behalf takes a different network path, so it is evidence for its own layer only.
+        if probed, origin != "rcdoctor" { return result == .ok && layer == failure.layer }
+        return result == .ok ? layer >= failure.layer : layer > failure.layer && layer != .data
+    }
+}

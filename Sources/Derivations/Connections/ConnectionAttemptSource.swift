@@ -1,0 +1,265 @@
+import Facts
+import GRDB
+
+/// One source of connection attempts: a query over facts that are known already.
+///
+/// To support a new kind of observation, add a source here or in a file beside this one, and list it in `all`. Its
+/// columns:
+///
+/// * `origin`, `target`, `purpose`, `source`: who wants what of whom, and who says so;
+/// * `result`: a word of ``ConnectionResult``, from which the layer follows; a row with any other word is left out;
+/// * `layer`: only for `ok`, the highest layer that holds;
+/// * `probed`, `since_seconds`, `age_seconds`, `count`, `text`: where known.
+struct ConnectionAttemptSource {
+    let sql: String
+
+    static let all = [scan, busPorts, redirects] + replication + bus + clients + sentinels + traffic + [machines]
+
+    func attempts(_ db: Database) throws -> [ConnectionAttemptFact] {
+        try db.rows(sql).compactMap { row in
+            guard let result = row.text("result").flatMap(ConnectionResult.init),
+                let layer = result.layer ?? row.text("layer").flatMap(ConnectionLayer.init),
+                let purpose = row.text("purpose").flatMap(ConnectionPurpose.init),
+                let origin = row.text("origin"), let target = row.text("target")
+            else { return nil }
+            return ConnectionAttemptFact(
+                origin: origin,
+                target: target,
+                purpose: purpose,
+                layer: layer,
+                result: result,
+                probed: row.number("probed") == 1,
+                sinceSeconds: row.number("since_seconds"),
+                ageSeconds: row.number("age_seconds"),
+                count: row.number("count"),
+                source: row["source"],
+                text: row.text("text")
+            )
+        }
+    }
+
+    /// What was tried from the machines of the nodes.
+    static let machines = ConnectionAttemptSource(
+        sql: """
+            SELECT p.origin, p.node AS target,
+                CASE WHEN p.kind = 'peer-client-port' AND r.node IS NOT NULL THEN 'replication' ELSE 'bus' END AS purpose,
+                1 AS probed, 0 AS age_seconds, CASE p.result WHEN 'open' THEN 'ok' ELSE p.result END AS result,
+                'packets' AS layer, 'connect from the machine of ' || p.origin || ' to ' || p.target AS source,
+                coalesce(p.detail, replace(p.result, '_', ' ')) AS text
+            FROM probe AS p
+            LEFT JOIN replica_link AS r ON r.node = p.origin AND r.master = p.node
+            -- Large packets are tried at the client port, and those of the bus go the same way.
+            WHERE (p.kind = 'peer-bus-port' OR p.kind = 'peer-client-port' AND (r.node IS NOT NULL OR p.result = 'large_lost'))
+                -- A slow server misses the deadline of a large packet by chance.
+                AND NOT (p.result = 'large_lost' AND p.node IN (SELECT node FROM node WHERE reply_ms > 300))
+            """
+    )
+}
+
+// MARK: - What rcdoctor tried itself
+
+extension ConnectionAttemptSource {
+    /// The connection of this scan to each node.
+    private static let scan = ConnectionAttemptSource(
+        sql: """
+            SELECT 'rcdoctor' AS origin, node AS target, 'client' AS purpose, 1 AS probed, 0 AS age_seconds,
+                CASE state WHEN 'answered' THEN 'ok' ELSE coalesce(tls_failure, state) END AS result,
+                  'permissions' AS layer,
+                'connect to ' || node AS source, detail AS text
+            FROM node
+            """
+    )
+
+    private static let busPorts = ConnectionAttemptSource(
+        sql: """
+            SELECT 'rcdoctor' AS origin, node AS target, 'bus' AS purpose, 1 AS probed, 0 AS age_seconds,
+                CASE result WHEN 'open' THEN 'ok' ELSE result END AS result, 'packets' AS layer,
+                'connect to ' || target AS source, detail AS text
+            FROM probe WHERE kind = 'bus-port'
+            """
+    )
+
+    /// Where clients are sent, if that is not where the scan reached the node.
+    private static let redirects = ConnectionAttemptSource(
+        sql: """
+            SELECT 'rcdoctor' AS origin, node AS target, 'redirect' AS purpose, 1 AS probed, 0 AS age_seconds,
+                CASE WHEN result IN ('same_node', 'open') THEN 'ok' ELSE result END AS result,
+                CASE result WHEN 'same_node' THEN 'server' ELSE 'packets' END AS layer,
+                'connect to ' || target AS source, detail AS text
+            FROM probe WHERE kind = 'announced-address'
+            """
+    )
+}
+
+// MARK: - Replicas and their masters
+
+extension ConnectionAttemptSource {
+    private static let replication = [
+        // The replica's own report. A down link doesn't say why; a full sync in progress has passed the login. Servers
+        // known only from files have no link yet.
+        ConnectionAttemptSource(
+            sql: """
+                SELECT l.node AS origin, l.master AS target, 'replication' AS purpose, 0 AS age_seconds,
+                    CASE WHEN a.node IS NOT NULL THEN 'silent'
+                        WHEN l.status = 'up' OR l.syncing THEN 'ok'
+                        -- A master that missed the end of the link lists the replica as online until repl-timeout.
+                        WHEN l.attached AND l.attached_state IS NOT 'online' THEN 'ok' ELSE 'down' END AS result,
+                    CASE l.status WHEN 'up' THEN 'data' ELSE 'protocol' END AS layer,
+                    coalesce(a.lag_seconds, l.down_seconds) AS since_seconds, l.node || ' INFO replication' AS source,
+                    'master_link_status:' || l.status || coalesce(', no ACK for ' || a.lag_seconds || ' s', '') AS text
+                FROM replica_link AS l
+                -- A replica that runs sends an ACK every second. Without them the link stays "up" until repl-timeout.
+                LEFT JOIN attached_replica AS a ON a.replica = l.node AND a.node = l.master AND l.status = 'up'
+                    AND a.state = 'online' AND a.lag_seconds >= 5
+                WHERE NOT EXISTS (SELECT 1 FROM run WHERE kind = 'files')
+                """
+        ),
+        // The replica's credentials: tried from here, or else compared with what the master requires.
+        ConnectionAttemptSource(
+            sql: """
+                SELECT r.node AS origin, r.master AS target, 'replication' AS purpose, 1 AS probed, 0 AS age_seconds,
+                    CASE coalesce(nullif(l.result, 'unknown'), p.result)
+                        WHEN 'works' THEN 'ok' WHEN 'accepted' THEN 'ok' WHEN 'password_needed' THEN 'no_password'
+                        ELSE coalesce(nullif(l.result, 'unknown'), p.result) END AS result, 'login' AS layer,
+                    'login to ' || r.master || ' with the credentials of ' || r.node AS source,
+                    coalesce(p.detail, replace(l.result, '_', ' ')) AS text
+                FROM replica_link AS r
+                LEFT JOIN takeover_login AS l ON l.node = r.node AND l.target = r.master
+                LEFT JOIN probe AS p ON p.kind = 'replication-login' AND p.origin = r.node AND p.node = r.master
+                """
+        ),
+        // Commands removed from its master.
+        ConnectionAttemptSource(
+            sql: """
+                SELECT r.node AS origin, r.master AS target, 'replication' AS purpose, 0 AS age_seconds,
+                    'refused_step' AS result, r.master || ' rename-command' AS source,
+                    group_concat(upper(m.command), ' and ') || ' was renamed or disabled' AS text
+                FROM replica_link AS r JOIN missing_command AS m ON m.node = r.master AND m.command IN ('psync', 'replconf')
+                GROUP BY r.node
+                """
+        ),
+        // What would block it, based on both nodes' files.
+        ConnectionAttemptSource(
+            sql: """
+                SELECT r.node AS origin, r.master AS target, 'replication' AS purpose, 1 AS probed, 0 AS age_seconds,
+                    p.result, r.node || ' and ' || r.master || ', by their files' AS source, p.detail AS text
+                FROM replica_link AS r
+                JOIN probe AS p ON p.kind = 'replication-start' AND p.origin = r.node AND p.node = r.master
+                """
+        ),
+        // It is waiting for a reply to its SYN or to its handshake. A rejected replica also passes through both states.
+        ConnectionAttemptSource(
+            sql: """
+                SELECT p.node AS origin, l.master AS target, 'replication' AS purpose, 0 AS age_seconds,
+                    CASE p.result WHEN 'connecting' THEN 'timed_out' WHEN 'handshake' THEN 'unresponsive' END AS result,
+                    p.node || ' ROLE' AS source, p.result AS text
+                FROM probe AS p JOIN replica_link AS l ON l.node = p.node
+                LEFT JOIN probe AS t ON t.kind = 'replication-login' AND t.origin = p.node
+                WHERE p.kind = 'replication-state' AND coalesce(t.result, 'accepted') = 'accepted'
+                """
+        ),
+        // The latest error in its log.
+        ConnectionAttemptSource(
+            sql: """
+                SELECT e.node AS origin, r.master AS target, 'replication' AS purpose, e.age_seconds, e.count,
+                    CASE e.kind
+                        WHEN 'master-wants-password' THEN 'no_password'
+                        WHEN 'master-refuses-password' THEN 'wrong_password'
+                        WHEN 'master-has-no-password' THEN 'no_password_wanted'
+                        WHEN 'master-denies-user' THEN 'no_permission'
+                        WHEN 'master-is-protected' THEN 'protected'
+                        WHEN 'rdb-version-too-new' THEN 'rdb_too_new'
+                        WHEN 'sync-timeout' THEN CASE WHEN e.text LIKE '%connecting%' THEN 'timed_out' ELSE 'silent' END
+                        ELSE CASE
+                            WHEN e.text LIKE '%DB dump file%' THEN 'no_room'
+                            WHEN e.text LIKE '%refused%' THEN 'refused'
+                            WHEN e.text LIKE '%unreachable%' OR e.text LIKE '%no route%' THEN 'unreachable'
+                            WHEN e.text LIKE '%certificate%' THEN 'tls_untrusted'
+                            WHEN e.text LIKE '%ssl%' THEN 'tls'
+                        END
+                    END AS result,
+                    e.node || ' log' AS source, e.text
+                FROM log_event AS e
+                JOIN replica_link AS r ON r.node = e.node
+                WHERE e.since_start IS NOT 0 AND e.kind IN ('master-wants-password', 'master-refuses-password',
+                    'master-has-no-password', 'master-denies-user', 'master-is-protected', 'rdb-version-too-new',
+                    'sync-timeout', 'sync-failed', 'disk-full')
+                    -- While the servers were stopped one after the other, each lost its master.
+                    AND NOT (e.kind IN ('sync-timeout', 'sync-failed') AND EXISTS (SELECT 1 FROM run WHERE kind = 'files'))
+                """
+        ),
+        // Its master disconnects it when its output buffer grows too large.
+        ConnectionAttemptSource(
+            sql: """
+                SELECT r.node AS origin, r.master AS target, 'replication' AS purpose, e.age_seconds, e.recent_count AS count,
+                    'cut_off' AS result, r.master || ' log' AS source, e.text
+                FROM log_event AS e JOIN replica_link AS r ON r.master = e.node AND r.status = 'down'
+                WHERE e.since_start IS NOT 0 AND e.kind = 'replica-buffer-overflow' AND e.age_seconds < 600
+                """
+        ),
+    ]
+}
+
+// MARK: - Nodes among themselves
+
+extension ConnectionAttemptSource {
+    private static let bus = [
+        // Pings pending for longer than servers wait before they reconnect.
+        ConnectionAttemptSource(
+            sql: """
+                SELECT s.observer AS origin, s.node AS target, 'bus' AS purpose, 0 AS age_seconds,
+                    'silent' AS result, s.ping_age_ms / 1000 AS since_seconds, s.observer || ' CLUSTER NODES' AS source,
+                    'ping unanswered for ' || (s.ping_age_ms / 1000) || ' s' AS text
+                FROM bus_silence AS s JOIN node AS o ON o.node = s.observer
+                WHERE s.ping_age_ms > coalesce(o.node_timeout_ms, 15000)
+                """
+        ),
+        ConnectionAttemptSource(
+            sql: """
+                SELECT b.observer AS origin, b.node AS target, 'bus' AS purpose, 0 AS age_seconds, 'silent' AS result,
+                    b.observer || ' CLUSTER NODES' AS source, b.node || ' ' || b.health AS text
+                FROM blind_spot AS b WHERE b.health IN ('pfail', 'fail')
+                """
+        ),
+        // How far the observer's own connection gets, if its pings are pending.
+        ConnectionAttemptSource(
+            sql: """
+                SELECT l.observer AS origin, l.peer AS target, 'bus' AS purpose, 0 AS age_seconds,
+                    CASE WHEN l.made THEN 'ok' ELSE 'timed_out' END AS result, 'packets' AS layer,
+                    l.observer || ' CLUSTER LINKS' AS source,
+                    CASE WHEN l.made THEN 'connected' ELSE 'waits for a connection' END AS text
+                FROM bus_silence AS s
+                JOIN bus_link AS l ON l.observer = s.observer AND l.peer = s.node AND l.direction = 'to'
+                WHERE l.made IS NOT NULL
+                """
+        ),
+    ]
+}
+
+// MARK: - Clients
+
+extension ConnectionAttemptSource {
+    private static let clients = [
+        ConnectionAttemptSource(
+            sql: """
+                SELECT client_host AS origin, node AS target, 'client' AS purpose, cast(min(age_seconds) AS INTEGER) AS age_seconds,
+                    sum(count) AS count, CASE reason WHEN 'auth' THEN 'wrong_password' ELSE 'no_permission' END AS result,
+                    node || ' ACL LOG' AS source, 'user ' || user || ', ' || reason || coalesce(' ' || object, '') AS text
+                FROM acl_log WHERE client_host IS NOT NULL
+                GROUP BY client_host, node, reason = 'auth'
+                """
+        ),
+        // Counters give the total; an increase during the scan shows that it is ongoing.
+        ConnectionAttemptSource(
+            sql: """
+                SELECT 'clients' AS origin, e.node AS target, 'client' AS purpose, e.count,
+                    CASE WHEN r.difference > 0 THEN 0 END AS age_seconds,
+                    CASE e.error WHEN 'NOAUTH' THEN 'no_password' WHEN 'WRONGPASS' THEN 'wrong_password'
+                        WHEN 'NOPERM' THEN 'no_permission' WHEN 'NOSCRIPT' THEN 'no_script' WHEN 'BUSY' THEN 'busy'
+                        WHEN 'LOADING' THEN 'loading' END AS result,
+                    e.node || ' INFO errorstats' AS source, 'errorstat_' || e.error || ':count=' || e.count AS text
+                FROM error_stat AS e LEFT JOIN rate AS r ON r.node = e.node AND r.name = 'errorstat_' || e.error
+                """
+        ),
+    ]
+}

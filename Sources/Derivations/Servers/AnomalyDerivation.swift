@@ -1,0 +1,69 @@
+package import Facts
+package import GRDB
+
+/// Detects deviations from a healthy server without interpreting them.
+package enum AnomalyDerivation: Derivation {
+    package static func derive(from db: Database) throws -> [AnomalyFact] {
+        try (statuses + errors + warnings).map { sql in try db.rows(sql) }.joined().map { row in
+            AnomalyFact(node: row["node"], name: row["name"], source: row["source"], text: row["text"])
+        }
+    }
+
+    private static let statuses = [
+        """
+        SELECT node, field AS name, node || ' INFO ' || section AS source, field || ':' || value AS text
+        FROM info WHERE field GLOB '*_status' AND value NOT IN ('ok', 'up', '')
+            -- A replica that syncs says so, too, and one that can't has findings of its own.
+            AND field <> 'master_link_status'
+        """,
+        """
+        SELECT node, 'tracking' AS name, node || ' CLIENT LIST' AS source,
+            count(*) || ' client(s) with flag R: their invalidations go to a closed connection, so their caches go stale' AS text
+        FROM client WHERE flags GLOB '*R*' GROUP BY node
+        """,
+        """
+        SELECT node, 'SENTINEL' AS name, node || ' SENTINEL MASTERS' AS source,
+            'a Sentinel that does not know the command SENTINEL (rename-command)' AS text
+        FROM collection WHERE collector = 'SENTINEL MASTERS' AND status = 'renamed'
+        """,
+        // Recent Redis versions count no keys in the slots of others, so these can't be located.
+        """
+        SELECT node, 'DBSIZE' AS name, node || ' DBSIZE' AS source,
+            (keys - owned_keys) || ' of its keys are in slots that it does not own, where no client finds them' AS text
+        FROM key_census WHERE keys - owned_keys >= max(10, keys / 20)
+            AND node NOT IN (SELECT node FROM slot_keys WHERE keys > 0 UNION SELECT node FROM slot_migration)
+        """,
+    ]
+
+    /// Redirections, health checks without a password and repeated XGROUP CREATE are routine, and old versions answer
+    /// some scan commands with ERR.
+    private static let errors = [
+        """
+        SELECT r.node, r.name, r.node || ' INFO errorstats' AS source,
+            r.name || ' rose by ' || cast(r.difference AS INTEGER) || ' within ' || r.window_ms || ' ms' AS text
+        FROM rate AS r
+        WHERE r.name GLOB 'errorstat_*' AND r.difference > 0 AND r.per_second >= 3
+            AND r.name NOT IN ('errorstat_MOVED', 'errorstat_ASK', 'errorstat_ERR', 'errorstat_NOAUTH', 'errorstat_BUSYGROUP')
+            AND NOT (r.name = 'errorstat_NOPERM'
+                AND EXISTS (SELECT 1 FROM collection AS c WHERE c.node = r.node AND c.status = 'denied'))
+        """
+    ]
+
+    /// Kinds that a startup or failover doesn't produce.
+    private static let warnings = [
+        """
+        SELECT node, kind AS name, node || ' log' AS source, text
+        FROM log_event
+        WHERE node IS NOT NULL AND level = 'warning' AND age_seconds < 600 AND since_start IS NOT 0
+            AND kind IN ('accept-failed', 'acl-error', 'config-rewrite-failed', 'bus-junk', 'bus-link-overflow',
+                'nodes-conf-unwritable', 'rdb-version-too-new', 'replica-buffer-overflow', 'client-buffer-overflow',
+                'disk-full', 'save-failed', 'fork-failed', 'aof-write-failed', 'aof-rewrite-failed', 'aof-fsync-slow',
+                'slow-script', 'security-attack', 'module-error')
+            -- A TCP health check of a TLS port hangs up before the handshake.
+            AND NOT (kind = 'accept-failed' AND (text LIKE '%reset by peer%' OR text LIKE '%unexpected eof%'
+                OR text LIKE '%: Success%' OR text LIKE '%(null)%'))
+            AND NOT (kind = 'save-failed' AND node IN (
+                SELECT node FROM info WHERE field = 'rdb_last_bgsave_status' AND value = 'ok'))
+        """
+    ]
+}

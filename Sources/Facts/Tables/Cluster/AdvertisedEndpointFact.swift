@@ -1,0 +1,31 @@
+/// Where nodes send clients: each distinct answer of CLUSTER SLOTS and CLUSTER SHARDS once.
+package struct AdvertisedEndpointFact: Fact {
+    static let filledBy: [CollectorName] = [.clusterSlots, .clusterShards]
+
+    /// CLUSTER SLOTS or CLUSTER SHARDS.
+    package var source: String
+    /// Node id that it is about; NULL in answers of Redis 3.0.
+    package var id: String?
+    /// Address of that node as used elsewhere.
+    package var node: String?
+    /// Host advertised to clients; empty for 'the host you asked', '?' or NULL for unknown.
+    package var endpoint: String?
+    /// Port advertised to clients; 0 for none.
+    package var port: Int?
+    /// TLS port advertised to clients.
+    package var tlsPort: Int?
+    /// Host name besides the endpoint.
+    package var hostname: String?
+    /// master or replica.
+    package var role: String?
+    /// online, loading or fail (SHARDS).
+    package var health: String?
+    /// Replication offset as gossiped (SHARDS).
+    package var replicationOffset: Int?
+    /// Number of the shard within that answer (SHARDS).
+    package var shardNo: Int?
+    /// How many nodes gave this answer.
+    package var observers: Int
+    /// One of them.
+    package var observer: String
+}

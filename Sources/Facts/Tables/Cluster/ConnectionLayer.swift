@@ -1,0 +1,111 @@
+/// Why someone connects to a node.
+package enum ConnectionPurpose: String, Sendable, CaseIterable {
+    case client, replication, bus, redirect, watch
+
+    private var meaning: String {
+        switch self {
+        case .client: "to send it commands"
+        case .replication: "to copy its data, as its replica"
+        case .bus: "to exchange pings with it, as a member of the cluster"
+        case .redirect: "to reach it where the cluster sends clients"
+        case .watch: "to monitor it, as a Sentinel"
+        }
+    }
+
+    static var glossary: String { allCases.map { "\($0.rawValue) (\($0.meaning))" }.joined(separator: ", ") }
+}
+
+/// The layers of a connection attempt, lowest first: each depends on those before it.
+package enum ConnectionLayer: String, Sendable, CaseIterable, Comparable {
+    case name, address, packets, tls, server, login, permissions
+    case step = "protocol"
+    case data
+
+    private var meaning: String {
+        switch self {
+        case .name: "the host name resolves"
+        case .address: "the address is that node's"
+        case .packets: "packets arrive"
+        case .tls: "both agree on TLS"
+        case .server: "the server answers"
+        case .login: "it accepts user and password"
+        case .permissions: "the user has permission"
+        case .step: "the protocol's own step is granted"
+        case .data: "data flows"
+        }
+    }
+
+    static var glossary: String { allCases.map { "\($0.rawValue) (\($0.meaning))" }.joined(separator: ", ") }
+
+    private static let heights = Dictionary(uniqueKeysWithValues: allCases.enumerated().map { ($1, $0) })
+
+    package static func < (left: Self, right: Self) -> Bool { (heights[left] ?? 0) < (heights[right] ?? 0) }
+}
+
+/// The result of a connection layer; everything but `ok` belongs to one layer.
+package enum ConnectionResult: String, Sendable, CaseIterable {
+    case ok
+    case unresolvable
+    case otherNode = "other_node"
+    case clone
+    case refused, unreachable
+    case timedOut = "timed_out"
+    case largeLost = "large_lost"
+    case tls
+    case tlsUntrusted = "tls_untrusted"
+    case tlsExpired = "tls_expired"
+    case tlsWrongName = "tls_wrong_name"
+    case tlsDistrusts = "tls_distrusts"
+    case tlsOnly = "tls_only"
+    case tlsOff = "tls_off"
+    case unresponsive, loading, busy, protected, closed
+    case maxClients = "max_clients"
+    case notRedis = "not_redis"
+    case noPassword = "no_password"
+    case wrongPassword = "wrong_password"
+    case noPasswordWanted = "no_password_wanted"
+    case unknownUser = "unknown_user"
+    case userOff = "user_off"
+    case noPermission = "no_permission"
+    case notCluster = "not_cluster"
+    case noScript = "no_script"
+    case rdbTooNew = "rdb_too_new"
+    case stepRefused = "refused_step"
+    case silent, down
+    case noRoom = "no_room"
+    case cutOff = "cut_off"
+
+    /// The layer that fails; nil for `ok`, which applies to any.
+    package var layer: ConnectionLayer? {
+        switch self {
+        case .ok: nil
+        case .unresolvable: .name
+        case .otherNode, .clone: .address
+        case .refused, .unreachable, .timedOut, .largeLost: .packets
+        case .tls, .tlsUntrusted, .tlsExpired, .tlsWrongName, .tlsDistrusts, .tlsOnly, .tlsOff: .tls
+        case .unresponsive, .loading, .busy, .protected, .closed, .maxClients, .notRedis: .server
+        case .noPassword, .wrongPassword, .noPasswordWanted, .unknownUser, .userOff: .login
+        case .noPermission: .permissions
+        case .notCluster, .noScript, .rdbTooNew, .stepRefused: .step
+        case .silent, .down, .noRoom, .cutOff: .data
+        }
+    }
+
+    static var glossary: String {
+        ConnectionLayer.allCases.map { layer in
+            "\(layer.rawValue): " + allCases.filter { $0.layer == layer }.map(\.rawValue).joined(separator: ", ")
+        }.joined(separator: "; ")
+    }
+}
+
+extension ConnectionPurpose: FactConvertible {
+    package var factValue: FactValue { .text(rawValue) }
+}
+
+extension ConnectionLayer: FactConvertible {
+    package var factValue: FactValue { .text(rawValue) }
+}
+
+extension ConnectionResult: FactConvertible {
+    package var factValue: FactValue { .text(rawValue) }
+}

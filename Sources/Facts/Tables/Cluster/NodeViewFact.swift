@@ -1,0 +1,29 @@
+/// How nodes see a node: one row per distinct view, with the number of nodes that hold it.
+package struct NodeViewFact: Fact {
+    static let filledBy: [CollectorName] = [.clusterNodes]
+
+    /// Number of the node view.
+    package var nodeView: Int
+    /// Node id that it is about.
+    package var subjectID: String
+    /// Address of that node.
+    package var subject: String
+    /// master or replica.
+    package var role: String
+    /// ok, pfail (fail?), fail, handshake or noaddr.
+    package var health: String
+    /// 1 if the bus link is up.
+    package var connected: Bool
+    /// Id of its master, for a replica.
+    package var masterID: String?
+    /// Config epoch.
+    package var configEpoch: Int64
+    /// Slots it owns, as ranges; empty for none.
+    package var slots: String
+    /// How many nodes hold this node view.
+    package var observers: Int
+    /// 1 for the node view that most other nodes share.
+    package var isConsensus: Bool
+    /// 1 if it is the node's own view of itself.
+    package var own: Bool
+}

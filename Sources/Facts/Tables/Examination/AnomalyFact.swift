@@ -1,0 +1,14 @@
+/// Anything a healthy server does not report, whatever the cause: a status that isn't ok, ongoing errors, a recent log
+/// warning.
+package struct AnomalyFact: Fact {
+    static let filledBy: [CollectorName] = [.info]
+
+    /// Address of the node.
+    package var node: String
+    /// Field of INFO, or kind of log line.
+    package var name: String
+    /// Who reported it, in reply to what.
+    package var source: String
+    /// Verbatim text.
+    package var text: String
+}

@@ -1,0 +1,11 @@
+/// A setting or state of a node's machine that is normally the same on all machines of a cluster.
+package struct HostSettingFact: Fact {
+    static let filledBy: [CollectorName] = [.host]
+
+    /// Address of the node.
+    package var node: String
+    /// nat, route, netmask, sysctl, resolver, unit-limit, start-error, cpu-hog, io-limit, memory-high or disk-wait.
+    package var kind: String
+    /// The setting, as the machine shows it.
+    package var text: String
+}

@@ -1,0 +1,15 @@
+/// A file permission that the user of a stopped server lacks.
+package struct MissingPermissionFact: Fact {
+    static let filledBy: [CollectorName] = [.host]
+
+    /// Address of the node.
+    package var node: String
+    /// User that the server runs as.
+    package var user: String
+    /// Path of the file or folder.
+    package var path: String
+    /// read or write.
+    package var permission: String
+    /// Its owner.
+    package var owner: String
+}

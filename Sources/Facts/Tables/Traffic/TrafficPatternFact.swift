@@ -1,0 +1,21 @@
+/// A way in which a client uses connections or keys that shows only in the order and timing of requests.
+package struct TrafficPatternFact: Fact {
+    static let filledBy: [CollectorName] = [.captureClients]
+
+    /// Host of the client.
+    package var client: String
+    /// Address of the node.
+    package var node: String
+    /// behind_blocking, abandons_blocking, abandons_pipeline, reads_while_muted, malformed_request, reads_from_now,
+    /// forged_reset, open_transaction, split_request, expiry_in_past, expiry_in_ms, names_user, misses_elsewhere or
+    /// refills.
+    package var accessPattern: String
+    /// Occurrences; in long captures, only a sample of the keys is followed.
+    package var count: Int
+    /// Frame number of the first, as in Wireshark.
+    package var firstFrame: Int
+    /// Connection of the first.
+    package var stream: Int
+    /// Seconds from the first to the last.
+    package var seconds: Double
+}

@@ -1,0 +1,31 @@
+/// Connections with data from the client, but no RESP replies or bus messages.
+package struct TrafficUnparsedFact: Fact {
+    static let filledBy: [CollectorName] = [.capture]
+
+    /// Host that connected.
+    package var client: String
+    /// Address that it went to.
+    package var server: String
+    /// resp (asked, no answer), tls, http, text (lines without an answer) or other.
+    package var kind: String
+    /// 1 if it is the bus port of a member.
+    package var isBus: Bool  // bus
+    /// Client address of that member.
+    package var node: String?
+    /// Occurrences.
+    package var count: Int
+    /// Rate per second; NULL if seen only once.
+    package var perSecond: Double?
+    /// Time first seen, RFC 3339 in UTC.
+    package var firstAt: String
+    /// Time last seen.
+    package var lastAt: String
+    /// Frame number of the first, as in Wireshark.
+    package var firstFrame: Int
+    /// Frame number of the last.
+    package var lastFrame: Int
+    /// Connection of the first.
+    package var stream: Int
+    /// Seconds from the first to the last.
+    package var seconds: Double
+}
