@@ -57,7 +57,8 @@ fix:
     risk: safe
     procedure: meet-node
   - advice: |
-      Masters do not vote for the replica of a node that they have forgotten. If it is dead for good, promote {successor}:
+      Masters do not vote for the replica of a node that they have forgotten. If it is dead for good, promote
+      {successor}:
         redis-cli -u redis://{successor} CLUSTER FAILOVER TAKEOVER
       If {node} belongs to the cluster, introduce it again on each node that lacks it:
         redis-cli -u redis://{observer} CLUSTER MEET {host} {port}
