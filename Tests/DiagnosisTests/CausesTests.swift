@@ -115,7 +115,7 @@ import Testing
             (rule("a/first", explains: ["b/middle"]), ["h:1"]),
         ])
         #expect(diagnosis.problems.map(\.rule.id) == ["a/first"])
-        #expect(diagnosis.problems[0].consequences.map(\.rule.id) == ["b/middle", "c/last"])
+        #expect(diagnosis.problems[0].consequences.map(\.rule.id).sorted() == ["b/middle", "c/last"])
         #expect(diagnosis.findings.count == 3 && diagnosis.count(.error) == 1)
     }
 

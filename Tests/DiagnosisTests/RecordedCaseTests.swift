@@ -19,7 +19,7 @@ import Testing
 
 @Suite struct MutationTests {
     /// Lower it when tests cover more; never raise it.
-    private static let maxUntested = 400
+    private static let maxUntested = 286
 
     @Test("each condition of a query is taken out in turn, and few go unnoticed by tests and recorded cases")
     func untestedConditions() async throws {

@@ -97,7 +97,7 @@ import Testing
             ("loading, starting,", "loading, null,", "b.yaml:21:3: error: no test in which 'starting' fires"),
             ("loading, starting,", "loading, startign,", "the query returns 'startign', which is not a case"),
             ("null, closed]", "closed]", "b.yaml:9:9: error: a row of 'trouble' is a list of 3 cells"),
-            ("t.state = n.state", "t.stat = n.state", "b.yaml:14:24: error: no such column 't.stat'"),
+            ("t.reason AS", "t.reasn AS", "b.yaml:13:46: error: no such column 't.reasn'"),
             ("FROM log_event", "FROM log_events", "b.yaml:24:"),
             ("optional: [log_event]", "optional: [config]", "the query does not read 'config'"),
             ("listens at {node}", "listens at {host}", "b.yaml:19:"),

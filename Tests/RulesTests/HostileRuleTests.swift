@@ -50,7 +50,7 @@ import Testing
                 "WITH RECURSIVE n(node) AS (SELECT 1 UNION ALL SELECT node + 1 FROM n) SELECT node FROM n",
                 "a rule may not recurse"
             ),
-            ("", "there is no query"),
+            (" ", "there is no query"),
         ]
     )
     func refused(sql: String, why: String) throws {

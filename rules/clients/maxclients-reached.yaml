@@ -69,7 +69,8 @@ references:
 fix:
   - advice: |
       See who holds the connections. On its machine that works even while the server refuses new ones:
-        ss -Htnp state established "sport = :{port}" | tr -s ' ' | cut -d' ' -f4 | sed 's/:[0-9]*$//' | sort | uniq -c | sort -rn | head
+        ss -Htnp state established "sport = :{port}" | tr -s ' ' | cut -d' ' -f4 \
+          | sed 's/:[0-9]*$//' | sort | uniq -c | sort -rn | head
       A host or program with most of them leaks connections, or has too large a pool: restart and fix it. From a
       working connection, close idle ones and list the client names:
         redis-cli -u redis://{node} CONFIG SET timeout 300

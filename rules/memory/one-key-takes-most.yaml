@@ -11,6 +11,7 @@ tables:
     rows:
       - [list, " lpop rpop blpop brpop lmove blmove lmpop blmpop rpoplpush brpoplpush lrange lrem ltrim lindex "]
       - [stream, " xread xreadgroup xack xrange xtrim xdel "]
+optional: [consumer_group]
 sql: |
   WITH consumed AS (
     SELECT o.node AS node FROM consumer_group AS o

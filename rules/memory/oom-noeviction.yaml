@@ -5,6 +5,7 @@ replaces: [traffic/out-of-memory]
 key: [node]
 subjects: [node]
 topics: [OOM, EXECABORT, ERR]
+optional: [member]
 sql: |
   -- A master that was added but got no slots.
   WITH idle AS (

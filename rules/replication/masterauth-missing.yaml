@@ -27,8 +27,7 @@ explain: |
   log repeats "NOAUTH Authentication required". Roles change in a cluster, so every node needs both settings, with one
   password.
 breaks: [saved_passwords, replication_login, sessions]
-explains: [auth/password-not-on-every-node, replication/cross-shard-stale-history, auth/logins-refused,
-  network/way-slow]
+explains: [auth/password-not-on-every-node, replication/cross-shard-stale-history, auth/logins-refused]
 evidence:
   - { source: "{source}", text: "{text}" }
   - { node: replica, info: master_link_status }
@@ -54,6 +53,8 @@ fix:
         requirepass PASSWORD
 cases:
   capture:
+    # The storm of connections overloads the path.
+    explains: [auth/logins-refused, network/packet-loss, network/way-slow]
     sql: |
       SELECT COALESCE(l.replica, l.client) AS replica, l.node AS master, l.count AS attempts,
         CAST(l.per_second AS INTEGER) AS per_second, CAST(l.seconds AS INTEGER) AS seconds,

@@ -78,6 +78,7 @@ fix:
       What that replica does not have is lost.
 cases:
   capture:
+    explains: []
     title: A master failed and no replica asks to take over
     subjects: { master: node, slots: slots }
     sql: |

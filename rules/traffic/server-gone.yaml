@@ -5,7 +5,7 @@ key: [node]
 subjects: [node]
 parameters:
   seconds: { default: 1, unit: "s", meaning: "time that a restart may take" }
-optional: [traffic_event]
+optional: [traffic_event, traffic_sentinel, traffic_command]
 sql: |
   -- Nobody waits for a Sentinel, and a master that Sentinel has replaced is restarted on purpose.
   WITH unused AS (

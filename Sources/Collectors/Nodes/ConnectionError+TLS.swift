@@ -4,6 +4,7 @@ import ServerConnection
 extension ConnectionError {
     /// The code that rules see; nil unless TLS failed.
     var tlsFailure: ConnectionResult? {
+        if case .handshakeTimedOut = kind { return .unresponsive }
         guard case .tls(let fault) = kind else { return nil }
         return switch fault {
         case .expired: .tlsExpired

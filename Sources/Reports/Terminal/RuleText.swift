@@ -25,14 +25,14 @@ package struct RuleText {
         text += finding
         text += section(style.either("What to do", "怎么办"), (example?.rule ?? rule).fixes.map(words))
         text += section(style.either("Not to be confused with", "不要混淆"), rule.falsePositives)
-        text += section(style.either("Its cases", "各种情形"), rule.cases.map(words))
+        text += section(style.either("Its cases", "各种情形"), listed(rule.cases.map(\.name)))
         text += section(
             style.either("It breaks", "它会破坏"),
-            rule.breaks.isEmpty ? [] : [rule.breaks.joined(separator: ", ")]
+            listed(rule.breaks)
         )
         text += section(
             style.either("It can follow from a failure of", "它可能源于以下故障"),
-            rule.symptomOf.isEmpty ? [] : [rule.symptomOf.joined(separator: ", ")]
+            listed(rule.symptomOf)
         )
         text += section(style.either("It also explains", "它也会引起"), rule.explains)
         text += section(style.either("References", "参考"), rule.references)
@@ -71,10 +71,7 @@ package struct RuleText {
             .trimmingCharacters(in: .whitespacesAndNewlines)
     }
 
-    private func words(_ part: RuleCase) -> String {
-        let variant = rule.applying(part.name)
-        return "\(part.name): \(part.title ?? (try? Template(variant.message))?.generic ?? variant.message)"
-    }
+    private func listed(_ names: [String]) -> [String] { names.isEmpty ? [] : [names.joined(separator: ", ")] }
 
     private func words(_ fix: RuleFix) -> String {
         switch fix {

@@ -37,7 +37,7 @@ import Testing
     func capture() async throws {
         try await FileClusterFolder.with { cluster in
             try cluster.append(9001, "requirepass S3cret")
-            let capture = try ProjectFolder.url().appending(path: "fixtures/captures/clients/rights-missing.pcap.gz")
+            let capture = try ProjectFolder.url().appending(path: "fixtures/captures/traffic/acl-denied.pcap.gz")
                 .path
             let run = try await cluster.doctor("scan", cluster.path, "--pcap", capture, "--format", "json")
             let report = try ScanReport(run)

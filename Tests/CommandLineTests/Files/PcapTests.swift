@@ -79,7 +79,7 @@ import Testing
     func advice() async throws {
         let folder = try TemporaryFolder("pcap")
         defer { folder.remove() }
-        let file = try ProjectFolder.url().appending(path: "fixtures/captures/clients/rights-missing.pcap.gz").path
+        let file = try ProjectFolder.url().appending(path: "fixtures/captures/traffic/acl-denied.pcap.gz").path
         let saved = folder.file("a.rcd")
         let now = try ScanReport(await pcap([file, "--save", saved, "--format", "json"], in: folder))
         let later = try ScanReport(

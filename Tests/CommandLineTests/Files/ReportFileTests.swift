@@ -32,7 +32,7 @@ import Testing
             #expect(run.exit == 1, "\(run.text)")
             for format in Self.formats {
                 let text = try #require(folder.read(format))
-                #expect(text.hasSuffix("\n") && text.contains("unknown-directive"), "\(format)")
+                #expect(text.hasSuffix("\n") && text.contains("refused-by-server"), "\(format)")
                 #expect(!text.contains("secret-in-a-typo"), "\(format)")
                 let mode = try FileManager.default.attributesOfItem(atPath: folder.file(format))[.posixPermissions]
                 #expect((mode as? Int).map { $0 & 0o044 } == 0o044, "node_exporter and others may read \(format)")
