@@ -11,8 +11,8 @@
 startup:
   meaning: the server accepts its config and data files, and starts
 process:
+  # Not `startup`: a server that runs does not read its files again.
   meaning: the server is running
-  needs: [startup]
 speed:
   meaning: the server answers without delay
 responses:

@@ -17,6 +17,7 @@ package struct Subjects: Sendable, Hashable {
     package private(set) var shards: Set<String> = []
     package private(set) var pair: Pair?
     package private(set) var slots: SlotSet?
+    private var client: String?
     /// Settings or error codes; empty if the finding is not limited to any.
     private let topics: Set<Substring>
 
@@ -33,6 +34,7 @@ package struct Subjects: Sendable, Hashable {
             case .slots: slots = SlotSet(text: text)
             case .from: from = text
             case .to: to = text
+            case .client: client = text
             case .about: break
             }
         }
@@ -55,6 +57,9 @@ package struct Subjects: Sendable, Hashable {
     ///
     /// If both sides have slots, only slots are compared.
     package func meet(_ other: Subjects, _ shardOf: (String) -> String?) -> Bool {
+        if let from = pair?.from, let client = other.client, from != client, Endpoint(from)?.host != client {
+            return false
+        }
         if let slots, let others = other.slots { return !slots.intersection(others).isEmpty }
         func isIn(_ shard: String, _ node: String) -> Bool { node == shard || shardOf(node) == shard }
         func isIn(_ shard: String, _ pair: Pair) -> Bool { pair.to == shard || isIn(shard, pair.from) }

@@ -24,7 +24,9 @@ enum GraphCheck {
             if name == file.rule.id { return file.source.problem(path, "a rule can't explain itself") }
             if names[..<index].contains(name) { return file.source.problem(path, "'\(name)' appears twice") }
             if known.contains(name) { return nil }
-            let hint = didYouMean(name, among: known).map { ", did you mean '\($0)'?" } ?? ""
+            let hint =
+                didYouMean(name, among: known).map { ", did you mean '\($0)'?" }
+                ?? (kind == "rule" ? "" : "; expected one of \(known.joined(separator: ", "))")
             return file.source.problem(path, "there is no \(kind) '\(name)'\(hint)")
         }
     }

@@ -35,6 +35,11 @@ package final class RuleChecker {
     /// - Parameter further: the rule's tests in a file of their own.
     package func problems(in file: RuleFile, further: RuleFile? = nil) throws -> [RuleProblem] {
         var problems = GraphCheck.problems(file, graph, dependencies) + QueryCheck.unusedParameters(file)
+        for table in file.rule.tables where FactCatalogue.table(named: table.name) != nil {
+            problems.append(
+                file.source.problem("tables.\(table.name)", "'\(table.name)' is a fact table; choose another name")
+            )
+        }
         var statements: [RuleStatement] = []
         for query in file.queries {
             problems += CommandCheck.problems(query, procedures.keys.sorted())

@@ -20,7 +20,9 @@ enum TestCheck {
     static func caseProblems(_ file: RuleFile, _ rows: [ResultRow]) -> [RuleProblem] {
         let reached = Set(rows.flatMap { [$0.queryName, $0[Rule.caseColumn]?.text] }.compactMap(\.self))
         let known = Set(file.rule.cases.map(\.name))
-        return known.subtracting(reached).map { file.source.problem("cases.\($0)", "no test in which '\($0)' fires") }
+        return known.subtracting(reached).map {
+            file.source.problem("cases.\($0)", "no test in which '\($0)' fires; the column \"case\" selects it")
+        }
             + reached.subtracting(known).map {
                 file.source.problem("cases", "the query returns '\($0)', which is not a case")
             }

@@ -167,10 +167,12 @@ extension Rule {
     package var statement: String {
         guard !tables.isEmpty else { return sql }
         let definitions = "WITH " + tables.map(\.definition).joined(separator: ", ")
-        guard let first = SQLTokens(sql).all.first, first.isWord("WITH") else { return definitions + " " + sql }
+        let words = SQLTokens(sql).all.prefix(2).prefix { $0.isWord("WITH") || $0.isWord("RECURSIVE") }
+        guard let first = words.first, let last = words.last else { return definitions + " " + sql }
         // The comma takes the room of WITH, so that all offsets move by the same amount.
         let bytes = Array(sql.utf8)
+        let comma = Array(("," + String(repeating: " ", count: last.end - first.start - 1)).utf8)
         return definitions
-            + String(decoding: bytes[..<first.start] + Array("   ,".utf8) + bytes[first.end...], as: UTF8.self)
+            + String(decoding: bytes[..<first.start] + comma + bytes[last.end...], as: UTF8.self)
     }
 }

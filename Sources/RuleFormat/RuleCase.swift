@@ -35,6 +35,8 @@ package struct RuleTable: Sendable, Hashable {
     /// `name(columns) AS (VALUES …)`, for a WITH clause.
     package let definition: String
 
+    package var name: String { String(definition.dropFirst().prefix { $0 != "\"" }) }
+
     package init(definition: String) {
         self.definition = definition
     }
@@ -42,7 +44,7 @@ package struct RuleTable: Sendable, Hashable {
     init(name: String, columns: [String], rows: [[RuleScalar]]) {
         let names = columns.map { "\"\($0)\"" }.joined(separator: ", ")
         let values = rows.map { "(" + $0.map(Self.literal).joined(separator: ", ") + ")" }.joined(separator: ", ")
-        definition = "\(name)(\(names)) AS (VALUES \(values))"
+        definition = "\"\(name)\"(\(names)) AS (VALUES \(values))"
     }
 
     private static func literal(_ value: RuleScalar) -> String {

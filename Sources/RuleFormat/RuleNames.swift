@@ -3,7 +3,12 @@ package struct RuleNames: Sendable {
     private let successors: [String: String]
 
     package init(_ rules: [Rule]) {
-        successors = Dictionary(rules.flatMap { rule in rule.replaces.map { ($0, rule.id) } }) { first, _ in first }
+        // A custom rule can't take the id of a rule that exists, or one that a stock rule has replaced.
+        let ids = Set(rules.map(\.id))
+        let claims = (rules.filter { !$0.isUserMade } + rules.filter(\.isUserMade)).flatMap { rule in
+            rule.replaces.filter { !ids.contains($0) }.map { ($0, rule.id) }
+        }
+        successors = Dictionary(claims) { first, _ in first }
     }
 
     package func current(_ id: String) -> String { successors[id] ?? id }

@@ -52,10 +52,14 @@ extension RuleReader {
                 context.report("a table needs columns and rows", at: value)
             }
             for column in columns { map.requireName(column, at: map.node("columns") ?? value) }
+            if Set(columns).count < columns.count { context.report("a column of '\(name)' appears twice", at: value) }
             let rows = map.items("rows").map { row in
                 let cells = row.sequence.map(Array.init) ?? []
                 if cells.count != columns.count {
                     context.report("a row of '\(name)' is a list of \(columns.count) cells", at: row)
+                }
+                for cell in cells where cell.float?.isFinite == false || cell.string?.contains("\0") == true {
+                    context.report("a cell can't be infinite or hold a NUL", at: cell)
                 }
                 return cells.map { scalar($0, context) }
             }

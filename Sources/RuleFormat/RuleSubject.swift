@@ -14,6 +14,8 @@ package struct RuleSubject: Sendable, Hashable {
         case from
         /// The other end.
         case to
+        /// The host whose own behaviour the finding is about: a link that begins on another host does not explain it.
+        case client
         /// Named for the reader only.
         case about
     }

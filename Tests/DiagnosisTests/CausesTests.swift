@@ -39,6 +39,22 @@ import Testing
         #expect(diagnosis.finding("b/down")?.causedBy == nil)
     }
 
+    @Test("a replica's link explains what its own host does at the master, and not what another client does")
+    func clients() throws {
+        var (cause, effect) = (rule("a/link", explains: ["b/churn"]), SampleRule.rule("b/churn", key: ["client"]))
+        cause.subjects = [RuleSubject("node", .from), RuleSubject("master", .to)]
+        effect.subjects = [RuleSubject("node"), RuleSubject("client", .client)]
+        let link = ResultRow(columns: ["node", "master"], values: [.text("10.0.0.4:1"), .text("10.0.0.1:1")])
+        let rows = ["10.0.0.4", "10.0.0.9"].map {
+            ResultRow(columns: ["node", "client"], values: [.text("10.0.0.1:1"), .text($0)])
+        }
+        let outcomes = [
+            RuleOutcome(rule: cause, status: .fired([link])), RuleOutcome(rule: effect, status: .fired(rows)),
+        ]
+        let problems = try Diagnosis(outcomes: outcomes, store: FactStore()).problems
+        #expect(problems.map { $0.consequences.map { $0.row["client"]?.text } } == [["10.0.0.4"], []])
+    }
+
     @Test("the first function under symptom_of is the likeliest cause")
     func likeliest() throws {
         let diagnosis = try Diagnosing.diagnosis([

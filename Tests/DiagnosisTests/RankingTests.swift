@@ -40,6 +40,13 @@ import Testing
 }
 
 @Suite struct RuleNamesTests {
+    @Test("a custom rule can't take over an id that a stock rule has or has replaced")
+    func taken() {
+        var (custom, stock) = (SampleRule.rule("a/custom"), SampleRule.rule("b/stock"))
+        (custom.isUserMade, custom.replaces, stock.replaces) = (true, ["b/stock", "b/old"], ["b/old"])
+        #expect(["b/stock", "b/old"].map(RuleNames([custom, stock]).current) == ["b/stock", "b/stock"])
+    }
+
     @Test("whatever names a former rule means its successor, and the present name counts more")
     func names() {
         var rule = SampleRule.rule("a/new")

@@ -98,6 +98,8 @@ import Testing
             ("loading, starting,", "loading, startign,", "the query returns 'startign', which is not a case"),
             ("null, closed]", "closed]", "b.yaml:9:9: error: a row of 'trouble' is a list of 3 cells"),
             ("t.reason AS", "t.reasn AS", "b.yaml:13:46: error: no such column 't.reasn'"),
+            ("trouble", "config", "'config' is a fact table"), ("[state,", "[reason,", "appears twice"),
+            ("null, closed]", "null, .inf]", "b.yaml:9:25: error: a cell can't be infinite"),
             ("FROM log_event", "FROM log_events", "b.yaml:24:"),
             ("optional: [log_event]", "optional: [config]", "the query does not read 'config'"),
             ("listens at {node}", "listens at {host}", "b.yaml:19:"),

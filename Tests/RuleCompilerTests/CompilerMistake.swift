@@ -153,7 +153,7 @@ struct CompilerMistake: Sendable, CustomTestStringConvertible {
             "key: [node]",
             "key: [node]\nsubjects: { node: nod }",
             "5:19",
-            "'nod' is not a kind of subject; expected one of node, shard, slots, from, to, about, did you mean 'node'?"
+            "'nod' is not a kind of subject; expected one of node, shard, slots, from, to, client, about, did you mean 'node'?"
         ),
         Self(
             "key: [node]",

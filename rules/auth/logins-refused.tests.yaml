@@ -79,3 +79,10 @@ tests:
         - { client_host: c, server: "h:1", kind: resp, sent_password: 0, replies: 9, errors: 9, first_frame: 50 }
         - { client_host: c, server: "i:1", kind: resp, sent_password: 0, replies: 9, errors: 0, first_frame: 5 }
     expect: [{ difference: none }]
+  - name: the capture begins in the middle of a replica's handshake, and a client elsewhere has no password
+    given:
+      traffic_login:
+        - { client: 10.0.0.4, node: "h:1", is_replica: 0, outcome: no_password, count: 1, first_frame: 1 }
+        - { client: 10.0.0.4, node: "h:1", is_replica: 1, outcome: no_password, count: 900, first_frame: 9 }
+        - { client: 10.0.0.9, node: "h:1", is_replica: 0, outcome: no_password, count: 1, first_frame: 5 }
+    expect: [{ client: 10.0.0.9 }]

@@ -76,6 +76,7 @@ cases:
     title: A client keeps failing to log in
     severity: warning
     key: [node, client]
+    subjects: { node: node, client: client }
     sql: |
       WITH logged_in AS (
         SELECT c.node AS node, c.host AS host, c.user AS user, MIN(c.age_seconds) AS age_seconds FROM client AS c
@@ -132,7 +133,7 @@ cases:
   wrong_password:
     title: A client keeps trying a wrong password
     key: [node, client]
-    subjects: { node: node, client: about }
+    subjects: { node: node, client: client }
     optional: [traffic_pattern, flow, bus_node]
     sql: |
       -- Clients that a node of the cluster lets in.
@@ -171,7 +172,7 @@ cases:
   no_password:
     title: A client sends no password
     key: [node, client]
-    subjects: { node: node, client: about }
+    subjects: { node: node, client: client }
     optional: [flow, bus_node]
     sql: |
       -- Clients that a node of the cluster serves without a password.
@@ -189,6 +190,10 @@ cases:
           THEN 'required_only_here' ELSE 'none' END AS difference
       FROM traffic_login AS l
       WHERE l.is_replica = 0 AND l.outcome = 'no_password'
+        -- One connection whose start the capture lacks is one more of the replica on that host.
+        AND NOT (l.count = 1 AND (l.client, l.node) IN (
+          SELECT r.client, r.node FROM traffic_login AS r WHERE r.is_replica = 1
+        ))
     message: >-
       {client} sends {node:node} commands without a password{difference}: {connections:plural(connection)}, first in
       frame {first_frame}

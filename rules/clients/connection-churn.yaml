@@ -54,7 +54,7 @@ fix:
 cases:
   capture:
     key: [client, node]
-    subjects: { node: node, client: about }
+    subjects: { node: node, client: client }
     sql: |
       SELECT p.client AS client, p.node AS node, p.connections AS connections, p.short_lived AS short_lived,
         p.commands AS commands, CAST(p.connections / MAX(q.seconds, 1) AS INTEGER) AS per_second

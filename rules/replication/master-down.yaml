@@ -43,7 +43,7 @@ explain: |
   agree and a replica may be promoted. Without Sentinels that is a manual task. "Connection refused" is proof that no
   process listens on the port. Silence counts only when most of those who should hear from it don't, either.
   By hand: master_link_status:down in INFO replication of its replicas.
-symptom_of: [sentinel_failover, process]
+symptom_of: [sentinel_failover, startup, process]
 breaks: [responses]
 explains: [topology/machine-unreachable]
 evidence:

@@ -3,7 +3,7 @@ severity: critical
 applies: ">=3.0"
 key: [master]
 subjects: { master: node, replica: about }
-topics: [OOM, EXECABORT]
+topics: [OOM, EXECABORT, maxmemory]
 sql: |
   SELECT s.node AS master, MIN(r.node) AS replica, m.limit_bytes AS limit_bytes, m.used_bytes AS used_bytes,
     -- 0 means no limit.
@@ -25,7 +25,7 @@ explain: |
   become the master. It is rarely intended: the setting was raised on one server only, or not written into the
   configuration file.
   By hand: CONFIG GET maxmemory on both, and used_memory in INFO memory.
-breaks: [memory]
+breaks: [memory, equal_settings]
 explains: [clients/commands-refused]
 evidence:
   - { node: master, info: used_memory }

@@ -21,7 +21,7 @@ explain: |
   Sentinels never forget each other by themselves. A dead one counts as a vote against every failover: of three
   Sentinels one may be missing, of four also only one.
   By hand: SENTINEL SENTINELS NAME on another one shows s_down.
-symptom_of: [process]
+symptom_of: [startup, process]
 explains: [sentinel/too-few-sentinels]
 evidence:
   - { source: "connect to {node:node}", text: "{state}" }

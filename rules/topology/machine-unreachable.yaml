@@ -37,7 +37,7 @@ explain: |
   disconnected from the network, or behind a firewall that drops packets. Its server may be running, and may even serve
   clients that still reach it.
   By hand: ping the machine, and try the port from the machine of another node.
-symptom_of: [process, connections]
+symptom_of: [startup, process, connections]
 breaks: [replication, service, migration]
 explains: [traffic/node-failed, topology/replica-follows-dead-or-replica]
 replaces: [traffic/host-unreachable]

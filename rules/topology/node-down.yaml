@@ -34,7 +34,7 @@ explain: |
   happened. Then look at its replicas: none alive, failover disabled, a broken replication link, or no majority of
   masters left. "Connection refused" is proof that no process listens at the port.
   By hand: CLUSTER NODES on any live node shows "master,fail" and the slots that it still owns.
-symptom_of: [process]
+symptom_of: [startup, process]
 breaks: [responses]
 explains: [topology/replica-follows-dead-or-replica]
 evidence:

@@ -36,7 +36,7 @@ explain: |
   connection ends. Only Sentinels still list it (s_down in SENTINEL REPLICAS NAME), and they never forget it by
   themselves.
   By hand: CLUSTER NODES on any live node shows "slave,fail" and "disconnected" for it.
-symptom_of: [process]
+symptom_of: [startup, process]
 breaks: [responses]
 explains: [topology/machine-unreachable]
 replaces: [replication/replica-down]

@@ -36,7 +36,7 @@ explain: |
   "not covered" offer to hand them to other masters. Those masters are empty for these slots, so the keys are lost to
   clients, and a master that returns later has to drop its copy.
   By hand: CLUSTER NODES on any live node marks the master "fail", and CLUSTER INFO shows cluster_slots_fail above 0.
-symptom_of: [process]
+symptom_of: [startup, process]
 breaks: [responses, slot_owners]
 explains: [topology/node-down, topology/replica-node-down, topology/failover-blocked-few-voters]
 evidence:

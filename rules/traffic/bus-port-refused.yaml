@@ -23,7 +23,7 @@ impact: "the node is not part of the cluster at this time; its slots fail over, 
 explain: |
   Live nodes try to reach a peer every 100 ms, ten SYNs a second from each, and the machine answers with RST: the
   process is gone, or it announces a bus port on which it does not listen (cluster-announce-bus-port).
-symptom_of: [process]
+symptom_of: [startup, process]
 breaks: [bus]
 explains: [traffic/connect-refused]
 evidence:

@@ -57,7 +57,7 @@ words:
 explain: |
   The machine is up, but nothing listens on this port: the node is not running, listens on another address (bind) or
   port, or a firewall rejects with RST. If the node takes part in the cluster bus, only its client port is wrong.
-symptom_of: [process]
+symptom_of: [startup, process]
 breaks: [redundancy, sessions]
 evidence:
   - { source: "{client} to {server:node}",

@@ -58,7 +58,7 @@ explain: |
   All connections of a node end at once, and its machine answers new ones with RST: the process is gone, the machine is
   up. That is a crash, a kill (by the kernel when memory runs out, or by a supervisor), or a requested shutdown. What
   follows (suspicions, a failover, refused clients, loading) is shown below.
-symptom_of: [process]
+symptom_of: [startup, process]
 breaks: [responses, slot_owners, sessions]
 explains: [traffic/connect-refused, traffic/bus-port-refused, persistence/loading-long, replication/sync-breaks-off,
   network/unreachable-from-here, clients/script-not-loaded]

@@ -11,6 +11,10 @@ extension ConnectionAttemptSource {
                     CASE t.outcome WHEN 'too_many_clients' THEN 'max_clients' ELSE t.outcome END AS result,
                     'captured login at ' || t.node AS source, 'first in frame ' || t.first_frame AS text
                 FROM traffic_login AS t JOIN node AS n ON n.node = t.node
+                -- A connection whose start the capture lacks is one more of a replica that is named.
+                WHERE t.replica IS NOT NULL OR t.is_replica = 0 OR NOT EXISTS (
+                    SELECT 1 FROM traffic_login AS k WHERE k.client = t.client AND k.node = t.node AND k.replica IS NOT NULL
+                )
                 """
         ),
         ConnectionAttemptSource(

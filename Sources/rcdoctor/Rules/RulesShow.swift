@@ -64,6 +64,7 @@ extension RuleBook {
             let ids = named.map(\.id).joined(separator: " or ")
             throw Failure(.usage, "there are several rules '\(id)'. Do you mean \(ids)?")
         }
+        if let successor = rules.first(where: { $0.replaces.contains { $0.hasSuffix("/" + id) } }) { return successor }
         let hint =
             didYouMean(id, among: rules.map(\.id))
             ?? didYouMean(id, among: byName.keys).flatMap { byName[$0]?.first?.id }

@@ -82,8 +82,8 @@ extension RealClusters {
                 let other = lab.ports.map(lab.name).first { $0 != liar } ?? ""
                 // Asked itself, and found through the others, who have only the wrong address.
                 for target in [other, liar] {
-                    let named = try await lab.scan([target], until: { $0.names("network/\(fault)", liar) })
-                    #expect(named.problems.map(\.rule) == ["network/\(fault)"], "\(target)\n\(named.overview)")
+                    let named = try await lab.scan([target], until: { $0.names("network/announce-ip-wrong", liar) })
+                    #expect(named.problems.map(\.rule) == ["network/announce-ip-wrong"], "\(target)\n\(named.overview)")
                 }
                 try lab.order(liar, "CONFIG", "SET", setting, value)
                 let reported = try await lab.scan(until: \.isQuietAboutAddresses)
