@@ -140,7 +140,7 @@ tests:
         - { node: "h:9002", file: /l, kind: last-word, line: 9, count: 1, since_start: 1,
             text: "Failed opening Unix socket: bind: No such file or directory" }
     expect: [{ node: "h:9001", kind: listen-failed, case: address_missing }, { node: "h:9002", case: unixsocket }]
-  - name: it happened before the last start, to another node, or is no reason to exit
+  - name: it happened before the last start, to another node, or is not a reason to exit
     given:
       stopped_server: [{ node: "h:9001", machine: m }, { node: "h:9002", machine: m }]
       log_event:

@@ -1,5 +1,5 @@
 tests:
-  - name: gossip that it is healthy is no suspicion
+  - name: gossip that it is healthy is not a suspicion
     given:
       bus_gossip:
         - { subject: "h:2", state: "fail?", reporter: "h:1" }
