@@ -2,7 +2,7 @@ package import ClusterModel
 
 /// The slots of a message, as the 2048 bytes that they are; see ``BusMessageView`` for how long it may be kept.
 ///
-/// Nearly all messages repeat a map that was seen before: compare ``hash`` or use ``BusSlotMaps`` instead of making a
+/// Nearly all messages repeat a map that was seen before: compare ``hash`` instead of making a
 /// set each time.
 package struct BusSlotMap {
     package let bytes: UnsafeRawBufferPointer
@@ -37,23 +37,5 @@ package struct BusSlotMap {
     private static func mix(_ state: UInt64, _ word: UInt64) -> UInt64 {
         let product = (state ^ word) &* 0x9E37_79B9_7F4A_7C15
         return product ^ (product >> 29)
-    }
-}
-
-/// Each distinct slot map once, with a number; a cluster of 1000 nodes has a few hundred of them, not one per message.
-package struct BusSlotMaps: Sendable {
-    /// By number.
-    package private(set) var maps: [SlotSet] = []
-    private var numbers: [UInt64: [Int]] = [:]
-
-    package init() {}
-
-    /// The number of this map, the same each time it comes.
-    package mutating func number(of map: BusSlotMap) -> Int {
-        let hash = map.hash
-        if let known = numbers[hash]?.first(where: { maps[$0].equals(bitmap: map.bytes) }) { return known }
-        maps.append(map.slots)
-        numbers[hash, default: []].append(maps.count - 1)
-        return maps.count - 1
     }
 }

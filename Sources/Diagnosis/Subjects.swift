@@ -41,11 +41,6 @@ package struct Subjects: Sendable, Hashable {
         if let from { pair = Pair(from: from, to: to) } else if let to { nodes.insert(to) }
     }
 
-    /// Every address that it is about.
-    package var places: Set<String> {
-        nodes.union(shards).union([pair?.from, pair?.to].compactMap(\.self))
-    }
-
     /// About nothing in particular: about the whole cluster.
     package var isWholeCluster: Bool { nodes.isEmpty && shards.isEmpty && pair == nil && slots == nil }
 

@@ -126,19 +126,6 @@ extension FactStore {
         }
     }
 
-    /// Takes all rows of another store in place of its own; prepared statements stay valid.
-    package func replaceFacts(with other: FactStore) throws {
-        try other.read { source in
-            let empty = try FactCatalogue.emptyTables(in: source)
-            try database.write { target in
-                try target.execute(sql: FactCatalogue.tables.map { "DELETE FROM \($0.name)" }.joined(separator: ";"))
-                for table in FactCatalogue.tables where !empty.contains(table.name) {
-                    try Self.copy(table, from: source, to: target)
-                }
-            }
-        }
-    }
-
     private func copy(from source: Database) throws {
         let tables = try SnapshotFile.tables(source)
         try database.write { target in
@@ -148,7 +135,7 @@ extension FactStore {
         }
     }
 
-    private static func copy(_ table: FactTable, from source: Database, to target: Database) throws {
+    package static func copy(_ table: FactTable, from source: Database, to target: Database) throws {
         let present = Set(try source.columns(in: table.name).map(\.name))
         let columns = table.columns.map(\.name).filter(present.contains)
         guard !columns.isEmpty else { return }

@@ -28,11 +28,6 @@ package struct RESPToken: Hashable, Sendable {
         withReader { reader in reader.elementCount() }
     }
 
-    /// The first word of an error (`MOVED`, `NOAUTH`); nil for everything else.
-    package var errorCode: String? {
-        kind == .error || kind == .bulkError ? value.error?.code : nil
-    }
-
     /// Calls `body` with the bytes of every string of a flat command array, without copying them.
     ///
     /// Returns false, having called nothing more, at the first element that is not a bulk string.

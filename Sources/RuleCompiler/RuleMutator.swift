@@ -11,10 +11,10 @@ package final class RuleMutator {
         package let condition: String
         package let problem: RuleProblem
         /// The query without it.
-        fileprivate let mutant: RuleStatement
+        let mutant: RuleStatement
     }
 
-    private let bench: TestBench
+    let bench: TestBench
 
     package init() throws {
         bench = try TestBench()
@@ -24,22 +24,6 @@ package final class RuleMutator {
     package func survivors(in file: RuleFile) throws -> (conditions: Int, survivors: [Survivor]) {
         let results = try file.queries.map { try survivors(in: $0, of: file.rule) }
         return (results.map(\.conditions).reduce(0, +), results.flatMap(\.survivors))
-    }
-
-    /// Those survivors that the facts of a scan don't catch either.
-    ///
-    /// - Parameter isUnnoticed: whether these rows, in place of the query's own, would leave the findings as they are.
-    package func survivors(
-        _ survivors: [Survivor],
-        in store: FactStore,
-        isUnnoticed: (_ query: Rule, [ResultRow]) -> Bool
-    ) throws -> [Survivor] {
-        try bench.store.replaceFacts(with: store)
-        defer { try? bench.store.replaceFacts(with: FactStore()) }
-        return survivors.filter { survivor in
-            (try? survivor.mutant.rows(of: survivor.query, budget: .stock)).map { isUnnoticed(survivor.query, $0) }
-                ?? true
-        }
     }
 
     private func survivors(in file: RuleFile, of whole: Rule) throws -> (conditions: Int, survivors: [Survivor]) {

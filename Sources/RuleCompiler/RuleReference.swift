@@ -31,7 +31,7 @@ package enum RuleReference {
             text += "\nParameters:\n\n"
             for parameter in rule.parameters {
                 let unit = parameter.unit.isEmpty ? "" : " \(parameter.unit)"
-                text += "- `\(parameter.name)`: \(FactWords.of(parameter.value))\(unit). \(parameter.meaning)\n"
+                text += "- `\(parameter.name)`: \(parameter.value.literal)\(unit). \(parameter.meaning)\n"
             }
         }
         if !rule.falsePositives.isEmpty {
@@ -58,9 +58,4 @@ package enum RuleReference {
 
     /// As GitHub makes anchors of headings.
     private static func anchor(_ id: String) -> String { id.filter { $0 != "/" } }
-}
-
-/// A parameter's value as a reader writes it.
-package enum FactWords {
-    package static func of(_ value: RuleScalar) -> String { value.words }
 }

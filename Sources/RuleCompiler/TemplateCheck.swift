@@ -106,16 +106,5 @@ extension Formatter {
         }
     }
 
-    var name: String {
-        switch self {
-        case .plain: ""
-        case .node: "node"
-        case .slots: "slots"
-        case .duration: "duration"
-        case .bytes: "bytes"
-        case .number: "number"
-        case .time: "time"
-        case .plural: "plural"
-        }
-    }
+    var name: Substring { "\(self)".prefix { $0 != "(" } }
 }

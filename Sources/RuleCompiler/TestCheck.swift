@@ -73,7 +73,7 @@ enum TestCheck {
                     }
                     if !column.type.holds(value) {
                         let words = "'\(given.table).\(name)' is \(column.type.rawValue.lowercased())"
-                        problems.append(file.source.problem(cell, "\(words), which \(value.words) is not"))
+                        problems.append(file.source.problem(cell, "\(words), which \(value.literal) is not"))
                     }
                 }
             }
@@ -143,17 +143,6 @@ extension FactType {
         switch (self, value) {
         case (_, .null), (.text, .text), (.integer, .integer), (.real, .real), (.real, .integer): true
         default: false
-        }
-    }
-}
-
-extension RuleScalar {
-    var words: String {
-        switch self {
-        case .null: "null"
-        case .integer(let number): "\(number)"
-        case .real(let number): "\(number)"
-        case .text(let text): "'\(text)'"
         }
     }
 }

@@ -41,8 +41,7 @@ package struct TextsCheck {
         (own.message, own.impact) = (rule.message.isEmpty ? nil : rule.message, rule.impact.isEmpty ? nil : rule.impact)
         compare(texts, own, name)
         for original in rule.cases {
-            let none = RuleTexts(title: nil, message: nil, impact: nil, fixes: [])
-            compare(texts.cases[original.name] ?? none, original, "\(name).cases.\(original.name)")
+            compare(texts.cases[original.name] ?? RuleTexts(), original, "\(name).cases.\(original.name)")
         }
         for unknown in Set(texts.cases.keys).subtracting(rule.cases.map(\.name)).sorted() {
             report("\(name).cases.\(unknown)", "the rule has no case '\(unknown)'")

@@ -13,31 +13,31 @@ package enum Topology: String, Sendable, Hashable, CaseIterable {
 package struct Rule: Sendable, Hashable {
     /// `<area>/<name>`, the same as the file's path.
     package var id: String
-    package var title: String
-    package var severity: Severity
+    package var title = ""
+    package var severity = Severity.notice
     /// Server versions that it applies to, such as `>=3.0`.
-    package var applies: String
+    package var applies = ">=3.0"
     /// The topology that it applies to; nil for whatever its tables are filled for.
     package var topology: Topology?
     /// Result columns that identify a finding between two runs.
-    package var key: [String]
+    package var key: [String] = []
     /// Result columns with what it is about: nodes, a shard, slots, a link.
-    package var subjects: [RuleSubject]
+    package var subjects: [RuleSubject] = []
     /// The facts are collected a second time after this number of milliseconds, and the row must still be there.
     package var confirmMilliseconds: Int?
     /// Numbers and texts that its query uses as `:name`, and that the settings of an operator may change.
     package var parameters: [RuleParameter] = []
     /// As written; empty if only its cases have queries.
-    package var sql: String
+    package var sql = ""
     /// Tables that the query can do without, besides those that it joins with LEFT JOIN.
     package var optionalTables: [String] = []
     package var tables: [RuleTable] = []
     package var cases: [RuleCase] = []
     /// The case whose query `sql` is; nil for the rule's own.
     package var queryName: String?
-    package var message: String
-    package var impact: String
-    package var explain: String
+    package var message = ""
+    package var impact = ""
+    package var explain = ""
     /// The functions (see `Dependencies`) that fail because of this fault.
     package var breaks: [String] = []
     /// The functions whose failure, whatever its cause, brings about this finding.
@@ -49,7 +49,7 @@ package struct Rule: Sendable, Hashable {
     /// While it is found, any repair could lose data, so none is planned.
     package var stopsRepairs = false
     /// Ids of rules whose findings on the same subject are consequences of this one, whatever `breaks` says.
-    package var explains: [String]
+    package var explains: [String] = []
     /// Ids of former rules that this one replaced: settings, mutes and baselines may still name them.
     package var replaces: [String] = []
     /// Templates for the settings or error codes that it is about; a cause and its consequence must share one.
@@ -57,10 +57,10 @@ package struct Rule: Sendable, Hashable {
     /// An operator has set the severity, so a `severity` column does not change it.
     package var hasFixedSeverity = false
     package var harm = Harm.now
-    package var evidence: [RuleEvidence]
-    package var falsePositives: [String]
-    package var references: [String]
-    package var fixes: [RuleFix]
+    package var evidence: [RuleEvidence] = []
+    package var falsePositives: [String] = []
+    package var references: [String] = []
+    package var fixes: [RuleFix] = []
     /// What is known of its query beforehand, because `rules check` has seen it: nil for a rule just read from a file.
     package var reading: RuleReading?
     /// It comes from an operator's folder, not from the binary: it gets less time and memory.
@@ -70,52 +70,10 @@ package struct Rule: Sendable, Hashable {
     /// For a column that holds codes, the template that a placeholder prints for each code.
     package var words: [String: [String: String]] = [:]
 
-    package init(
-        id: String,
-        title: String,
-        severity: Severity,
-        applies: String,
-        topology: Topology? = nil,
-        key: [String],
-        subjects: [RuleSubject],
-        confirmMilliseconds: Int?,
-        parameters: [RuleParameter] = [],
-        sql: String,
-        message: String,
-        impact: String,
-        explain: String,
-        explains: [String],
-        replaces: [String] = [],
-        topics: [String] = [],
-        harm: Harm = .now,
-        evidence: [RuleEvidence],
-        falsePositives: [String],
-        references: [String],
-        fixes: [RuleFix],
-        reading: RuleReading? = nil
-    ) {
+    /// - Parameter parts: what the file has at its top of the parts that a case can replace.
+    package init(id: String, _ parts: RuleCase = RuleCase("")) {
         self.id = id
-        self.title = title
-        self.severity = severity
-        self.applies = applies
-        self.topology = topology
-        self.key = key
-        self.subjects = subjects
-        self.confirmMilliseconds = confirmMilliseconds
-        self.parameters = parameters
-        self.sql = sql
-        self.message = message
-        self.impact = impact
-        self.explain = explain
-        self.explains = explains
-        self.replaces = replaces
-        self.topics = topics
-        self.harm = harm
-        self.evidence = evidence
-        self.falsePositives = falsePositives
-        self.references = references
-        self.fixes = fixes
-        self.reading = reading
+        replace(with: parts)
     }
 }
 
@@ -140,27 +98,32 @@ extension Rule {
     package func applying(_ name: String?) -> Rule {
         guard let new = cases.first(where: { $0.name == name }) else { return self }
         var rule = self
-        if let sql = new.sql {
-            (rule.sql, rule.queryName, rule.reading) = (sql, name, new.reading)
-            (rule.optionalTables, rule.confirmMilliseconds) = (new.optionalTables, nil)
-        }
-        rule.title = new.title ?? title
-        rule.severity = hasFixedSeverity ? severity : new.severity ?? severity
-        rule.harm = new.harm ?? harm
-        rule.topology = new.topology ?? topology
-        rule.key = new.key ?? key
-        rule.subjects = new.subjects ?? subjects
-        rule.confirmMilliseconds = new.confirmMilliseconds ?? rule.confirmMilliseconds
-        rule.message = new.message ?? message
-        rule.impact = new.impact ?? impact
-        rule.breaks = new.breaks ?? breaks
-        rule.symptomOf = new.symptomOf ?? symptomOf
-        rule.isSuspect = new.isSuspect ?? isSuspect
-        rule.explains = new.explains ?? explains
-        rule.topics = new.topics ?? topics
-        rule.evidence = new.evidence ?? evidence
-        rule.fixes = new.fixes ?? fixes
+        rule.replace(with: new)
+        if new.sql != nil { rule.queryName = name }
         return rule
+    }
+
+    private mutating func replace(with new: RuleCase) {
+        if let sql = new.sql {
+            (self.sql, reading) = (sql, new.reading)
+            (optionalTables, confirmMilliseconds) = (new.optionalTables, nil)
+        }
+        title = new.title ?? title
+        severity = hasFixedSeverity ? severity : new.severity ?? severity
+        harm = new.harm ?? harm
+        topology = new.topology ?? topology
+        key = new.key ?? key
+        subjects = new.subjects ?? subjects
+        confirmMilliseconds = new.confirmMilliseconds ?? confirmMilliseconds
+        message = new.message ?? message
+        impact = new.impact ?? impact
+        breaks = new.breaks ?? breaks
+        symptomOf = new.symptomOf ?? symptomOf
+        isSuspect = new.isSuspect ?? isSuspect
+        explains = new.explains ?? explains
+        topics = new.topics ?? topics
+        evidence = new.evidence ?? evidence
+        fixes = new.fixes ?? fixes
     }
 
     /// The query as SQLite gets it, with the rule's tables in front.

@@ -43,13 +43,16 @@ package struct RuleTable: Sendable, Hashable {
 
     init(name: String, columns: [String], rows: [[RuleScalar]]) {
         let names = columns.map { "\"\($0)\"" }.joined(separator: ", ")
-        let values = rows.map { "(" + $0.map(Self.literal).joined(separator: ", ") + ")" }.joined(separator: ", ")
+        let values = rows.map { "(" + $0.map(\.literal).joined(separator: ", ") + ")" }.joined(separator: ", ")
         definition = "\"\(name)\"(\(names)) AS (VALUES \(values))"
     }
+}
 
-    private static func literal(_ value: RuleScalar) -> String {
-        switch value {
-        case .null: "NULL"
+extension RuleScalar {
+    /// As SQL writes it.
+    package var literal: String {
+        switch self {
+        case .null: "null"
         case .integer(let number): "\(number)"
         case .real(let number): "\(number)"
         case .text(let text): "'\(text.replacing("'", with: "''"))'"

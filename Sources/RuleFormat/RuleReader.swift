@@ -25,38 +25,14 @@ package enum RuleReader {
         guard let root = compose(text, context), let top = YAMLMapping(root, context, known: keys) else {
             throw RuleProblems(problems: context.problems)
         }
-        let own = parts(top, of: "")
-        let cases = cases(top)
-        for key in ["title", "severity"] + (cases.isEmpty ? ["message", "impact"] : []) { _ = top.required(key) }
-        if cases.allSatisfy({ $0.sql == nil }) { _ = top.required("sql") }
-        var rule = Rule(
-            id: id,
-            title: own.title ?? "",
-            severity: own.severity ?? .notice,
-            applies: applies(top),
-            topology: own.topology,
-            key: own.key ?? [],
-            subjects: own.subjects ?? [],
-            confirmMilliseconds: own.confirmMilliseconds,
-            parameters: parameters(top),
-            sql: own.sql ?? "",
-            message: own.message ?? "",
-            impact: own.impact ?? "",
-            explain: top.string("explain"),
-            explains: own.explains ?? [],
-            replaces: top.strings("replaces"),
-            topics: own.topics ?? [],
-            harm: own.harm ?? .now,
-            evidence: own.evidence ?? [],
-            falsePositives: top.strings("falsepositives"),
-            references: top.strings("references"),
-            fixes: own.fixes ?? []
-        )
-        (rule.breaks, rule.symptomOf) = (own.breaks ?? [], own.symptomOf ?? [])
-        (rule.isSuspect, rule.isFallback) = (own.isSuspect ?? false, top.flag("fallback") ?? false)
-        rule.stopsRepairs = top.flag("stops_repairs") ?? false
-        (rule.optionalTables, rule.tables) = (own.optionalTables, tables(top))
-        (rule.cases, rule.words) = (cases, words(top))
+        var rule = Rule(id: id, parts(top, of: ""))
+        (rule.applies, rule.explain) = (applies(top), top.string("explain"))
+        (rule.parameters, rule.tables, rule.words, rule.cases) = (parameters(top), tables(top), words(top), cases(top))
+        (rule.falsePositives, rule.references) = (top.strings("falsepositives"), top.strings("references"))
+        (rule.isFallback, rule.stopsRepairs) = (top.flag("fallback") ?? false, top.flag("stops_repairs") ?? false)
+        rule.replaces = top.strings("replaces")
+        for key in ["title", "severity"] + (rule.cases.isEmpty ? ["message", "impact"] : []) { _ = top.required(key) }
+        if rule.cases.allSatisfy({ $0.sql == nil }) { _ = top.required("sql") }
         _ = top.required("key")
         let tests = each("tests", top, test)
         guard context.problems.isEmpty else { throw RuleProblems(problems: context.problems) }

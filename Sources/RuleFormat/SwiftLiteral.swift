@@ -43,29 +43,23 @@ package enum SwiftLiteral {
     }
 
     private static func literal(_ rule: Rule) -> String {
-        let value = """
-            Rule(
-                id: \(quote(rule.id)), title: \(quote(rule.title)), severity: .\(rule.severity),
-                applies: \(quote(rule.applies)), topology: \(rule.topology.map { ".\($0)" } ?? "nil"),
-                key: \(list(rule.key)), subjects: \(list(rule.subjects, literal)),
-                confirmMilliseconds: \(optional(rule.confirmMilliseconds)),
-                parameters: \(list(rule.parameters, literal)), sql: \(quote(rule.sql)),
-                message: \(quote(rule.message)), impact: \(quote(rule.impact)), explain: \(quote(rule.explain)),
-                explains: \(list(rule.explains)), replaces: \(list(rule.replaces)),
-                topics: \(list(rule.topics)), harm: .\(rule.harm), evidence: \(list(rule.evidence, literal)),
-                falsePositives: \(list(rule.falsePositives)), references: \(list(rule.references)),
-                fixes: \(list(rule.fixes, literal)), reading: \(literal(RuleReading(rule))))
-            """
-        return assigning(
+        assigning(
             [
+                "title": quote(rule.title), "severity": ".\(rule.severity)", "applies": quote(rule.applies),
+                "topology": rule.topology.map { ".\($0)" }, "key": list(rule.key), "harm": ".\(rule.harm)",
+                "subjects": list(rule.subjects, literal), "parameters": list(rule.parameters, literal),
+                "confirmMilliseconds": rule.confirmMilliseconds.map(String.init), "sql": quote(rule.sql),
+                "message": quote(rule.message), "impact": quote(rule.impact), "explain": quote(rule.explain),
+                "explains": list(rule.explains), "replaces": list(rule.replaces), "topics": list(rule.topics),
+                "evidence": list(rule.evidence, literal), "fixes": list(rule.fixes, literal),
+                "falsePositives": list(rule.falsePositives), "references": list(rule.references),
                 "breaks": list(rule.breaks), "symptomOf": list(rule.symptomOf), "isSuspect": "\(rule.isSuspect)",
                 "isFallback": "\(rule.isFallback)", "stopsRepairs": "\(rule.stopsRepairs)",
-                "optionalTables": list(rule.optionalTables),
+                "optionalTables": list(rule.optionalTables), "reading": literal(RuleReading(rule)),
                 "tables": list(rule.tables) { "RuleTable(definition: \(quote($0.definition)))" },
                 "cases": list(rule.cases) { literal($0, of: rule) }, "words": literal(rule.words),
             ],
-            to: value,
-            "Rule"
+            to: "Rule(id: \(quote(rule.id)))"
         )
     }
 
@@ -84,25 +78,23 @@ package enum SwiftLiteral {
                 "topics": part.topics.map(list), "evidence": part.evidence.map { list($0, literal) },
                 "fixes": part.fixes.map { list($0, literal) },
             ],
-            to: "RuleCase(\(quote(part.name)))",
-            "RuleCase"
+            to: "RuleCase(\(quote(part.name)))"
         )
     }
 
     /// One statement for each property that has a value: the compiler checks those faster than one expression.
-    private static func assigning(_ properties: KeyValuePairs<String, String?>, to value: String, _ type: String)
-        -> String
-    {
+    private static func assigning(_ properties: KeyValuePairs<String, String?>, to value: String) -> String {
         let lines = properties.compactMap { name, text in text.map { "value.\(name) = \($0)\n" } }
-        return "{ () -> \(type) in\nvar value = \(value)\n\(lines.joined())return value\n}()"
+        return "{ () -> \(value.prefix { $0 != "(" }) in\nvar value = \(value)\n\(lines.joined())return value\n}()"
     }
 
     private static func literal(_ texts: RuleTexts) -> String {
-        let words = [texts.title, texts.message, texts.impact, texts.explain].map { $0.map(quote) ?? "nil" }
-        return """
-            RuleTexts(title: \(words[0]), message: \(words[1]), impact: \(words[2]), explain: \(words[3]), \
-            fixes: \(list(texts.fixes)), words: \(literal(texts.words)), cases: \(dictionary(texts.cases, literal)))
-            """
+        let properties: KeyValuePairs<String, String?> = [
+            "title": texts.title.map(quote), "message": texts.message.map(quote), "impact": texts.impact.map(quote),
+            "explain": texts.explain.map(quote), "fixes": list(texts.fixes), "words": literal(texts.words),
+            "cases": dictionary(texts.cases, literal),
+        ]
+        return assigning(properties, to: "RuleTexts()")
     }
 
     private static func literal(_ words: [String: [String: String]]) -> String {
@@ -148,13 +140,11 @@ package enum SwiftLiteral {
             """
             .command(RuleCommand(title: \(quote(command.title)), risk: .\(command.risk.rawValue), \
             node: \(quote(command.node)), run: \(list(command.run)), undo: \(list(command.undo)), \
-            goneWithinMilliseconds: \(optional(command.goneWithinMilliseconds)), \
+            goneWithinMilliseconds: \(command.goneWithinMilliseconds.map(String.init) ?? "nil"), \
             loses: \(command.loses.map(quote) ?? "nil")))
             """
         }
     }
-
-    private static func optional(_ number: Int?) -> String { number.map(String.init) ?? "nil" }
 
     private static func list(_ items: [String]) -> String { list(items, quote) }
 

@@ -9,18 +9,17 @@ enum BusFuzzEntry {
     static func run(_ bytes: [UInt8]) -> Int {
         bytes.withUnsafeBytes { all in
             var decoder = BusStreamDecoder()
-            var maps = BusSlotMaps()
             var sink = 0
             var index = 0
             var turn = 0
             while index < all.count {
                 let size = 1 + Int(all[turn % min(all.count, 64)]) * (1 + turn % 48)
                 turn += 1
-                decoder.feed(all.piece(index, size)) { sink &+= touch($0, &maps) }
+                decoder.feed(all.piece(index, size)) { sink &+= touch($0) }
                 index += size
                 // From time to time bytes are lost, their number known or not.
                 if size % 64 == 1 {
-                    decoder.hole(size % 128 == 1 ? nil : size) { sink &+= touch($0, &maps) }
+                    decoder.hole(size % 128 == 1 ? nil : size) { sink &+= touch($0) }
                 }
             }
             precondition(decoder.pendingBytes <= BusStreamDecoder.keep + 64 << 10, "memory of the decoder is bounded")
@@ -28,9 +27,9 @@ enum BusFuzzEntry {
         }
     }
 
-    private static func touch(_ message: BusMessageView, _ maps: inout BusSlotMaps) -> Int {
+    private static func touch(_ message: BusMessageView) -> Int {
         let value = message.value
-        if let map = message.slotMap { _ = maps.number(of: map) }
+        if let map = message.slotMap { _ = (map.hash, map.slots) }
         return value.hashValue &+ (message.channel?.count ?? 0) &+ (message.hasRightLength ? 1 : 0) &+ message.offset
     }
 }

@@ -148,19 +148,4 @@ import Testing
         let message = try #require(decode(bytes).messages.first)
         #expect(message.type == .publish && message.envelope.isLight && message.envelope.length == 36)
     }
-
-    @Test func equalSlotMapsAreOne() throws {
-        var maps = BusSlotMaps()
-        var numbers: [Int] = []
-        for packet in [HandMade.bare(5), HandMade.bare(8), HandMade.update(version: 1), BusPacketBuilder(type: 5)] {
-            packet.bytes.withUnsafeBytes { bytes in
-                guard let view = BusMessageView(bytes), let map = view.slotMap else { return }
-                numbers.append(maps.number(of: map))
-                #expect(map.isEmpty == map.slots.isEmpty)
-                if let other = view.updateSlotMap { numbers.append(maps.number(of: other)) }
-            }
-        }
-        #expect(numbers == [0, 0, 0, 1, 2])
-        #expect(maps.maps == [SlotSet([0...5460, 16383...16383]), SlotSet(range: 100...200), SlotSet()])
-    }
 }

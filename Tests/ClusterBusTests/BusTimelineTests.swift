@@ -122,13 +122,13 @@ import Testing
         )
         #expect(ownership.collisions.map(\.until) == [Self.moment(5)])
         #expect(ownership.collisions.map(\.kind) == [.slots(SlotSet(range: 5460...5460))])
-        #expect(ownership.unclaimed == SlotSet(range: 10922...10922) && ownership.mastersWithSlots == 3)
+        #expect(ownership.mastersWithSlots == 3)
     }
 
     @Test func slotsThatTwoClaimFromTheStart() {
         let packets = [Self.packet(0, 0, 0...9000, epoch: 1), Self.packet(0, 1, 8000...16383, epoch: 2)]
         let ownership = Self.timeline(packets).ownership
-        #expect(ownership.transfers.isEmpty && ownership.unclaimed.isEmpty && ownership.collisions.count == 1)
+        #expect(ownership.transfers.isEmpty && ownership.collisions.count == 1)
         #expect(ownership.collisions.first?.kind == .slots(SlotSet(range: 8000...9000)))
         #expect(ownership.collisions.first?.until == nil)
     }

@@ -87,7 +87,7 @@ import Testing
         #expect(process.node == "127.0.0.1:9001" && process.pid == Self.pid && process.user == "redis")
         #expect(process.rssBytes == 2 << 20 && process.swapBytes == 512 << 10 && process.hugeBytes == 1 << 20)
         #expect(process.hugePagesOff == false && process.fileLimit == 1024 && process.fileLimitHard == 4096)
-        #expect(process.coreLimit == nil && process.openFiles == 1 && process.stopped == true)
+        #expect(process.openFiles == 1 && process.stopped == true)
         #expect(process.cgroupLimitBytes == 1 << 30 && process.cgroupOomKills == 2 && process.startedSeconds == 100)
     }
 

@@ -12,24 +12,9 @@ import Testing
         let cells = cells.sorted { $0.key < $1.key }
         let values = cells.map { cell in cell.value.map { FactValue.text($0) } ?? FactValue.null }
         let row = ResultRow(columns: cells.map(\.key), values: values)
-        let rule = Rule(
-            id: "a/b",
-            title: "",
-            severity: .error,
-            applies: ">=3.0",
-            key: [],
-            subjects: [],
-            confirmMilliseconds: nil,
-            sql: "",
-            message: "",
-            impact: "",
-            explain: "",
-            explains: [],
-            evidence: [],
-            falsePositives: [],
-            references: [],
-            fixes: [.advice(text)]
-        )
+        var rule = Rule(id: "a/b")
+        rule.severity = .error
+        rule.fixes = [.advice(text)]
         let outcome = RuleOutcome(rule: rule, status: .fired([row]))
         let finding = try #require(try Diagnosis(outcomes: [outcome], store: try FactStore()).findings.first)
         return finding.advice(in: topology).joined(separator: "\n")

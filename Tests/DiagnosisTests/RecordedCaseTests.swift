@@ -1,12 +1,15 @@
 import Diagnosis
 import Examination
+import Facts
 import Foundation
-import RuleCompiler
+import GRDB
 import RuleFormat
 import Rules
 import StockRules
 import TestSupport
 import Testing
+
+@testable import RuleCompiler
 
 @Suite struct RecordedCaseGoldenTests {
     @Test("the facts of a real scan give the same findings and causes", arguments: RecordedCase.names)
@@ -66,5 +69,31 @@ import Testing
             file.tests += try RuleReader.readTests(text, of: file.rule, file: path).tests
         }
         return file
+    }
+}
+
+extension RuleMutator {
+    /// Those survivors that the facts of a scan don't catch either.
+    ///
+    /// - Parameter isUnnoticed: whether these rows, in place of the query's own, would leave the findings as they are.
+    fileprivate func survivors(
+        _ survivors: [Survivor],
+        in store: FactStore,
+        isUnnoticed: (_ query: Rule, [ResultRow]) -> Bool
+    ) throws -> [Survivor] {
+        // Only the rows are replaced, so that the mutants need not be prepared again.
+        try store.read { source in
+            let empty = try FactCatalogue.emptyTables(in: source)
+            try bench.store.database.write { target in
+                try target.execute(sql: FactCatalogue.tables.map { "DELETE FROM \($0.name)" }.joined(separator: ";"))
+                for table in FactCatalogue.tables where !empty.contains(table.name) {
+                    try FactStore.copy(table, from: source, to: target)
+                }
+            }
+        }
+        return survivors.filter { survivor in
+            (try? survivor.mutant.rows(of: survivor.query, budget: .stock)).map { isUnnoticed(survivor.query, $0) }
+                ?? true
+        }
     }
 }

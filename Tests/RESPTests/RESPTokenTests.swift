@@ -14,9 +14,9 @@ import Testing
         #expect(try token("|1\r\n+a\r\n+b\r\n*2\r\n:1\r\n:2\r\n").count == 2)
         #expect(try token("%1\r\n+a\r\n:1\r\n").count == 1)
         #expect(try token("*-1\r\n").count == nil)
-        #expect(try token("-MOVED 1 a:1\r\n").errorCode == "MOVED")
-        #expect(try token("!7\r\nMOVED 1\r\n").errorCode == "MOVED")
-        #expect(try token("+MOVED\r\n").errorCode == nil)
+        #expect(try token("-MOVED 1 a:1\r\n").value.error?.code == "MOVED")
+        #expect(try token("!7\r\nMOVED 1\r\n").value.error?.code == "MOVED")
+        #expect(try token("+MOVED\r\n").value.error?.code == nil)
     }
 
     @Test("the words of a command are visited in place")

@@ -12,27 +12,19 @@ import Testing
         return rule
     }()
 
-    private static let plain = Rule(
-        id: "slots/lost",
-        title: "Slots are lost",
-        severity: .error,
-        applies: ">=3.0",
-        key: [],
-        subjects: [],
-        confirmMilliseconds: nil,
-        sql: "SELECT 'half gone' AS how",
-        message: "{node:node} lost {count:plural(slot)}",
-        impact: "for {seconds:duration}",
-        explain: "",
-        explains: [],
-        evidence: [],
-        falsePositives: [],
-        references: [],
-        fixes: [
+    private static let plain = {
+        var rule = Rule(id: "slots/lost")
+        rule.title = "Slots are lost"
+        rule.severity = .error
+        rule.sql = "SELECT 'half gone' AS how"
+        rule.message = "{node:node} lost {count:plural(slot)}"
+        rule.impact = "for {seconds:duration}"
+        rule.fixes = [
             .advice("Look:\n  redis-cli -u redis://{node} PING\n  redis-cli -u redis://{node} INFO\nThen wait."),
             .procedure(name: "p", title: "bring them to {node}", risk: .safe),
         ]
-    )
+        return rule
+    }()
 
     private static let good = """
         lost:

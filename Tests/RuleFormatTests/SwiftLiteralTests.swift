@@ -3,37 +3,31 @@ import Testing
 
 @Suite struct SwiftLiteralTests {
     private func source(title: String) -> String {
-        let rule = Rule(
-            id: "a/b",
-            title: title,
-            severity: .critical,
-            applies: ">=3.0",
-            key: ["node", "slot"],
-            subjects: [],
-            confirmMilliseconds: 2000,
-            sql: "S",
-            message: "m",
-            impact: "i",
-            explain: "e",
-            explains: ["c/d"],
-            evidence: [.info(node: "node", field: "role"), .text(source: "s", text: "t")],
-            falsePositives: [],
-            references: [],
-            fixes: [
-                .advice("pray"), .procedure(name: "p", title: "t", risk: .manual),
-                .command(
-                    RuleCommand(
-                        title: "t",
-                        risk: .safe,
-                        node: "node",
-                        run: ["PING"],
-                        undo: [],
-                        goneWithinMilliseconds: 5,
-                        loses: nil
-                    )
-                ),
-            ]
-        )
+        var rule = Rule(id: "a/b")
+        rule.title = title
+        rule.severity = .critical
+        rule.key = ["node", "slot"]
+        rule.confirmMilliseconds = 2000
+        rule.sql = "S"
+        rule.message = "m"
+        rule.impact = "i"
+        rule.explain = "e"
+        rule.explains = ["c/d"]
+        rule.evidence = [.info(node: "node", field: "role"), .text(source: "s", text: "t")]
+        rule.fixes = [
+            .advice("pray"), .procedure(name: "p", title: "t", risk: .manual),
+            .command(
+                RuleCommand(
+                    title: "t",
+                    risk: .safe,
+                    node: "node",
+                    run: ["PING"],
+                    undo: [],
+                    goneWithinMilliseconds: 5,
+                    loses: nil
+                )
+            ),
+        ]
         return SwiftLiteral.source(of: [rule])
     }
 
@@ -47,7 +41,7 @@ import Testing
         ]
     )
     func escaped(text: String, literal: String) {
-        #expect(source(title: text).contains("title: \"\(literal)\", severity: .critical,"))
+        #expect(source(title: text).contains("value.title = \"\(literal)\"\n"))
     }
 
     @Test("everything that a rule holds is written")
@@ -55,7 +49,7 @@ import Testing
         let text = source(title: "t")
         for piece in [
             "package static let all: [Rule] = [rule0]", "private static let rule0: Rule = ", "id: \"a/b\"",
-            "key: [\"node\", \"slot\"], subjects: []", "confirmMilliseconds: 2000", "explains: [\"c/d\"]",
+            "key = [\"node\", \"slot\"]", "confirmMilliseconds = 2000", "explains = [\"c/d\"]",
             ".info(node: \"node\", field: \"role\"), .text(source: \"s\", text: \"t\")", ".advice(\"pray\")",
             ".procedure(name: \"p\", title: \"t\", risk: .manual)", "goneWithinMilliseconds: 5, loses: nil",
         ] {

@@ -11,23 +11,17 @@ package enum SampleRule {
         message: String = "{node:node} is unwell",
         explains: [String] = []
     ) -> Rule {
-        Rule(
-            id: id,
-            title: "Something is wrong",
-            severity: severity,
-            applies: applies,
-            key: key,
-            subjects: key.map { RuleSubject($0) },
-            confirmMilliseconds: nil,
-            sql: sql,
-            message: message,
-            impact: "it gets worse",
-            explain: "Because it is so.",
-            explains: explains,
-            evidence: [],
-            falsePositives: [],
-            references: [],
-            fixes: []
-        )
+        var rule = Rule(id: id)
+        rule.title = "Something is wrong"
+        rule.severity = severity
+        rule.applies = applies
+        rule.key = key
+        rule.subjects = key.map { RuleSubject($0) }
+        rule.sql = sql
+        rule.message = message
+        rule.impact = "it gets worse"
+        rule.explain = "Because it is so."
+        rule.explains = explains
+        return rule
     }
 }

@@ -76,15 +76,6 @@ package struct BusOwnership: Sendable {
     /// How many masters that own slots were heard: those who vote.
     package var mastersWithSlots: Int { claims.values.count { !$0.slots.isEmpty } }
 
-    /// Slots that nobody claims.
-    ///
-    /// Meaningful only if all masters were heard.
-    package var unclaimed: SlotSet {
-        var slots = SlotSet()
-        for slot in owners.indices where owners[slot] == nil { slots.insert(slot) }
-        return slots
-    }
-
     /// Records a member's own claim.
     mutating func note(
         _ message: BusMessageView,

@@ -90,16 +90,6 @@ extension SlotSet {
         for index in words.indices { words[index] = UInt64(littleEndian: words[index]) }
         dropIfEmpty()
     }
-
-    /// Whether the bitmap holds exactly these slots, without making a set of it.
-    package func equals(bitmap: UnsafeRawBufferPointer) -> Bool {
-        guard bitmap.count == Self.bitmapLength else { return false }
-        for index in 0..<(HashSlot.count / 64) {
-            let word = UInt64(littleEndian: bitmap.loadUnaligned(fromByteOffset: index * 8, as: UInt64.self))
-            if word != (words.isEmpty ? 0 : words[index]) { return false }
-        }
-        return true
-    }
 }
 
 /// Stored as text, `0-10,12`, so that plans and journals can be read by people.

@@ -13,8 +13,6 @@ struct MachineReader {
             machine: machine,
             nodes: nodes,
             kernel: kernel,
-            kernelNumber: kernel.flatMap(Self.number(ofKernel:)),
-            architecture: architecture,
             cpus: cpus,
             memoryBytes: memory["MemTotal"],
             memoryAvailableBytes: memory["MemAvailable"],
@@ -35,17 +33,6 @@ struct MachineReader {
             },
             addresses: addresses
         )
-    }
-
-    private var architecture: String? {
-        if files.isRemote { return files.output(of: "uname", ["-m"])?.split(separator: "\n").first.map(String.init) }
-        #if arch(x86_64)
-            return "x86_64"
-        #elseif arch(arm64)
-            return "aarch64"
-        #else
-            return nil
-        #endif
     }
 
     /// From lines like `2: eth0    inet 10.0.0.1/24 scope global eth0`.
@@ -70,14 +57,6 @@ struct MachineReader {
             let ends = part.split(separator: "-").compactMap { Int($0) }
             return sum + (ends.count == 2 ? ends[1] - ends[0] + 1 : ends.count)
         }
-    }
-
-    /// `6.1.0-18-amd64` as 60100.
-    static func number(ofKernel release: String) -> Int? {
-        let version = release.prefix { $0.isNumber || $0 == "." }
-        let parts = version.split(separator: ".").prefix(3).map { Int($0) ?? 0 }
-        guard parts.count >= 2 else { return nil }
-        return parts[0] * 10_000 + parts[1] * 100 + min(99, parts.count > 2 ? parts[2] : 0)
     }
 
     private func counter(_ name: String, in path: String) -> Int? {

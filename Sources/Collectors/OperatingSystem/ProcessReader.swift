@@ -42,7 +42,6 @@ struct ProcessReader {
             cgroupLimitBytes: group.memoryLimit,
             cgroupUsedBytes: group.memory,
             cgroupOomKills: group.kills,
-            coreLimit: limit("Max core file size", in: limits)?.soft,
             startedSeconds: stat.started.flatMap(seconds),
             workingFolder: files.link(folder + "/cwd"),
             stopped: stat.state.map { $0 == "T" || $0 == "t" },

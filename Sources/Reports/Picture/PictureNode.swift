@@ -22,7 +22,6 @@ package struct PictureNode: Sendable {
     package let version: String?
     /// up or down, for a replica.
     package let link: String?
-    package let linkDownSeconds: Int?
 
     /// The lowest slot that it owns.
     package var firstSlot: Int? { SlotRanges.parse(slots).first?.lowerBound }
@@ -61,8 +60,7 @@ package struct PictureNode: Sendable {
                     ? .failed : state != "answered" ? .silent : fail + suspicions > 0 ? .suspected : .well,
                 machine: row["machine"],
                 version: row["version"],
-                link: row["link"],
-                linkDownSeconds: row["down_seconds"]
+                link: row["link"]
             )
         }
     }

@@ -83,14 +83,7 @@ package struct RuleText {
     }
 
     private static func words(_ parameter: RuleParameter) -> String {
-        let value =
-            switch parameter.value {
-            case .null: "unknown"
-            case .integer(let number): "\(number)"
-            case .real(let number): "\(number)"
-            case .text(let text): text
-            }
-        return "\(parameter.name) = \(value) \(parameter.unit): \(parameter.meaning)"
+        "\(parameter.name) = \(parameter.value.literal) \(parameter.unit): \(parameter.meaning)"
     }
 
     private func section(_ title: String, _ items: [String]) -> String {

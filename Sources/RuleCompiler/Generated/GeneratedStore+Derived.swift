@@ -77,10 +77,10 @@ extension GeneratedStore {
     /// The machines below: four nodes each.
     static let machine = [
         """
-        INSERT INTO host (machine, nodes, kernel, architecture, cpus, memory_bytes, memory_available_bytes, swap_bytes,
+        INSERT INTO host (machine, nodes, kernel, cpus, memory_bytes, memory_available_bytes, swap_bytes,
             swap_free_bytes, overcommit_memory, transparent_hugepage, somaxconn, clocksource, clocksources, oom_kills,
             uptime_seconds)
-        SELECT host, count(*), '6.1.0', 'x86_64', 16, 64000000000, 20000000000, 0, 0, 1, 'never', 4096, 'tsc', 'tsc', 0,
+        SELECT host, count(*), '6.1.0', 16, 64000000000, 20000000000, 0, 0, 1, 'never', 4096, 'tsc', 'tsc', 0,
             1000000
         FROM g GROUP BY host
         """,

@@ -5,28 +5,12 @@ package struct RuleTexts: Sendable, Hashable {
     package var impact: String?
     package var explain: String?
     /// A text for each item of `fix`, in their order: its title, or its advice.
-    package var fixes: [String]
+    package var fixes: [String] = []
     /// By column and code, as in `Rule.words`.
-    package var words: [String: [String: String]]
-    package var cases: [String: RuleTexts]
+    package var words: [String: [String: String]] = [:]
+    package var cases: [String: RuleTexts] = [:]
 
-    package init(
-        title: String?,
-        message: String?,
-        impact: String?,
-        explain: String? = nil,
-        fixes: [String],
-        words: [String: [String: String]] = [:],
-        cases: [String: RuleTexts] = [:]
-    ) {
-        self.title = title
-        self.message = message
-        self.impact = impact
-        self.explain = explain
-        self.fixes = fixes
-        self.words = words
-        self.cases = cases
-    }
+    package init() {}
 
     fileprivate func translate(_ originals: [RuleFix]) -> [RuleFix] {
         originals.enumerated().map { fixes.indices.contains($0) ? $1.translated(fixes[$0]) : $1 }

@@ -27,18 +27,15 @@ package enum TextsReader {
     }
 
     private static func texts(_ map: YAMLMapping) -> RuleTexts {
-        var cases: [String: RuleTexts] = [:]
+        var result = RuleTexts()
         for (name, value) in map.named("cases") {
-            cases[name] = YAMLMapping(value, map.context, path: map.path("cases.\(name)"), known: caseKeys).map(texts)
+            result.cases[name] = YAMLMapping(value, map.context, path: map.path("cases.\(name)"), known: caseKeys).map(
+                texts
+            )
         }
-        return RuleTexts(
-            title: map.optionalString("title"),
-            message: map.optionalString("message"),
-            impact: map.optionalString("impact"),
-            explain: map.optionalString("explain"),
-            fixes: map.strings("fix"),
-            words: RuleReader.words(map),
-            cases: cases
-        )
+        (result.title, result.message) = (map.optionalString("title"), map.optionalString("message"))
+        (result.impact, result.explain) = (map.optionalString("impact"), map.optionalString("explain"))
+        (result.fixes, result.words) = (map.strings("fix"), RuleReader.words(map))
+        return result
     }
 }

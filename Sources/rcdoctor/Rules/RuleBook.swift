@@ -163,24 +163,8 @@ struct RuleBook {
 
 extension RuleOutcome {
     fileprivate static func unreadable(_ id: String, _ reason: String) -> RuleOutcome {
-        let rule = Rule(
-            id: id,
-            title: "A rule that can't be read",
-            severity: .notice,
-            applies: ">=3.0",
-            key: [],
-            subjects: [],
-            confirmMilliseconds: nil,
-            sql: "",
-            message: "",
-            impact: "",
-            explain: "",
-            explains: [],
-            evidence: [],
-            falsePositives: [],
-            references: [],
-            fixes: []
-        )
+        var rule = Rule(id: id)
+        rule.title = "A rule that can't be read"
         return RuleOutcome(rule: rule, status: .broken("\(id): \(reason)"))
     }
 }

@@ -67,11 +67,6 @@ struct RulesCheck: ParsableCommand {
         let tests = (sources.files + sources.furtherTests).reduce(0) { $0 + $1.tests.count }
         Output.result("\(sources.files.count + sources.brokenIDs.count) rules, \(tests) tests: \(broken) broken\n")
         if brokenTexts > 0 { Output.result("\(brokenTexts) translation files: broken\n") }
-        if let reference = sources.reference, broken == 0, reference.isStale(rules) {
-            Output.error(
-                "rcdoctor: \(reference.path) is older than the rules. Update it: rcdoctor rules docs \(path)"
-            )
-        }
         if broken + brokenTexts > 0 { throw ExitCode(ExitStatus.findings.rawValue) }
     }
 }

@@ -41,7 +41,7 @@ struct RulesShow: ParsableCommand {
         if let confirm = rule.confirmMilliseconds { text += "confirm    checked again after \(confirm) ms\n" }
         for parameter in rule.parameters {
             let unit = parameter.unit.isEmpty ? "" : " \(parameter.unit)"
-            text += "parameter  \(parameter.name) = \(FactWords.of(parameter.value))\(unit). \(parameter.meaning)\n"
+            text += "parameter  \(parameter.name) = \(parameter.value.literal)\(unit). \(parameter.meaning)\n"
         }
         text += "\nreads\n"
         for read in sheet.reads { text += "  \(read.table): \(read.columns.joined(separator: ", "))\n" }

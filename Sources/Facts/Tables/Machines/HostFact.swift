@@ -8,10 +8,6 @@ package struct HostFact: Fact {
     package var nodes: Int
     /// Kernel release.
     package var kernel: String?
-    /// Kernel release as a sortable number: 6.1.0 is 60100.
-    package var kernelNumber: Int?  // kernel_num
-    /// x86_64, aarch64 and so on.
-    package var architecture: String?
     /// Processors that are online.
     package var cpus: Int?
     /// Memory.

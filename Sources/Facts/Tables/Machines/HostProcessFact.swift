@@ -34,8 +34,6 @@ package struct HostProcessFact: Fact {
     package var cgroupUsedBytes: Int?
     /// Processes that were killed for exceeding that limit.
     package var cgroupOomKills: Int?
-    /// Soft limit of core files, bytes.
-    package var coreLimit: Int?
     /// Seconds since it started.
     package var startedSeconds: Int?
     /// Its working directory.
