@@ -1,6 +1,5 @@
-package import Facts
 package import RuleFormat
-package import Rules
+import Rules
 
 /// Tests the tests: each condition of a query is taken out in turn, and some test of the rule must then fail.
 package final class RuleMutator {
