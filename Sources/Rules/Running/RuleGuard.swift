@@ -10,7 +10,8 @@ final class RuleGuard {
     private(set) var refusal: String?
     /// Why it was stopped while it ran.
     private(set) var stop: String?
-    private var deadline = ContinuousClock.now
+    /// Nil until the first rule runs: reading the schema before that has no budget.
+    private var deadline: ContinuousClock.Instant?
     private var budget = RuleBudget.stock
     private var memoryBefore: Int64 = 0
 
@@ -38,6 +39,7 @@ final class RuleGuard {
 
     /// Whether SQLite may continue.
     func mayGoOn() -> Bool {
+        guard let deadline else { return true }
         if ContinuousClock.now > deadline {
             stop = "it was stopped after \(budget.seconds) s"
         } else if sqlite3_memory_used() - memoryBefore > budget.memory {
