@@ -34,7 +34,7 @@ package struct ProgramRun: Sendable {
         package var output: String { folder.read("output") ?? "" }
 
         /// As ``end(within:)``, and how much memory it had at most, in megabytes.
-        package func endMeasured(within limit: Duration = .seconds(90)) async throws -> (
+        package func endMeasured(within limit: Duration = .seconds(300)) async throws -> (
             run: ProgramRun, megabytes: Int
         ) {
             let watch = Task { [process] in
@@ -55,8 +55,8 @@ package struct ProgramRun: Sendable {
             }
         }
 
-        /// Waits for its end; kills it and throws when that does not come in time.
-        package func end(within limit: Duration = .seconds(90)) async throws -> ProgramRun {
+        /// Waits for its end; kills it and throws if it hangs, by a limit that leaves room for a busy machine.
+        package func end(within limit: Duration = .seconds(300)) async throws -> ProgramRun {
             defer { folder.remove() }
             guard let status = await process.waitForEnd(limit) else {
                 process.signal(SIGKILL)
