@@ -172,6 +172,17 @@ extension RealClusters {
             }
         }
 
+        /// Repeated until it holds: a claim of the old owner that is still under way can undo it.
+        private func giveMostSlotsToFirst(_ group: DaemonGroup) async throws {
+            let first = try group.ask(0, "CLUSTER", "MYID").string ?? ""
+            let commands = (5_500..<10_500).map { ["CLUSTER", "SETSLOT", "\($0)", "NODE", first] }
+            try await group.wait("the first master to own the slots") {
+                try group.ask(0, "CLUSTER", "BUMPEPOCH")
+                for index in [1, 2, 0] { try group.askAll(index, commands) }
+                return try group.ask(0, "CLUSTER", "NODES").string?.contains(" 5500-10499") == true
+            }
+        }
+
         @Test("no key is evicted for a common policy, or for an even share of slots")
         func eviction() async throws {
             try await DaemonGroup.with(
@@ -182,10 +193,7 @@ extension RealClusters {
                 try? group.write(1_500, tag, to: 0, size: 4_000)
                 let full = try group.keys(0)
                 try group.write(600, TestCluster.key(inSlot: 16_000), to: 2, size: 4_000)
-                let first = try group.ask(0, "CLUSTER", "MYID").string ?? ""
-                let empty = (5_500..<10_500).map { ["CLUSTER", "SETSLOT", "\($0)", "NODE", first] }
-                for index in [0, 1, 2] { try group.askAll(index, empty) }
-                try group.ask(0, "CLUSTER", "BUMPEPOCH")
+                try await giveMostSlotsToFirst(group)
                 let fix = try await group.doctor("fix", "--apply", "--yes")
                 #expect(fix.output.contains("would evict keys") && !fix.output.contains("MOVE SLOTS"), "\(fix.text)")
                 #expect(try group.info(0, "maxmemory_policy") == "noeviction")
@@ -249,10 +257,7 @@ extension RealClusters {
         func olderFormat() async throws {
             let (new, old) = (try #require(Self.program("redis-8.8.0")), try #require(Self.program("redis-8.6.2")))
             try await DaemonGroup.with([new, old, old], cluster: true) { group in
-                let first = try group.ask(0, "CLUSTER", "MYID").string ?? ""
-                let more = (5_500..<10_500).map { ["CLUSTER", "SETSLOT", "\($0)", "NODE", first] }
-                for index in [0, 1, 2] { try group.askAll(index, more) }
-                try group.ask(0, "CLUSTER", "BUMPEPOCH")
+                try await giveMostSlotsToFirst(group)
                 try group.write(20, TestCluster.key(inSlot: 10_400), to: 0)
                 let fix = try await group.doctor("fix", "--apply", "--yes", "--only", "slots/slots-unbalanced")
                 #expect(fix.output.contains("can't read the data format"), "\(fix.text)")
