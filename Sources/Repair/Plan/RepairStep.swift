@@ -211,7 +211,7 @@ extension [RepairStep] {
     func joiningClaims() -> [RepairStep] {
         var result: [RepairStep] = []
         for step in self {
-            if let place = result.firstIndex(where: { $0.isClaim(like: step) }) {
+            if case .addSlots = step.action, let place = result.firstIndex(where: { $0.isLike(step) }) {
                 result[place].claim(step)
             } else {
                 result.append(step)
@@ -222,11 +222,9 @@ extension [RepairStep] {
 }
 
 extension RepairStep {
-    fileprivate func isClaim(like other: RepairStep) -> Bool {
-        guard node == other.node, rule == other.rule, risk == other.risk, undoNodes == other.undoNodes,
-            run.prefix(2) == other.run.prefix(2), case .addSlots = action
-        else { return false }
-        return true
+    fileprivate func isLike(_ other: RepairStep) -> Bool {
+        node == other.node && rule == other.rule && risk == other.risk && undoNodes == other.undoNodes
+            && run.prefix(2) == other.run.prefix(2)
     }
 
     fileprivate mutating func claim(_ other: RepairStep) {
