@@ -78,7 +78,11 @@ cases:
     key: [node, client]
     subjects: { node: node, client: client }
     sql: |
-      WITH logged_in AS (
+      WITH locked_out AS MATERIALIZED (
+        SELECT k.master AS master, n.host AS host FROM replica_link AS k JOIN node AS n ON n.node = k.node
+        WHERE k.status = 'down'
+      ),
+      logged_in AS (
         SELECT c.node AS node, c.host AS host, c.user AS user, MIN(c.age_seconds) AS age_seconds FROM client AS c
         WHERE c.own IS NOT 1 AND c.command NOT IN ('auth', 'hello', 'NULL') GROUP BY 1, 2, 3
       ),
@@ -94,10 +98,7 @@ cases:
         LEFT JOIN client AS r ON r.node = l.node AND r.kind = 'replica' AND r.host = l.client_host
           AND r.user = l.user AND l.age_seconds - r.age_seconds BETWEEN -1 AND 3
         WHERE r.node IS NULL AND l.reason = 'auth' AND l.age_seconds < 3600
-          AND NOT EXISTS (
-            SELECT 1 FROM replica_link AS k JOIN node AS n ON n.node = k.node
-            WHERE k.status = 'down' AND k.master = l.node AND n.host = l.client_host
-          )
+          AND NOT EXISTS (SELECT 1 FROM locked_out AS o WHERE o.master = l.node AND o.host = l.client_host)
         GROUP BY l.node, l.client_host
         -- A person mistypes a password a few times; a program with an old one fails at every connect.
         HAVING SUM(l.count) >= CASE MAX(u.is_on) WHEN 0 THEN 10 ELSE 20 END
