@@ -6,7 +6,8 @@ import Rules
 /// The advice of a rule for one finding.
 ///
 /// Omits commands (by line) and prose (by sentence) that refer to unknown values, or to clusters when there is none. If
-/// a block loses all its commands, its introductory sentence is dropped too.
+/// a block loses all its commands, its introductory sentence is dropped too. A node that is known only by its files may
+/// not run, or not at that address: its settings are given as lines of a config file.
 struct AdviceText {
     private let finding: Finding
     private let row: ResultRow
@@ -16,6 +17,7 @@ struct AdviceText {
     private var words: [String] = []
     private var hasCommand = false
     private var hasLostCommand = false
+    private var hasSettings = false
 
     var text: String { lines.joined(separator: "\n") }
 
@@ -27,10 +29,10 @@ struct AdviceText {
             if !line.hasPrefix("  ") {
                 if hasCommand || hasLostCommand { endBlock() }
                 words.append(line)
-            } else if fits(line) {
+            } else if let command = command(line) {
                 if !hasCommand { endWords(leadOn: true) }
                 hasCommand = true
-                lines.append(filled(line))
+                lines.append(command)
             } else {
                 hasLostCommand = true
             }
@@ -38,9 +40,27 @@ struct AdviceText {
         endBlock()
     }
 
+    /// Nil for a command that does not apply, or that repeats a line above.
+    private mutating func command(_ template: String) -> String? {
+        guard fits(template) else { return nil }
+        let line = filled(template)
+        guard finding.isPredicted, let match = line.wholeMatch(of: #/  redis-cli -u \S+ CONFIG (REWRITE|SET (.+))/#)
+        else { return line }
+        guard let setting = match.output.2.map({ "  \($0)" }), !lines.contains(setting) else { return nil }
+        hasSettings = true
+        return setting
+    }
+
     private mutating func endBlock() {
         if !hasCommand { endWords(leadOn: !hasLostCommand) }
-        (hasCommand, hasLostCommand) = (false, false)
+        if hasSettings {
+            let place = finding.rule.language.either(
+                "Write this into the config file, or into the command that starts the server, with -- before the name.",
+                "把它写进配置文件，或在名称前加上 -- 后写进启动服务器的命令。"
+            )
+            lines.append(place)
+        }
+        (hasCommand, hasLostCommand, hasSettings) = (false, false, false)
     }
 
     /// - Parameter leadOn: whether the commands that the last sentence introduces follow.
@@ -65,7 +85,7 @@ struct AdviceText {
     }
 
     private func filled(_ text: String) -> String {
-        (try? Template(text))?.filled(with: row, in: finding.rule.language) ?? text
+        (try? Template(text))?.filled(with: row, in: finding.rule.language).namingServers ?? text
     }
 
     /// Parts that end with a full stop before a capital letter.

@@ -107,6 +107,7 @@ extension Finding {
             rule: rule,
             severity: severity ?? rule.severity,
             isLowered: (severity ?? rule.severity) < whole.applying(row.queryName).severity,
+            isPredicted: quoter.isPredicted,
             message: try Template(rule.message).filled(with: worded, in: rule.language).namingServers,
             impact: impact,
             nodes: nodes,

@@ -11,7 +11,7 @@ final class EvidenceQuoter {
     private var fields: [String: [String: [Evidence]]] = [:]
     private var secrets: [String: [String: (isSet: Bool, place: String?)]] = [:]
     /// Whether the nodes are predicted: if so, quote their files instead.
-    private lazy var isPredicted =
+    private(set) lazy var isPredicted =
         (try? Bool.fetchOne(db, sql: "SELECT EXISTS (SELECT 1 FROM node WHERE origin = 'predicted')")) ?? false
 
     init(db: Database) { self.db = db }

@@ -11,6 +11,8 @@ package struct Finding: Sendable {
     package let severity: Severity
     /// Its row or case has lowered the severity: it does no harm now, and so explains nothing.
     let isLowered: Bool
+    /// Its nodes were not asked, but modelled from their files.
+    let isPredicted: Bool
     package let message: String
     package let impact: String
     /// The affected addresses, the main one first.

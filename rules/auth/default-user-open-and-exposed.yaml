@@ -56,7 +56,7 @@ cases:
       - { node: node, config: requirepass }
     fix:
       - advice: |
-          Set a password on all nodes (masterauth everywhere first, then requirepass, then CONFIG REWRITE), and then
+          Set a password on all nodes (masterauth everywhere first, then requirepass). Then turn protected mode on:
             redis-cli -u redis://{node} CONFIG SET protected-mode yes
             redis-cli -u redis://{node} CONFIG REWRITE
   reported:

@@ -80,7 +80,7 @@ default-user-open-and-exposed:
       message: "{node:node} 的 protected-mode 为 no，没有密码，监听 {bind}"
       fix:
         - |
-          在所有节点上设置密码（先各处 masterauth，再 requirepass，然后 CONFIG REWRITE），之后：
+          在所有节点上设置密码（先各处 masterauth，再 requirepass），然后打开保护模式：
           >
     reported:
       title: 服务器跟随了互联网上的主节点

@@ -25,7 +25,7 @@ sql: |
         AND o.text NOT LIKE '%just started'
     )
 message: "{node:node} is not running on {machine}: {what}"
-impact: "its clients get no answer, and its data has one copy fewer; what it served as a master needs a failover"
+impact: "its clients get no answer, and its data has one copy fewer"
 words:
   what:
     booted: "it has not been started since the machine booted, {seconds:duration} ago"

@@ -137,7 +137,7 @@ killed-for-memory:
 server-not-started:
   title: 服务器停止后没有人再启动它
   message: "{node:node} 没有在 {machine} 上运行：{what}"
-  impact: 它的客户端得不到应答，数据少了一份副本；如果它是主节点，则需要故障转移
+  impact: 它的客户端得不到应答，数据少了一份副本
   words:
     what:
       booted: "机器在 {seconds:duration}前重启，此后它没有再启动"

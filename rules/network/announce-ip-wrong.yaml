@@ -64,6 +64,21 @@ cases:
           In containers or behind NAT set the port on which clients reach it instead:
             redis-cli -u redis://{node} CONFIG SET cluster-announce-port VALUE
           If replicas then can't find their master, CLUSTER REPLICATE with the same id makes them retry.
+  container_loopback:
+    title: A node in a container announces a loopback address
+    key: [node]
+    subjects: [node]
+    sql: |
+      SELECT c.node AS node, c.source AS place FROM container AS c
+      WHERE c.announces = 'loopback' AND c.cluster_enabled = 1
+    message: "{place}: {node:node} announces a loopback address, which in each other container means that container"
+    impact: "the nodes can't reach each other, and redis-cli --cluster create waits forever"
+    evidence: [{ node: node, config: cluster-announce-ip }]
+    fix:
+      - advice: |
+          Remove cluster-announce-ip if all clients run in the container network. For clients outside it, announce an
+          address of the host that the containers reach too, publish the client port and the bus port, and announce
+          their outside numbers with cluster-announce-port and cluster-announce-bus-port. Or use the host's network.
   capture:
     key: [node]
     subjects: [node]
@@ -138,6 +153,14 @@ tests:
       node: [{ node: "h:9001", id: aa, state: answered }]
       config: [{ node: "h:9001", name: cluster-announce-port, value: "9999", origin: live }]
     expect: [{ case: port, node: "h:9001", claimed: "x:9001", announced: "9999" }]
+  # With Redis 7.0.15 and Valkey 9.1.0 in three network namespaces, the handshakes never end.
+  - name: containers announce loopback
+    given:
+      container:
+        - { node: "a:1", cluster_enabled: 1, announces: loopback, source: "c:2" }
+        - { node: "b:1", cluster_enabled: 0, announces: loopback }
+        - { node: "c:1", cluster_enabled: 1, announces: outside }
+    expect: [{ case: container_loopback, node: "a:1", place: "c:2" }]
   - name: in a capture, a wrong address
     given:
       bus_node: [{ node: "10.9.9.9:7001", announced_ip: 10.9.9.9, host: h1, last_frame: 50 }]

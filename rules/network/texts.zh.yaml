@@ -80,6 +80,15 @@ announce-ip-wrong:
       >
       之后找不到主节点的从节点：用相同的 ID 执行 CLUSTER REPLICATE，会让它重新查找。
   cases:
+    container_loopback:
+      title: 容器中的节点宣告了回环地址
+      message: "{place}：{node:node} 宣告了回环地址，而在其他每个容器中，这个地址都指向那个容器自己"
+      impact: 节点之间无法互相连接，redis-cli --cluster create 会一直等待
+      fix:
+        - |
+          如果所有客户端都在容器网络中，删除 cluster-announce-ip。如果有外部客户端，就宣告一个容器也能到达的主机地址，
+          发布客户端端口和总线端口，并用 cluster-announce-port 和 cluster-announce-bus-port 宣告它们在外部的端口号。
+          也可以使用主机网络。
     port:
       title: 节点在自己宣告的客户端端口上没有应答
       fix:

@@ -36,8 +36,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice: |
-      Give each node a folder of its own (dir), one node at a time: stop it, copy its own files, change dir, start it.
-      If it is a replica, start it with an empty folder and its nodes.conf: it syncs everything from its master.
+      Give each node a folder of its own (dir), or each container a volume of its own. One node at a time: stop it, copy
+      its own files there, start it. A replica needs only its nodes.conf: it syncs everything from its master.
 cases:
   same_folder:
     severity: warning

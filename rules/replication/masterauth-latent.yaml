@@ -57,8 +57,8 @@ fix:
     risk: disruptive
     procedure: align-passwords
   - advice: |
-      A node without a config file loses changes on restart. If "redis-cli -u redis://{node} INFO server" shows an empty
-      config_file, write these two lines into the file that the node will be started with:
+      Every node needs these two lines, with the same password, in its config file or in the command that starts it; a
+      node without a config file loses on restart what was set with CONFIG SET:
         masterauth PASSWORD
         requirepass PASSWORD
 tests:

@@ -168,7 +168,7 @@ masterauth-latent:
   fix:
     - 让所有节点使用相同的密码：先设置 masterauth，再设置 requirepass，然后写入配置文件
     - |
-      没有配置文件的节点重启后什么也保留不下来。如果 "redis-cli -u redis://{node} INFO server" 显示的 config_file 为空，就把这两行写进将用来启动该节点的文件：
+      每个节点的配置文件或启动命令中都需要这两行，密码相同；没有配置文件的节点重启后会丢失用 CONFIG SET 设置的内容：
       >
 masterauth-missing:
   title: 从节点没有主节点的密码

@@ -10,6 +10,7 @@ sql: |
   SELECT m.node AS node, m.id AS id, m.slot_count AS slot_count, n.state AS state, n.detail AS detail,
     CASE WHEN n.state = 'not_redis' THEN 'other_program' WHEN s.node IS NOT NULL THEN 'no_ssh' ELSE 'none' END AS hint,
     m.fail_votes AS fail_votes, m.observers AS observers, IIF(m.slot_count = 0, 'replaced', NULL) AS "case",
+    IIF(m.slot_count > 0, 'critical', NULL) AS severity,
     (SELECT MIN(a.node) FROM node AS a WHERE a.state = 'answered') AS living,
     -- A former master was replaced, and now its successor lacks a replica.
     CASE WHEN m.slot_count = 0 THEN (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) END AS successor

@@ -6,7 +6,8 @@ subjects: [node, other]
 sql: |
   SELECT a.node AS node, b.node AS other, a.origin AS origin, b.origin AS other_origin, a.file AS file,
     b.file AS other_file, a.real_path AS real_path,
-    IIF(f.folder_assumed = 1 AND f.folder = g.folder, 'same_folder', NULL) AS "case"
+    CASE WHEN f.folder_assumed = 1 AND f.folder = g.folder THEN 'same_folder' WHEN f.host <> g.host THEN 'volume' END
+      AS "case"
   FROM nodes_conf AS a
   JOIN nodes_conf AS b ON b.real_path = a.real_path AND b.origin > a.origin
   JOIN config_file AS f ON f.file = a.origin
@@ -48,6 +49,12 @@ cases:
   same_folder:
     severity: warning
     message: "{origin} and {other_origin} share {real_path} if their servers are started in the same folder"
+  volume:
+    message: "{node:node} and {other:node} share one nodes.conf, {real_path}"
+    fix:
+      - advice: |
+          Give each container a volume or a mounted folder of its own for {file}. If they have run before, only the node
+          whose id is in the "myself" line may keep the old one; stop the containers before you change it.
 tests:
   - name: one data folder for two
     given:
@@ -79,7 +86,7 @@ tests:
         - { file: /2, host: b, in_container: 1 }
         - { file: /3, host: c, in_container: 1, deployment: two }
       nodes_conf: [{ origin: /1, real_path: v }, { origin: /2, real_path: v }, { origin: /3, real_path: v }]
-    expect: [{ origin: /1, other_origin: /2 }]
+    expect: [{ case: volume, origin: /1, other_origin: /2 }]
   - name: files next to each other, and nothing says where they are started
     given:
       config_file:

@@ -669,6 +669,11 @@ nodes-conf-shared:
   cases:
     same_folder:
       message: "如果在同一个目录中启动服务器，{origin} 和 {other_origin} 会共用 {real_path}"
+    volume:
+      message: "{node:node} 和 {other:node} 共用一个 nodes.conf：{real_path}"
+      fix:
+        - |
+          给每个容器一个自己的卷或挂载目录来存放 {file}。如果它们以前运行过，只有 ID 在 "myself" 那一行的节点可以继续使用原来的卷；修改之前先停止容器。
 nodes-conf-stale:
   title: nodes.conf 与节点所知的不同
   message: "{file} 与 {node:node} 所知的不同：{what}"

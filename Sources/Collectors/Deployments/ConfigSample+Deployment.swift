@@ -7,6 +7,8 @@ extension ConfigSample {
     /// Whether loopback and its ports are those of a container.
     var hasOwnNetwork: Bool { container?.usesHostNetwork == false }
 
+    private var hasOwnLoopback: Bool { hasOwnNetwork && container?.sharesNetworkOf == nil }
+
     var isSentinel: Bool { start?.isSentinel ?? (last("sentinel") != nil && !isYes("cluster-enabled")) }
     var sentinel: SentinelFile? { isSentinel ? SentinelFile(self) : nil }
 
@@ -140,6 +142,8 @@ extension ConfigSample {
         let names = ["cluster-announce-ip", "cluster-announce-hostname"]
         guard isComplete, lines.unknown.isDisjoint(with: names) else { return nil }
         guard let address = text(names[0]) else { return text(names[1]) == nil ? "nothing" : nil }
+        let hasPeerElsewhere = servers.contains { $0.clusterEnabled == true && $0.hasOwnLoopback && $0.host != host }
+        if Endpoint(host: address, port: 1).isOnlyLocal, hasOwnLoopback, hasPeerElsewhere { return "loopback" }
         let inside = servers.flatMap { [$0.host] + ($0.container?.aliases ?? []) }
         let short = String(address.prefix { $0 != "." })
         return inside.contains(address) || inside.contains(short) || address.hasPrefix("172.") ? "inside" : "outside"

@@ -35,6 +35,10 @@ struct TerminalHead {
         if report.diagnosis.isOfPastedText || isAboutFiles && files == 0 {
             return style.either("no server was asked", "未连接任何服务器")
         }
+        // One file may serve many servers, and a compose file needs none.
+        if isAboutFiles, report.diagnosis.inputs.contains(where: { Self.starters.contains($0.kind) }) {
+            return style.language.count(files, "server", "个服务器")
+        }
         if isAboutFiles { return style.language.count(files, "config file", "个配置文件") }
         let (some, all) = (cluster.reachable + cluster.refusing, cluster.nodes)
         let nodes = Formatter.plural(Int64(all), "node")
@@ -81,6 +85,9 @@ struct TerminalHead {
     private var capture: CaptureText? {
         report.capture.map { CaptureText(overview: $0, style: style, verbose: verbose) }
     }
+
+    /// The kinds of input that start servers.
+    private static let starters = ["compose", "manifest", "script", "unit"]
 
     private var files: Int {
         report.diagnosis.collection.count { $0.collector == .configFile && $0.status != .notAsked }

@@ -24,7 +24,9 @@ struct TerminalTotals {
         var tail = consequences.isEmpty ? "" : "   " + style.language.consequences(consequences.count)
         // A mere warning can be the cause of an outage.
         if let worst = consequences.map(\.severity).max(), diagnosis.problems.allSatisfy({ $0.severity < worst }) {
-            tail += " (\(problems(consequences.count { $0.severity == worst }, worst)))"
+            let count = consequences.count { $0.severity == worst }
+            let critical = style.either("\(count) critical", "\(count) 个" + style.language.name(of: worst))
+            tail += " (\(worst == .critical ? style.painted(critical, worst) : problems(count, worst)))"
         }
         return counts.joined(separator: "  ") + tail
     }

@@ -32,6 +32,7 @@ import Testing
         ("aof-line-ends-changed", ["persistence/aof-corrupt"], ["line ends"]),
         ("sentinel-name-not-resolved", ["config/refused-by-server"], ["s1/sentinel.conf:2: from 6.2 on"]),
         ("compose-published-ports-no-announce", [], ["docker-compose.yml:4: the client port is published for 3"]),
+        ("compose-announces-loopback", ["network/announce-ip-wrong"], ["b:6379 announces a loopback address"]),
         ("kubernetes-configmap", [], ["cache-5:6379 has protected-mode no", "nothing keeps 6 pods"]),
         ("unit", ["config/refused-by-server"], ["redis-7100.service:3: maxmemory takes"]),
         (
@@ -80,6 +81,18 @@ import Testing
         let messages = report.findings.map(\.message)
         #expect(report.serious == expected.errors, "\(messages)")
         for text in expected.texts { #expect(messages.contains { $0.contains(text) }, "\(text) in \(messages)") }
+    }
+
+    @Test("advice names what can be edited, and sends no setting to a server that was never asked")
+    func advice() async throws {
+        let folder = try TemporaryFolder("deployment")
+        defer { folder.remove() }
+        let run = try await folder.doctor([
+            "scan", try fixture("compose-features"), try fixture("replicas-within-reach"),
+        ])
+        #expect(!run.output.contains("/[") && !run.output.contains("CONFIG SET m"), "\(run.output)")
+        #expect(run.output.contains("Give each container a volume"), "\(run.output)")
+        #expect(run.output.contains("  maxmemory '0'\n"), "\(run.output)")
     }
 
     @Test("a config file that no mount provides makes the scan incomplete")

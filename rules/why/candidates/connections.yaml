@@ -108,8 +108,8 @@ seed-name:
 
 master-down:
   title:
-    en: A master is down
-    zh: 有主节点已宕机
+    en: A master, or a former master, is down
+    zh: 有主节点或原主节点已宕机
   about_address: true
   about_role: master
   confirmed_by:

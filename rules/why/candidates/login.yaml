@@ -305,7 +305,7 @@ permission-missing:
         redis-cli -u redis://{node} ACL LOG
   fix:
     en: |
-      Grant it on every node, and persist it with ACL SAVE or CONFIG REWRITE:
+      Grant it as shown here on every node, and persist it with ACL SAVE or CONFIG REWRITE:
         redis-cli -u redis://{node} ACL SETUSER {user} '{grant}'
     zh: |
       在每个节点上授权，并用 ACL SAVE 或 CONFIG REWRITE 保存：

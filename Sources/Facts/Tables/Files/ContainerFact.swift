@@ -24,7 +24,8 @@ package struct ContainerFact: Fact {
     package var busPort: Int?
     /// 1 if the bus port is published, 0 if not.
     package var busPublished: Bool?
-    /// nothing, inside (a name or address of the container network) or outside: what it announces to clients.
+    /// What it announces: nothing, inside (a name or address of the container network), loopback (while other nodes
+    /// have another loopback) or outside.
     package var announces: String?
     /// 1 if it saves data: an AOF, or save points that its settings name.
     package var persists: Bool?
