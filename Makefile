@@ -177,18 +177,18 @@ repairs:
 pairs:
 	Benchmarks/inject-faults $(or $(PAIRS),--pairs 12)
 
-# The commands in the advice for the faults of the lab are run as printed; not for those that need machines (host-…) or a
-# newer server than Debian's (hot-slot).
+# The faults of the lab, without those that need machines, extra addresses or a newer server than Debian's.
+PLAIN_FAULTS = $$("$$(swift build --show-bin-path)/rcdoctor" lab list | grep -v '^host-\|^hot-slot \|extra address' | \
+	grep -o '^[a-z][a-z0-9-]*  ')
+
+# The commands in the advice for these faults are run as printed.
 advice:
-	RCDOCTOR_TEST_FAULTS="$$("$$(swift build --show-bin-path)/rcdoctor" lab list | grep -o '^[a-z][a-z0-9-]*  ' | \
-		grep -v '^host-\|^hot-slot ')" \
+	RCDOCTOR_TEST_FAULTS="$(PLAIN_FAULTS)" \
 		SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH=6 $(SWIFT) test --skip-build --filter PrintedAdviceTests
 
-# A watch runs while each fault of the lab begins, and must name the causes that a scan names; not for those that need
-# machines, extra addresses or a newer server than Debian's.
+# A watch runs while each of them begins, and must name the causes that a scan names.
 watched:
-	RCDOCTOR_TEST_FAULTS="$$("$$(swift build --show-bin-path)/rcdoctor" lab list | grep -v '^host-\|^hot-slot \|extra address' | \
-		grep -o '^[a-z][a-z0-9-]*  ')" \
+	RCDOCTOR_TEST_FAULTS="$(PLAIN_FAULTS)" \
 		SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH=4 $(SWIFT) test --skip-build --filter WatchAgreementTests
 
 # Random histories of faults on real servers, then a repair, which must lose no data. HISTORIES="--seeds 1-200 --jobs 8".

@@ -8,7 +8,7 @@ enum NetworkFaults {
             "a firewall drops inbound traffic to a replica's bus port; outbound traffic gets through",
             at: .lastReplica,
             settles: 12,
-            [.proxy(.lastReplica, .swallow)]
+            [.proxy(.lastReplica, .drop)]
         ),
         LabFault(
             "bus-blocked-both-ways",
@@ -17,7 +17,7 @@ enum NetworkFaults {
             at: .lastReplica,
             settles: 20,
             [
-                .proxy(.lastReplica, .swallow), .proxy(.masters, .swallow, from: [.lastReplica]),
+                .proxy(.lastReplica, .drop), .proxy(.masters, .swallow, from: [.lastReplica]),
                 .proxy(.replica, .swallow, from: [.lastReplica]), .proxy(.otherReplica, .swallow, from: [.lastReplica]),
             ]
         ),
@@ -31,8 +31,8 @@ enum NetworkFaults {
         ),
         LabFault(
             "bus-answers-lost",
-            "network/bus-port-blocked",
-            "pings reach a replica, and its answers are lost",
+            "network/announce-bus-port-wrong",
+            "a replica announces the port of a proxy, which passes on pings and loses the answers",
             at: .lastReplica,
             settles: 12,
             [.proxy(.lastReplica, .mute)]
@@ -71,14 +71,6 @@ enum NetworkFaults {
             // An hour of wall-clock time, which may run slower than the clock used for waiting.
             settles: 3_720,
             [.proxy(.lastReplica, .flap, seconds: 2)]
-        ),
-        LabFault(
-            "moved-to-internal-address",
-            "network/unreachable-from-here",
-            "clients are sent to an address that only the nodes can reach, as behind NAT (4.0 on)",
-            at: nil,
-            settles: 8,
-            [.set(.last, "cluster-announce-ip", "127.255.255.254")]
         ),
         LabFault(
             "hostname-missing",

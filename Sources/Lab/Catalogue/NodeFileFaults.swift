@@ -46,6 +46,8 @@ enum NodeFileFaults {
             "topology/nodes-conf-stale",
             "a master's nodes.conf was restored from an old copy, in which it has fewer slots",
             at: .other,
+            // A file of the last five seconds counts as up to date.
+            settles: 7,
             [
                 .edit(.other, "nodes.conf", "its own line has one slot only") { text, run in
                     text.split(separator: "\n", omittingEmptySubsequences: false).map { line in

@@ -57,7 +57,7 @@ enum TopologyFaults {
             "somebody keeps telling a master to meet a dead address",
             at: nil,
             settles: 2,
-            [.load(.other, every: 0.5, ["CLUSTER", "MEET", "127.0.0.1", "7"])]
+            [.load(.other, every: 0.05, ["CLUSTER", "MEET", "127.0.0.1", "7"])]
         ),
         LabFault(
             "forgotten-node-returns",

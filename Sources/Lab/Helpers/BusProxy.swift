@@ -6,6 +6,8 @@ import Foundation
 /// Needs no root, unlike a firewall. Peers are identified by the node id in the first message.
 package struct BusProxy: Codable, Sendable {
     package enum Treatment: String, Codable, Sendable {
+        /// Answers no SYN, like a firewall that drops packets; for all senders alike.
+        case drop
         /// Accepts and forwards nothing, like a firewall that drops packets of an open connection.
         case swallow
         /// Closes at once.
@@ -29,7 +31,12 @@ package struct BusProxy: Codable, Sendable {
     var begins = Date.distantPast
 
     func run() {
-        guard let listener = PlainSocket.listen(listen) else { return }
+        guard let listener = PlainSocket.listen(listen, backlog: treatment == .drop ? 0 : 128) else { return }
+        // Linux drops SYNs while the accept queue is full, and a backlog of 0 holds one connection.
+        if treatment == .drop {
+            _ = PlainSocket.connect(listen)
+            while true { pause() }
+        }
         while true {
             guard let client = listener.accept() else { continue }
             Thread { self.serve(client) }.start()
@@ -45,7 +52,7 @@ package struct BusProxy: Codable, Sendable {
         switch isMeant ? treatment : nil {
         case .swallow:
             pass(first, from: client, to: server, answers: true, wait: 0, cutAt: begins)
-        case .refuse:
+        case .drop, .refuse:
             return
         case .mute:
             pass(first, from: client, to: server, answers: false, wait: 0)

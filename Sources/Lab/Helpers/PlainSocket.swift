@@ -15,11 +15,11 @@ struct PlainSocket: Sendable {
         return socket
     }
 
-    static func listen(_ port: Int) -> PlainSocket? {
+    static func listen(_ port: Int, backlog: Int32) -> PlainSocket? {
         let socket = PlainSocket(descriptor: Glibc.socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0))
         var reuse: Int32 = 1
         setsockopt(socket.descriptor, SOL_SOCKET, SO_REUSEADDR, &reuse, socklen_t(MemoryLayout<Int32>.size))
-        guard withAddress(port, { bind(socket.descriptor, $0, $1) }) == 0, Glibc.listen(socket.descriptor, 128) == 0
+        guard withAddress(port, { bind(socket.descriptor, $0, $1) }) == 0, Glibc.listen(socket.descriptor, backlog) == 0
         else {
             socket.close()
             return nil
