@@ -14,7 +14,8 @@ struct FaultPair: Sendable {
 
     /// For these a person gets advice, and nothing is repaired.
     private static let adviceOnly: Set<String> = [
-        "acl-users-drift", "clusters-merged", "forgotten-node-returns", "replica-maxmemory-smaller",
+        "acl-users-drift", "clusters-merged", "forgotten-node-returns", "replica-follows-nobody",
+        "replica-maxmemory-smaller",
     ]
     /// With further replicas one that may not take over is a copy by plan.
     private static let exclusive: [Set<String>] = [["uneven-replicas", "failover-disabled"]]

@@ -63,6 +63,18 @@ import Testing
         #expect(step.risk == .destructive && step.copies?.contains("It can't be saved") == true)
     }
 
+    @Test("advice that leaves the new master open is judged too, and a copy that can't be read is not overwritten")
+    func newMaster() {
+        var gate = gate()
+        #expect(gate.judgeNewMaster(of: "h:2").risk == .destructive && gate.judgeNewMaster(of: "h:2").refusal == nil)
+        let (own, master) = (String(repeating: "a", count: 40), String(repeating: "b", count: 40))
+        let view = ClusterNodes.parse("\(own) h:2@9 myself,slave \(master) 0 0 1 connected\n")
+        gate.nodes["h:2"] = NodeLimits(InfoText("role:slave\n"), view)
+        #expect(gate.judgeNewMaster(of: "h:2").refusal?.contains("BGSAVE") == true)
+        let plan = plan([("h:2", "CLUSTER REPLICATE " + String(repeating: "c", count: 40))], gate)
+        #expect(plan.steps.isEmpty && plan.advice.first?.text.contains("190 keys") == true)
+    }
+
     @Test("no slot leaves a shard whose replica has keys that its master lacks")
     func slotOfOnlyCopy() throws {
         var gate = gate()

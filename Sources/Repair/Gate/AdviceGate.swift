@@ -94,6 +94,9 @@ struct AdviceGate {
             full = full.replacing("-u \(words[2])", with: target)
         }
         let action = Action(words.dropFirst(3).map { .text($0) })
+        if case .other = action, words[3] == "REPLICAOF" || words.dropFirst(3).starts(with: ["CLUSTER", "REPLICATE"]) {
+            return (full + remark, gate.judgeNewMaster(of: node.description))
+        }
         // A command that only reads needs no verdict.
         if case .other = action, words[3] != "ACL" { return (full + remark, Gate.Verdict()) }
         return (full + remark, gate.judge(action, on: node.description))

@@ -153,6 +153,28 @@ struct Gate: Sendable {
         case .closeSlot(let slot): verdict.refusal = objection(toClosing: slot, at: node)
         case .move(let move): judge(move, &verdict)
         }
+        return refusingUnsaved(verdict)
+    }
+
+    /// Judges advice in which a person has to fill in the new master of a node.
+    func judgeNewMaster(of node: String) -> Verdict {
+        var verdict = Verdict()
+        if copies[node].place == .memory { follow(node, language.either("its new master", "它的新主节点"), &verdict) }
+        return refusingUnsaved(verdict)
+    }
+
+    /// A plan promises no saved copy that can't be read.
+    private func refusingUnsaved(_ verdict: Verdict) -> Verdict {
+        guard verdict.refusal == nil,
+            let copy = verdict.endangered.first(where: { !$0.isEmpty && nodes[$0.node]?.servesNoKeys == true })
+        else { return verdict }
+        var verdict = verdict
+        verdict.refusal = language.either(
+            "\(copy.node) would lose its copy (\(copy.summary)), and rcdoctor can't save it: a replica whose master has "
+                + "no slots serves no keys. Run BGSAVE there and copy the RDB file elsewhere; then do it by hand.",
+            "\(copy.node) 会丢失它的数据（\(copy.summary(language))），而 rcdoctor 无法保存：主节点没有槽时，从节点不提供任何键。"
+                + "请在该节点上执行 BGSAVE，把 RDB 文件复制到别处，然后手动操作。"
+        )
         return verdict
     }
 

@@ -44,6 +44,12 @@ struct NodeLimits: Sendable {
         importing = SlotSet(own.openSlots.filter { $0.direction == .importing }.map { $0.slot...$0.slot })
     }
 
+    /// A cluster replica serves only the slots of its master; for all others it answers MOVED, also to DUMP.
+    var servesNoKeys: Bool {
+        guard let masterID, let view else { return false }
+        return !view.nodes.contains { $0.id == masterID && !$0.slots.isEmpty }
+    }
+
     mutating func set(_ name: String, _ value: String) {
         if name == "maxmemory" { limit = Self.bytes(value) ?? limit }
         if name == "maxmemory-policy" { evicts = value != "noeviction" }
