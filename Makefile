@@ -55,8 +55,9 @@ image: dist
 picture: build
 	RCDOCTOR="$$(swift build --show-bin-path)/rcdoctor" scripts/take-screenshot
 
-# The package on a bare Debian 12 and a bare Ubuntu 24.04, with the demo; needs root and debootstrap.
+# The package on a bare Debian 12 and a bare Ubuntu 24.04, with the demo; needs root.
 try-deb: dist
+	.ci/install debootstrap
 	scripts/test-package
 	scripts/test-package noble
 
@@ -135,6 +136,7 @@ fuzz:
 
 # Six machines made of namespaces, each with an sshd; needs root.
 machines:
+	.ci/install openssh-server openssh-client iptables nftables
 	RCDOCTOR_TEST_MACHINES=1 $(SWIFT) test --skip-build --filter MachineScanTests
 
 # Slow tests with huge replies: a million lines, a hundred thousand of everything.
@@ -193,6 +195,7 @@ watched:
 
 # Random histories of faults on real servers, then a repair, which must lose no data. HISTORIES="--seeds 1-200 --jobs 8".
 histories: $(if $(RCDOCTOR),,build)
+	.ci/install iproute2 nftables
 	$(if $(findstring --servers,$(HISTORIES)),,.ci/servers)
 	Benchmarks/histories/run $(HISTORIES)
 

@@ -38,7 +38,9 @@ package struct Requirement: Sendable {
     /// The path of the program.
     package var path: String {
         get throws {
-            guard let place else { throw TestFailure("\(name) is missing; `make tools` installs what it can") }
+            guard let place else {
+                throw TestFailure("\(name) is missing; `make tools` or the test's own target installs it")
+            }
             return place
         }
     }
