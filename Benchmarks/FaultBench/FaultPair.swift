@@ -17,8 +17,12 @@ struct FaultPair: Sendable {
         "acl-users-drift", "clusters-merged", "forgotten-node-returns", "replica-follows-nobody",
         "replica-maxmemory-smaller",
     ]
-    /// With further replicas one that may not take over is a copy by plan.
-    private static let exclusive: [Set<String>] = [["uneven-replicas", "failover-disabled"]]
+    private static let exclusive: [Set<String>] = [
+        // With further replicas one that may not take over is a copy by plan.
+        ["uneven-replicas", "failover-disabled"],
+        // Further servers listen on loopback: among several machines that is a third fault, and one for a person.
+        ["uneven-replicas", "shards-on-one-host"], ["uneven-replicas", "majority-on-one-host"],
+    ]
     private static let servers: [(name: String?, databases: Int)] = [
         (nil, 1), ("redis-8.8", 1), ("redis-7.2", 1), ("valkey-9.1", 4),
     ]

@@ -39,12 +39,18 @@ package struct NodePlaces: Sendable {
         self = places
     }
 
-    /// The address of this node id in a snapshot; nil if absent.
-    package static func address(of id: String, inSnapshot file: URL) throws -> String? {
+    /// By node id, the addresses of the nodes that answered in a snapshot.
+    package static func addresses(inSnapshot file: URL) throws -> [String: String] {
         try SnapshotFile(file).read { db in
-            guard try SnapshotFile.tables(db).contains("node") else { return nil }
-            let sql = "SELECT node FROM node WHERE id = ? AND state = 'answered' LIMIT 1"
-            return try String.fetchOne(db, sql: sql, arguments: [id])
+            guard try SnapshotFile.tables(db).contains("node") else { return [:] }
+            let sql = """
+                SELECT CAST(id AS TEXT), CAST(node AS TEXT) FROM node
+                WHERE state = 'answered' AND id IS NOT NULL AND node IS NOT NULL LIMIT 16384
+                """
+            return try Row.fetchAll(db, sql: sql).reduce(into: [:]) { addresses, row in
+                let (id, node): (String, String) = (try row.decode(atIndex: 0), try row.decode(atIndex: 1))
+                addresses[id] = node
+            }
         }
     }
 }

@@ -384,9 +384,16 @@ extension History {
         }
     }
 
-    /// Where the member with this id last answered.
-    func address(of id: String) throws -> String? {
-        try database.read { try String.fetchOne($0, sql: "SELECT node FROM member WHERE id = ?", arguments: [id]) }
+    /// By node id, where each member last answered.
+    func addresses() throws -> [String: String] {
+        try database.read { db in
+            var addresses: [String: String] = [:]
+            for row in try Row.fetchAll(db, sql: "SELECT id, node FROM member WHERE id IS NOT NULL ORDER BY last") {
+                let (id, node): (String, String) = (try row.decode(atIndex: 0), try row.decode(atIndex: 1))
+                addresses[id] = node
+            }
+            return addresses
+        }
     }
 
     /// Addresses of the members, the latest first.

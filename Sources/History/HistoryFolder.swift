@@ -54,12 +54,13 @@ package struct HistoryFolder: Sendable {
         return histories
     }
 
-    /// Where the node with this id last answered a watch; nil if no readable history knows it.
-    package func address(of id: String) -> String? {
+    /// By node id, where each node last answered a watch, as far as the histories can be read.
+    package func addresses() -> [String: String] {
+        var addresses: [String: String] = [:]
         for file in files {
-            if let address = try? History(file, readonly: true).address(of: id) { return address }
+            addresses.merge((try? History(file, readonly: true).addresses()) ?? [:]) { first, _ in first }
         }
-        return nil
+        return addresses
     }
 
     /// Snapshots that a watch was packing when it was killed.

@@ -69,11 +69,16 @@ enum LastScan {
 
     /// Where nodes were when they last answered a scan or a watch.
     static func lostNodes(alsoOnThisMachine isHere: Bool) -> LostNodes {
-        let remembered: @Sendable (NodeID) -> Endpoint? = { id in
+        let remembered: @Sendable (Set<NodeID>) -> [Endpoint] = { ids in
+            var known: [String: String] = [:]
             for snapshot in liveSnapshots() {
-                if let address = try? NodePlaces.address(of: id.text, inSnapshot: snapshot) { return Endpoint(address) }
+                known.merge((try? NodePlaces.addresses(inSnapshot: snapshot)) ?? [:]) { newer, _ in newer }
+                if ids.allSatisfy({ known[$0.text] != nil }) { break }
             }
-            return (try? HistoryCommand.folder())?.address(of: id.text).flatMap { Endpoint($0) }
+            if ids.contains(where: { known[$0.text] == nil }), let folder = try? HistoryCommand.folder() {
+                known.merge(folder.addresses()) { scanned, _ in scanned }
+            }
+            return ids.compactMap { known[$0.text] }.compactMap { Endpoint($0) }
         }
         guard isHere else { return LostNodes(remembered: remembered) }
         return LostNodes(listeningPorts: LostNodes.ownPorts, remembered: remembered)

@@ -47,7 +47,7 @@ import Testing
         let foreignNode = found(others, ports, at: 9015, alone)
         #expect(foreignNode.asked && foreignNode.nodes == 5)
         #expect(!found(others, ports, at: 9017, alone).asked && !found(others, ports, at: 9050, alone).asked)
-        let remembered = LostNodes(remembered: { $0 == id ? Endpoint(host: "127.0.0.1", port: 9015) : nil })
+        let remembered = LostNodes(remembered: { $0.contains(id) ? [Endpoint(host: "127.0.0.1", port: 9015)] : [] })
         let former = found(others, remembered, at: 9015, alone)
         #expect(former.asked && former.nodes == 6)
 

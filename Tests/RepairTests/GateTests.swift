@@ -75,6 +75,13 @@ import Testing
         #expect(plan.steps.isEmpty && plan.advice.first?.text.contains("190 keys") == true)
     }
 
+    @Test("advice to start a master whose files are out of sight names the replica that would copy it")
+    func startOutOfSight() {
+        let verdict = gate(masterAnswers: false).judgeStart(of: "h:1")
+        #expect(verdict.mayLose && verdict.warning.contains("h:2 (190 keys"))
+        #expect(!gate(masterAnswers: false).judgeStart(of: "h:3").mayLose)
+    }
+
     @Test("no slot leaves a shard whose replica has keys that its master lacks")
     func slotOfOnlyCopy() throws {
         var gate = gate()

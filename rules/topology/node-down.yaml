@@ -53,20 +53,25 @@ references:
   - "src/cluster.c (cluster_legacy.c from 7.2 on)"
 fix:
   - advice: |
-      Start it on its host, with the folder that holds its nodes.conf:
-        redis-server /path/to/redis.conf          or          systemctl start redis-server
-      If a replica has taken over, it becomes a replica of that node and syncs by itself.
-      If it still owns slots, has a live replica, and no failover happens within a minute, first repair what rcdoctor
-      reports for that replica. The last resort, which may lose the newest writes, is on that replica:
+      Let its replica take over before you start it: a master that returns with older data, or none, makes its replicas
+      copy that. The election follows a few seconds after cluster-node-timeout; scan again then.
+      If none happens within a minute, first repair what rcdoctor reports for that replica. The last resort, which may
+      lose the newest writes, is on that replica:
         redis-cli -u redis://REPLICA CLUSTER FAILOVER TAKEOVER
-      If the host is gone for good and the node owns no slots, make all nodes forget it:
-        redis-cli --cluster call {living} CLUSTER FORGET {id}
+      Once it owns no slots, or if it has no replica, start it on its host, with the folder that holds its nodes.conf:
+        redis-server /path/to/redis.conf          or          systemctl start redis-server
 cases:
   replaced:
     title: A former master is down
     client_effect: none
     message: "the former master {node:node} is down; it no longer owns slots{hint}"
     impact: "its shard has one fewer copy until it is back"
+    fix:
+      - advice: |
+          Start it on its host, with the folder that holds its nodes.conf. It becomes a replica and syncs by itself:
+            redis-server /path/to/redis.conf          or          systemctl start redis-server
+          If the host is gone for good, make all nodes forget it:
+            redis-cli --cluster call {living} CLUSTER FORGET {id}
   reported:
     client_effect: none
     title: A node is marked as failed
@@ -81,8 +86,8 @@ cases:
     fix:
       - advice: |
           It is down, frozen, cut off by the network or a firewall, or has a new address. Ask it directly, and read the
-          end of its log. Start it only with its own nodes.conf and data files. If it keeps its slots although it has a
-          replica, the log of that replica says why.
+          end of its log. If it has a replica, start it only after that has taken over: the replica would copy whatever
+          it loads. If no replica takes over, the replica's log says why. Start it with its own nodes.conf and data.
   suspected:
     title: A node is suspected to be down
     severity: warning

@@ -525,18 +525,22 @@ node-down:
     owns: { slots: "，且仍持有槽 {slots:slots}", nothing: "" }
   fix:
     - |
-      在它的主机上，用存放 nodes.conf 的目录启动它：
-        redis-server /path/to/redis.conf          或          systemctl start redis-server
-      如果已有从节点接管，它会成为该节点的从节点并自行同步。
-      如果它仍拥有槽、有活着的从节点，而一分钟内没有发生故障转移，先按 rcdoctor 对该从节点所说的修复。最后的办法（可能丢失最新的写入）是在该从节点上执行：
-        redis-cli -u redis://REPLICA CLUSTER FAILOVER TAKEOVER
-      如果主机永远回不来，而节点没有槽，就让所有节点忘掉它：
-        redis-cli --cluster call {living} CLUSTER FORGET {id}
+      先让它的从节点接管，再启动它：主节点带着较旧的数据或空数据回来时，它的从节点会照样复制。选举在 cluster-node-timeout 之后几秒内进行，届时再扫描一次。
+      如果一分钟内没有发生选举，先按 rcdoctor 对该从节点所说的修复。最后的办法（可能丢失最新的写入）是在该从节点上执行：
+      >
+      等它不再拥有槽，或者它没有从节点时，在它的主机上用存放 nodes.conf 的目录启动它：
+      >
   cases:
     replaced:
       title: 原主节点已下线
       message: 主节点 {node:node} 已下线：它已被取代{hint}
       impact: 在它恢复之前，它的分片少一个副本
+      fix:
+        - |
+          在它的主机上，用存放 nodes.conf 的目录启动它。它会成为从节点并自行同步：
+          >
+          如果主机永远回不来，就让所有节点忘掉它：
+          >
     reported:
       title: 节点被标记为失效
       message: "{node:node} 被标记为失效{owns}"
@@ -544,7 +548,7 @@ node-down:
       fix:
         - |
           它可能已宕机、卡死、被网络或防火墙隔断，或换了地址。请直接连接它，并查看其日志的末尾。
-          只能用它自己的 nodes.conf 和数据文件启动它。如果它有从节点却仍持有槽，从节点的日志会说明原因。
+          如果它有从节点，要等从节点接管之后再启动它，否则从节点会复制它加载的内容。如果没有从节点接管，从节点的日志会说明原因。只能用它自己的 nodes.conf 和数据启动它。
     suspected:
       title: 节点疑似下线
       message: "有一处无法连接 {node:node}；其他节点能否连接它尚不清楚"

@@ -22,6 +22,7 @@ struct DataFolder: Sendable {
         aofName = config.text("appendfilename") ?? aofName
         aofFolderName = config.text("appenddirname") ?? aofFolderName
         writesAOF = config.text("appendonly").map { $0.lowercased() == "yes" } ?? (config.isComplete ? false : nil)
+        hasAOFFolder = config.release.map { $0.version.number >= 70_000 }
     }
 
     var rdb: String { FilePath.absolute(rdbName, in: folder) }

@@ -13,17 +13,17 @@ package struct LostNodes: Sendable {
     /// Hosts on which Sentinels are looked for.
     private static let maxHosts = 8
 
-    private let remembered: @Sendable (NodeID) -> Endpoint?
+    private let remembered: @Sendable (Set<NodeID>) -> [Endpoint]
     private let listeningPorts: @Sendable () -> Set<Int>
     /// Additional candidate addresses.
     package var advertised: Set<Endpoint> = []
 
     /// - Parameters:
     ///   - listeningPorts: of this machine.
-    ///   - remembered: where the node with this id was when it last answered.
+    ///   - remembered: where the nodes with these ids were when they last answered.
     package init(
         listeningPorts: @escaping @Sendable () -> Set<Int> = { [] },
-        remembered: @escaping @Sendable (NodeID) -> Endpoint? = { _ in nil }
+        remembered: @escaping @Sendable (Set<NodeID>) -> [Endpoint] = { _ in [] }
     ) {
         self.listeningPorts = listeningPorts
         self.remembered = remembered
@@ -61,7 +61,7 @@ package struct LostNodes: Sendable {
     }
 
     func formerPlaces(of ids: Set<NodeID>) -> Set<Endpoint> {
-        ids.isEmpty ? [] : advertised.union(ids.compactMap(remembered))
+        ids.isEmpty ? [] : advertised.union(remembered(ids))
     }
 
     /// Replication partners that only logs name, while a cluster misses a member whose address it has dropped, or a

@@ -145,7 +145,8 @@ extension NodeSample {
     /// Where this replica looks for its master, if the cluster has lost the master's address.
     var masterWithoutAddress: Endpoint? {
         guard let nodes, let master = nodes.myself?.masterID, nodes[master]?.endpoint == nil,
-            let link = info.flatMap({ ReplicationInfo($0) }), let host = link.masterHost, let port = link.masterPort
+            let link = info.flatMap({ ReplicationInfo($0) }), let host = link.masterHost, let port = link.masterPort,
+            !host.isEmpty, port > 0
         else { return nil }
         return Endpoint(host: host, port: port)
     }

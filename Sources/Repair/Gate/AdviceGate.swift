@@ -118,9 +118,12 @@ struct AdviceGate {
 
     /// The start of the finding's stopped server, from the folder that its files are in.
     private func start(_ line: String, _ finding: Finding?) -> (String, Gate.Verdict) {
-        guard let node = finding?.nodes.first(where: { gate.copies[$0].place != .memory }),
-            let server = StartServer.start(of: node, examination, gate.copies)
-        else { return (line, Gate.Verdict()) }
+        guard let node = finding?.nodes.first(where: { gate.copies[$0].place != .memory }) else {
+            return (line, Gate.Verdict())
+        }
+        guard let server = StartServer.start(of: node, examination, gate.copies) else {
+            return (line, gate.judgeStart(of: node))
+        }
         let verdict = gate.judge(.machine(.start(server)), on: node)
         return (line.hasPrefix("systemctl enable") ? line : server.shellCommand, verdict)
     }

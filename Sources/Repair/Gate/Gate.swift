@@ -163,6 +163,15 @@ struct Gate: Sendable {
         return refusingUnsaved(verdict)
     }
 
+    /// Judges advice to start a server whose files are out of sight: its running replicas copy whatever it loads.
+    func judgeStart(of node: String) -> Verdict {
+        var verdict = Verdict()
+        for follower in copies.followers(of: node) where follower.place == .memory && !follower.isEmpty {
+            sync(follower, from: copies[node], &verdict)
+        }
+        return verdict
+    }
+
     /// A plan promises no saved copy that can't be read.
     private func refusingUnsaved(_ verdict: Verdict) -> Verdict {
         guard verdict.refusal == nil,

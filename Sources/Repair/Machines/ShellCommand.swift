@@ -53,7 +53,9 @@ struct ShellCommand: ShellCall {
         r_save() {
           to=$1 need=$2 config=$3 && shift 3
           free=$(df -Pk "${to%/*}/" | { read -r _; read -r _ _ _ free _; echo "$free"; })
-          if [ "${free:-0}" -lt $((need + 65536)) ]; then echo "it needs $need KiB, and ${to%/*} has $free free"; return 1; fi
+          # As much again stays free for the server, between 1 and 64 MiB.
+          need=$((need + (need > 65536 ? 65536 : need > 1024 ? need : 1024)))
+          if [ "${free:-0}" -lt $need ]; then echo "it needs $need KiB, and ${to%/*} has $free KiB free"; return 1; fi
           (umask 077 && mkdir -p "$to/aof" && printf %s "$config" >"$to/redis.conf" && for file; do
             case $file in *.base.*|*.incr.*|*.manifest) into=$to/aof ;; *) into=$to ;; esac
             cat "$file" >"$into/${file##*/}" || exit 1

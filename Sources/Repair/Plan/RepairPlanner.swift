@@ -44,6 +44,7 @@ package struct RepairPlanner: Sendable {
             plan.advise(danger, words)
         }
         leaveTopology(&plan, examination)
+        leaveRoles(&plan, examination)
         shareReplicas(&plan, examination)
         leaveServices(&plan, examination)
         plan.steps = merged(plan.steps).joiningClaims().joiningMoves()
@@ -99,6 +100,27 @@ package struct RepairPlanner: Sendable {
         plan.steps.removeAll(where: \.decidesTopology)
         let advice = RepairPlan.Advice(rule: step.rule, finding: step.findings.first ?? "", text: doubt)
         plan.advice.insert(advice, at: 0)
+    }
+
+    /// A better layout is not worth a replica that can't log in to its new master.
+    private static func leaveRoles(_ plan: inout RepairPlan, _ examination: Examination) {
+        let alignsPasswords = plan.steps.contains { step in
+            if case .set(let name, _) = step.action { name == "masterauth" } else { false }
+        }
+        if alignsPasswords { return }
+        for finding in examination.diagnosis.findings where finding.severity < .error {
+            let own = plan.steps.filter { $0.findings.contains(finding.id) }
+            let links = own.compactMap { examination.newLink(after: $0) }
+            guard let link = links.first(where: { examination.isRefused($0.replica, by: $0.master) }) else { continue }
+            plan.steps.removeAll { own.contains($0) }
+            let (replica, master) = (link.replica.name, link.master.name)
+            let words = examination.language.either(
+                "\(replica) could not log in to \(master), which would be its master. Give all nodes the same "
+                    + "requirepass and masterauth, then run rcdoctor fix again.",
+                "\(replica) 将无法登录到它的新主节点 \(master)。请先让所有节点使用相同的 requirepass 和 masterauth，再运行 rcdoctor fix。"
+            )
+            plan.advise(finding, words)
+        }
     }
 
     /// Managed servers are configured and restarted through their service, so describe the change instead of offering a
@@ -315,5 +337,27 @@ extension String {
         var text = self
         while text.last?.isWhitespace == true { text.removeLast() }
         return text
+    }
+}
+
+extension Examination {
+    /// The replication link that a step makes; after a failover the old master follows the new one.
+    fileprivate func newLink(after step: RepairStep) -> (replica: NodeSample, master: NodeSample)? {
+        guard let node = member(step.node) else { return nil }
+        switch step.action {
+        case .replicate(let id): return master(of: id).map { (replica: node, master: $0) }
+        case .failover:
+            guard let id = node.nodes?.myself?.masterID, let old = master(of: id) else { return nil }
+            return (replica: old, master: node)
+        default: return nil
+        }
+    }
+
+    /// Whether the passwords of the default user show that the login fails; a server without one refuses AUTH.
+    fileprivate func isRefused(_ replica: NodeSample, by master: NodeSample) -> Bool {
+        guard replica.replicationUser == nil, let offered = vault[replica.name, "masterauth"] else { return false }
+        if master.authRequired == false { return !offered.isEmpty }
+        guard let required = vault[master.name, "requirepass"], !required.isEmpty else { return false }
+        return offered != required
     }
 }

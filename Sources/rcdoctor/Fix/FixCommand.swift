@@ -27,8 +27,9 @@ struct FixCommand: AsyncParsableCommand {
               rcdoctor fix --plan-out plan.json   save the plan, have it reviewed,
               rcdoctor fix --plan plan.json --apply   and apply exactly that
 
-            Without --apply nothing is changed. Each step is guarded before it runs,
-            checked after it, and written to a journal, from which it can be undone.
+            Only --apply, --resume, --undo and --restore change anything. Each step
+            is guarded before it runs, checked after it, and written to a journal,
+            from which it can be undone.
 
             --yes answers the question for safe and disruptive steps. Steps that may
             lose data also need --allow destructive and the names of the nodes that

@@ -1,3 +1,4 @@
+import ClusterModel
 import Repair
 import Reports
 import RuleFormat
@@ -142,8 +143,12 @@ struct PlanText {
         }
     }
 
-    private var flags: String {
-        options.map { " " + $0 }.joined() + (plan.risk == .destructive ? " --allow destructive   " : "            ")
+    /// It names its targets: without them `fix` takes those of the last scan, which may be others by then.
+    private var applyCommand: String {
+        var words = ["rcdoctor fix"] + targets.map { ShellWord.quoted($0) }
+        words += ["--apply"] + options
+        if plan.risk == .destructive { words.append("--allow destructive") }
+        return words.joined(separator: " ")
     }
 
     private var totals: String {
@@ -163,8 +168,8 @@ struct PlanText {
             case .apply: "\n"
             case .offer:
                 style.either(
-                    "  run it:  rcdoctor fix --apply\(flags)# asks before it starts\n",
-                    "  执行：   rcdoctor fix --apply\(flags)# 开始前会先询问\n"
+                    "  run it:  \(applyCommand)   # asks before it starts\n",
+                    "  执行：   \(applyCommand)   # 开始前会先询问\n"
                 ) + confirmation
             case .snapshot:
                 style.either(

@@ -59,7 +59,7 @@ extension RealClusters {
             "what is wrong with one machine or its network comes first",
             arguments: [
                 Fault(name: "host-process-stopped", host: 2, rule: "host/process-stopped"),
-                Fault(name: "host-route-elsewhere", host: 2, rule: "network/sent-elsewhere"),
+                Fault(name: "host-route-elsewhere", host: 2, rule: "host/machine-differs"),
                 Fault(name: "host-jumbo-frames", host: 1, rule: "network/large-packets-lost"),
                 Fault(name: "host-packet-loss", host: 3, rule: "network/packet-loss"),
                 Fault(name: "host-bus-way-out", host: 5, rule: "network/firewall-drops"),
