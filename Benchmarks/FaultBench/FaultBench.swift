@@ -96,6 +96,11 @@ struct FaultBench: AsyncParsableCommand {
         if let readme, pairs == nil, pair.isEmpty {
             try (repair ? RepairTable(results: results).block : table.block).rewrite(readme)
         }
+        if let pairs {
+            // Others were tried in place of those that could not be injected.
+            results.repairs = results.repairs?.filter { $0.failure == nil }
+            if (results.repairs ?? []).count < pairs { throw ExitCode(1) }
+        }
         if !results.isGood { throw ExitCode(1) }
     }
 

@@ -8,11 +8,13 @@ package import GRDB
 package enum GhostMemberDerivation: Derivation {
     package static func derive(from db: Database) throws -> [GhostMemberFact] {
         let sql = """
-            SELECT m.id, m.node, m.role, m.slot_count, max(m.observers, 1) AS observers, o.id AS new_id,
-                (SELECT group_concat(health) FROM (
-                    SELECT DISTINCT b.health AS health FROM node_view AS b
-                    WHERE b.subject_id = m.id AND b.health <> 'ok' ORDER BY b.health)) AS flags
+            WITH marked AS MATERIALIZED (
+                SELECT subject_id AS id, group_concat(health) AS flags FROM (
+                    SELECT DISTINCT subject_id, health FROM node_view WHERE health <> 'ok' ORDER BY 1, 2)
+                GROUP BY subject_id)
+            SELECT m.id, m.node, m.role, m.slot_count, max(m.observers, 1) AS observers, o.id AS new_id, f.flags
             FROM member AS m LEFT JOIN node AS o ON o.node = m.node AND o.state = 'answered' AND o.id <> m.id
+            LEFT JOIN marked AS f ON f.id = m.id
             WHERE m.id NOT IN (SELECT id FROM node WHERE state = 'answered' AND id IS NOT NULL)
                 AND (o.id IS NOT NULL OR m.id IN (SELECT subject_id FROM node_view WHERE health = 'noaddr'))
             ORDER BY m.id

@@ -108,11 +108,15 @@ package struct RepairPlanner: Sendable {
             if case .set(let name, _) = step.action { name == "masterauth" } else { false }
         }
         if alignsPasswords { return }
+        var refused: [String: (replica: NodeSample, master: NodeSample)] = [:]
+        for step in plan.steps {
+            guard let link = examination.newLink(after: step), examination.isRefused(link.replica, by: link.master)
+            else { continue }
+            for finding in step.findings { refused[finding] = link }
+        }
         for finding in examination.diagnosis.findings where finding.severity < .error {
-            let own = plan.steps.filter { $0.findings.contains(finding.id) }
-            let links = own.compactMap { examination.newLink(after: $0) }
-            guard let link = links.first(where: { examination.isRefused($0.replica, by: $0.master) }) else { continue }
-            plan.steps.removeAll { own.contains($0) }
+            guard let link = refused[finding.id] else { continue }
+            plan.steps.removeAll { $0.findings.contains(finding.id) }
             let (replica, master) = (link.replica.name, link.master.name)
             let words = examination.language.either(
                 "\(replica) could not log in to \(master), which would be its master. Give all nodes the same "

@@ -55,8 +55,6 @@ struct ChaosCase: Sendable, CustomTestStringConvertible {
             try await $0.orphan()
         },
         ChaosCase("meet-node (forgotten by one)", members: 6) { cluster in
-            // A node that was just met counts as a master until its first pong.
-            try await cluster.wait("the replica to be known as one") { try !cluster.shards()[2].replicas.isEmpty }
             let replica = try cluster.shards()[2].replicas[0]
             try cluster.masters()[0].order("CLUSTER", "FORGET", try cluster.id(of: replica))
         },

@@ -142,6 +142,13 @@ extension RealClusters {
 
         private func expectWell(_ cluster: TestCluster, _ keys: [String], _ words: String) async throws {
             try await cluster.waitUntilSettled()
+            // A new role reaches the other nodes only with the next pong, and the next round picks nodes by role.
+            try await cluster.wait("\(words): all roles to be known") {
+                let seen = try cluster.view(of: cluster.members[0]).nodes
+                return try cluster.members.compactMap { try cluster.view(of: $0).myself }.allSatisfy { own in
+                    seen.contains { $0.id == own.id && $0.masterID == own.masterID }
+                }
+            }
             #expect(try cluster.lostKeys(keys).isEmpty, "\(words)")
             if !databases.isEmpty { #expect(try cluster.lostKeys(keys, database: 2).isEmpty, "\(words), database 2") }
             for member in cluster.members {
