@@ -246,17 +246,22 @@ package struct RepairPlanner: Sendable {
         var result: [RepairStep?] = []
         // Step indexes per node, in order: a cluster-wide fault can have a step for each of a thousand nodes.
         var places: [String: [Int]] = [:]
+        // The same by node and command: one node can have a step for each of a thousand ghost nodes.
+        var alike: [[CommandWord]: [Int]] = [:]
+        func key(_ step: RepairStep) -> [CommandWord] { [CommandWord.text(step.node)] + step.run }
         func append(_ step: RepairStep) {
             places[step.node, default: []].append(result.count)
+            alike[key(step), default: []].append(result.count)
             result.append(step)
         }
         for step in steps {
-            let own = places[step.node] ?? []
-            guard let place = own.last(where: { result[$0]?.isSameWork(as: step) == true }), var known = result[place]
+            let same = alike[key(step)] ?? []
+            guard let place = same.last(where: { result[$0]?.isSameWork(as: step) == true }), var known = result[place]
             else {
                 append(step)
                 continue
             }
+            let own = places[step.node] ?? []
             let isTooEarly = step.undoLast && own.contains { $0 > place && result[$0] != nil }
             if isTooEarly, known.findings.first != step.findings.first {
                 append(step)
