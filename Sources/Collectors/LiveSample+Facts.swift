@@ -94,8 +94,8 @@ extension LiveSample {
             collector: .connect,
             status: .timedOut,
             detail:
-                "listed, but not queried: more than \(Discovery.maxCount) nodes, or time ran out. Use a longer "
-                + "--timeout, or scan from a node that lists fewer."
+                "\(leftOut) more nodes are listed, but were not queried: there are more than \(Discovery.maxCount), "
+                + "or time ran out. Use a longer --timeout, or scan from a node that lists fewer."
         )
         let cutShort = CollectionFact(
             node: "follow-up queries",
