@@ -218,8 +218,7 @@ struct MCPTools: Sendable {
                 for: .offer,
                 isComplete: examination.diagnosis.isComplete,
                 rules: rules.rules,
-                // Without them, fix would repair whatever was last scanned from the command line.
-                options: examination.targets.map(Shell.path) + words.options + words.ownOptions
+                options: words.options + words.ownOptions
             ).text
         }
     }

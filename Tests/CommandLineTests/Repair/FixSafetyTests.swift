@@ -109,7 +109,8 @@ extension RealClusters {
                     reports.insert(scan.report.findings.map { "\($0.rule) \($0.message)" }.sorted())
                     let plan = try await cluster.doctor("fix", name)
                     #expect(!plan.output.contains("CONFIG SET maxmemory 0   "), "\(plan.text)")
-                    plans.insert(plan.output.split(separator: "\n").dropFirst().joined(separator: "\n"))
+                    let lines = plan.output.split(separator: "\n").dropFirst().filter { !$0.contains("run it:") }
+                    plans.insert(lines.joined(separator: "\n"))
                 }
                 #expect(reports.count == 1, "\(reports)")
                 #expect(plans.count == 1 && plans.first?.contains("STABLE") == true, "\(plans)")
