@@ -20,6 +20,8 @@ struct FaultPair: Sendable {
     private static let exclusive: [Set<String>] = [
         // With further replicas one that may not take over is a copy by plan.
         ["uneven-replicas", "failover-disabled"],
+        // Both write one key, with different values: only a person can choose.
+        ["keys-in-unowned-slot", "migrate-auth"],
         // Further servers listen on loopback: among several machines that is a third fault, and one for a person.
         ["uneven-replicas", "shards-on-one-host"], ["uneven-replicas", "majority-on-one-host"],
     ]
