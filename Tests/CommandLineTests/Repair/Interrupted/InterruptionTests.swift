@@ -42,10 +42,11 @@ extension RealClusters {
                 let run = try await scan.end()
                 #expect(run.exit == 130)
                 #expect(run.text.contains("the second check was interrupted"), "\(run.text)")
-                #expect(
-                    run.text.contains("network/announce-bus-port-wrong") && !run.text.contains("ERROR"),
-                    "\(run.text)"
-                )
+                // A link that is being retried counts as connected, so one sample shows either of these.
+                let isNamed = ["network/announce-bus-port-wrong", "network/bus-port-blocked"].contains {
+                    run.text.contains($0)
+                }
+                #expect(isNamed && !run.text.contains("ERROR") && !run.text.contains("CRITICAL"), "\(run.text)")
             }
         }
 
