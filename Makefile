@@ -85,7 +85,7 @@ test: tools check
 # Everything too slow for every change: the parsers run under libFuzzer, a minute each, up to 1000 nodes are scanned, every
 # fault of the lab is injected, every odd state and a fresh cluster of every server beside them, and rcdoctor is killed two
 # hundred times in the middle of its repairs; then the modules' suites under two sanitizers, and the package on bare machines.
-# It takes about five hours on two cores; each target also runs alone.
+# It takes hours on two cores; each target also runs alone.
 test-full: test $(SLOW)
 
 # Updates the expected outputs below fixtures/golden and fixtures/cases. Read git diff before you commit.
