@@ -17,12 +17,13 @@ struct Examining {
         _ cluster: SampleCluster,
         row: [(String, FactValue)] = [("node", .text("127.0.0.1:9001"))],
         slotKeys: [SlotKeysFact] = [],
-        fixes: [RuleFix] = []
+        fixes: [RuleFix] = [],
+        severity: Severity = .error
     ) throws {
         let sample = LiveSample(nodes: cluster.samples, slotKeys: slotKeys)
         let store = try FactStore()
         try sample.write(to: store)
-        var rule = SampleRule.rule("a/b", key: [row[0].0], message: "something")
+        var rule = SampleRule.rule("a/b", severity: severity, key: [row[0].0], message: "something")
         rule.fixes = fixes
         let fired = RuleOutcome(
             rule: rule,

@@ -75,6 +75,17 @@ import Testing
         #expect(plan.steps.isEmpty && plan.advice.first?.text.contains("190 keys") == true)
     }
 
+    @Test("advice that leaves the replica open names each one that must not be picked")
+    func anyReplica() {
+        var gate = gate()
+        #expect(gate.judgeNewMasterOfAnyReplica().mayLose)
+        #expect(gate.judgeNewMasterOfAnyReplica().warning.contains("h:2 (190 keys"))
+        let linked = InfoText("role:slave\nmaster_link_status:up\n# Keyspace\ndb0:keys=190\n")
+        gate.copies["h:2"] = DataCopy(node: "h:2", info: linked)
+        gate.copies["h:2"].master = "h:1"
+        #expect(!gate.judgeNewMasterOfAnyReplica().mayLose)
+    }
+
     @Test("advice to start a master whose files are out of sight names the replica that would copy it")
     func startOutOfSight() {
         let verdict = gate(masterAnswers: false).judgeStart(of: "h:1")

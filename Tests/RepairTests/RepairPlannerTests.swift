@@ -70,6 +70,22 @@ import Testing
         #expect(plan.steps.last?.findings.count == 1)
     }
 
+    @Test("no failover for a better layout if the old master could not log in afterwards", arguments: [true, false])
+    func login(isRefused: Bool) throws {
+        var cluster = try SampleCluster()
+        for port in 9001...9006 { (cluster[port].requirepass, cluster[port].masterauth) = ("s3cr3t", "s3cr3t") }
+        if isRefused { for port in 9001...9003 { cluster[port].masterauth = "s3cr3t-old" } }
+        let made = try Examining(
+            cluster,
+            row: [("node", .text("127.0.0.1:9004"))],
+            fixes: [command(["CLUSTER", "FAILOVER"], risk: .disruptive)],
+            severity: .warning
+        )
+        let plan = RepairPlanner.plan(made.examination)
+        #expect(plan.steps.lines == (isRefused ? [] : ["9004: CLUSTER FAILOVER"]))
+        #expect(plan.advice.contains { $0.text.contains("could not log in to 127.0.0.1:9004") } == isRefused)
+    }
+
     @Test("a procedure is called by its name; one that is not there is said to be missing")
     func procedure() throws {
         let (known, _) = try plan([.procedure(name: "align-passwords", title: "t", risk: .disruptive)])

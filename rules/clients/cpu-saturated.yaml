@@ -32,7 +32,8 @@ sql: |
   LEFT JOIN activity AS a ON a.node = s.node
   LEFT JOIN command_stat AS c ON c.node = s.node
     AND c.duration_us = (SELECT MAX(o.duration_us) FROM command_stat AS o WHERE o.node = s.node)
-  WHERE s.used > 0.9
+  -- Azure's limit for sustained load. A thread that is never idle can show less than 90 % if it shares its core.
+  WHERE s.used > 0.8
   GROUP BY s.node
 message: >-
   the main thread of {node:node} is busy {percent} % of the time ({commands_per_second:plural(command)} per second),
@@ -57,6 +58,7 @@ falsepositives:
   - "Other threads or a child that saves: they are not counted."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
+  - "https://learn.microsoft.com/azure/azure-cache-for-redis/cache-best-practices-server-load"
 fix:
   - advice: |
       See where the time goes (usec_per_call, usec), then optimize those commands, move slots to other masters, or read
@@ -69,10 +71,10 @@ tests:
     given:
       rate:
         - { node: "h:9001", name: used_cpu_sys_main_thread, difference: 0.8, per_second: 0.4, window_ms: 2000 }
-        - { node: "h:9001", name: used_cpu_user_main_thread, difference: 1.1, per_second: 0.55, window_ms: 2000 }
-        - { node: "h:9001", name: used_cpu_user, difference: 1.1, per_second: 0.55, window_ms: 2000 }
+        - { node: "h:9001", name: used_cpu_user_main_thread, difference: 0.9, per_second: 0.45, window_ms: 2000 }
+        - { node: "h:9001", name: used_cpu_user, difference: 0.9, per_second: 0.45, window_ms: 2000 }
       activity: [{ node: "h:9001", commands_per_second: 90000 }]
-    expect: [{ node: "h:9001", percent: 95, commands_per_second: 90000 }]
+    expect: [{ node: "h:9001", percent: 85, commands_per_second: 90000 }]
   - name: an old version
     given:
       rate:

@@ -34,7 +34,35 @@ fix:
         daemonize no
         supervised systemd
       and in {source}: Type=notify. Then: systemctl daemon-reload
+cases:
+  container:
+    title: The main process of a container goes into the background
+    key: [place]
+    sql: |
+      SELECT MIN(c.node) AS node, s.file || ':' || s.line AS place
+      FROM container AS c
+      JOIN config AS s ON s.node = c.node AND s.name = 'daemonize' AND LOWER(s.value) = 'yes'
+      WHERE c.is_main_process = 1
+      GROUP BY s.file, s.line
+    message: "{place}: with daemonize yes, the main process of the container of {node:node} exits at once"
+    impact: "the container stops with exit code 0, and the server with it"
+    evidence: [{ source: "{place}", text: "daemonize yes" }]
+    fix:
+      - advice: |
+          Change it to no at {place}.
 tests:
+  - name: the main process of a container, one that stays in the foreground, and one that a script starts
+    given:
+      container:
+        - { node: "a:1", is_main_process: 1 }
+        - { node: "b:1", is_main_process: 1 }
+        - { node: "c:1" }
+      config:
+        - { node: "a:1", name: daemonize, value: "yes", origin: /a, file: /a, line: 1 }
+        - { node: "b:1", name: daemonize, value: "no", origin: /b, file: /b, line: 1 }
+        - { node: "b:1", name: appendonly, value: "yes", origin: /b, file: /b, line: 2 }
+        - { node: "c:1", name: daemonize, value: "yes", origin: /c, file: /c, line: 1 }
+    expect: [{ node: "a:1", place: "/a:1" }]
   - name: in the background under a simple service
     given:
       config_file: [{ node: "h:1", file: /c/redis.conf }]

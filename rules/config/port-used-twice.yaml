@@ -35,6 +35,7 @@ words:
     included: ", as an included file sets it"
     several: ", and so do others"
     two: ""
+  kind: { port: host port, address: the address }
 explain: |
   A port of a machine belongs to one process. The second server that wants it says "Could not create server TCP
   listening socket: Address already in use" and exits. With daemonize yes and no logfile nobody reads that: the shell
@@ -56,7 +57,34 @@ fix:
       Give each node on {host} a port of its own: change the line at {place} or the one at {other_place}, to a port
       whose number + 10000 is free as well. "grep -rn ^port" over the files shows what is taken,
       "ss -ltn" on the machine what is in use.
+cases:
+  compose:
+    title: Two containers claim the same host port or address
+    key: [deployment, claimed]
+    sql: |
+      SELECT c.deployment AS deployment, c.conflict AS claimed, c.conflict_kind AS kind, MAX(c.node) AS node,
+        c.workload AS service, c.conflict_with AS other, c.conflict_at AS place
+      FROM container AS c
+      -- Servers that have nothing to do with each other may be alternatives.
+      WHERE c.conflict IS NOT NULL AND c.replicated = 1
+      GROUP BY c.deployment, c.conflict
+    message: "{place}: {service} and {other} both claim {kind} {claimed}"
+    impact: "the container that starts second fails, and there are fewer nodes than planned"
+    evidence: [{ source: "{place}", text: "{claimed}" }]
+    fix:
+      - advice: |
+          Give {service} another one at {place}. If the server announces it, change that too.
 tests:
+  - name: two services publish one port, and two alternatives have one address
+    given:
+      container:
+        - { node: "a:1", deployment: d, workload: a, replicated: 1, conflict: "7001", conflict_kind: port,
+            conflict_with: b, conflict_at: "c:4" }
+        - { node: "b:1", deployment: d, workload: b, replicated: 1, conflict: "7001", conflict_kind: port,
+            conflict_with: a, conflict_at: "c:8" }
+        - { node: "c:1", deployment: d, workload: c, replicated: 1 }
+        - { node: "e:1", deployment: d, workload: e, replicated: 0, conflict: 10.0.0.2, conflict_kind: address }
+    expect: [{ service: b, other: a, place: "c:8" }]
   - name: one listens everywhere
     given:
       config_port:

@@ -83,6 +83,14 @@ daemonize-under-supervisor:
       让管理程序持有服务器，在 {file} 中：
       >
       并在 {source} 中设置 Type=notify。然后：systemctl daemon-reload
+  cases:
+    container:
+      title: 容器的主进程转入后台
+      message: "{place}：daemonize 为 yes，{node:node} 所在容器的主进程会立即退出"
+      impact: 容器以退出码 0 停止，服务器也随之停止
+      fix:
+        - |
+          在 {place} 处把它改为 no。
 data-folder-shared:
   title: 两个节点将使用同一个数据目录
   message: "{file} 和 {other_file} 都把 {folder} 设为自己节点的目录"
@@ -204,6 +212,7 @@ port-used-twice:
       included: ，由它们包含的一个文件设置
       several: ，还有其他文件
       two: ""
+    kind: { port: 主机端口, address: 地址 }
   explain: "机器上的一个端口只能属于一个进程。第二个想使用它的服务器会报 “Could not create server TCP listening \
     socket: Address already in use” 并退出。如果 daemonize 为 yes 又没有 logfile，就没有人看得到这条信息：shell 显示成\
     功，CLUSTER NODES 却少了一个节点。通常是复制了目录，却忘了修改端口。没有 port 指令的文件使用 6379。"
@@ -212,6 +221,14 @@ port-used-twice:
       把该行从 {shared} 中删除，或把 include 行放在各文件的 port 之前。
       让 {host} 上的每个节点有自己的端口：修改 {place} 或 {other_place} 处的那一行，选一个加 10000 后也空闲的端口号。
       在这些文件中执行 "grep -rn ^port" 可看到已分配的端口，在机器上执行 "ss -ltn" 可看到正在使用的端口。
+  cases:
+    compose:
+      title: 两个容器使用同一个主机端口或地址
+      message: "{place}：{service} 和 {other} 都使用{kind} {claimed}"
+      impact: 后启动的容器会失败，节点比计划少
+      fix:
+        - |
+          在 {place} 处为 {service} 另选一个。如果服务器宣告了它，也要一并修改。
 refused-by-server:
   title: 配置文件中有一行会使服务器无法启动
   message: "{file}:{line}：{text}"

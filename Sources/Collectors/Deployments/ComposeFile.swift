@@ -39,6 +39,8 @@ struct ComposeFile {
                 var container = container(count == 1 ? name : "\(name)-\(index + 1)", service, at: written.place)
                 container.workload = name
                 container.aliases.append(name)
+                // Services with profiles may be alternatives, and a swarm shares a port among replicas.
+                if count == 1, service["profiles"] == nil { container.reservations = reservations(of: service) }
                 return container
             }
         }
@@ -46,8 +48,15 @@ struct ComposeFile {
         for container in all {
             for name in container.aliases { owners[name, default: []].insert(container.workload) }
         }
+        let holders = Dictionary(grouping: all.flatMap { one in one.reservations.map { ($0, one.name) } }) {
+            [$0.0.scope, $0.0.value]
+        }
         return all.map { container in
             var container = container
+            container.conflict =
+                container.reservations.compactMap { own in
+                    holders[[own.scope, own.value]]?.first { $0.1 != container.name }.map { (own, $0.1) }
+                }.first
             // A name that several services have may lead to any of them.
             if sharesAddresses || container.aliases.contains(where: { owners[$0]?.count != 1 }) {
                 container.networks = nil
@@ -120,6 +129,31 @@ struct ComposeFile {
             let long = "\(port["published"]?.text ?? ""):\(port["target"]?.text ?? "")"
             container.publish(SourceText(port.text ?? long, at: port.place))
         }
+    }
+
+    /// Its single TCP ports on the host and its static addresses, as far as they are known.
+    private func reservations(of service: YAMLValue) -> [Container.Reservation] {
+        // In a swarm, a port in host mode is taken on one machine only.
+        guard service["network_mode"] == nil, service["net"] == nil, service["deploy"]?["placement"] == nil else {
+            return []
+        }
+        let ports = (service["ports"]?.items ?? []).compactMap { port -> Container.Reservation? in
+            let long = ["host_ip", "published", "target"].map { port[$0]?.text ?? "" }.joined(separator: ":")
+            let parts = (port.text ?? long).split(separator: ":", omittingEmptySubsequences: false)
+            let address = parts.dropLast(2).joined(separator: ":")
+            guard let number = parts.dropLast().last.flatMap({ UInt16($0) }), number > 0, address.isKnown,
+                port["mode"]?.text != "host", port["protocol"]?.text != "udp", parts.last?.hasSuffix("/udp") == false
+            else { return nil }
+            let scope = address.isEmpty ? "0.0.0.0" : address
+            return Container.Reservation(kind: .port, value: "\(number)", scope: scope, place: port.place)
+        }
+        let addresses = (service["networks"]?.entries ?? []).compactMap { network, settings -> Container.Reservation? in
+            guard let address = settings["ipv4_address"]?.source, address.text.isKnown, !address.text.isEmpty else {
+                return nil
+            }
+            return Container.Reservation(kind: .address, value: address.text, scope: network, place: address.place)
+        }
+        return ports + addresses
     }
 
     /// Nil if a name is not known; two keys may name the same network.

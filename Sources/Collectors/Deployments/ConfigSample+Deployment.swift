@@ -130,7 +130,12 @@ extension ConfigSample {
             spread: container.isPod ? container.isSpread : nil,
             replicated: isCluster || last("replicaof") != nil || lines.unknown.contains("replicaof")
                 || servers.contains { $0.master.flatMap { self.isReached(at: $0) } == true },
-            ignoredVariable: variable
+            ignoredVariable: variable,
+            isMainProcess: container.startsServerDirectly && isComplete ? true : nil,
+            conflict: container.conflict?.reservation.value,
+            conflictKind: container.conflict?.reservation.kind.rawValue,
+            conflictAt: container.conflict?.reservation.place.description,
+            conflictWith: container.conflict?.service
         )
     }
 

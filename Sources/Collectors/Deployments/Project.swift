@@ -118,14 +118,19 @@ final class Project {
         shell.container = container
         // An entrypoint of one's own discards the command of the image.
         let command = container.command ?? (container.entrypoint == nil ? image.command : nil) ?? []
+        let words: [SourceText]
         if let entrypoint = container.entrypoint ?? image.entrypoint {
-            shell.execute(entrypoint + command)
+            words = entrypoint + command
         } else if image.image.family == .official {
             let flags = variables.values["VALKEY_EXTRA_FLAGS"].map(ShellParser.words) ?? []
-            shell.execute(ContainerImage.officialCommand(command, at: container.place) + flags)
+            words = ContainerImage.officialCommand(command, at: container.place) + flags
         } else {
-            shell.execute(command.isEmpty ? [SourceText("/entrypoint.sh", at: container.place)] : command)
+            words = command.isEmpty ? [SourceText("/entrypoint.sh", at: container.place)] : command
         }
+        shell.container?.startsServerDirectly = ShellSimulation.servers.contains(
+            FilePath.name(of: words.first?.text ?? "")
+        )
+        shell.execute(words)
         return shell
     }
 

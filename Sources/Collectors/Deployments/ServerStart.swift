@@ -80,6 +80,17 @@ struct Container: Sendable {
         let place: SourcePlace
     }
 
+    /// A host port or a static address, which only one container can have.
+    struct Reservation: Sendable {
+        enum Kind: String { case port, address }
+
+        let kind: Kind
+        let value: String
+        /// Where it has to be unique: the host's address for a port, the network for an address.
+        let scope: String
+        let place: SourcePlace
+    }
+
     /// The host name by which others reach it.
     var name: String
     /// The service or workload.
@@ -113,6 +124,11 @@ struct Container: Sendable {
     /// False for an image alone, which says nothing about volumes and ports.
     var isDescribed = true
     var ignoredVariable: String?
+    /// Whether its command is the server itself, without a shell or a script around it.
+    var startsServerDirectly = false
+    var reservations: [Reservation] = []
+    /// One of them that another service has too.
+    var conflict: (reservation: Reservation, service: String)?
 
     init(name: String, at place: SourcePlace) {
         self.name = name

@@ -84,6 +84,9 @@ struct AdviceGate {
             "redis-cli ",
             with: (["redis-cli"] + options.options + [""]).joined(separator: " ")
         )
+        let changesMaster =
+            words.dropFirst(3).first == "REPLICAOF" || words.dropFirst(3).starts(with: ["CLUSTER", "REPLICATE"])
+        if changesMaster, words[2] == "redis://REPLICA" { return (full + remark, gate.judgeNewMasterOfAnyReplica()) }
         guard words.count > 3, words[1] == "-u", let node = Endpoint(words[2].dropFirst("redis://".count)) else {
             return (full + remark, clusterTool(words))
         }
@@ -94,9 +97,7 @@ struct AdviceGate {
             full = full.replacing("-u \(words[2])", with: target)
         }
         let action = Action(words.dropFirst(3).map { .text($0) })
-        if case .other = action, words[3] == "REPLICAOF" || words.dropFirst(3).starts(with: ["CLUSTER", "REPLICATE"]) {
-            return (full + remark, gate.judgeNewMaster(of: node.description))
-        }
+        if case .other = action, changesMaster { return (full + remark, gate.judgeNewMaster(of: node.description)) }
         // A command that only reads needs no verdict.
         if case .other = action, words[3] != "ACL" { return (full + remark, Gate.Verdict()) }
         return (full + remark, gate.judge(action, on: node.description))

@@ -163,6 +163,18 @@ struct Gate: Sendable {
         return refusingUnsaved(verdict)
     }
 
+    /// Judges advice in which a person picks the replica that gets a new master: it must hold for any of them.
+    func judgeNewMasterOfAnyReplica() -> Verdict {
+        var verdict = Verdict()
+        for copy in copies.all.sorted(by: { $0.node < $1.node }) where copy.master != nil && !copy.isEmpty {
+            let own = judgeNewMaster(of: copy.node)
+            guard own.mayLose else { continue }
+            verdict.risk = .destructive
+            verdict.reasons.append(own.warning)
+        }
+        return verdict
+    }
+
     /// Judges advice to start a server whose files are out of sight: its running replicas copy whatever it loads.
     func judgeStart(of node: String) -> Verdict {
         var verdict = Verdict()

@@ -33,6 +33,11 @@ import Testing
         ("sentinel-name-not-resolved", ["config/refused-by-server"], ["s1/sentinel.conf:2: from 6.2 on"]),
         ("compose-published-ports-no-announce", [], ["docker-compose.yml:4: the client port is published for 3"]),
         ("compose-announces-loopback", ["network/announce-ip-wrong"], ["b:6379 announces a loopback address"]),
+        (
+            "compose-containers-fail", ["config/port-used-twice", "config/daemonize-under-supervisor"],
+            ["b and a both claim host port 7001", "d and c both claim the address 10.5.0.3", "container of e:6379"]
+        ),
+        ("compose-containers-start", [], []),
         ("kubernetes-configmap", [], ["cache-5:6379 has protected-mode no", "nothing keeps 6 pods"]),
         ("unit", ["config/refused-by-server"], ["redis-7100.service:3: maxmemory takes"]),
         (

@@ -49,4 +49,14 @@ package struct ContainerFact: Fact {
     package var replicated: Bool?
     /// A variable of Bitnami's image that is set, while the image is the official one and nothing reads it.
     package var ignoredVariable: String?
+    /// 1 if the server is the container's main process, so that the container ends when that process exits.
+    package var isMainProcess: Bool?
+    /// A host port or a static address of this service that another service of the compose file has too.
+    package var conflict: String?
+    /// What that is: port or address.
+    package var conflictKind: String?
+    /// File:line that gives it to this service.
+    package var conflictAt: String?
+    /// The other service.
+    package var conflictWith: String?
 }
