@@ -28,6 +28,7 @@ actor RepairConnections {
     private var vault: SecretVault
     /// Open, or about to be.
     private var connections: [Line: Task<ServerConnection, any Error>] = [:]
+    private var lastMove: SlotMove?
 
     init(access: ClusterAccess, examination: Examination) {
         let nodes = examination.sample.nodes
@@ -58,6 +59,21 @@ actor RepairConnections {
         let replies = try await sendAll([command], to: node, lane: lane, within: within)
         guard let reply = replies.first else { throw RepairFailure("\(node) gave no reply to \(command)") }
         return reply
+    }
+
+    /// The CLUSTER NODES of a node.
+    func view(of node: String) async throws(RepairFailure) -> ClusterNodes {
+        let reply = try await send(RESPCommand("CLUSTER", "NODES"), to: node)
+        guard let text = reply.string else {
+            throw RepairFailure("\(node) does not show CLUSTER NODES: \(reply.error?.description ?? "no text")")
+        }
+        return ClusterNodes.parse(text)
+    }
+
+    /// Notes a move of slots, and returns whether the one before it was between other nodes.
+    func begin(_ move: SlotMove) -> Bool {
+        defer { lastMove = move }
+        return lastMove?.source.node != move.source.node || lastMove?.target.node != move.target.node
     }
 
     /// Sends commands as a transaction and returns the last reply, or the first error.

@@ -34,6 +34,8 @@ struct SlotMover {
                 return 0
             }
             todo = try await slotsLeft()
+            // Only a move to the source can give the target new marks.
+            if await connections.begin(move) { try await UnclaimedSlots(connections: connections, move: move).clear() }
         case .keys: todo = Array(move.slots)
         }
         var done = 0
@@ -155,18 +157,10 @@ struct SlotMover {
     }
 
     private func own(_ node: String) async throws(RepairFailure) -> ClusterNode {
-        guard let own = try await view(of: node).myself else {
+        guard let own = try await connections.view(of: node).myself else {
             throw RepairFailure("\(node) does not show CLUSTER NODES: no own line")
         }
         return own
-    }
-
-    private func view(of node: String) async throws(RepairFailure) -> ClusterNodes {
-        let reply = try await connections.send(RESPCommand("CLUSTER", "NODES"), to: node)
-        guard let text = reply.string else {
-            throw RepairFailure("\(node) does not show CLUSTER NODES: \(reply.error?.description ?? "no text")")
-        }
-        return ClusterNodes.parse(text)
     }
 
     private func handOver(_ slots: [Int]) async -> Result<Void, RepairFailure> {
@@ -224,7 +218,7 @@ struct SlotMover {
 
     /// Moves keys on the source whose slots belong to the target.
     private func migrateToOwner(_ slots: [Int]) async throws(RepairFailure) -> MigratedKeys {
-        let view = try await view(of: source)
+        let view = try await connections.view(of: source)
         let claimed = view.myself?.slots ?? SlotSet()
         let (strays, disputed) = (slots.filter { !claimed.contains($0) }, slots.filter { claimed.contains($0) })
         if !disputed.isEmpty, view[move.target.id] == nil { return try await giveWay(disputed) }

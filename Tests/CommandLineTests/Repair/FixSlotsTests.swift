@@ -1,4 +1,5 @@
 import ClusterModel
+import Glibc
 import RESP
 import TestSupport
 import Testing
@@ -35,6 +36,41 @@ extension RealClusters {
                 #expect(undo.exit == 0, "\(undo.text)")
                 try expect(keys, of: slot, at: source, cluster)
                 #expect(try await cluster.scan().report.serious.isEmpty)
+            }
+        }
+
+        /// Debian 12's Redis 7.0.15 loses the keys without ``UnclaimedSlots``.
+        @Test("a slot moves back while late packets of the source still claim it", arguments: [2, 3])
+        func latePackets(masters: Int) async throws {
+            try await TestCluster.with(masters, settings: ["enable-debug-command yes"], formed: false) { cluster in
+                let (target, source) = (cluster.members[0], cluster.members[1])
+                for (index, member) in cluster.members.enumerated() {
+                    let slots = (index * 16384 / masters)..<((index + 1) * 16384 / masters)
+                    try member.askAll([["CLUSTER", "ADDSLOTS"] + slots.map(String.init)])
+                    try member.order("CLUSTER", "SET-CONFIG-EPOCH", "\(index + 1)")
+                }
+                let meet = ["CLUSTER", "MEET", "127.0.0.1", "\(target.port)"]
+                for member in cluster.members.dropFirst() { try member.askAll([meet]) }
+                try await cluster.waitUntilSettled()
+                // An earlier move in the other direction: the old owner hears the new one before that claims the slot.
+                try open(slot, from: target, to: source, cluster)
+                let owner = try cluster.id(of: source)
+                try target.order("CLUSTER", "SETSLOT", "\(slot)", "NODE", owner)
+                try source.askAll([meet])
+                try await Task.sleep(for: .milliseconds(500))
+                try source.order("CLUSTER", "SETSLOT", "\(slot)", "NODE", owner)
+                let keys = try fill(slot, 5, at: source)
+                try open(slot, from: source, to: target, cluster)
+                // Each command waits at the target, with packets of the source behind it.
+                let loops = try [
+                    ["-p", "\(target.port)", "DEBUG", "SLEEP", "0.12"], ["-p", "\(source.port)", "-i", "0.05"] + meet,
+                ].map { try ProgramRun.start("redis-cli", ["-r", "-1"] + $0, environment: cluster.environment) }
+                defer { for loop in loops { loop.process.signal(SIGKILL) } }
+                let fix = try await cluster.doctor(
+                    ["fix", source.name, "--apply", "--yes", "--only", "slots/slot-migration-interrupted"]
+                )
+                #expect(try target.ask("DBSIZE").integer == 5, "\(fix.text)")
+                try expect(keys, of: slot, at: target, cluster)
             }
         }
 

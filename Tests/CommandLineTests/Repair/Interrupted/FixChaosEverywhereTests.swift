@@ -30,7 +30,7 @@ extension RealClusters {
                 var kills = 0
                 for variable in ["RCDOCTOR_TEST_DIE_AFTER", "RCDOCTOR_TEST_DIE_AFTER_COMMANDS"] {
                     // The first journal line begins no step; a move has far more commands than are of interest.
-                    for point in 1...(variable.hasSuffix("COMMANDS") ? 8 : 24) {
+                    for point in 1...(variable.hasSuffix("COMMANDS") ? 14 : 24) {
                         try await chaos.breakIt(cluster)
                         let call = ["fix"] + chaos.targets(cluster) + ["--apply", "--yes"] + Self.ignored
                         let run = try await cluster.doctor(call, environment: [variable: "\(point)"])
