@@ -18,7 +18,9 @@ struct UnclaimedSlots {
     private var source: String { move.source.node }
     private var target: String { move.target.node }
 
-    /// Clears the target's marks on the source's slots. If it is interrupted, the next pings correct the target's view.
+    /// Clears the target's marks on the source's slots.
+    ///
+    /// If it is interrupted, the next pings correct the target's view.
     func clear() async throws(RepairFailure) {
         let info = try await connections.send(RESPCommand("INFO", "server"), to: target).string.map { InfoText($0) }
         guard let version = info.flatMap(ServerVersion.init(info:)), version.flavour == .redis,
