@@ -106,6 +106,17 @@ import Testing
         #expect(gate.judge(.assignSlot(101, ids[0]), on: "h:1").endangered.isEmpty)
     }
 
+    @Test("redis-cli must not rebalance into a master that may evict", arguments: ["allkeys-lru", "noeviction"])
+    func rebalance(policy: String) {
+        var gate = gate()
+        let text = "role:master\nused_memory:9000000\nmaxmemory:12000000\nmaxmemory_policy:\(policy)\n"
+        for (name, letter, slots) in [("h:1", "a", "0-100"), ("h:3", "b", "101-16383")] {
+            let line = "\(String(repeating: letter, count: 40)) \(name)@9 myself,master - 0 0 1 connected \(slots)\n"
+            gate.nodes[name] = NodeLimits(InfoText(text + "# Keyspace\ndb0:keys=9\n"), ClusterNodes.parse(line))
+        }
+        #expect(gate.evictionByRebalancing?.hasPrefix("h:1 has no room") == (policy == "noeviction" ? nil : true))
+    }
+
     @Test("a limit and a policy that evict only together are refused")
     func eviction() {
         var gate = gate()

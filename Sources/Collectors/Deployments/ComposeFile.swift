@@ -39,8 +39,11 @@ struct ComposeFile {
                 var container = container(count == 1 ? name : "\(name)-\(index + 1)", service, at: written.place)
                 container.workload = name
                 container.aliases.append(name)
-                // Services with profiles may be alternatives, and a swarm shares a port among replicas.
-                if count == 1, service["profiles"] == nil { container.reservations = reservations(of: service) }
+                // Services with profiles may be alternatives, a swarm shares a port among replicas, and further files
+                // may replace the ports.
+                if count == 1, service["profiles"] == nil, variables.values["COMPOSE_FILE"] == nil {
+                    container.reservations = reservations(of: service)
+                }
                 return container
             }
         }
@@ -48,14 +51,15 @@ struct ComposeFile {
         for container in all {
             for name in container.aliases { owners[name, default: []].insert(container.workload) }
         }
-        let holders = Dictionary(grouping: all.flatMap { one in one.reservations.map { ($0, one.name) } }) {
-            [$0.0.scope, $0.0.value]
-        }
+        let holders = Dictionary(
+            grouping: all.flatMap { one in one.reservations.map { ($0, one.name) } },
+            by: \.0.value
+        )
         return all.map { container in
             var container = container
             container.conflict =
                 container.reservations.compactMap { own in
-                    holders[[own.scope, own.value]]?.first { $0.1 != container.name }.map { (own, $0.1) }
+                    holders[own.value]?.first { $0.1 != container.name && $0.0.overlaps(own) }.map { (own, $0.1) }
                 }.first
             // A name that several services have may lead to any of them.
             if sharesAddresses || container.aliases.contains(where: { owners[$0]?.count != 1 }) {

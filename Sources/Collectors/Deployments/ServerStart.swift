@@ -89,6 +89,12 @@ struct Container: Sendable {
         /// Where it has to be unique: the host's address for a port, the network for an address.
         let scope: String
         let place: SourcePlace
+
+        /// For two with the same value: a port on all addresses takes it on each IPv4 address.
+        func overlaps(_ other: Reservation) -> Bool {
+            let scopes = [scope, other.scope]
+            return scope == other.scope || kind == .port && scopes.contains("0.0.0.0") && !scopes.joined().contains(":")
+        }
     }
 
     /// The host name by which others reach it.

@@ -138,7 +138,8 @@ struct StoppedServers {
             places.log = place(log.map { FilePath.absolute($0, in: folder ?? "") })
             guard places.folder != nil || places.log != nil else { continue }
             places.config = place(other.info?["config_file"].map(FilePath.tidy))
-            places.program = other.info?["executable"]
+            // For a program that the shell found on its PATH, INFO has its name in the working directory.
+            places.program = other.info?["executable"].map { files.isFile($0) ? $0 : FilePath.name(of: $0) }
             return places
         }
         return nil

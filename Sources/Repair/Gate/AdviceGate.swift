@@ -111,6 +111,7 @@ struct AdviceGate {
         let formats = Dictionary(grouping: masters) { gate.nodes[$0]?.version?.rdbVersion }.compactMap(\.value.first)
         verdict.refusal =
             formats.sorted().lazy.flatMap { one in formats.compactMap { gate.unreadable(from: one, at: $0) } }.first
+        if words[2] == "rebalance" { verdict.refusal = verdict.refusal ?? gate.evictionByRebalancing }
         if words[2] == "fix", let node = masters.first(where: { gate.nodes[$0]?.hiddenKeys ?? 0 > 0 }) {
             verdict.refusal = "\(node) has keys that no slot shows, and redis-cli does not see them."
         }

@@ -347,6 +347,15 @@ struct Gate: Sendable {
         nodes.filter { $0.value.id != nil && $0.value.isMaster }.map { ($0, $1) }.sorted { $0.name < $1.name }
     }
 
+    /// Why a master may evict keys if slots are spread evenly by a tool that does not measure them.
+    var evictionByRebalancing: String? {
+        let share = HashSlot.count / max(1, masters.count) + 1
+        let sources = masters.filter { $0.limits.slots.count > share }
+        return masters.filter { $0.limits.slots.count < share - 1 }.flatMap { name, target in
+            sources.compactMap { target.eviction(byKeysOf: $0.limits, name) }
+        }.first
+    }
+
     /// A replica that hears that its master has lost a slot deletes its own keys of it, even with its link down.
     private func take(_ slots: SlotSet, for owner: String, _ verdict: inout Verdict) {
         for (name, master) in masters where name != owner && !master.slots.intersection(slots).isEmpty {

@@ -93,6 +93,11 @@ struct NodeLimits: Sendable {
             + "\(Self.size(limit)), and would \(evicts ? "evict keys" : "refuse them"). Raise its maxmemory first."
     }
 
+    /// Why it might evict keys if it is given slots of another node; any one slot may hold nearly all of its data.
+    func eviction(byKeysOf other: NodeLimits, _ name: String) -> String? {
+        evicts && other.keys > 0 ? lacksRoom(for: other.dataset, name) : nil
+    }
+
     func eviction(bySetting setting: String, to value: String, _ name: String) -> String? {
         if setting == "repl-backlog-size" {
             return evicts && isMaster ? lacksRoom(for: (Self.bytes(value) ?? 0).minus(backlog), name) : nil

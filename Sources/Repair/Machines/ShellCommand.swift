@@ -69,7 +69,7 @@ struct ShellCommand: ShellCall {
         }
         r_version() {
           case $(r_start "$1" / "$2" --version) in *" v=$3"[!0-9]*) return 0 ;; esac
-          echo "the server ran version $3, and $2 is not that version. Start it by hand with the right program"
+          echo "the server ran version $3, and $2 is missing or another version. Start it by hand with the right program"
           return 1
         }
         r_stop() {

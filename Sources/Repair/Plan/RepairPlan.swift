@@ -67,9 +67,11 @@ extension RepairPlan {
             return plan
         }
         plan.steps.removeAll { $0.rule != rule }
-        // Their advice only says to select them.
+        // The advice to select the rule is needless now, even if the gate has refused its steps.
         let chosen = Set(plan.steps.filter { $0.isOptional == true }.flatMap(\.findings))
-        plan.advice.removeAll { $0.rule != rule || chosen.contains($0.finding) }
+        plan.advice.removeAll {
+            $0.rule != rule || chosen.contains($0.finding) || $0.text.contains("rcdoctor fix --only \(rule) --apply")
+        }
         return plan
     }
 

@@ -8,8 +8,10 @@ extension RealClusters {
             var command: String
             var output = ""
 
-            /// It changes nothing, so it may be repeated while the cluster settles.
-            var onlyReads: Bool { ["rcdoctor scan", "cluster check", " keys "].contains(where: command.contains) }
+            /// Whether it may be repeated while the cluster settles.
+            var isRepeatable: Bool {
+                ["rcdoctor scan", "cluster check", " keys ", " ping"].contains(where: command.contains)
+            }
         }
 
         /// The commands of a page's `console` blocks; a loop goes on to its `done`.
@@ -72,7 +74,7 @@ extension RealClusters {
                     .end()
                     let piece = Self.missing(step.output, in: run.output)
                     if piece == nil, run.exit == 0 || run.exit == 1 && step.command.hasPrefix("rcdoctor") { return }
-                    guard step.onlyReads, ContinuousClock.now < deadline else {
+                    guard step.isRepeatable, ContinuousClock.now < deadline else {
                         throw TestFailure("\(step.command)\nexits \(run.exit), lacks '\(piece ?? "")':\n\(run.text)")
                     }
                     try await Task.sleep(for: .milliseconds(500))
@@ -89,6 +91,13 @@ extension RealClusters {
                         #expect(quoted.count == 2, "\(page)")
                         for step in quoted { try await run(step) }
                     }
+                }
+                if step.command.contains("shutdown") {
+                    // Without earlier scans, only the neighbours show how a killed server was started.
+                    let fix = "rcdoctor fix 127.0.0.1:\(ports[0]) --apply --yes"
+                    try await run(Step(command: "kill -9 $(cat \(ports[4])/redis.pid)"))
+                    let restart = "XDG_STATE_HOME=$(mktemp -d -p .) \(fix); redis-cli -p \(ports[4]) ping"
+                    try await run(Step(command: restart, output: "PONG"))
                 }
                 try await run(step)
             }
