@@ -17,9 +17,9 @@ sql: |
   FROM slow_entry AS s
   JOIN node AS n ON n.node = s.node
   WHERE s.age_seconds <= 3600 AND s.duration_us >= 10000
-    -- Longer ones are event-loop-blocked, moves of keys have their own rule.
+    -- Longer ones are event-loop-blocked, moves of keys have their own rule, and each scan sends CLUSTER SLOT-STATS.
     AND s.duration_us * 2 < COALESCE(n.node_timeout_ms, 15000) * 1000
-    AND s.command NOT IN ('migrate', 'restore', 'restore-asking')
+    AND s.command NOT IN ('migrate', 'restore', 'restore-asking', 'cluster|slot-stats')
   GROUP BY s.node, s.command
   HAVING SUM(s.duration_us >= 100000) >= 3 OR MAX(s.duration_us) >= 1000000
     -- Shorter ones count if together they take a twentieth of the time.
@@ -88,6 +88,11 @@ cases:
       - source: "{client} to {node:node}"
         text: "{command}: {ms} ms, frames {request_frame} and {reply_frame}, tcp.stream eq {stream}"
 tests:
+  - name: a command of earlier scans
+    given:
+      slow_entry: [{ node: "h:9001", kind: slow, command: cluster|slot-stats, duration_us: 1500000, age_seconds: 10 }]
+      node: [{ node: "h:9001", node_timeout_ms: 15000 }]
+    expect: []
   - name: five times in an hour
     given:
       slow_entry:
