@@ -4,11 +4,10 @@ client_effect: slow
 applies: ">=3.0"
 key: [node]
 subjects: [node]
-confirm: 2s
 optional: [config]
 sql: |
   WITH used AS MATERIALIZED (
-    SELECT r.node AS node,
+    SELECT r.node AS node, MIN(r.window_ms) AS window_ms,
       SUM(CASE WHEN r.name LIKE '%main_thread' THEN r.per_second END) AS main,
       SUM(CASE WHEN r.name NOT LIKE '%main_thread' THEN r.per_second END) AS whole
     FROM rate AS r
@@ -21,13 +20,14 @@ sql: |
   ),
   share AS (
     -- Before 6.2 the main thread is not counted apart, and is all there is unless there are I/O threads.
-    SELECT u.node AS node, COALESCE(u.main, CASE WHEN t.node IS NULL THEN u.whole END) AS used
+    SELECT u.node AS node, u.window_ms, COALESCE(u.main, CASE WHEN t.node IS NULL THEN u.whole END) AS used
     FROM used AS u
     LEFT JOIN threaded AS t ON t.node = u.node
   )
   SELECT s.node AS node, CAST(s.used * 100 AS INTEGER) AS percent, a.commands_per_second AS commands_per_second,
     COALESCE(c.command, 'unknown') AS command, c.calls AS calls, c.duration_us / NULLIF(c.calls, 0) AS mean_us,
-    c.duration_us * 100 / (SELECT SUM(o.duration_us) FROM command_stat AS o WHERE o.node = s.node) AS share
+    c.duration_us * 100 / (SELECT SUM(o.duration_us) FROM command_stat AS o WHERE o.node = s.node) AS share,
+    IIF(s.window_ms < 1500, 'brief', NULL) AS "case"
   FROM share AS s
   LEFT JOIN activity AS a ON a.node = s.node
   LEFT JOIN command_stat AS c ON c.node = s.node
@@ -66,7 +66,15 @@ fix:
         redis-cli -u redis://{node} INFO commandstats
         redis-cli -u redis://{node} SLOWLOG GET 20
         redis-cli --cluster reshard {node}
+cases:
+  # A rate over the scan's own fraction of a second is measured again; a longer one is proof by itself.
+  brief:
+    confirm: 2s
 tests:
+  - name: measured for a moment only
+    given:
+      rate: [{ node: "h:9001", name: used_cpu_user_main_thread, difference: 0.1, per_second: 1.0, window_ms: 100 }]
+    expect: [{ node: "h:9001", case: brief }]
   - name: full
     given:
       rate:
@@ -74,7 +82,7 @@ tests:
         - { node: "h:9001", name: used_cpu_user_main_thread, difference: 0.9, per_second: 0.45, window_ms: 2000 }
         - { node: "h:9001", name: used_cpu_user, difference: 0.9, per_second: 0.45, window_ms: 2000 }
       activity: [{ node: "h:9001", commands_per_second: 90000 }]
-    expect: [{ node: "h:9001", percent: 85, commands_per_second: 90000 }]
+    expect: [{ node: "h:9001", percent: 85, commands_per_second: 90000, case: null }]
   - name: an old version
     given:
       rate:
