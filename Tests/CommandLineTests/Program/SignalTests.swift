@@ -72,10 +72,12 @@ import Testing
     func capture() async throws {
         try await with { folder in
             let capture = try ProjectFolder.url().appending(path: "fixtures/samples/redis-7.0.15/bus.pcap").path
+            // More packets than the pipe and the check of the format take: signals are handled only after that check.
+            let feed = "cat \"$1\"; tail -c +25 \"$1\"; tail -c +25 \"$1\""
             let pcap = try ProgramRun.start(
                 "bash",
                 [
-                    "-c", "exec \"$0\" pcap - --format json < <(cat \"$1\"; touch \"$2\"; exec sleep 60)",
+                    "-c", "exec \"$0\" pcap - --format json < <(\(feed); touch \"$2\"; exec sleep 60)",
                     try BuiltBinary.path(), capture, folder.file("sent"),
                 ],
                 environment: folder.environment
