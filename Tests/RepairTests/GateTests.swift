@@ -117,6 +117,23 @@ import Testing
         #expect(gate.evictionByRebalancing?.hasPrefix("h:1 has no room") == (policy == "noeviction" ? nil : true))
     }
 
+    @Test(
+        "no keys are moved by hand to a version that may delete them",
+        arguments: [("7.0.10", 9, false), ("7.0.15", 9, true), ("7.0.15", 0, false), ("7.2.4", 9, false)]
+    )
+    func moveByHand(version: String, keys: Int, mayLose: Bool) {
+        var gate = gate()
+        for (name, letter, slots, version, keys) in [
+            ("h:1", "a", "0-100", version, 0), ("h:3", "b", "101-16383", "7.2.11", keys),
+        ] {
+            let line = "\(String(repeating: letter, count: 40)) \(name)@9 myself,master - 0 0 1 connected \(slots)\n"
+            let info = InfoText("redis_version:\(version)\nrole:master\n# Keyspace\ndb0:keys=\(keys)\n")
+            gate.nodes[name] = NodeLimits(info, ClusterNodes.parse(line))
+        }
+        #expect(gate.lossByMoving()?.hasPrefix("h:1 runs Redis \(version)") == (mayLose ? true : nil))
+        #expect(gate.lossByMoving { $0.slots.contains(101) } == nil)
+    }
+
     @Test("a limit and a policy that evict only together are refused")
     func eviction() {
         var gate = gate()

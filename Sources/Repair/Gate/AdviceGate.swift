@@ -100,7 +100,11 @@ struct AdviceGate {
         if case .other = action, changesMaster { return (full + remark, gate.judgeNewMaster(of: node.description)) }
         // A command that only reads needs no verdict.
         if case .other = action, words[3] != "ACL" { return (full + remark, Gate.Verdict()) }
-        return (full + remark, gate.judge(action, on: node.description))
+        var verdict = gate.judge(action, on: node.description)
+        if case .assignSlot(let slot, let owner) = action {
+            verdict.refusal = verdict.refusal ?? gate.lossByMoving { $0.id == owner && !$0.slots.contains(slot) }
+        }
+        return (full + remark, verdict)
     }
 
     /// `redis-cli --cluster` moves keys between any two masters, without looking at formats or hidden keys.
@@ -115,6 +119,7 @@ struct AdviceGate {
         if words[2] == "fix", let node = masters.first(where: { gate.nodes[$0]?.hiddenKeys ?? 0 > 0 }) {
             verdict.refusal = "\(node) has keys that no slot shows, and redis-cli does not see them."
         }
+        verdict.refusal = verdict.refusal ?? gate.lossByMoving()
         return verdict
     }
 

@@ -356,6 +356,21 @@ struct Gate: Sendable {
         }.first
     }
 
+    /// Why a master may delete the keys of a slot that it gets without the protection of ``UnclaimedSlots``.
+    func lossByMoving(to isTarget: (NodeLimits) -> Bool = { _ in true }) -> String? {
+        guard masters.contains(where: { $0.limits.keys > 0 }) else { return nil }
+        for (name, target) in masters where isTarget(target) {
+            guard let version = target.version, UnclaimedSlots.affects(version) else { continue }
+            return language.either(
+                "\(name) runs \(version), which can delete the keys of a slot that has just moved to it "
+                    + "(redis/redis#12564). Upgrade to 7.2.4 or later first; the moves of rcdoctor fix are not affected.",
+                "\(name) 运行的 \(version) 可能删除刚迁入的槽中的键（redis/redis#12564）。"
+                    + "请先升级到 7.2.4 或更高版本；rcdoctor fix 的迁移不受影响。"
+            )
+        }
+        return nil
+    }
+
     /// A replica that hears that its master has lost a slot deletes its own keys of it, even with its link down.
     private func take(_ slots: SlotSet, for owner: String, _ verdict: inout Verdict) {
         for (name, master) in masters where name != owner && !master.slots.intersection(slots).isEmpty {

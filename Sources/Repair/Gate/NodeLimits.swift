@@ -16,7 +16,7 @@ struct NodeLimits: Sendable {
     var hiddenKeys = 0
     private var view: ClusterNodes?
     private var importing = SlotSet()
-    private var keys = 0
+    private(set) var keys = 0
     /// Bytes that count towards `maxmemory`, and bytes of keys.
     private var used = 0
     private var dataset = 0

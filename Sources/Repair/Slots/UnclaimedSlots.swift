@@ -18,14 +18,17 @@ struct UnclaimedSlots {
     private var source: String { move.source.node }
     private var target: String { move.target.node }
 
+    /// Measured with `redis-cli --cluster reshard`: 7.0.15, 7.2.0, 7.2.2 and 7.2.3 lose keys, 7.0.10 and 7.2.4 do not.
+    static func affects(_ version: ServerVersion) -> Bool {
+        version.flavour == .redis && (70_013...70_203).contains(version.number)
+    }
+
     /// Clears the target's marks on the source's slots.
     ///
     /// If it is interrupted, the next pings correct the target's view.
     func clear() async throws(RepairFailure) {
         let info = try await connections.send(RESPCommand("INFO", "server"), to: target).string.map { InfoText($0) }
-        guard let version = info.flatMap(ServerVersion.init(info:)), version.flavour == .redis,
-            (70_013...70_203).contains(version.number)
-        else { return }
+        guard let version = info.flatMap(ServerVersion.init(info:)), Self.affects(version) else { return }
         let (from, to) = (try await connections.view(of: source), try await connections.view(of: target))
         let owned = (from.myself?.slots ?? SlotSet()).intersection(to[move.source.id]?.slots ?? SlotSet())
         let open = Set(to.myself?.openSlots.map(\.slot) ?? [])
