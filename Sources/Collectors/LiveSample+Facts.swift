@@ -32,6 +32,7 @@ extension LiveSample {
                 try node.writeDetails(to: writer, &numbers)
                 try writer.add(node.silences(names))
             }
+            try writer.add(aclLog)
             try writer.add(nodeViews)
             try writer.add(disagreements)
             try writer.add(ledger.unaware)
@@ -42,6 +43,23 @@ extension LiveSample {
             try writer.add(nodes.flatMap { $0.sentinelReplicaFacts(addresses) })
             try writer.add(nodes.flatMap { $0.sentinelPeerFacts(addresses) })
             try writeDetails(to: writer)
+        }
+    }
+
+    /// ACL LOG of all nodes, without the passwords that were sent as user names, as `redis://PASSWORD@HOST` does.
+    private var aclLog: [ACLLogFact] {
+        let entries = nodes.flatMap { $0.details?.refusedByACL ?? [] }
+        let users = nodes.flatMap { $0.details?.users ?? [] }
+        let unknown = Set(entries.compactMap(\.user)).subtracting(users.map(\.user)).subtracting(["default"])
+        guard !unknown.isEmpty else { return entries }
+        let settings = nodes.flatMap { ($0.config?.settings ?? []).compactMap(\.value.secret) }
+        let plain = Set(settings + [givenPassword].compactMap { $0 }).filter { !$0.isEmpty }
+        let hashes = Set(users.flatMap(\.hashes) + plain.map(ACLRules.hash))
+        let passwords = unknown.filter { hashes.contains(ACLRules.hash(of: Secret($0))) }
+        return entries.map { entry in
+            var entry = entry
+            if let user = entry.user, passwords.contains(user) { entry.user = Secret(user).description }
+            return entry
         }
     }
 

@@ -44,6 +44,7 @@ words:
     lost_user: there is no such user; one that was not saved is lost in a restart
     no_user: there is no such user
     disabled_user: the user is disabled
+    password_as_user: "it sends a password as its user name; in a URL, a colon goes before the password"
     wrong_password: the password is wrong
   difference:
     none: ""
@@ -90,7 +91,7 @@ cases:
       failed AS (
         SELECT l.node AS node, l.client_host AS client, SUM(l.count) AS failures, MIN(l.user) AS user,
           MIN(l.age_seconds) AS age, MIN(i.age_seconds) AS login_age, MAX(u.is_on) AS is_on,
-          MIN(a.node) IS NOT NULL AND MAX(u.user) IS NULL AS is_missing
+          MIN(a.node) IS NOT NULL AND MAX(u.user) IS NULL AND MIN(l.user) IS NOT '<secret>' AS is_missing
         FROM acl_log AS l
         LEFT JOIN collection AS a ON a.node = l.node AND a.collector = 'ACL LIST' AND a.status = 'ok'
         LEFT JOIN acl_user AS u ON u.node = l.node AND u.user = l.user AND u.origin = 'live'
@@ -109,6 +110,7 @@ cases:
         -- It is over if the same user has logged in from there since, or nobody has tried for minutes.
         CASE WHEN f.age > 300 OR f.age > MAX(5, f.login_age) THEN 'notice' WHEN f.age < 3 THEN 'error' END AS severity,
         CASE WHEN f.is_missing THEN IIF(n.uptime_seconds < 86400, 'lost_user', 'no_user')
+          WHEN f.user = '<secret>' THEN 'password_as_user'
           WHEN f.is_on = 0 THEN 'disabled_user' ELSE 'wrong_password' END AS why,
         IIF(f.is_missing, f.node, NULL) AS without, IIF(f.is_missing, n.uptime_seconds, NULL) AS uptime_seconds,
         IIF(f.is_on = 0, f.node, NULL) AS off_on, IIF(f.is_missing OR f.is_on = 0, NULL, f.node) AS strict
@@ -302,6 +304,11 @@ tests:
       acl_user: [{ node: "h:1", origin: live, user: default, is_on: 1 }]
       node: [{ node: "h:1", uptime_seconds: 30 }]
     expect: [{ case: acl_log, without: "h:1", strict: null, why: lost_user }]
+  - name: a password in the place of the user name
+    given:
+      acl_log: [{ node: "h:1", reason: auth, user: "<secret>", client_host: 10.0.0.7, count: 22, age_seconds: 1.0 }]
+      collection: [{ node: "h:1", collector: ACL LIST, status: ok }]
+    expect: [{ case: acl_log, without: null, strict: "h:1", why: password_as_user }]
   - name: a user that was switched off
     given:
       acl_log: [{ node: "h:1", reason: auth, user: shop, client_host: 10.0.0.7, count: 22, age_seconds: 1.0 }]

@@ -332,6 +332,7 @@ logins-refused:
       lost_user: 没有这个用户；没有保存的用户在重启后会丢失
       no_user: 没有这个用户
       disabled_user: 该用户已停用
+      password_as_user: 它把密码当作用户名发送；在 URL 中，密码前面要有冒号
       wrong_password: 密码错误
     difference:
       none: ""

@@ -1,6 +1,6 @@
 /// An ACL user: a line of `ACL LIST` or of an aclfile.
 ///
-/// Password hashes stay inside; what comes out is how many there are, and a `Secret` that only tells equal sets apart.
+/// Password hashes come out only as `Secret`s, which can be compared and never printed.
 /// Source: `ACLDescribeUser` in `src/acl.c`.
 package struct ACLRules: Sendable, Hashable {
     package let user: String
@@ -11,7 +11,8 @@ package struct ACLRules: Sendable, Hashable {
     package private(set) var keys: [String] = []
     package private(set) var channels: [String] = []
     package private(set) var selectors: [String] = []
-    private var hashes: Set<Secret> = []
+    /// The hashes of its passwords, as ``hash(of:)`` gives them.
+    package private(set) var hashes: Set<Secret> = []
 
     /// Reads `user NAME RULE…`; nil for any other line.
     package init?(_ line: String) {
@@ -30,8 +31,11 @@ package struct ACLRules: Sendable, Hashable {
 
     /// Whether this password matches, even if the user is disabled.
     package func accepts(_ password: Secret) -> Bool {
-        nopass || hashes.contains(Secret("#" + SHA256.hex(password.reveal().utf8)))
+        nopass || hashes.contains(Self.hash(of: password))
     }
+
+    /// A password as servers keep it: `#` and its SHA-256 in hexadecimal.
+    package static func hash(of password: Secret) -> Secret { Secret("#" + SHA256.hex(password.reveal().utf8)) }
 
     /// All of its rules, passwords included, in an order that does not depend on the server's.
     package var whole: Secret {

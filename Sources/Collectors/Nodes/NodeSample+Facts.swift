@@ -313,7 +313,6 @@ extension NodeSample {
         try writer.add(
             details.users.map { ACLUserFact($0, node: name, origin: "live", &numbers.passwords, &numbers.wholes) }
         )
-        try writer.add(details.refusedByACL)
         try writer.add(details.modules)
         try writer.add(details.missingCommands)
         try writer.add(
