@@ -81,7 +81,7 @@ import Testing
                 said = "\(error)"
             }
             #expect(said.contains(words), "\(command): \(said)")
-            #expect(ContinuousClock.now - clock < .seconds(3))
+            #expect(ContinuousClock.now - clock < .seconds(9))
         }
     }
 

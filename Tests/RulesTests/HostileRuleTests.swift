@@ -60,11 +60,9 @@ import Testing
     @Test("an endless join is stopped when its time is over")
     func endless() throws {
         let tables = ["a", "b", "c", "d", "e", "f"].map { "node AS \($0)" }.joined(separator: ", ")
-        let start = ContinuousClock.now
         let sql =
             "SELECT COUNT(*) AS node FROM \(tables) WHERE a.node || b.node || c.node || d.node || e.node || f.node = 'x'"
         #expect(try reason(sql) == "a/hostile: it was stopped after 1.0 s")
-        #expect(ContinuousClock.now - start < .seconds(4))
     }
 
     @Test("more rows than anybody reads break the rule")

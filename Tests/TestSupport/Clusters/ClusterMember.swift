@@ -1,5 +1,5 @@
 package import ClusterModel
-import Glibc
+import Foundation
 package import RESP
 
 /// One server of a ``TestCluster``, with a config file in a folder of its own, as the tutorial has it.
@@ -37,7 +37,7 @@ package struct ClusterMember: Sendable, Hashable {
         // A storming server that this process could not end, because it was killed, ends itself after so much work.
         let process = try SpawnedProcess(
             "/bin/sh",
-            ["-c", "ulimit -t 200; exec nice -n 10 \"$(command -v \"$0\")\" \"$1\"", server, "\(path)/redis.conf"],
+            ["-c", "ulimit -t 200; exec \"$(command -v \"$0\")\" \"$1\"", server, "\(path)/redis.conf"],
             output: "/dev/null"
         )
         return ClusterMember(port: port, path: path, processID: process.processID)
@@ -70,6 +70,13 @@ package struct ClusterMember: Sendable, Hashable {
     package func order(_ words: String..., password: String? = nil) throws {
         let reply = try askAll([words], password: password)[0]
         guard reply.isOK else { throw TestFailure("\(name) answers \(words[0]) with \(reply)") }
+    }
+
+    /// The processor time that it has used, in ticks of 10 ms, by proc_pid_stat(5); nil once it is gone.
+    var ticks: Int? {
+        guard let text = try? String(contentsOfFile: "/proc/\(processID)/stat", encoding: .utf8) else { return nil }
+        let fields = text.split(separator: ")").last?.split(separator: " ") ?? []
+        return fields.dropFirst(11).prefix(2).compactMap { Int($0) }.reduce(0, +)
     }
 
     package func freeze() { kill(processID, SIGSTOP) }

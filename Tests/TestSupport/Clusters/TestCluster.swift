@@ -46,6 +46,8 @@ package struct TestCluster: Sendable {
             }
             for member in members { try await member.waitUntilItListens() }
             let cluster = TestCluster(folder: folder, members: members)
+            let throttle = Task { try await cluster.lowerPriorityOfBusyServers() }
+            defer { throttle.cancel() }
             if formed { try await cluster.waitUntilFormed(password) }
             let result = try await body(cluster)
             await end(members, folder)
@@ -61,6 +63,23 @@ package struct TestCluster: Sendable {
         for member in members { await member.end() }
         folder.remove()
         await concurrencyLimit.leave()
+    }
+
+    /// Replicas that retry without a pause would starve all other tests.
+    ///
+    /// Idle servers keep their priority: at a low one, they answer so late on a busy machine that scans run out of time.
+    private func lowerPriorityOfBusyServers() async throws {
+        var before = members.map(\.ticks)
+        while true {
+            try await Task.sleep(for: .milliseconds(500))
+            let after = members.map(\.ticks)
+            for (member, (old, new)) in zip(members, zip(before, after)) {
+                if let old, let new, new - old >= 4 {
+                    setpriority(__priority_which_t(PRIO_PROCESS.rawValue), id_t(member.processID), 10)
+                }
+            }
+            before = after
+        }
     }
 
     /// A server that has just started takes two seconds before it serves its slots.

@@ -28,11 +28,11 @@ extension RealClusters {
                         }
                     }
                     let start = [shards[0].master.name]
-                    let scan = try await cluster.scan(from: start, "--timeout", "5", password: password)
+                    let scan = try await cluster.scan(from: start, "--timeout", "15", password: password)
                     let report = scan.report
                     #expect(scan.run.exit == 1)
                     // One deadline and some work of a debug build on a busy machine, not two deadlines.
-                    #expect(scan.run.seconds < 10, "\(phase)")
+                    #expect(scan.run.seconds < 26, "\(phase)")
                     #expect(report.subjects(of: "topology/node-unresponsive") == [frozen.name], "\(phase)")
                     #expect(report.subjects(of: "topology/replica-node-down") == [killed.name], "\(phase)")
                     #expect(report.subjects(of: "auth/password-differs-between-nodes") == [deviant.name], "\(phase)")

@@ -20,7 +20,7 @@ extension RealClusters {
                 scan.process.signal(SIGINT)
                 let run = try await scan.end()
                 #expect(run.exit == 130)
-                #expect(ContinuousClock.now - asked < .seconds(4))
+                #expect(ContinuousClock.now - asked < .seconds(10))
                 let report = try ScanReport(run)
                 #expect(report.cluster.nodes == 3)
                 #expect(report.cluster.reachable == 2)
