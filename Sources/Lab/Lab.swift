@@ -125,6 +125,7 @@ extension Lab {
                 }
                 try await Task.sleep(for: .milliseconds(20))
             }
+            if let process = process(port) { try await ServerLauncher.lowerPriority(ofSession: process.pid) }
         }
     }
 

@@ -83,5 +83,8 @@ struct LabStartTests {
         let mask = try #require(ignored.split(separator: "\t").last.flatMap { UInt64($0, radix: 16) })
         #expect(mask & (1 << (SIGXFSZ - 1)) != 0)
         #expect(getpriority(__priority_which_t(PRIO_PROCESS.rawValue), id_t(pid)) >= 10)
+        // Kernels that do not schedule by session lack the file.
+        let session = try? String(contentsOfFile: "/proc/\(pid)/autogroup", encoding: .utf8)
+        #expect(session?.hasSuffix("nice 0\n") != true)
     }
 }

@@ -8,8 +8,10 @@ extension Lab {
         let file = folder.helpers + "/\(UUID().uuidString.prefix(8)).json"
         guard let data = try? JSONEncoder().encode(task) else { return }
         try LabFile.write(String(decoding: data, as: UTF8.self), to: file)
+        // The priority of the servers, for the process and for its session.
         let script = """
-            cd "$1" && setsid nice -n 10 "$2" lab helper "$3" </dev/null >/dev/null 2>&1 &
+            cd "$1" && setsid sh -c 'echo "$0" > /proc/self/autogroup; exec nice -n "$0" "$@"' \\
+                \(ServerLauncher.niceness) "$2" lab helper "$3" </dev/null >/dev/null 2>&1 &
             """
         do {
             _ = try await run(

@@ -22,6 +22,22 @@ enum ServerLauncher {
         exec nice -n \(niceness) "$2" ./redis.conf $(grep -q '^sentinel ' redis.conf && echo --sentinel)
         """
 
+    /// Gives the session of a server that has daemonized the low priority, too, if the kernel schedules by session.
+    ///
+    /// There, `nice` only ranks a process within its session (sched(7), "The autogroup feature"), so six servers in a retry
+    /// storm would get six times the share of the terminal.
+    static func lowerPriority(ofSession pid: pid_t) async throws {
+        let file = getsid(pid) == pid ? open("/proc/\(pid)/autogroup", O_WRONLY | O_CLOEXEC) : -1
+        guard file >= 0 else { return }
+        defer { close(file) }
+        let text = "\(niceness)"
+        // Without privileges, the kernel takes one such change in 100 ms.
+        for _ in 0..<30 {
+            guard write(file, text, text.utf8.count) < 0, errno == EAGAIN else { return }
+            try await Task.sleep(for: .milliseconds(110))
+        }
+    }
+
     /// Returns the server's output once it has daemonized or exited.
     ///
     /// - Parameter prelude: shell that runs just before the server, such as a limit of a fault.
