@@ -25,7 +25,7 @@ package struct LiveCollector: Sendable {
     private static let share = 0.85
     /// Minimum time for follow-ups: the nodes are responsive, but replies from a thousand nodes are being stored
     /// meanwhile.
-    private static let minForFollowUp: Duration = .seconds(2)
+    static let minForFollowUp: Duration = .seconds(2)
     /// After this, or twenty times the timeout, nodes still queued are skipped.
     private static let queueLimit: Duration = .seconds(30)
 

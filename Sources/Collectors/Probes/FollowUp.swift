@@ -33,10 +33,13 @@ struct FollowUp {
         async let pauses = PauseProbe(access: access, pool: pool).run(first.nodes)
         let counts = await KeyCounting(pool: pool, deadline: deadline).count(sample)
         (sample.slotKeys, sample.censuses, sample.uncounted) = (counts.slotKeys, counts.censuses, counts.uncounted)
-        sample.rates = await rates(sample)
-        if let keys { sample.keys = keys } else { await searchKeys(&sample) }
+        // Counting may outlast the deadline. Queries without time would find nothing, and that would look healthy.
+        let end = max(deadline, .now + rateWindow + LiveCollector.minForFollowUp)
+        let rest = FollowUp(access: access, pool: pool, deadline: end, rateWindow: rateWindow)
+        sample.rates = await rest.rates(sample)
+        if let keys { sample.keys = keys } else { await rest.searchKeys(&sample) }
         sample.probes += await probes
-        sample.probes += await linkStates(sample) + keyEvents(sample) + silent + pauses + paths
+        sample.probes += await rest.linkStates(sample) + rest.keyEvents(sample) + silent + pauses + paths
     }
 
     private func searchKeys(_ sample: inout LiveSample) async {
