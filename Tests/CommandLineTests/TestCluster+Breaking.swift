@@ -79,38 +79,36 @@ extension TestCluster {
         try await wait("\(member.name) to come back") { (try? member.ask("PING").string) == "PONG" }
     }
 
-    /// 1500 slots go from one master to another.
+    /// Slots go from one master to another.
     ///
     /// - Parameter byServers: servers that can do it move the slots by themselves, with the keys of all databases.
-    func unbalance(byServers: Bool = false) async throws {
+    func unbalance(_ count: Int = 1_500, byServers: Bool = false) async throws {
         let (first, second) = (members[0], members[1])
         let own = try view(of: first).myself?.slots ?? SlotSet()
-        let part = SlotSet(own.prefix(1_500).map { $0...$0 })
+        let part = SlotSet(own.prefix(count).map { $0...$0 })
+        let (from, to) = (try id(of: first), try id(of: second))
         let ranges = part.ranges.flatMap { ["\($0.lowerBound)", "\($0.upperBound)"] }
-        let words = ["CLUSTER", "MIGRATESLOTS", "SLOTSRANGE"] + ranges + ["NODE", try id(of: second)]
-        if byServers, try first.askAll([words])[0].isOK {
-            return try await wait("the slots to move") {
-                try members.allSatisfy { member in
-                    let target = try view(of: member).nodes.first { $0.id.text == words.last }
-                    return target.map { part.subtracting($0.slots).isEmpty } ?? false
-                }
+        if try !byServers
+            || !first.askAll([["CLUSTER", "MIGRATESLOTS", "SLOTSRANGE"] + ranges + ["NODE", to]])[0].isOK
+        {
+            // All slots at once: redis-cli waits for each, which takes minutes on a busy machine.
+            try second.askAll(part.map { ["CLUSTER", "SETSLOT", "\($0)", "IMPORTING", from] })
+            try first.askAll(part.map { ["CLUSTER", "SETSLOT", "\($0)", "MIGRATING", to] })
+            let keys = try first.askAll(part.map { ["CLUSTER", "GETKEYSINSLOT", "\($0)", "100000"] })
+                .map { ($0.array ?? []).compactMap(\.string) }.filter { !$0.isEmpty }
+            let moves = keys.map { ["MIGRATE", "127.0.0.1", "\(second.port)", "", "0", "10000", "KEYS"] + $0 }
+            for move in moves {
+                guard try first.askAll([move])[0].isOK else { throw TestFailure("\(first.name) did not move its keys") }
+                await Task.yield()
+            }
+            for side in [second, first] { try side.askAll(part.map { ["CLUSTER", "SETSLOT", "\($0)", "NODE", to] }) }
+        }
+        try await wait("the slots to move") {
+            try members.allSatisfy { member in
+                let target = try view(of: member).nodes.first { $0.id.text == to }
+                return target.map { part.subtracting($0.slots).isEmpty } ?? false
             }
         }
-        let run = try await redisCLI(
-            "--cluster",
-            "reshard",
-            first.name,
-            "--cluster-from",
-            try id(of: first),
-            "--cluster-to",
-            try id(of: second),
-            "--cluster-slots",
-            "1500",
-            "--cluster-yes",
-            "--cluster-pipeline",
-            "200"
-        )
-        guard run.exit == 0 else { throw TestFailure("no reshard: \(run.text)") }
     }
 
     /// A replica leaves its shard for another one.

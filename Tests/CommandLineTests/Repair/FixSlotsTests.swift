@@ -183,22 +183,7 @@ extension RealClusters {
         func shareUnderTraffic() async throws {
             try await TestCluster.with(3) { cluster in
                 try cluster.writeKeys(4_000)
-                let ids = (try cluster.id(of: cluster.members[0]), try cluster.id(of: cluster.members[1]))
-                let reshard = try await cluster.redisCLI(
-                    "--cluster",
-                    "reshard",
-                    cluster.names[0],
-                    "--cluster-from",
-                    ids.0,
-                    "--cluster-to",
-                    ids.1,
-                    "--cluster-slots",
-                    "2500",
-                    "--cluster-yes",
-                    "--cluster-pipeline",
-                    "100"
-                )
-                #expect(reshard.exit == 0)
+                try await cluster.unbalance(2_500)
                 let before = try await cluster.doctor("fix", cluster.names[0])
                 #expect(before.output.contains("slots/slots-unbalanced"))
 

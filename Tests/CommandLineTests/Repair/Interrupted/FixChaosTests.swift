@@ -49,7 +49,7 @@ extension RealClusters {
                 let keys = try cluster.writeKeys(6_000)
                 var killed = 0
                 for round in 0..<4 * Self.rounds {
-                    try await unbalance(cluster)
+                    try await cluster.unbalance()
                     let call = ["fix", cluster.names[0], "--apply", "--yes"]
                     let doctor = try cluster.startDoctor(call + ["--only", "slots/slots-unbalanced"])
                     // From before the first step to the middle of the moves.
@@ -119,25 +119,6 @@ extension RealClusters {
             let run = try await cluster.doctor(words, password: password)
             #expect(run.exit == 0, "after \(kills) kills: \(run.text)")
             return kills
-        }
-
-        private func unbalance(_ cluster: TestCluster) async throws {
-            let ids = (try cluster.id(of: cluster.members[0]), try cluster.id(of: cluster.members[1]))
-            let reshard = try await cluster.redisCLI(
-                "--cluster",
-                "reshard",
-                cluster.names[0],
-                "--cluster-from",
-                ids.0,
-                "--cluster-to",
-                ids.1,
-                "--cluster-slots",
-                "1500",
-                "--cluster-yes",
-                "--cluster-pipeline",
-                "200"
-            )
-            guard reshard.exit == 0 else { throw TestFailure("no reshard: \(reshard.text)") }
         }
     }
 }
