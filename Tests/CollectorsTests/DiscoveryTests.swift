@@ -108,8 +108,14 @@ import Testing
         var again = samples[0]
         again.detail = "second"
         #expect(discovery.take(.lookedAgain(again)).isEmpty)
-        for sample in samples.dropFirst() { _ = discovery.take(.queried(sample)) }
-        #expect(discovery.take(.timeForSecondScan).isEmpty)
+        var late = discovery
+        for sample in samples.dropFirst() { _ = late.take(.queried(sample)) }
+        #expect(late.samples().second == nil, "one answer can't confirm itself")
+
+        for sample in samples.dropFirst() {
+            _ = discovery.take(.queried(NodeSample(endpoint: sample.endpoint, seed: false, state: .unresponsive)))
+        }
+        #expect(!discovery.take(.timeForSecondScan).contains { if case .rescan = $0 { true } else { false } })
         let (first, second) = discovery.samples()
         #expect(first.nodes.map(\.detail) == [nil, nil, nil] && second?.nodes.map(\.detail) == ["second", nil, nil])
     }

@@ -56,4 +56,25 @@ import Testing
         alone.info = InfoText("master_replid:def\r\nmaster_replid2:abc")
         #expect(found(masters, ports, at: 9015, alone).nodes == 6)
     }
+
+    @Test(
+        "a lone node beside the cluster counts as a lost member only if it was pinged, and is the only one that fits",
+        arguments: [([3], [9011]), ([0], []), ([0, 3], [9012]), ([3, 3], [])]
+    )
+    func loneNeighbours(pings: [Int], admitted: [Int]) throws {
+        var cluster = try SampleCluster()
+        cluster[9006].trouble = "noaddr"
+        let heard = try #require(cluster.samples[0].nodes?[SampleCluster.id(9006)]?.pongReceived)
+        let ports = LostNodes(listeningPorts: { Set(pings.indices.flatMap { [9011 + $0, 19011 + $0] }) })
+        var discovery = Discovery(seeds: [seed], lostNodes: ports)
+        for sample in cluster.samples.dropLast() { _ = discovery.take(.queried(sample)) }
+        for (index, count) in pings.enumerated() {
+            var lone = try SampleCluster([SampleCluster.member(9011 + index)]).samples[0]
+            lone.info = InfoText("uptime_in_seconds:10")
+            lone.clockMilliseconds = heard + 15_000
+            lone.clusterInfo = ClusterInfo.parse("cluster_stats_messages_received:\(count)")
+            _ = discovery.take(.queried(lone))
+        }
+        #expect(discovery.samples().first.nodes.map(\.endpoint.port).filter { $0 > 9006 } == admitted)
+    }
 }

@@ -49,6 +49,8 @@ struct Discovery {
     private var unlisted: Set<Endpoint> = []
     /// Those of them where a lost member was when it last answered.
     private var former: Set<Endpoint> = []
+    /// Those of them with a lone node that only `mayBeSuccessor` connects with the cluster.
+    private var presumed: Set<Endpoint> = []
     /// User-supplied names; each may resolve to several servers.
     let names: [Endpoint]
     /// Their addresses: an unresponsive one is ignored if another answers.
@@ -126,11 +128,16 @@ struct Discovery {
         return []
     }
 
-    /// The first sample, and the second if there was one: nodes that gave no second answer keep their first.
+    /// The first sample, and a second one if every node that answered was asked again.
     func samples() -> (first: LiveSample, second: LiveSample?) {
+        // With more lone nodes than lost members, one of them is somebody else's, and a repair would take it over.
+        let lost = Set(homeless.map(\.id)).subtracting(ids)
+        let isAmbiguous = first.count { $0.nodes?.nodes.count == 1 && members[$0.endpoint] == nil } > lost.count
         let found = first.filter { sample in
+            if isAmbiguous, presumed.contains(sample.endpoint) { return false }
             // Drop the dead address of a node that was found elsewhere.
-            sample.seed || sample.id != nil || members[sample.endpoint]?.allSatisfy { ids.contains($0.id) } != true
+            return sample.seed || sample.id != nil
+                || members[sample.endpoint]?.allSatisfy { ids.contains($0.id) } != true
         }
         let ordered = found.sorted { $0.endpoint < $1.endpoint }.map(judged)
         var scan = LiveSample(nodes: ordered, probes: probes)
@@ -139,7 +146,9 @@ struct Discovery {
             named[id].flatMap { $0.endpoint == address ? nil : Alias(address: address, node: $0.name) }
         }
         scan.leftOut = leftOut
-        guard !second.isEmpty else { return (scan, nil) }
+        guard !second.isEmpty, ordered.allSatisfy({ $0.state != .answered || second[$0.endpoint] != nil }) else {
+            return (scan, nil)
+        }
         var later = scan
         later.nodes = ordered.map { second[$0.endpoint].map(judged) ?? $0 }
         return (scan, later)
@@ -207,10 +216,13 @@ struct Discovery {
         return untried.map { .query($0) }
     }
 
-    /// Whether a lone, empty node started when a member with no address was last heard from: that member lost its
-    /// nodes.conf, and has no replica or data to identify it.
-    private func isSuccessor(_ sample: NodeSample) -> Bool {
-        guard sample.nodes?.myself?.slots.isEmpty == true, let now = sample.clockMilliseconds,
+    /// Whether a lone node without slots looks like a member that lost its nodes.conf, and has no replica or data to
+    /// identify it: it started after that member was last heard from, and a cluster has pinged it.
+    ///
+    /// Nodes drop an address when another id answers their ping there. Nobody has pinged a node that is merely new.
+    private func mayBeSuccessor(_ sample: NodeSample) -> Bool {
+        let pings = sample.clusterInfo?.others["cluster_stats_messages_received"].flatMap { Int($0) } ?? 0
+        guard pings > 0, sample.nodes?.myself?.slots.isEmpty == true, let now = sample.clockMilliseconds,
             let uptime = sample.info?.integer("uptime_in_seconds")
         else { return false }
         let start = now.minus(Int64(uptime).times(1000))
@@ -234,9 +246,11 @@ struct Discovery {
             let isMember = view.contains { !$0.isMyself && ids.contains($0.id) }
             let wasMember =
                 view.count == 1
-                && (former.contains(sample.endpoint) || first.contains { $0.sharesHistory(with: sample) }
-                    || isSuccessor(sample))
-            guard isMember || wasMember else { return [] }
+                && (former.contains(sample.endpoint) || first.contains { $0.sharesHistory(with: sample) })
+            if !isMember, !wasMember {
+                guard view.count == 1, mayBeSuccessor(sample) else { return [] }
+                presumed.insert(sample.endpoint)
+            }
         }
         if let name = behind[sample.asked] {
             guard sample.state == .answered else { return [] }
