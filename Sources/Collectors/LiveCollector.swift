@@ -16,6 +16,8 @@ package struct LiveCollector: Sendable {
     package var lostNodes = LostNodes()
     /// The result of a recent search of the keyspace, to be used instead of a new one.
     package var keys: KeySample?
+    /// The nodes of a scan that has just ended: those that timed out in it get `secondScan` to answer, not the timeout.
+    package var earlier: [NodeSample] = []
     private var asksForDetails = true
     /// Delay before rechecking possibly transient problems.
     package static let secondScan: Duration = .milliseconds(2050)
@@ -124,7 +126,12 @@ package struct LiveCollector: Sendable {
         // Time in the queue doesn't count against the node.
         let deadline = (hasWaited ? .now : visit.started) + access.timeout * Self.share
         let query = NodeCollector(access: access, endpoint: endpoint, seed: seed, lines: visit.lines)
-        var (sample, connection) = await query.run(until: deadline)
+        let silent = earlier.first { $0.asked == endpoint && [.timedOut, .unresponsive].contains($0.state) }
+        var (sample, connection) = await query.run(
+            until: silent == nil ? deadline : min(deadline, .now + Self.secondScan)
+        )
+        // The earlier error says how long it was really waited for.
+        if let silent, sample.state == silent.state { sample.detail = silent.detail }
         if seed, let alternate = sample.alternateEndpoint {
             let next = NodeCollector(access: access, endpoint: alternate, seed: true, lines: visit.lines)
             let other = await next.run(until: deadline)

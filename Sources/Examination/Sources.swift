@@ -117,6 +117,7 @@ package struct Sources: Sendable {
             var collector = liveCollector
             collector.lostNodes.advertised = first.advertised.union(replicas.map(\.endpoint))
             collector.keys = first.sample.keys
+            collector.earlier = first.sample.nodes
             sample = await collector.collect(from: seeds).first
         }
         sample.setRates(since: first.sample.counters)

@@ -1,0 +1,19 @@
+import ClusterModel
+import TestSupport
+import Testing
+
+@testable import Collectors
+
+@Suite struct LiveCollectorTests {
+    @Test("a second scan does not wait the whole timeout again for a frozen node", .timeLimit(.minutes(5)))
+    func frozenNode() async throws {
+        try await ScriptedNode.with(.neverAnswer) { node in
+            var access = ClusterAccess()
+            access.timeout = .seconds(3600)
+            var collector = LiveCollector(access: access)
+            collector.earlier = [NodeSample(endpoint: node.endpoint, seed: true, state: .unresponsive, detail: "first")]
+            let nodes = await collector.collect(from: [node.endpoint]).first.nodes
+            #expect(nodes.map(\.state) == [.unresponsive] && nodes.map(\.detail) == ["first"])
+        }
+    }
+}
