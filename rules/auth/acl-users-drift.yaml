@@ -3,7 +3,7 @@ severity: error
 applies: ">=6.0"
 key: [node, user]
 subjects: [node]
-topics: [NOPERM, EXECABORT, ERR]
+topics: [NOPERM, EXECABORT, ERR, "{user}"]
 sql: |
   WITH asked AS (
     SELECT c.node AS node FROM collection AS c

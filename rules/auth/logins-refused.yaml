@@ -79,6 +79,7 @@ cases:
     severity: warning
     key: [node, client]
     subjects: { node: node, client: client }
+    topics: [WRONGPASS, NOAUTH, "{user}"]
     sql: |
       WITH locked_out AS MATERIALIZED (
         SELECT k.master AS master, n.host AS host FROM replica_link AS k JOIN node AS n ON n.node = k.node

@@ -57,6 +57,8 @@ extension RealClusters {
                 #expect(stray.names("slots/keys-in-unowned-slot", holder), "\(stray.overview)")
                 #expect(stray.problems.map(\.rule) == ["slots/keys-in-unowned-slot"], "\(stray.overview)")
                 try lab.order(holder ?? "", "FLUSHALL")
+                // FLUSHALL also saves, which on a busy disk takes long enough to be reported.
+                try lab.order(holder ?? "", "SLOWLOG", "RESET")
 
                 try await lab.inject("partial-coverage")
                 let partial = try await lab.scan()

@@ -66,6 +66,31 @@ extension RealClusters {
             }
         }
 
+        @Test("a password that is sent as user name is a cause of its own, also beside a drift of another user")
+        func passwordAsUser() async throws {
+            let password = "usual-pass"
+            let settings = ["requirepass \(password)", "masterauth \(password)"]
+            try await TestCluster.with(3, nodeTimeout: 15_000, settings: settings, password: password) { cluster in
+                let last = cluster.members[2]
+                try last.order("ACL", "SETUSER", "stray", "on", ">other", password: password)
+                try last.askAll(Array(repeating: ["AUTH", password, ""], count: 20))
+                let run = try await cluster.doctor(
+                    "why",
+                    "WRONGPASS",
+                    last.name,
+                    "--format",
+                    "json",
+                    password: password
+                )
+                let found = try candidates(run)
+                #expect(found.first == "password-as-user" && found.status["user-missing"] == "open", "\(run.text)")
+                #expect(!run.text.contains(password))
+                let report = try await cluster.scan(password: password).report
+                #expect(report.subjects(of: "auth/acl-users-drift") == [last.name], "\(report.overview)")
+                #expect(report.findings(of: "auth/logins-refused").map(\.causedBy) == [nil], "\(report.overview)")
+            }
+        }
+
         @Test("a node without an address is found by a scan, and by why in its snapshot")
         func emptyHost() async throws {
             try await TestCluster.with(1, formed: false) { cluster in

@@ -85,7 +85,7 @@ user-missing:
         FROM acl_log AS l
         LEFT JOIN acl_user AS u ON u.node = l.node AND u.user = l.user AND u.origin = 'live'
         WHERE l.reason = 'auth' AND l.age_seconds < 600 AND l.user = COALESCE(:user, l.user) AND u.is_on IS NOT 1
-          AND l.node IN (SELECT a.node FROM acl_user AS a WHERE a.origin = 'live')
+          AND l.user <> '<secret>' AND l.node IN (SELECT a.node FROM acl_user AS a WHERE a.origin = 'live')
           AND NOT EXISTS (SELECT 1 FROM acl_log AS o WHERE :user IS NULL AND o.reason = 'auth' AND o.age_seconds < 600
             AND o.user <> l.user)
         ORDER BY l.age_seconds
@@ -101,7 +101,7 @@ user-missing:
         FROM acl_log AS l
         LEFT JOIN acl_user AS u ON u.node = l.node AND u.user = l.user AND u.origin = 'live'
         WHERE l.reason = 'auth' AND l.age_seconds < 600 AND l.user = COALESCE(:user, l.user) AND u.is_on IS NOT 1
-          AND l.node IN (SELECT a.node FROM acl_user AS a WHERE a.origin = 'live')
+          AND l.user <> '<secret>' AND l.node IN (SELECT a.node FROM acl_user AS a WHERE a.origin = 'live')
         ORDER BY l.age_seconds
       source: "{node} ACL LOG"
       text: >-
@@ -134,6 +134,46 @@ user-missing:
       Correct the user name in the application, or create and enable {user} on every node. Users are not replicated, and
       one that is not saved (ACL SAVE or CONFIG REWRITE) is lost in a restart.
     zh: "更正应用中的用户名，或在每个节点上创建并启用 {user}。用户不会被复制；未保存（ACL SAVE 或 CONFIG REWRITE）的用户在重启后会丢失。"
+  options: [password]
+
+password-as-user:
+  title:
+    en: The application sends its password as the user name
+    zh: 应用把密码当作用户名发送
+  confirmed_by:
+    - sql: |
+        SELECT l.node AS node, l.client_host AS client, l.count AS count, CAST(l.age_seconds AS INTEGER) AS ago
+        FROM acl_log AS l
+        WHERE l.reason = 'auth' AND l.age_seconds < 600 AND l.user = '<secret>' AND :user IS NULL
+          AND NOT EXISTS (SELECT 1 FROM acl_log AS o WHERE o.reason = 'auth' AND o.age_seconds < 600
+            AND o.user <> l.user)
+        ORDER BY l.age_seconds
+      source: "{node} ACL LOG"
+      text: "reason=auth, a password as user name, from {client}, {count:plural(time)}, last {ago:duration} ago"
+  suggested_by:
+    - sql: |
+        SELECT l.node AS node, l.client_host AS client, l.count AS count, CAST(l.age_seconds AS INTEGER) AS ago
+        FROM acl_log AS l
+        WHERE l.reason = 'auth' AND l.age_seconds < 600 AND l.user = '<secret>'
+        ORDER BY l.age_seconds
+      source: "{node} ACL LOG"
+      text: "reason=auth, a password as user name, from {client}, {count:plural(time)}, last {ago:duration} ago"
+  ruled_out_by:
+    - sql: |
+        SELECT COUNT(DISTINCT n.node) AS nodes
+        FROM node AS n
+        LEFT JOIN error_stat AS e ON e.node = n.node AND e.error = 'WRONGPASS'
+        HAVING MIN(n.state = 'answered' AND COALESCE(n.version_num >= 60200 AND e.node IS NULL AND :error IS NULL, 0))
+      source: INFO errorstats
+      text: "no WRONGPASS since the start on {nodes:plural(node)}"
+  check:
+    en: "Look at the application's URI: in redis://PASSWORD@HOST, many libraries take the password for a user name."
+    zh: "查看应用的 URI：写成 redis://PASSWORD@HOST 时，很多客户端库会把密码当作用户名。"
+  fix:
+    en: >-
+      Put a colon before the password in the URI: redis://:PASSWORD@HOST. Whoever may read ACL LOG has seen this
+      password, so consider changing it.
+    zh: "在 URI 的密码前加上冒号：redis://:PASSWORD@HOST。能读取 ACL LOG 的人都能看到这个密码，建议更换。"
   options: [password]
 
 no-password:
