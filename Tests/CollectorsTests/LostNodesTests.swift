@@ -57,6 +57,18 @@ import Testing
         #expect(found(masters, ports, at: 9015, alone).nodes == 6)
     }
 
+    @Test("another cluster does not become part of this one by listing the lone node at a member's address")
+    func otherCluster() throws {
+        var cluster = try SampleCluster()
+        cluster[9006].trouble = "noaddr"
+        let (stray, other) = (try SampleCluster.member(9011), try SampleCluster.member(9012, slots: "0-16383"))
+        let places = LostNodes(listeningPorts: { [9012, 19012] }, remembered: { _ in [stray.endpoint] })
+        var discovery = Discovery(seeds: [seed], lostNodes: places)
+        let answers = [SampleCluster([stray]).samples[0], SampleCluster([other, stray]).samples[0]]
+        for sample in cluster.samples.dropLast() + answers { _ = discovery.take(.queried(sample)) }
+        #expect(discovery.samples().first.nodes.map(\.endpoint.port).filter { $0 > 9006 } == [9011])
+    }
+
     @Test(
         "a lone node beside the cluster counts as a lost member only if it was pinged, and is the only one that fits",
         arguments: [([3], [9011]), ([0], []), ([0, 3], [9012]), ([3, 3], [])]

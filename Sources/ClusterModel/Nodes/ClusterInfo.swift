@@ -14,6 +14,9 @@ package struct ClusterInfo: Sendable, Hashable {
     /// All other fields, such as `cluster_stats_messages_ping_sent`, where absent means 0.
     package var others: [String: String] = [:]
 
+    /// Messages that arrived on the bus since the start or `CONFIG RESETSTAT`, also from nodes that it doesn't know.
+    package var messagesReceived: Int { others["cluster_stats_messages_received"].flatMap { Int($0) } ?? 0 }
+
     /// Reads the text of any version; what can't be read stays nil.
     package static func parse(_ text: String) -> ClusterInfo {
         var info = ClusterInfo()

@@ -217,12 +217,12 @@ struct Discovery {
     }
 
     /// Whether a lone node without slots looks like a member that lost its nodes.conf, and has no replica or data to
-    /// identify it: it started after that member was last heard from, and a cluster has pinged it.
+    /// identify it: it started after that member was last heard from, knows no epoch, and has been pinged.
     ///
     /// Nodes drop an address when another id answers their ping there. Nobody has pinged a node that is merely new.
     private func mayBeSuccessor(_ sample: NodeSample) -> Bool {
-        let pings = sample.clusterInfo?.others["cluster_stats_messages_received"].flatMap { Int($0) } ?? 0
-        guard pings > 0, sample.nodes?.myself?.slots.isEmpty == true, let now = sample.clockMilliseconds,
+        guard let cluster = sample.clusterInfo, cluster.messagesReceived > 0, cluster.currentEpoch ?? 0 == 0,
+            sample.nodes?.myself?.slots.isEmpty == true, let now = sample.clockMilliseconds,
             let uptime = sample.info?.integer("uptime_in_seconds")
         else { return false }
         let start = now.minus(Int64(uptime).times(1000))
@@ -243,7 +243,9 @@ struct Discovery {
             }
         } else if unlisted.contains(sample.endpoint) {
             guard let view = sample.nodes?.nodes else { return [] }
-            let isMember = view.contains { !$0.isMyself && ids.contains($0.id) }
+            // Knowing a lone node proves nothing: that one may have left another cluster.
+            let formed = ids.subtracting(first.filter { $0.nodes?.nodes.count == 1 }.compactMap(\.id))
+            let isMember = view.contains { !$0.isMyself && formed.contains($0.id) }
             let wasMember =
                 view.count == 1
                 && (former.contains(sample.endpoint) || first.contains { $0.sharesHistory(with: sample) })

@@ -110,6 +110,7 @@ struct AdviceGate {
     /// `redis-cli --cluster` moves keys between any two masters, without looking at formats or hidden keys.
     private func clusterTool(_ words: [String]) -> Gate.Verdict {
         var verdict = Gate.Verdict()
+        if words.count > 4, words[2] == "add-node" { verdict.refusal = gate.lossByJoining(words[3], to: words[4]) }
         guard words.count > 2, ["fix", "rebalance", "reshard"].contains(words[2]) else { return verdict }
         let masters = examination.masters.map(\.name)
         let formats = Dictionary(grouping: masters) { gate.nodes[$0]?.version?.rdbVersion }.compactMap(\.value.first)

@@ -72,7 +72,7 @@ struct Gate: Sendable {
         language = examination.language
         for node in examination.sample.nodes {
             guard let info = node.info else { continue }
-            nodes[node.name] = NodeLimits(info, node.nodes)
+            nodes[node.name] = NodeLimits(info, node.nodes, node.clusterInfo)
         }
         for count in examination.sample.slotKeys { nodes[count.node]?.counts[count.slot] = count.keys }
         for census in examination.sample.censuses { nodes[census.node]?.hiddenKeys = census.hiddenKeys ?? 0 }
@@ -105,9 +105,11 @@ struct Gate: Sendable {
             if !Self.harmlessCommands.contains(title) { reconnect(node, asMaster: true, &verdict) }
         case .machine(.edit): reconnect(node, asMaster: true, &verdict)
         case .meet(let address, _):
-            for side in [node, copies.node(at: address.description)] {
+            let met = copies.node(at: address.description)
+            for (side, other) in [(node, met), (met, node)] {
                 reconnect(side, asMaster: true, onlyRunning: true, &verdict)
-                outvote(side, meeting: side == node ? copies.node(at: address.description) : node, &verdict)
+                outvote(side, meeting: other, &verdict)
+                verdict.refusal = verdict.refusal ?? lossByJoining(side, to: other)
             }
         case .bumpEpoch:
             outvote(node, &verdict)
@@ -369,6 +371,20 @@ struct Gate: Sendable {
             )
         }
         return nil
+    }
+
+    /// Why a lone node may merge two clusters: one that still lists it takes its gossip, and meets all that it meets.
+    func lossByJoining(_ node: String, to member: String) -> String? {
+        guard let lone = nodes[node], let id = lone.id, lone.hasBeenMember, !lone.knowsOthers,
+            let memberID = nodes[member]?.id, !nodes.values.contains(where: { $0.knows(memberID) && $0.knows(id) })
+        else { return nil }
+        return language.either(
+            "\(node) has been in a cluster under its present id. If another cluster still lists it, the two merge, and "
+                + "masters delete the keys of the slots that they lose. If the node is free to join, first give it a new "
+                + "id: CLUSTER RESET HARD.",
+            "\(node) 曾以当前 ID 加入过某个集群。如果另一个集群仍列有它，两个集群会合并，主节点会删除其失去的槽中的键。"
+                + "如果该节点可以加入，请先为它换一个 ID：CLUSTER RESET HARD。"
+        )
     }
 
     /// A replica that hears that its master has lost a slot deletes its own keys of it, even with its link down.

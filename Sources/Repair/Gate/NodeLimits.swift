@@ -14,6 +14,10 @@ struct NodeLimits: Sendable {
     var counts: [Int: Int] = [:]
     /// Keys that no slot shows.
     var hiddenKeys = 0
+    /// It has been in a cluster under its present id: it knows an epoch, and other nodes have sent it messages.
+    ///
+    /// A soft reset keeps both id and epoch; a hard one, or the loss of nodes.conf, keeps neither.
+    private(set) var hasBeenMember = false
     private var view: ClusterNodes?
     private var importing = SlotSet()
     private(set) var keys = 0
@@ -24,7 +28,8 @@ struct NodeLimits: Sendable {
     private var evicts = false
     private var backlog = 0
 
-    init(_ info: InfoText, _ view: ClusterNodes?) {
+    init(_ info: InfoText, _ view: ClusterNodes?, _ cluster: ClusterInfo? = nil) {
+        hasBeenMember = cluster.map { $0.currentEpoch ?? 0 > 0 && $0.messagesReceived > 0 } ?? false
         update(info, view)
     }
 

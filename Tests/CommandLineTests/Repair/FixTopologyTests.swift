@@ -58,6 +58,45 @@ extension RealClusters {
             }
         }
 
+        @Test("a node that another cluster still lists is joined only under a new id, and that cluster keeps its keys")
+        func listedElsewhere() async throws {
+            try await TestCluster.with(3, nodeTimeout: 15_000, formed: false) { cluster in
+                let (ours, theirs, stray) = (cluster.members[0], cluster.members[1], cluster.members[2])
+                let keys = (0..<20).map { ["SET", "key:\($0)", "value"] }
+                for (epoch, member) in [stray, theirs, ours].enumerated() {
+                    try member.order("CLUSTER", "SET-CONFIG-EPOCH", "\(epoch + 1)")
+                }
+                for master in [ours, theirs] {
+                    try master.askAll([["CLUSTER", "ADDSLOTS"] + (0..<16_384).map(String.init)])
+                }
+                try theirs.order("CLUSTER", "MEET", "127.0.0.1", "\(stray.port)")
+                let id = try cluster.id(of: stray)
+                try await cluster.wait("their cluster") {
+                    try cluster.view(of: theirs).nodes.contains { $0.id.text == id }
+                        && cluster.view(of: stray).nodes.contains { $0.slots.count == 16_384 }
+                        && theirs.askAll(keys).allSatisfy(\.isOK)
+                }
+                try stray.order("CLUSTER", "RESET", "SOFT")
+                // Our cluster needs a second node to be one.
+                try await RealServer.with(["--cluster-enabled", "yes"]) { second in
+                    try ours.order("CLUSTER", "MEET", "127.0.0.1", "\(second.endpoint.port)")
+                    try await cluster.wait("our cluster") {
+                        try cluster.view(of: ours).nodes.count { !$0.flags.contains(.handshake) } == 2
+                    }
+                    let call = ["fix", ours.name, stray.name, "--apply", "--yes", "--only", "topology/isolated-node"]
+                    let refused = try await cluster.doctor(call)
+                    #expect(refused.text.contains("HARD"), "\(refused.text)")
+                    #expect(try cluster.view(of: stray).nodes.count == 1, "\(refused.text)")
+
+                    try stray.order("CLUSTER", "RESET", "HARD")
+                    let fix = try await cluster.doctor(call)
+                    #expect(try cluster.view(of: stray).nodes.count > 1, "\(fix.text)")
+                    #expect(try cluster.view(of: theirs).myself?.slots.count == 16_384)
+                    #expect(try theirs.ask("DBSIZE").integer == 20)
+                }
+            }
+        }
+
         @Test("a master without a replica gets a spare one; undo moves it back")
         func orphan() async throws {
             let settings = ["cluster-allow-replica-migration no"]
