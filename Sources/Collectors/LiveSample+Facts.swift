@@ -55,7 +55,13 @@ extension LiveSample {
         let settings = nodes.flatMap { ($0.config?.settings ?? []).compactMap(\.value.secret) }
         let plain = Set(settings + [givenPassword].compactMap { $0 }).filter { !$0.isEmpty }
         let hashes = Set(users.flatMap(\.hashes) + plain.map(ACLRules.hash))
-        let passwords = unknown.filter { hashes.contains(ACLRules.hash(of: Secret($0))) }
+        let passwords = unknown.filter { name in
+            // Of most passwords only a hash is known: try the parts of `USER:PASSWORD` or of a line.
+            let parts = [name] + name.split { $0 == ":" || $0 == "@" || $0.isWhitespace }.map(String.init)
+            // A short password is in many a name by chance.
+            return parts.contains { hashes.contains(ACLRules.hash(of: Secret($0))) }
+                || plain.contains { $0.reveal().count >= 6 && name.contains($0.reveal()) }
+        }
         return entries.map { entry in
             var entry = entry
             if let user = entry.user, passwords.contains(user) { entry.user = Secret(user).description }

@@ -21,7 +21,7 @@ extension RealClusters {
                     "LOAD",
                     "#!lua name=tools\nredis.register_function('f', function() return 1 end)"
                 )
-                for user in ["app-secret", "nobody"] { _ = try first.ask("AUTH", user, "app") }
+                for user in ["app-secret", "app:app-secret", "nobody"] { _ = try first.ask("AUTH", user, "app") }
                 try await cluster.strayKey(at: second, ownedBy: first)
                 // Only the owner of the key accepts these.
                 for master in masters {
@@ -48,7 +48,7 @@ extension RealClusters {
                         == 1
                 )
                 #expect(scan.output.contains("clients/consumer-group-stuck"))
-                #expect(try await count("acl_log WHERE user IN ('<secret>', 'nobody')") == 2)
+                #expect(try await count("acl_log WHERE user IN ('<secret>', 'nobody')") == 3)
                 #expect(try await count("client WHERE own = 1") == 6)
                 #expect(try await count("client WHERE kind = 'replica'") == 3)
                 #expect(try await count("bus_link WHERE direction = 'to' AND peer IS NOT NULL") == 30)

@@ -10,7 +10,7 @@ package struct ACLLogFact: Fact {
     package var context: String?
     /// The command that was refused; for keys and channels only with --include-user-data.
     package var object: UserText?
-    /// User name that was used; <secret> if it is one of the passwords of the nodes.
+    /// User name that was used; <secret> if it contains one of the passwords of the nodes.
     package var user: String?
     /// Host of the client.
     package var clientHost: String?
