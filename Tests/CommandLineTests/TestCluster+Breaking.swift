@@ -101,7 +101,14 @@ extension TestCluster {
                 guard try first.askAll([move])[0].isOK else { throw TestFailure("\(first.name) did not move its keys") }
                 await Task.yield()
             }
-            for side in [second, first] { try side.askAll(part.map { ["CLUSTER", "SETSLOT", "\($0)", "NODE", to] }) }
+            // In parts: the target tells all nodes of each slot, and answers no ping meanwhile.
+            let assignments = part.map { ["CLUSTER", "SETSLOT", "\($0)", "NODE", to] }
+            for side in [second, first] {
+                for start in stride(from: 0, to: assignments.count, by: 50) {
+                    try side.askAll(Array(assignments.dropFirst(start).prefix(50)))
+                    await Task.yield()
+                }
+            }
         }
         try await wait("the slots to move") {
             try members.allSatisfy { member in
@@ -109,6 +116,8 @@ extension TestCluster {
                 return target.map { part.subtracting($0.slots).isEmpty } ?? false
             }
         }
+        // On a busy machine so many commands at once can stall a server for longer than the node timeout.
+        try await waitUntilSettled()
     }
 
     /// A replica leaves its shard for another one.

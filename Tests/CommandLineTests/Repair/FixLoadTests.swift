@@ -9,7 +9,7 @@ extension RealClusters {
     @Suite(.serialized) struct FixLoadTests {
         @Test("redis-cli -c writes and redis-benchmark --cluster rages meanwhile: what was acknowledged is there")
         func load() async throws {
-            try await TestCluster.with(3) { cluster in
+            try await TestCluster.with(3, nodeTimeout: 15_000) { cluster in
                 let keys = try cluster.writeKeys(3_000)
                 try await cluster.unbalance()
                 try cluster.cutOffMove(of: 12_000)
@@ -30,7 +30,7 @@ extension RealClusters {
                 // The open slot first; slots that stand open keep shares from being made equal.
                 for only in [[], ["--only", "slots/slots-unbalanced"]] {
                     let fix = try await cluster.doctor(
-                        ["fix", cluster.names[0], "--apply", "--yes", "--ignore", "clients/slow-commands"] + only
+                        ["fix", cluster.names[0], "--apply", "--yes"] + only
                     )
                     #expect([0, 1].contains(fix.exit), "\(fix.text)")
                 }

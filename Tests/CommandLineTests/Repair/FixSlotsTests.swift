@@ -181,7 +181,7 @@ extension RealClusters {
 
         @Test("shares are made equal while a client reads and writes; everything that was acknowledged is there")
         func shareUnderTraffic() async throws {
-            try await TestCluster.with(3) { cluster in
+            try await TestCluster.with(3, nodeTimeout: 15_000) { cluster in
                 try cluster.writeKeys(4_000)
                 try await cluster.unbalance(2_500)
                 let before = try await cluster.doctor("fix", cluster.names[0])

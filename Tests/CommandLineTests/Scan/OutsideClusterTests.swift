@@ -77,8 +77,10 @@ extension RealClusters {
             #expect(watched.report.cluster.nodes == 3 && watched.report.cluster.reachable == 3)
             #expect(watched.report.serious.isEmpty, "\(watched.run.text)")
             master.killAtOnce()
-            try await wait("the dead master to be the first finding") {
+            var seen = ""
+            try await wait("the dead master to be the first finding, not:\n\(seen)") {
                 let report = try await scan(replica, ["\(replica.endpoint)"]).report
+                seen = report.overview
                 // On this machine the scan also sees that nobody has restarted it.
                 let first = report.problems.first?.rule ?? ""
                 return ["host/server-not-started", "replication/master-down"].contains(first)
@@ -163,10 +165,10 @@ extension RealClusters {
             return (run, try ScanReport(run))
         }
 
-        private func wait(_ what: String, _ condition: () async throws -> Bool) async throws {
-            let deadline = ContinuousClock.now + .seconds(20)
+        private func wait(_ what: @autoclosure () -> String, _ condition: () async throws -> Bool) async throws {
+            let deadline = ContinuousClock.now + .seconds(60)
             while try await !condition() {
-                guard ContinuousClock.now < deadline else { throw TestFailure("timed out waiting for \(what)") }
+                guard ContinuousClock.now < deadline else { throw TestFailure("timed out waiting for \(what())") }
                 try await Task.sleep(for: .milliseconds(50))
             }
         }

@@ -31,6 +31,7 @@ package struct ClusterMember: Sendable, Hashable {
                 "port \(port)", "bind 127.0.0.1", "dir \(path)", "cluster-enabled yes",
                 "cluster-config-file nodes.conf",
                 "save \"\"", "loglevel warning", "logfile \"\"", "repl-diskless-sync-delay 0",
+                "slowlog-log-slower-than \(RealServer.slowlogThreshold)",
             ] + settings.map { $0.replacing("{port}", with: "\(port)") }
         try folder.write(lines.joined(separator: "\n") + "\n", to: "\(port)/redis.conf")
         if let nodes { try folder.write(nodes, to: "\(port)/nodes.conf") }
@@ -44,7 +45,7 @@ package struct ClusterMember: Sendable, Hashable {
     }
 
     func waitUntilItListens() async throws {
-        let deadline = ContinuousClock.now + .seconds(20)
+        let deadline = ContinuousClock.now + .seconds(60)
         while !LoopbackSocket.isServed(port) {
             guard ContinuousClock.now < deadline else {
                 throw TestFailure("the server on port \(port) does not listen")

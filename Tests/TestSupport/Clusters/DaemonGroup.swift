@@ -41,6 +41,7 @@ package struct DaemonGroup: Sendable {
                 "pidfile \(group.path(index))/pid", "save \"\"", "repl-diskless-sync-delay 0",
                 "requirepass \(password)",
                 "masterauth \(password)",
+                "slowlog-log-slower-than \(RealServer.slowlogThreshold)",
             ]
             try group.folder.write(
                 (lines + role + settings(index)).joined(separator: "\n") + "\n",
@@ -110,9 +111,9 @@ package struct DaemonGroup: Sendable {
     }
 
     package func wait(_ what: String, until holds: () throws -> Bool) async throws {
-        let deadline = ContinuousClock.now + .seconds(30)
+        let deadline = ContinuousClock.now + .seconds(60)
         while try !holds() {
-            guard ContinuousClock.now < deadline else { throw TestFailure("waited 30 s without success for \(what)") }
+            guard ContinuousClock.now < deadline else { throw TestFailure("waited 60 s without success for \(what)") }
             try await Task.sleep(for: .milliseconds(50))
         }
     }

@@ -14,6 +14,9 @@ package struct RealServer: Sendable {
         getenv("RCDOCTOR_TEST_SERVER").map { String(cString: $0) } ?? "redis-server"
     }
 
+    /// Microseconds, for all servers of tests: on a busy machine any command can be slow, and a scan would report it.
+    static let slowlogThreshold = "60000000"
+
     /// Starts it without persistence and waits until it listens.
     ///
     /// Further arguments follow and win: `["--cluster-enabled", "yes"]`, `["--port", "0", "--tls-port", …]` (then the
@@ -29,6 +32,7 @@ package struct RealServer: Sendable {
         let common = [
             "--port", "\(port)", "--bind", "127.0.0.1", "--dir", folder.path, "--save", "", "--appendonly", "no",
             "--daemonize", "no", "--logfile", folder.file("server.log"),
+            "--slowlog-log-slower-than", slowlogThreshold,
         ]
         let process = try SpawnedProcess(
             executable,
@@ -78,7 +82,7 @@ package struct RealServer: Sendable {
     package var log: String { (folder.read("output.txt") ?? "") + (folder.read("server.log") ?? "") }
 
     func waitUntilItListens() async throws {
-        let deadline = ContinuousClock.now + .seconds(10)
+        let deadline = ContinuousClock.now + .seconds(60)
         while !LoopbackSocket.isServed(endpoint.port) {
             if process.status() != nil {
                 let log = log

@@ -4,7 +4,7 @@ extension TestCluster {
     /// Waits until something is so; throws with the words of `what` when it does not come about.
     package func wait(
         _ what: String,
-        atMost limit: Duration = .seconds(20),
+        atMost limit: Duration = .seconds(60),
         until holds: () throws -> Bool
     ) async throws {
         let deadline = ContinuousClock.now + limit

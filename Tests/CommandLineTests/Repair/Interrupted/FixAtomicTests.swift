@@ -14,7 +14,7 @@ extension RealClusters {
         )
         func atomic() async throws {
             let server = ServerProgram.valkey91
-            try await TestCluster.with(3, server: server.path) { cluster in
+            try await TestCluster.with(3, server: server.path, nodeTimeout: 15_000) { cluster in
                 let keys = try cluster.writeKeys(4_000)
                 try await cluster.unbalance()
                 let (first, second) = (cluster.members[0], cluster.members[1])
@@ -62,7 +62,12 @@ extension RealClusters {
         @Test("Ctrl-C calls a migration off: no slot and no key has moved", .requires(.server(.valkey91)))
         func interrupted() async throws {
             let server = ServerProgram.valkey91
-            try await TestCluster.with(3, server: server.path, settings: ["enable-debug-command yes"]) { cluster in
+            try await TestCluster.with(
+                3,
+                server: server.path,
+                nodeTimeout: 15_000,
+                settings: ["enable-debug-command yes"]
+            ) { cluster in
                 let keys = try cluster.writeKeys(1_000)
                 try await cluster.unbalance()
                 let before = try cluster.members.map { try slots(of: $0, cluster) }
