@@ -2,14 +2,17 @@
 package enum ConfigName {
     /// The one name under which rcdoctor reports a setting.
     ///
-    /// `slave` is written `replica` (3.x and 4.0 know only the old names, 5.0 on lists both), and Valkey's `primaryauth`
-    /// and `primaryuser` are written `masterauth` and `masteruser`, which every version understands. Lower case.
+    /// `slave` is written `replica` (3.x and 4.0 know only the old names, 5.0 on lists both), and Valkey's new names,
+    /// such as `primaryauth`, give way to those that every version understands, such as `masterauth`. Lower case.
     package static func canonical(_ name: String) -> String {
         if isCanonical(name) { return name }
         let name = name.lowercased()
         switch name {
         case "primaryauth": return "masterauth"
         case "primaryuser": return "masteruser"
+        // CONFIG REWRITE of Valkey 9.1 puts these in place of the old names.
+        case "commandlog-execution-slower-than": return "slowlog-log-slower-than"
+        case "commandlog-slow-execution-max-len": return "slowlog-max-len"
         case "slaveof": return "replicaof"
         default: return hasSlave(name) ? replacingSlave(name) : name
         }

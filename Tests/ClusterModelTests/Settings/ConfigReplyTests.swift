@@ -20,6 +20,8 @@ import Testing
         ("slaveof", "replicaof"), ("min-slaves-to-write", "min-replicas-to-write"), ("primaryauth", "masterauth"),
         ("cluster-slave-no-failover", "cluster-replica-no-failover"), ("primaryuser", "masteruser"),
         ("repl-ping-slave-period", "repl-ping-replica-period"), ("SLAVE-Priority", "replica-priority"),
+        ("commandlog-execution-slower-than", "slowlog-log-slower-than"),
+        ("commandlog-slow-execution-max-len", "slowlog-max-len"),
         ("save", "save"), ("", ""), ("-", "-"), ("enslaved-slaver", "enslaved-slaver"),
     ])
     func canonical(name: String, expected: String) {

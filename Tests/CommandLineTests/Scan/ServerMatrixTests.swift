@@ -25,10 +25,6 @@ extension RealClusters {
                 let fix = try await cluster.apply(password: password)
                 #expect(fix.exit == 0, "\(fix.text)")
                 for replica in replicas { #expect(try cluster.linkStatus(of: replica, password) == "up") }
-                // Beside the storm of retries, a busy machine may have stalled a command for a second.
-                for member in cluster.members {
-                    try member.askAll([["SLOWLOG", "RESET"], ["LATENCY", "RESET"]], password: password)
-                }
                 let healed = try await cluster.scan(password: password)
                 #expect(healed.run.exit == 0)
                 // A busy machine may leave a notice of its pauses.
