@@ -112,6 +112,12 @@ package struct LiveCollector: Sendable {
         return (first, second)
     }
 
+    /// When a query that is sent now times out; a node that is found late is not blamed for the time before that.
+    func deadline(from start: ContinuousClock.Instant) -> ContinuousClock.Instant {
+        let timeout = access.timeout * Self.share
+        return max(start + timeout, .now + min(timeout, Self.minForFollowUp))
+    }
+
     private func query(
         _ endpoint: Endpoint,
         seed: Bool,
@@ -124,7 +130,7 @@ package struct LiveCollector: Sendable {
             return .leftOut
         }
         // Time in the queue doesn't count against the node.
-        let deadline = (hasWaited ? .now : visit.started) + access.timeout * Self.share
+        let deadline = deadline(from: hasWaited ? .now : visit.started)
         let query = NodeCollector(access: access, endpoint: endpoint, seed: seed, lines: visit.lines)
         let silent = earlier.first { $0.asked == endpoint && [.timedOut, .unresponsive].contains($0.state) }
         var (sample, connection) = await query.run(
@@ -182,7 +188,7 @@ package struct LiveCollector: Sendable {
     }
 
     private func rescan(_ sample: NodeSample, _ visit: Visit) async -> DiscoveryEvent {
-        let deadline = visit.started + access.timeout * Self.share
+        let deadline = deadline(from: visit.started)
         let query = NodeCollector(
             access: access,
             endpoint: sample.endpoint,
@@ -213,7 +219,7 @@ package struct LiveCollector: Sendable {
         }
         let hasWaited = await visit.pool.enter()
         let start = hasWaited ? ContinuousClock.now : visit.started
-        let limit = min(start + access.timeout * Self.share, ContinuousClock.now + .seconds(1))
+        let limit = min(deadline(from: start), ContinuousClock.now + .seconds(1))
         let probe = await access.probe(target, deadline: limit)
         await visit.pool.leave()
         return .probed(ProbeFact(bus: probe, node: node.name, target: target))

@@ -5,6 +5,12 @@ import Testing
 @testable import Collectors
 
 @Suite struct LiveCollectorTests {
+    @Test("a node that is found after the timeout is still given time to answer")
+    func foundLate() {
+        let now = ContinuousClock.now
+        #expect(LiveCollector(access: ClusterAccess()).deadline(from: now - .seconds(60)) > now + .seconds(1))
+    }
+
     @Test("a second scan does not wait the whole timeout again for a frozen node", .timeLimit(.minutes(5)))
     func frozenNode() async throws {
         try await ScriptedNode.with(.neverAnswer) { node in
