@@ -100,11 +100,12 @@ extension RealClusters {
 extension ScanReport {
     /// What does not depend on the moment: replicas that are turned away try again without a pause, and counters rise.
     ///
-    /// A link that is down is a finding of its own after ten seconds.
-    fileprivate var lasting: [String] {
-        findings.filter { finding in
-            !["clients/", "host/", "replication/replication-link-down"].contains { finding.rule.hasPrefix($0) }
-        }
-        .map(\.id)
+    /// A link that is down is a finding of its own after ten seconds, and later keeps its replica from taking over.
+    fileprivate var lasting: Set<String> {
+        let passing = [
+            "clients/", "host/", "replication/replication-link-down", "topology/replica-too-stale-to-fail-over",
+            "topology/no-replica-can-take-over",
+        ]
+        return Set(findings.filter { finding in !passing.contains { finding.rule.hasPrefix($0) } }.map(\.id))
     }
 }
