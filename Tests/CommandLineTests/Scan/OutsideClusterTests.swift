@@ -76,6 +76,8 @@ extension RealClusters {
             let watched = try await scan(sentinel, ["\(sentinel.endpoint)"])
             #expect(watched.report.cluster.nodes == 3 && watched.report.cluster.reachable == 3)
             #expect(watched.report.serious.isEmpty, "\(watched.run.text)")
+            // After its failover, in half a minute, the dead server would be a replica.
+            sentinel.killAtOnce()
             master.killAtOnce()
             var seen = ""
             try await wait("the dead master to be the first finding, not:\n\(seen)") {
