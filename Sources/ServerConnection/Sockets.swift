@@ -45,7 +45,8 @@ package enum Sockets {
             let milliseconds = started.millisecondsSince
             // A connect to a free ephemeral port of this machine may by chance reach itself.
             let reachedItself = channel.localAddress != nil && channel.localAddress == channel.remoteAddress
-            channel.close(promise: nil)
+            // Callers count their sockets, so this one is gone before they open the next.
+            try? await channel.close()
             return Probe(outcome: reachedItself ? .refused : .open, milliseconds: milliseconds)
         } catch {
             let kind = ConnectionError.Kind(error, host: endpoint.host)

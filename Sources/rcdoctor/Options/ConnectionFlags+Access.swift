@@ -42,7 +42,7 @@ extension ConnectionFlags {
             options: options,
             timeout: .milliseconds(Int((timeout ?? 3) * 1000))
         )
-        access.parallel = FileLimit.sockets(wanted: parallel)
+        access.parallel = try FileLimit.sockets(wanted: parallel)
         for entry in map where !access.routes.add(entry) {
             throw Failure(
                 .usage,

@@ -22,10 +22,29 @@ import Testing
             }
             let end = try await run.end()
             let report = try ScanReport(end)
-            #expect(end.exit == 0, "\(end.errors)")
+            let failed = report.collection.filter { !["ok", "unsupported", "not_asked"].contains($0.status) }
+            #expect(end.exit == 0, "\(end.errors) \(failed) \(report.rules.broken)")
             #expect(report.cluster.reachable == 100 && report.cluster.masters == 50 && report.cluster.replicas == 50)
             #expect(report.findings.isEmpty, "\(report.findings.map(\.message))")
             #expect((20_000...160_000).contains(peak), "peak \(peak) kB")
+        }
+    }
+
+    @Test("files that the parent left open count against the limit, and no node is blamed for it")
+    func inheritedFiles() async throws {
+        try await with(nodes: 50) { seed, folder in
+            func scan(limit: Int) async throws -> ProgramRun {
+                let call = "for n in {1..20}; do exec {file}</dev/null; done; ulimit -n \(limit); exec \"$0\" \"$@\""
+                return try await ProgramRun.start(
+                    "/bin/bash",
+                    ["-c", call, try BuiltBinary.path(), "scan", seed, "--no-host", "--timeout", "30"],
+                    environment: folder.environment
+                ).end()
+            }
+            let fits = try await scan(limit: 64)
+            #expect(fits.exit == 0, "\(fits.text)")
+            let tight = try await scan(limit: 48)
+            #expect(tight.exit == 64 && tight.errors.contains("Raise it: ulimit -n"), "\(tight.text)")
         }
     }
 
