@@ -55,7 +55,7 @@ enum SlotFaults {
             at: .master,
             settles: 2,
             [
-                .set(.all, "appendonly", "no"), .set(.all, "cluster-node-timeout", "1200"),
+                .set(.all, "appendonly", "no"),
                 .many(
                     .master,
                     60,
@@ -67,6 +67,8 @@ enum SlotFaults {
                 ),
                 .order(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}"),
                 .order(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}"),
+                // Only now: on a busy machine, building the key would cause a failover.
+                .set(.all, "cluster-node-timeout", "1200"),
                 .tryOrder(.master, "MIGRATE", "127.0.0.1", "{other.port}", "{key}", "0", "20000"), .wait(6),
                 .tryOrder(.other, "CLUSTER", "SETSLOT", "{slot}", "NODE", "{other.id}"),
                 .tryOrder(.master, "CLUSTER", "SETSLOT", "{slot}", "NODE", "{other.id}"),
