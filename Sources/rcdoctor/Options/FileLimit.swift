@@ -7,6 +7,8 @@ enum FileLimit {
     /// Files that are opened later: event loops, the store, a resolver, files that are written.
     private static let reserve = 28
     private static let minSockets = 4
+    /// What the smallest scan opens: eight files for the event loops, the fewest sockets, and a few more.
+    private static let minFree = 16
 
     /// As many sockets as wanted, or as many as the limit allows; the soft limit is raised where that helps.
     ///
@@ -21,8 +23,8 @@ enum FileLimit {
             raised.rlim_cur = min(needed, limit.rlim_max)
             if setrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &raised) == 0 { limit = raised }
         }
-        let room = Int(clamping: limit.rlim_cur) - taken
-        guard room >= min(wanted, minSockets) else {
+        let free = Int(clamping: limit.rlim_cur) - inherited
+        guard free >= minFree else {
             let advised = wanted + taken
             throw Failure(
                 .usage,
@@ -30,7 +32,7 @@ enum FileLimit {
                 "打开文件数的上限为 \(limit.rlim_cur)，不足以建立连接。请调高：ulimit -n \(advised)"
             )
         }
-        return min(wanted, room)
+        return min(wanted, max(minSockets, free - reserve))
     }
 
     /// Files that are open before the first connection: the standard streams, and what the parent left open.

@@ -41,9 +41,9 @@ import Testing
                     environment: folder.environment
                 ).end()
             }
-            let fits = try await scan(limit: 64)
+            let fits = try await scan(limit: 52)
             #expect(fits.exit == 0, "\(fits.text)")
-            let tight = try await scan(limit: 48)
+            let tight = try await scan(limit: 38)
             #expect(tight.exit == 64 && tight.errors.contains("Raise it: ulimit -n"), "\(tight.text)")
         }
     }
