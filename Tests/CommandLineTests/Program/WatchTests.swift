@@ -9,10 +9,11 @@ extension RealClusters {
         func life() async throws {
             try await TestCluster.with { cluster in
                 let port = try Ports.claim()
+                // The packets must reach back to before the kill, however late a busy machine notices it.
                 let canCapture = geteuid() == 0
                 let call =
                     ["watch", cluster.names[0], "--every", "1s", "--no-host", "--listen", "127.0.0.1:\(port)"]
-                    + (canCapture ? ["--capture", "10s"] : [])
+                    + (canCapture ? ["--capture", "60s"] : [])
                 var watch = try cluster.startDoctor(call)
                 try await cluster.wait("the first scan", atMost: .seconds(60)) {
                     LoopbackHTTP.get("/healthz", port: port)?.status == 200
