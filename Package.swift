@@ -14,34 +14,43 @@ let settings: [SwiftSetting] = [
 let optimized = SwiftSetting.unsafeFlags(["-O", "-assert-config", "Debug"], .when(configuration: .debug))
 let hot: Set = ["ClusterModel", "RESP", "ClusterBus", "Keyspace", "Replication"]
 
-/// A module of rcdoctor; dependencies go only downward (see CONTRIBUTING.md).
+func name(of path: String) -> String { path.split(separator: "/").last.map(String.init) ?? path }
+
+/// A module below `Sources`.
 ///
-/// - Parameter files: embedded as they are, for the code to find in `PackageResources`.
-func module(
-    _ name: String,
-    _ dependencies: [Target.Dependency] = [],
-    files: [String] = [],
-    plugins: [Target.PluginUsage] = []
-) -> Target {
+/// - Parameters:
+///   - uses: it may import these, and all that they use.
+///   - files: embedded as they are, for the code to find in `PackageResources`.
+func module(_ path: String, uses: [Target.Dependency] = [], files: [String] = [], plugins: [Target.PluginUsage] = [])
+    -> Target
+{
     .target(
-        name: name,
-        dependencies: dependencies,
+        name: name(of: path),
+        dependencies: uses,
+        path: "Sources/\(path)",
         resources: files.map { .embedInCode($0) },
-        swiftSettings: settings + (hot.contains(name) ? [optimized] : []),
+        swiftSettings: settings + (hot.contains(name(of: path)) ? [optimized] : []),
         plugins: plugins
     )
 }
 
-func tests(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
-    .testTarget(name: name, dependencies: dependencies, swiftSettings: settings)
+func program(_ path: String, uses: [Target.Dependency] = []) -> Target {
+    .executableTarget(name: name(of: path), dependencies: uses, path: path, swiftSettings: settings)
 }
 
-let nio: [Target.Dependency] = [
-    .product(name: "NIOCore", package: "swift-nio"),
-    .product(name: "NIOPosix", package: "swift-nio"),
-]
-let nioSSL: Target.Dependency = .product(name: "NIOSSL", package: "swift-nio-ssl")
+func tests(_ path: String, uses: [Target.Dependency]) -> Target {
+    .testTarget(name: name(of: path), dependencies: uses, path: "Tests/\(path)", swiftSettings: settings)
+}
+
+func testSupport(_ name: String, uses: [Target.Dependency]) -> Target {
+    .target(name: name, dependencies: uses, path: "Tests/Support/\(name)", swiftSettings: settings)
+}
+
+let nioCore: Target.Dependency = .product(name: "NIOCore", package: "swift-nio")
+let nioPosix: Target.Dependency = .product(name: "NIOPosix", package: "swift-nio")
 let nioTLS: Target.Dependency = .product(name: "NIOTLS", package: "swift-nio")
+let nioHTTP: Target.Dependency = .product(name: "NIOHTTP1", package: "swift-nio")
+let nioSSL: Target.Dependency = .product(name: "NIOSSL", package: "swift-nio-ssl")
 let grdb: Target.Dependency = .product(name: "GRDB", package: "GRDB.swift")
 let sqlite: Target.Dependency = .product(name: "GRDBSQLite", package: "GRDB.swift")
 let yams: Target.Dependency = .product(name: "Yams", package: "Yams")
@@ -49,12 +58,134 @@ let subprocess: Target.Dependency = .product(name: "Subprocess", package: "swift
 let logging: Target.Dependency = .product(name: "Logging", package: "swift-log")
 let arguments: Target.Dependency = .product(name: "ArgumentParser", package: "swift-argument-parser")
 
+/// Each uses only those above it; CONTRIBUTING.md says what they hold.
+let modules: [Target] = [
+    .target(
+        name: "CBuild",
+        path: "Sources/Core/CBuild",
+        cSettings: [.define("RCDOCTOR_COMMIT", to: "\"\(Context.environment["RCDOCTOR_COMMIT"] ?? "")\"")]
+    ),
+    .systemLibrary(name: "CCrypto", path: "Sources/Core/CCrypto", providers: [.apt(["libssl-dev"])]),
+    .systemLibrary(name: "CSQLite", path: "Sources/Core/CSQLite", providers: [.apt(["libsqlite3-dev"])]),
+    .systemLibrary(name: "CPcap", path: "Sources/Collect/CPcap", providers: [.apt(["libpcap-dev"])]),
+
+    module("Core/ClusterModel", uses: ["CCrypto"]),
+    module("Core/Platform", uses: ["ClusterModel", subprocess]),
+    module("Core/Localization"),
+    module("Core/Facts", uses: ["ClusterModel", grdb, sqlite], plugins: ["GenerateFacts"]),
+
+    module("Protocols/RESP"),
+    module("Protocols/ClusterBus", uses: ["ClusterModel"]),
+    module("Protocols/Keyspace", uses: ["ClusterModel", "RESP"]),
+    module("Protocols/Replication", uses: ["Keyspace"]),
+    module("Protocols/ServerConnection", uses: ["ClusterModel", "RESP", nioCore, nioPosix, nioTLS, nioSSL, logging]),
+
+    module("Collect/MachineAccess", uses: ["Platform", "Facts", "ServerConnection"]),
+    module("Collect/Nodes", uses: ["Keyspace", "MachineAccess"]),
+    module("Collect/Deployments", uses: ["Platform", "Keyspace", yams]),
+    module("Collect/ConfigFiles", uses: ["Nodes", "Deployments"]),
+    module("Collect/Hosts", uses: ["ConfigFiles"]),
+    module("Collect/PastedText", uses: ["ClusterModel"]),
+    module("Collect/Pastes", uses: ["ConfigFiles", "PastedText"]),
+    module("Collect/Capture", uses: ["CPcap", "Platform", "Facts", "ClusterBus", "Replication"]),
+
+    module("Diagnose/Derivations", uses: ["Facts"]),
+    module("Diagnose/RuleFormat", uses: ["Localization", yams]),
+    module("Diagnose/StockRules", uses: ["RuleFormat"], plugins: ["EmbedRules"]),
+    module("Diagnose/Rules", uses: ["Platform", "Facts", "RuleFormat"]),
+    module("Diagnose/RuleCompiler", uses: ["Rules"]),
+    module("Diagnose/Diagnosis", uses: ["Rules"]),
+    module("Diagnose/Symptoms", uses: ["Diagnosis"]),
+    module("Diagnose/Examination", uses: ["Hosts", "Pastes", "Capture", "Derivations", "Diagnosis"]),
+    module("Diagnose/RuleLoading", uses: ["StockRules", "RuleCompiler", "Examination"]),
+
+    module("Repair/RepairPlanning", uses: ["Examination"]),
+    module("Repair/RepairExecution", uses: ["RepairPlanning"]),
+    module("Repair/Upgrade", uses: ["Facts"]),
+
+    module(
+        "Present/Reports",
+        uses: ["Keyspace", "Symptoms", "Upgrade"],
+        files: ["HTML/report.css", "HTML/report.js", "Keys/keys.css"]
+    ),
+    module("Present/History", uses: ["Platform", "Facts", "RuleFormat"]),
+    module("Present/HTTP", uses: ["ServerConnection", nioHTTP]),
+    module(
+        "Present/Watch",
+        uses: ["Examination", "Reports", "History", "HTTP"],
+        files: ["watch.html", "watch.css", "watch.js", "login.html", "login.js", "icon.svg"].map { "Page/\($0)" }
+    ),
+    module("Present/MCP", uses: ["Reports"]),
+
+    module("Lab", uses: ["Platform", "ServerConnection"]),
+
+    module(
+        "CLI/Commands",
+        uses: ["CBuild", "CSQLite", "RuleLoading", "RepairExecution", "Watch", "MCP", "Lab", arguments]
+    ),
+    program("Sources/CLI/rcdoctor", uses: ["Commands"]),
+]
+
+let plugins: [Target] = [
+    program("Plugins/RuleEmbedder", uses: ["RuleFormat"]),
+    .plugin(name: "EmbedRules", capability: .buildTool(), dependencies: ["RuleEmbedder"]),
+    program("Plugins/FactGenerator"),
+    .plugin(name: "GenerateFacts", capability: .buildTool(), dependencies: ["FactGenerator"]),
+]
+
+let testTargets: [Target] = [
+    testSupport("TestSupport", uses: ["ClusterModel", "RESP", nioCore, nioPosix]),
+    testSupport("SimulatedNodes", uses: ["TestSupport"]),
+    testSupport("SampleCluster", uses: ["Nodes", "RuleFormat"]),
+    testSupport("CommandSupport", uses: ["Commands", "TestSupport"]),
+
+    tests("Core/ClusterModelTests", uses: ["ClusterModel"]),
+    tests("Core/FactsTests", uses: ["Facts", "TestSupport"]),
+    tests("Core/LocalizationTests", uses: ["Localization"]),
+    tests("Core/PlatformTests", uses: ["Hosts", "TestSupport"]),
+    tests("Protocols/ClusterBusTests", uses: ["ClusterBus", "TestSupport"]),
+    tests("Protocols/KeyspaceTests", uses: ["Keyspace", "TestSupport"]),
+    tests("Protocols/RESPTests", uses: ["TestSupport"]),
+    tests("Protocols/ReplicationTests", uses: ["Replication", "TestSupport"]),
+    tests("Collect/CaptureTests", uses: ["Capture", "TestSupport"]),
+    tests("Collect/ConfigFilesTests", uses: ["ConfigFiles", "TestSupport"]),
+    tests("Collect/HostsTests", uses: ["Hosts", "TestSupport"]),
+    tests("Collect/NodesTests", uses: ["TestSupport", "SampleCluster"]),
+    tests("Collect/PastedTextTests", uses: ["PastedText"]),
+    tests("Diagnose/DerivationsTests", uses: ["Derivations"]),
+    tests(
+        "Diagnose/DiagnosisTests",
+        uses: ["StockRules", "RuleCompiler", "Examination", "Reports", "TestSupport", "SampleCluster"]
+    ),
+    tests("Diagnose/RuleCompilerTests", uses: ["StockRules", "RuleCompiler", "TestSupport"]),
+    tests("Diagnose/RuleFormatTests", uses: ["RuleFormat", "TestSupport"]),
+    tests("Diagnose/RulesTests", uses: ["Rules", "SampleCluster"]),
+    tests("Diagnose/SymptomsTests", uses: ["StockRules", "Symptoms", "TestSupport"]),
+    tests("Repair/RepairTests", uses: ["RepairExecution", "TestSupport", "SampleCluster"]),
+    tests("Repair/UpgradeTests", uses: ["Upgrade"]),
+    tests("Present/ReportsTests", uses: ["Reports", "TestSupport", "SampleCluster"]),
+    tests("Present/WatchTests", uses: ["Watch", "TestSupport", "SampleCluster"]),
+    tests("CLI/CommandsTests", uses: ["CommandSupport"]),
+    tests("Plugins/FactGeneratorTests", uses: ["ClusterModel", "FactGenerator"]),
+    tests("Integration/CommandIntegrationTests", uses: ["CommandSupport"]),
+    tests("Integration/FaultIntegrationTests", uses: ["TestSupport"]),
+    tests("Integration/ModuleIntegrationTests", uses: ["Examination", "Lab", "TestSupport", "SampleCluster"]),
+    tests("Integration/RepairIntegrationTests", uses: ["TestSupport"]),
+    tests("Integration/ScanIntegrationTests", uses: ["SimulatedNodes"]),
+]
+
+let benchmarks: [Target] = [
+    program("Benchmarks/CaptureBench", uses: ["Capture", arguments]),
+    program("Benchmarks/FaultBench", uses: ["Lab", "TestSupport", arguments]),
+    program("Benchmarks/RuleTimes", uses: ["StockRules", "RuleCompiler", arguments]),
+    program("Benchmarks/Simulator", uses: ["History", "SimulatedNodes", arguments]),
+]
+
 let package = Package(
     name: "rcdoctor",
     products: [.executable(name: "rcdoctor", targets: ["rcdoctor"])],
     dependencies: [
         .package(url: "https://github.com/apple/swift-argument-parser", exact: "1.8.2"),
-        .package(url: "https://github.com/apple/swift-crypto", exact: "4.5.2"),
         .package(url: "https://github.com/apple/swift-log", exact: "1.16.2"),
         .package(url: "https://github.com/apple/swift-nio", exact: "2.101.2"),
         .package(url: "https://github.com/apple/swift-nio-ssl", exact: "2.37.6"),
@@ -62,169 +193,5 @@ let package = Package(
         .package(url: "https://github.com/jpsim/Yams", exact: "6.2.2"),
         .package(url: "https://github.com/swiftlang/swift-subprocess", exact: "1.0.2", traits: []),
     ],
-    targets: [
-        module("ClusterModel", [.product(name: "Crypto", package: "swift-crypto")]),
-        module("RESP"),
-        module("ClusterBus", ["ClusterModel"]),
-        module("Keyspace", ["ClusterModel", "RESP"]),
-        module("Replication", ["Keyspace"]),
-        module("PastedText", ["ClusterModel"]),
-        .target(
-            name: "CBuild",
-            cSettings: [.define("RCDOCTOR_COMMIT", to: "\"\(Context.environment["RCDOCTOR_COMMIT"] ?? "")\"")]
-        ),
-        .systemLibrary(name: "CSQLite", providers: [.apt(["libsqlite3-dev"])]),
-        .systemLibrary(name: "CPcap", providers: [.apt(["libpcap-dev"])]),
-        module("ServerConnection", ["ClusterModel", "RESP", logging, nioSSL, nioTLS] + nio),
-        module("Facts", ["ClusterModel", grdb, sqlite], plugins: ["GenerateFacts"]),
-        module("Capture", ["ClusterModel", "RESP", "ClusterBus", "Replication", "Facts", "CPcap"]),
-        module(
-            "Collectors",
-            ["ClusterModel", "RESP", "Keyspace", "PastedText", "ServerConnection", "Facts", grdb, yams]
-        ),
-        module("Derivations", ["ClusterModel", "Facts", grdb]),
-        module("RuleFormat", [yams]),
-        module("StockRules", ["RuleFormat"], plugins: ["EmbedRules"]),
-        module("Rules", ["ClusterModel", "Facts", "RuleFormat", grdb, sqlite]),
-        module("RuleCompiler", ["ClusterModel", "Facts", "RuleFormat", "Rules", grdb, sqlite]),
-        module("Diagnosis", ["ClusterModel", "Facts", "RuleFormat", "Rules", grdb]),
-        module("Symptoms", ["ClusterModel", "Facts", "RuleFormat", "Rules", "Diagnosis", grdb]),
-        module("Upgrade", ["ClusterModel", "Facts", grdb]),
-        module(
-            "Examination",
-            ["ClusterModel", "Facts", "Capture", "Collectors", "Derivations", "RuleFormat", "Rules", "Diagnosis"]
-        ),
-        module(
-            "Repair",
-            [
-                "ClusterModel", "RESP", "ServerConnection", "Facts", "Collectors", "Derivations", "RuleFormat", "Rules",
-                "Diagnosis", "Examination",
-            ]
-        ),
-        module(
-            "Reports",
-            ["ClusterModel", "Keyspace", "Facts", "RuleFormat", "Rules", "Diagnosis", "Symptoms", "Upgrade", grdb],
-            files: ["HTML/report.css", "HTML/report.js", "Keys/keys.css"]
-        ),
-        module("History", ["Facts", "RuleFormat", grdb]),
-        module("HTTP", ["ServerConnection", .product(name: "NIOHTTP1", package: "swift-nio"), nioSSL] + nio),
-        module(
-            "Watch",
-            [
-                "ClusterModel", "Capture", "Collectors", "Facts", "RuleFormat", "Rules", "Diagnosis", "Examination",
-                "History", "HTTP", "Reports", subprocess,
-            ],
-            files: ["watch.html", "watch.css", "watch.js", "login.html", "login.js", "icon.svg"].map { "Page/\($0)" }
-        ),
-        module("Lab", ["ClusterModel", "RESP", "ServerConnection", "Collectors", subprocess]),
-        .executableTarget(
-            name: "rcdoctor",
-            dependencies: [
-                "CBuild", "CSQLite", "ClusterModel", "ServerConnection", "Facts", "Capture", "Collectors",
-                "Derivations", "Keyspace",
-                "Examination", "RuleFormat",
-                "StockRules", "Symptoms",
-                "Rules",
-                "RuleCompiler", "Diagnosis", "Repair", "Upgrade", "Reports", "History", "HTTP", "Watch", "Lab",
-                arguments, logging,
-                yams,
-            ],
-            swiftSettings: settings
-        ),
-
-        .executableTarget(name: "RuleEmbedder", dependencies: ["RuleFormat"], swiftSettings: settings),
-        .plugin(name: "EmbedRules", capability: .buildTool(), dependencies: ["RuleEmbedder"]),
-        .executableTarget(name: "FactGenerator", swiftSettings: settings),
-        .plugin(name: "GenerateFacts", capability: .buildTool(), dependencies: ["FactGenerator"]),
-
-        .executableTarget(
-            name: "RuleTimes",
-            dependencies: ["Facts", "RuleFormat", "StockRules", "Rules", "RuleCompiler", arguments],
-            path: "Benchmarks/RuleTimes",
-            swiftSettings: settings
-        ),
-        .executableTarget(
-            name: "FaultBench",
-            dependencies: ["ClusterModel", "RESP", "Lab", "TestSupport", arguments],
-            path: "Benchmarks/FaultBench",
-            swiftSettings: settings
-        ),
-
-        .executableTarget(
-            name: "Simulator",
-            dependencies: ["ClusterModel", "RESP", "Facts", "RuleFormat", "History", "TestSupport", arguments] + nio,
-            path: "Benchmarks/Simulator",
-            swiftSettings: settings
-        ),
-        .executableTarget(
-            name: "CaptureBench",
-            dependencies: ["Facts", "Capture", arguments],
-            path: "Benchmarks/CaptureBench",
-            swiftSettings: settings
-        ),
-
-        .target(
-            name: "TestSupport",
-            dependencies: ["ClusterModel", "RESP"] + nio,
-            path: "Tests/TestSupport",
-            swiftSettings: settings
-        ),
-        .target(
-            name: "SampleCluster",
-            dependencies: ["ClusterModel", "Facts", "Collectors", "RuleFormat"],
-            path: "Tests/SampleCluster",
-            swiftSettings: settings
-        ),
-        tests("ClusterModelTests", ["ClusterModel"]),
-        tests("ClusterBusTests", ["ClusterModel", "ClusterBus", "TestSupport"]),
-        tests("KeyspaceTests", ["Keyspace", "TestSupport"]),
-        tests("ReplicationTests", ["Replication", "TestSupport"]),
-        tests("CaptureTests", ["ClusterModel", "Facts", "Capture", "TestSupport"]),
-        tests("PastedTextTests", ["ClusterModel", "PastedText"]),
-        tests("RESPTests", ["RESP", "TestSupport"]),
-        tests("LabTests", ["ClusterModel", "RESP", "Lab", "TestSupport", subprocess]),
-        tests("ServerConnectionTests", ["ClusterModel", "RESP", "ServerConnection", "TestSupport"] + nio),
-        tests("FactGeneratorTests", ["FactGenerator"]),
-        tests("FactsTests", ["Facts", "TestSupport", grdb]),
-        tests("RuleFormatTests", ["RuleFormat", "TestSupport"]),
-        tests("RulesTests", ["Facts", "RuleFormat", "Rules", "SampleCluster", "TestSupport", grdb]),
-        tests("RuleCompilerTests", ["Facts", "RuleFormat", "Rules", "RuleCompiler", "StockRules", "TestSupport"]),
-        tests("DerivationsTests", ["ClusterModel", "Facts", "Derivations", grdb]),
-        tests(
-            "CollectorsTests",
-            [
-                "ClusterModel", "RESP", "Keyspace", "ServerConnection", "Facts", "Collectors", "SampleCluster",
-                "TestSupport", grdb,
-            ]
-        ),
-        tests(
-            "DiagnosisTests",
-            [
-                "ClusterModel", "Facts", "Capture", "Collectors", "RuleFormat", "Rules", "StockRules", "Diagnosis",
-                "Examination", "RuleCompiler", "Reports", "SampleCluster", "TestSupport", grdb,
-            ]
-        ),
-        tests(
-            "RepairTests",
-            [
-                "ClusterModel", "RESP", "Facts", "Collectors", "Derivations", "RuleFormat", "Rules", "Diagnosis",
-                "Examination", "Repair", "SampleCluster", "TestSupport",
-            ]
-        ),
-        tests(
-            "ReportsTests",
-            ["Facts", "RuleFormat", "Rules", "Diagnosis", "Reports", "SampleCluster", "TestSupport", grdb]
-        ),
-        tests("SymptomsTests", ["ClusterModel", "RuleFormat", "StockRules", "Symptoms", "TestSupport"]),
-        tests("UpgradeTests", ["ClusterModel", "Facts", "Upgrade", "TestSupport"]),
-        tests(
-            "WatchTests",
-            [
-                "Facts", "RuleFormat", "Rules", "Diagnosis", "History", "HTTP", "Watch", "Reports", "SampleCluster",
-                "TestSupport",
-            ]
-        ),
-        // They run the built binary, so they need it to be built, not its modules.
-        tests("CommandLineTests", ["TestSupport", "ClusterModel", "RESP"]),
-    ]
+    targets: modules + plugins + testTargets + (Context.environment["RCDOCTOR_BENCHMARKS"] == nil ? [] : benchmarks)
 )

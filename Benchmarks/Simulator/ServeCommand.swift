@@ -1,7 +1,6 @@
 import ArgumentParser
 import Foundation
-import NIOCore
-import NIOPosix
+import SimulatedNodes
 
 /// Listens until it is ended, and says so in one line: `ready FIRST-NODE`.
 struct ServeCommand: AsyncParsableCommand {
@@ -27,17 +26,9 @@ struct ServeCommand: AsyncParsableCommand {
             dissenters: options.dissenters,
             isSick: options.sick
         )
-        let shared = try SharedAnswers(cluster, isBusy: options.busy)
-        let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
-        for node in 0..<nodes {
-            try await AnswerHandler.listen(
-                for: node,
-                of: shared,
-                delay: .milliseconds(Int64(options.delay)),
-                on: group
-            )
+        try await cluster.serve(isBusy: options.busy, delay: .milliseconds(options.delay)) { first in
+            FileHandle.standardOutput.write(Data("ready \(first)\n".utf8))
+            while true { try await Task.sleep(for: .seconds(3600)) }
         }
-        FileHandle.standardOutput.write(Data("ready \(cluster.members[0].endpoint)\n".utf8))
-        while true { try await Task.sleep(for: .seconds(3600)) }
     }
 }

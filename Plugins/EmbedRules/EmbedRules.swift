@@ -1,7 +1,7 @@
 import Foundation
 import PackagePlugin
 
-/// Compiles every `rules/<area>/<name>.yaml` into one Swift file of rule values, so that no YAML is read at start-up.
+/// Compiles every `rules/<area>/<name>.yaml` into archives, so that no YAML is read at start-up.
 @main
 struct EmbedRules: BuildToolPlugin {
     func createBuildCommands(context: PluginContext, target: any Target) throws -> [Command] {

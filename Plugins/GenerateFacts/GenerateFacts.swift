@@ -7,16 +7,14 @@ struct GenerateFacts: BuildToolPlugin {
     func createBuildCommands(context: PluginContext, target: any Target) throws -> [Command] {
         guard let module = target.sourceModule else { return [] }
         let facts = module.sourceFiles(withSuffix: "Fact.swift").map(\.url)
-        let folder = context.pluginWorkDirectoryURL
+        let output = context.pluginWorkDirectoryURL.appending(path: "FactTables.swift")
         return [
             .buildCommand(
                 displayName: "Generating the tables of facts",
                 executable: try context.tool(named: "FactGenerator").url,
-                arguments: [folder.path] + facts.map(\.path),
+                arguments: [output.path] + facts.map(\.path),
                 inputFiles: facts,
-                outputFiles: facts.map {
-                    folder.appending(path: "\($0.deletingPathExtension().lastPathComponent)+Table.swift")
-                }
+                outputFiles: [output]
             )
         ]
     }

@@ -7,8 +7,6 @@ replaces: [traffic/tryagain]
 key: [node]
 subjects: [node]
 confirm: 2s
-parameters:
-  seconds: { default: 5, unit: s, meaning: time for which TRYAGAIN belongs to a reshard }
 sql: |
   SELECT e.node AS node, SUM(e.count) AS count,
     CAST(SUM(COALESCE(r.per_second, e.per_second)) AS INTEGER) AS per_second,
@@ -47,6 +45,8 @@ fix:
 cases:
   capture:
     severity: error
+    parameters:
+      seconds: { default: 5, unit: s, meaning: time for which TRYAGAIN belongs to a reshard }
     sql: |
       SELECT e.node AS node, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
         CAST(MAX(e.seconds) AS INTEGER) AS seconds, MIN(e.first_frame) AS first_frame,

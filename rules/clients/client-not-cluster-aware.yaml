@@ -6,11 +6,6 @@ replaces: [traffic/moved-no-refresh, traffic/wrong-node]
 key: [node]
 subjects: [node]
 confirm: 2s
-parameters:
-  minimum:
-    default: 20
-    unit: redirections
-    meaning: fewer of them are the start of a client or the end of a failover
 sql: |
   SELECT e.node AS node, e.count AS count, CAST(COALESCE(r.per_second, e.per_second) AS INTEGER) AS per_second,
     a.commands AS commands, IIF(n.role = 'replica', 'replica', 'master') AS how
@@ -61,6 +56,11 @@ cases:
   never_asks:
     key: [client]
     subjects: { node: about, client: about }
+    parameters:
+      minimum:
+        default: 20
+        unit: redirections
+        meaning: fewer of them are the start of a client or the end of a failover
     sql: |
       SELECT r.client AS client, MIN(r.node) AS node, SUM(r.count) AS count, COUNT(DISTINCT r.node) AS nodes,
         MIN(r.first_frame) AS first_frame, MIN(r.stream) AS stream
@@ -88,6 +88,11 @@ cases:
     key: [client, node]
     subjects: { node: about, client: about }
     topics: ["{client}"]
+    parameters:
+      minimum:
+        default: 20
+        unit: redirections
+        meaning: fewer of them are the start of a client or the end of a failover
     sql: |
       SELECT r.client AS client, r.node AS node, r.moved AS count, p.commands AS commands,
         r.moved * 100 / MAX(p.commands, 1) AS percent, r.first_frame AS first_frame, r.stream AS stream,

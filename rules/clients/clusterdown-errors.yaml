@@ -6,8 +6,6 @@ for: cluster
 replaces: [traffic/clusterdown]
 key: []
 subjects: []
-parameters:
-  seconds: { default: 5, unit: s, meaning: time that a node may need after its start }
 sql: |
   WITH refusing AS (
     SELECT e.node AS node, e.count AS count, i.state AS state
@@ -46,6 +44,8 @@ cases:
   capture:
     key: [node]
     subjects: { node: about }
+    parameters:
+      seconds: { default: 5, unit: s, meaning: time that a node may need after its start }
     sql: |
       SELECT e.node AS node, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
         MIN(e.first_frame) AS first_frame, MIN(e.first_at) AS first_at

@@ -7,9 +7,6 @@ key: [node, error]
 subjects: [node]
 topics: ["{error}"]
 confirm: 2s
-parameters:
-  failures: { default: 10, unit: errors, meaning: fewer failures of a command may be typing errors or probes }
-  minimum: { default: 3, unit: refusals, meaning: fewer may be typing errors }
 optional: [command_stat, config_drift]
 tables:
   # ran: the command was executed, not rejected. by_monitoring: this scan and other monitoring get the error, too.
@@ -185,6 +182,8 @@ cases:
     subjects: { node: about, client: about }
     topics: ["{code}"]
     optional: [flow]
+    parameters:
+      failures: { default: 10, unit: errors, meaning: fewer failures of a command may be typing errors or probes }
     sql: |
       -- Clients that hung up after a request with which libraries start, and were never served.
       WITH given_up AS MATERIALIZED (
@@ -234,6 +233,8 @@ cases:
     title: A client uses keys as the wrong type
     key: [client, node, command]
     subjects: { node: about, client: about }
+    parameters:
+      minimum: { default: 3, unit: refusals, meaning: fewer may be typing errors }
     sql: |
       SELECT e.client AS client, e.node AS node, e.command AS command, e.code AS error, SUM(e.count) AS count,
         MIN(e.first_frame) AS first_frame, MIN(e.stream) AS stream
@@ -256,6 +257,8 @@ cases:
     title: A client sends commands that the node does not know
     key: [client, node]
     subjects: { node: about, client: about }
+    parameters:
+      minimum: { default: 3, unit: refusals, meaning: fewer may be typing errors }
     sql: |
       SELECT e.client AS client, e.node AS node, e.code AS error, SUM(e.count) AS count,
         MIN(e.first_frame) AS first_frame, GROUP_CONCAT(DISTINCT e.command) AS commands,

@@ -5,8 +5,6 @@ replaces: [traffic/connection-churn]
 key: [node]
 subjects: [node]
 confirm: 2s
-parameters:
-  minimum: { default: 30, unit: connections, meaning: fewer say nothing }
 sql: |
   WITH risen AS MATERIALIZED (
     SELECT r.node AS node, r.name AS name, r.difference AS difference, r.per_second AS per_second FROM rate AS r
@@ -55,6 +53,8 @@ cases:
   capture:
     key: [client, node]
     subjects: { node: node, client: client }
+    parameters:
+      minimum: { default: 30, unit: connections, meaning: fewer say nothing }
     sql: |
       SELECT p.client AS client, p.node AS node, p.connections AS connections, p.short_lived AS short_lived,
         p.commands AS commands, CAST(p.connections / MAX(q.seconds, 1) AS INTEGER) AS per_second

@@ -4,8 +4,6 @@ applies: ">=3.0"
 replaces: [traffic/blocked-by-command]
 key: [node]
 subjects: [node]
-parameters:
-  milliseconds: { default: 500, unit: ms, meaning: delay from which a command can make others suspect the node }
 sql: |
   WITH stop AS (
     SELECT s.node AS node, 'command' AS kind, s.command AS what, s.duration_us / 1000 AS ms,
@@ -69,6 +67,8 @@ cases:
   capture:
     client_effect: requests_hang
     subjects: { node: node, client: about }
+    parameters:
+      milliseconds: { default: 500, unit: ms, meaning: delay from which a command can make others suspect the node }
     sql: |
       WITH blocked AS (
         SELECT s.*, ROW_NUMBER() OVER (PARTITION BY s.node ORDER BY s.ms DESC, s.began_s) AS place

@@ -5,10 +5,7 @@ replaces: [traffic/hot-slot]
 key: [node, slot]
 subjects: [node]
 parameters:
-  requests: { default: 1000, unit: requests, meaning: fewer of them say nothing about a share }
-  percent: { default: 25, unit: "%", meaning: share of one slot from which it counts as hot }
-  rate: { default: 1000, unit: requests/s, meaning: "what burdens no node, whatever its share" }
-  slots: { default: 20, unit: slots, meaning: "with fewer in use, a large share of one is normal" }
+  percent: { default: 50, unit: "%", meaning: share of one slot from which it counts as hot }
 sql: |
   WITH top AS MATERIALIZED (
     SELECT s.node AS node, s.slot AS slot, MAX(s.cpu_us) AS cpu_us, s.keys AS keys FROM slot_stat AS s GROUP BY s.node
@@ -24,7 +21,7 @@ sql: |
   JOIN total AS t ON t.node = s.node
   JOIN node AS n ON n.node = s.node AND n.role = 'master'
   -- Half of the time goes to one of many slots, and the node is really busy: a tenth of its uptime or more.
-  WHERE s.cpu_us * 2 > t.us AND n.slots_owned >= 10 AND t.us > n.uptime_seconds * 100000
+  WHERE s.cpu_us * 100 > t.us * :percent AND n.slots_owned >= 10 AND t.us > n.uptime_seconds * 100000
 message: >-
   slot {slot} takes {percent} % of the command time of {node:node} ({keys:plural(key)} in it, {slots_owned} slots in
   all)
@@ -57,6 +54,11 @@ fix:
 cases:
   capture:
     subjects: { slots: slots, node: about }
+    parameters:
+      requests: { default: 1000, unit: requests, meaning: fewer of them say nothing about a share }
+      percent: { default: 25, unit: "%", meaning: share of one slot from which it counts as hot }
+      rate: { default: 1000, unit: requests/s, meaning: "what burdens no node, whatever its share" }
+      slots: { default: 20, unit: slots, meaning: "with fewer in use, a large share of one is normal" }
     sql: |
       SELECT s.slot AS slot, CAST(s.slot AS TEXT) AS slots, MIN(s.node) AS node, SUM(s.reads + s.writes) AS requests,
         SUM(s.reads + s.writes) * 100 / t.total AS percent

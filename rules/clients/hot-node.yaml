@@ -7,8 +7,7 @@ key: [node]
 subjects: [node]
 confirm: 2s
 parameters:
-  requests: { default: 1000, unit: requests, meaning: fewer of them say nothing about a share }
-  rate: { default: 1000, unit: requests/s, meaning: "what burdens no node, whatever its share" }
+  rate: { default: 10000, unit: requests/s, meaning: "what burdens no node, whatever its share" }
 sql: |
   WITH load AS (
     SELECT s.master AS node, s.slot_count AS slots, r.per_second AS rate, SUM(r.per_second) OVER () AS total
@@ -17,7 +16,7 @@ sql: |
   SELECT l.node AS node, CAST(l.rate AS INTEGER) AS rate, CAST(l.rate * 100 / l.total AS INTEGER) AS percent,
     l.slots * 100 / 16384 AS slot_percent
   FROM load AS l
-  WHERE l.rate >= 10000 AND l.rate > l.total * 0.9 AND l.slots <= 8192
+  WHERE l.rate >= :rate AND l.rate > l.total * 0.9 AND l.slots <= 8192
 message: "{node:node} gets {percent} % of all requests with {slot_percent} % of the slots: it has a hot key or hash tag"
 impact: "this node limits the cluster, and more nodes will not help"
 explain: |
@@ -39,6 +38,9 @@ fix:
         rcdoctor scan {node} --capture 5s --include-user-data
 cases:
   capture:
+    parameters:
+      requests: { default: 1000, unit: requests, meaning: fewer of them say nothing about a share }
+      rate: { default: 1000, unit: requests/s, meaning: "what burdens no node, whatever its share" }
     sql: |
       SELECT n.node AS node, n.requests AS requests, n.requests * 100 / t.total AS percent, t.nodes AS nodes
       FROM (SELECT node, SUM(reads + writes) AS requests FROM traffic_slot GROUP BY node) AS n

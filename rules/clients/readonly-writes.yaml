@@ -5,8 +5,6 @@ applies: ">=6.2"
 replaces: [clients/writes-to-replica, traffic/readonly-writes]
 key: [node]
 subjects: [node]
-parameters:
-  seconds: { default: 2, unit: s, meaning: time in which a client finds the new master }
 impact: "these writes fail until the clients learn who the master is"
 words:
   role: { master: master, replica: replica }
@@ -86,6 +84,8 @@ cases:
     severity: error
     key: [client, node]
     subjects: { node: node, client: about }
+    parameters:
+      seconds: { default: 2, unit: s, meaning: time in which a client finds the new master }
     sql: |
       SELECT e.client AS client, e.node AS node, SUM(e.count) AS count, MIN(e.first_frame) AS first_frame,
         GROUP_CONCAT(DISTINCT e.command) AS commands,

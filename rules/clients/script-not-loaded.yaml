@@ -6,8 +6,6 @@ replaces: [traffic/noscript]
 key: [node]
 subjects: [node]
 confirm: 2s
-parameters:
-  minimum: { default: 5, unit: refusals, meaning: fewer are the moment after a restart or a failover }
 sql: |
   SELECT e.node AS node, e.count AS count, CAST(r.difference AS INTEGER) AS now, r.window_ms AS window_ms,
     IIF(CAST(i.value AS INTEGER) > 0, 'evicted', '') AS why
@@ -42,6 +40,8 @@ cases:
   capture:
     key: [client, node]
     subjects: { node: about, client: about }
+    parameters:
+      minimum: { default: 5, unit: refusals, meaning: fewer are the moment after a restart or a failover }
     sql: |
       SELECT e.client AS client, e.node AS node, SUM(e.count) AS count, MIN(e.first_frame) AS first_frame
       FROM traffic_error AS e

@@ -7,7 +7,7 @@ key: [node]
 subjects: [node]
 parameters:
   clients: { default: 20, meaning: clients of one node that have just asked for the map }
-  rate: { default: 10, unit: requests/s, meaning: fewer cost little }
+  rate: { default: 50, unit: requests/s, meaning: fewer cost little }
 sql: |
   WITH asked AS (
     SELECT s.node AS node, SUM(s.calls) AS calls
@@ -27,7 +27,7 @@ sql: |
   JOIN node AS n ON n.node = a.node
   LEFT JOIN asking AS k ON k.node = a.node
   -- Fifty a second since the start, or twenty clients that have just asked.
-  WHERE a.calls > 50 * MAX(10, n.uptime_seconds) OR k.clients >= :clients
+  WHERE a.calls > :rate * MAX(10, n.uptime_seconds) OR k.clients >= :clients
 message: "{node:node} has been asked for the slot map {calls:number} times, {per_second} times a second"
 impact: "the reply is large and rebuilt each time, leaving little CPU for requests"
 explain: |
@@ -58,6 +58,8 @@ cases:
     key: [client]
     subjects: { node: about, client: about }
     topics: ["{client}"]
+    parameters:
+      rate: { default: 10, unit: requests/s, meaning: fewer cost little }
     sql: |
       SELECT p.client AS client, MIN(p.node) AS node, SUM(p.map_reads) AS count,
         SUM(p.map_reads) * 100 / SUM(p.commands) AS percent,

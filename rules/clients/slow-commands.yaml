@@ -5,7 +5,7 @@ replaces: [traffic/slow-command]
 key: [node, command]
 subjects: [node]
 parameters:
-  milliseconds: { default: 100, unit: ms, meaning: delay from which a reply counts as late }
+  milliseconds: { default: 100, unit: ms, meaning: duration from which a command counts as slow }
 sql: |
   SELECT s.node AS node, s.command AS command, COUNT(*) AS times, MAX(s.duration_us) / 1000 AS longest_ms,
     MIN(s.age_seconds) AS age_seconds, IIF(s.command = 'save', 'save', NULL) AS "case",
@@ -16,12 +16,12 @@ sql: |
       WHERE i.node = s.node AND i.field = 'pubsub_patterns' AND i.value + 0 > 5000), 'patterns', '') AS why
   FROM slow_entry AS s
   JOIN node AS n ON n.node = s.node
-  WHERE s.age_seconds <= 3600 AND s.duration_us >= 10000
+  WHERE s.age_seconds <= 3600 AND s.duration_us >= :milliseconds * 100
     -- Longer ones are event-loop-blocked, moves of keys have their own rule, and each scan sends CLUSTER SLOT-STATS.
     AND s.duration_us * 2 < COALESCE(n.node_timeout_ms, 15000) * 1000
     AND s.command NOT IN ('migrate', 'restore', 'restore-asking', 'cluster|slot-stats')
   GROUP BY s.node, s.command
-  HAVING SUM(s.duration_us >= 100000) >= 3 OR MAX(s.duration_us) >= 1000000
+  HAVING SUM(s.duration_us >= :milliseconds * 1000) >= 3 OR MAX(s.duration_us) >= :milliseconds * 10000
     -- Shorter ones count if together they take a twentieth of the time.
     OR COUNT(*) >= 10 AND SUM(s.duration_us) >= (MAX(s.age_seconds) + 1) * 50000
   ORDER BY s.node, SUM(s.duration_us) DESC
@@ -91,6 +91,12 @@ tests:
   - name: a command of earlier scans
     given:
       slow_entry: [{ node: "h:9001", kind: slow, command: cluster|slot-stats, duration_us: 1500000, age_seconds: 10 }]
+      node: [{ node: "h:9001", node_timeout_ms: 15000 }]
+    expect: []
+  - name: below the duration that the operator has set
+    parameters: { milliseconds: 5000 }
+    given:
+      slow_entry: [{ node: "h:9001", kind: slow, command: keys, duration_us: 1500000, age_seconds: 10 }]
       node: [{ node: "h:9001", node_timeout_ms: 15000 }]
     expect: []
   - name: five times in an hour

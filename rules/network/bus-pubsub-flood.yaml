@@ -4,14 +4,15 @@ applies: ">=4.0"
 key: [node]
 subjects: [node]
 parameters:
-  percent: { default: 80, unit: "%", meaning: "share of the bytes of the bus from which they count as a flood" }
+  percent: { default: 50, unit: "%", meaning: share of the messages of the bus from which they count as a flood }
 sql: |
   SELECT i.node AS node, i.publish_sent AS publish_sent, i.messages_sent AS messages_sent,
     i.publish_sent * 100 / i.messages_sent AS percent, n.uptime_seconds AS uptime_seconds
   FROM cluster_info AS i
   JOIN node AS n ON n.node = i.node
   -- More than half of the messages, and more than 100 each second since the start.
-  WHERE i.publish_sent * 2 > i.messages_sent AND i.publish_sent > n.uptime_seconds * 100 AND i.publish_sent > 100000
+  WHERE i.publish_sent * 100 > i.messages_sent * :percent
+    AND i.publish_sent > n.uptime_seconds * 100 AND i.publish_sent > 100000
 message: "{percent} % of the bus messages of {node:node} are PUBLISH ({publish_sent:number})"
 impact: "pings wait behind them: nodes are suspected needlessly, and bus buffers grow"
 explain: |
@@ -37,6 +38,8 @@ fix:
       SUBSCRIBE. Or send fewer and smaller messages, or use a separate cluster for Pub/Sub.
 cases:
   capture:
+    parameters:
+      percent: { default: 80, unit: "%", meaning: "share of the bytes of the bus from which they count as a flood" }
     sql: |
       SELECT m.sender AS node, SUM(m.bytes) AS bytes, SUM(m.count) AS count,
         SUM(m.bytes) * 100 / t.bytes AS percent, MIN(m.first_frame) AS first_frame

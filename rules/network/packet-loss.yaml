@@ -4,11 +4,11 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 parameters:
-  percent: { default: 1, unit: "%", meaning: "share of retransmitted segments from which the network counts as lossy" }
+  percent: { default: 2, unit: "%", meaning: "share of retransmitted segments that makes the network lossy" }
 sql: |
   WITH lossy AS (
     SELECT p.node AS node, p.peer AS peer, p.resent AS resent, p.sent AS sent,
-      p.resent >= 5 AND p.resent * 50 > p.sent AS is_bad
+      p.resent >= 5 AND p.resent * 100 > p.sent * :percent AS is_bad
     FROM network_path AS p WHERE p.sent > 0
   ),
   -- Nodes that lose packets to most others, or from most others.
@@ -72,6 +72,8 @@ fix:
 cases:
   capture:
     severity: warning
+    parameters:
+      percent: { default: 1, unit: "%", meaning: "share of retransmitted segments that makes the network lossy" }
     sql: |
       WITH link AS (
         SELECT f.server AS server, RTRIM(RTRIM(f.server, '0123456789'), ':') AS server_host,

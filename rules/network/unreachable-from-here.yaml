@@ -5,8 +5,6 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 confirm: 2s
-parameters:
-  minimum: { default: 3, unit: "attempts", meaning: "fewer are a restart, if an attempt succeeds after them" }
 sql: |
   SELECT c.target AS node, c.layer AS layer, c.result AS result, c.source AS source, m.observers AS observers,
     b.result AS bus, s.host AS host, s.port AS port,
@@ -75,6 +73,8 @@ cases:
     title: Clients are sent to an address that they can't reach
     subjects: { node: node, client: about }
     optional: [bus_node]
+    parameters:
+      minimum: { default: 3, unit: "attempts", meaning: "fewer are a restart, if an attempt succeeds after them" }
     sql: |
       WITH sent AS MATERIALIZED (
         SELECT r.client AS client, r.node AS node, r.target AS target, MIN(r.first_frame) AS first_frame

@@ -4,7 +4,7 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 parameters:
-  milliseconds: { default: 10, unit: "ms", meaning: "time from SYN to SYN-ACK from which the path counts as slow" }
+  milliseconds: { default: 50, unit: "ms", meaning: round-trip time from which the path counts as slow }
 sql: |
   WITH path AS (
     SELECT p.node AS node, p.round_trip_ms AS ms FROM network_path AS p
@@ -21,7 +21,7 @@ sql: |
   JOIN node AS n ON n.node = l.node
   LEFT JOIN network_card AS k ON k.node = l.node
   -- Even its fastest path is slow, while others are near each other.
-  WHERE l.paths > 1 AND l.ms > 50 AND l.ms > 20 * b.ms
+  WHERE l.paths > 1 AND l.ms > :milliseconds AND l.ms > 20 * b.ms
 message: >-
   packets between {node:node} and the other nodes take {ms} ms round trip, those between others less than {usual_ms} ms
 impact: "its clients and replicas wait that long for each reply; beyond cluster-node-timeout it is considered down"
@@ -54,6 +54,8 @@ cases:
     severity: notice
     key: [server, client]
     subjects: { server: node, client: about }
+    parameters:
+      milliseconds: { default: 10, unit: "ms", meaning: "time from SYN to SYN-ACK from which the path counts as slow" }
     sql: |
       SELECT f.server AS server, f.client_host AS client, COUNT(*) AS connections,
         CAST(MIN(f.handshake_ms) AS INTEGER) AS ms, MIN(f.first_frame) AS frame

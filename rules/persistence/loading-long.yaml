@@ -5,8 +5,6 @@ replaces: [traffic/loading]
 key: [node]
 subjects: [node]
 confirm: 2s
-parameters:
-  seconds: { default: 1, unit: "s", meaning: "time for which a node in a capture may answer LOADING" }
 sql: |
   SELECT n.node AS node, COALESCE(p.loading_percent, 0) AS percent, p.loading_eta_seconds AS eta_seconds,
     MIN(s.node) AS sentinel, MIN(s.name) AS name,
@@ -47,6 +45,8 @@ fix:
       An AOF with an RDB preamble loads faster: CONFIG SET aof-use-rdb-preamble yes (4.0+), then BGREWRITEAOF.
 cases:
   capture:
+    parameters:
+      seconds: { default: 1, unit: "s", meaning: "time for which a node in a capture may answer LOADING" }
     sql: |
       SELECT e.node AS node, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
         CAST(MAX(e.seconds) AS INTEGER) AS seconds, MIN(e.first_frame) AS first_frame, NULL AS sentinel, NULL AS name

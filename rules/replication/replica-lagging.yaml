@@ -6,14 +6,13 @@ key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s
 parameters:
-  seconds: { default: 5, unit: "s", meaning: "time of silence from which a replica counts as silent" }
-  bytes: { default: 1048576, unit: "B", meaning: "bytes of the stream from which a replica counts as behind" }
+  bytes: { default: 67108864, unit: "B", meaning: "bytes of the stream from which a replica counts as behind" }
 sql: |
   SELECT a.replica AS replica, a.node AS master, a.lag_seconds AS lag_seconds, a.lag_bytes AS lag_bytes
   FROM attached_replica AS a
   WHERE a.state = 'online' AND a.member = 1
     -- It acknowledges once a second; 64 MB is what a slow link needs some seconds for.
-    AND (a.lag_seconds >= 10 OR a.lag_bytes > 67108864)
+    AND (a.lag_seconds >= 10 OR a.lag_bytes > :bytes)
 message: "{replica:node} is {lag_bytes:bytes} behind {master:node}, last ACK {lag_seconds:duration} ago"
 impact: "if it takes over now, the writes that it has not received are lost"
 explain: |
@@ -41,6 +40,8 @@ cases:
   silent:
     title: A replica has stopped sending ACKs
     severity: error
+    parameters:
+      seconds: { default: 5, unit: "s", meaning: "time of silence from which a replica counts as silent" }
     sql: |
       SELECT r.replica || COALESCE(':' || r.replica_port, '') AS replica, r.master AS master, f.stream AS stream,
         f.last_frame AS frame, r.acks AS acks,
@@ -65,6 +66,8 @@ cases:
     symptom_of: [replication]
     breaks: [redundancy]
   capture:
+    parameters:
+      bytes: { default: 1048576, unit: "B", meaning: "bytes of the stream from which a replica counts as behind" }
     sql: |
       SELECT r.replica || COALESCE(':' || r.replica_port, '') AS replica, r.master AS master,
         MAX(r.lag_last_bytes) AS bytes, MAX(r.lag_max_bytes) AS most, MAX(r.acks) AS acks, MIN(r.stream) AS stream

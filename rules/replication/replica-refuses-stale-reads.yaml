@@ -7,8 +7,6 @@ key: [replica]
 subjects: { replica: from, master: to }
 topics: [MASTERDOWN, replica-serve-stale-data]
 confirm: 2s
-parameters:
-  seconds: { default: 30, unit: "s", meaning: "time that a first sync may take" }
 sql: |
   SELECT l.node AS replica, l.master AS master, l.down_seconds AS down_seconds
   FROM replica_link AS l
@@ -37,6 +35,8 @@ cases:
   capture:
     severity: error
     subjects: [replica]
+    parameters:
+      seconds: { default: 30, unit: "s", meaning: "time that a first sync may take" }
     sql: |
       SELECT e.node AS replica, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
         MIN(e.first_frame) AS first_frame

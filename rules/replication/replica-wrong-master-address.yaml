@@ -6,8 +6,6 @@ replaces: [traffic/replica-of-wrong-master]
 key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s
-parameters:
-  seconds: { default: 5, unit: "s", meaning: "time that a replica has to change its master after a failover" }
 sql: |
   SELECT l.node AS replica, m.master AS master, v.master_host AS host, v.master_port AS port, m.master_id AS master_id,
     l.down_seconds AS down_seconds, n.host AS real_host, n.port AS real_port
@@ -53,6 +51,8 @@ fix:
         redis-cli -u redis://{replica} CLUSTER REPLICATE {master_id}
 cases:
   capture:
+    parameters:
+      seconds: { default: 5, unit: "s", meaning: "time that a replica has to change its master after a failover" }
     sql: |
       SELECT b.node AS replica, r.master AS master, m.node AS rightful, r.frame AS frame, r.stream AS stream
       FROM resync AS r

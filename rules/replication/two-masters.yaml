@@ -7,8 +7,6 @@ replaces: [traffic/two-masters]
 key: [master, other]
 subjects: { master: shard, other: node }
 confirm: 2s
-parameters:
-  seconds: { default: 2, unit: "s", meaning: "time in which clients find the new master" }
 sql: |
   WITH pair AS (
     SELECT a.node AS master, b.node AS other, b.replid2 AS history
@@ -75,6 +73,8 @@ cases:
     harm: now
     key: [node, other]
     subjects: { node: node, other: node }
+    parameters:
+      seconds: { default: 2, unit: "s", meaning: "time in which clients find the new master" }
     sql: |
       WITH pair AS (
         SELECT a.node AS node, r.master AS other, a.at AS at, a.seconds AS seconds, a.frame AS frame,

@@ -5,8 +5,6 @@ replaces: [traffic/sentinel-no-failover]
 key: [name]
 subjects: { master: shard }
 confirm: 2s
-parameters:
-  seconds: { default: 3, unit: "s", meaning: "time for which the master must have been gone" }
 sql: |
   SELECT m.name AS name, m.master AS master, MIN(m.node) AS node, MAX(m.down_ms) / 1000 AS seconds, MAX(l.text) AS text,
     MAX(m.failover_timeout_ms) / 500 AS pause_seconds,
@@ -66,6 +64,8 @@ cases:
     client_effect: writes_fail
     severity: critical
     subjects: [master, sentinel]
+    parameters:
+      seconds: { default: 3, unit: "s", meaning: "time for which the master must have been gone" }
     sql: |
       WITH failure AS (SELECT c.* FROM connect_failure AS c WHERE c.outcome = 'refused' OR c.syns >= 2),
       gone AS (

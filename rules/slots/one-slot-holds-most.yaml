@@ -4,10 +4,6 @@ applies: ">=3.0"
 for: cluster
 key: [node, slot]
 subjects: [node]
-parameters:
-  requests: { default: 1000, unit: "requests", meaning: "fewer of them say nothing about a share" }
-  rate: { default: 1000, unit: "requests/s", meaning: "what burdens no node, whatever its share" }
-  percent: { default: 25, unit: "%", meaning: "share of one tag from which it counts as too common" }
 sql: |
   SELECT c.node AS node, c.fullest_slot AS slot, c.fullest_keys AS slot_keys, c.keys AS keys,
     c.fullest_keys * 100 / c.keys AS percent
@@ -42,6 +38,10 @@ cases:
   capture:
     title: One hash tag holds most of the requested keys
     subjects: { slots: slots, node: node }
+    parameters:
+      requests: { default: 1000, unit: "requests", meaning: "fewer of them say nothing about a share" }
+      rate: { default: 1000, unit: "requests/s", meaning: "what burdens no node, whatever its share" }
+      percent: { default: 25, unit: "%", meaning: "share of one tag from which it counts as too common" }
     sql: |
       SELECT s.slot AS slot, CAST(s.slot AS TEXT) AS slots, MIN(s.node) AS node, SUM(s.tagged) AS requests,
         SUM(s.tagged) * 100 / t.total AS percent

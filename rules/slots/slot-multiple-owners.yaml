@@ -4,8 +4,6 @@ applies: ">=3.0"
 key: [node, other, slots]
 subjects: { node: node, other: node, slots: slots }
 confirm: 2s
-parameters:
-  seconds: { default: 2, unit: "s", meaning: "time for which two may claim a slot while it moves" }
 sql: |
   SELECT c.node AS node, c.other AS other, c.slots AS slots, c.slot_count AS slot_count, c.epoch AS epoch,
     c.other_epoch AS other_epoch, c.keys AS keys, c.other_keys AS other_keys,
@@ -49,6 +47,8 @@ fix:
       If both hold keys, compare them before either copy is dropped (CLUSTER GETKEYSINSLOT SLOT 100).
 cases:
   capture:
+    parameters:
+      seconds: { default: 2, unit: "s", meaning: "time for which two may claim a slot while it moves" }
     sql: |
       SELECT c.node AS node, c.other AS other, c.slots AS slots, c.slot_count AS slot_count,
         c.config_epoch AS epoch, c.other_epoch AS other_epoch,

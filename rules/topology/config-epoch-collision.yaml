@@ -4,8 +4,6 @@ applies: ">=3.0"
 key: [node, other]
 subjects: [node, other]
 confirm: 2s
-parameters:
-  seconds: { default: 2, unit: "s", meaning: "time that both must have been heard for" }
 sql: |
   SELECT a.subject AS node, b.subject AS other, a.config_epoch AS epoch
   FROM node_view AS a
@@ -72,6 +70,8 @@ cases:
             redis-cli -u redis://{node} CLUSTER BUMPEPOCH
   capture:
     severity: error
+    parameters:
+      seconds: { default: 2, unit: "s", meaning: "time that both must have been heard for" }
     sql: |
       SELECT a.node AS node, b.node AS other, a.config_epoch AS epoch, a.last_frame AS frame
       FROM bus_node AS a

@@ -4,8 +4,6 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 confirm: 2s
-parameters:
-  seconds: { default: 5, unit: "s", meaning: "time in which an epoch reaches everybody" }
 sql: |
   SELECT a.subject AS node, a.config_epoch AS epoch, o.config_epoch AS seen_epoch, SUM(o.observers) AS observers
   FROM node_view AS a
@@ -45,6 +43,8 @@ cases:
   capture:
     title: A node has not learned the newest epoch
     severity: warning
+    parameters:
+      seconds: { default: 5, unit: "s", meaning: "time in which an epoch reaches everybody" }
     sql: |
       SELECT b.node AS node, b.current_epoch AS epoch, m.current_epoch AS newest, MIN(m.node) AS other,
         CAST(b.last_s - m.epoch_s AS INTEGER) AS seconds, b.last_frame AS frame

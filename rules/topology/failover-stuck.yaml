@@ -5,8 +5,6 @@ applies: ">=3.0"
 key: [master]
 subjects: { master: shard, replica: about }
 confirm: 2s
-parameters:
-  seconds: { default: 3, unit: "s", meaning: "time after FAIL within which a replica must have asked for votes" }
 sql: |
   SELECT s.master AS master, s.slots AS slots, s.slot_count AS slot_count,
     -- The others will copy the replica that is promoted, so it must have the newest data.
@@ -82,6 +80,8 @@ cases:
     explains: []
     title: A master failed and no replica asks to take over
     subjects: { master: node, slots: slots }
+    parameters:
+      seconds: { default: 3, unit: "s", meaning: "time after FAIL within which a replica must have asked for votes" }
     sql: |
       SELECT f.subject AS master, MIN(f.frame) AS frame, MIN(f.at) AS at, b.slot_count AS slot_count, b.slots AS slots,
         COUNT(DISTINCT r.id) AS replicas, MIN(r.node) AS replica,

@@ -3,8 +3,6 @@ severity: warning
 applies: ">=7.0"
 key: [node]
 subjects: [node]
-parameters:
-  seconds: { default: 60, unit: "s", meaning: "time for which CLUSTER FORGET holds" }
 sql: |
   WITH forgot AS (
     SELECT c.node AS node FROM command_stat AS c
@@ -67,6 +65,8 @@ cases:
   capture:
     title: A forgotten node is still active
     subjects: { node: node, forgetter: about }
+    parameters:
+      seconds: { default: 60, unit: "s", meaning: "time for which CLUSTER FORGET holds" }
     sql: |
       SELECT b.node AS node, b.id AS id, e.node AS forgetter, e.frame AS frame, b.last_frame AS last_frame,
         CAST(b.last_s - e.seconds AS INTEGER) AS seconds

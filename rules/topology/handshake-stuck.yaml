@@ -4,8 +4,6 @@ applies: ">=3.0"
 key: [address]
 subjects: [address]
 confirm: 2s
-parameters:
-  seconds: { default: 3, unit: "s", meaning: "time for which a handshake may last" }
 sql: |
   SELECT b.subject AS address, SUM(b.observers) AS observers
   FROM node_view AS b
@@ -44,6 +42,8 @@ fix:
 cases:
   capture:
     subjects: { address: node, reporter: about }
+    parameters:
+      seconds: { default: 3, unit: "s", meaning: "time for which a handshake may last" }
     sql: |
       SELECT g.subject AS address, MIN(g.reporter) AS reporter, COUNT(DISTINCT g.reporter) AS reporters,
         g.state AS state, CAST(MAX(g.seconds) AS INTEGER) AS seconds, MIN(g.first_frame) AS first_frame

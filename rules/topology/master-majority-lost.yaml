@@ -6,8 +6,6 @@ for: cluster
 key: []
 subjects: []
 confirm: 2s
-parameters:
-  seconds: { default: 3, unit: "s", meaning: "silence of a master from which it counts as gone" }
 sql: |
   WITH owner AS (
     SELECT m.node AS node,
@@ -64,6 +62,8 @@ fix:
       Never do this while the other side of a network partition may still be serving clients.
 cases:
   capture:
+    parameters:
+      seconds: { default: 3, unit: "s", meaning: "silence of a master from which it counts as gone" }
     sql: |
       WITH ending AS (SELECT MAX(n.last_s) AS s FROM bus_node AS n),
       master AS (

@@ -6,8 +6,6 @@ for: cluster
 key: [master]
 subjects: { master: shard, replica: about }
 confirm: 2s
-parameters:
-  seconds: { default: 2, unit: "s", meaning: "time that a capture must show after the last request" }
 sql: |
   SELECT s.master AS master, s.slots AS slots, s.slot_count AS slot_count, r.node AS replica, MIN(e.node) AS voter,
     COUNT(DISTINCT e.node) AS voters, MAX(e.recent_count) AS times, e.text AS text, e.file AS file,
@@ -55,6 +53,8 @@ cases:
     severity: error
     key: [replica]
     subjects: [replica]
+    parameters:
+      seconds: { default: 2, unit: "s", meaning: "time that a capture must show after the last request" }
     sql: |
       SELECT e.node AS replica, COUNT(DISTINCT e.epoch) AS elections, MAX(e.epoch) AS epoch,
         MIN(e.frame) AS first_frame,

@@ -1,5 +1,5 @@
 import Foundation
-import Subprocess
+import Platform
 
 extension Lab {
     /// Starts a helper process that carries out a task until `lab heal` or `lab down` ends it.
@@ -14,12 +14,7 @@ extension Lab {
                 \(ServerLauncher.niceness) "$2" lab helper "$3" </dev/null >/dev/null 2>&1 &
             """
         do {
-            _ = try await run(
-                .name("sh"),
-                arguments: ["-c", script, "sh", folder.helpers, Self.helperProgram, file],
-                output: .discarded,
-                error: .discarded
-            )
+            try await ShellScript.run(script, arguments: [folder.helpers, Self.helperProgram, file])
         } catch {
             throw LabError.file(path: Self.helperProgram, detail: "can't be started: \(error)")
         }
@@ -45,7 +40,7 @@ extension Lab {
 
     /// This very program, or the one named in RCDOCTOR when another one, such as a test, drives the lab.
     private static var helperProgram: String {
-        ProcessInfo.processInfo.environment["RCDOCTOR"]
+        Environment.variables["RCDOCTOR"]
             ?? (try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe"))
             ?? CommandLine.arguments[0]
     }

@@ -1,7 +1,7 @@
 package import ClusterModel
 import Foundation
+import Platform
 import RESP
-import Subprocess
 
 /// A practice cluster on machines of its own: namespaces of this one, each with an address, a server and an sshd.
 ///
@@ -66,19 +66,11 @@ package struct LabHosts: Sendable {
 
     @discardableResult
     private func order(_ verb: String, _ arguments: String...) async throws -> String {
-        let words = ["-c", Self.script, "sh", folder.path, "\(record.network)", verb] + arguments
+        let arguments = [folder.path, "\(record.network)", verb] + arguments
         do {
-            let result = try await run(
-                .name("sh"),
-                arguments: Arguments(words),
-                output: .string(limit: 1 << 20),
-                error: .string(limit: 1 << 16)
-            )
-            guard result.terminationStatus.isSuccess else {
-                let said = result.standardError.split(separator: "\n").last.map(String.init) ?? "no reason given"
-                throw LabError.hosts(said)
-            }
-            return result.standardOutput
+            let result = try await ShellScript.result(of: Self.script, arguments: arguments)
+            guard result.succeeded else { throw LabError.hosts(result.lastError ?? "no reason given") }
+            return result.output
         } catch let error as LabError {
             throw error
         } catch {

@@ -1,5 +1,6 @@
 import ClusterModel
 import Foundation
+import Platform
 
 /// Files of the lab, with errors that name them.
 enum LabFile {

@@ -1,5 +1,5 @@
-import Collectors
 import Foundation
+import Platform
 
 /// Finds the process that listens on a port, as far as this user may see.
 enum PortUser {

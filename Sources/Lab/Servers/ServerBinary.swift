@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 
 /// The server program of a lab.
 package enum ServerBinary {
@@ -9,7 +10,7 @@ package enum ServerBinary {
             guard isProgram(path) else { throw LabError.notExecutable(path: path) }
             return path
         }
-        let search = ProcessInfo.processInfo.environment["PATH"] ?? ""
+        let search = Environment.variables["PATH"] ?? ""
         // A cron job or a service often has neither of these in its search path.
         let folders = search.split(separator: ":").map(String.init) + ["/usr/sbin", "/usr/local/bin"]
         for name in ["redis-server", "valkey-server"] {

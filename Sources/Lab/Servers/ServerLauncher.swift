@@ -1,5 +1,5 @@
 import Foundation
-import Subprocess
+import Platform
 
 /// Starts one server from within its folder, limited so that a fault can't fill the disk or overload the machine.
 ///
@@ -19,7 +19,7 @@ enum ServerLauncher {
         last=$(sed -n '/^Cpus_allowed_list:/s/.*[^0-9]//p' /proc/self/status)
         taskset -cp "$last" $$ >/dev/null 2>&1
         eval "$3" || exit 1
-        exec nice -n \(niceness) "$2" ./redis.conf $(grep -q '^sentinel ' redis.conf && echo --sentinel)
+        exec nice -n \(niceness) "$2" ./redis.conf $(grep -q '^sentinel ' redis.conf && echo --sentinel) >/dev/null
         """
 
     /// Gives the session of a server that has daemonized the low priority, too, if the kernel schedules by session.
@@ -43,13 +43,7 @@ enum ServerLauncher {
     /// - Parameter prelude: shell that runs just before the server, such as a limit of a fault.
     static func start(_ program: String, folder: String, prelude: String = "") async throws(LabError) -> String {
         do {
-            let result = try await run(
-                .name("sh"),
-                arguments: ["-c", script, "sh", folder, program, prelude],
-                output: .discarded,
-                error: .string(limit: 4096)
-            )
-            return result.standardError.split(separator: "\n").last.map(String.init) ?? ""
+            return try await ShellScript.result(of: script, arguments: [folder, program, prelude]).lastError ?? ""
         } catch {
             throw LabError.file(path: program, detail: "can't be started: \(error)")
         }

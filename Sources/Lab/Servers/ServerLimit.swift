@@ -1,5 +1,5 @@
 import Foundation
-import Subprocess
+import Platform
 
 /// A limit of a running server, set by util-linux' prlimit: Glibc hides the call from Swift.
 enum ServerLimit: String, CaseIterable, Sendable {
@@ -8,9 +8,7 @@ enum ServerLimit: String, CaseIterable, Sendable {
 
     /// Sets the soft limit; false when it can't be set.
     func set(_ process: ServerProcess, _ value: Int) async -> Bool {
-        let arguments: Arguments = ["--pid", "\(process.pid)", "--\(rawValue)=\(value):"]
-        let result = try? await run(.name("prlimit"), arguments: arguments, output: .discarded, error: .discarded)
-        return result?.terminationStatus.isSuccess ?? false
+        (try? await ShellScript.run("prlimit --pid \(process.pid) --\(rawValue)=\(value):")) ?? false
     }
 
     /// Raises all soft limits to the hard ones.

@@ -1,4 +1,4 @@
-import Collectors
+import ConfigFiles
 import Foundation
 
 /// Compose files, manifests, Dockerfiles, scripts, units and Sentinel files, as anybody may write them.

@@ -1,6 +1,7 @@
 import ClusterModel
 import Foundation
-import Repair
+import RepairExecution
+import RepairPlanning
 
 /// What `fix --resume`, `--undo` and `--plan` read.
 enum JournalTargets {

@@ -1,4 +1,4 @@
-import Repair
+import RepairPlanning
 import RuleCompiler
 import RuleFormat
 

@@ -1,0 +1,29 @@
+name: nightly
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  test-full:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [variants, clients, deployments, captures, scale, faults, repairs, watched, histories, chaos, machines, fuzz,
+          sanitizers, try-deb]
+    runs-on: ubuntu-24.04
+    container:
+      # Debian has Chromium as an ordinary package. Some tests make namespaces and mounts.
+      image: swift:6.2-bookworm
+      options: --privileged
+    timeout-minutes: 240
+    steps:
+      - run: apt-get update -q && apt-get install -q -y git make curl ca-certificates bzip2
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - uses: actions/checkout@v4
+      - run: git config --global --add safe.directory "$PWD"
+      - run: make ${{ matrix.part }}

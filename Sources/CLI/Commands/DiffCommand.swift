@@ -1,0 +1,108 @@
+import ArgumentParser
+import Diagnosis
+import Examination
+import Facts
+import Foundation
+import Nodes
+import Reports
+import RuleLoading
+
+struct DiffCommand: AsyncParsableCommand {
+    enum Format: String, CaseIterable, ExpressibleByArgument {
+        case terminal, json
+    }
+
+    static let configuration = CommandConfiguration(
+        commandName: "diff",
+        abstract: "Compare two scans: what changed in the cluster and its findings.",
+        discussion: """
+              rcdoctor diff                          the last two scans
+              rcdoctor diff before.rcd               a snapshot and the last scan
+              rcdoctor diff before.rcd after.rcd     two snapshots
+
+            Compares members, roles, slots, epochs, versions, passwords (set or not)
+            and settings. Counters are ignored.
+
+            Exit status: 0 no difference, 1 differences, 66 unreadable file.
+            """
+    )
+
+    @Option(help: ArgumentHelp("Print the result as terminal or json.", valueName: "format"))
+    var format: Format = .terminal
+
+    @Flag(name: .shortAndLong, help: "Also show findings that are in both, and each one by itself.")
+    var verbose = false
+
+    @OptionGroup var words: LanguageFlags
+
+    @Argument(
+        help: ArgumentHelp("The earlier and the later snapshot.", valueName: "file.rcd"),
+        completion: Completions.snapshot
+    )
+    var files: [String] = []
+
+    func validate() throws {
+        guard files.count <= 2 else { throw ValidationError("give at most two snapshots") }
+    }
+
+    func run() async throws {
+        let (before, after) = try pair()
+        if !before.title.nodes.isEmpty, Set(before.title.nodes).isDisjoint(with: after.title.nodes) {
+            Output.progress(
+                "the two scans have no address in common: are they of different clusters, or is only one anonymized?"
+            )
+        }
+        let difference = try Difference(before: await examine(before.file), after: await examine(after.file))
+        switch format {
+        case .json:
+            Output.result(
+                try DifferenceJSON.data(
+                    difference,
+                    before: before.file.path,
+                    after: after.file.path,
+                    toolVersion: Version.text
+                )
+            )
+        case .terminal:
+            var style = TerminalStyle.detect(Output.streams.result)
+            style.language = words.language
+            let report = DifferenceReport(difference, style: style, verbose: verbose)
+            Output.result(report.heading(before: before.title, after: after.title) + report.text)
+        }
+        if !difference.isEmpty { throw ExitCode(ExitStatus.findings.rawValue) }
+    }
+
+    /// The scans to compare, the earlier one first.
+    private func pair() throws -> (EarlierScan, EarlierScan) {
+        let given = try files.map { file in
+            do {
+                return try EarlierScan(URL(fileURLWithPath: file))
+            } catch {
+                throw Failure(.unreadableInput, "\(error)")
+            }
+        }
+        if given.count == 2 { return (given[0], given[1]) }
+        // A capture and a cluster have nothing in common to compare.
+        if let before = given.first {
+            if let last = try ScanStore.newest(where: before.isComparable) { return (before, last) }
+        } else if let last = try ScanStore.newest() ?? ScanStore.newest(where: \.title.hasTraffic),
+            let before = try ScanStore.newest(before: last.file, where: last.isComparable)
+        {
+            return (before, last)
+        }
+        throw Failure(
+            .usage,
+            "there are not enough earlier scans. Name two snapshots: rcdoctor diff BEFORE.rcd AFTER.rcd"
+        )
+    }
+
+    private func examine(_ file: URL) async throws -> (store: FactStore, diagnosis: Diagnosis) {
+        do {
+            let sources = Sources(try Snapshot(file))
+            let examination = try await RuleBook(language: words.language).examiner.examine(sources)
+            return (examination.store, examination.diagnosis)
+        } catch let error as SnapshotError {
+            throw Failure(.unreadableInput, "\(error)")
+        }
+    }
+}

@@ -1,0 +1,56 @@
+import ArgumentParser
+import Reports
+import RuleFormat
+import RuleLoading
+import Symptoms
+
+struct ExplainCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "explain",
+        abstract: "Explain a finding: why it happens, what to do.",
+        discussion: """
+              rcdoctor explain replication/masterauth-missing
+              rcdoctor explain masterauth-missing        the name alone is enough
+              rcdoctor explain slots/slot-uncovered --lang zh
+              rcdoctor explain CLUSTERDOWN               the possible causes of an error
+
+            Works offline, with an example.
+            """
+    )
+
+    @Flag(name: .shortAndLong, help: "Show the rule's SQL query and its parameters, too.")
+    var verbose = false
+
+    @OptionGroup(title: "Rules") var flags: RuleFlags
+    @OptionGroup var words: LanguageFlags
+
+    @Argument(
+        help: ArgumentHelp("A rule, or the word of an error.", valueName: "rule"),
+        completion: Completions.rules
+    )
+    var id: String
+
+    func run() throws {
+        let book = try RuleBook(flags, language: words.language)
+        var style = TerminalStyle.detect(1)
+        style.language = words.language
+        Output.result(try Self.text(id, book, SymptomBook(flags), style, verbose: verbose))
+    }
+
+    /// The explanation of a rule, or the possible causes of an error.
+    static func text(_ id: String, _ book: RuleBook, _ symptoms: SymptomBook, _ style: TerminalStyle, verbose: Bool)
+        throws -> String
+    {
+        let rule: Rule
+        do {
+            rule = try book.rule(id)
+        } catch {
+            // A misspelt rule, such as masterauth-mising, is not a message.
+            let isName = id.allSatisfy { $0.isASCII && !$0.isWhitespace } && id.contains { "/-".contains($0) }
+            guard !isName || symptoms.symptoms[id] != nil, let complaint = Complaint(id, symptoms) else { throw error }
+            var inquiry = Inquiry(complaint, symptoms, language: style.language)
+            return AnswerReport(try inquiry.answer(), nil, style: style, verbose: true).text
+        }
+        return RuleText(rule, example: book.example(of: rule), style: style, verbose: verbose).text
+    }
+}

@@ -1,0 +1,61 @@
+import ConfigFiles
+import Examination
+import Facts
+import Foundation
+import Hosts
+import Pastes
+
+/// Which of the targets of `fix` are config files or folders of them, and which are not.
+struct FileTargets {
+    let files: [String]
+    let folders: [String]
+    /// The other targets: running nodes.
+    let nodes: [String]
+
+    /// Nil if no target is a file or folder.
+    init?(_ targets: [String]) {
+        let folders = targets.filter(Self.isFolder)
+        let named = targets.filter { $0.hasSuffix(".conf") && !Self.isFolder($0) }
+        guard !folders.isEmpty || !named.isEmpty else { return nil }
+        self.folders = folders.map(Self.absolute)
+        files = named.map(Self.absolute)
+        nodes = targets.filter { !folders.contains($0) && !named.contains($0) }
+    }
+
+    /// The targets of an earlier scan; throws if one of them can't be changed in place.
+    init(_ scan: EarlierScan) throws {
+        let inputs = scan.title.targets.contains("-") ? nil : Inputs(scan.title.targets)
+        guard let inputs, inputs.copies.isEmpty else {
+            throw Failure(
+                .usage,
+                "the last scan was of an archive or of pasted text. Name a folder: rcdoctor fix FOLDER",
+                "上次扫描的是压缩包或粘贴的文本。请指定目录：rcdoctor fix FOLDER"
+            )
+        }
+        (folders, files, nodes) = (inputs.folders, inputs.files, [])
+    }
+
+    /// The files alone, with the programs next to them.
+    func sources() throws -> Sources {
+        var sources = Sources()
+        do throws(FileExaminationError) {
+            sources.files = try FileCollector(files: files, folders: folders)
+        } catch {
+            throw Failure(.unreadableInput, "\(error)")
+        }
+        sources.tools = ToolCollector(folders: folders)
+        return sources
+    }
+
+    private static func isFolder(_ path: String) -> Bool {
+        var isFolder: ObjCBool = false
+        return FileManager.default.fileExists(atPath: path, isDirectory: &isFolder) && isFolder.boolValue
+    }
+
+    private static func absolute(_ path: String) -> String { URL(fileURLWithPath: path).standardizedFileURL.path }
+
+    static func isSocket(_ path: String) -> Bool {
+        let attributes = try? FileManager.default.attributesOfItem(atPath: path)
+        return attributes?[.type] as? FileAttributeType == .typeSocket
+    }
+}

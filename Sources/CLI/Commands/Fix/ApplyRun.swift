@@ -1,0 +1,186 @@
+import ArgumentParser
+import ClusterModel
+import Examination
+import Foundation
+import Localization
+import Nodes
+import RepairExecution
+import RepairPlanning
+import Reports
+import RuleFormat
+import RuleLoading
+
+/// Runs or resumes a plan: confirms, locks, runs each step, rescans.
+struct ApplyRun {
+
+    /// How the cluster is scanned before, between and after the steps.
+    private(set) var examining: ExaminationRun
+    let flags: ReportFlags
+    let confirmation: PlanConfirmation
+    /// Makes the plan of a further round; nil where only the plan that was confirmed may be carried out.
+    var next: (@Sendable (Examination) -> RepairPlan)?
+
+    init(examining: ExaminationRun, flags: ReportFlags, confirmation: PlanConfirmation) {
+        self.examining = examining
+        self.flags = flags
+        self.confirmation = confirmation
+    }
+
+    private var language: Language { flags.words.language }
+
+    mutating func apply(_ plan: RepairPlan, _ examination: Examination, _ seeds: [Endpoint]) async throws {
+        guard !plan.steps.isEmpty else {
+            if !plan.advice.isEmpty { throw ExitCode(ExitStatus.findings.rawValue) }
+            return
+        }
+        var plan = plan
+        // What may lose data waits for a person, and the rest need not; a saved or confirmed plan runs as a whole.
+        if plan.risk == .destructive, !confirmation.allowDestructive, confirmation.confirm == nil, next != nil,
+            case let rest = plan.withoutDestructive(examination), !rest.steps.isEmpty
+        {
+            Output.result(
+                language.either(
+                    "  Problems that need a destructive step are left out; \(rest.steps.count) of the steps remain.\n\n",
+                    "  需要破坏性步骤的问题暂不处理；还剩 \(rest.steps.count) 步。\n\n"
+                )
+            )
+            plan = rest
+        }
+        try confirmation.ask(plan.steps, target: examination.targets.first)
+        let folder = try RepairSession.stateFolder().appending(path: "journals")
+        learnPasswords(examination)
+        // Once the others forget an outsider's old id, no node may list it any more.
+        let foreignNodes = examination.sample.nodes.filter { $0.state == .answered && $0.nodes?.nodes.count == 1 }
+        let seeds = seeds + foreignNodes.map(\.endpoint).filter { !seeds.contains($0) }
+        try await operate(examination, seeds) {
+            // Created under the locks, so that a refused run leaves no journal.
+            let members = examination.sample.nodes.compactMap(\.id?.text)
+            return try Journal(in: folder, targets: examination.targets, members: members, tool: Version.text)
+        } run: { [self, plan] first, journal, report in
+            try await loop(journal: journal, seeds: seeds).run(
+                plan,
+                from: first,
+                replan: confirmation.yes ? next : nil,
+                report: report
+            ) {
+                Output.result(language.either("\n  What is left, or has come up meanwhile:\n\n", "\n  剩下的或新出现的问题：\n\n"))
+            }
+        }
+    }
+
+    private func loop(journal: Journal, seeds: [Endpoint]) -> RepairLoop {
+        RepairLoop(access: examining.access, journal: journal, allowsDestructive: confirmation.allowDestructive) {
+            [examining] in
+            try await examining.rescan(seeds)
+        }
+    }
+
+    /// Resumes the plan of a journal.
+    mutating func resume(_ journal: Journal) async throws {
+        let state = try ResumeRun.state(journal)
+        let seeds = state.targets.compactMap { Endpoint($0) }
+        let examination = try await examining.examine(seeds)
+        learnPasswords(examination)
+        let left = state.plan.steps.enumerated().filter { index, _ in
+            state.steps[index + 1] != .done && state.steps[index + 1] != .dropped
+        }
+        Output.result(
+            language.either(
+                "Resuming \(journal.path): \(left.count) of \(state.plan.steps.count) steps are left.\n\n",
+                "继续 \(journal.path)：共 \(state.plan.steps.count) 步，还剩 \(left.count) 步。\n\n"
+            )
+        )
+        try confirmation.ask(left.map(\.element), target: state.targets.first)
+        try await operate(examination, seeds) {
+            journal
+        } run: { [self] examination, journal, report in
+            try await loop(journal: journal, seeds: seeds).resume(state, from: examination, report: report)
+        }
+    }
+
+    /// By the next scan, a node may have been given another node's password.
+    private mutating func learnPasswords(_ examination: Examination) {
+        guard examining.access.username == nil else { return }
+        examining.access.laterPasswords = examination.vault.all("requirepass")
+    }
+
+    private func operate(
+        _ examination: Examination,
+        _ seeds: [Endpoint],
+        journal makeJournal: @escaping @Sendable () throws -> Journal,
+        run: @escaping @Sendable (Examination, Journal, @escaping RepairRun.Report) async throws -> Bool
+    ) async throws {
+        let style = ReportWriter(flags: flags).style
+        let session = RepairSession(access: examining.access)
+        let journals = JournalBox()
+        let words = examining.access.commandLine
+        let target = examination.targets.map(ShellWord.quoted) + words.options + words.ownOptions
+        let complete: Bool
+        do {
+            complete = try await session.operate(examination) {
+                let journal = try RepairSession.prepared(makeJournal)
+                journals.journal = journal
+                return try await run(examination, journal) { event in
+                    if case .progress(let number, let step, let words) = event {
+                        Output.progress("  \(number)  \(step.node)   \(words)")
+                    } else {
+                        if case .failed(_, let step, _, _) = event { journals.failed.formUnion(step.findings) }
+                        Output.result(StepText.line(event, unicode: style.unicode, target: target))
+                    }
+                }
+            }
+        } catch {
+            // However it was interrupted, what was done can be undone.
+            if let journal = journals.journal { show(journal) }
+            throw error
+        }
+        if let journal = journals.journal { show(journal) }
+        if Interrupt.happened { throw ExitCode(ExitStatus.interrupted.rawValue) }
+        guard complete else {
+            showAdvice(journals.failed, examination)
+            throw ExitCode(ExitStatus.fixFailed.rawValue)
+        }
+        try await scanAfterwards(seeds)
+    }
+
+    private func show(_ journal: Journal) {
+        Output.result(StepText.journal(journal.path, isOpen: (try? JournalState(journal))?.isOpen == true))
+    }
+
+    /// What a person can do where a step has failed.
+    private func showAdvice(_ failed: Set<String>, _ examination: Examination) {
+        let plan = RepairPlanner.advice(failed, examination)
+        guard !plan.isEmpty else { return }
+        let words = PlanText(
+            plan,
+            targets: examination.targets,
+            style: ReportWriter(flags: flags).style,
+            for: .apply,
+            isComplete: true,
+            rules: examining.book.rules
+        )
+        Output.result(words.advice)
+    }
+
+    private func scanAfterwards(_ seeds: [Endpoint]) async throws {
+        let after = try await examining.examine(seeds)
+        let reports = ReportWriter(flags: flags)
+        try await reports.write(after, examining.book)
+        if var left = next?(after), left.risk == .destructive {
+            left.steps.removeAll { $0.risk < .destructive }
+            let words = examining.access.commandLine
+            let text = PlanText(
+                left,
+                targets: after.targets,
+                style: reports.style,
+                for: .offer,
+                isComplete: true,
+                rules: examining.book.rules,
+                options: words.options + words.ownOptions
+            )
+            let lead = language.either("These steps may lose data, so they are yours to decide.", "以下步骤可能丢失数据，需要由你决定。")
+            Output.result("\n\(lead)\n" + text.steps)
+        }
+        try reports.exit(after.diagnosis)
+    }
+}

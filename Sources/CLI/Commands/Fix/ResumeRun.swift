@@ -1,0 +1,106 @@
+import Foundation
+import Platform
+import RepairExecution
+import Synchronization
+
+/// Journals of earlier repairs, for `--resume` and `--undo`.
+enum ResumeRun {
+    /// How many journals are searched, newest first.
+    private static let searched = 20
+
+    /// How far the repair of a journal got; refused if there is nothing to resume.
+    static func state(_ journal: Journal) throws -> JournalState {
+        let state: JournalState
+        do {
+            state = try JournalState(journal)
+        } catch {
+            throw Failure(.unreadableInput, "\(error)")
+        }
+        if state.isUndone {
+            throw Failure(
+                .fixFailed,
+                "\(journal.path) was undone. Make a new plan: rcdoctor fix",
+                "\(journal.path) 已被撤回。请重新制定计划：rcdoctor fix"
+            )
+        }
+        if state.isFinished {
+            throw Failure(
+                .fixFailed,
+                "\(journal.path) was completed. There is nothing to resume.",
+                "\(journal.path) 已经完成，没有需要继续的步骤。"
+            )
+        }
+        return state
+    }
+
+    /// The journal to resume: the one at the path, else the newest interrupted one of the last repaired cluster,
+    /// whatever has run there since.
+    static func journalToResume(_ path: String?) throws -> Journal {
+        let newest = try journal(path)
+        guard path == nil, let state = try? JournalState(newest) else { return newest }
+        return repairs(of: state.targets).first { $0.state.isOpen }?.journal ?? newest
+    }
+
+    /// The journal at the path, else the newest one in which anything was done.
+    static func journal(_ path: String?) throws -> Journal {
+        if let path { return Journal(path: path) }
+        // A repair that was refused before its first step left a journal too, which must not hide one that did
+        // something.
+        guard let newest = newestFirst().first(where: \.hasSteps) ?? newestFirst().first else {
+            throw Failure(
+                .unreadableInput,
+                "there is no journal of an earlier repair in \(StateFolder.url()?.path ?? "the state folder"). Give its path as FILE: "
+                    + "rcdoctor fix --resume FILE or --undo FILE",
+                "\(StateFolder.url()?.path ?? "状态目录") 中没有以往修复的日志。请给出它的路径：rcdoctor fix --resume FILE 或 --undo FILE"
+            )
+        }
+        return newest
+    }
+
+    /// The newest repair of one of these targets, if it was neither finished nor undone.
+    ///
+    /// - Parameter ids: the current node ids.
+    static func unfinished(_ targets: [String], _ ids: [String]) -> Journal? {
+        repairs(of: targets).first { $0.state.concerns(ids) }.flatMap { $0.state.isOpen ? $0.journal : nil }
+    }
+
+    /// Repairs of one of these targets that can be read, the newest first.
+    private static func repairs(of targets: [String]) -> some Sequence<(journal: Journal, state: JournalState)> {
+        newestFirst().prefix(searched).lazy.compactMap { journal in
+            guard let state = try? JournalState(journal), !Set(state.targets).isDisjoint(with: targets) else {
+                return nil
+            }
+            return (journal, state)
+        }
+    }
+
+    private static func newestFirst() -> [Journal] {
+        let folder = StateFolder.url()?.appending(path: "journals")
+        let names = folder.flatMap { try? FileManager.default.contentsOfDirectory(atPath: $0.path) } ?? []
+        return names.filter { $0.hasSuffix(".journal") }.sorted(by: isNewer)
+            .compactMap { name in folder.map { Journal(path: $0.appending(path: name).path) } }
+    }
+
+    /// Names hold the time to the second, then perhaps a counter: `…Z.journal`, `…Z-2.journal`, `…Z-10.journal`.
+    private static func isNewer(_ left: String, _ right: String) -> Bool {
+        let (left, right) = (left.dropLast(".journal".count), right.dropLast(".journal".count))
+        return left.compare(right, options: .numeric) == .orderedDescending
+    }
+}
+
+/// The current repair's journal, for the closing message.
+final class JournalBox: Sendable {
+    private let held = Mutex<Journal?>(nil)
+    private let failures = Mutex<Set<String>>([])
+
+    /// Findings with a failed step.
+    var failed: Set<String> {
+        get { failures.withLock { $0 } }
+        set { failures.withLock { $0 = newValue } }
+    }
+
+    var journal: Journal? {
+        get { held.withLock { $0 } }
+        set { held.withLock { $0 = newValue } }
+    }
+}

@@ -1,0 +1,78 @@
+import ClusterModel
+import Foundation
+import Localization
+import RepairExecution
+import RepairPlanning
+import Reports
+import RuleFormat
+import Rules
+
+/// One step of a repair as a line.
+enum StepText {
+    private static var language: Language { .current }
+
+    static func command(_ step: RepairStep) -> String { shortened(step.run) }
+
+    /// ADDSLOTS of an old server names thousands of slots; nobody reads them.
+    static func shortened(_ words: [CommandWord]) -> String {
+        guard words.count > 12 else { return words.shown }
+        return Array(words.prefix(6)).shown + " … (\(language.count(words.count - 2, "argument", "个参数")))"
+    }
+
+    /// Where the journal is, and the commands that use it.
+    ///
+    /// - Parameter isOpen: steps are left.
+    static func journal(_ path: String, isOpen: Bool) -> String {
+        "\n  \(language.either("journal", "日志   "))    \(path)\n"
+            + (isOpen ? "  \(language.either("resume", "继续  "))     rcdoctor fix --resume \(path)\n" : "")
+            + "  \(language.either("undo", "撤回"))       rcdoctor fix --undo \(path)\n\n"
+    }
+
+    /// - Parameter target: the words that make rcdoctor connect to this cluster.
+    static func line(_ event: RepairExecutor.Event, unicode: Bool, target: [String] = []) -> String {
+        switch event {
+        case .done(let number, let step, let milliseconds, let checks):
+            var text =
+                "  \(number)  \(unicode ? "✓" : "ok") \(step.node)   \(command(step))   \(Int(milliseconds)) ms\n"
+            for check in checks.prefix(1) { text += detail("\(check)") }
+            return TerminalText.clean(text)
+        case .dropped(let number, let step):
+            return TerminalText.clean(
+                "  \(number)  -  \(step.node)   \(command(step))   \(language.either("no longer needed", "已不再需要"))\n"
+            )
+        case .replanned(let number, let step):
+            return TerminalText.clean(
+                "  \(number)  -  \(step.node)   \(command(step))   "
+                    + language.either("skipped: the plan has changed\n", "已跳过：计划已改变\n")
+            )
+        case .saved(let number, let copy):
+            let size =
+                (copy.keys.map { language.count($0, "key", "个键") + ", " } ?? "")
+                + Rules.Formatter.bytes(Int64(copy.bytes))
+            let server = copy.program.map { ["--server", ShellWord.quoted($0)] } ?? []
+            let command = (["rcdoctor fix"] + target + ["--restore", ShellWord.quoted(copy.path)] + server).joined(
+                separator: " "
+            )
+            return TerminalText.clean(
+                "  \(number)     \(copy.node)   "
+                    + language.either(
+                        "its copy is saved (\(size))\n       to bring its keys back\(copy.keys == nil ? ", on its machine" : ""):",
+                        "其数据已保存（\(size)）\n       要恢复这些键，请\(copy.keys == nil ? "在它的机器上" : "")执行："
+                    ) + "\n         \(command)\n"
+            )
+        case .progress(let number, let step, let words):
+            return TerminalText.clean("  \(number)     \(step.node)   \(words)\n")
+        case .failed(let number, let step, let reason, let wasRun):
+            let state = wasRun ? language.either("check failed", "检查未通过") : language.either("not done", "未执行")
+            return TerminalText.clean(
+                "  \(number)  \(unicode ? "✗" : "x") \(step.node)   \(command(step))   \(state)\n" + detail(reason)
+            )
+        }
+    }
+
+    /// On a terminal it is wrapped; in a log it stays on its line, for grep.
+    private static func detail(_ text: String) -> String {
+        guard isatty(Output.streams.result) == 1 else { return "       \(text)\n" }
+        return TerminalText.paragraph(text, indent: 7, width: TerminalStyle.detect(Output.streams.result).width)
+    }
+}

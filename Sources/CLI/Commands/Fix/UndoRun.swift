@@ -1,0 +1,91 @@
+import ArgumentParser
+import ClusterModel
+import Examination
+import Foundation
+import Localization
+import Nodes
+import RepairExecution
+import Reports
+import RuleFormat
+
+/// Undoes the repair that a journal holds.
+struct UndoRun {
+    let access: ClusterAccess
+    let confirmation: PlanConfirmation
+
+    private static var language: Language { .current }
+
+    func run(_ path: String?) async throws {
+        let journal = try ResumeRun.journal(path)
+        if let files = try? FileUndo(journal), !files.restores.isEmpty { return try restoreBackup(files, journal) }
+        let undo: RepairUndo
+        do {
+            undo = try RepairUndo(journal)
+        } catch {
+            throw Failure(.unreadableInput, "\(error)")
+        }
+        guard !undo.steps.isEmpty else {
+            Output.result(
+                Self.language.either("Nothing to undo in \(journal.path).\n", "\(journal.path) 中没有需要撤回的步骤。\n")
+            )
+            return
+        }
+        Output.result(Self.title(journal))
+        if !confirmation.yes {
+            for step in undo.steps { Output.result("  \(Self.nodes(step))   \(StepText.shortened(step.words))\n") }
+            Output.result("\n")
+        }
+        let steps = Self.language.count(undo.steps.count, "step", "个步骤")
+        try confirmation.ask(Self.language.either("\(steps) will be undone.", "将撤回 \(steps)。"))
+        let seeds = undo.targets.compactMap { Endpoint($0) }
+        let examination = try await ExaminationRun(access: access).rescan(seeds)
+        let complete = try await RepairSession(access: access).operate(examination) { [access] in
+            try await undo.run(access: access, examination: examination) { step, problem in
+                let words = StepText.shortened(step.words)
+                Output.result("  \(Self.mark(isDone: problem == nil))  \(Self.nodes(step))   \(problem ?? words)\n")
+            } progress: { words in
+                Output.progress("        \(words)")
+            }
+        }
+        if Interrupt.happened { throw ExitCode(ExitStatus.interrupted.rawValue) }
+        guard complete else {
+            throw Failure(
+                .fixFailed,
+                "the undo is incomplete. Deal with the steps marked 'left', then run it again.",
+                "撤回尚未完成。请先处理标为“未完成”的步骤，然后再运行一次。"
+            )
+        }
+        Output.result(
+            Self.language.either("\nUndone. The problems that were repaired may be back:", "\n已撤回。修复过的问题可能重新出现：")
+                + "  rcdoctor scan \(undo.targets.joined(separator: " "))\n"
+        )
+    }
+
+    private static func title(_ journal: Journal) -> String {
+        language.either("Undoing \(journal.path), last step first.\n\n", "正在撤回 \(journal.path)，从最后一步开始。\n\n")
+    }
+
+    private static func mark(isDone: Bool) -> String {
+        isDone ? language.either("done", "已完成") : language.either("left", "未完成")
+    }
+
+    private static func nodes(_ step: UndoStep) -> String { step.nodes.joined(separator: ", ") }
+
+    private func restoreBackup(_ files: FileUndo, _ journal: Journal) throws {
+        Output.result(Self.title(journal))
+        if !confirmation.yes {
+            for (_, restore) in files.restores {
+                Output.result("  \(restore.file)   \(Self.language.either("from", "取自")) \(restore.backup)\n")
+            }
+        }
+        let count = Self.language.count(files.restores.count, "file", "个文件")
+        try confirmation.ask(Self.language.either("\(count) will be restored.", "将还原 \(count)。"))
+        Output.outliveReader()
+        let complete = try files.run { restore, problem in
+            Output.result(
+                "  \(Self.mark(isDone: problem == nil))  \(restore.file)\(problem.map { "   " + $0 } ?? "")\n"
+            )
+        }
+        if !complete { throw ExitCode(ExitStatus.fixFailed.rawValue) }
+    }
+}

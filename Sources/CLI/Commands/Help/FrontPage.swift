@@ -1,0 +1,28 @@
+import Examination
+import Facts
+
+/// What `rcdoctor` prints without any argument: where to begin, or where the user left off.
+enum FrontPage {
+    static var text: String {
+        var text = "rcdoctor finds out what is wrong with a Redis or Valkey cluster, and repairs it.\n\n"
+        // An unreadable scan is not a reason to greet with an error.
+        if let last = try? ScanStore.newest(where: { $0.isLive || $0.isOfFiles && !$0.title.targets.contains("-") }) {
+            text += """
+                Last scan: \(last.words)
+
+                  rcdoctor fix                     show how to repair what it found
+                  rcdoctor scan \(last.title.targets.map(Shell.path).joined(separator: " "))
+                  rcdoctor diff                    what changed since the scan before
+
+                """
+        } else {
+            text += """
+                  rcdoctor scan 10.0.0.11:7000     examine a cluster, from any of its nodes
+                  rcdoctor scan ./redis-cluster    examine config files, and their nodes
+                  rcdoctor lab up                  no cluster at hand? start one here
+
+                """
+        }
+        return text + "\nrcdoctor --help lists all commands.\n"
+    }
+}

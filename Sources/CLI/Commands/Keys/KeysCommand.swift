@@ -1,0 +1,138 @@
+import ArgumentParser
+import ClusterModel
+import Foundation
+import Keyspace
+import Localization
+import Nodes
+import Platform
+import Reports
+import RuleFormat
+import Rules
+
+struct KeysCommand: AsyncParsableCommand {
+    enum Format: String, CaseIterable, ExpressibleByArgument {
+        case terminal, json, csv, html
+    }
+
+    static let configuration = CommandConfiguration(
+        commandName: "keys",
+        abstract: "Show what fills the memory: big keys, prefixes, hot keys.",
+        discussion: """
+              rcdoctor keys 10.0.0.11:7000                  all shards, all databases
+              rcdoctor keys 10.0.0.11:7000 --sample 100000  quicker, with estimates
+              rcdoctor keys dump.rdb --report html=keys.html
+
+            Reads from replicas that are in sync, and sends no command that blocks.
+            Ctrl-C shows what was read so far. The result contains key names.
+
+            Exit status: 0 complete, 2 something could not be read, 66 unreadable
+            file, 69 no target reachable, 77 wrong password, 130 interrupted.
+            """
+    )
+
+    @OptionGroup(title: "Connection") var connection: ConnectionFlags
+
+    @Option(help: ArgumentHelp("Length of each list.", valueName: "n"))
+    var top = KeyOptions().top
+
+    @Option(help: ArgumentHelp("Use at most this share of each server's time.", valueName: "percent"))
+    var maxLoad = KeyOptions().maxLoad
+
+    @Option(help: ArgumentHelp("Measure only about this many keys, and estimate the sums.", valueName: "n"))
+    var sample: Int?
+
+    @Flag(help: "Leave out key names, prefixes and hash tags.")
+    var noNames = false
+
+    @Option(help: ArgumentHelp("Print the result as terminal, json, csv or html.", valueName: "format"))
+    var format: Format = .terminal
+
+    @Option(
+        name: .customLong("report"),
+        parsing: .singleValue,
+        help: ArgumentHelp("Also write the result to a file. Repeatable.", valueName: "format=file")
+    )
+    var reports: [String] = []
+
+    @Option(help: ArgumentHelp("Use colour: auto, always, never.", valueName: "when"))
+    var color: ReportFlags.Color = .auto
+
+    @OptionGroup var words: LanguageFlags
+
+    @Argument(
+        help: ArgumentHelp("A node; or RDB files, the folder of an AOF, - for standard input.", valueName: "target"),
+        completion: .file()
+    )
+    var targets: [String] = []
+
+    func validate() throws {
+        guard (1...10_000).contains(top) else { throw ValidationError("--top must be between 1 and 10000") }
+        guard (1...100).contains(maxLoad) else { throw ValidationError("--max-load must be between 1 and 100") }
+        guard sample ?? 1 > 0 else { throw ValidationError("--sample must be at least 1") }
+    }
+
+    func run() async throws {
+        let files = try reportFiles()
+        let whole = try await read()
+        let report = noNames ? whole.withoutNames : whole
+        var style = TerminalStyle.detect(Output.streams.result)
+        style.language = words.language
+        if color != .auto { style.color = color == .always }
+        let plain = TerminalStyle(color: false, unicode: true, width: 100, language: words.language)
+        // Reading may have taken an hour, so a file that can't be written must not cost the other results.
+        var failure: Failure?
+        for (format, path) in files {
+            do {
+                try ReportFile.write(try data(report, format, plain), to: path)
+            } catch {
+                failure = Failure(.internalError, "cannot write the report \(path): \(SystemReason.of(error))")
+            }
+        }
+        Output.result(try data(report, format, style))
+        if let failure { throw failure }
+        if Interrupt.happened { throw ExitCode(ExitStatus.interrupted.rawValue) }
+        if !report.isComplete { throw ExitCode(ExitStatus.incomplete.rawValue) }
+    }
+
+    private func read() async throws -> KeyReport {
+        let named = try targets.isEmpty ? connection.endpoints([]).map { $0.port == 0 ? $0.host : "\($0)" } : targets
+        guard !named.isEmpty else {
+            throw Failure(.usage, "name a node or a file: rcdoctor keys 127.0.0.1:9001, or rcdoctor keys dump.rdb")
+        }
+        let hasFiles = named.contains(where: KeysRun.isFile)
+        let access = try hasFiles ? ClusterAccess() : connection.access(targets)
+        let line = ProgressLine()
+        defer { line.end() }
+        var options = KeyOptions()
+        (options.top, options.maxLoad, options.sample) = (top, maxLoad, sample)
+        options.progress = { [language = words.language] done, expected in
+            let text = hasFiles ? Rules.Formatter.bytes : Rules.Formatter.grouped
+            let amount = text(Int64(done)) + (expected >= done ? " / " + text(Int64(expected)) : "")
+            line.show(language.either("reading keys: \(amount)", "正在读取键：\(amount)"))
+        }
+        let work = Task { [options] in try await KeysRun.report(named, access: access, options: options) }
+        let interrupt = Interrupt { work.cancel() }
+        defer { interrupt.end() }
+        return try await work.value
+    }
+
+    private func reportFiles() throws -> [(format: Format, path: String)] {
+        try reports.map { entry in
+            let parts = entry.split(separator: "=", maxSplits: 1).map(String.init)
+            guard parts.count == 2, let format = Format(rawValue: parts[0]) else {
+                throw Failure(.usage, "--report expects FORMAT=FILE with terminal, json, csv or html, not '\(entry)'")
+            }
+            try ReportFile.requireReplaceable(parts[1])
+            return (format, parts[1])
+        }
+    }
+
+    private func data(_ report: KeyReport, _ format: Format, _ style: TerminalStyle) throws -> Data {
+        switch format {
+        case .terminal: Data(KeysText(report, style: style).text.utf8)
+        case .json: try KeysJSON.data(report)
+        case .csv: Data(KeysCSV.text(report).utf8)
+        case .html: Data(KeysPage(report, language: style.language).text.utf8)
+        }
+    }
+}

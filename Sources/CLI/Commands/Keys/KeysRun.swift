@@ -1,0 +1,44 @@
+import ConfigFiles
+import Foundation
+import Keyspace
+import Nodes
+import Platform
+
+/// Reads the keys of running servers or of files; it prints nothing.
+enum KeysRun {
+    /// Reads the keys behind the targets; when the task is cancelled, the report has what was read until then.
+    ///
+    /// Throws a ``Failure`` if no node answers or a file can't be opened.
+    ///
+    /// - Parameter targets: nodes of one cluster or group of servers, or else files and folders.
+    static func report(_ targets: [String], access: ClusterAccess, options: KeyOptions) async throws -> KeyReport {
+        let start = ContinuousClock.now
+        let files = targets.filter(isFile)
+        var report: KeyReport
+        if files.isEmpty {
+            let sample = await LiveCollector(access: access).survey(try Target.all(targets).map(\.endpoint))
+            try ExaminationRun.requireAnswer(sample.nodes, hasResult: sample.nodes.contains(where: \.isExamined))
+            report = await KeyspaceCollector(access: access, options: options).collect(sample)
+        } else if files.count < targets.count {
+            throw Failure(.usage, "\(files[0]) is a file, and other targets are not: name either nodes or files")
+        } else if options.sample != nil {
+            throw Failure(.usage, "--sample is for running servers: a file has to be read in full anyway")
+        } else {
+            do {
+                report = try DumpCollector.collect(files, options: options)
+            } catch {
+                throw Failure(.unreadableInput, error.description)
+            }
+        }
+        report.seconds = (ContinuousClock.now - start).milliseconds / 1000
+        return report
+    }
+
+    /// Whatever exists and is not a socket, or is named like a file.
+    static func isFile(_ target: String) -> Bool {
+        var status = stat()
+        if stat(target, &status) == 0 { return status.st_mode & S_IFMT != S_IFSOCK }
+        guard !target.contains("://"), !target.hasSuffix(".sock") else { return false }
+        return target == "-" || target.contains("/") || [".rdb", ".aof", ".manifest"].contains(where: target.hasSuffix)
+    }
+}

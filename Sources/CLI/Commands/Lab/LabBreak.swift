@@ -1,0 +1,37 @@
+import ArgumentParser
+import Lab
+
+/// `rcdoctor lab break FAULT`.
+struct LabBreak: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "break",
+        abstract: "Inject a fault. rcdoctor lab list names them all.",
+        discussion: """
+              rcdoctor lab break masterauth-missing
+            """
+    )
+
+    @OptionGroup var lab: LabOptions
+
+    @Argument(help: "Name of the fault, for example masterauth-missing.", completion: Completions.faults)
+    var fault: String
+
+    @Option(help: ArgumentHelp("The host to break, in a lab of hosts (default: 2).", valueName: "number"))
+    var host: Int?
+
+    func run() async throws {
+        try await LabConsole.run {
+            if let hosts = LabHosts.open(lab.folder) {
+                let fault = try HostFault.named(fault)
+                try await hosts.inject(fault, on: host ?? 2)
+                Output.line("\(fault.name): \(fault.summary)")
+                return Output.line(LabConsole.hint(hosts))
+            }
+            let fault = try LabFaults.named(fault)
+            let lab = try lab.open()
+            try await fault.inject(into: LabCluster.read(lab) { Output.line($0) })
+            Output.line("\n\(fault.name): \(fault.summary)")
+            Output.line(await LabConsole.hint(lab))
+        }
+    }
+}

@@ -1,0 +1,28 @@
+import ArgumentParser
+import Lab
+
+/// `rcdoctor lab down`.
+struct LabDown: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "down",
+        abstract: "Stop the servers and remove their files."
+    )
+
+    @OptionGroup var lab: LabOptions
+
+    @Flag(help: "Keep the folder, so that lab up continues with the same data.")
+    var keep = false
+
+    func run() async throws {
+        try await LabConsole.run {
+            if let hosts = LabHosts.open(lab.folder) {
+                try await hosts.down()
+                return Output.line("ended \(hosts.endpoints.count) machines, removed \(lab.folder.path)")
+            }
+            let lab = try lab.open()
+            let ended = try await lab.down(keepFolder: keep)
+            let servers = ended == 1 ? "1 server" : "\(ended) servers"
+            Output.line("ended \(servers), \(keep ? "kept" : "removed") \(lab.folder.path)")
+        }
+    }
+}

@@ -1,0 +1,50 @@
+import ClusterModel
+import Diagnosis
+import Examination
+import Foundation
+import Nodes
+import RepairExecution
+import RepairPlanning
+import RuleLoading
+
+/// Forms a cluster from the lab's six empty servers, by the same procedure that `rcdoctor fix` uses on any cluster.
+struct LabForming {
+    let nodes: [Endpoint]
+    var password: Secret?
+
+    func form() async throws {
+        let access = ClusterAccess(password: password)
+        let examine = { @Sendable [nodes] in
+            try await RuleBook().examiner.examine(Sources(seeds: nodes, access: access))
+        }
+        let examination = try await examine()
+        var plan = RepairPlanner.plan(examination).chosen(nil)
+        plan.steps.removeAll { $0.rule != "topology/cluster-not-formed" }
+        guard !plan.steps.isEmpty else {
+            let reason = plan.advice.first?.text
+            throw FormingFailure(reason ?? "the nodes are not empty cluster nodes; see rcdoctor lab status")
+        }
+        // Forming a practice cluster is never undone, so its journal is kept only if it fails.
+        let folder = FileManager.default.temporaryDirectory.appending(path: "rcdoctor-lab-\(UUID().uuidString)")
+        let journal = try Journal(in: folder, targets: examination.targets, tool: Version.text)
+        let repairRun = RepairRun(
+            access: access,
+            examination: examination,
+            journal: journal,
+            reexamine: examine
+        )
+        let complete = try await repairRun.run(plan) { event in
+            if case .failed = event { LabConsole.progress(StepText.line(event, unicode: false)) }
+        }
+        guard complete else { throw FormingFailure("the cluster was not formed; its journal is \(journal.path)") }
+        try? FileManager.default.removeItem(at: folder)
+    }
+}
+
+private struct FormingFailure: Error, CustomStringConvertible {
+    let description: String
+
+    init(_ description: String) {
+        self.description = description
+    }
+}

@@ -1,0 +1,29 @@
+import ArgumentParser
+import Lab
+
+/// `rcdoctor lab heal`.
+struct LabHeal: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "heal",
+        abstract: "Undo a fault from outside: settings, load, stopped and frozen servers.",
+        discussion: """
+            Use rcdoctor fix for anything still wrong inside the cluster.
+            """
+    )
+
+    @OptionGroup var lab: LabOptions
+
+    func run() async throws {
+        try await LabConsole.run {
+            let broken = try lab.open()
+            let lines = try await broken.healBefore()
+            for line in lines { Output.line(line) }
+            let start = try await Lab.start(in: lab.folder)
+            for port in start.woken { Output.line("127.0.0.1:\(port)  resumed (kill -CONT)") }
+            for port in start.started { Output.line("127.0.0.1:\(port)  started") }
+            if start.woken.isEmpty, start.started.isEmpty, lines.isEmpty {
+                Output.line("all six servers run; for the rest: rcdoctor fix")
+            }
+        }
+    }
+}

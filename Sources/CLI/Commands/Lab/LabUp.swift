@@ -1,0 +1,83 @@
+import ArgumentParser
+import ClusterModel
+import Lab
+
+/// `rcdoctor lab up`.
+struct LabUp: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "up",
+        abstract: "Start a cluster, or a master with replicas.",
+        discussion: """
+            A running lab is left alone. If some of its servers are down, these are started.
+            """
+    )
+
+    @OptionGroup var lab: LabOptions
+
+    @Option(help: ArgumentHelp("Six client ports (default: 9001-9006).", valueName: "ports"))
+    var ports: String?
+
+    @Flag(help: "A master with two replicas instead of a cluster.")
+    var replicated = false
+
+    @Flag(help: "A master with two replicas, and three Sentinels.")
+    var sentinel = false
+
+    @Option(
+        help: ArgumentHelp("redis-server or valkey-server (default: found in PATH).", valueName: "path"),
+        completion: .file()
+    )
+    var server: String?
+
+    @Option(help: ArgumentHelp("Instead: this many machines with a server each, as root.", valueName: "number"))
+    var hosts: Int?
+
+    private var kind: LabKind? { sentinel ? .sentinel : replicated ? .replicated : nil }
+
+    func run() async throws {
+        if let hosts { return try await LabConsole.run { try await start(hosts) } }
+        try await LabConsole.run {
+            LabConsole.progress("practice servers in \(lab.folder.path)")
+            let start = try await Lab.start(
+                in: lab.folder,
+                ports: ports.map { try LabPorts($0) },
+                server: server,
+                kind: kind
+            )
+            var isFormed = start.lab.kind != .cluster
+            if !isFormed { isFormed = await start.lab.status().isFormed }
+            if !isFormed {
+                LabConsole.progress("forming the cluster")
+                try await LabForming(nodes: start.lab.endpoints).form()
+            }
+            let isHealthy = isFormed && start.started.isEmpty ? true : try await start.lab.waitUntilHealthy()
+            Output.line(summary(start, isFormed: isFormed))
+            if !isHealthy { Output.line("not everything is up; see: rcdoctor lab status") }
+            Output.line(await LabConsole.hint(start.lab))
+        }
+    }
+
+    private func start(_ count: Int) async throws {
+        LabConsole.progress("\(count) machines in \(lab.folder.path)")
+        let hosts = try await LabHosts.start(count, in: lab.folder, server: server)
+        LabConsole.progress("forming the cluster")
+        try await LabForming(nodes: hosts.endpoints, password: LabPassword.usual).form()
+        let isHealthy = try await hosts.waitUntilHealthy()
+        Output.line(
+            "the lab is up: \(hosts.endpoints[0]) to \(hosts.endpoints[count - 1].host), each a machine with an sshd"
+        )
+        if !isHealthy { Output.line("not everything is up after 20 s") }
+        Output.line(LabConsole.hint(hosts))
+    }
+
+    private func summary(_ start: Lab.Start, isFormed: Bool) -> String {
+        let changed = start.started + start.woken
+        if start.lab.kind != .cluster, changed.count == start.lab.endpoints.count {
+            let sentinels = start.lab.kind == .sentinel ? ", 3 Sentinels" : ""
+            return "the lab is up: a master with 2 replicas\(sentinels) on 127.0.0.1:\(start.lab.ports)"
+        }
+        if !isFormed { return "the lab is up: 3 masters, 3 replicas on 127.0.0.1:\(start.lab.ports)" }
+        if changed.isEmpty { return "the lab is already running on 127.0.0.1:\(start.lab.ports)" }
+        return "the lab is complete again: started or woke \(changed.map(String.init).joined(separator: ", "))"
+    }
+}

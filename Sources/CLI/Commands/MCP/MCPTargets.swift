@@ -1,0 +1,79 @@
+import ClusterModel
+import Examination
+import Facts
+import Foundation
+import Hosts
+import MCP
+import Nodes
+import Reports
+import RuleLoading
+import Synchronization
+
+/// What an MCP server was started with, which is all that its tools can reach.
+final class MCPTargets: Sendable {
+    struct Target: Sendable {
+        /// What the assistant calls it; unlike a URI, it holds no password.
+        let name: String
+        let argument: String
+        /// Empty for a file or a folder.
+        let seeds: [Endpoint]
+    }
+
+    let all: [Target]
+    let flags: any SourceFlags
+    /// The latest examination of each target, by name.
+    private let latest = Mutex<[String: Examination]>([:])
+
+    /// Throws for a target or an option that can't work, so that the operator learns of it and not the assistant.
+    init(_ arguments: [String], _ flags: any SourceFlags) throws {
+        all = try arguments.map { argument in
+            guard flags.isPath(argument) else {
+                _ = try flags.connection.access([argument])
+                let seeds = try flags.connection.endpoints([argument])
+                return Target(name: seeds.map(\.description).joined(separator: " "), argument: argument, seeds: seeds)
+            }
+            guard FileManager.default.isReadableFile(atPath: argument) else {
+                throw Failure(.unreadableInput, "cannot read \(argument). Give the full path of a file or folder.")
+            }
+            return Target(name: argument, argument: argument, seeds: [])
+        }
+        self.flags = flags
+    }
+
+    var parameter: MCPTool.Parameter {
+        .init(name: "target", meaning: "What to examine.", kind: .choice(all.map(\.name)), isRequired: all.count > 1)
+    }
+
+    /// The target that checked arguments name, or else the only one.
+    subscript(arguments: JSONValue) -> Target { all.first { $0.name == arguments["target"]?.string } ?? all[0] }
+
+    /// Examines a target as `scan` does, but saves nothing.
+    ///
+    /// - Parameter client: questions about an application; with them, a cluster that does not answer is a result.
+    func examine(_ target: Target, _ book: RuleBook, client: ClientProbe? = nil) async throws -> Examination {
+        var sources = try await flags.sources([target.argument])
+        if flags.host != true {
+            // These would read files of this machine, and try its ports and the addresses of earlier scans.
+            (sources.examinesHost, sources.known, sources.lostNodes) = (false, KnownServers(), LostNodes())
+            sources.tools = nil
+        }
+        if !flags.privacy.includeUserData, try sources.snapshot?.store.holdsUserData() == true {
+            throw Failure(
+                .usage,
+                "\(target.name) holds names of keys or clients, so rcdoctor mcp needs --include-user-data."
+            )
+        }
+        sources.client = client
+        let examination = try await book.examiner.examine(sources)
+        try Task.checkCancellation()
+        if client == nil, !sources.seeds.isEmpty { try ExaminationRun.requireAnswer(examination) }
+        latest.withLock { $0[target.name] = examination }
+        return examination
+    }
+
+    /// The latest examination, which is made now if there is none.
+    func lastExamination(_ target: Target, _ book: RuleBook) async throws -> Examination {
+        if let examination = latest.withLock({ $0[target.name] }) { return examination }
+        return try await examine(target, book)
+    }
+}

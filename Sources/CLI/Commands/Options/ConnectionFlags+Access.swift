@@ -1,0 +1,121 @@
+import ClusterModel
+import Foundation
+import Localization
+import MachineAccess
+import Nodes
+import Platform
+import RuleFormat
+import ServerConnection
+
+extension ConnectionFlags {
+    /// The targets: those given as arguments, else -s, else -h/-p, else the URI.
+    func endpoints(_ targets: [String]) throws -> [Endpoint] {
+        var endpoints: [Endpoint] = []
+        for target in try Target.all(targets) where !endpoints.contains(target.endpoint) {
+            endpoints.append(target.endpoint)
+        }
+        if endpoints.isEmpty, let socket {
+            endpoints.append(Routes.socket(URL(fileURLWithPath: socket).standardizedFileURL.path))
+        }
+        if endpoints.isEmpty, host != nil || port != nil {
+            endpoints.append(Endpoint(host: host ?? "127.0.0.1", port: port ?? Target.defaultPort))
+        }
+        if endpoints.isEmpty, let uri { endpoints.append(try ServerURI(uri).endpoint) }
+        return endpoints
+    }
+
+    /// Credentials and transport, from options, environment, and targets that are URIs.
+    func access(_ targets: [String] = []) throws -> ClusterAccess {
+        LogLevel.start(logLevel)
+        let parsed = try uri.map(ServerURI.init) ?? Target.all(targets).lazy.compactMap(\.uri).first
+        var options = ConnectionOptions(addressFamily: ipv4 ? .ipv4 : ipv6 ? .ipv6 : .any)
+        if tls || parsed?.isTLS == true { options.tls = try tlsContext() }
+        let typed = askpass ? try PasswordPrompt.ask() : password.map { Secret($0) }
+        let environment = Environment.variables
+        let kept =
+            typed
+            ?? ["REDISCLI_AUTH", "VALKEYCLI_AUTH"].lazy.compactMap { environment[$0] }.first { !$0.isEmpty }.map {
+                Secret($0)
+            }
+        let login = parsed?.credentials(kept) ?? (user: nil, password: kept)
+        if password != nil || login.password != kept { warnOfPassword() }
+        var access = ClusterAccess(
+            username: user ?? login.user,
+            password: typed ?? login.password,
+            options: options,
+            timeout: .milliseconds(Int((timeout ?? 3) * 1000))
+        )
+        access.parallel = try FileLimit.sockets(wanted: parallel)
+        for entry in map where !access.routes.add(entry) {
+            throw Failure(
+                .usage,
+                "--map '\(entry)': write INSIDE=OUTSIDE, both HOST or both HOST:PORT, as in 10.0.0.5:6379=127.0.0.1:7001"
+            )
+        }
+        for entry in nodePassword {
+            let (node, password) = try Self.nodePassword(entry)
+            access.nodePasswords[node] = password
+        }
+        access.commandLine = words(for: access, isPasswordKept: typed == nil && login.password == kept)
+        return access
+    }
+
+    /// - Parameter isPasswordKept: the password, if any, came from the environment.
+    private func words(for access: ClusterAccess, isPasswordKept: Bool) -> ConnectionWords {
+        func option(_ name: String, _ value: String?) -> [String] { value.map { [name, ShellWord.quoted($0)] } ?? [] }
+        var words = ConnectionWords()
+        if access.options.tls != nil {
+            let files = [("--cacert", cacert), ("--cacertdir", cacertdir), ("--cert", cert), ("--key", key)]
+            words.options = ["--tls"] + files.flatMap { option($0, $1.map { URL(fileURLWithPath: $0).path }) }
+            words.options += option("--sni", sni) + (insecure ? ["--insecure"] : [])
+        }
+        words.options += option("--user", access.username)
+        if access.password != nil, isPasswordKept {
+            let isRedis = Environment.variables["REDISCLI_AUTH"]?.isEmpty == false
+            words.passwordVariable = isRedis ? "REDISCLI_AUTH" : "VALKEYCLI_AUTH"
+        } else if access.password != nil {
+            words.options.append("--askpass")
+        }
+        words.ownOptions = map.flatMap { option("--map", $0) } + nodePassword.flatMap { option("--node-password", $0) }
+        words.routes = access.routes
+        return words
+    }
+
+    private func warnOfPassword() {
+        guard !noAuthWarning else { return }
+        Output.error(
+            Language.current.either(
+                "Warning: a password on the command line can be seen by others on this machine. "
+                    + "Set REDISCLI_AUTH instead.",
+                "警告：命令行中的密码可能被本机的其他用户看到。请改用 REDISCLI_AUTH。"
+            )
+        )
+    }
+
+    private func tlsContext() throws -> TLSContext {
+        let options = TLSOptions(
+            authorityFile: cacert,
+            authorityFolder: cacertdir,
+            certificateFile: cert,
+            keyFile: key,
+            serverName: sni,
+            skipsVerification: insecure
+        )
+        do throws(TLSFault) {
+            return try TLSContext(options)
+        } catch {
+            throw Failure(.unreadableInput, "TLS: \(error)")
+        }
+    }
+
+    private static func nodePassword(_ entry: String) throws -> (Endpoint, Secret) {
+        let parts = entry.split(separator: "=", maxSplits: 1)
+        guard parts.count == 2, let node = Endpoint(parts[0]) else {
+            throw Failure(.usage, "--node-password expects HOST:PORT=FILE, where FILE holds the password")
+        }
+        guard let text = try? String(contentsOfFile: String(parts[1]), encoding: .utf8) else {
+            throw Failure(.unreadableInput, "--node-password: cannot read \(parts[1])")
+        }
+        return (node, Secret(text.trimmingCharacters(in: .newlines)))
+    }
+}

@@ -1,0 +1,26 @@
+import ArgumentParser
+import Foundation
+import Localization
+import Platform
+import RuleFormat
+
+/// The language of results, prompts and errors; help and what the argument parser says are English.
+struct LanguageFlags: ParsableArguments {
+    @Option(help: ArgumentHelp("Language of the result: en, zh. Default: that of the locale.", valueName: "language"))
+    var lang: Language?
+
+    var language: Language { lang ?? Language.detect(Environment.variables) }
+}
+
+extension Language: ExpressibleByArgument {
+    package init?(argument: String) { self.init(tag: argument) }
+
+    /// What a command line asks for, before it is parsed.
+    init(arguments: [String]) {
+        let options = arguments.prefix { $0 != "--" }.flatMap { argument in
+            argument.hasPrefix("--lang=") ? ["--lang", String(argument.dropFirst("--lang=".count))] : [argument]
+        }
+        let tag = zip(options, options.dropFirst()).filter { $0.0 == "--lang" }.last?.1
+        self = tag.flatMap(Language.init(tag:)) ?? .detect(Environment.variables)
+    }
+}

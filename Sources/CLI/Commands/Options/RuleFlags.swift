@@ -1,0 +1,66 @@
+import ArgumentParser
+import Examination
+import Localization
+import RuleFormat
+import RuleLoading
+
+/// Which rules run, and which findings are already known.
+struct RuleFlags: ParsableArguments {
+    @Option(
+        name: .customLong("rules"),
+        parsing: .singleValue,
+        help: ArgumentHelp(
+            "Add the rules in this folder; they override others of the same id. Repeatable.",
+            valueName: "folder"
+        ),
+        completion: .directory
+    )
+    var folders: [String] = []
+
+    @Option(
+        parsing: .singleValue,
+        help: ArgumentHelp("Leave out this rule. Repeatable.", valueName: "rule"),
+        completion: Completions.rules
+    )
+    var ignore: [String] = []
+
+    @Option(
+        help: ArgumentHelp(
+            "Read settings from this file, not from .rcdoctor.yaml and $XDG_CONFIG_HOME/rcdoctor/config.yaml.",
+            valueName: "file"
+        ),
+        completion: .file(extensions: ["yaml", "yml"])
+    )
+    var config: String?
+
+    @Option(
+        help: ArgumentHelp("Count only findings that this snapshot does not have.", valueName: "file.rcd"),
+        completion: Completions.snapshot
+    )
+    var baseline: String?
+}
+
+extension RuleBook {
+    /// With the settings and these options; warnings go to standard error.
+    init(_ flags: RuleFlags, language: Language = .english) throws {
+        try self.init(
+            settings: SettingsFiles(flags.config).read(),
+            folders: flags.folders,
+            ignoring: flags.ignore,
+            baseline: flags.baseline,
+            language: language
+        )
+        warnings.forEach(Output.error)
+    }
+
+    var examiner: Examiner { examiner(toolVersion: Version.text) }
+}
+
+extension SymptomBook {
+    /// With the folders of the settings and of `--rules`.
+    init(_ flags: RuleFlags) throws {
+        let (book, problems) = try Self.read(folders: SettingsFiles(flags.config).read().folders + flags.folders)
+        for problem in problems { Output.error(problem.description) }
+        self = book
+    }
+}

@@ -1,0 +1,172 @@
+import ArgumentParser
+import ClusterModel
+import ConfigFiles
+import Deployments
+import Examination
+import Facts
+import Foundation
+import Hosts
+import Lab
+import Localization
+import MachineAccess
+import Nodes
+import Pastes
+import RuleFormat
+
+/// What is examined on this machine.
+struct LocalFlags: ParsableArguments {
+
+    @Option(
+        parsing: .upToNextOption,
+        help: ArgumentHelp("Examine these config files, with what they include.", valueName: "file"),
+        completion: .file()
+    )
+    var conf: [String] = []
+
+    @Option(
+        help: ArgumentHelp("The server that will read the files, such as redis-7.2.", valueName: "version"),
+        transform: { text in
+            guard let release = ServerRelease(text) else {
+                throw ValidationError("name a server and its version, such as redis-7.2 or valkey-9.1")
+            }
+            return release
+        }
+    )
+    var server: ServerRelease?
+
+    @Flag(
+        inversion: .prefixedNo,
+        help: ArgumentHelp(
+            "Also check the programs on this machine. --no-host leaves out the machine altogether."
+        )
+    )
+    var host: Bool?
+
+}
+
+/// The options of a command that say what is examined, and how it is reached.
+///
+/// Not a group of groups: in a debug build, each level of nesting makes the argument parser four times slower.
+protocol SourceFlags: Sendable {
+    var connection: ConnectionFlags { get }
+    var local: LocalFlags { get }
+    var machineFlags: MachineFlags { get }
+    var trafficFlags: TrafficFlags { get }
+    var privacy: PrivacyFlags { get }
+}
+
+extension SourceFlags {
+    var host: Bool? { local.host }
+
+    /// What the targets mean: snapshots, or nodes, files, folders, archives and standard input, alone or together.
+    func sources(_ targets: [String]) async throws -> Sources {
+        let (paths, nodes) = (targets.filter(isPath), targets.filter { !isPath($0) })
+        var inputs = Inputs(paths, configs: local.conf)
+        if !inputs.snapshots.isEmpty {
+            return Sources(try snapshot(inputs, isAlone: inputs.snapshots.count == targets.count))
+        }
+        var seeds = try connection.endpoints(nodes)
+        if inputs.targets.isEmpty, seeds.isEmpty {
+            var access = ClusterAccess()
+            try await machineFlags.open(&access)
+            seeds = access.machines?.endpoints ?? [Self.usual()]
+        }
+        try trafficFlags.check()
+        var access = seeds.isEmpty ? ClusterAccess() : try connection.access(nodes)
+        access.includesUserData = privacy.includeUserData
+        if !seeds.isEmpty { try await machineFlags.open(&access) }
+        var sources = Sources()
+        sources.files = files(&inputs)
+        sources.tools = sources.files == nil ? nil : ToolCollector(folders: inputs.folders)
+        var captures = trafficFlags
+        captures.files += inputs.captures
+        sources.traffic = try await captures.read(seeds, access)
+        sources.inputs = inputs.targets.isEmpty ? nil : inputs
+        if seeds.isEmpty, sources.files == nil, sources.traffic == nil, !inputs.hasPastes {
+            throw Self.nothingUnderstood(inputs)
+        }
+        guard !seeds.isEmpty else { return sources }
+        // There is no report to name them if no node answers.
+        for reason in Self.reasons(inputs) { Output.error("rcdoctor: \(reason)") }
+        sources.seeds = seeds
+        sources.access = access
+        sources.examinesHost = host ?? true
+        sources.measuresRates = true
+        sources.known = ScanStore.known
+        sources.lostNodes = ScanStore.lostNodes(alsoOnThisMachine: host ?? true, watched: HistoryCommand.addresses)
+        sources.tools = host == true ? ToolCollector() : nil
+        return sources
+    }
+
+    /// Whether a target names an input and not a server; a missing file is known by the ending of its name.
+    func isPath(_ target: String) -> Bool {
+        guard !target.contains("://"), !FileTargets.isSocket(target) else { return false }
+        let endings = [
+            ".conf", ".rcd", ".txt", ".log", ".yml", ".yaml", ".rdb", ".aof", ".pcap", ".pcapng", ".gz", ".tgz",
+        ]
+        return target == "-" || FileManager.default.fileExists(atPath: target)
+            || endings.contains(where: target.hasSuffix)
+    }
+
+    private func snapshot(_ inputs: Inputs, isAlone: Bool) throws -> Snapshot {
+        guard isAlone, let snapshot = try withExtendedLifetime(inputs, { try SavedScan.named(by: inputs.snapshots) })
+        else {
+            throw Failure(.usage, "give snapshots, or nodes and other files, not both: a snapshot is a whole scan")
+        }
+        return snapshot
+    }
+
+    /// The config files and deployments among the inputs, if there are any.
+    private func files(_ inputs: inout Inputs) -> FileCollector? {
+        guard !inputs.files.isEmpty || !inputs.folders.isEmpty else { return nil }
+        let copies = Set(inputs.copies.keys)
+        do throws(FileExaminationError) {
+            let files = try FileCollector(
+                files: inputs.files,
+                folders: inputs.folders,
+                foreign: copies,
+                server: local.server
+            )
+            let hasServers = files.inputs.contains { !["unknown", "log"].contains($0.kind) }
+            inputs.searchFolders(hasServers: hasServers)
+            if hasServers { return files }
+            inputs.refuse(files.inputs, otherwise: "its logs hold no line of Redis or Valkey")
+        } catch {
+            inputs.searchFolders(hasServers: false)
+            inputs.refuse(error.inputs, otherwise: "\(error)")
+        }
+        return nil
+    }
+
+    /// Why each input was not understood, as sentences.
+    private static func reasons(_ inputs: Inputs) -> [String] {
+        inputs.unknown.map { input in
+            let reason = input.detail ?? ""
+            return (reason.contains(input.path) ? "" : "\(input.path): ") + reason + (reason.hasSuffix(".") ? "" : ".")
+        }
+    }
+
+    private static func nothingUnderstood(_ inputs: Inputs) -> Failure {
+        let hint = [
+            Language.current.either(
+                "scan takes HOST:PORT, config files, compose files, manifests, logs,",
+                "scan 接受 HOST:PORT、配置文件、compose 文件、清单、日志、抓包，"
+            ),
+            Language.current.either(
+                "captures, and the output of CLUSTER NODES, INFO and the like, such as:",
+                "以及 CLUSTER NODES、INFO 等命令的输出，例如："
+            ),
+            "  redis-cli -p 7000 cluster nodes | rcdoctor scan -",
+        ]
+        return Failure(.unreadableInput, (reasons(inputs) + hint).joined(separator: "\n          "))
+    }
+
+    /// The default target: the practice cluster if it runs, else the server of this machine.
+    private static func usual() -> Endpoint {
+        let lab = try? Lab.open(.standard())
+        let running = lab?.endpoints.first { lab?.process($0.port) != nil }
+        let endpoint = running ?? Endpoint(host: "127.0.0.1", port: Target.defaultPort)
+        Output.progress("looking at \(endpoint)\(running == nil ? "" : ", the practice lab")")
+        return endpoint
+    }
+}

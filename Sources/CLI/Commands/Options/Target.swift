@@ -1,0 +1,88 @@
+import ClusterModel
+import Foundation
+import MachineAccess
+
+/// A server as people name it: `localhost`, `db1:7000`, `db1:7000-7005`, `:7000`, `[::1]`, a URI, or the path of a socket.
+struct Target {
+    static let defaultPort = 6379
+    /// A longer range of ports is a port scan, not a cluster.
+    private static let maxPorts = 1000
+
+    let endpoint: Endpoint
+    /// Credentials and TLS, where it is a URI.
+    let uri: ServerURI?
+    /// No port was named.
+    private let isBareHost: Bool
+
+    /// Throws for an invalid address; `db1 7000` is two words for one server.
+    static func all(_ texts: [String]) throws -> [Target] {
+        var targets: [Target] = []
+        for text in try texts.flatMap(expanded) {
+            if let last = targets.last, last.isBareHost, let port = Endpoint("\(last.endpoint.host.bracketed):\(text)")
+            {
+                targets[targets.count - 1] = Target(port)
+            } else {
+                targets.append(try Target(text))
+            }
+        }
+        return targets
+    }
+
+    /// One address for each port of `HOST:FIRST-LAST`; any other text as it is.
+    private static func expanded(_ text: String) throws -> [String] {
+        guard !text.contains("/"), let match = text.wholeMatch(of: /(.*:)?([0-9]{1,5})-([0-9]{1,5})/),
+            let first = Int(match.2), let last = Int(match.3)
+        else { return [text] }
+        guard first <= last, last - first < maxPorts else {
+            throw Failure(
+                .usage,
+                "'\(text)' is not a range of ports. Write the lower port first, and at most \(maxPorts) ports.",
+                "'\(text)' 不是有效的端口范围。请把较小的端口写在前面，且最多 \(maxPorts) 个端口。"
+            )
+        }
+        return (first...last).map { "\(match.1 ?? ":")\($0)" }
+    }
+
+    private init(_ endpoint: Endpoint, uri: ServerURI? = nil, isBareHost: Bool = false) {
+        self.endpoint = endpoint
+        self.uri = uri
+        self.isBareHost = isBareHost
+    }
+
+    init(_ text: String) throws {
+        if text.contains("://") {
+            let uri = try ServerURI(text)
+            self.init(uri.endpoint, uri: uri)
+        } else if text.hasPrefix("/") {
+            guard access(text, F_OK) == 0 else {
+                throw Failure(
+                    .unreachable,
+                    "there is no \(text). Name a server, or a socket, folder, config file or snapshot that exists.",
+                    "\(text) 不存在。请指定服务器，或者确实存在的套接字、目录、配置文件或快照。"
+                )
+            }
+            self.init(Routes.socket(text))
+        } else if let endpoint = Endpoint(text) ?? Self.local(text) {
+            self.init(endpoint)
+        } else if !text.contains("/"), let endpoint = Endpoint("\(text.bracketed):\(Self.defaultPort)") {
+            self.init(endpoint, isBareHost: true)
+        } else {
+            throw Failure(
+                .usage,
+                "'\(text)' is not an address. Write HOST, HOST:PORT, [::1]:9001 or redis://HOST:PORT; ports are 1 to 65535.",
+                "'\(text)' 不是地址。请写成 HOST、HOST:PORT、[::1]:9001 或 redis://HOST:PORT；端口范围是 1 到 65535。"
+            )
+        }
+    }
+
+    /// `:7000` and `7000`: a port of this machine.
+    private static func local(_ text: String) -> Endpoint? {
+        let port = text.hasPrefix(":") ? text.dropFirst() : text[...]
+        return Endpoint("127.0.0.1:\(port)")
+    }
+}
+
+extension String {
+    /// An IPv6 address in the brackets that set it off from a port; it has at least two colons.
+    fileprivate var bracketed: String { count { $0 == ":" } > 1 && !hasPrefix("[") ? "[\(self)]" : self }
+}

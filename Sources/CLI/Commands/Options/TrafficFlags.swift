@@ -1,0 +1,81 @@
+import ArgumentParser
+import Capture
+import ClusterModel
+import Hosts
+import Nodes
+
+/// Traffic of the cluster that is examined together with it.
+struct TrafficFlags: ParsableArguments {
+    @Option(
+        name: .customLong("pcap"),
+        parsing: .singleValue,
+        help: ArgumentHelp("A capture of this cluster's traffic. May be repeated.", valueName: "file")
+    )
+    var files: [String] = []
+
+    @Option(
+        help: ArgumentHelp(
+            """
+            Capture on this machine for this long before querying the nodes (root, or CAP_NET_RAW); with --ssh, on \
+            those of all nodes at the same time.
+            """,
+            valueName: "time"
+        )
+    )
+    var capture: TimeSpan?
+
+    func check() throws {
+        if !files.isEmpty, capture != nil { throw Failure(.usage, "give --pcap or --capture, not both") }
+    }
+
+    /// What was captured; nil if nobody asked for it, or no packet passed here.
+    func read(_ seeds: [Endpoint], _ access: ClusterAccess) async throws -> TrafficSummary? {
+        let keepsUserData = access.includesUserData
+        if let capture, let machines = access.machines, !seeds.isEmpty {
+            Output.progress("capturing on the machines of all nodes")
+            let nodes = await LiveCollector(access: access).visit(seeds).first.nodes
+            let (recordings, troubles) = await MachineCapture(machines, access.routes).run(
+                nodes,
+                seconds: capture.seconds
+            )
+            for trouble in troubles { Output.error("rcdoctor: \(trouble)") }
+            guard !recordings.isEmpty else { return nil }
+            var run = CaptureRun(paths: recordings.map(\.path), keepsUserData: keepsUserData)
+            run.names = Dictionary(recordings.map { ($0.path, $0.machine) }) { first, _ in first }
+            let summary = try await analyze { [run] in try run.analyze($0) }
+            return withExtendedLifetime(recordings) { summary }
+        }
+        if let capture {
+            let live = LiveCapture(
+                interface: Self.interface(to: seeds),
+                filter: "tcp",
+                seconds: capture.seconds,
+                keepsUserData: keepsUserData
+            )
+            return try await analyze { try live.analyze($0) }
+        }
+        guard !files.isEmpty else { return nil }
+        let run = CaptureRun(paths: files, keepsUserData: keepsUserData)
+        return try await CaptureTask.run { try run.analyze($0) }
+    }
+
+    /// A scan is valid even if no packets were captured.
+    private func analyze(
+        _ read: @escaping @Sendable ((CaptureRun.Progress) -> Bool) throws -> TrafficSummary
+    ) async throws -> TrafficSummary? {
+        try await CaptureTask.run { progress in
+            do {
+                return try read(progress)
+            } catch let error as CaptureError where error.kind == .empty {
+                Output.error("rcdoctor: \(error)")
+                return nil
+            }
+        }
+    }
+
+    /// The interface that carries these nodes' traffic.
+    static func interface(to seeds: [Endpoint]) -> String {
+        let isHere = seeds.allSatisfy { $0.host == "localhost" || $0.host == "::1" || $0.host.hasPrefix("127.") }
+        return isHere && !seeds.isEmpty ? "lo" : "any"
+    }
+}

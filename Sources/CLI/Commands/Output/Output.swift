@@ -1,0 +1,97 @@
+import ClusterModel
+import Foundation
+import Reports
+import Synchronization
+
+/// Results go to standard output; progress, prompts and warnings to standard error.
+enum Output {
+    /// The descriptors written to; a test binds its own for a command that it runs.
+    @TaskLocal static var streams = (result: STDOUT_FILENO, errors: STDERR_FILENO)
+
+    /// The errno of a failed write to standard output; 0 if none failed.
+    private static let trouble = Atomic<Int32>(0)
+    private static let staysAlive = Atomic<Bool>(false)
+
+    /// Whether part of the result was lost.
+    static var hasLostResult: Bool { trouble.load(ordering: .relaxed) != 0 }
+
+    /// From now on a closed pipe (`| head`) does not end the process: a repair runs to completion.
+    static func outliveReader() {
+        staysAlive.store(true, ordering: .relaxed)
+        signal(SIGPIPE, SIG_IGN)
+    }
+
+    static func result(_ text: String) { result(Data(text.utf8)) }
+
+    static func line(_ text: String) { result(text + "\n") }
+
+    static func result(_ data: Data) {
+        guard !hasLostResult else { return }
+        let number = write(data, streams.result)
+        guard number != 0 else { return }
+        trouble.store(number, ordering: .relaxed)
+        if number == EPIPE {
+            if staysAlive.load(ordering: .relaxed) { return }
+            // The socket code disabled SIGPIPE; restore it, so that a closed pipe ends us like any other program.
+            signal(SIGPIPE, SIG_DFL)
+            raise(SIGPIPE)
+        }
+        error("rcdoctor: the result can't be written to standard output: \(String(cString: strerror(number)))")
+    }
+
+    /// Sanitized, since it may quote servers and files.
+    static func error(_ line: String) {
+        let text = TerminalText.clean(line)
+        // In a log or a pipe a message stays on its line, for grep.
+        guard isatty(streams.errors) == 1, text.hasPrefix("rcdoctor: ") else {
+            _ = write(Data((text + "\n").utf8), streams.errors)
+            return
+        }
+        let width = TerminalStyle.detect(streams.errors).width
+        let lines = text.split(separator: "\n").map { line in
+            // A command must stay whole, to be copied.
+            line.contains("rcdoctor ") || line.contains("ACL SETUSER")
+                ? "\(line)\n" : TerminalText.folded(String(line), indent: 10, width: width)
+        }
+        _ = write(Data(lines.joined().utf8), streams.errors)
+    }
+
+    /// A progress message, shown only on a terminal.
+    static func progress(_ line: String) {
+        if isatty(streams.errors) == 1 { error(line) }
+    }
+
+    /// Overwrites the progress line on standard error.
+    static func progressLine(_ text: String) {
+        _ = write(Data("\r\u{1B}[K\(TerminalText.clean(text))".utf8), streams.errors)
+    }
+
+    /// A standard stream that was closed by the caller must not become a file that is opened later: results would go into it.
+    static func holdStandardStreams() {
+        for descriptor in 0...2 where fcntl(Int32(descriptor), F_GETFD) == -1 {
+            // Not for writing, so that a result for a closed standard output is an error and not lost silently.
+            _ = open("/dev/null", O_RDONLY)
+        }
+    }
+
+    /// Returns errno, or 0 if everything was written.
+    ///
+    /// Foundation's own write crashes when the disk is full.
+    private static func write(_ data: Data, _ descriptor: Int32) -> Int32 {
+        data.withUnsafeBytes { bytes in
+            var written = 0
+            while written < bytes.count {
+                let count = Glibc.write(descriptor, bytes.baseAddress?.advanced(by: written), bytes.count - written)
+                if count >= 0 {
+                    written += count
+                } else if errno == EAGAIN {
+                    var wait = pollfd(fd: descriptor, events: Int16(POLLOUT), revents: 0)
+                    _ = poll(&wait, 1, 1000)
+                } else if errno != EINTR {
+                    return errno
+                }
+            }
+            return 0
+        }
+    }
+}

@@ -1,0 +1,23 @@
+import Foundation
+import Synchronization
+
+/// A progress line on standard error for long reads, shown only on a terminal.
+final class ProgressLine: Sendable {
+    private let isWatched = isatty(Output.streams.errors) == 1
+    private let last = Mutex(ContinuousClock.now)
+
+    /// Shows it, at most five times a second.
+    func show(_ text: String) {
+        guard isWatched else { return }
+        let isDue = last.withLock { last in
+            guard ContinuousClock.now - last > .milliseconds(200) else { return false }
+            last = .now
+            return true
+        }
+        if isDue { Output.progressLine(text) }
+    }
+
+    func end() {
+        if isWatched { Output.progressLine("") }
+    }
+}

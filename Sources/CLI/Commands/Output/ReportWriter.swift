@@ -1,0 +1,92 @@
+import ArgumentParser
+import ClusterModel
+import Diagnosis
+import Examination
+import Foundation
+import Platform
+import Reports
+import RuleFormat
+import RuleLoading
+
+/// Prints a report and writes the files that were asked for.
+struct ReportWriter {
+    let flags: ReportFlags
+    /// Prints something else in place of the report; files are not affected.
+    var result: ((Report) throws -> Data)?
+    /// Whether a clean scan of running nodes ends with a pointer to `rcdoctor why`.
+    var mentionsWhy = true
+
+    /// Saves what was examined, and reports it.
+    ///
+    /// - Parameter anonymize: files are for others and have pseudonyms; the terminal shows the real names.
+    func write(_ examination: Examination, _ book: RuleBook, anonymize: Bool = false) async throws {
+        var report = try Report(examination)
+        report.lately = PastTrouble.lately(examination, flags.words.language)
+        report.mentionsWhy =
+            mentionsWhy && report.source.kind == "live"
+            && examination.diagnosis.open.allSatisfy { $0.severity < .error }
+        let hidden = anonymize ? try await PseudonymFile.hide(examination, book.examiner) : nil
+        report.snapshot = try SnapshotWriter(save: flags.save).write(examination, hidden: hidden, report.fixes)
+        try write(report, inFiles: hidden.map { try Report($0) })
+        guard anonymize else { return }
+        let paths = try [flags.save].compactMap { $0 } + flags.files().map { $0.1 }
+        Output.progress("anonymized: \(paths.joined(separator: ", ")). The report above shows the real names.")
+    }
+
+    /// Exits with the status for this diagnosis.
+    func exit(_ diagnosis: Diagnosis) throws {
+        if Interrupt.happened { throw ExitCode(ExitStatus.interrupted.rawValue) }
+        if diagnosis.open.contains(where: { $0.severity >= flags.failOn }) {
+            throw ExitCode(ExitStatus.findings.rawValue)
+        }
+        if diagnosis.verdict == .incomplete { throw ExitCode(ExitStatus.incomplete.rawValue) }
+    }
+
+    private func write(_ report: Report, inFiles shared: Report?) throws {
+        var (report, shared) = (report, shared ?? report)
+        report.language = flags.words.language
+        shared.language = flags.words.language
+        for (format, path) in try flags.files() {
+            let content = try data(shared, format, plainStyle)
+            do {
+                try ReportFile.write(content, to: path)
+            } catch {
+                throw Failure(
+                    .internalError,
+                    "cannot write the report \(path): \(SystemReason.of(error)). Any existing file is unchanged."
+                )
+            }
+        }
+        Output.result(try result?(report) ?? data(report, flags.format, style))
+    }
+
+    /// For the terminal's report in a file.
+    private var plainStyle: TerminalStyle {
+        TerminalStyle(color: false, unicode: true, width: 100, language: flags.words.language)
+    }
+
+    var style: TerminalStyle {
+        var style = TerminalStyle.detect(Output.streams.result)
+        style.language = flags.words.language
+        switch flags.color {
+        case .auto: break
+        case .always: style.color = true
+        case .never: style.color = false
+        }
+        return style
+    }
+
+    private func data(_ report: Report, _ format: ReportFlags.Format, _ style: TerminalStyle) throws -> Data {
+        switch format {
+        case .json: try JSONReport.data(report)
+        case .jsonl: try JSONLinesReport.data(report)
+        case .html: Data(try HTMLReport(report).text.utf8)
+        case .markdown: Data(MarkdownReport(report).text.utf8)
+        case .sarif: try SARIFReport.data(report)
+        case .junit: Data(JUnitReport(report).text.utf8)
+        case .prometheus: Data(PrometheusReport(report).text.utf8)
+        case .terminal where flags.brief: Data(BriefReport(report, style: style).text.utf8)
+        case .terminal: Data(TerminalReport(report, style: style, verbose: flags.verbose).text.utf8)
+        }
+    }
+}

@@ -1,0 +1,98 @@
+import ArgumentParser
+import Capture
+import Examination
+import RuleLoading
+
+struct PcapCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "pcap",
+        abstract: "Find faults in captured traffic.",
+        discussion: """
+              rcdoctor pcap incident.pcapng
+              rcdoctor pcap ring.pcap0 ring.pcap1 ring.pcap2.gz
+              rcdoctor pcap --filter 'host 10.0.0.15' incident.pcap
+              sudo rcdoctor pcap --interface eth0 --duration 30s --filter 'port 7000'
+              ssh node tcpdump -i any -U -w - 'port 7000' | rcdoctor pcap -
+
+            Reads pcap and pcapng, also compressed with gzip or zstd, and looks inside
+            VXLAN, Geneve, GRE and IP in IP. Protocols are recognized by content, not by
+            port. Frame numbers are those of Wireshark; several captures are merged by
+            time first. Passwords are never shown.
+
+            Exit status: 0 fine, 1 findings, 2 no readable Redis traffic, 64 invalid filter,
+            66 unreadable, truncated or empty capture (what could be read is reported).
+            """
+    )
+
+    @Argument(help: ArgumentHelp("Capture files. - is standard input.", valueName: "file"), completion: .file())
+    var files: [String] = []
+
+    @Option(
+        name: .shortAndLong,
+        help: ArgumentHelp("Capture on this interface of this machine (root, or CAP_NET_RAW).", valueName: "name")
+    )
+    var interface: String?
+
+    @Option(help: ArgumentHelp("Stop after this time: 30s, 2m. Default: until Ctrl-C.", valueName: "time"))
+    var duration: TimeSpan?
+
+    @Option(
+        help: ArgumentHelp("Also write the packets to this file.", valueName: "file"),
+        completion: .file()
+    )
+    var write: String?
+
+    @Option(help: ArgumentHelp("Only packets that match, in tcpdump syntax.", valueName: "bpf"))
+    var filter: String?
+
+    @Flag(help: "Keep names of keys.")
+    var includeUserData = false
+
+    @OptionGroup(title: "Report") var flags: ReportFlags
+    @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
+
+    func validate() throws {
+        if files.isEmpty, interface == nil {
+            throw ValidationError("name a capture: rcdoctor pcap FILE, or an interface: rcdoctor pcap --interface lo")
+        }
+        if interface != nil, !files.isEmpty { throw ValidationError("give captures or --interface, not both") }
+        if interface == nil, duration != nil || write != nil {
+            throw ValidationError(
+                "--duration and --write require --interface: rcdoctor pcap --interface lo --duration 30s"
+            )
+        }
+        if files.count(where: { $0 == "-" }) > 1 { throw ValidationError("standard input can be read once only") }
+    }
+
+    func run() async throws {
+        _ = try flags.files()
+        let book = try RuleBook(ruleFlags, language: flags.words.language)
+        var sources = Sources()
+        let traffic = try await traffic()
+        sources.traffic = traffic
+        sources.captures = interface.map { ["interface \($0)"] } ?? files
+        let examination = try await ExaminationRun.examine(sources, book)
+        let reports = ReportWriter(flags: flags)
+        try await reports.write(examination, book)
+        let troubles = traffic.files.compactMap { $0.trouble?.description }
+        for trouble in troubles { Output.error("rcdoctor: \(trouble)") }
+        if !troubles.isEmpty { throw ExitCode(ExitStatus.unreadableInput.rawValue) }
+        try reports.exit(examination.diagnosis)
+    }
+
+    /// Reads everything, or until the operator interrupts.
+    private func traffic() async throws -> TrafficSummary {
+        if let interface {
+            let live = LiveCapture(
+                interface: interface,
+                filter: filter,
+                seconds: duration?.seconds,
+                file: write,
+                keepsUserData: includeUserData
+            )
+            return try await CaptureTask.run { try live.analyze($0) }
+        }
+        let run = CaptureRun(paths: files, filter: filter, keepsUserData: includeUserData)
+        return try await CaptureTask.run { try run.analyze($0) }
+    }
+}

@@ -1,0 +1,90 @@
+import ArgumentParser
+import CSQLite
+import Foundation
+import Localization
+import Platform
+
+/// The way from a command line to its exit status.
+package enum Program {
+    /// False for a command that a test runs: it must leave signals and global options of libraries alone.
+    @TaskLocal static var ownsProcess = true
+
+    /// Sets up the process, runs its command line, and exits.
+    package static func main() async -> Never {
+        // Before any thread starts, or its heap grows with a system call for each page.
+        mallopt(M_TOP_PAD, 4 << 20)
+        // Tasks change threads, and what is free in one arena is of no use to another.
+        mallopt(M_ARENA_MAX, 2)
+        signal(SIGPIPE, SIG_DFL)
+        Output.holdStandardStreams()
+        let arguments = Array(CommandLine.arguments.dropFirst())
+        ScratchCleaner.serve(arguments)
+        exit(await run(arguments))
+    }
+
+    /// Runs one command beside other work of this process, as tests do, and returns its exit status.
+    ///
+    /// - Parameter output: a descriptor in place of standard output, as `errors` is for standard error.
+    package static func run(_ arguments: [String], output: Int32, errors: Int32) async -> Int32 {
+        await $ownsProcess.withValue(false) {
+            await Output.$streams.withValue((output, errors)) { await run(arguments) }
+        }
+    }
+
+    /// Runs one command; what it prints, errors included, goes through ``Output``.
+    ///
+    /// - Parameter arguments: without the name of the program.
+    /// - Returns: the exit status.
+    private static func run(_ arguments: [String]) async -> Int32 {
+        var status = ExitStatus.fine.rawValue
+        do {
+            try await Language.$current.withValue(Language(arguments: arguments)) {
+                try await dispatch(expandingShortcuts(in: arguments))
+            }
+        } catch {
+            status = report(error)
+        }
+        // These would refer to output that was lost.
+        let describesResult = [.fine, .findings, .incomplete].contains(ExitStatus(rawValue: status))
+        return Output.hasLostResult && describesResult ? ExitStatus.internalError.rawValue : status
+    }
+
+    private static func expandingShortcuts(in arguments: [String]) -> [String] {
+        var arguments = arguments
+        // `-h HOST` is redis-cli's; alone at the end it asks for help, as everywhere else.
+        if arguments.last == "-h", arguments.first != "---completion" { arguments[arguments.count - 1] = "--help" }
+        // A raw reply such as "-ERR unknown command" is a text, not an option.
+        if arguments.count > 1, arguments[0] == "why", arguments[1].wholeMatch(of: /(?s)-[^\s-]{2,}\s.*/) != nil {
+            arguments[1] = " " + arguments[1]
+        }
+        return arguments != ["--version"] && Suggestion.beginsWithTarget(arguments) ? ["scan"] + arguments : arguments
+    }
+
+    private static func dispatch(_ arguments: [String]) async throws {
+        if arguments.isEmpty { return Output.result(FrontPage.text) }
+        // Scripts call this often, and it doesn't need the command tree.
+        if arguments == ["--version"] { return Output.result(Version.words) }
+        if let (path, type) = HelpPage.asked(arguments) { return Output.result(try HelpPage(path, type).text) }
+        if let script = Completions.script(arguments) { return Output.result(script) }
+        var command = try Suggestion.orParse(arguments)
+        if var asynchronous = command as? any AsyncParsableCommand {
+            try await asynchronous.run()
+        } else {
+            try command.run()
+        }
+    }
+
+    /// Prints an error, and returns its exit status.
+    private static func report(_ error: any Error) -> Int32 {
+        if let code = error as? ExitCode { return code.rawValue }
+        let code = RCDoctor.exitCode(for: error)
+        guard code == .failure else {
+            // The argument parser's own: a usage error, or a text that was asked for.
+            let message = RCDoctor.fullMessage(for: error)
+            if code.isSuccess { Output.result(message + "\n") } else { Output.error(message) }
+            return code.rawValue
+        }
+        Output.error("rcdoctor: \(error)")
+        return ((error as? Failure)?.status ?? (error is InputError ? .unreadableInput : .internalError)).rawValue
+    }
+}

@@ -1,0 +1,103 @@
+import ArgumentParser
+import Derivations
+import Examination
+import Facts
+import Foundation
+import Reports
+import RuleFormat
+import Rules
+
+struct QueryCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "query",
+        abstract: "Query the facts of a scan with SQL.",
+        discussion: """
+              rcdoctor query "SELECT node, version, role FROM node"
+              rcdoctor query incident.rcd "SELECT * FROM replica_link"
+              rcdoctor facts            the tables
+              rcdoctor facts node       the columns of one
+
+            Without a snapshot it queries the last scan with the tables it needs.
+            """
+    )
+
+    @Argument(help: ArgumentHelp("The query, after the snapshot if it is not the last scan.", valueName: "[file] sql"))
+    var words: [String]
+
+    func run() throws {
+        guard let sql = words.last, words.count <= 2 else {
+            throw Failure(.usage, "give at most one snapshot and one query: rcdoctor query [FILE.rcd] \"SELECT …\"")
+        }
+        let store = try store(for: sql)
+        do {
+            let rows = try RuleEngine(store: store).query(sql)
+            Output.result(Self.table(rows))
+        } catch {
+            throw Failure(.usage, "the query failed: \(Self.words(error, sql))")
+        }
+    }
+
+    private func store(for sql: String) throws -> FactStore {
+        let file = try words.count == 2 ? URL(fileURLWithPath: words[0]) : lastScan(for: sql)
+        do {
+            let store = try FactStore(snapshot: file)
+            try Derivations.run(on: store)
+            return store
+        } catch let error as SnapshotError {
+            throw Failure(.unreadableInput, "\(error)")
+        }
+    }
+
+    /// The last scan that can answer the query: only captures fill traffic tables, and they fill no others.
+    private func lastScan(for sql: String) throws -> URL {
+        let words = Self.names(in: sql)
+        let asksTraffic = FactCatalogue.tables.contains { $0.isOfTraffic && words.contains($0.name) }
+        guard let scan = try ScanStore.newest(where: asksTraffic ? \.title.hasTraffic : \.hasCluster) else {
+            throw Failure(
+                .unreadableInput,
+                "there is no last scan\(asksTraffic ? " with captured traffic" : ""). Scan first, or name a snapshot: "
+                    + "rcdoctor query FILE.rcd \"SELECT …\""
+            )
+        }
+        Output.error("querying the scan of \(scan.words)")
+        return scan.file
+    }
+
+    private static func names(in sql: String) -> Set<String> {
+        Set(sql.lowercased().split { !$0.isLetter && !$0.isNumber && $0 != "_" }.map(String.init))
+    }
+
+    /// SQLite's reason, with the name that was probably meant.
+    static func words(_ error: any Error, _ sql: String) -> String {
+        let reason = "\(error)"
+        let known = [
+            "no such table: ": FactCatalogue.tables.map(\.name),
+            "no such column: ": columns(of: names(in: sql)),
+        ]
+        for (start, names) in known {
+            guard let range = reason.range(of: start) else { continue }
+            let wrong = String(reason[range.upperBound...].prefix { $0.isLetter || $0.isNumber || "_.".contains($0) })
+            let name = wrong.split(separator: ".").last.map(String.init) ?? wrong
+            let hint = didYouMean(name, among: names).map { "Did you mean '\($0)'?" }
+            return "\(start)\(wrong). \(hint ?? "rcdoctor facts lists the tables, rcdoctor facts TABLE its columns.")"
+        }
+        return reason
+    }
+
+    private static func columns(of tables: Set<String>) -> [String] {
+        FactCatalogue.tables.filter { tables.contains($0.name) }.flatMap { $0.columns.map(\.name) }
+    }
+
+    /// Columns of equal width, the header first.
+    static func table(_ result: (columns: [String], rows: [ResultRow])) -> String {
+        let cells = [result.columns] + result.rows.map { $0.values.map { $0.isNull ? "" : $0.description } }
+        let widths = result.columns.indices.map { column in cells.map { $0[column].count }.max() ?? 0 }
+        return cells.map { row in
+            var line = zip(row, widths).map { $0 + String(repeating: " ", count: $1 - $0.count) }.joined(
+                separator: "  "
+            )
+            while line.last == " " { line.removeLast() }
+            return TerminalText.clean(line) + "\n"
+        }.joined()
+    }
+}

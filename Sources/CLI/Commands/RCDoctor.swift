@@ -1,0 +1,35 @@
+import ArgumentParser
+
+/// The tree of commands; each subcommand is a file of its own.
+struct RCDoctor: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "rcdoctor",
+        abstract: "Find out what is wrong with a Redis or Valkey cluster, and repair it.",
+        discussion: """
+              rcdoctor scan 10.0.0.11:7000     examine a cluster, from any of its nodes
+              rcdoctor why "ERROR" HOST:PORT   find the cause of an application's error
+              rcdoctor watch 10.0.0.11:7000    scan continuously, with alerts
+              rcdoctor fix                     show how to repair it; changes nothing
+              rcdoctor fix --apply             repair it, step by step
+              rcdoctor lab up                  no cluster at hand? start one here
+            """,
+        version: Version.text,
+        groupedSubcommands: [
+            CommandGroup(
+                name: "Examine",
+                subcommands: [ScanCommand.self, WhyCommand.self, KeysCommand.self, PcapCommand.self, DiffCommand.self]
+            ),
+            CommandGroup(name: "Watch", subcommands: [WatchCommand.self, HistoryCommand.self]),
+            CommandGroup(name: "Repair", subcommands: [FixCommand.self, UpgradeCommand.self]),
+            CommandGroup(name: "Learn", subcommands: [ExplainCommand.self, LabCommand.self]),
+            CommandGroup(
+                name: "Rules and facts",
+                subcommands: [
+                    RulesCommand.self, FactsCommand.self, QueryCommand.self, MCPCommand.self, ManualCommand.self,
+                ]
+            ),
+        ],
+        helpNames: .long
+    )
+
+}

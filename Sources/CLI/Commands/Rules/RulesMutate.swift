@@ -1,0 +1,40 @@
+import ArgumentParser
+import RuleCompiler
+import RuleFormat
+import RuleLoading
+
+struct RulesMutate: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "mutate",
+        abstract: "Find conditions that no test covers.",
+        discussion: """
+            Removes each condition of each query in turn. A test must then fail; conditions
+            for which none does are printed.
+
+            Exit status: 1 if there are more of them than --at-most.
+            """
+    )
+
+    @Argument(help: ArgumentHelp("A rule file, or a folder of them.", valueName: "path"), completion: .file())
+    var path = "rules"
+
+    @Option(help: ArgumentHelp("Accept this many uncovered conditions.", valueName: "number"))
+    var atMost: Int?
+
+    func run() throws {
+        let sources = try RuleSources(path)
+        let mutator = try RuleMutator()
+        var conditions = 0
+        var alive = 0
+        let further = Dictionary(sources.furtherTests.map { ($0.rule.id, $0.tests) }) { $1 }
+        for var file in sources.files {
+            file.tests += further[file.rule.id] ?? []
+            let result = try mutator.survivors(in: file)
+            conditions += result.conditions
+            alive += result.survivors.count
+            for survivor in result.survivors { Output.result("\(survivor.problem)\n") }
+        }
+        Output.result("\(conditions) conditions in \(sources.files.count) rules: \(alive) that no test covers\n")
+        if let atMost, alive > atMost { throw ExitCode(ExitStatus.findings.rawValue) }
+    }
+}

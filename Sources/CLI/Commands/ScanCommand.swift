@@ -1,0 +1,82 @@
+import ArgumentParser
+import ClusterModel
+import ConfigFiles
+import Examination
+import Localization
+import RuleFormat
+import RuleLoading
+
+struct ScanCommand: AsyncParsableCommand, SourceFlags {
+    static let configuration = CommandConfiguration(
+        commandName: "scan",
+        abstract: "Examine servers, their files, or pasted output. Changes nothing.",
+        discussion: """
+              rcdoctor scan localhost                       a server, a node, a Sentinel
+              rcdoctor scan 10.0.0.11:7000                  finds the other nodes itself
+              rcdoctor scan 127.0.0.1:9001-9006             nodes that have not joined yet
+              rcdoctor scan -h 10.0.0.11 -p 7000 --askpass  connection options of redis-cli
+              rcdoctor scan ./redis-cluster                 config files, and their nodes
+              rcdoctor scan ./redis-cluster 127.0.0.1:9001  both, and where they differ
+              rcdoctor scan nodes.txt redis.log             pasted replies, logs, archives
+              kubectl logs redis-0 | rcdoctor scan -        the same from standard input
+              rcdoctor scan 10.0.0.11:7000 --pcap FILE      nodes and captured traffic
+              rcdoctor scan 10.0.0.11:7000 --ssh            and each node's machine
+              rcdoctor scan 10.0.0.11:7000 --save night.rcd
+              rcdoctor scan night.rcd                       the same again, offline
+              rcdoctor scan 10.0.0.11:7000 --format json
+
+            The word scan may be left out before an address. Of a folder's nodes, those
+            that run from it on this machine are examined too, unless with --no-host.
+
+            Exit status: 0 fine, 1 findings, 2 incomplete and nothing found,
+            66 input not understood, 69 no target reachable, 77 wrong password.
+            """
+    )
+
+    @OptionGroup(title: "Connection") var connection: ConnectionFlags
+    @OptionGroup var local: LocalFlags
+    @OptionGroup(title: "Machines") var machineFlags: MachineFlags
+    @OptionGroup(title: "Traffic") var trafficFlags: TrafficFlags
+    @OptionGroup(title: "Snapshot") var privacy: PrivacyFlags
+    @OptionGroup(title: "Application") var client: ClientFlags
+    @OptionGroup(title: "Report") var flags: ReportFlags
+    @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
+
+    @Argument(
+        help: ArgumentHelp("Nodes, files of any kind, folders, or - for standard input.", valueName: "target"),
+        completion: .file()
+    )
+    var targets: [String] = []
+
+    func run() async throws {
+        guard try !flags.files().isEmpty || flags.save != nil || !privacy.anonymize else {
+            throw Failure(.usage, "--anonymize applies to files: add --save FILE.rcd or --report FORMAT=FILE")
+        }
+        try await WhyRun(self, client, flags, ruleFlags).answerMessage(among: targets)
+        let book = try RuleBook(ruleFlags, language: flags.words.language)
+        let sources = try await client.adding(to: self.sources(targets), ruleFlags)
+        let examination = try await examine(sources, book)
+        let reports = ReportWriter(flags: flags)
+        try await reports.write(examination, book, anonymize: privacy.anonymize)
+        try reports.exit(examination.diagnosis)
+    }
+
+    /// Folders alone stand for the servers that run from them, too: files that are right say nothing about a cluster.
+    private func examine(_ sources: Sources, _ book: RuleBook) async throws -> Examination {
+        let folders = FileTargets(targets)?.folders ?? []
+        let isOfFolders = sources.seeds.isEmpty && host != false && folders.count == targets.count
+        let running = (isOfFolders ? sources.files?.runningServers(from: folders) : nil)?.map(\.description) ?? []
+        guard !running.isEmpty else { return try await ExaminationRun.examine(sources, book) }
+        do {
+            let both = try await client.adding(to: self.sources(targets + running), ruleFlags)
+            return try await ExaminationRun.examine(both, book)
+        } catch let failure as Failure where failure.status != .interrupted {
+            let note = Language.current.either(
+                "Servers run from this folder, but only their files are examined.",
+                "有服务器正从这个目录运行，但本次只检查它们的文件。"
+            )
+            Output.error("rcdoctor: \(failure.message)\n          \(note)")
+            return try await ExaminationRun.examine(sources, book)
+        }
+    }
+}

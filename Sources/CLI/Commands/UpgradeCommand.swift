@@ -1,0 +1,95 @@
+import ArgumentParser
+import ClusterModel
+import Diagnosis
+import Examination
+import Foundation
+import Hosts
+import Reports
+import RuleFormat
+import RuleLoading
+import Upgrade
+
+struct UpgradeCommand: AsyncParsableCommand {
+    enum Format: String, CaseIterable, ExpressibleByArgument {
+        case terminal, json
+    }
+
+    static let configuration = CommandConfiguration(
+        commandName: "upgrade",
+        abstract: "Prepare an upgrade: what breaks, how to roll back, the restart order.",
+        discussion: """
+              rcdoctor upgrade 10.0.0.11:7000 --to valkey-9.1
+              rcdoctor upgrade 10.0.0.11:7000 --to redis-8.2.3 --ssh
+              rcdoctor upgrade night.rcd --to valkey-9.1      from a snapshot
+
+            Changes nothing: you run the commands. Run it again at any time for the
+            steps that are left. With --ssh it also reads the config files on the
+            other machines.
+
+            Exit status: 0 nothing in the way, 1 something breaks or is broken,
+            66 unreadable file, 69 no target reachable, 77 wrong password.
+            """
+    )
+
+    @OptionGroup(title: "Connection") var connection: ConnectionFlags
+
+    @Option(help: ArgumentHelp("The new version, such as valkey-9.1 or redis-8.2.3.", valueName: "version"))
+    var to: String
+
+    @Option(
+        help: ArgumentHelp(
+            "Path of the new server program on the machines, if it does not replace the old one.",
+            valueName: "path"
+        )
+    )
+    var program: String?
+
+    @Option(help: ArgumentHelp("Print the result as terminal or json.", valueName: "format"))
+    var format: Format = .terminal
+
+    @Flag(name: .shortAndLong, help: "Show all evidence.")
+    var verbose = false
+
+    @OptionGroup var words: LanguageFlags
+    @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
+    @OptionGroup(title: "Machines") var machineFlags: MachineFlags
+
+    @Argument(help: ArgumentHelp("A node, or a snapshot.", valueName: "target"), completion: Completions.snapshot)
+    var targets: [String] = []
+
+    func run() async throws {
+        guard let target = UpgradeTarget(to) else {
+            throw Failure(.usage, "--to \(to): name server and version, for example valkey-9.1 or redis-8.2.3")
+        }
+        var sources = try await sources()
+        sources.upgrade = target
+        let examination = try await ExaminationRun.examine(sources, RuleBook(ruleFlags, language: words.language))
+        var report = try Report(examination)
+        report.language = words.language
+        let plan = try UpgradePlan(to: target, program: program, store: examination.store)
+        switch format {
+        case .json: Output.result(try UpgradeJSON.data(report, plan))
+        case .terminal:
+            var style = TerminalStyle.detect(Output.streams.result)
+            style.language = words.language
+            Output.result(UpgradeReport(report, plan, style: style, verbose: verbose).text)
+        }
+        if examination.diagnosis.open.contains(where: { $0.severity >= .error }) {
+            throw ExitCode(ExitStatus.findings.rawValue)
+        }
+    }
+
+    private func sources() async throws -> Sources {
+        if let snapshot = try SavedScan.named(by: targets) { return Sources(snapshot) }
+        let seeds = try connection.endpoints(targets)
+        guard !seeds.isEmpty else {
+            throw Failure(.usage, "name a node or a snapshot: rcdoctor upgrade 127.0.0.1:9001 --to \(to)")
+        }
+        var sources = Sources(seeds: seeds, access: try connection.access(targets))
+        try await machineFlags.open(&sources.access)
+        sources.known = ScanStore.known
+        // The systemd units show how servers are started.
+        sources.tools = ToolCollector()
+        return sources
+    }
+}

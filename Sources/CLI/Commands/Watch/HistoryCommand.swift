@@ -1,0 +1,151 @@
+import ArgumentParser
+import Diagnosis
+import Examination
+import Foundation
+import History
+import Localization
+import Platform
+import Reports
+import RuleFormat
+import RuleLoading
+import Watch
+
+struct HistoryCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "history",
+        abstract: "Show what happened to a cluster while it was watched.",
+        discussion: """
+              rcdoctor history                       the cluster watched last
+              rcdoctor history 10.0.0.11:7000 --since 2h
+              rcdoctor history --at 03:10            the whole report as of then
+              rcdoctor history --at 03:10 --save night.rcd
+              rcdoctor history --diff 03:00..03:20   what changed
+
+            Reads what rcdoctor watch has written on this machine; no node is asked.
+            Times are local: 03:10, "2026-12-17 03:10", or how long ago: 2h, 3d.
+            """
+    )
+
+    @Option(help: ArgumentHelp("Only events after this time.", valueName: "time"))
+    var since: MomentInTime?
+
+    @Option(help: ArgumentHelp("Only events before this time.", valueName: "time"))
+    var until: MomentInTime?
+
+    @Option(help: ArgumentHelp("Show the report as of this time, in any --format.", valueName: "time"))
+    var at: MomentInTime?
+
+    @Option(help: ArgumentHelp("Compare the cluster at two times.", valueName: "time..time"))
+    var diff: String?
+
+    @OptionGroup(title: "Report") var flags: ReportFlags
+    @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
+
+    @Argument(help: ArgumentHelp("Any member of the cluster.", valueName: "host:port"))
+    var target: String?
+
+    func run() async throws {
+        let history = try Self.find(target)
+        if let at { return try await report(history, at.date) }
+        if let diff { return try await compare(history, diff) }
+        let range = (since?.date ?? .distantPast)..<(until?.date ?? .distantFuture)
+        let events = try history.events(range)
+        switch flags.format {
+        case .json, .jsonl: for event in events { Output.result(try JSONText.line(event)) }
+        case .terminal: Output.result(try Self.text(history, range, ReportWriter(flags: flags).style))
+        default:
+            throw Failure(.usage, "a list of events has the formats terminal and json; --at TIME has all of them")
+        }
+    }
+
+    /// The folder of histories.
+    static func folder(create: Bool = false) throws -> HistoryFolder {
+        guard let state = StateFolder.url() else {
+            throw Failure(.usage, "neither XDG_STATE_HOME nor HOME is set, so there is no place for a history")
+        }
+        let folder = state.appending(path: "history")
+        if create { try StateFolder.create(folder) }
+        return HistoryFolder(folder)
+    }
+
+    static func find(_ target: String?) throws -> History {
+        do {
+            let histories = try Self.folder().histories()
+            if let target {
+                if let history = try histories.last(where: { try $0.nodes().contains(target) }) { return history }
+                throw Failure(
+                    .unreadableInput,
+                    "no watched cluster has the node \(target). Run: rcdoctor watch \(target)"
+                )
+            }
+            if let latest = histories.last { return latest }
+        } catch let failure as Failure {
+            throw failure
+        } catch {
+            throw Failure(.unreadableInput, "the history can't be read: \(error)")
+        }
+        throw Failure(.unreadableInput, "no cluster has been watched yet. Run: rcdoctor watch HOST:PORT")
+    }
+
+    /// The events of a period, day by day.
+    static func text(_ history: History, _ range: Range<Date>, _ style: TerminalStyle) throws -> String {
+        try history.text(range, style)
+    }
+
+    // MARK: The cluster as of then
+
+    private func report(_ history: History, _ time: Date) async throws {
+        let book = try RuleBook(ruleFlags, language: flags.words.language)
+        let reports = ReportWriter(flags: flags)
+        let examination = try await examine(history, time, book)
+        try await reports.write(examination, book)
+        try reports.exit(examination.diagnosis)
+    }
+
+    private func compare(_ history: History, _ text: String) async throws {
+        let moments = text.components(separatedBy: "..").compactMap { MomentInTime(argument: $0) }
+        guard moments.count == 2 else {
+            throw Failure(.usage, "--diff '\(text)': write two times, as in 03:00..03:20")
+        }
+        let book = try RuleBook(ruleFlags, language: flags.words.language)
+        let before = try await examine(history, moments[0].date, book)
+        let after = try await examine(history, moments[1].date, book)
+        let difference = try Difference(
+            before: (before.store, before.diagnosis),
+            after: (after.store, after.diagnosis)
+        )
+        guard flags.format == .json else {
+            let style = ReportWriter(flags: flags).style
+            return Output.result(DifferenceReport(difference, style: style, verbose: flags.verbose).text)
+        }
+        Output.result(
+            try DifferenceJSON.data(
+                difference,
+                before: before.started,
+                after: after.started,
+                toolVersion: Version.text
+            )
+        )
+    }
+
+    /// Re-evaluates a snapshot from the history like any other.
+    private func examine(_ history: History, _ time: Date, _ book: RuleBook) async throws -> Examination {
+        guard let kept = try history.snapshot(at: time) else {
+            throw Failure(.unreadableInput, "the history does not go back to \(Event.day(time)) \(Event.clock(time))")
+        }
+        if try !history.unwatched(time..<time + 0.001).isEmpty {
+            let (asked, found) = (Event.clock(time), "\(Event.day(kept.time)) \(Event.clock(kept.time))")
+            let words = flags.words.language.either(
+                "the cluster was not watched at \(asked). This is the snapshot of \(found).",
+                "\(asked) 时没有监视该集群。以下是 \(found) 的快照。"
+            )
+            Output.error("rcdoctor: \(words)")
+        }
+        return try await book.examiner.examine(kept)
+    }
+}
+
+extension HistoryCommand {
+    /// Where watches have seen nodes, by node id; empty without histories.
+    static func addresses() -> [String: String] { (try? folder())?.addresses() ?? [:] }
+}

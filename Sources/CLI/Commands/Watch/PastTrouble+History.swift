@@ -1,0 +1,52 @@
+import Diagnosis
+import Examination
+import Foundation
+import History
+import Localization
+import Reports
+import RuleFormat
+import Watch
+
+extension PastTrouble {
+    /// How far back "lately" goes.
+    private static let span: TimeInterval = 86_400
+    private static let most = 5
+
+    /// What the watch of a running cluster has seen within a day; nothing where nobody watched it.
+    ///
+    /// A history error never fails a scan.
+    static func lately(_ examination: Examination, _ language: Language) -> [PastTrouble] {
+        guard examination.snapshot == nil, examination.kind == .live, let folder = try? HistoryCommand.folder(),
+            !folder.files.isEmpty, let members = try? ComparedCluster(examination.store).members,
+            let history = try? folder.history(of: members.keys)
+        else { return [] }
+        let since = Date.now - span
+        let ended = ((try? history.episodes(since..<Date.now)) ?? []).filter {
+            $0.closed != nil && $0.cause == nil && $0.severity >= .error
+        }
+        let growth = (try? history.growth(since: since)) ?? []
+        return ended.suffix(most).reversed().map { PastTrouble($0, language) }
+            + growth.prefix(most).map { PastTrouble($0, language) }
+    }
+
+    private init(_ episode: Episode, _ language: Language) {
+        let (opened, closed) = (Event.clock(episode.opened), Event.clock(episode.closed ?? episode.opened))
+        self.init(
+            subject: episode.rule,
+            node: episode.nodes.first,
+            count: episode.count,
+            last: (episode.closed ?? episode.opened).formatted(.iso8601),
+            text: language.either("from \(opened) to \(closed): ", "\(opened) 至 \(closed)：") + episode.message
+        )
+    }
+
+    private init(_ growth: Growth, _ language: Language) {
+        self.init(
+            subject: growth.counter,
+            node: growth.node,
+            count: growth.amount,
+            last: growth.last.formatted(.iso8601),
+            text: growth.sentence(language, last: Event.clock(growth.last))
+        )
+    }
+}

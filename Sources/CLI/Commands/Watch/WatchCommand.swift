@@ -1,0 +1,213 @@
+import ArgumentParser
+import Capture
+import ClusterModel
+import Examination
+import Foundation
+import HTTP
+import History
+import MachineAccess
+import Nodes
+import Reports
+import RuleFormat
+import RuleLoading
+import Watch
+
+struct WatchCommand: AsyncParsableCommand {
+    enum Format: String, CaseIterable, ExpressibleByArgument {
+        case terminal, json
+    }
+
+    static let configuration = CommandConfiguration(
+        commandName: "watch",
+        abstract: "Examine a cluster continuously: what changed, when, and why.",
+        discussion: """
+              rcdoctor watch 10.0.0.11:7000
+              rcdoctor watch 10.0.0.11:7000 --listen 127.0.0.1:9188
+              rcdoctor watch 10.0.0.11:7000 --alertmanager http://127.0.0.1:9093
+              rcdoctor watch --clusters clusters.yaml --every 30s
+              rcdoctor history            what happened while you were away
+
+            Prints a line when a problem begins or ends, and when a role, a slot
+            owner, a member or a setting changes; JSON lines when piped. Scans
+            more often while something is wrong.
+
+            Ctrl-C or SIGTERM stops it, with exit status 0.
+            """
+    )
+
+    @Option(help: ArgumentHelp("Time between two scans, for example 10s or 1m.", valueName: "time"))
+    var every: TimeSpan = TimeSpan(seconds: 10)
+
+    @Option(
+        help: ArgumentHelp("How events are printed: terminal, or json, the default when piped.", valueName: "format")
+    )
+    var format: Format?
+
+    @Option(
+        help: ArgumentHelp("Watch the clusters of this list: name, nodes, user, password-file.", valueName: "file"),
+        completion: .file(extensions: ["yaml", "yml"])
+    )
+    var clusters: String?
+
+    @Flag(help: "Write no history.")
+    var noHistory = false
+
+    @Option(
+        help: ArgumentHelp(
+            "When something critical begins, keep this much of the preceding traffic (root, or CAP_NET_RAW).",
+            valueName: "time"
+        )
+    )
+    var capture: TimeSpan?
+
+    @Flag(help: "Leave out the machine, log files and config files.")
+    var noHost = false
+
+    @OptionGroup(title: "Serving") var serving: ServingFlags
+    @OptionGroup(title: "Connection") var connection: ConnectionFlags
+    @OptionGroup(title: "Machines") var machineFlags: MachineFlags
+    @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
+    @OptionGroup var words: LanguageFlags
+
+    @Argument(help: ArgumentHelp("Nodes to start from.", valueName: "host:port"))
+    var targets: [String] = []
+
+    func validate() throws {
+        guard let capture else { return }
+        if noHistory { throw ValidationError("--capture keeps packets beside the history: leave out --no-history") }
+        if capture.seconds < every.seconds {
+            throw ValidationError(
+                "--capture must be at least as long as --every, or the beginning of a problem would be missing"
+            )
+        }
+    }
+
+    func run() async throws {
+        let clusters = try watched()
+        let book = try RuleBook(ruleFlags, language: words.language)
+        let histories = try noHistory ? nil : HistoryCommand.folder(create: true)
+        var style = TerminalStyle.detect(Output.streams.result)
+        style.language = words.language
+        let isJSON = (format ?? (isatty(Output.streams.result) == 1 ? .terminal : .json)) == .json
+        let screen = WatchScreen(style: style, isJSON: isJSON, isAlone: clusters.count == 1)
+        let site = try site(clusters, book.examiner)
+        let server = try await server()
+        let hook = serving.onChange.map { ChangeHook($0, complain: Self.complain) }
+        var access = ClusterAccess()
+        try await machineFlags.open(&access)
+        let machines = access.machines
+        let jobs = try clusters.enumerated().map { index, cluster in
+            let plan = try plan(cluster, machines, book, style, histories)
+            let alerts = try serving.alertmanager.map {
+                try Alertmanager($0, cluster: cluster.name, complain: Self.complain)
+            }
+            // Spread the clusters evenly over the scan interval.
+            return Job(name: cluster.name, plan: plan, alerts: alerts, delay: plan.every * index / clusters.count)
+        }
+
+        let work = Task {
+            await withDiscardingTaskGroup { group in
+                if let server, let site { group.addTask { await server.run(site.answer) } }
+                for job in jobs { group.addTask { await job.run(screen, site, hook) } }
+            }
+        }
+        let interrupt = Interrupt { work.cancel() }
+        await work.value
+        interrupt.end()
+        screen.end()
+    }
+
+    /// The watch of one cluster, with its reports and alerts.
+    private struct Job {
+        let name: String
+        let plan: Watch.Plan
+        let alerts: Alertmanager?
+        let delay: Duration
+
+        func run(_ screen: WatchScreen, _ site: WatchSite?, _ hook: ChangeHook?) async {
+            var watch = Watch(plan)
+            var pause = delay
+            while (try? await Task.sleep(for: pause)) != nil, let round = await watch.scan() {
+                screen.show(round, name)
+                site?.take(round, of: name, watch.history)
+                if let alerts { Task { await alerts.take(round) } }
+                if let hook, !round.events.isEmpty { Task { await hook.take(round.events) } }
+                pause = round.pause
+            }
+        }
+    }
+
+    private func watched() throws -> [WatchedCluster] {
+        let access = try connection.access(targets)
+        if let clusters {
+            guard targets.isEmpty else { throw Failure(.usage, "give --clusters or nodes, not both") }
+            return try WatchedCluster.read(clusters, access)
+        }
+        let seeds = try connection.endpoints(targets)
+        guard !seeds.isEmpty else {
+            throw Failure(.usage, "name a node of the cluster: rcdoctor watch 127.0.0.1:9001")
+        }
+        return [WatchedCluster(name: seeds[0].description, seeds: seeds, access: access)]
+    }
+
+    private func plan(
+        _ cluster: WatchedCluster,
+        _ machines: MachineAccess?,
+        _ book: RuleBook,
+        _ style: TerminalStyle,
+        _ histories: HistoryFolder?
+    ) throws -> Watch.Plan {
+        var access = cluster.access
+        access.machines = machines
+        let every = Duration.milliseconds(Int(every.seconds * 1000))
+        // A node that hangs must not hide what else happens until the next scan.
+        if connection.timeout == nil { access.timeout = min(access.timeout, max(.seconds(1), every)) }
+        let run = ExaminationRun(access: access, book: book, examinesHost: !noHost)
+        var plan = Watch.Plan(
+            sources: { run.sources(cluster.seeds) },
+            examiner: book.examiner,
+            report: { try Report($0) },
+            every: every,
+            style: style,
+            histories: histories
+        )
+        plan.packets = try capture.map { try packets(of: cluster, $0.seconds) }
+        return plan
+    }
+
+    private func packets(of cluster: WatchedCluster, _ seconds: Double) throws -> PacketRing {
+        do {
+            return try PacketRing(
+                interface: TrafficFlags.interface(to: cluster.seeds),
+                seconds: seconds,
+                ports: Set(cluster.seeds.flatMap { [$0.port, $0.port + 10_000] })
+            )
+        } catch {
+            throw Failure(.unreadableInput, "--capture: \(error)")
+        }
+    }
+
+    private func site(_ clusters: [WatchedCluster], _ examiner: Examiner) throws -> WatchSite? {
+        guard let address = try serving.address() else { return nil }
+        return WatchSite(
+            clusters: clusters.map(\.name),
+            token: address.token,
+            every: .milliseconds(Int(every.seconds * 1000)),
+            language: words.language,
+            recall: { try Report(try await examiner.examine($0)) }
+        )
+    }
+
+    private func server() async throws -> HTTPServer? {
+        guard let (endpoint, _) = try serving.address() else { return nil }
+        do {
+            let server = try await HTTPServer(host: endpoint.host, port: endpoint.port)
+            Output.error("live page: http://\(Endpoint(host: endpoint.host, port: server.port))/")
+            return server
+        } catch {
+            throw Failure(.usage, "--listen \(endpoint): \(error)")
+        }
+    }
+
+    @Sendable private static func complain(_ words: String) { Output.error("rcdoctor: \(words)") }
+}

@@ -1,0 +1,61 @@
+import Diagnosis
+import Foundation
+import History
+import Reports
+import RuleFormat
+import Watch
+
+/// What a watch shows: a line for each event, and on a terminal a status line.
+struct WatchScreen {
+    let style: TerminalStyle
+    let isJSON: Bool
+    /// Whether only one cluster is watched.
+    let isAlone: Bool
+
+    func show(_ round: Watch.Round, _ cluster: String) {
+        if isatty(Output.streams.errors) == 1 { Output.progressLine("") }
+        for note in round.notes { Output.error("rcdoctor: \(note)") }
+        if isJSON {
+            for event in round.events {
+                if let line = try? JSONText.line(Line(cluster: cluster, event: event)) { Output.result(line) }
+            }
+            return
+        }
+        for event in Event.reported(round.events) { Output.result(event.line(style, isAlone ? nil : cluster)) }
+        status(round, cluster)
+    }
+
+    /// An event with the name of its cluster beside its own keys.
+    private struct Line: Encodable {
+        let cluster: String
+        let event: Event
+
+        func encode(to encoder: any Encoder) throws {
+            try event.encode(to: encoder)
+            var container = encoder.container(keyedBy: Key.self)
+            try container.encode(cluster, forKey: .cluster)
+        }
+
+        private enum Key: CodingKey { case cluster }
+    }
+
+    func end() {
+        if isatty(Output.streams.errors) == 1 { Output.progressLine("") }
+    }
+
+    private func status(_ round: Watch.Round, _ cluster: String) {
+        guard isatty(Output.streams.errors) == 1 else { return }
+        let summary = round.report?.diagnosis.cluster
+        var style = style
+        style.color = false
+        let words = [
+            Event.clock(round.time), cluster,
+            round.report.map { style.language.name(of: $0.diagnosis.verdict) } ?? style.either("no answer", "没有应答"),
+            summary.map { style.either("\($0.reachable) of \($0.nodes) nodes", "节点 \($0.reachable)/\($0.nodes)") }
+                ?? "",
+            round.report?.counts(style) ?? "",
+        ]
+        let line = words.filter { !$0.isEmpty }.joined(separator: "   ")
+        Output.progressLine(String(line.prefix(style.width - 1)))
+    }
+}

@@ -1,0 +1,47 @@
+import ArgumentParser
+import Examination
+import Nodes
+import RuleFormat
+import Symptoms
+
+/// The application whose start is checked.
+struct ClientFlags: ParsableArguments {
+    @Option(
+        help: ArgumentHelp("Ask the nodes whether this ACL user may start a client (7.0+).", valueName: "name")
+    )
+    var asUser: String?
+
+    @Option(help: ArgumentHelp("The client library, for example redis-py or jedis.", valueName: "name"))
+    var library: String?
+
+    /// The library that `--library` names.
+    func namedLibrary(in book: SymptomBook) throws -> ClientLibrary? {
+        guard let name = library?.lowercased() else { return nil }
+        if let library = book.libraries[name] { return library }
+        let known = book.libraries.keys.sorted().joined(separator: ", ")
+        throw Failure(.usage, "--library: there is no library '\(name)'. Expected one of \(known).")
+    }
+
+    /// The sources of a scan, with the question about the user.
+    func adding(to sources: Sources, _ flags: RuleFlags) throws -> Sources {
+        guard asUser != nil || library != nil else { return sources }
+        var sources = sources
+        sources.client = ClientProbe(user: asUser, try namedLibrary(in: SymptomBook(flags)))
+        return sources
+    }
+}
+
+extension ClientProbe {
+    init(_ complaint: Complaint) {
+        self.init(user: complaint.user, complaint.library)
+        pingTime = complaint.symptom.pingMilliseconds.map { .milliseconds($0) }
+    }
+
+    /// Without a library, it asks only for the command with which most libraries read the slot map.
+    init(user: String?, _ library: ClientLibrary?) {
+        self.init()
+        self.user = user
+        self.library = library?.title
+        commands = (library?.startsWith ?? ["CLUSTER SLOTS"]).map { $0.split(separator: " ").map(String.init) }
+    }
+}

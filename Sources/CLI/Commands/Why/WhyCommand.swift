@@ -1,0 +1,70 @@
+import ArgumentParser
+import ClusterModel
+import Foundation
+import Platform
+
+struct WhyCommand: AsyncParsableCommand, SourceFlags {
+    static let configuration = CommandConfiguration(
+        commandName: "why",
+        abstract: "Find the cause of an error that an application shows.",
+        discussion: """
+              rcdoctor why "CLUSTERDOWN The cluster is down" 10.0.0.11:7000
+              kubectl logs shop-7d9 | rcdoctor why - 10.0.0.11:7000
+              rcdoctor why "NOPERM" 10.0.0.11:7000 --as-user shop --library redis-py
+              rcdoctor why "no failover" night.rcd          any target of scan will do
+              rcdoctor why "MOVED 4021 10.0.0.12:7000"      only lists the possible causes
+
+            Name the address that the application uses, and run this where it runs if
+            you can. The text is not stored, and no address in it is dialled.
+
+            Without a message, say: slow, no failover, data lost, replica behind,
+            memory full, or missing messages.
+
+            Exit status: 1 a cause is confirmed, 2 none is.
+            """
+    )
+
+    @OptionGroup(title: "Application") var client: ClientFlags
+    @OptionGroup(title: "Connection") var connection: ConnectionFlags
+    @OptionGroup var local: LocalFlags
+    @OptionGroup(title: "Machines") var machineFlags: MachineFlags
+    @OptionGroup(title: "Traffic") var trafficFlags: TrafficFlags
+    @OptionGroup(title: "Snapshot") var privacy: PrivacyFlags
+    @OptionGroup(title: "Report") var flags: ReportFlags
+    @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
+
+    @Argument(
+        help: ArgumentHelp("The error message or stack trace, a log file, or - for standard input.", valueName: "text")
+    )
+    var text: String
+
+    @Argument(help: ArgumentHelp("What to examine, as for scan.", valueName: "target"), completion: .file())
+    var targets: [String] = []
+
+    /// Of a longer log, the end is kept.
+    private static let maxBytes = 1 << 20
+
+    func run() async throws {
+        guard text != "-" || !targets.contains("-") else {
+            throw Failure(.usage, "standard input can hold the error or a target, not both. Put one into a file.")
+        }
+        try await WhyRun(self, client, flags, ruleFlags).answer(try message(), targets)
+    }
+
+    private func message() throws -> String {
+        var isFolder: ObjCBool = false
+        let isFile = FileManager.default.fileExists(atPath: text, isDirectory: &isFolder) && !isFolder.boolValue
+        guard text == "-" || isFile else { return text }
+        do {
+            let input = text == "-" ? FileHandle.standardInput : try FileHandle(forReadingFrom: URL(filePath: text))
+            var data = Data()
+            while let more = try input.read(upToCount: Self.maxBytes), !more.isEmpty {
+                data = Data((data + more).suffix(Self.maxBytes))
+            }
+            return String(decoding: data, as: UTF8.self)
+        } catch {
+            let name = text == "-" ? "standard input" : text
+            throw Failure(.unreadableInput, "cannot read \(name): \(SystemReason.of(error))")
+        }
+    }
+}

@@ -1,0 +1,128 @@
+import ArgumentParser
+import ClusterModel
+import Diagnosis
+import Examination
+import Facts
+import Foundation
+import History
+import Nodes
+import RepairPlanning
+import Reports
+import RuleFormat
+import RuleLoading
+import Symptoms
+
+/// Answers a complaint, for `why` and for a `scan` that was given a message.
+struct WhyRun {
+    private let source: any SourceFlags
+    private let client: ClientFlags
+    private let flags: ReportFlags
+    private let ruleFlags: RuleFlags
+
+    /// How far back the history of a watch is read, seconds.
+    private static let span: TimeInterval = 3600
+
+    init(_ source: any SourceFlags, _ client: ClientFlags, _ flags: ReportFlags, _ ruleFlags: RuleFlags) {
+        self.source = source
+        self.client = client
+        self.flags = flags
+        self.ruleFlags = ruleFlags
+    }
+
+    /// Answers if one of the targets of `scan` is a known message, and then exits as `why` does.
+    func answerMessage(among targets: [String]) async throws {
+        // No address has a space, and host names are not written in capitals alone.
+        let texts = targets.filter { target in
+            (target.contains { $0.isWhitespace || !$0.isASCII } || target.allSatisfy(\.isUppercase))
+                && !FileManager.default.fileExists(atPath: target)
+        }
+        guard !texts.isEmpty else { return }
+        let book = try SymptomBook(ruleFlags)
+        guard let text = texts.first(where: { Complaint($0, book) != nil }) else { return }
+        Output.error("rcdoctor: this is an error message, so it goes to rcdoctor why")
+        try await answer(text, targets.filter { $0 != text })
+    }
+
+    /// Always ends by throwing the exit status.
+    func answer(_ text: String, _ targets: [String]) async throws {
+        guard [.terminal, .json].contains(flags.format) else {
+            throw Failure(
+                .usage,
+                "why prints terminal or json. For the scan in other formats, add --report FORMAT=FILE"
+            )
+        }
+        let book = try SymptomBook(ruleFlags)
+        let library = try client.namedLibrary(in: book)
+        guard var complaint = Complaint(text, book) else { return try await scanInstead(targets) }
+        complaint.library = library ?? complaint.library
+        complaint.user = client.asUser ?? complaint.user
+        var inquiry = Inquiry(complaint, book, language: flags.words.language)
+        var reports = ReportWriter(flags: flags)
+        let answer: Answer
+        if hasSource(targets) {
+            let rules = try RuleBook(ruleFlags, language: flags.words.language)
+            var sources = try await source.sources(targets)
+            sources.client = ClientProbe(complaint)
+            let examination = try await ExaminationRun.examine(sources, rules, acceptsSilence: true)
+            answer = try Self.answer(inquiry, from: examination)
+            reports.result = { try printed(answer, $0) }
+            try await reports.write(examination, rules, anonymize: source.privacy.anonymize)
+        } else {
+            answer = try inquiry.answer()
+            Output.result(try printed(answer, nil))
+        }
+        for failure in answer.failures { Output.error("rcdoctor: a query could not be run: \(failure)") }
+        let status: ExitStatus = answer.causes(.confirmed).isEmpty ? .incomplete : .findings
+        throw ExitCode((Interrupt.happened ? .interrupted : status).rawValue)
+    }
+
+    private func scanInstead(_ targets: [String]) async throws {
+        let next = hasSource(targets) ? "A plain scan follows." : "Give the whole message, with its stack trace."
+        Output.error("rcdoctor: the text holds no error that rcdoctor knows. \(next)")
+        if hasSource(targets) {
+            let rules = try RuleBook(ruleFlags, language: flags.words.language)
+            let sources = try client.adding(to: await source.sources(targets), ruleFlags)
+            var reports = ReportWriter(flags: flags)
+            reports.mentionsWhy = false
+            if flags.format == .json { reports.result = { try JSONReport.data(nil, $0, toolVersion: Version.text) } }
+            try await reports.write(ExaminationRun.examine(sources, rules), rules, anonymize: source.privacy.anonymize)
+        } else if flags.format == .json {
+            Output.result(try JSONReport.data(nil, nil, toolVersion: Version.text))
+        }
+        throw ExitCode((Interrupt.happened ? ExitStatus.interrupted : .incomplete).rawValue)
+    }
+
+    /// Unlike `scan`, `why` does not look at this machine unless it is told to.
+    private func hasSource(_ targets: [String]) -> Bool {
+        let connection = source.connection
+        return !targets.isEmpty || !source.local.conf.isEmpty || !source.trafficFlags.files.isEmpty
+            || source.machineFlags.kubernetes || connection.port != nil
+            || [connection.host, connection.socket, connection.uri].contains { $0 != nil }
+    }
+
+    private func printed(_ answer: Answer, _ report: Report?) throws -> Data {
+        if flags.format == .json { return try JSONReport.data(answer, report, toolVersion: Version.text) }
+        let style = ReportWriter(flags: flags).style
+        return Data(AnswerReport(answer, report, style: style, verbose: flags.verbose).text.utf8)
+    }
+
+    /// With commands that run as printed, and with the changes that a watch has seen.
+    static func answer(_ inquiry: consuming Inquiry, from examination: Examination) throws -> Answer {
+        try inquiry.consult(examination.store, examination.diagnosis)
+        var answer = try inquiry.answer()
+        for index in answer.causes.indices where answer.causes[index].status != .ruledOut {
+            answer.causes[index].check = examination.fitted(advice: answer.causes[index].check)
+            answer.causes[index].fix = answer.causes[index].fix.map { examination.fitted(advice: $0) }
+        }
+        guard examination.snapshot == nil, let folder = try? HistoryCommand.folder(), !folder.files.isEmpty,
+            let members = try? ComparedCluster(examination.store).members,
+            let history = try? folder.history(of: members.keys),
+            let events = try? history.events((Date.now - span)..<Date.now)
+        else { return answer }
+        answer.events += events.filter { $0.kind == .changed }.suffix(5).map {
+            Answer.Event(secondsAgo: Int(-$0.time.timeIntervalSinceNow), text: $0.text)
+        }
+        answer.events.sort { $0.secondsAgo ?? .max > $1.secondsAgo ?? .max }
+        return answer
+    }
+}

@@ -1,0 +1,48 @@
+import CPcap
+import Glibc
+import Platform
+
+/// A capture file that is written while packets are read.
+///
+/// Only its owner may read it: captures hold passwords and data.
+struct CaptureDump {
+    private var dumper: OpaquePointer?
+
+    /// A new file that only its owner may read.
+    static func create(_ path: String) throws(CaptureError) -> CInt {
+        let descriptor = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
+        guard descriptor >= 0 else {
+            throw CaptureError(
+                .unopenable,
+                errno == EEXIST
+                    ? "\(path) already exists and is not overwritten: name another file"
+                    : "\(path) can't be written: \(SystemError(errno))"
+            )
+        }
+        return descriptor
+    }
+
+    init(_ path: String, _ handle: OpaquePointer) throws(CaptureError) {
+        let descriptor = try Self.create(path)
+        guard let file = fdopen(descriptor, "w"), let dumper = pcap_dump_fopen(handle, file) else {
+            Glibc.close(descriptor)
+            throw CaptureError(.unopenable, "\(path) can't be written: \(String(cString: pcap_geterr(handle)))")
+        }
+        self.dumper = dumper
+    }
+
+    func write(_ header: UnsafeMutablePointer<pcap_pkthdr>, _ data: UnsafePointer<UInt8>) {
+        guard let dumper else { return }
+        pcap_dump(UnsafeMutableRawPointer(dumper).assumingMemoryBound(to: UInt8.self), header, data)
+    }
+
+    /// - Returns: why not all could be written, for example on a full disk.
+    mutating func close() -> String? {
+        guard let dumper else { return nil }
+        let isWhole = pcap_dump_flush(dumper) == 0 && ferror(pcap_dump_file(dumper)) == 0
+        let reason = isWhole ? nil : SystemError(errno).description
+        pcap_dump_close(dumper)
+        self.dumper = nil
+        return reason
+    }
+}

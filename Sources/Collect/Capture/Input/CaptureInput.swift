@@ -1,0 +1,101 @@
+import Glibc
+import Platform
+
+/// A validated capture file, or standard input.
+struct CaptureInput: ~Copyable {
+    var reader: CaptureReader
+    let decompressor: Decompressor?
+
+    var progress: CaptureRun.Progress {
+        CaptureRun.Progress(file: reader.name, frames: reader.frame, bytes: reader.source.total)
+    }
+
+    /// Whether it can be read only once.
+    static func isPipe(_ path: String) -> Bool {
+        var status = stat()
+        return path == "-" || stat(path, &status) == 0 && status.st_mode & S_IFMT != S_IFREG
+    }
+
+    /// What reports call it.
+    static func name(_ path: String, _ given: String?) -> String { path == "-" ? "standard input" : given ?? path }
+
+    /// Opens a file, or standard input for `-`, and reads its header.
+    ///
+    /// - Parameters:
+    ///   - name: what reports call it, if that is not its path.
+    ///   - copy: gets all that is read.
+    static func open(_ path: String, as name: String? = nil, copy: PipeCopy? = nil) throws(CaptureError) -> CaptureInput
+    {
+        let name = Self.name(path, name)
+        if path == "-" {
+            if isatty(0) == 1 {
+                throw CaptureError(.unopenable, "standard input is a terminal: tcpdump -w - | rcdoctor pcap -")
+            }
+            let source = ByteSource(descriptor: 0, closes: false, copy: copy)
+            return CaptureInput(reader: try CaptureReader(name: name, source: source), decompressor: nil)
+        }
+        var descriptor = Glibc.open(path, O_RDONLY | O_CLOEXEC)
+        guard descriptor >= 0 else {
+            throw CaptureError(.unopenable, "\(name) can't be opened: \(SystemError(errno))")
+        }
+        var head: [UInt8] = [0, 0, 0, 0]
+        let count = pread(descriptor, &head, 4, 0)
+        var decompressor: Decompressor?
+        if count == 4, let program = Decompressor.program(for: head) {
+            let (started, output) = try Decompressor.start(program, file: descriptor, name: name)
+            decompressor = started
+            descriptor = output
+        }
+        posix_fadvise(descriptor, 0, 0, POSIX_FADV_SEQUENTIAL)
+        do throws(CaptureError) {
+            let source = ByteSource(descriptor: descriptor, closes: true, copy: copy)
+            return CaptureInput(reader: try CaptureReader(name: name, source: source), decompressor: decompressor)
+        } catch {
+            _ = decompressor?.finish(name, readToEnd: false)
+            throw error
+        }
+    }
+
+    /// What ended the capture early, if anything did.
+    mutating func finish(readToEnd: Bool) -> CaptureFile {
+        var file = CaptureFile(
+            name: reader.name,
+            frames: reader.frame,
+            bytes: reader.source.total,
+            interfaces: max(reader.interfaceCount, reader.interfaceCount == 0 && reader.frame > 0 ? 1 : 0),
+            snapLength: reader.snapLength,
+            reportedDrops: reader.reportedDrops,
+            unusable: reader.unsupportedPackets,
+            trouble: reader.trouble
+        )
+        let name = reader.name
+        let decompressor = decompressor
+        // Close before waiting, or a process that is still writing never exits.
+        reader.source.shut()
+        let failed = decompressor?.finish(name, readToEnd: readToEnd)
+        if let failed { file.trouble = failed }
+        if readToEnd, file.frames == 0, file.trouble == nil {
+            file.trouble = CaptureError(.empty, "\(name) contains no packets. Check the tcpdump filter.")
+        }
+        return file
+    }
+}
+
+/// What is known about a file that was read.
+package struct CaptureFile: Sendable {
+    package let name: String
+    package let frames: Int
+    /// Bytes read, after decompression.
+    package let bytes: Int
+    package let interfaces: Int
+    /// What the file header says; 0 in pcapng.
+    package let snapLength: Int
+    package let reportedDrops: Int?
+    /// Packets of blocks that could not be used.
+    package let unusable: Int
+    package internal(set) var trouble: CaptureError?
+    /// Captures that were concatenated in it.
+    var parts = 1
+    /// Nanoseconds that were added to its times; the largest, if its tracks differ.
+    var clockShift: Int64 = 0
+}

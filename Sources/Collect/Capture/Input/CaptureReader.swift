@@ -1,0 +1,329 @@
+import Platform
+
+/// Reads the packets of one capture, pcap or pcapng, from anything that can be read once from start to end.
+///
+/// Sources: pcap-savefile(5) and the pcapng draft (draft-ietf-opsawg-pcapng). libpcap refuses pcapng files whose
+/// interfaces have different link types; this reader gives each packet the link type of its own interface.
+struct CaptureReader: ~Copyable {
+    let name: String
+    var source: ByteSource
+    /// Set if the capture is truncated or ends in invalid data.
+    var trouble: CaptureError?
+    var frame = 0
+
+    private var isNextGeneration = false
+    var swapped = false
+    // Classic files: one link type and one unit of time for all packets.
+    private(set) var link: UInt32 = 0
+    private var fraction: UInt64 = 1000
+    private var headerLength = 16
+    private(set) var snapLength = 0
+    /// File headers after the first, where files were joined with cat.
+    private var section: UInt32 = 0
+    // pcapng: one entry for each interface of the section.
+    var interfaces: [CaptureInterface] = []
+    var interfaceCount = 0
+    /// Packets that the capturing host says it lost (pcapng interface statistics).
+    var reportedDrops: Int?
+    var unsupportedPackets = 0
+
+    /// Reads the file header; throws if the file is empty or not a capture.
+    init(name: String, source: consuming ByteSource) throws(CaptureError) {
+        self.name = name
+        self.source = source
+        guard self.source.require(4) else {
+            if self.source.failure != 0 {
+                throw CaptureError(.unopenable, "\(name) can't be read: \(SystemError(self.source.failure))")
+            }
+            throw CaptureError(
+                self.source.available == 0 ? .empty : .noCapture,
+                self.source.available == 0
+                    ? "\(name) is empty. A capture that is being written is flushed with tcpdump -U."
+                    : "\(name) is not a capture: it has only \(self.source.available) bytes."
+            )
+        }
+        let magic = self.source.bytes.loadUnaligned(as: UInt32.self)
+        if magic == 0x0A0D_0D0A {
+            isNextGeneration = true
+            return
+        }
+        guard let format = ClassicFormat(magic: magic) else {
+            throw CaptureError(.noCapture, Self.wrongFormat(name, UInt32(littleEndian: magic)))
+        }
+        guard self.source.require(24) else { throw CaptureError(.cut, "\(name) ends inside its file header.") }
+        begin(format)
+    }
+
+    /// Takes the header of a classic file.
+    private mutating func begin(_ format: ClassicFormat) {
+        swapped = format.swapped
+        fraction = format.nanosecondsPerFraction
+        headerLength = format.packetHeaderLength
+        snapLength = Int(word(16))
+        // The upper bits give the length of a frame check sequence.
+        link = word(20) & 0xFFFF
+        source.consume(24)
+    }
+
+    /// Takes further file headers, and finds the header of the next packet.
+    @inline(never)
+    private mutating func skipFileHeaders() -> Bool {
+        while source.require(24), word(8) == 0,
+            let format = ClassicFormat(magic: source.bytes.loadUnaligned(as: UInt32.self))
+        {
+            begin(format)
+            section &+= 1
+        }
+        return source.require(headerLength)
+    }
+
+    /// The error for a file that is not a capture.
+    private static func wrongFormat(_ name: String, _ magic: UInt32) -> String {
+        switch magic & 0xFFFF {
+        case 0x8B1F: return "\(name) is compressed: gzip -dc FILE | rcdoctor pcap -"
+        case 0xB528 where magic == 0xFD2F_B528: return "\(name) is compressed: zstd -dc FILE | rcdoctor pcap -"
+        default: break
+        }
+        if magic == 0x694C_5153 { return "\(name) is a snapshot, not a capture: rcdoctor scan FILE" }
+        return "\(name) is not a capture: it is neither pcap nor pcapng. Make one with: tcpdump -w FILE"
+    }
+
+    @inline(__always)
+    func word(_ offset: Int) -> UInt32 {
+        let value = source.bytes.loadUnaligned(fromByteOffset: offset, as: UInt32.self)
+        return swapped ? value.byteSwapped : value
+    }
+
+    /// The next packet, or false at the end; `trouble` says whether that was the true end.
+    @inline(__always)
+    mutating func next(_ packet: inout Packet) -> Bool {
+        isNextGeneration ? nextBlock(&packet) : nextRecord(&packet)
+    }
+
+    @inline(__always)
+    private mutating func nextRecord(_ packet: inout Packet) -> Bool {
+        // A file header has zeros where a packet has its length.
+        guard source.require(headerLength), word(8) != 0 || skipFileHeaders() else { return finish() }
+        let captured = Int(word(8))
+        let whole = headerLength &+ captured
+        guard captured <= 1 << 18, source.require(whole) else { return finish(captured) }
+        let length = Int(word(12))
+        packet.time = UInt64(word(0)) &* 1_000_000_000 &+ UInt64(word(4)) &* fraction
+        packet.bytes = source.bytes + headerLength
+        packet.captured = captured
+        packet.length = max(length, captured)
+        packet.link = link
+        frame &+= 1
+        packet.frame = frame
+        packet.vantage = section
+        source.consume(whole)
+        return true
+    }
+
+    @inline(never)
+    private mutating func finish(_ captured: Int? = nil) -> Bool {
+        if source.failure != 0 {
+            trouble = CaptureError(.unopenable, "\(name) can't be read: \(SystemError(source.failure))")
+        } else if let captured, captured > 1 << 18 {
+            trouble = CaptureError(
+                .damaged,
+                "\(name) is damaged after packet \(frame): the next one would be \(captured) bytes long."
+            )
+        } else if source.available > 0 {
+            trouble = .cut(name, after: frame)
+        }
+        return false
+    }
+}
+
+extension CaptureError {
+    static func cut(_ name: String, after frame: Int) -> CaptureError {
+        CaptureError(
+            .cut,
+            "\(name) is truncated inside packet \(frame + 1). Earlier packets were read; stop tcpdump with "
+                + "SIGINT, or write with -U."
+        )
+    }
+}
+
+/// The format indicated by a classic file's magic number.
+private struct ClassicFormat {
+    let swapped: Bool
+    let nanosecondsPerFraction: UInt64
+    let packetHeaderLength: Int
+
+    init?(magic: UInt32) {
+        switch magic {
+        case 0xA1B2_C3D4: self.init(false, 1000, 16)
+        case 0xD4C3_B2A1: self.init(true, 1000, 16)
+        case 0xA1B2_3C4D: self.init(false, 1, 16)
+        case 0x4D3C_B2A1: self.init(true, 1, 16)
+        // Alexey Kuznetsov's patched libpcap: eight more bytes in each packet header.
+        case 0xA1B2_CD34: self.init(false, 1000, 24)
+        case 0x34CD_B2A1: self.init(true, 1000, 24)
+        default: return nil
+        }
+    }
+
+    private init(_ swapped: Bool, _ nanoseconds: UInt64, _ header: Int) {
+        self.swapped = swapped
+        nanosecondsPerFraction = nanoseconds
+        packetHeaderLength = header
+    }
+}
+
+// MARK: - pcapng blocks
+
+/// An interface of a pcapng section.
+struct CaptureInterface {
+    var link: UInt32
+    var snapLength: Int
+    /// Units of the time stamp in a second.
+    var unitsPerSecond: UInt64 = 1_000_000
+    /// Seconds added to each time stamp.
+    var offset: Int64 = 0
+}
+
+extension CaptureReader {
+    /// The next packet of a pcapng file; other blocks are read or skipped.
+    @inline(never)
+    mutating func nextBlock(_ packet: inout Packet) -> Bool {
+        while true {
+            guard source.require(12) else { return end() }
+            let type = source.bytes.loadUnaligned(as: UInt32.self)
+            if type == 0x0A0D_0D0A, !readByteOrder() { return false }
+            let length = Int(word(4))
+            guard length >= 12, length & 3 == 0 else { return damaged("a block of \(length) bytes") }
+            guard length <= source.limit else {
+                return damaged("a block of \(length) bytes, more than \(source.limit)")
+            }
+            guard source.require(length) else { return end() }
+            switch swapped ? type.byteSwapped : type {
+            case 0x0A0D_0D0A: interfaces.removeAll(keepingCapacity: true)
+            case 1: addInterface(length)
+            case 5: readStatistics(length)
+            case 6, 2, 3:
+                let isPacket = read(swapped ? type.byteSwapped : type, length, &packet)
+                source.consume(length)
+                if isPacket { return true }
+                continue
+            default: break
+            }
+            source.consume(length)
+        }
+    }
+
+    private mutating func readByteOrder() -> Bool {
+        guard source.require(16) else { return end() }
+        let magic = source.bytes.loadUnaligned(fromByteOffset: 8, as: UInt32.self)
+        guard magic == 0x1A2B_3C4D || magic == 0x4D3C_2B1A else {
+            return damaged("a section header without its byte order")
+        }
+        swapped = magic == 0x4D3C_2B1A
+        return true
+    }
+
+    private mutating func addInterface(_ length: Int) {
+        guard length >= 20 else { return }
+        var interface = CaptureInterface(link: swapped ? word(8) >> 16 : word(8) & 0xFFFF, snapLength: Int(word(12)))
+        forEachOption(from: 16, to: length - 4) { reader, code, offset, size in
+            if code == 9, size >= 1 {
+                let exponent = reader.source.bytes.load(fromByteOffset: offset, as: UInt8.self)
+                let power = Int(exponent & 0x7F)
+                if exponent & 0x80 != 0 {
+                    interface.unitsPerSecond = 1 << UInt64(min(power, 62))
+                } else {
+                    interface.unitsPerSecond = (0..<min(power, 18)).reduce(1) { value, _ in value * 10 }
+                }
+            } else if code == 14, size >= 8 {
+                interface.offset = Int64(bitPattern: reader.long(offset))
+            }
+        }
+        interfaces.append(interface)
+        interfaceCount += 1
+    }
+
+    /// Interface statistics: how many packets the capturing host dropped.
+    private mutating func readStatistics(_ length: Int) {
+        guard length >= 24 else { return }
+        var drops: UInt64?
+        forEachOption(from: 20, to: length - 4) { reader, code, offset, size in
+            if code == 5 || code == 7, size >= 8 { drops = (drops ?? 0) &+ reader.long(offset) }
+        }
+        if let drops { reportedDrops = (reportedDrops ?? 0) + Int(clamping: drops) }
+    }
+
+    /// Reads an enhanced (6), obsolete (2) or simple (3) packet block; false if it can't be used.
+    private mutating func read(_ type: UInt32, _ length: Int, _ packet: inout Packet) -> Bool {
+        frame += 1
+        packet.frame = frame
+        let header = type == 3 ? 12 : 28
+        guard length >= header + 4 else { return unusable() }
+        let number = type == 6 ? Int(word(8)) : type == 2 ? Int(word(8) & 0xFFFF) : 0
+        let index = type == 2 && swapped ? Int(word(8) >> 16) : number
+        guard interfaces.indices.contains(index) else { return unusable() }
+        let interface = interfaces[index]
+        packet.link = interface.link
+        packet.vantage = UInt32(truncatingIfNeeded: interfaceCount - interfaces.count + index)
+        packet.bytes = source.bytes + header
+        if type == 3 {
+            packet.length = Int(word(8))
+            let limit = interface.snapLength > 0 ? interface.snapLength : .max
+            packet.captured = min(packet.length, limit, length - 16)
+            // It has no time of its own.
+            return true
+        }
+        packet.captured = Int(word(20))
+        packet.length = max(Int(word(24)), packet.captured)
+        guard packet.captured <= length - header - 4 else { return unusable() }
+        let units = UInt64(word(12)) << 32 | UInt64(word(16))
+        packet.time = Self.nanoseconds(units, interface)
+        return true
+    }
+
+    private static func nanoseconds(_ units: UInt64, _ interface: CaptureInterface) -> UInt64 {
+        let (seconds, rest) = units.quotientAndRemainder(dividingBy: interface.unitsPerSecond)
+        let fine = rest.multipliedFullWidth(by: 1_000_000_000)
+        let fraction = interface.unitsPerSecond.dividingFullWidth(fine).quotient
+        let whole = Int64(truncatingIfNeeded: seconds) &+ interface.offset
+        return UInt64(truncatingIfNeeded: whole) &* 1_000_000_000 &+ fraction
+    }
+
+    private mutating func unusable() -> Bool {
+        unsupportedPackets += 1
+        return false
+    }
+
+    func long(_ offset: Int) -> UInt64 {
+        let value = source.bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self)
+        return swapped ? value.byteSwapped : value
+    }
+
+    private func forEachOption(from start: Int, to end: Int, _ body: (borrowing Self, Int, Int, Int) -> Void) {
+        var offset = start
+        while offset + 4 <= end {
+            let head = word(offset)
+            // Two 16-bit fields: read as one word, their order depends on ours.
+            let code = Int(head & 0xFFFF)
+            let size = Int(head >> 16)
+            let (first, second) = swapped ? (size, code) : (code, size)
+            guard first != 0, offset + 4 + second <= end else { return }
+            body(self, first, offset + 4, second)
+            offset += 4 + ((second + 3) & ~3)
+        }
+    }
+
+    private mutating func end() -> Bool {
+        if source.failure != 0 {
+            trouble = CaptureError(.unopenable, "\(name) can't be read: \(SystemError(source.failure))")
+        } else if source.available > 0 {
+            trouble = .cut(name, after: frame)
+        }
+        return false
+    }
+
+    private mutating func damaged(_ what: String) -> Bool {
+        trouble = CaptureError(.damaged, "\(name) is damaged after packet \(frame): \(what).")
+        return false
+    }
+}

@@ -1,0 +1,49 @@
+import Glibc
+import Platform
+
+/// A gzip or zstd process that decompresses a file as we read it.
+struct Decompressor {
+    let process: ChildProcess
+    let program: String
+
+    /// Which program unpacks a file that starts like this.
+    static func program(for head: [UInt8]) -> String? {
+        if head.starts(with: [0x1F, 0x8B]) { return "gzip" }
+        return head.starts(with: [0x28, 0xB5, 0x2F, 0xFD]) ? "zstd" : nil
+    }
+
+    /// Starts it on a file that is open; its output comes from the descriptor returned.
+    ///
+    /// The file is closed.
+    static func start(
+        _ program: String,
+        file: Int32,
+        name: String
+    ) throws(CaptureError) -> (Decompressor, output: Int32) {
+        defer { Glibc.close(file) }
+        var output: Int32?
+        do {
+            let pipe = try ChildProcess.pipe()
+            output = pipe.read
+            defer { Glibc.close(pipe.write) }
+            let process = try ChildProcess([program, "-dc"], input: file, output: pipe.write)
+            return (Decompressor(process: process, program: program), pipe.read)
+        } catch {
+            if let output { Glibc.close(output) }
+            throw CaptureError(
+                .decompression,
+                "\(name) is compressed, and \(program) can't be run: \(error). Install \(program), or unpack it."
+            )
+        }
+    }
+
+    /// Waits for it to exit; returns its error, if any.
+    func finish(_ name: String, readToEnd: Bool) -> CaptureError? {
+        let status = process.wait()
+        guard readToEnd, status != 0 else { return nil }
+        return CaptureError(
+            .cut,
+            "\(name) is truncated or damaged: \(program) could not unpack all of it. The intact part was read."
+        )
+    }
+}

@@ -1,0 +1,57 @@
+import ClusterModel
+import Facts
+import Nodes
+import Platform
+
+/// A node's users as defined in its aclfile, or in `user` lines of its config file.
+struct ACLFileSample: Sendable {
+    let node: String
+    let file: String
+    private var users: [ACLFile.User] = []
+    private(set) var problem: ConfigProblemFact?
+    private(set) var trouble: FileTrouble?
+
+    init(node: String, file: String, files: FileTree) {
+        self.node = node
+        self.file = file
+        do throws(FileTrouble) {
+            let content = ACLFile(String(decoding: try files.read(file), as: UTF8.self))
+            users = content.users
+            func note(_ line: Int, _ kind: String, _ text: String) -> ConfigProblemFact {
+                ConfigProblemFact(node: node, origin: file, file: file, line: line, kind: kind, text: text)
+            }
+            if let line = content.badLine {
+                problem = note(line, "bad-acl-line", "neither 'user NAME RULES' nor blank, or a duplicate user")
+            } else if let (line, what) = content.badRule {
+                problem = note(line, "bad-acl-line", "a user with \(what)")
+            } else if let line = content.databaseLine {
+                let text = "a rule for databases (alldbs, resetdbs or db=), which no server before Valkey 9.1 accepts"
+                problem = note(line, "young-acl-rule", text)
+            }
+        } catch {
+            trouble = error
+        }
+    }
+
+    /// The `user` lines of a config file.
+    init(_ config: ConfigSample) {
+        node = config.node
+        file = config.file
+        users = config.lines.lines.filter { $0.directive.name == "user" }.compactMap { line in
+            line.directive.value.secret.flatMap { ACLRules("user " + $0.reveal()) }
+                .map { ACLFile.User(line: line.number, rules: $0) }
+        }
+    }
+
+    var rules: [ACLRules] { users.map(\.rules) }
+
+    func facts(_ numbers: inout SecretNumbers, _ wholes: inout SecretNumbers) -> [ACLUserFact] {
+        users.map { user in
+            var fact = ACLUserFact(user.rules, node: node, origin: file, &numbers, &wholes)
+            fact.line = user.line
+            return fact
+        }
+    }
+
+    var collection: CollectionFact { CollectionFact(node: node, collector: .aclFile, trouble: trouble) }
+}

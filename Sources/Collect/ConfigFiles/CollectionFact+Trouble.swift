@@ -1,0 +1,17 @@
+package import Facts
+import Platform
+
+extension CollectionFact {
+    /// The outcome of reading a file.
+    init(node: String, collector: CollectorName, trouble: FileTrouble?) {
+        let status: CollectionStatus = trouble.map { $0.isDenied ? .denied : .unreachable } ?? .ok
+        self.init(node: node, collector: collector, status: status, detail: trouble?.description)
+    }
+
+    /// For files not explicitly requested: unreadable ones are skipped without making the examination incomplete.
+    package var asExtra: CollectionFact {
+        var fact = self
+        if fact.status != .ok { fact.status = .notAsked }
+        return fact
+    }
+}

@@ -1,0 +1,206 @@
+import ClusterModel
+import Deployments
+package import Platform
+
+/// The directives of a config file and of all files that it includes, in the order in which a server reads them.
+package struct ConfigLines: Sendable {
+    struct Line: Sendable {
+        let file: String
+        let directive: ConfigDirective
+        /// Line in the file, which may hold the directive inside a script or a YAML value.
+        let number: Int
+    }
+
+    /// Something that a server would reject, or that could not be read; never holds a value.
+    struct Problem: Sendable {
+        let file: String
+        let line: Int
+        let kind: String
+        let text: String
+        var nearest: String?
+    }
+
+    /// A server has no such bound and crashes on a cycle; real files include one or two levels.
+    private static let deepest = 8
+    private static let maxFiles = 200
+    /// How far above its config file a server may have been started.
+    private static let maxLevelsUp = 3
+
+    private(set) var lines: [Line] = []
+    private(set) var problems: [Problem] = []
+    /// Real paths of the included files.
+    private(set) var included: Set<String> = []
+    /// Why something is missing.
+    package private(set) var trouble: FileTrouble?
+    private(set) var isReadable = false
+    /// Whether something that can't be seen here may add or change settings.
+    package var isPartial = false
+    /// Settings whose values are known only when the server starts.
+    private(set) var unknown: Set<String> = []
+    /// When the newest of these files was written, Unix time.
+    private(set) var written: Int?
+    /// Where the server is started: the folder of its file, unless a relative `include` exists only further up.
+    private(set) var startFolder: String
+    private var isStartFolderKnown = false
+    private let files: FileTree
+    private var filesRead = 0
+    private var deployed: DeployedFiles?
+
+    /// Settings on which nothing that is said about the other ones depends.
+    private static let independent = [
+        "cluster-announce-", "replica-announce-", "maxmemory", "log", "pidfile", "bind", "cluster-node-timeout",
+        "replicaof", "cluster-preferred-", "unixsocket",
+    ]
+
+    init(_ file: String, files: FileTree = FileTree()) {
+        startFolder = FilePath.folder(of: file)
+        self.files = files
+        read(file, from: nil, above: [])
+    }
+
+    /// What a server reads when it is started like this: the settings of its image, its file, then its arguments.
+    init(_ start: ServerStart) {
+        startFolder = start.folder
+        isStartFolderKnown = true
+        files = FileTree(start.files)
+        deployed = start.files
+        isPartial = !start.isComplete
+        read(start.defaults, above: [])
+        if let path = start.config { read(path, from: nil, above: []) } else { isReadable = true }
+        read(start.options, above: [])
+    }
+
+    /// Lines that a script or a manifest provides, with values that may be unknown.
+    private mutating func read(_ source: [SourceText], above: [String]) {
+        for line in source.prefix(20_000) {
+            guard let first = line.text.utf8.first(where: { $0 > 0x20 }), first != UInt8(ascii: "#") else { continue }
+            let config = ConfigFile(text: Self.withoutPlaceholders(line.text))
+            if !config.problems.isEmpty, line.text.isKnown {
+                note((line.place.file, line.place.line), "unbalanced-quotes", "unbalanced quotes", missing: false)
+            }
+            for directive in config.directives {
+                follow(Line(file: line.place.file, directive: directive, number: line.place.line), above: above)
+            }
+        }
+    }
+
+    /// Something outside the examined files may fill them in.
+    private static func withoutPlaceholders(_ line: String) -> String {
+        var words = line.split(whereSeparator: \.isWhitespace).map(String.init)
+        let positions = Placeholder.positions(in: words)
+        guard let first = positions.first else { return line }
+        for index in positions { words[index] = .unknown }
+        // These may hold blanks.
+        return words[...(line.contains("{{") || line.contains("<%") ? first : words.count - 1)].joined(separator: " ")
+    }
+
+    private mutating func follow(_ line: Line, above: [String]) {
+        let directive = line.directive
+        let name = ConfigName.canonical(directive.name)
+        if !name.isKnown {
+            isPartial = true
+        } else if directive.value.text?.isKnown == false {
+            unknown.insert(name)
+            lines.removeAll { ConfigName.canonical($0.directive.name) == name }
+            if !Self.independent.contains(where: name.hasPrefix) { isPartial = true }
+        } else if name == "include", directive.argumentCount == 1 {
+            for path in directive.arguments.flatMap({ paths($0) }) {
+                read(path, from: (line.file, line.number), above: above)
+            }
+        } else if directive.value.secret?.reveal().isKnown == false, ["user", "rename-command"].contains(name) {
+            isPartial = true
+        } else {
+            unknown.remove(name)
+            take(line)
+        }
+    }
+
+    private mutating func read(_ file: String, from includer: (file: String, line: Int)?, above: [String]) {
+        let real = files.identity(file)
+        let at = includer ?? (file, 0)
+        if above.contains(real) {
+            return note(at, "include-cycle", "\(file) includes itself", missing: true)
+        }
+        guard above.count < Self.deepest, filesRead < Self.maxFiles else {
+            return note(at, "include-depth", "too many includes or include levels at \(file)", missing: true)
+        }
+        filesRead += 1
+        if includer != nil { included.insert(real) }
+        if let source = deployed?.lines(file) {
+            if includer == nil { isReadable = true }
+            written = [written, files.written(file)].compactMap { $0 }.max()
+            return read(source, above: above + [real])
+        }
+        let config: ConfigFile
+        do throws(FileTrouble) {
+            config = ConfigFile(bytes: try files.read(file))
+        } catch {
+            if error.isOutOfSight, includer != nil { return isPartial = true }
+            if trouble == nil { trouble = error }
+            return note(at, "unreadable", error.description, missing: false)
+        }
+        if includer == nil { isReadable = true }
+        written = [written, files.written(file)].compactMap { $0 }.max()
+        for problem in config.problems {
+            let kind = problem.reason == .notUTF8 ? "not-utf8" : "unbalanced-quotes"
+            note((file, problem.line), kind, "\(problem.reason)", missing: false)
+        }
+        for directive in config.directives {
+            follow(Line(file: file, directive: directive, number: directive.line), above: above + [real])
+        }
+    }
+
+    private mutating func take(_ line: Line) {
+        let (directive, at) = (line.directive, (line.file, line.number))
+        // A module adds its own directives, module.name.
+        guard !KnownDirectives.contains(directive.name), !directive.name.contains(".") else {
+            lines.append(line)
+            if let expected = SettingTable.expectation(of: directive), directive.value.secret?.reveal().isKnown != false
+            {
+                let hasComment = directive.arguments.dropFirst().contains { $0.hasPrefix("#") }
+                let hint = hasComment ? "; a comment needs a line of its own" : ""
+                note(at, "bad-value", "\(directive.name) takes \(expected)\(hint)", missing: false)
+            }
+            return
+        }
+        let unknown = UnknownDirective(directive)
+        let kind = unknown.mayBeNewer ? "unlisted-directive" : "unknown-directive"
+        note(at, kind, unknown.text, nearest: unknown.nearest, missing: false)
+    }
+
+    /// A server resolves a relative path from its working folder: the last `dir` so far, or else where it was started.
+    private mutating func paths(_ argument: String) -> [String] {
+        guard !argument.hasPrefix("/") else { return paths(argument, in: startFolder) }
+        let dir = lines.last { $0.directive.name == "dir" }?.directive.arguments.first
+        var folder = startFolder
+        for _ in 0...(isStartFolderKnown ? 0 : Self.maxLevelsUp) {
+            let found = paths(argument, in: FilePath.absolute(dir ?? ".", in: folder))
+            if found.contains(where: files.isFile) {
+                (startFolder, isStartFolderKnown) = (folder, true)
+                return found
+            }
+            folder = FilePath.folder(of: folder)
+        }
+        // Files that were copied from another machine come without the folder that `dir` names.
+        let working = FilePath.absolute(dir ?? ".", in: startFolder)
+        return paths(argument, in: files.isFolder(working) ? working : startFolder)
+    }
+
+    /// `include` takes patterns from Redis 7.0 on; what matches nothing is taken literally.
+    private func paths(_ argument: String, in folder: String) -> [String] {
+        let path = FilePath.absolute(argument, in: folder)
+        return FileTree.isPattern(path) ? files.matches(path) : [path]
+    }
+
+    private mutating func note(
+        _ at: (file: String, line: Int),
+        _ kind: String,
+        _ text: String,
+        nearest: String? = nil,
+        missing: Bool
+    ) {
+        if missing, trouble == nil { trouble = FileTrouble("\(at.file):\(at.line): \(text)") }
+        guard problems.count < 200 else { return }
+        problems.append(Problem(file: at.file, line: at.line, kind: kind, text: text, nearest: nearest))
+    }
+}

@@ -1,0 +1,160 @@
+import ClusterModel
+import Deployments
+import Facts
+import Nodes
+import Platform
+
+extension ConfigSample {
+    var fact: ConfigFileFact {
+        // In a container the path says nothing about which folder it is.
+        let data = container == nil ? dataFolder : files.identity(dataFolder)
+        return ConfigFileFact(
+            node: node,
+            file: file,
+            folder: folder,
+            host: isReadable ? host : nil,
+            port: isReadable ? port : nil,
+            busPort: busPort,
+            clusterEnabled: clusterEnabled,
+            nodesFile: isReadable ? nodesFile : nil,
+            renamesForSentinel: lines.lines.contains {
+                $0.directive.name == "sentinel"
+                    && $0.directive.value.secret?.reveal().lowercased().hasPrefix("rename-command ") == true
+            },
+            dataFolder: isReadable ? data : nil,
+            readable: isReadable,
+            complete: isComplete,
+            problem: lines.trouble?.description,
+            ageSeconds: lines.written.map(files.clock.age),
+            deployment: deployment,
+            inContainer: container != nil,
+            isLocal: files.isOwn,
+            folderAssumed: start == nil && deployment != nil && text("dir")?.hasPrefix("/") != true,
+            program: release?.description,
+            flavour: release?.version.flavour.rawValue,
+            versionNumber: release?.version.number
+        )
+    }
+
+    var portFacts: [ConfigPortFact] {
+        guard isReadable else { return [] }
+        func fact(_ port: Int?, _ use: String, _ directive: String) -> [ConfigPortFact] {
+            guard let port, port != 0 else { return [] }
+            return [
+                ConfigPortFact(
+                    node: node,
+                    file: file,
+                    host: host,
+                    port: port,
+                    use: use,
+                    source: place(directive),
+                    overrides: overridden(directive).map { "\($0.file):\($0.number)" },
+                    deployment: deployment
+                )
+            ]
+        }
+        let busSource = text("cluster-port").map { $0 != "0" } == true ? "cluster-port" : portDirective
+        return fact(plainPort, "client", "port") + fact(tlsPort, "tls", "tls-port") + fact(busPort, "bus", busSource)
+    }
+
+    var problemFacts: [ConfigProblemFact] {
+        let problems = lines.problems + StartObstacles(self).problems + (sentinel?.problems ?? []) + variableProblems
+        return problems.filter { !reportedElsewhere.contains("\($0.file):\($0.line)") }.map {
+            ConfigProblemFact(
+                node: node,
+                origin: file,
+                file: $0.file,
+                line: $0.line,
+                kind: $0.kind,
+                text: $0.text,
+                nearest: $0.nearest
+            )
+        }
+    }
+
+    var recentDirectives: [RecentDirectiveFact] {
+        lines.lines.compactMap { line in
+            DirectiveAge.of(line.directive.name).map { age in
+                RecentDirectiveFact(
+                    node: node,
+                    origin: file,
+                    file: line.file,
+                    line: line.number,
+                    name: line.directive.name,
+                    redisSince: age.redis,
+                    valkeySince: age.valkey
+                )
+            }
+        }
+    }
+
+    /// Directives that accumulate instead of replacing one another.
+    private static let additive: Set<String> = [
+        "save", "loadmodule", "client-output-buffer-limit", "oom-score-adj-values", "module",
+    ]
+
+    /// The effective lines.
+    ///
+    /// Unknown directives are omitted: one may be a misspelt password.
+    var configFacts: [ConfigFact] {
+        var last: [String: Int] = [:]
+        for (index, line) in lines.lines.enumerated() { last[ConfigName.canonical(line.directive.name)] = index }
+        return lines.lines.enumerated().compactMap { index, line in
+            let name = ConfigName.canonical(line.directive.name)
+            guard let value = line.directive.shownValue, KnownDirectives.contains(name),
+                last[name] == index || Self.additive.contains(name)
+            else { return nil }
+            return ConfigFact(
+                node: node,
+                name: name,
+                value: value,
+                origin: file,
+                file: line.file,
+                line: line.number,
+                shadowed: runningNode == nil ? nil : true
+            )
+        }
+    }
+
+    /// Passwords that are set, plus the two cluster passwords even if unset.
+    func secretFacts(_ numbers: inout SecretNumbers) -> [SecretFact] {
+        guard isReadable else { return [] }
+        var last: [String: ConfigLines.Line] = [:]
+        // What looks like the setting of a module may be a password on a line of its own.
+        for line in lines.lines where line.directive.value.secret != nil && !line.directive.name.contains(".") {
+            last[ConfigName.canonical(line.directive.name)] = line
+        }
+        var facts = last.keys.sorted().compactMap { name -> SecretFact? in
+            guard let line = last[name], let secret = line.directive.value.secret else { return nil }
+            return SecretFact(
+                node: node,
+                name: name,
+                isSet: !secret.isEmpty,
+                valueNumber: secret.reveal().isKnown ? numbers.number(of: secret) : nil,
+                origin: file,
+                file: line.file,
+                line: line.number
+            )
+        }
+        // A missing file may hold the password. A Sentinel has no master to log in to.
+        guard !isSentinel else { return facts }
+        for name in ["masterauth", "requirepass"] where isComplete && last[name] == nil {
+            facts.append(SecretFact(node: node, name: name, isSet: false, origin: file))
+        }
+        return facts
+    }
+
+    /// Required commands that rename-command removes.
+    var missingCommands: [MissingCommandFact] {
+        lines.lines.compactMap { line in
+            guard line.directive.name == "rename-command", let words = line.directive.value.secret?.reveal(),
+                let command = words.split(separator: " ").first?.lowercased(), DetailQuery.needed.contains(command)
+            else { return nil }
+            return MissingCommandFact(node: node, command: command)
+        }
+    }
+
+    var collection: CollectionFact {
+        CollectionFact(node: node, collector: .configFile, trouble: lines.trouble ?? unread)
+    }
+}

@@ -1,0 +1,188 @@
+import ClusterModel
+import Deployments
+import Facts
+package import Platform
+
+/// The node that a config file describes.
+package struct ConfigSample: Sendable {
+    /// Path of its file; where it has none to itself, what starts it and its name there.
+    package var file: String
+    package var lines: ConfigLines
+    let files: FileTree
+    /// Name of the running node that was started with it; for files examined alone, the node that they describe.
+    package var runningNode: String?
+    /// The machine, where the file does not name it.
+    var machine: String?
+    /// How it is started, if a compose file, manifest, script or unit says so.
+    private(set) var start: ServerStart?
+    /// Equal for servers that belong together.
+    package var deployment: String?
+    /// Whether it belongs to the files next to its own, not to those that the same script starts.
+    var joinsLayout = false
+    /// Counts servers of different deployments that have the same address, from 2.
+    var namesake: Int?
+    var release: ServerRelease?
+    /// Whether the file is known to come from another machine.
+    var isForeign = false
+    /// Why the config file that it is started with is left out.
+    var unread: FileTrouble?
+    /// Lines, as file:line, whose problems another server already has.
+    var reportedElsewhere: Set<String> = []
+
+    package init(_ file: String, files: FileTree = FileTree()) {
+        self.file = file
+        self.files = files
+        lines = ConfigLines(file, files: files)
+    }
+
+    init(_ start: ServerStart) {
+        self.start = start
+        file = start.place.description
+        files = FileTree(start.files)
+        lines = ConfigLines(start)
+        deployment = start.deployment
+        // Shaped like a path, so that it is anonymized like one.
+        let name = (start.container?.name ?? start.config.map(FilePath.name))?.known ?? "server"
+        let words = name.replacing(".conf", with: "").map { $0.isLetter || $0.isNumber || $0 == "_" ? $0 : "-" }
+        file = "\(start.place.file)/[\(String(words))\(port.map { "@\($0)" } ?? "")]"
+    }
+
+    /// The node that wrote a nodes.conf, of which nothing else is known.
+    init(nodesConf path: String, disk: FileTree) {
+        let own = NodesConfSample(node: path, origin: path, path: path, files: disk).members.first(where: \.isSelf)
+        let address = own?.address.flatMap { Endpoint($0) }
+        let place = SourcePlace(file: path, line: 1)
+        var start = ServerStart(at: place, folder: "/", files: DeployedFiles(disk: disk, root: path))
+        let settings = ["cluster-enabled yes", "cluster-config-file \(ServerStart.quoted(path))"]
+        start.options = (settings + ["port \(address?.port ?? 6379)"]).map { SourceText($0, at: place) }
+        start.isComplete = false
+        start.deployment = "nodes.conf"
+        self.init(start)
+        machine = address?.host
+        isForeign = true
+    }
+
+    package var isReadable: Bool { lines.isReadable }
+    var isComplete: Bool { lines.trouble == nil && !lines.isPartial }
+    var folder: String { start?.folder ?? FilePath.folder(of: file) }
+
+    /// The effective line: the last one.
+    func last(_ name: String) -> ConfigLines.Line? {
+        let name = ConfigName.canonical(name)
+        return lines.lines.last { ConfigName.canonical($0.directive.name) == name }
+    }
+
+    package func text(_ name: String) -> String? { last(name)?.directive.shownValue.flatMap { $0.isEmpty ? nil : $0 } }
+
+    /// Nil where none is set.
+    func secret(_ name: String) -> Secret? { last(name)?.directive.value.secret.flatMap { $0.isEmpty ? nil : $0 } }
+
+    /// An earlier line in another file that the effective line overrides, usually through a trailing include.
+    func overridden(_ name: String) -> ConfigLines.Line? {
+        guard let counting = last(name) else { return nil }
+        let name = ConfigName.canonical(name)
+        return lines.lines.last {
+            ConfigName.canonical($0.directive.name) == name && $0.file != counting.file
+                && $0.directive.value != counting.directive.value
+        }
+    }
+
+    private func number(_ name: String) -> Int? {
+        text(name).flatMap { Int($0) }.flatMap { (0...65535).contains($0) ? $0 : nil }
+    }
+
+    func isYes(_ name: String) -> Bool { text(name)?.lowercased() == "yes" }
+
+    /// Nil where a file that could not be read may say otherwise.
+    package var clusterEnabled: Bool? {
+        if isSentinel { return nil }
+        if last("cluster-enabled") != nil { return isYes("cluster-enabled") }
+        return isComplete ? false : nil
+    }
+
+    var plainPort: Int? { number("port") ?? (isComplete ? defaultPort : nil) }
+    private var defaultPort: Int { isSentinel ? 26379 : 6379 }
+    var tlsPort: Int? { number("tls-port").flatMap { $0 == 0 ? nil : $0 } }
+
+    /// Whether the server sets up TLS when it starts.
+    var usesTLS: Bool { tlsPort != nil || isYes("tls-cluster") || isYes("tls-replication") }
+
+    /// The port that the cluster knows it by.
+    package var port: Int? { isYes("tls-cluster") || plainPort == 0 ? tlsPort ?? plainPort : plainPort }
+
+    /// The directive that the client port comes from.
+    var portDirective: String { isYes("tls-cluster") || plainPort == 0 ? "tls-port" : "port" }
+
+    var busPort: Int? {
+        guard clusterEnabled == true else { return nil }
+        if let own = number("cluster-port"), own != 0 { return own }
+        return port.flatMap { $0 == 0 ? nil : $0 + 10_000 }
+    }
+
+    /// Names the machine: two files with one host are two nodes on one machine.
+    ///
+    /// The announced address may have been copied, so it is the last resort.
+    var host: String {
+        if let container, !container.usesHostNetwork { return container.sharesNetworkOf ?? container.name }
+        return boundHost ?? machine ?? text("cluster-announce-ip") ?? boundAddresses.first { $0.hasPrefix("127.") }
+            ?? "127.0.0.1"
+    }
+
+    /// The bind address that identifies its machine.
+    var boundHost: String? { boundAddresses.first { !Self.everywhere.contains($0) && !Self.isLoopback($0) } }
+
+    /// The address that it would announce, if set.
+    var announced: Endpoint? {
+        let ip = text("cluster-announce-ip"), port = number("cluster-announce-port").flatMap { $0 == 0 ? nil : $0 }
+        guard ip != nil || port != nil, !lines.unknown.contains(where: { $0.hasPrefix("cluster-announce") }) else {
+            return nil
+        }
+        return (port ?? self.port).map { Endpoint(host: ip ?? host, port: $0) }
+    }
+
+    /// Whether it can be reached from its own machine only.
+    var isOnlyLocal: Bool { !boundAddresses.isEmpty && boundAddresses.allSatisfy(Self.isLoopback) }
+
+    /// A TLS file that is in use, if it is on this machine: private keys are never fetched from another.
+    func tlsFile(_ directive: String) -> [UInt8]? {
+        guard !files.isRemote, usesTLS, let path = text(directive) else { return nil }
+        return try? files.read(FilePath.absolute(path, in: dataFolder))
+    }
+
+    /// Whether it would be reachable at this address.
+    func listens(at address: Endpoint) -> Bool {
+        // Nobody knows the address that a container will get.
+        if text("cluster-announce-ip") == address.host || hasOwnNetwork { return true }
+        let isBound =
+            boundAddresses.isEmpty || boundAddresses.contains { Self.everywhere.contains($0) || $0 == address.host }
+        return isBound && [plainPort, tlsPort].contains(address.port)
+    }
+
+    private var boundAddresses: [String] {
+        (last("bind")?.directive.words ?? []).map { $0.hasPrefix("-") ? String($0.dropFirst()) : $0 }
+            .filter { !$0.isEmpty }
+    }
+
+    private static let everywhere: Set<String> = ["*", "0.0.0.0", "::", "::*"]
+
+    private static func isLoopback(_ address: String) -> Bool {
+        address.hasPrefix("127.") || ["::1", "localhost"].contains(address)
+    }
+
+    /// Falls back to the file path if no port is set.
+    package var node: String { runningNode ?? describedNode }
+
+    /// The node's name according to the file.
+    package var describedNode: String {
+        guard isReadable, let port else { return file }
+        return Endpoint(host: host + (namesake.map { "#\($0)" } ?? ""), port: port).description
+    }
+
+    /// The server's working directory when it opens its files.
+    package var dataFolder: String { FilePath.absolute(text("dir") ?? ".", in: lines.startFolder) }
+
+    package var nodesFile: String { text("cluster-config-file") ?? "nodes.conf" }
+
+    /// Where a setting is defined, for evidence.
+    func place(_ name: String) -> String { last(name).map { "\($0.file):\($0.number)" } ?? file }
+}

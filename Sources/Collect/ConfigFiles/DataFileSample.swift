@@ -1,0 +1,201 @@
+import ClusterModel
+import Facts
+import Keyspace
+import Platform
+
+/// A node's persistence files: only headers and tails, never their contents.
+package struct DataFileSample: Sendable {
+    /// Far longer than most commands; a file that ends in a longer one is not checked.
+    private static let tail = 256 << 10
+    private static let maxTemporary = 20
+    private static let maxOthers = 5
+    /// Backups are often restored without being unpacked.
+    static let wrappers: [(name: String, magic: [UInt8])] = [
+        ("gzip", [0x1F, 0x8B]), ("zstd", [0x28, 0xB5, 0x2F, 0xFD]), ("xz", [0xFD, 0x37, 0x7A]),
+        ("lz4", [0x04, 0x22, 0x4D, 0x18]), ("bzip2", Array("BZh".utf8)), ("zip", [0x50, 0x4B, 3, 4]),
+        ("openssl enc", Array("Salted__".utf8)),
+    ]
+
+    let node: String
+    private let files: FileTree
+    private(set) var facts: [DataFileFact] = []
+
+    /// - Parameter stray: an RDB elsewhere that the node may have been meant to load.
+    init(node: String, data: DataFolder, stray: String? = nil, files: FileTree) {
+        self.node = node
+        self.files = files
+        addRDB(data.rdb, "rdb")
+        addAOF(data)
+        let names = files.names(in: data.folder).sorted()
+        for name in names.filter(Self.isTemporary).prefix(Self.maxTemporary) {
+            addTemporary(FilePath.absolute(name, in: data.folder))
+        }
+        let dumps = names.filter { $0.hasSuffix(".rdb") && !Self.isTemporary($0) }
+        let others = dumps.map { FilePath.absolute($0, in: data.folder) }.filter { $0 != data.rdb }
+        for path in others.prefix(Self.maxOthers) { addRDB(path, "other-rdb") }
+        if let stray, files.written(stray) != nil { addRDB(stray, "other-rdb") }
+    }
+
+    /// A file that is examined on its own.
+    init(file: String, isAOF: Bool, files: FileTree) {
+        node = file
+        self.files = files
+        if isAOF { addCommands(file, "aof", isLast: true) } else { addRDB(file, "rdb") }
+    }
+
+    /// Matches the temp files that a child process writes, and leaves behind if killed.
+    private static func isTemporary(_ name: String) -> Bool {
+        name.hasPrefix("temp-") && (name.hasSuffix(".rdb") || name.hasSuffix(".aof"))
+    }
+
+    private func fact(_ kind: String, _ path: String) -> DataFileFact {
+        DataFileFact(node: node, kind: kind, path: path, realPath: files.identity(path), state: "ok")
+    }
+
+    /// The head and tail of a file; nil if it can't be checked further.
+    private func inspect(
+        _ fact: inout DataFileFact,
+        head: Int,
+        tail: Int
+    ) -> (head: [UInt8], tail: [UInt8])? {
+        do throws(FileTrouble) {
+            let first = try files.read(fact.path, .start(head))
+            let status = try files.status(fact.path)
+            fact.bytes = status.size
+            fact.ageSeconds = files.clock.age(status.written)
+            guard status.size > 0 else {
+                fact.state = "empty"
+                return nil
+            }
+            return (first, try files.read(fact.path, .end(tail)))
+        } catch {
+            fact.state = error.isMissing ? "missing" : "unreadable"
+            if !error.isMissing { fact.problem = error.description }
+            return nil
+        }
+    }
+
+    private mutating func addRDB(_ path: String, _ kind: String) {
+        var fact = fact(kind, path)
+        if let (head, tail) = inspect(&fact, head: RDBHeader.length, tail: 16) {
+            if let header = RDBHeader(head) {
+                fact.rdbVersion = header.version
+                fact.serverVersion = header.serverVersion
+                fact.createdSeconds = header.created.map(files.clock.age)
+                (fact.replid, fact.offset) = (header.position?.id, header.position?.offset)
+                fact.hasKeys = !header.isEmpty
+                if header.version >= 5, !RDBHeader.isWhole(end: tail) {
+                    fact.state = "corrupt"
+                    fact.problem = "it has no RDB end marker: it is truncated"
+                }
+            } else {
+                fact.state = "corrupt"
+                fact.problem =
+                    Self.wrappers.first { head.starts(with: $0.magic) }.map { "it is packed with \($0.name)" }
+                    ?? "it does not begin with REDIS or VALKEY and a version"
+            }
+        }
+        facts.append(fact)
+    }
+
+    private mutating func addAOF(_ data: DataFolder) {
+        let hasManifest = files.written(data.manifest) != nil
+        let hasFile = files.written(data.aof) != nil
+        if hasManifest || data.hasAOFFolder == true && data.writesAOF == true {
+            addManifest(data)
+        }
+        if hasFile || data.hasAOFFolder == false && data.writesAOF == true {
+            addCommands(data.aof, "aof", isLast: true)
+        } else if data.hasAOFFolder == nil, data.writesAOF == true, !hasManifest {
+            var missing = fact("aof", data.aof)
+            missing.state = "missing"
+            facts.append(missing)
+        }
+    }
+
+    private mutating func addManifest(_ data: DataFolder) {
+        var fact = fact("aof-manifest", data.manifest)
+        var manifest: AOFManifest?
+        if let (head, _) = inspect(&fact, head: 1 << 20, tail: 16) {
+            let content = AOFManifest(String(decoding: head, as: UTF8.self))
+            manifest = content
+            if let problem = content.problem {
+                fact.state = "corrupt"
+                fact.problem = problem
+            }
+        }
+        facts.append(fact)
+        guard let manifest else { return }
+        if let base = manifest.base {
+            let path = FilePath.absolute(base.name, in: data.aofFolder)
+            if base.name.hasSuffix(".rdb") {
+                addRDB(path, "aof-base")
+            } else {
+                addCommands(path, "aof-base", isLast: manifest.incremental.isEmpty)
+            }
+        }
+        for entry in manifest.incremental {
+            let isLast = entry == manifest.incremental.last
+            addCommands(FilePath.absolute(entry.name, in: data.aofFolder), "aof-incr", isLast: isLast)
+        }
+    }
+
+    /// An AOF, which before 7.0 may begin with an RDB.
+    ///
+    /// - Parameter isLast: only the last file may end within a command.
+    private mutating func addCommands(_ path: String, _ kind: String, isLast: Bool) {
+        var fact = fact(kind, path)
+        if let (head, tail) = inspect(&fact, head: RDBHeader.length, tail: Self.tail) {
+            let header = RDBHeader(head)
+            fact.rdbVersion = header?.version
+            fact.serverVersion = header?.serverVersion
+            if header == nil, let first = head.first, first != UInt8(ascii: "*"), first != UInt8(ascii: "#") {
+                fact.state = "corrupt"
+                fact.problem = "it begins neither with a command nor with an RDB"
+            } else if header == nil, let end = head.firstIndex(of: 0x0A), end > 0, head[end - 1] != 0x0D {
+                fact.state = "corrupt"
+                fact.problem = "its line ends are LF instead of CR LF: it was converted as if it were text"
+            } else {
+                judge(tail, isWhole: header == nil && tail.count == fact.bytes, hasRDB: header != nil, isLast, &fact)
+            }
+        }
+        facts.append(fact)
+    }
+
+    private func judge(_ tail: [UInt8], isWhole: Bool, hasRDB: Bool, _ isLast: Bool, _ fact: inout DataFileFact) {
+        // An AOF that was just rewritten is an RDB and nothing more.
+        if hasRDB, RDBHeader.isWhole(end: tail) { return }
+        switch AOFTail(tail, isStart: isWhole) {
+        case .whole, .unknown: break
+        case .truncated:
+            fact.state = isLast ? "truncated" : "corrupt"
+            fact.problem = "its last command is truncated"
+        case .junk:
+            // Bytes of an RDB may look like the beginning of a command.
+            guard !hasRDB || tail.count < fact.bytes ?? 0 else { return }
+            fact.state = "corrupt"
+            fact.problem = "it contains bytes that are not a command"
+        }
+    }
+
+    private mutating func addTemporary(_ path: String) {
+        var fact = fact("temp", path)
+        _ = inspect(&fact, head: 1, tail: 1)
+        if fact.state != "missing" { facts.append(fact) }
+    }
+
+    /// Keeps the ages true when the files are not read again.
+    package mutating func age(by seconds: Int) {
+        for index in facts.indices {
+            facts[index].ageSeconds = facts[index].ageSeconds?.plus(seconds)
+            facts[index].createdSeconds = facts[index].createdSeconds?.plus(seconds)
+        }
+    }
+
+    /// Bytes of commands, and of the RDB that they begin with.
+    var aofBytes: Int {
+        facts.filter { $0.kind.hasPrefix("aof") && $0.kind != "aof-manifest" }.reduce(0) { $0.plus($1.bytes ?? 0) }
+    }
+
+    var collection: CollectionFact { CollectionFact(node: node, collector: .dataFiles, status: .ok) }
+}

@@ -1,0 +1,374 @@
+import ClusterModel
+import Deployments
+import Facts
+import Platform
+
+/// Finds out which servers the examined files describe, and what each file is.
+struct Deployments {
+    private static let deepest = 6
+    private static let maxEntries = 20_000
+    /// Files that hold settings without being config files, with their kind in the table `input`.
+    private static let holders: [FileKind: String] = [
+        .yaml: "compose", .script: "script", .dockerfile: "script", .unit: "unit",
+    ]
+    private static let skipped: Set = ["node_modules", "vendor", "__pycache__"]
+
+    /// The servers that will run.
+    private(set) var servers: [ConfigSample] = []
+    /// Data and ACL files that belong to no server.
+    private(set) var loose = FileSample()
+    private var rows: [String: InputFact] = [:]
+    /// By the file that starts a server, why its config file was not read.
+    private var unread: [String: String] = [:]
+    private let disk: FileTree
+    private let foreign: Set<String>
+    private let release: ServerRelease?
+
+    var inputs: [InputFact] { rows.keys.sorted().compactMap { rows[$0] } }
+
+    /// - Parameter foreign: files and folders that come from another machine.
+    init(files: [String], folders: [String], foreign: Set<String>, release: ServerRelease?, disk: FileTree) {
+        self.disk = disk
+        self.foreign = foreign
+        self.release = release
+        for folder in folders { survey(paths(below: folder), root: folder, areNamed: false) }
+        if let first = files.first {
+            let common = files.map { FilePath.parts(FilePath.folder(of: $0)) }
+                .reduce(FilePath.parts(first)) { zip($0, $1).prefix { $0 == $1 }.map(\.0) }
+            survey(files, root: "/" + common.joined(separator: "/"), areNamed: true)
+        }
+        var seen: Set<String> = []
+        servers = Self.named(
+            servers.filter { seen.insert($0.start == nil ? disk.identity($0.file) : $0.file).inserted }
+        )
+        describe()
+        for (path, reason) in unread.sorted(by: { $0.key < $1.key }) {
+            let trouble = FileTrouble("\(path) \(reason)")
+            if let index = servers.firstIndex(where: { $0.start?.place.file == path && $0.start?.config == nil }) {
+                servers[index].unread = trouble
+            } else {
+                loose.collections.append(CollectionFact(node: path, collector: .configFile, trouble: trouble))
+            }
+        }
+    }
+
+    private func paths(below root: String) -> [String] {
+        var found: [String] = []
+        var folders = [(path: root, depth: 0)][...]
+        var count = 0
+        // Breadth first, so that a large tree of sources does not hide the nodes next to it.
+        while count < Self.maxEntries, let (folder, depth) = folders.popFirst() {
+            for entry in disk.entries(in: folder).prefix(Self.maxEntries - count) {
+                count += 1
+                let path = FilePath.absolute(entry.name, in: folder)
+                guard !entry.name.hasPrefix("."), !Self.skipped.contains(entry.name) else { continue }
+                // A link to a folder is not followed: it may form a cycle.
+                if entry.isFolder {
+                    if depth < Self.deepest { folders.append((path, depth + 1)) }
+                } else if FileKind.isCandidate(entry.name), !disk.isFolder(path) {
+                    found.append(path)
+                }
+            }
+        }
+        return found.sorted()
+    }
+
+    private mutating func note(_ path: String, _ kind: String, _ detail: String? = nil) {
+        rows[path] = InputFact(path: path, kind: kind, detail: detail)
+    }
+
+    private func isForeign(_ path: String) -> Bool { foreign.contains { FilePath.isWithin(path, $0) } }
+
+    /// The folder in which the paths of a file count: the one that it shares with its neighbours, such as a home.
+    private func sight(from path: String, root: String) -> String {
+        let home = "/" + FilePath.parts(FilePath.folder(of: path)).prefix(2).joined(separator: "/")
+        if let folder = foreign.filter({ FilePath.isWithin(path, $0) }).min() {
+            return folder == path ? FilePath.folder(of: path) : folder
+        }
+        return root != "/" && FilePath.isWithin(home, root) ? root : home
+    }
+
+    private mutating func survey(_ paths: [String], root: String, areNamed: Bool) {
+        guard let first = paths.first else { return }
+        var kinds: [FileKind: [String]] = [:]
+        var vendor: [String] = []
+        let sources = areNamed ? [] : Layout.serverSources(among: paths, disk)
+        for path in paths {
+            guard let kind = FileKind(path, disk, isNamed: areNamed) else { continue }
+            if !Layout.isShipped(path, in: sources) {
+                kinds[kind, default: []].append(path)
+            } else if kind == .config, sources.contains(FilePath.folder(of: path)) {
+                vendor.append(path)
+            }
+        }
+        let project = Project(root: sight(from: areNamed ? first : root + "/.", root: root), disk: disk)
+        let configs = kinds[.config] ?? []
+        let starts = starts(in: kinds, project)
+        let started = starts.compactMap { server($0, configs: configs, project) }
+        let before = servers.count
+        servers += Layout.separated(Layout.distinct(started).filter { !$0.joinsLayout })
+        let read = Set(started.flatMap(\.sources)).union(project.used)
+        for path in kinds[.template] ?? [] {
+            note(path, "template", read.contains(path) ? "filled in at startup" : "has placeholders, and is not judged")
+        }
+        let idle = configs.filter { !read.contains($0) }
+        arrange(idle, with: started, root: root, areNamed: areNamed)
+        if servers.count == before, vendor.allSatisfy({ FilePath.folder(of: $0) == root }) || rows.isEmpty {
+            arrange(vendor, with: [], root: root, areNamed: false)
+        } else {
+            for path in vendor where !read.contains(path) { note(path, "spare", "comes with the server's sources") }
+        }
+        for path in configs where read.contains(path) && rows[path] == nil { note(path, "config", "used by a script") }
+        if areNamed || servers.count == before { addLoose(kinds) }
+        let logs = Set(servers.compactMap { $0.path(of: "logfile").map($0.files.identity) })
+        for path in kinds[.log] ?? [] where !logs.contains(disk.identity(path)) {
+            note(path, "log", "of no server; name it to have it read")
+        }
+        for (path, reason) in project.doubts {
+            let isUnderstood = servers.contains { $0.start?.place.file == path }
+            note(path, isUnderstood ? rows[path]?.kind ?? "unknown" : "unknown", reason)
+        }
+        if areNamed {
+            for path in paths where rows[path] == nil && !servers.contains(where: { $0.sources.contains(path) }) {
+                note(path, "unknown", "starts no Redis or Valkey server")
+            }
+        }
+    }
+
+    // MARK: Servers that something starts
+
+    private func isRelevant(_ path: String) -> Bool {
+        let text = disk.smallText(path, limit: FileKind.largestYAML) ?? ""
+        return ["redis", "valkey", "Redis", "REDIS", "sentinel"].contains(where: text.mentions)
+    }
+
+    private mutating func starts(in kinds: [FileKind: [String]], _ project: Project) -> [ServerStart] {
+        // Scripts come first, as they may build the images and write the files that the others use.
+        let scripts = (kinds[.script] ?? []).filter(isRelevant).map { path in
+            (path, "script", project.bounded(path) { project.starts(script: path) })
+        }
+        let units = (kinds[.unit] ?? []).map { path in
+            (path, "unit", project.bounded(path) { project.starts(unit: path) })
+        }
+        var found = described(by: kinds[.yaml] ?? [], project)
+        for path in kinds[.dockerfile] ?? [] where !project.used.contains(path) && isRelevant(path) {
+            let folder = FilePath.folder(of: path)
+            let name = FilePath.name(of: folder).filter { $0.isLetter || $0.isNumber || $0 == "-" }
+            var container = Container(name: name.isEmpty ? "image" : name, at: SourcePlace(file: path, line: 1))
+            container.build = Dockerfile.Reference(file: path, context: folder)
+            container.variables.isOpen = true
+            container.isDescribed = false
+            found.append((path, "script", project.bounded(path) { project.starts(in: container) }))
+        }
+        found += (scripts + units).filter { !project.used.contains($0.0) }
+        return found.flatMap { path, kind, starts in
+            if !starts.isEmpty { note(path, kind) }
+            return starts.map { start in
+                var start = start
+                if start.deployment.isEmpty { start.deployment = path }
+                if start.place.file != path { start.place = SourcePlace(file: path, line: 1) }
+                return start
+            }
+        }
+    }
+
+    private mutating func described(by paths: [String], _ project: Project)
+        -> [(String, String, [ServerStart])]
+    {
+        var manifests = Manifests(project)
+        var files: [(path: String, containers: [Container])] = []
+        for path in paths where isRelevant(path) || FilePath.name(of: path).contains("compose") {
+            let text = disk.smallText(path, limit: FileKind.largestYAML) ?? ""
+            if ["{{ .", "{{.Values", "{{-", "{{ include", "{{ template"].contains(where: text.mentions),
+                !text.mentions("# Source:"), !text.mentions("services:")
+            {
+                if text.mentions("containers:") {
+                    note(path, "template", "render it: helm template … | rcdoctor scan -")
+                }
+                continue
+            }
+            // Other YAML, such as that of applications and CI, may be anything.
+            guard ["image", "build", "kind", "extends", "configMapGenerator"].contains(where: text.mentions),
+                !path.contains(".override.") || !paths.contains(path.replacing(".override.", with: "."))
+            else { continue }
+            for document in project.documents(path) {
+                let other = path.replacing(".yml", with: ".override.yml").replacing(".yaml", with: ".override.yaml")
+                let override = other == path ? nil : project.documents(other).first
+                if let compose = ComposeFile(document, override: override, project) {
+                    files.append((path, compose.containers))
+                    if override != nil { note(other, "compose", "overrides \(FilePath.name(of: path))") }
+                } else {
+                    manifests.add(document)
+                }
+            }
+        }
+        var found = files.filter { !project.used.contains($0.path) }.map { path, containers in
+            (path, "compose", project.bounded(path) { containers.flatMap { project.starts(in: $0) } })
+        }
+        var names: Set<String> = []
+        for starts in manifests.starts() {
+            guard let pod = starts.first?.container else { continue }
+            let (path, folder) = (pod.place.file, FilePath.folder(of: pod.place.file))
+            // Two workloads with one name are alternatives.
+            let deployment = names.insert("\(folder)/\(pod.workload)").inserted ? folder : pod.place.description
+            let placed = starts.map { start in
+                var start = start
+                start.deployment = deployment
+                return start
+            }
+            found.append((path, "manifest", placed))
+        }
+        for path in manifests.used where !names.isEmpty && isRelevant(path) && rows[path] == nil {
+            note(path, "manifest", "settings for its pods")
+        }
+        return found
+    }
+
+    /// Nil if its config file is not at hand and no arguments say what it would be.
+    private mutating func server(_ start: ServerStart, configs: [String], _ project: Project) -> ConfigSample? {
+        var start = start
+        // Another script may have prepared its files.
+        start.files.written.merge(project.generated) { own, _ in own }
+        if let path = start.config, FileTree(start.files).written(path) == nil {
+            // The file is installed somewhere else, or the script is started in another folder.
+            if start.container == nil, let copy = Layout.copy(of: path, among: configs) {
+                if FilePath.isWithin(start.folder, project.files.root) {
+                    let name = String(path.trimmingPrefix(start.folder))
+                    start.folder = copy.hasSuffix(name) ? String(copy.dropLast(name.count)) : FilePath.folder(of: copy)
+                }
+                start.config = copy
+            } else {
+                // Any other word may be a password.
+                let name = path.known.map(FilePath.name).flatMap { $0.hasSuffix(".conf") ? $0 : nil } ?? "a config file"
+                let reason = "starts a server with \(name), which is not among the files"
+                project.doubt(start.place.file, reason)
+                // A script that is given its file as an argument describes no server of its own.
+                if path.isKnown || start.container != nil { unread[start.place.file] = reason }
+                guard !start.options.isEmpty else { return nil }
+                start.config = nil
+                start.isComplete = false
+            }
+        }
+        var config = ConfigSample(start)
+        config.release = start.container?.image.program ?? release
+        return config
+    }
+
+    // MARK: Config files that nothing starts
+
+    private mutating func arrange(_ paths: [String], with started: [ConfigSample], root: String, areNamed: Bool) {
+        let candidates = paths.map { sample($0, root: root) }
+        let nodes = areNamed ? candidates : ConfigFinder.nodes(among: candidates)
+        for config in nodes where config.isReadable && Kvrocks.owns(config) {
+            note(config.file, "unknown", "belongs to Kvrocks. \(Kvrocks.reason)")
+        }
+        let layout = Layout(
+            nodes.filter { rows[$0.file]?.kind != "unknown" } + Layout.distinct(started).filter(\.joinsLayout),
+            root: root,
+            areNamed: areNamed,
+            hasOthers: !started.isEmpty
+        )
+        servers += layout.servers
+        for config in layout.spares { note(config.file, "spare", "nothing starts a server with it") }
+    }
+
+    private func sample(_ path: String, root: String) -> ConfigSample {
+        let sight = sight(from: path, root: root)
+        var config = ConfigSample(path, files: FileTree(DeployedFiles(disk: disk, root: sight)))
+        // A file is this machine's if it is installed here, or if it names its own surroundings by absolute paths.
+        let isInstalled = ["/etc", "/usr/local/etc"].contains { FilePath.isWithin(path, $0) }
+        let knowsItsPlace = config.lines.lines.contains { line in
+            sight != "/" && line.directive.arguments.contains { $0.hasPrefix("/") && FilePath.isWithin($0, sight) }
+        }
+        if !isForeign(path), isInstalled || knowsItsPlace {
+            config = ConfigSample(path, files: disk)
+        }
+        config.isForeign = isForeign(path)
+        config.release = release
+        return config
+    }
+
+    private mutating func addLoose(_ kinds: [FileKind: [String]]) {
+        let own = Set(
+            servers.flatMap { config in
+                [config.path(of: "aclfile"), config.nodesPath, DataFolder(config).rdb, DataFolder(config).aof]
+                    .compactMap { $0.map(config.files.identity) }
+            }
+        )
+        func paths(_ kind: FileKind) -> [String] {
+            (kinds[kind] ?? []).prefix(1000).filter { !own.contains(disk.identity($0)) }
+        }
+        for (kind, name) in [(FileKind.nodesConf, "nodes_conf"), (.acl, "acl"), (.rdb, "rdb"), (.aof, "aof")] {
+            for path in kinds[kind] ?? [] { note(path, name) }
+        }
+        servers += paths(.nodesConf).map { ConfigSample(nodesConf: $0, disk: disk) }
+        loose.aclFiles += paths(.acl).map { ACLFileSample(node: $0, file: $0, files: disk) }
+        loose.dataFiles += paths(.rdb).map { DataFileSample(file: $0, isAOF: false, files: disk) }
+        loose.dataFiles += paths(.aof).map { DataFileSample(file: $0, isAOF: true, files: disk) }
+        loose.collections = loose.aclFiles.map(\.collection) + loose.dataFiles.map(\.collection)
+        loose.collections += loose.aclFiles.map {
+            CollectionFact(node: $0.node, collector: .configFile, trouble: $0.trouble)
+        }
+    }
+
+    // MARK: The result
+
+    /// The deployment whose servers are modelled together: the one with the most, where those that something starts
+    /// count more.
+    static func main(of servers: [ConfigSample]) -> String? {
+        let sizes = Dictionary(grouping: servers.filter { !$0.isSentinel }) { $0.deployment ?? "" }
+            .mapValues { $0.count + $0.count { $0.start != nil } }
+        return sizes.max { ($0.value, $1.key) < ($1.value, $0.key) }?.key
+    }
+
+    /// Gives each server a name and an origin of its own: rules join on both.
+    private static func named(_ servers: [ConfigSample]) -> [ConfigSample] {
+        let main = main(of: servers)
+        let users = Dictionary(grouping: servers.compactMap(\.ownFile), by: \.self)
+        var owners: [String: (deployment: String?, number: Int)] = [:]
+        var problems: Set<String> = []
+        return (servers.filter { $0.deployment == main } + servers.filter { $0.deployment != main }).map { config in
+            var config = config
+            if let path = config.ownFile, users[path]?.count == 1 { config.file = path }
+            if let owner = owners[config.node], owner.deployment != config.deployment {
+                owners[config.node]?.number += 1
+                config.namesake = owner.number + 1
+            } else if owners[config.node] == nil {
+                owners[config.node] = (config.deployment, 1)
+            }
+            // A line that several containers share is one mistake.
+            let lines = Set(config.problemFacts.map { "\($0.file):\($0.line)" })
+            if config.start != nil { config.reportedElsewhere = lines.intersection(problems) }
+            problems.formUnion(lines)
+            return config
+        }
+    }
+
+    private mutating func describe() {
+        let main = Self.main(of: servers)
+        func words(_ servers: [ConfigSample]) -> String {
+            let sentinels = servers.count(where: \.isSentinel)
+            let counts = [(servers.count - sentinels, "server"), (sentinels, "Sentinel")].filter { $0.0 > 0 }
+            let isApart = main != nil && servers.allSatisfy { $0.deployment != main }
+            return counts.map { "\($0) \($1)\($0 == 1 ? "" : "s")" }.joined(separator: ", ")
+                + (isApart ? ", apart from the others" : "")
+        }
+        let starters = Dictionary(grouping: servers) { $0.start?.place.file }
+        for (path, row) in rows where ["compose", "manifest", "script", "unit"].contains(row.kind) {
+            let parts = [starters[path].map(words), row.detail].compactMap(\.self)
+            rows[path]?.detail = parts.joined(separator: "; ")
+            if parts.isEmpty { rows[path] = nil }
+        }
+        let readers = Dictionary(grouping: servers.flatMap { config in config.sources.map { ($0, config) } }, by: \.0)
+        for (path, entries) in readers where rows[path] == nil || rows[path]?.kind == "config" {
+            let servers = entries.map(\.1)
+            if let trouble = servers.first(where: { !$0.isReadable })?.lines.trouble {
+                note(path, "unknown", trouble.description)
+            } else if let kind = FileKind(path, disk, isNamed: false), let name = Self.holders[kind] {
+                note(path, name, "has settings of \(words(servers))")
+            } else {
+                note(path, servers.allSatisfy(\.isSentinel) ? "sentinel_config" : "config", words(servers))
+            }
+        }
+    }
+}

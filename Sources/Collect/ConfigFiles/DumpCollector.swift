@@ -1,0 +1,182 @@
+import ClusterModel
+import Foundation
+package import Keyspace
+package import Nodes
+import Platform
+
+/// Reads the keys of RDB files, streaming; a folder or a manifest stands for the dump or the AOF base in it.
+///
+/// A damaged file is a note in the report, which has the keys before the damage; so it is when the task is cancelled.
+package struct DumpCollector {
+    /// A file that can't be opened, or is not an RDB; the text names it and says what to do.
+    package struct Unreadable: Error, CustomStringConvertible {
+        package let description: String
+    }
+
+    private let options: KeyOptions
+    private var report: KeyReport
+    private var tally: KeyTally
+    /// The first file with each replication id.
+    private var histories: [String: String] = [:]
+
+    /// - Parameter paths: `-` is standard input.
+    package static func collect(_ paths: [String], options: KeyOptions) throws(Unreadable) -> KeyReport {
+        var files: [String] = []
+        for path in paths {
+            let file = try dump(at: path)
+            if !files.contains(file) { files.append(file) }
+        }
+        var collector = DumpCollector(options)
+        for file in files where !Task.isCancelled { try collector.read(file) }
+        if Task.isCancelled { collector.report.notes.insert((nil, .interrupted), at: 0) }
+        var report = collector.report
+        report.complete(with: collector.tally)
+        return report
+    }
+
+    private init(_ options: KeyOptions) {
+        self.options = options
+        report = KeyReport(isOfFiles: true, top: options.top)
+        tally = KeyTally(top: options.top)
+    }
+
+    private static func dump(at path: String) throws(Unreadable) -> String {
+        guard path != "-" else { return path }
+        if let names = try? FileManager.default.contentsOfDirectory(atPath: path) {
+            let folder = path.hasSuffix("/") ? path : path + "/"
+            let dumps = names.filter { !$0.hasPrefix("temp-") && $0.hasSuffix(".rdb") }
+            let manifests = names.filter { !$0.hasPrefix("temp-") && $0.hasSuffix(".manifest") }
+            let aofs = names.filter { $0 == "appendonlydir" || $0 == "appendonly.aof" }
+            let candidates = [manifests, dumps, aofs].first { !$0.isEmpty } ?? []
+            guard candidates.count == 1 else {
+                let found = candidates.isEmpty ? "no RDB file" : "several files with keys"
+                throw Unreadable(description: "\(path) holds \(found). Name the files to read.")
+            }
+            return try dump(at: folder + candidates[0])
+        }
+        guard access(path, R_OK) == 0 else { throw unreadable(path, errno) }
+        guard path.hasSuffix(".manifest") else { return path }
+        guard let base = manifest(at: path).base else {
+            throw Unreadable(description: "\(path) names no base file. BGREWRITEAOF makes a server write one.")
+        }
+        return String(path.dropLast(FilePath.name(of: path).count)) + base.name
+    }
+
+    private static func manifest(at path: String) -> AOFManifest {
+        let head = (try? FileHandle(forReadingAtPath: path)?.read(upToCount: 1 << 20)) ?? Data()
+        return AOFManifest(String(decoding: head, as: UTF8.self))
+    }
+
+    /// The size of the incremental files of the AOF that has this base; nil if no manifest beside it says so.
+    private static func incrementalBytes(after base: String) -> Int? {
+        // A base is named NAME.SEQUENCE.base.rdb, and its manifest NAME.manifest.
+        guard let stem = base.wholeMatch(of: /(.*)\.\d+\.base\.rdb/)?.1 else { return nil }
+        let (manifest, name) = (manifest(at: stem + ".manifest"), FilePath.name(of: base))
+        guard manifest.base?.name == name else { return nil }
+        var bytes = 0
+        for file in manifest.incremental {
+            var status = stat()
+            guard stat(String(base.dropLast(name.count)) + file.name, &status) == 0 else { return nil }
+            bytes = bytes.plus(Int(status.st_size))
+        }
+        return bytes
+    }
+
+    private static func unreadable(_ path: String, _ number: Int32) -> Unreadable {
+        Unreadable(description: "cannot read \(path): \(String(cString: strerror(number)))")
+    }
+
+    private mutating func read(_ target: String) throws(Unreadable) {
+        let file = DumpFile(target, progress: options.progress)
+        let path = target == "-" ? "standard input" : target
+        guard file.descriptor >= 0 else { throw Self.unreadable(path, file.failure) }
+        let index = report.sources.count
+        report.sources.append(KeyReport.Source(name: path))
+        var notes: [KeyReport.Note] = []
+        var header: RDBHeader?
+        var expired = 0
+        do throws(RDBError) {
+            var reader = try RDBReader(source: file.read)
+            header = reader.header
+            try reader.read(into: &tally, source: index, expired: &expired)
+            if !reader.isVerified { notes.append(.noChecksum) }
+            if let offset = reader.offsetOfRest() { notes.append(.moreFollows(offset: offset)) }
+        } catch  where Task.isCancelled {
+            // Reported once for all files.
+        } catch  where file.failure != 0 {
+            notes.append(.stopped(reason: String(cString: strerror(file.failure))))
+        } catch {
+            guard error.reason != .notRDB else { throw Unreadable(description: Self.notRDB(path, file.head)) }
+            let newer = header.flatMap { $0.isNewer ? $0.version : nil }
+            let isDamage = [.truncated, .checksum].contains(error.reason)
+            notes.append(newer.flatMap { isDamage ? nil : .newerFormat(version: $0, error) } ?? .damaged(error))
+        }
+        report.sources[index].server = header?.serverVersion?.capitalized
+        report.sources[index].written = header?.created
+        if expired > 0 { notes.append(.expiredKeys(count: expired)) }
+        if let bytes = Self.incrementalBytes(after: target) {
+            if bytes > 0 { notes.append(.laterWrites(bytes: bytes)) }
+        } else if header?.isAOFBase == true {
+            notes.append(.aofBase)
+        }
+        if let id = header?.position?.id {
+            if let other = histories[id] { notes.append(.sameData(as: other)) } else { histories[id] = path }
+        }
+        report.notes += notes.map { (path, $0) }
+    }
+
+    private static func notRDB(_ path: String, _ head: [UInt8]) -> String {
+        if head.isEmpty { return "\(path) is empty" }
+        if let wrapper = DataFileSample.wrappers.first(where: { head.starts(with: $0.magic) }) {
+            return "\(path) is packed with \(wrapper.name). Unpack it, or pipe it into: rcdoctor keys -"
+        }
+        if head.first == UInt8(ascii: "*") || head.starts(with: "#TS:".utf8) {
+            return "\(path) is an AOF of commands, which only a server can turn into keys. Start a server on a "
+                + "copy of it, and name that server."
+        }
+        return "\(path) is not an RDB file: it does not begin with REDIS or VALKEY and a version"
+    }
+}
+
+/// An open file or pipe that ends early when the task is cancelled.
+private final class DumpFile {
+    let descriptor: Int32
+    /// The errno of a failed call, else 0.
+    private(set) var failure: Int32 = 0
+    /// Its first bytes.
+    private(set) var head: [UInt8] = []
+    private let progress: (Int, Int) -> Void
+    private var size = 0
+    private var offset = 0
+
+    init(_ path: String, progress: @escaping (Int, Int) -> Void) {
+        self.progress = progress
+        descriptor = path == "-" ? dup(STDIN_FILENO) : open(path, O_RDONLY | O_CLOEXEC)
+        var status = stat()
+        if descriptor < 0 {
+            failure = errno
+        } else if fstat(descriptor, &status) == 0 {
+            size = Int(status.st_size)
+        }
+    }
+
+    deinit { if descriptor >= 0 { close(descriptor) } }
+
+    func read(into buffer: UnsafeMutableRawBufferPointer) -> Int {
+        while !Task.isCancelled {
+            var wait = pollfd(fd: descriptor, events: Int16(POLLIN), revents: 0)
+            guard poll(&wait, 1, 200) > 0 else { continue }
+            let count = Glibc.read(descriptor, buffer.baseAddress, buffer.count)
+            if count < 0, errno == EINTR || errno == EAGAIN { continue }
+            guard count >= 0 else {
+                failure = errno
+                break
+            }
+            if offset == 0 { head = Array(buffer.prefix(min(count, 16))) }
+            offset += count
+            progress(offset, size)
+            return count
+        }
+        return 0
+    }
+}

@@ -1,0 +1,95 @@
+import ClusterModel
+package import Deployments
+package import Facts
+import Platform
+
+/// Reads the config files and related files of nodes, running or not, and what starts them.
+///
+/// The formats are those of `redis.conf`, `sentinel.conf`, `nodes.conf`, ACL, RDB and AOF files and server logs, of
+/// compose files, Dockerfiles, Kubernetes manifests, shell scripts and systemd units. Nothing in them is run. Trouble
+/// with a single file becomes a fact.
+package struct FileCollector: Sendable {
+    package private(set) var configs: [ConfigSample] = []
+    /// Data and ACL files that belong to no server.
+    package private(set) var loose = FileSample()
+    /// What each file was taken for, by path.
+    package private(set) var inputs: [InputFact] = []
+    /// Files and folders that come from another machine, so that no path or program of this one counts for them.
+    ///
+    /// Setting it reads the files again.
+    package var foreign: Set<String> { didSet { if foreign != oldValue { read() } } }
+
+    private let files: [String]
+    private let folders: [String]
+    private let server: ServerRelease?
+
+    /// The folders and files that were named.
+    package var targets: [String] { folders + files }
+
+    /// Whether the programs of this machine may be the ones that these files are for.
+    package var mayRunHere: Bool { configs.contains { $0.container == nil && !$0.isForeign && $0.release == nil } }
+
+    /// Takes files, and folders in which to look for them, by absolute paths.
+    ///
+    /// Throws `FileExaminationError` if no file was understood.
+    ///
+    /// - Parameter server: the version that will read the files, where no image says so.
+    package init(files: [String], folders: [String], foreign: Set<String> = [], server: ServerRelease? = nil)
+        throws(FileExaminationError)
+    {
+        self.files = files
+        self.folders = folders
+        self.foreign = foreign
+        self.server = server
+        read()
+        guard !configs.contains(where: \.isReadable), inputs.allSatisfy({ $0.kind == "unknown" }) else { return }
+        let reasons = inputs.prefix(5).map { input in
+            let detail = input.detail ?? "not understood"
+            return detail.contains(input.path)
+                ? detail : "\(input.path)\(detail.hasPrefix("belongs") ? "" : ":") \(detail)"
+        }
+        throw FileExaminationError(
+            description: reasons.isEmpty
+                ? "no config file under \(targets.joined(separator: " ")). A node's file is called redis.conf or "
+                    + "valkey.conf, or has a port or cluster-enabled directive; name it with --conf FILE."
+                : reasons.joined(separator: "\n          "),
+            inputs: inputs
+        )
+    }
+
+    private mutating func read() {
+        let machines = folders.map(MachineFolder.all)
+        let plain = zip(folders, machines).filter { $1.isEmpty }.map(\.0)
+        let found = Deployments(
+            files: files,
+            folders: plain,
+            foreign: foreign,
+            release: server,
+            disk: FileTree(at: .own)
+        )
+        let copied = machines.joined().flatMap(\.configs).filter { !$0.isReadable || !Kvrocks.owns($0) }.map { config in
+            var config = config
+            config.release = server
+            return config
+        }
+        configs = found.servers + copied
+        loose = found.loose
+        inputs = found.inputs + copied.map { InputFact(path: $0.file, kind: "config", detail: "of \($0.node)") }
+    }
+
+    /// Records the collectors that need a running node.
+    ///
+    /// - Parameter answered: those that its files replace.
+    package static func unasked(_ node: String, but answered: [CollectorName] = []) -> [CollectionFact] {
+        CollectorName.live.filter { !answered.contains($0) }.map {
+            CollectionFact(node: node, collector: $0, status: .notAsked)
+        }
+    }
+}
+
+/// Files of which none was understood.
+package struct FileExaminationError: Error, CustomStringConvertible {
+    package let description: String
+    /// Those that looked relevant, each with the reason.
+    package var inputs: [InputFact] = []
+}

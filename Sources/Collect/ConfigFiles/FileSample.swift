@@ -1,0 +1,94 @@
+import ClusterModel
+package import Facts
+package import Nodes
+import Platform
+
+/// What the files of nodes hold, before it becomes facts.
+package struct FileSample: Sendable {
+    package var configs: [ConfigSample] = []
+    package var nodesConfs: [NodesConfSample] = []
+    package var logs: [LogSample] = []
+    var aclFiles: [ACLFileSample] = []
+    package var dataFiles: [DataFileSample] = []
+    package var runsFrom: [RunsFromFact] = []
+    package var inputs: [InputFact] = []
+    package var containers: [ContainerFact] = []
+    package var monitors: [SentinelMonitorFact] = []
+    /// The outcome of reading them, and what could not be collected.
+    package var collections: [CollectionFact] = []
+
+    package init() {}
+
+    package mutating func add(_ other: FileSample) {
+        configs += other.configs
+        nodesConfs += other.nodesConfs
+        logs += other.logs
+        aclFiles += other.aclFiles
+        dataFiles += other.dataFiles
+        runsFrom += other.runsFrom
+        inputs += other.inputs
+        containers += other.containers
+        monitors += other.monitors
+        collections += other.collections
+    }
+
+    /// Passwords become "set" and a number.
+    package func write(
+        to writer: borrowing FactWriter,
+        _ numbers: inout SecretNumbers,
+        _ wholes: inout SecretNumbers
+    ) throws {
+        try writer.add(configs.map(\.fact))
+        try writer.add(configs.flatMap(\.portFacts))
+        try writer.add(configs.flatMap(\.problemFacts) + aclFiles.compactMap(\.problem))
+        try writer.add(configs.flatMap(\.configFacts))
+        try writer.add(configs.flatMap(\.recentDirectives))
+        for config in configs { try writer.add(config.secretFacts(&numbers)) }
+        try writer.add(nodesConfs.map(\.fact))
+        try writer.add(nodesConfs.flatMap(\.members))
+        try writer.add(logs.map(\.fact))
+        try writer.add(logs.flatMap(\.events))
+        for file in aclFiles { try writer.add(file.facts(&numbers, &wholes)) }
+        try writer.add(dataFiles.flatMap(\.facts))
+        try writer.add(runsFrom)
+        try writer.add(inputs)
+        try writer.add(containers)
+        try writer.add(monitors)
+        try writer.add(collections)
+    }
+}
+
+extension FileSample {
+    /// The files that a config file refers to, when no running node provides more.
+    package init(_ config: ConfigSample) {
+        configs = [config]
+        nodesConfs = [NodesConfSample(config)].compactMap { $0 }
+        guard config.isReadable else {
+            collections = [config.collection] + nodesConfs.map(\.collection)
+            return
+        }
+        if let name = config.text("logfile") {
+            let log = LogSample(
+                node: config.node,
+                file: FilePath.absolute(name, in: config.dataFolder),
+                files: config.files
+            )
+            // A node that was never started has no log.
+            if !log.isMissing { logs = [log] }
+        }
+        if let name = config.text("aclfile") {
+            let path = FilePath.absolute(name, in: config.dataFolder)
+            aclFiles = [ACLFileSample(node: config.node, file: path, files: config.files)]
+                .filter { $0.trouble?.isOutOfSight != true }
+        } else if config.last("user") != nil {
+            aclFiles = [ACLFileSample(config)]
+        }
+        // A Sentinel saves nothing.
+        if !config.isSentinel {
+            dataFiles = [DataFileSample(node: config.node, data: DataFolder(config), files: config.files)]
+        }
+        collections =
+            [config.collection] + nodesConfs.map(\.collection) + logs.map(\.collection) + aclFiles.map(\.collection)
+            + dataFiles.map(\.collection)
+    }
+}

@@ -1,0 +1,187 @@
+import ClusterModel
+import Deployments
+import Facts
+import Platform
+
+/// Which config files belong together, judged by their folders where nothing says what starts them.
+struct Layout {
+    private static let spareWords = ["example", "sample", "default", "template", "backup", "bak", "orig", "old"]
+
+    private(set) var servers: [ConfigSample] = []
+    private(set) var spares: [ConfigSample] = []
+
+    /// - Parameter hasOthers: whether something starts other servers of the examined folder.
+    init(_ configs: [ConfigSample], root: String, areNamed: Bool, hasOthers: Bool) {
+        let groups = areNamed ? [root: configs] : Self.groups(configs, root: root)
+        let hasCluster = groups.values.contains { $0.count > 1 }
+        for (key, group) in groups.sorted(by: { $0.key < $1.key }) {
+            let isLone = group.count == 1 && group[0].start == nil && !areNamed
+            let isSpare = { (config: ConfigSample) in
+                isLone ? hasOthers || hasCluster && config.isStock : !areNamed && Self.isSpare(config, in: group)
+            }
+            spares += group.filter(isSpare)
+            var members = Self.placed(group.filter { !isSpare($0) })
+            let isRelated = members.contains { $0.clusterEnabled == true || $0.isSentinel || $0.master != nil }
+            // Standalone servers that can't run side by side are alternatives.
+            let areAlternatives = !isRelated && Set(members.map(\.node)).count < members.count
+            for index in members.indices { members[index].deployment = areAlternatives ? members[index].file : key }
+            servers += members
+        }
+    }
+
+    /// By the folder that holds them: `7000/redis.conf` and `7001/conf/redis.conf` are siblings, as are files next to
+    /// each other, and nodes that know each other.
+    private static func groups(_ configs: [ConfigSample], root: String) -> [String: [ConfigSample]] {
+        func home(_ config: ConfigSample) -> String {
+            let folder = FilePath.folder(of: config.ownFile ?? config.file)
+            let isGeneric = ["conf", "config", "etc"].contains(FilePath.name(of: folder)) && folder != root
+            return isGeneric ? FilePath.folder(of: folder) : folder
+        }
+        var keys: [String: String] = [:]
+        var groups: [String: [ConfigSample]] = [:]
+        for (folder, members) in Dictionary(grouping: configs, by: home).sorted(by: { $0.key < $1.key }) {
+            let sentinels = members.count(where: \.isSentinel)
+            let isOfOneNode = members.count - sentinels <= 1 || members.count == sentinels
+            let parent = isOfOneNode && folder != root ? FilePath.folder(of: folder) : folder
+            // The folders of machines differ in their numbers.
+            let inner = String(parent.dropFirst(root.count))
+            let ids = members.flatMap { NodesConfSample($0)?.members.map(\.id) ?? [] }
+            let names = ids + [inner.withoutDigits]
+            let key = names.lazy.compactMap { keys[$0] }.first ?? parent
+            for name in names where keys[name] == nil { keys[name] = key }
+            groups[key, default: []] += members
+        }
+        return groups
+    }
+
+    private static func isSpare(_ config: ConfigSample, in group: [ConfigSample]) -> Bool {
+        guard config.start == nil, config.isReadable else { return false }
+        func isMarked(_ config: ConfigSample) -> Bool {
+            let words = FilePath.name(of: config.file).lowercased().split { !$0.isLetter }
+            return words.contains { spareWords.contains(String($0)) }
+        }
+        if isMarked(config) { return !group.allSatisfy(isMarked) }
+        guard config.isStock, !FilePath.name(of: config.file).contains(where: \.isNumber),
+            group.contains(where: { $0.file != config.file && $0.folder == config.folder })
+        else { return false }
+        // The file that the others were copied from: its name and folder do not have its port, unlike theirs.
+        func isNumbered(_ config: ConfigSample) -> Bool {
+            FilePath.parts(config.file).suffix(2).joined().contains(String(config.port ?? 0))
+        }
+        let others = group.filter { $0.file != config.file && $0.isSentinel == config.isSentinel }
+        let isFollowed = group.contains { $0.master?.port == config.port }
+        return !isFollowed && !isNumbered(config) && others.count > 1 && others.allSatisfy(isNumbered)
+    }
+
+    /// Tells machines apart where the files themselves do not: by the address in nodes.conf, or by their folders if
+    /// they use the same port and so can't share a machine.
+    private static func placed(_ configs: [ConfigSample]) -> [ConfigSample] {
+        let ports = configs.reduce(into: [Int: Int]()) { if let port = $1.port { $0[port, default: 0] += 1 } }
+        let folders = configs.map { FilePath.parts($0.ownFile ?? $0.file) }
+        let shared = folders.first.map { first in
+            first.indices.first { place in folders.contains { $0.count <= place || $0[place] != first[place] } } ?? 0
+        }
+        let sentinels = configs.count(where: \.isSentinel)
+        let namesMachines = configs.contains { config in
+            config.master?.isOnlyLocal == false || config.sentinel?.monitors.contains { $0.isElsewhere } == true
+        }
+        return zip(configs, folders).map { config, path in
+            guard config.isReadable, config.boundHost == nil else { return config }
+            var config = config
+            let own = NodesConfSample(config)?.members.first(where: \.isSelf)?.address.flatMap { Endpoint($0) }
+            let peers = config.isSentinel ? sentinels : configs.count - sentinels
+            let same = config.port.flatMap { ports[$0] } ?? 0
+            let isApart = namesMachines ? same > 1 : !config.isOnlyLocal && peers > 2 && same > peers / 2
+            if let own, !own.isOnlyLocal, !own.host.isEmpty {
+                config.machine = own.host
+            } else if isApart, config.text("cluster-announce-ip") == nil, let shared, shared < path.count {
+                let name = path[shared...].filter {
+                    !["redis.conf", "valkey.conf", "sentinel.conf", "conf"].contains($0)
+                }
+                config.machine = (name.isEmpty ? [path[shared]] : name).joined(separator: "-")
+                    .replacing(".conf", with: "").replacing(" ", with: "-")
+            }
+            return config
+        }
+    }
+
+    // MARK: Servers that something starts
+
+    /// Without repeated starts: a script may start a server again, or in one of several ways.
+    static func distinct(_ started: [ConfigSample]) -> [ConfigSample] {
+        var result: [ConfigSample] = []
+        var places: [String: Int] = [:]
+        var files: Set<String> = []
+        for config in started {
+            guard let start = config.start else { continue }
+            let key = "\(start.deployment) \(start.container?.name ?? "") \(config.node)"
+            if start.container == nil, let file = config.ownFile, !files.insert("\(file) \(config.node)").inserted {
+                continue
+            }
+            if let index = places[key] {
+                let isConflict = [config, result[index]].allSatisfy { $0.ownFile != nil && $0.start?.isCertain == true }
+                if !isConflict || config.ownFile == result[index].ownFile {
+                    if config.options != result[index].options { result[index].lines.isPartial = true }
+                    continue
+                }
+            }
+            places[key] = result.count
+            result.append(config)
+        }
+        let counts = Dictionary(grouping: result) { $0.deployment }.mapValues(\.count)
+        for index in result.indices where result[index].start?.container == nil && result[index].ownFile != nil {
+            // A script for each node, or one that restarts a single node, says nothing about the others.
+            result[index].joinsLayout = counts[result[index].deployment] == 1
+        }
+        return result
+    }
+
+    /// Moves the standalone servers next to a cluster into a deployment of their own, unless they are named like its
+    /// nodes.
+    static func separated(_ started: [ConfigSample]) -> [ConfigSample] {
+        func stem(_ config: ConfigSample) -> String {
+            (config.start?.container?.name ?? config.ownFile ?? "").withoutDigits
+        }
+        let clusters = Dictionary(grouping: started.filter { $0.clusterEnabled == true }) { $0.deployment }
+        return started.map { config in
+            guard let nodes = clusters[config.deployment], config.clusterEnabled != true,
+                config.isSentinel || config.master != nil || !nodes.contains(where: { stem($0) == stem(config) })
+            else { return config }
+            var config = config
+            config.deployment = config.deployment.map { $0 + " (standalone)" }
+            return config
+        }
+    }
+
+    /// The one file whose path ends most like this one.
+    static func copy(of path: String, among configs: [String]) -> String? {
+        let wanted = FilePath.parts(path).reversed()
+        let scores = configs.map { zip(wanted, FilePath.parts($0).reversed()).prefix { $0 == $1 }.count }
+        guard let best = scores.max(), best > 0, scores.count(where: { $0 == best }) == 1 else { return nil }
+        return scores.firstIndex(of: best).map { configs[$0] }
+    }
+
+    // MARK: The sources of a server
+
+    /// Folders with an unpacked release.
+    static func serverSources(among paths: [String], _ disk: FileTree) -> [String] {
+        let folders = paths.filter { ["redis.conf", "valkey.conf"].contains(FilePath.name(of: $0)) }.map(
+            FilePath.folder
+        )
+        return folders.filter { folder in
+            let name = FilePath.name(of: folder)
+            return name.contains(".") && ServerRelease(name) != nil
+                || ["src/server.c", "src/redis.c", "00-RELEASENOTES"].contains { disk.isFile("\(folder)/\($0)") }
+        }
+    }
+
+    /// Whether a file comes with such a release; people keep their own nodes in there, too.
+    static func isShipped(_ path: String, in sources: [String]) -> Bool {
+        let shipped = [
+            "redis.conf", "redis-full.conf", "valkey.conf", "sentinel.conf", "tests", "utils", "deps", "src", "modules",
+        ]
+        return sources.contains { folder in
+            shipped.contains { FilePath.isWithin(path, "\(folder)/\($0)") } || path.hasPrefix(folder + "/runtest")
+        }
+    }
+}

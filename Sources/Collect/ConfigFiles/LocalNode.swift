@@ -1,0 +1,113 @@
+package import ClusterModel
+import Deployments
+package import Facts
+package import Nodes
+package import Platform
+
+/// A node running on the examined machine, so that its files can be read in place.
+package struct LocalNode: Sendable {
+    let sample: NodeSample
+    let process: HostProcessFact
+    /// The file system as its server sees it.
+    private let tree: FileTree
+    private let permissions: ProcessPermissions?
+    /// Where its standard output goes.
+    private let output: String?
+
+    package init(_ sample: NodeSample, _ process: HostProcessFact, _ machine: FileTree) {
+        self.sample = sample
+        self.process = process
+        tree = machine.seen(by: process.pid)
+        // The owner of a process's folder in /proc is its effective user.
+        let owner = try? machine.status("/proc/\(process.pid)")
+        output = machine.link("/proc/\(process.pid)/fd/1")
+        permissions = owner.map { ProcessPermissions(user: $0.user, group: $0.group) }
+    }
+
+    var name: String { sample.name }
+
+    private func setting(_ name: String) -> String? {
+        sample.config?[name]?.text.flatMap { $0.isEmpty ? nil : $0 }
+    }
+
+    /// The base for relative paths: the server changes to `dir`.
+    private var folder: String? { setting("dir") ?? process.workingFolder }
+
+    private func path(_ name: String?) -> String? {
+        guard let name, let folder else { return nil }
+        return FilePath.absolute(name, in: folder)
+    }
+
+    private var version: ServerVersion? { sample.info.flatMap { ServerVersion(info: $0) } }
+
+    private var data: DataFolder? {
+        // A Sentinel saves nothing, and several may be started in one folder.
+        guard !sample.isSentinel, let folder else { return nil }
+        var data = DataFolder(folder: folder)
+        data.rdbName = setting("dbfilename") ?? data.rdbName
+        data.aofName = setting("appendfilename") ?? data.aofName
+        data.aofFolderName = setting("appenddirname") ?? data.aofFolderName
+        data.writesAOF = setting("appendonly").map { $0 == "yes" }
+        data.hasAOFFolder = version.map { $0.number >= 70_000 }
+        return data
+    }
+
+    /// Its files at the paths that it reports, falling back to the config file.
+    ///
+    /// - Parameter lines: nodes.conf lines shared by several nodes.
+    package func files(_ config: ConfigSample?, sharing lines: SharedLines) -> FileSample {
+        var files = FileSample()
+        if let config { files.configs = [config] }
+        if sample.nodes != nil, let nodesConf = nodesConf(config, lines) { files.nodesConfs = [nodesConf] }
+        files.logs = [log(config)].compactMap { $0 }
+        if let path = path(setting("aclfile")) {
+            files.aclFiles = [ACLFileSample(node: name, file: path, files: tree)]
+        } else if let config, config.last("user") != nil {
+            files.aclFiles = [ACLFileSample(config)]
+        }
+        if let data {
+            // With a relative `dir` the data may be where the server was started before.
+            let home = config?.dataFolder ?? data.folder
+            let stray = home == data.folder ? nil : FilePath.absolute(data.rdbName, in: home)
+            files.dataFiles = [DataFileSample(node: name, data: data, stray: stray, files: tree)]
+        }
+        files.collections =
+            files.configs.map(\.collection) + files.nodesConfs.map(\.collection.asExtra)
+            + files.logs.map(\.collection.asExtra) + files.aclFiles.map(\.collection.asExtra)
+            + files.dataFiles.map(\.collection.asExtra)
+        return files
+    }
+
+    private func nodesConf(_ config: ConfigSample?, _ lines: SharedLines) -> NodesConfSample? {
+        guard let path = path(setting("cluster-config-file") ?? config?.nodesFile ?? "nodes.conf") else { return nil }
+        let origin = config?.file ?? "live"
+        var conf = NodesConfSample(node: name, origin: origin, path: path, files: tree, sharing: lines)
+        conf.writable = isWritable(path)
+        return conf
+    }
+
+    /// From 7.0 on the server writes a new file and renames it, before that it writes into the file.
+    private func isWritable(_ path: String) -> Bool? {
+        if tree.isFolder(path) { return false }
+        guard let version, let permissions else { return nil }
+        let target = version.number >= 70_000 ? FilePath.folder(of: path) : path
+        return (try? tree.status(target)).map(permissions.mayWrite)
+    }
+
+    /// The config file that the server reports.
+    package func config(_ path: String) -> ConfigSample { ConfigSample(path, files: tree) }
+
+    package func isSame(_ path: String, as config: ConfigSample) -> Bool {
+        tree.identity(path) == config.files.identity(config.start?.config ?? config.file)
+    }
+
+    /// What `logfile` names, else the file into which its standard output goes; a Sentinel reports no settings.
+    private func log(_ config: ConfigSample?) -> LogSample? {
+        if let path = path(setting("logfile") ?? config?.text("logfile")) {
+            return LogSample(node: name, file: path, files: tree)
+        }
+        guard let target = output, target.hasPrefix("/"), !target.hasPrefix("/dev/"), tree.isFile(target)
+        else { return nil }
+        return LogSample(node: name, file: target, files: tree)
+    }
+}

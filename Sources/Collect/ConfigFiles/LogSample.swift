@@ -1,0 +1,110 @@
+package import ClusterModel
+package import Facts
+package import Platform
+
+/// The tail of a node's log.
+package struct LogSample: Sendable {
+    /// A server that is refused by its master writes megabytes in a second, so only the end is read.
+    static let limit = 2 << 20
+    private static let remoteLimit = 256 << 10
+
+    package let node: String
+    package let file: String
+    private var summary: LogSummary?
+    private var size: Int?
+    private var readBytes: Int?
+    private(set) var trouble: FileTrouble?
+    /// Nil for a log that is judged as of its last line, however old that is.
+    private let clock: MachineClock?
+
+    /// - Parameter limit: how many bytes at the end are read.
+    package init(node: String, file: String, files: FileTree, limit: Int = LogSample.limit) {
+        self.node = node
+        self.file = file
+        clock = files.clock
+        do throws(FileTrouble) {
+            let bytes = try files.read(file, .end(files.isRemote ? min(limit, Self.remoteLimit) : limit))
+            let size = try files.status(file).size
+            self.size = size
+            readBytes = bytes.count
+            summary = LogSummary(String(decoding: bytes, as: UTF8.self), isTail: bytes.count < size)
+        } catch {
+            trouble = error
+        }
+    }
+
+    /// Server output from somewhere other than its log file.
+    package init(node: String, source: String, text: String, clock: MachineClock?) {
+        self.node = node
+        file = source
+        self.clock = clock
+        size = text.utf8.count
+        readBytes = size
+        summary = LogSummary(text, isTail: clock != nil)
+    }
+
+    /// The last process that wrote to it.
+    package var processID: Int? { summary?.processID }
+
+    package var version: String? { summary?.version }
+
+    /// Servers that it followed, or that followed it.
+    package var partners: Set<Endpoint> { summary?.partners ?? [] }
+
+    package var isMissing: Bool { trouble?.isMissing == true }
+
+    package var fact: ServerLogFact {
+        ServerLogFact(
+            node: node,
+            file: file,
+            bytes: size,
+            readBytes: readBytes,
+            lines: summary?.lines,
+            unparsed: summary?.unparsed,
+            format: summary?.format?.rawValue,
+            problem: trouble?.description
+        )
+    }
+
+    package var events: [LogEventFact] {
+        guard let summary else { return [] }
+        let isWhole = readBytes == size
+        let start = summary[.started]?.line
+        return summary.events.map { event in
+            LogEventFact(
+                node: node,
+                file: file,
+                kind: event.kind.rawValue,
+                level: event.level?.rawValue,
+                count: event.count,
+                firstAt: event.first?.text,
+                lastAt: event.last?.text,
+                ageSeconds: event.last.flatMap(age),
+                recentCount: event.recent,
+                sinceStart: start.map { event.line > $0 },
+                subjectID: event.subject?.text,
+                text: event.text,
+                line: isWhole ? event.line : nil
+            )
+        }
+    }
+
+    /// Nil for a log without a year; a log without a zone is assumed to use the machine's zone.
+    private func age(_ time: LogTime) -> Int? {
+        guard let clock else { return summary?.end.map { max(0, $0.clock - time.clock) } }
+        guard let year = time.year else { return nil }
+        let moment =
+            time.unix
+            ?? clock.local(
+                year: year,
+                month: time.month,
+                day: time.day,
+                hour: time.hour,
+                minute: time.minute,
+                second: time.second
+            )
+        return clock.age(moment)
+    }
+
+    package var collection: CollectionFact { CollectionFact(node: node, collector: .serverLog, trouble: trouble) }
+}

@@ -1,0 +1,95 @@
+import ClusterModel
+package import Facts
+import Platform
+
+/// The `nodes.conf` of the node that a config file describes.
+package struct NodesConfSample: Sendable {
+    package private(set) var fact: NodesConfFact
+    private(set) var trouble: FileTrouble?
+
+    private(set) var members: [NodesConfMemberFact] = []
+    /// Whether the running server may write it.
+    var writable: Bool? {
+        get { fact.writable }
+        set { fact.writable = newValue }
+    }
+    /// Id of the node that wrote it.
+    package var myID: String? { fact.myID }
+
+    /// Nil for a file that does not put its server in cluster mode.
+    package init?(_ config: ConfigSample) {
+        let path = FilePath.absolute(config.nodesFile, in: config.dataFolder)
+        // Advice for a damaged nodes.conf would destroy the config file.
+        guard config.clusterEnabled == true, path != config.file else { return nil }
+        self.init(node: config.node, origin: config.file, path: path, files: config.files)
+    }
+
+    /// - Parameters:
+    ///   - origin: the config file that names it, or `live` where the node itself does.
+    ///   - lines: deduplicates lines across files.
+    init(node: String, origin: String, path: String, files: FileTree, sharing lines: SharedLines? = nil) {
+        var fact = NodesConfFact(
+            node: node,
+            origin: origin,
+            file: path,
+            realPath: files.identity(path),
+            state: "ok",
+            ageSeconds: files.written(path).map(files.clock.age)
+        )
+        do throws(FileTrouble) {
+            let bytes = try files.read(path)
+            members = Self.judge(bytes, &fact, sharing: lines)
+        } catch {
+            fact.state = error.isMissing ? "missing" : "unreadable"
+            if !error.isMissing {
+                fact.problem = error.description
+                trouble = error
+            }
+        }
+        self.fact = fact
+    }
+
+    private static func judge(
+        _ bytes: [UInt8],
+        _ fact: inout NodesConfFact,
+        sharing lines: SharedLines?
+    ) -> [NodesConfMemberFact] {
+        // A server treats an empty file as a new node.
+        guard !bytes.isEmpty else {
+            fact.state = "empty"
+            return []
+        }
+        let conf = NodesConf.parse(String(decoding: bytes, as: UTF8.self), sharing: lines)
+        fact.problems = conf.problems.count
+        fact.knownNodes = conf.nodes.count
+        fact.currentEpoch = conf.currentEpoch
+        fact.myID = conf.myself?.id.text
+        fact.slots = conf.myself?.slots.description
+        // Prefer an error on a specific line; whole-file errors only follow from it.
+        if let problem = conf.problems.first(where: { $0.line > 0 }) ?? conf.problems.first {
+            fact.state = "corrupt"
+            fact.problem = "\(problem)"
+        }
+        return conf.nodes.map { member($0, of: fact) }
+    }
+
+    private static func member(_ line: ClusterNode, of fact: NodesConfFact) -> NodesConfMemberFact {
+        let texts = line.advertised.texts
+        return NodesConfMemberFact(
+            node: fact.node,
+            file: fact.file,
+            id: texts.id,
+            address: texts.endpoint,
+            isSelf: line.isMyself,
+            role: line.isReplica ? "replica" : "master",
+            masterID: texts.master,
+            flags: texts.flags,
+            slots: texts.slots,
+            slotCount: texts.slotCount,
+            configEpoch: Int(line.configEpoch),
+            shardID: line.shardID
+        )
+    }
+
+    var collection: CollectionFact { CollectionFact(node: fact.node, collector: .nodesConf, trouble: trouble) }
+}

@@ -1,0 +1,550 @@
+import ClusterModel
+import Deployments
+package import Facts
+package import Nodes
+import Platform
+import ServerConnection
+
+/// Simulates, from config files, how servers would see each other right after startup.
+///
+/// They fill the same tables as running servers, so rules on settings, passwords, users, slots and members also work
+/// before anything runs. INFO holds what can be inferred from the files.
+package struct OfflineCluster {
+    package private(set) var nodes: [NodeSample] = []
+    /// Predicted results of login and address probes.
+    package private(set) var probes: [ProbeFact] = []
+
+    /// A server and what its files say.
+    private struct Server {
+        let config: ConfigSample
+        let endpoint: Endpoint
+        /// Its users, the default one included.
+        let users: [ACLRules]
+        /// Bytes of its append-only files.
+        let aofBytes: Int
+        /// Its nodes.conf; empty for a node that was never started.
+        var view: [ClusterNode]
+
+        var name: String { endpoint.description }
+        var nodesFile: String { config.files.identity(FilePath.absolute(config.nodesFile, in: config.dataFolder)) }
+        var own: ClusterNode? { view.first(where: \.isMyself) }
+        /// Whether all its users and passwords are known.
+        var hasKnownLogins: Bool {
+            config.isComplete
+                && ["requirepass", "masterauth"].allSatisfy { config.secret($0)?.reveal().isKnown != false }
+                && config.path(of: "aclfile").map(config.files.isFile) != false
+        }
+        package func user(_ name: String) -> ACLRules? { users.first { $0.user == name } }
+    }
+
+    package init(_ files: FileSample) {
+        // The rules for running servers take all of them for one cluster.
+        let main = Deployments.main(of: files.configs)
+        let configs = files.configs.filter { $0.deployment ?? "" == main }
+        let isCluster = configs.contains { $0.clusterEnabled == true }
+        let users = Dictionary(files.aclFiles.map { ($0.node, $0.rules) }) { first, _ in first }
+        let data = Dictionary(files.dataFiles.map { ($0.node, $0.aofBytes) }) { first, _ in first }
+        var seen: Set<Endpoint> = []
+        var servers: [Server] = []
+        // A lone server among those of a cluster, and a second one at the same address, are findings about files.
+        for config in configs where config.isReadable && (config.clusterEnabled == true) == isCluster {
+            guard let endpoint = Endpoint(config.node), !config.isSentinel, seen.insert(endpoint).inserted
+            else { continue }
+            servers.append(
+                Server(
+                    config: config,
+                    endpoint: endpoint,
+                    users: Self.users(config, users[config.node]),
+                    aofBytes: data[config.node] ?? 0,
+                    view: isCluster ? Self.view(config) : []
+                )
+            )
+        }
+        let keys = Set(servers.flatMap { ["masterauth", "requirepass"].compactMap($0.config.secret) })
+        if isCluster {
+            let agreement = Agreement(Self.renewed(Self.related(servers)))
+            for (server, view) in zip(agreement.servers, agreement.views) {
+                add(server, view, keys, planned: servers.count)
+            }
+            probes += agreement.clones
+            for (name, address) in agreement.left { note(name, isSoughtAt: address, .refused) }
+            noteAnnouncements(servers)
+        } else {
+            servers = Self.largestGroup(of: servers)
+            for server in servers { add(server, nil, keys, master: Self.master(of: server, among: servers)) }
+        }
+        countReplicas()
+        tryLogins(servers)
+    }
+
+    private static func view(_ config: ConfigSample) -> [ClusterNode] {
+        let path = FilePath.absolute(config.nodesFile, in: config.dataFolder)
+        guard let bytes = try? config.files.read(path) else { return [] }
+        let conf = NodesConf.parse(String(decoding: bytes, as: UTF8.self))
+        return conf.myself == nil ? [] : conf.nodes.filter { !$0.flags.contains(.handshake) }
+    }
+
+    /// Ignores the views of nodes from another cluster; if the others know such a node's address, it has the wrong
+    /// nodes.conf, which stays visible.
+    private static func related(_ servers: [Server]) -> [Server] {
+        var groups: [Set<NodeID>] = []
+        for server in servers where server.own != nil {
+            let known = Set(server.view.map(\.id))
+            let touching = groups.filter { !$0.isDisjoint(with: known) }
+            groups.removeAll { !$0.isDisjoint(with: known) }
+            groups.append(touching.reduce(known) { $0.union($1) })
+        }
+        guard groups.count > 1 else { return servers }
+        func isIn(_ group: Set<NodeID>, _ server: Server) -> Bool { server.own.map { group.contains($0.id) } ?? false }
+        let sizes = groups.map { group in servers.count { isIn(group, $0) } }
+        guard let most = sizes.max(), let place = sizes.firstIndex(of: most) else { return servers }
+        let main = groups[place]
+        let advertised = Set(servers.filter { isIn(main, $0) }.flatMap(\.view).compactMap(\.endpoint))
+        return servers.map { server in
+            guard !isIn(main, server) else { return server }
+            var server = server
+            guard advertised.contains(server.endpoint) else {
+                server.view = []
+                return server
+            }
+            // Ignore the slot claims of its masters.
+            for place in server.view.indices { server.view[place].slots = SlotSet() }
+            return server
+        }
+    }
+
+    /// Gives a node whose nodes.conf is gone, though others know its address, the new id that it would generate.
+    private static func renewed(_ servers: [Server]) -> [Server] {
+        let advertised = Set(servers.flatMap(\.view).compactMap(\.endpoint))
+        return servers.map { server in
+            guard server.view.isEmpty, advertised.contains(server.endpoint),
+                let id = NodeID(String(SHA256.hex(server.config.file.utf8).prefix(40)))
+            else { return server }
+            var line = ClusterNode(id: id)
+            line.flags = [.myself, .master]
+            var server = server
+            server.view = [line]
+            return server
+        }
+    }
+
+    /// The most servers that replicate from one master: a cache and a queue side by side need not be alike.
+    private static func largestGroup(of servers: [Server]) -> [Server] {
+        var masters: [String: String] = [:]
+        for server in servers { masters[server.name] = master(of: server, among: servers)?.description }
+        func top(_ server: Server) -> String {
+            // Servers may follow each other in a circle.
+            let chain = Array(sequence(first: server.name) { masters[$0] }.prefix(16))
+            return chain.count < 16 ? chain[chain.count - 1] : chain.suffix(8).min() ?? server.name
+        }
+        // Replicas whose master is not known may follow any of them.
+        guard !servers.contains(where: { $0.config.lines.unknown.contains("replicaof") }) else { return servers }
+        let workloads = Dictionary(grouping: servers) { $0.config.container?.workload ?? $0.name }
+        let groups = Dictionary(grouping: servers) { server in
+            top(workloads[server.config.container?.workload ?? server.name]?.first ?? server)
+        }
+        return groups.max { ($0.value.count, $1.key) < ($1.value.count, $0.key) }?.value ?? []
+    }
+
+    /// The master of a replica outside a cluster.
+    private static func master(of server: Server, among servers: [Server]) -> Endpoint? {
+        guard let advertised = server.config.master else { return nil }
+        let configs = servers.map(\.config)
+        // One container may run several servers.
+        let named = configs.filter(server.config.namesAsMaster)
+        let master = named.count == 1 ? named.first : server.config.server(at: advertised, among: configs)
+        return master.flatMap { Endpoint($0.node) } ?? advertised
+    }
+}
+
+// MARK: - Users and passwords
+
+extension OfflineCluster {
+    /// Without an aclfile or a `user default` line, requirepass is the password of the default user.
+    private static func users(_ config: ConfigSample, _ written: [ACLRules]?) -> [ACLRules] {
+        let users = written ?? []
+        guard !users.contains(where: { $0.user == "default" }) else { return users }
+        let password = config.text("aclfile") == nil ? config.secret("requirepass") : nil
+        let lock = password.map { "#" + SHA256.hex($0.reveal().utf8) } ?? "nopass"
+        return users + [ACLRules("user default on \(lock) ~* &* +@all")].compactMap(\.self)
+    }
+
+    /// The effective requirepass: an aclfile has only the hash, but some node has the password as its masterauth.
+    private static func lock(_ server: Server, _ keys: Set<Secret>) -> Secret {
+        guard let user = server.user("default"), !user.nopass else { return Secret("") }
+        return keys.first(where: user.accepts) ?? user.passwordSet ?? Secret("")
+    }
+
+    /// Predicts the result of each node logging in as a replica to the others in its shard.
+    private mutating func tryLogins(_ servers: [Server]) {
+        let shards = Dictionary(
+            nodes.map { ($0.name, $0.nodes?.myself?.masterID?.text ?? $0.id?.text ?? master(of: $0)) }
+        ) {
+            first,
+            _ in first
+        }
+        for group in Dictionary(grouping: servers, by: { shards[$0.name] ?? $0.name }).values {
+            for replica in group {
+                for master in group where master.name != replica.name {
+                    if master.hasKnownLogins, replica.hasKnownLogins {
+                        let result = Self.login(replica, master)
+                        probes.append(
+                            ProbeFact(
+                                kind: .replicationLogin,
+                                origin: replica.name,
+                                node: master.name,
+                                target: master.name,
+                                ok: result == .accepted,
+                                result: result
+                            )
+                        )
+                    }
+                    if let (result, why) = Self.obstacle(replica, master) {
+                        probes.append(
+                            ProbeFact(
+                                kind: .replicationStart,
+                                origin: replica.name,
+                                node: master.name,
+                                target: master.name,
+                                ok: false,
+                                result: result,
+                                detail: why
+                            )
+                        )
+                    }
+                }
+            }
+        }
+        probes.sort { ($0.kind.rawValue, $0.origin ?? "", $0.target) < ($1.kind.rawValue, $1.origin ?? "", $1.target) }
+    }
+
+    private func master(of node: NodeSample) -> String {
+        let link = node.info.flatMap { ReplicationInfo($0) }
+        guard let host = link?.masterHost, let port = link?.masterPort else { return node.name }
+        return Endpoint(host: host, port: port).description
+    }
+
+    /// What stops a replica before it can log in.
+    private static func obstacle(_ replica: Server, _ master: Server) -> (result: ProbeResult, why: String)? {
+        if let obstacle = replica.config.networkObstacle(to: master.config) { return obstacle }
+        guard replica.config.isComplete, master.config.isComplete else { return nil }
+        let isSecure = replica.config.text("tls-replication")?.lowercased() == "yes"
+        if isSecure, master.config.tlsPort == nil {
+            return (
+                .tls,
+                "\(replica.config.place("tls-replication")): tls-replication yes, and \(master.name) has no tls-port"
+            )
+        }
+        if !isSecure, master.config.plainPort == 0 {
+            return (
+                .refused,
+                "\(master.config.place("port")): port 0, and \(replica.name) does not have tls-replication yes"
+            )
+        }
+        return nil
+    }
+
+    private static func login(_ replica: Server, _ master: Server) -> ProbeResult {
+        let name = replica.config.text("masteruser")
+        let user = master.user(name ?? "default")
+        guard let password = replica.config.secret("masterauth") else {
+            return master.user("default")?.nopass == true ? .accepted : .passwordNeeded
+        }
+        if name == nil, user?.nopass == true { return .noPasswordWanted }
+        return user.map { $0.isOn && $0.accepts(password) } == true ? .accepted : .wrongPassword
+    }
+}
+
+// MARK: - What each would say
+
+extension OfflineCluster {
+    private mutating func add(
+        _ server: Server,
+        _ view: ClusterNodes?,
+        _ keys: Set<Secret>,
+        master: Endpoint? = nil,
+        planned: Int = 1
+    ) {
+        var node = NodeSample(endpoint: server.endpoint, seed: false, state: .answered)
+        node.config = Self.settings(server, lock: Self.lock(server, keys))
+        node.placeOfSetting = { [config = server.config] name in
+            let line = config.last(name)
+            return (line?.file ?? config.file, line?.number)
+        }
+        node.origin = .predicted
+        node.nodes = view
+        node.certificateEnd = server.config.tlsFile("tls-cert-file").flatMap(TLSFiles.expiry)
+        // A cluster that is not formed yet: these are to be its nodes.
+        if view == nil { node.clusterInfo = ClusterInfo.parse("cluster_known_nodes:\(planned)") }
+        node.details = DetailFacts(users: server.hasKnownLogins ? server.users : [])
+        node.details?.missingCommands = server.config.missingCommands
+        node.authRequired = server.hasKnownLogins ? server.user("default").map { !$0.nopass } : nil
+        let master = master ?? view?.myself?.masterID.flatMap { view?[$0]?.endpoint }
+        node.info = Self.info(server, node, master)
+        nodes.append(node)
+    }
+
+    /// As CONFIG GET would return them; unset ones get their default if it is the same in all versions.
+    private static func settings(_ server: Server, lock: Secret) -> ConfigReply {
+        let config = server.config
+        let lines = Dictionary(grouping: config.lines.lines) { ConfigName.canonical($0.directive.name) }
+        var pairs: [(name: String, value: String)] = []
+        if server.hasKnownLogins {
+            pairs = [("requirepass", lock.reveal()), ("masterauth", config.secret("masterauth")?.reveal() ?? "")]
+        }
+        // Without the directive a server listens everywhere.
+        if config.isComplete, lines["bind"] == nil, !config.lines.unknown.contains("bind") {
+            pairs.append(("bind", ""))
+        }
+        let names = Set(lines.keys).union(config.isComplete ? SettingDefaults.names : [])
+        for name in names.sorted() where !ConfigReply.isSecret(name) && !config.lines.unknown.contains(name) {
+            let written = lines[name]?.compactMap(\.directive.shownValue)
+            guard let values = written ?? SettingDefaults.everywhere(name).map({ [$0] }) else { continue }
+            pairs.append((name, SettingText.running(values, of: name)))
+        }
+        return ConfigReply(pairs: pairs)
+    }
+
+    private static func info(_ server: Server, _ node: NodeSample, _ master: Endpoint?) -> InfoText {
+        func setting(_ name: String) -> String? { node.config?[name]?.text }
+        var fields: [(section: String, field: String, value: String?)] = [
+            ("Server", "config_file", server.config.file), ("Server", "uptime_in_seconds", "0"),
+            ("Cluster", "cluster_enabled", server.config.clusterEnabled == true ? "1" : "0"),
+            ("Memory", "maxmemory", setting("maxmemory")), ("Memory", "maxmemory_policy", setting("maxmemory-policy")),
+            ("Persistence", "aof_enabled", setting("appendonly") == "yes" ? "1" : "0"),
+            ("Persistence", "aof_base_size", "\(server.aofBytes)"),
+            ("Replication", "role", master == nil ? "master" : "slave"),
+            ("Replication", "repl_backlog_size", setting("repl-backlog-size")),
+        ]
+        if let master {
+            fields += [
+                ("Replication", "master_host", master.host), ("Replication", "master_port", "\(master.port)"),
+                ("Replication", "master_link_status", "up"),
+                ("Replication", "slave_read_only", setting("replica-read-only") == "no" ? "0" : "1"),
+            ]
+        }
+        return InfoText(
+            fields.compactMap { entry in
+                entry.value.map { InfoText.Entry(section: entry.section, field: entry.field, value: $0) }
+            }
+        )
+    }
+
+    /// Records nodes that announce an address that another node uses or also announces.
+    private mutating func noteAnnouncements(_ servers: [Server]) {
+        let advertised = Dictionary(servers.map { ($0.name, $0.config.announced ?? $0.endpoint) }) { first, _ in first }
+        for server in servers {
+            guard let address = advertised[server.name], address != server.endpoint else { continue }
+            let other =
+                servers.first { $0.endpoint == address }
+                ?? servers.first { $0.name != server.name && advertised[$0.name] == address }
+            if let other {
+                note(server.name, isSoughtAt: address, .otherNode, other.own?.id.text)
+            } else if address.host != server.endpoint.host,
+                servers.contains(where: { $0.endpoint.host == address.host })
+            {
+                // The machine of another node: copied from its file, and not the outside of a NAT.
+                note(server.name, isSoughtAt: address, .refused)
+            }
+        }
+    }
+
+    private mutating func note(
+        _ name: String,
+        isSoughtAt address: Endpoint,
+        _ result: ProbeResult,
+        _ detail: String? = nil
+    ) {
+        guard let place = nodes.firstIndex(where: { $0.name == name }) else { return }
+        let advertised = AdvertisedEndpointFact(
+            source: "nodes.conf",
+            id: nodes[place].id?.text,
+            endpoint: address.host,
+            port: address.port,
+            observers: nodes.count - 1,
+            observer: name
+        )
+        nodes[place].details?.advertisedEndpoints = [advertised]
+        probes.append(
+            ProbeFact(
+                kind: .announcedAddress,
+                node: name,
+                target: "\(address)",
+                ok: false,
+                result: result,
+                detail: detail
+            )
+        )
+    }
+
+    private mutating func countReplicas() {
+        // In a cluster also those whose files are elsewhere.
+        let masters = nodes.lazy.compactMap(\.nodes).first(where: { $0.nodes.count > 1 }).map { view in
+            view.nodes.compactMap { line in
+                line.isReplica ? line.masterID.flatMap { view[$0]?.endpoint?.description } : line.endpoint?.description
+            }
+        }
+        let counts = (masters ?? nodes.map(master(of:))).reduce(into: [String: Int]()) { $0[$1, default: 0] += 1 }
+        for place in nodes.indices {
+            let node = nodes[place]
+            guard let info = node.info, info["role"] == "master" else { continue }
+            // The count includes the node itself.
+            let replicas = "\((counts[node.name] ?? 1) - 1)"
+            let known = ["connected_slaves", "min_slaves_good_slaves"].map {
+                InfoText.Entry(section: "Replication", field: $0, value: replicas)
+            }
+            nodes[place].info = InfoText(info.entries + known)
+        }
+    }
+}
+
+// MARK: - On what they would agree
+
+/// What the nodes of a cluster tell each other in its first second.
+///
+/// Files that were written at different times differ; most of that resolves itself. Of two claims to a slot the one
+/// with the higher epoch wins, an owner without slots follows the winner, and nodes soon learn of every node that their
+/// peers know.
+extension OfflineCluster {
+    private struct Agreement {
+        let servers: [Server]
+        private(set) var views: [ClusterNodes?] = []
+        private(set) var clones: [ProbeFact] = []
+        /// The old address of each node, if all nodes have moved at once.
+        private(set) var left: [String: Endpoint] = [:]
+        /// Each member as most would see it.
+        private var lines: [NodeID: ClusterNode] = [:]
+
+        init(_ servers: [Server]) {
+            self.servers = servers
+            var places: [NodeID: Int] = [:]
+            for (place, server) in servers.enumerated() {
+                guard let id = server.own?.id else { continue }
+                if let first = places[id] {
+                    // A shared file is a separate finding.
+                    guard servers[first].nodesFile != server.nodesFile else { continue }
+                    clones.append(Self.clone(of: servers[first], server, id))
+                } else {
+                    places[id] = place
+                }
+            }
+            left = Self.left(servers, places)
+            collect(places)
+            settleSlots()
+            let masters = lines.keys.map { ($0, master(of: $0)) }
+            for (id, master) in masters { lines[id]?.masterID = master }
+            let own = lines
+            addDisowned(places)
+            let lists = places.mapValues { place in Set(servers[place].view.map(\.id)) }
+            var closures: [Set<NodeID>: Set<NodeID>] = [:]
+            views = servers.enumerated().map { place, server in
+                guard let id = server.own?.id, places[id] == place, var myself = own[id], let list = lists[id] else {
+                    return nil
+                }
+                myself.flags.insert(.myself)
+                let known = closures[list] ?? Self.closure(of: list, lists)
+                closures[list] = known
+                let others = known.subtracting([id]).sorted { $0.text < $1.text }.compactMap { lines[$0] }
+                return ClusterNodes(nodes: [myself] + others)
+            }
+        }
+
+        private static func clone(of first: Server, _ second: Server, _ id: NodeID) -> ProbeFact {
+            ProbeFact(
+                kind: .announcedAddress,
+                node: first.name,
+                target: second.name,
+                ok: false,
+                result: .clone,
+                detail: id.text
+            )
+        }
+
+        /// One node that is found finds all others, and its address is corrected.
+        private static func left(_ servers: [Server], _ places: [NodeID: Int]) -> [String: Endpoint] {
+            var left: [String: Endpoint] = [:]
+            for line in servers.flatMap(\.view) where !line.isMyself {
+                guard let advertised = line.endpoint else { continue }
+                // Without its file, a node's current address is unknown.
+                guard let place = places[line.id] else { return [:] }
+                if servers[place].config.listens(at: advertised) { return [:] }
+                left[servers[place].name] = advertised
+            }
+            return left
+        }
+
+        /// Uses a node's own line, or else the newest line that another node has for it.
+        private mutating func collect(_ places: [NodeID: Int]) {
+            for line in servers.flatMap(\.view) where places[line.id] == nil {
+                if let known = lines[line.id], known.configEpoch >= line.configEpoch { continue }
+                lines[line.id] = line
+            }
+            for (id, place) in places {
+                guard var line = servers[place].own else { continue }
+                (line.host, line.port) = (servers[place].endpoint.host, servers[place].endpoint.port)
+                line.busPort = servers[place].config.busPort ?? line.busPort
+                lines[id] = line
+            }
+            for id in lines.keys {
+                lines[id]?.flags.subtract([.fail, .pfail, .myself])
+                lines[id]?.linkConnected = true
+            }
+        }
+
+        private mutating func settleSlots() {
+            var taken = SlotSet()
+            let owners = Dictionary(
+                grouping: lines.values.filter { $0.isMaster && !$0.slots.isEmpty },
+                by: \.configEpoch
+            )
+            for (_, group) in owners.sorted(by: { $0.key > $1.key }) {
+                for line in group {
+                    let left = line.slots.subtracting(taken)
+                    guard left != line.slots else { continue }
+                    lines[line.id]?.slots = left
+                    guard left.isEmpty else { continue }
+                    let winner = lines.values.filter { $0.isMaster && !$0.slots.intersection(line.slots).isEmpty }
+                        .max { $0.configEpoch < $1.configEpoch }
+                    lines[line.id]?.flags.remove(.master)
+                    lines[line.id]?.flags.insert(.replica)
+                    lines[line.id]?.masterID = winner?.id
+                }
+                for line in group { taken.formUnion(line.slots) }
+            }
+        }
+
+        /// The master that a replica ends up following if its own master has become a replica.
+        private func master(of id: NodeID) -> NodeID? {
+            var master = lines[id]?.masterID
+            for _ in 0..<5 {
+                guard let line = master.flatMap({ lines[$0] }), line.isReplica, let next = line.masterID, next != id
+                else {
+                    break
+                }
+                master = next
+            }
+            return master
+        }
+
+        /// Slots that the others assign to a node and nobody claims stay assigned.
+        private mutating func addDisowned(_ places: [NodeID: Int]) {
+            let claimed = lines.values.reduce(SlotSet()) { $0.union($1.slots) }
+            guard claimed != SlotSet.all else { return }
+            for line in servers.flatMap(\.view) where !line.isMyself && places[line.id] != nil && line.isMaster {
+                lines[line.id]?.slots.formUnion(line.slots.subtracting(claimed))
+            }
+        }
+
+        private static func closure(of list: Set<NodeID>, _ lists: [NodeID: Set<NodeID>]) -> Set<NodeID> {
+            var known = list
+            var open = Array(list)
+            while let id = open.popLast() {
+                guard let more = lists[id], more != list else { continue }
+                let new = more.subtracting(known)
+                known.formUnion(new)
+                open += new
+            }
+            return known
+        }
+    }
+}

@@ -1,0 +1,174 @@
+import ClusterModel
+import Deployments
+package import Facts
+import Glibc
+
+/// The `sentinel` lines of a config file, judged as a Sentinel judges them.
+///
+/// Source: `sentinelHandleConfiguration` in `sentinel.c`, compared with Redis 6.2 to 8.8 and Valkey 9.1. Any word may
+/// be a password that slipped, so only the name and the address of a well-formed monitor line are ever quoted.
+struct SentinelFile: Sendable {
+    struct Monitor: Sendable {
+        let name: String
+        let host: String
+        let port: Int?
+        let quorum: Int?
+        let place: String
+        var password: Secret?
+        var user: String?
+        var peers: Set<String> = []
+
+        var address: Endpoint? { host.isKnown ? port.map { Endpoint(host: host, port: $0) } : nil }
+        var isElsewhere: Bool { address?.isOnlyLocal == false }
+    }
+
+    /// The number of arguments of each option, whether the first is a master's name, and the first version that has it.
+    private static let options: [String: (count: ClosedRange<Int>, isOfMaster: Bool, since: Int)] = [
+        "monitor": (4...4, false, 0), "down-after-milliseconds": (2...2, true, 0), "failover-timeout": (2...2, true, 0),
+        "parallel-syncs": (2...2, true, 0), "notification-script": (2...2, true, 0),
+        "client-reconfig-script": (2...2, true, 0), "auth-pass": (2...2, true, 0), "auth-user": (2...2, true, 60_000),
+        "config-epoch": (2...2, true, 0), "leader-epoch": (2...2, true, 0), "known-slave": (3...3, true, 0),
+        "known-replica": (3...3, true, 50_000), "known-sentinel": (3...4, true, 0),
+        "rename-command": (3...3, true, 50_000), "master-reboot-down-after-period": (2...2, true, 70_000),
+        "primary-reboot-down-after-period": (2...2, true, 80_000), "current-epoch": (1...1, false, 0),
+        "myid": (1...1, false, 0), "announce-ip": (1...1, false, 0), "announce-port": (1...1, false, 0),
+        "deny-scripts-reconfig": (1...1, false, 0), "sentinel-user": (1...1, false, 60_200),
+        "sentinel-pass": (1...1, false, 60_200), "resolve-hostnames": (1...1, false, 60_200),
+        "announce-hostnames": (1...1, false, 60_200),
+    ]
+
+    private(set) var monitors: [Monitor] = []
+    private(set) var problems: [ConfigLines.Problem] = []
+    /// Whether every line could be read, so that what is not there is missing.
+    private let isComplete: Bool
+    private let release: ServerRelease?
+    private var takesNames = false
+    private var replicas: Set<[String]> = []
+
+    init(_ config: ConfigSample) {
+        release = config.release
+        let lines = config.lines.lines.filter { $0.directive.name == "sentinel" }.prefix(5000).map { line in
+            let text = line.directive.value.secret?.reveal() ?? ""
+            return (line: line, words: text.split(separator: " ", omittingEmptySubsequences: false).map(String.init))
+        }
+        isComplete = config.isComplete && lines.allSatisfy { $0.words[0].isKnown }
+        let isOld = release.map { $0.version.number < 60_200 } ?? false
+        let resolves = lines.last { $0.words[0].lowercased() == "resolve-hostnames" }?.words.last
+        takesNames = isOld || !isComplete || resolves.map { $0.lowercased() != "no" } == true
+        // From 6.2 on, monitor lines are read first.
+        let isMonitor = { (words: [String]) in !isOld && words[0].lowercased() == "monitor" }
+        for (line, words) in lines.filter({ isMonitor($0.words) }) + lines.filter({ !isMonitor($0.words) }) {
+            guard line.directive.argumentCount > 0, words[0].isKnown, let text = take(words, line),
+                problems.count < 200
+            else { continue }
+            problems.append(ConfigLines.Problem(file: line.file, line: line.number, kind: "bad-value", text: text))
+        }
+    }
+
+    /// Returns why a Sentinel refuses the line.
+    private mutating func take(_ words: [String], _ line: ConfigLines.Line) -> String? {
+        let name = words[0].lowercased()
+        guard let option = Self.options[name] else { return "no Sentinel knows this option" }
+        if let release,
+            release.version.number < option.since || name.hasPrefix("primary-") && release.version.flavour == .redis
+        {
+            return "\(release) does not know sentinel \(name)"
+        }
+        guard option.count.contains(line.directive.argumentCount - 1) else {
+            guard words.allSatisfy(\.isKnown) else { return nil }
+            let hint = words.contains { $0.hasPrefix("#") } ? "; a comment needs a line of its own" : ""
+            let count = option.count.upperBound
+            return "sentinel \(name) takes \(count) argument\(count == 1 ? "" : "s")\(hint)"
+        }
+        if name == "monitor" { return monitor(words, line) }
+        guard option.isOfMaster else {
+            guard words[1].isKnown else { return nil }
+            if name == "myid", words[1].utf8.count != 40 { return "sentinel myid takes 40 characters" }
+            let isSwitch = name.hasSuffix("-hostnames") || name == "deny-scripts-reconfig"
+            return isSwitch && !["yes", "no"].contains(words[1].lowercased()) ? "sentinel \(name) takes yes or no" : nil
+        }
+        guard let index = monitors.firstIndex(where: { $0.name == words[1] }) else {
+            let isProved = isComplete && words[1].isKnown && monitors.allSatisfy(\.name.isKnown) && problems.isEmpty
+            return isProved ? "sentinel \(name) names a master that has no sentinel monitor line before it" : nil
+        }
+        switch name {
+        case "auth-pass": monitors[index].password = Secret(words[2...].joined(separator: " "))
+        case "auth-user": monitors[index].user = words[2]
+        case "down-after-milliseconds", "failover-timeout":
+            if words[2].isKnown, Self.number(words[2]) <= 0 { return "sentinel \(name) takes milliseconds, at least 1" }
+        case "known-sentinel":
+            monitors[index].peers.insert("\(words[2]):\(words[3])")
+            return words.count == 5 ? refusal(ofHost: words[2]) : nil
+        case "known-replica", "known-slave":
+            let isNew = replicas.insert(Array(words[1...])).inserted || !words.allSatisfy(\.isKnown)
+            return isNew ? refusal(ofHost: words[2]) : "an earlier line names the same replica"
+        default: break
+        }
+        return nil
+    }
+
+    private mutating func monitor(_ words: [String], _ line: ConfigLines.Line) -> String? {
+        if words[1].isKnown, monitors.contains(where: { $0.name == words[1] }) {
+            return "an earlier line monitors a master of the same name"
+        }
+        let (port, quorum) = (words[3].known.map(Self.number), words[4].known.map(Self.number))
+        let place = "\(line.file):\(line.number)"
+        monitors.append(Monitor(name: words[1], host: words[2], port: port, quorum: quorum, place: place))
+        if quorum ?? 1 < 1 { return "the quorum of sentinel monitor must be 1 or more" }
+        if !(0...65535).contains(port ?? 0) { return "sentinel monitor takes a port up to 65535" }
+        return refusal(ofHost: words[2])
+    }
+
+    private func refusal(ofHost host: String) -> String? {
+        var address = in6_addr()
+        guard !takesNames, host.isKnown, [AF_INET, AF_INET6].allSatisfy({ inet_pton($0, host, &address) != 1 }) else {
+            return nil
+        }
+        return "from 6.2 on a Sentinel takes a host name only with: sentinel resolve-hostnames yes"
+    }
+
+    /// As `atoi` reads it: `5s` is 5.
+    private static func number(_ word: String) -> Int {
+        let digits = word.trimmingPrefix("+").prefix(18).enumerated().prefix { $1.isNumber || $0 == 0 && $1 == "-" }
+        return Int(String(digits.map(\.element))) ?? 0
+    }
+}
+
+extension SentinelMonitorFact {
+    /// What the Sentinels among these servers would monitor.
+    package static func all(_ configs: [ConfigSample]) -> [SentinelMonitorFact] {
+        Dictionary(grouping: configs) { $0.deployment ?? "" }.sorted { $0.key < $1.key }.flatMap { deployment, group in
+            let watches = group.flatMap { config in (config.sentinel?.monitors ?? []).map { (config, $0) } }
+            return watches.compactMap { config, monitor -> SentinelMonitorFact? in
+                guard let name = monitor.name.known else { return nil }
+                let master = monitor.address.flatMap { config.server(at: $0, among: group) }
+                let sentinels = watches.count { $1.name == name || !$1.name.isKnown }
+                let isLoopback = monitor.address?.isOnlyLocal == true && config.hasOwnNetwork
+                return SentinelMonitorFact(
+                    node: config.node,
+                    deployment: deployment,
+                    name: name,
+                    master: master?.node ?? monitor.address?.description ?? name,
+                    source: monitor.place,
+                    quorum: monitor.quorum,
+                    sentinels: max(sentinels, monitor.peers.count + 1),
+                    // One service for all Sentinels is scaled on the command line.
+                    allKnown: sentinels > 1 && master?.container?.isDescribed == true && config.container != nil,
+                    login: master.flatMap { login(monitor, of: config, at: $0) },
+                    looksAtItself: isLoopback && master == nil && config.container?.isDescribed == true
+                )
+            }
+        }
+    }
+
+    private static func login(_ monitor: SentinelFile.Monitor, of config: ConfigSample, at master: ConfigSample)
+        -> String?
+    {
+        guard config.isComplete, master.isComplete, monitor.user == nil, master.last("user") == nil,
+            master.text("aclfile") == nil, let required = master.secret("requirepass")
+        else { return nil }
+        guard let password = monitor.password else { return required.reveal().isKnown ? "no_password" : nil }
+        guard password.reveal().isKnown, required.reveal().isKnown else { return nil }
+        return password == required ? "accepted" : "wrong_password"
+    }
+}

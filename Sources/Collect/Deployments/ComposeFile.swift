@@ -1,0 +1,221 @@
+import Platform
+
+/// The containers of a compose file.
+///
+/// Source: the Compose Specification. The tests compare the result with `docker-compose config`.
+package struct ComposeFile {
+    private let file: String
+    private let project: Project
+    private var document: YAMLValue
+    private var variables = Variables()
+
+    private var folder: String { FilePath.folder(of: file) }
+
+    /// Nil for another kind of document.
+    ///
+    /// - Parameter override: the document of the override file next to it.
+    package init?(_ document: YAMLValue, override: YAMLValue?, _ project: Project) {
+        guard document["kind"] == nil, !Self.services(of: document).isEmpty else { return nil }
+        file = document.place.file
+        self.project = project
+        self.document = override.map { document.overridden(by: $0) } ?? document
+        variables = Variables(project.lines(folder + "/.env") ?? [])
+        variables.values["PWD"] = SourceText(folder, at: document.place)
+    }
+
+    private static func services(of document: YAMLValue) -> [(key: String, value: YAMLValue)] {
+        if let services = document["services"] { return services.entries }
+        // The first format had them at the top.
+        return document.entries.filter { $0.value["image"]?.text != nil || $0.value["build"]?.text != nil }
+            .filter { $0.value["script"] == nil && FilePath.name(of: document.place.file).contains("compose") }
+    }
+
+    package var containers: [Container] {
+        let services = Self.services(of: document).prefix(500)
+        // A service that shares the address of another one may be a proxy for it.
+        let sharesAddresses = services.contains { $0.value["network_mode"]?.text?.contains(":") == true }
+        let all = services.flatMap { name, written -> [Container] in
+            let service = extended(written, in: document).mapTexts { variables.substituting(in: $0) }
+            let count = (service["deploy"]?["replicas"] ?? service["scale"])?.text.flatMap { Int($0) } ?? 1
+            return (0..<max(0, min(count, 50))).map { index in
+                var container = container(count == 1 ? name : "\(name)-\(index + 1)", service, at: written.place)
+                container.workload = name
+                container.aliases.append(name)
+                // Services with profiles may be alternatives, a swarm shares a port among replicas, and further files
+                // may replace the ports.
+                if count == 1, service["profiles"] == nil, variables.values["COMPOSE_FILE"] == nil {
+                    container.reservations = reservations(of: service)
+                }
+                return container
+            }
+        }
+        var owners: [String: Set<String>] = [:]
+        for container in all {
+            for name in container.aliases { owners[name, default: []].insert(container.workload) }
+        }
+        let holders = Dictionary(
+            grouping: all.flatMap { one in one.reservations.map { ($0, one.name) } },
+            by: \.0.value
+        )
+        return all.map { container in
+            var container = container
+            container.conflict =
+                container.reservations.compactMap { own in
+                    holders[own.value]?.first { $0.1 != container.name && $0.0.overlaps(own) }.map { (own, $0.1) }
+                }.first
+            // A name that several services have may lead to any of them.
+            if sharesAddresses || container.aliases.contains(where: { owners[$0]?.count != 1 }) {
+                container.networks = nil
+            }
+            return container
+        }
+    }
+
+    private func extended(_ service: YAMLValue, in document: YAMLValue, depth: Int = 0) -> YAMLValue {
+        guard let base = service["extends"], let name = (base["service"] ?? base).text, depth < 8 else {
+            return service
+        }
+        var home: YAMLValue? = document
+        if let other = base["file"]?.text {
+            let path = FilePath.normal(FilePath.absolute(other, in: FilePath.folder(of: document.place.file)))
+            home = project.documents(path).first
+            if path != file { project.note(read: path) }
+        }
+        guard let home, let parent = Self.services(of: home).first(where: { $0.key == name }) else { return service }
+        return extended(parent.value, in: home, depth: depth + 1).overridden(by: service)
+    }
+
+    /// A relative path means the folder of the file in which it is written.
+    private func path(_ value: YAMLValue) -> String? {
+        value.text.map { FilePath.normal(FilePath.absolute($0, in: FilePath.folder(of: value.place.file))) }
+    }
+
+    private func container(_ name: String, _ service: YAMLValue, at place: SourcePlace) -> Container {
+        var container = Container(name: name, at: place)
+        container.image = ContainerImage(service["image"]?.text ?? "")
+        if let build = service["build"] {
+            let context = path(build["context"] ?? build) ?? folder
+            let file = FilePath.normal(FilePath.absolute(build["dockerfile"]?.text ?? "Dockerfile", in: context))
+            let reference = Dockerfile.Reference(file: file, context: context, arguments: assigned(build["args"]))
+            container.build = reference
+            if let tag = service["image"]?.text { project.note(image: tag, reference) }
+        }
+        container.entrypoint = service["entrypoint"].map(Self.words)
+        container.command = service["command"].map(Self.words)
+        container.folder = service["working_dir"]?.text
+        for entry in service["env_file"].map({ $0.text == nil ? $0.items : [$0] }) ?? [] {
+            let lines = path(entry["path"] ?? entry).flatMap(project.lines)
+            container.variables.add(lines.map { Variables($0) } ?? Variables(isOpen: true))
+        }
+        container.variables.add(assigned(service["environment"]))
+        container.variables.values["HOSTNAME"] = service["hostname"]?.source
+        if let size = (service["deploy"]?["resources"]?["limits"]?["memory"] ?? service["mem_limit"])?.source {
+            container.limitMemory(to: size)
+        }
+        connect(&container, service)
+        mount(&container, service)
+        return container
+    }
+
+    private func connect(_ container: inout Container, _ service: YAMLValue) {
+        let mode = (service["network_mode"] ?? service["net"])?.text ?? ""
+        container.usesHostNetwork = mode == "host"
+        // It has the address and the ports of another service.
+        if let (_, other) = mode.halves(at: ":") {
+            container.sharesNetworkOf = other
+            container.arePortsKnown = false
+        }
+        if ["network_mode", "net", "extra_hosts", "links", "external_links", "dns"].allSatisfy({ service[$0] == nil }) {
+            container.networks = networkNames(of: service)
+        }
+        let networks = service["networks"]?.entries.map(\.value) ?? []
+        let names = networks.flatMap { [$0["ipv4_address"]].compactMap(\.self) + ($0["aliases"]?.items ?? []) }
+        container.aliases = ([service["container_name"], service["hostname"]] + names).compactMap { $0?.text }
+        for port in service["ports"]?.items ?? [] {
+            let long = "\(port["published"]?.text ?? ""):\(port["target"]?.text ?? "")"
+            container.publish(SourceText(port.text ?? long, at: port.place))
+        }
+    }
+
+    /// Its single TCP ports on the host and its static addresses, as far as they are known.
+    private func reservations(of service: YAMLValue) -> [Container.Reservation] {
+        // In a swarm, a port in host mode is taken on one machine only.
+        guard service["network_mode"] == nil, service["net"] == nil, service["deploy"]?["placement"] == nil else {
+            return []
+        }
+        let ports = (service["ports"]?.items ?? []).compactMap { port -> Container.Reservation? in
+            let long = ["host_ip", "published", "target"].map { port[$0]?.text ?? "" }.joined(separator: ":")
+            let parts = (port.text ?? long).split(separator: ":", omittingEmptySubsequences: false)
+            let address = parts.dropLast(2).joined(separator: ":")
+            guard let number = parts.dropLast().last.flatMap({ UInt16($0) }), number > 0, address.isKnown,
+                port["mode"]?.text != "host", port["protocol"]?.text != "udp", parts.last?.hasSuffix("/udp") == false
+            else { return nil }
+            let scope = address.isEmpty ? "0.0.0.0" : address
+            return Container.Reservation(kind: .port, value: "\(number)", scope: scope, place: port.place)
+        }
+        let addresses = (service["networks"]?.entries ?? []).compactMap { network, settings -> Container.Reservation? in
+            guard let address = settings["ipv4_address"]?.source, address.text.isKnown, !address.text.isEmpty else {
+                return nil
+            }
+            return Container.Reservation(kind: .address, value: address.text, scope: network, place: address.place)
+        }
+        return ports + addresses
+    }
+
+    /// Nil if a name is not known; two keys may name the same network.
+    private func networkNames(of service: YAMLValue) -> Set<String>? {
+        let listed = service["networks"].map { $0.items.compactMap(\.text) + $0.entries.map(\.key) } ?? []
+        let names = (listed.isEmpty ? ["default"] : listed).map { key -> String in
+            let definition = document["networks"]?[key]
+            let name = (definition?["name"] ?? definition?["external"]?["name"])?.text
+            return variables.substituting(in: name ?? key)
+        }
+        return names.allSatisfy(\.isKnown) ? Set(names) : nil
+    }
+
+    private func mount(_ container: inout Container, _ service: YAMLValue) {
+        let name = FilePath.name(of: file)
+        for volume in service["volumes"]?.items ?? [] {
+            let home = FilePath.folder(of: volume.place.file)
+            if let text = volume.text {
+                container.mount(text, from: home, project: name)
+            } else if let target = volume["target"]?.text {
+                let source = volume["source"]?.text.map { volume["type"]?.text == "bind" ? "./" + $0 : $0 }
+                let isAbsolute = volume["source"]?.text?.hasPrefix("/") == true
+                container.mount(
+                    isAbsolute ? volume["source"]?.text : source,
+                    at: target,
+                    from: home,
+                    project: name,
+                    isReadOnly: volume["read_only"]?.text == "true"
+                )
+            }
+        }
+        if service["volumes_from"] != nil { container.mount(.unknown, at: "/", from: folder, project: name) }
+        for (kind, home) in [("configs", "/"), ("secrets", "/run/secrets")] {
+            for entry in service[kind]?.items ?? [] {
+                guard let key = (entry["source"] ?? entry).text else { continue }
+                let target = FilePath.absolute(entry["target"]?.text ?? key, in: home)
+                let definition = document[kind]?[key]?.mapTexts { variables.substituting(in: $0) }
+                // A file is mounted read-only; other contents are copied into the container.
+                let source = definition?["file"].flatMap(path)
+                container.mount(source ?? .unknown, at: target, from: folder, project: name, isReadOnly: source != nil)
+                if let text = definition?["content"]?.source { container.contents[target] = project.lines(of: text) }
+            }
+        }
+    }
+
+    /// A name without a value is passed on from outside.
+    private func assigned(_ list: YAMLValue?) -> Variables {
+        var result = Variables()
+        for entry in list?.assignments.compactMap(\.source) ?? [] {
+            let (name, value) = entry.text.halves(at: "=") ?? (entry.text, variables[entry.text] ?? .unknown)
+            result.values[name] = SourceText(value, at: entry.place)
+        }
+        return result
+    }
+
+    private static func words(_ value: YAMLValue) -> [SourceText] {
+        value.source.map(ShellParser.words) ?? value.items.compactMap(\.source)
+    }
+}

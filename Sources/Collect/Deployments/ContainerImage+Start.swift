@@ -1,0 +1,95 @@
+import Platform
+
+/// What the entrypoints of well-known images make of their arguments and variables.
+///
+/// Sources: `docker-entrypoint.sh` of the official images, and the documented variables of Bitnami's.
+extension ContainerImage {
+    /// Variables that configure Bitnami's images, and that the official ones do not read.
+    static let bitnamiVariables = ["PASSWORD", "REPLICATION_MODE", "MASTER_HOST"].flatMap {
+        ["REDIS_\($0)", "VALKEY_\($0)"]
+    }
+
+    /// Options or a config file alone are given to the server.
+    static func officialCommand(_ words: [SourceText], at place: SourcePlace) -> [SourceText] {
+        let first = words.first?.text ?? "-"
+        guard first.hasPrefix("-") || first.hasSuffix(".conf") else { return words }
+        return [SourceText("redis-server", at: words.first?.place ?? place)] + words
+    }
+
+    /// The server that a script of the image starts; nil for any other program.
+    func start(by words: [SourceText], in state: ShellSimulation.State) -> ServerStart? {
+        guard let program = words.first else { return nil }
+        let script = FilePath.name(of: program.text)
+        var line = [SourceText("redis-server", at: program.place)]
+        func flags(_ names: String...) -> [SourceText] {
+            names.compactMap { state.variables.values[$0] }.flatMap(ShellParser.words)
+        }
+        if family == .stack, ["entrypoint.sh", "redis-stack-server"].contains(script) {
+            if state.files.mount(of: "/redis-stack.conf") != nil {
+                line.append(SourceText("/redis-stack.conf", at: program.place))
+            }
+            line += words.dropFirst() + flags("REDIS_ARGS")
+            return ServerStart(line, folder: "/data", files: state.files)
+        }
+        guard family == .bitnami, ["run.sh", "entrypoint.sh"].contains(script) else { return nil }
+        line += words.dropFirst().drop { !$0.text.hasPrefix("--") } + flags("REDIS_EXTRA_FLAGS", "VALKEY_EXTRA_FLAGS")
+        guard var start = ServerStart(line, folder: "/", files: state.files) else { return nil }
+        start.isSentinel = name.hasSuffix("-sentinel")
+        start.defaults = bitnamiSettings(state.variables, at: program.place)
+        // A mounted file replaces some of these settings, in a way that differs between releases.
+        let isOverridden = state.files.mounts.contains {
+            $0.target.hasPrefix("/opt/bitnami") && $0.target.contains("etc")
+        }
+        start.isComplete = start.isComplete && !isOverridden && !state.variables.isOpen
+        return start
+    }
+
+    private func bitnamiSettings(_ variables: Variables, at place: SourcePlace) -> [SourceText] {
+        let flavour = name.hasPrefix("valkey") ? "valkey" : "redis"
+        func value(_ name: String) -> SourceText? {
+            let names = [name, name.replacing("MASTER", with: "PRIMARY")].map { "\(flavour.uppercased())_\($0)" }
+            let direct = names.lazy.compactMap { variables.values[$0] }.first { !$0.text.isEmpty }
+            return direct ?? variables.values[names[0] + "_FILE"].map { SourceText(.unknown, at: $0.place) }
+        }
+        var lines: [SourceText] = []
+        func set(_ directive: String, _ name: String, _ standard: String? = nil) {
+            guard let text = value(name)?.text ?? standard else { return }
+            lines.append(SourceText("\(directive) \(ServerStart.quoted(text))", at: value(name)?.place ?? place))
+        }
+        let master = value("MASTER_HOST")
+        let address = "\(master?.text ?? flavour) \(value("MASTER_PORT_NUMBER")?.text ?? "6379")"
+        if name.hasSuffix("-sentinel") {
+            let group = value("MASTER_SET")?.text ?? (flavour == "redis" ? "mymaster" : "myprimary")
+            set("port", "SENTINEL_PORT_NUMBER", "26379")
+            let quorum = value("SENTINEL_QUORUM")
+            let monitor = "sentinel monitor \(group) \(address) \(quorum?.text ?? "2")"
+            lines.append(SourceText(monitor, at: (quorum ?? master)?.place ?? place))
+            set("sentinel auth-pass \(group)", "MASTER_PASSWORD")
+            set("requirepass", "SENTINEL_PASSWORD")
+            return lines
+        }
+        lines.append(SourceText("dir /bitnami/\(flavour)/data", at: place))
+        set("port", "PORT_NUMBER", "6379")
+        set("appendonly", "AOF_ENABLED", "yes")
+        set("requirepass", "PASSWORD")
+        if value("PASSWORD") == nil { lines.append(SourceText("protected-mode no", at: place)) }
+        if let other = value("ACLFILE") ?? value("TLS_ENABLED"), other.text != "no" {
+            lines.append(SourceText(.unknown, at: other.place))
+        }
+        if name.hasSuffix("-cluster") {
+            lines.append(SourceText("cluster-enabled yes", at: place))
+            set("masterauth", "PASSWORD")
+            for part in ["ip", "port", "bus-port", "hostname"] {
+                set("cluster-announce-\(part)", "CLUSTER_ANNOUNCE_" + part.uppercased().replacing("-", with: "_"))
+            }
+        } else if let mode = value("REPLICATION_MODE") {
+            if ["slave", "replica"].contains(mode.text) {
+                lines.append(SourceText("replicaof \(address)", at: master?.place ?? mode.place))
+                set("masterauth", "MASTER_PASSWORD")
+            } else {
+                set("masterauth", "PASSWORD")
+            }
+        }
+        return lines
+    }
+}

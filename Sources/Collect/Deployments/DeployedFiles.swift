@@ -1,0 +1,132 @@
+package import Platform
+
+/// A folder or file that a container sees at a path.
+package struct Mount: Sendable {
+    let target: String
+    /// A path of the examined files, or the name of a volume followed by a colon.
+    let source: String
+    /// Whether its contents outlive the container or pod.
+    package var isKept = true
+    /// Whether it may hold files that can't be seen here, such as a missing ConfigMap.
+    var isOpaque = false
+    package var isReadOnly = false
+
+    func source(of path: String) -> String? {
+        FilePath.isWithin(path, target) ? FilePath.normal(source + "/" + path.dropFirst(target.count)) : nil
+    }
+}
+
+/// The files as a server of a deployment will see them: through mounts, and with what scripts have written.
+///
+/// Everything else is out of sight, and neither there nor missing: `/data` of this machine says nothing about a
+/// container or another machine.
+package struct DeployedFiles: FileSource {
+    let disk: FileTree
+    /// The folder of this machine in which paths mean what they say.
+    package var root: String
+    /// Name of the container; nil for a server that runs directly on a machine.
+    var container: String?
+    var mounts: [Mount] = []
+    /// What the image copied from the examined files, the latest last.
+    var layers: [Mount] = []
+    /// By location: files that exist only once a script or Kubernetes has written them.
+    package var written: [String: [SourceText]] = [:]
+
+    package init(disk: FileTree, root: String) {
+        self.disk = disk
+        self.root = root
+    }
+
+    package var clock: MachineClock { disk.clock }
+
+    package func mount(of path: String) -> Mount? {
+        let path = FilePath.normal(path)
+        return mounts.filter { FilePath.isWithin(path, $0.target) }.max { $0.target.count < $1.target.count }
+    }
+
+    /// Equal for the same file, whichever container looks at it.
+    package func location(_ path: String) -> String {
+        let path = FilePath.normal(path)
+        guard let container else { return path }
+        return mount(of: path)?.source(of: path) ?? "\(container):\(path)"
+    }
+
+    /// The path among the examined files; nil if it is out of sight.
+    package func onDisk(_ path: String) -> String? {
+        let location = location(path)
+        if location.hasPrefix("/") { return FilePath.isWithin(location, root) ? location : nil }
+        guard mount(of: path) == nil else { return nil }
+        return layers.reversed().lazy.compactMap { $0.source(of: FilePath.normal(path)) }
+            .first { FilePath.isWithin($0, root) && disk.written($0) != nil }
+    }
+
+    /// Nil for a file that is not there, out of sight, or larger than any script or config file.
+    package func lines(_ path: String) -> [SourceText]? {
+        if let lines = written[location(path)] { return lines }
+        guard let real = onDisk(path), let text = disk.smallText(real) else { return nil }
+        return SourceText.lines(text, from: SourcePlace(file: real, line: 1))
+    }
+
+    package func status(_ path: String) throws(FileTrouble) -> FileStatus {
+        if let lines = written[location(path)] {
+            return FileStatus(mode: 0o100644, user: 0, group: 0, size: lines.count, written: clock.now)
+        }
+        return try reaching(path) { real throws(FileTrouble) in try disk.status(real) }
+    }
+
+    package func read(_ path: String, _ part: FilePart) throws(FileTrouble) -> [UInt8] {
+        if let lines = written[location(path)] { return lines.flatMap { Array($0.text.utf8) + [0x0A] } }
+        return try reaching(path) { real throws(FileTrouble) in try disk.read(real, part) }
+    }
+
+    private func reaching<Value>(_ path: String, _ body: (String) throws(FileTrouble) -> Value) throws(FileTrouble)
+        -> Value
+    {
+        guard let real = onDisk(path) else { throw .outOfSight(path) }
+        do {
+            return try body(real)
+        } catch {
+            // Certificates and the like are put into mounted folders just before the start.
+            throw container != nil && error.isMissing ? .outOfSight(path) : error
+        }
+    }
+
+    package func entries(in folder: String) -> [FileEntry] {
+        let inside = location(folder)
+        let made = written.keys.filter { FilePath.folder(of: $0) == inside }.map(FilePath.name)
+        var entries = Set(made.map { FileEntry(name: $0, isFolder: false) })
+        if let real = onDisk(folder) { entries.formUnion(disk.entries(in: real)) }
+        if container == nil, FilePath.isWithin(root, inside), root != inside {
+            entries.insert(FileEntry(name: FilePath.parts(root)[FilePath.parts(inside).count], isFolder: true))
+        }
+        return entries.sorted { $0.name < $1.name }
+    }
+
+    package func identity(_ path: String, resolvesLinks: Bool) -> String {
+        let location = location(path)
+        return location.hasPrefix("/") && FilePath.isWithin(location, root) ? disk.identity(location) : location
+    }
+
+    package func link(_ path: String) -> String? { nil }
+    package func withLinks(in folder: String, _ body: ((String) -> String?) -> Void) {}
+    package func space(_ path: String) -> DiskSpace? { nil }
+    package func output(of program: String, _ arguments: [String]) -> String? { nil }
+}
+
+extension FileTree {
+    /// A text file of at most this many bytes; nil for anything else.
+    package func smallText(_ path: String, limit: Int = 512 << 10) -> String? {
+        guard let bytes = try? read(path, .start(limit + 1)), bytes.count <= limit else { return nil }
+        let text = String(decoding: bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? bytes[3...] : bytes[...], as: UTF8.self)
+        return bytes.prefix(1024).contains(0) ? nil : text
+    }
+}
+
+extension FileTrouble {
+    static func outOfSight(_ path: String) -> FileTrouble {
+        var trouble = FileTrouble("\(path) is not among the examined files")
+        trouble.isMissing = true
+        trouble.isOutOfSight = true
+        return trouble
+    }
+}

@@ -1,0 +1,80 @@
+import Platform
+
+/// `docker run` and `docker build` in a script.
+struct DockerCommand {
+    /// Options without a value; all others have one.
+    private static let switches: Set = [
+        "--detach", "--rm", "--privileged", "--init", "--interactive", "--tty", "--read-only", "--publish-all",
+        "--no-cache", "--quiet", "--no-healthcheck", "--oom-kill-disable",
+    ]
+
+    private let verb: SourceText?
+    private var options: [(name: String, value: SourceText)] = []
+    private var operands: [SourceText] = []
+
+    init(_ words: [SourceText]) {
+        var rest = words.drop { ["container", "image", "service", "buildx"].contains($0.text) }
+        verb = rest.popFirst()
+        while let word = rest.popFirst() {
+            // What follows the image belongs to the container.
+            guard word.text.hasPrefix("-"), operands.isEmpty || verb?.text == "build" else {
+                operands.append(word)
+                continue
+            }
+            let isSwitch = verb?.text != "build" && word.text.dropFirst().allSatisfy { "ditP".contains($0) }
+            if let (name, value) = word.text.halves(at: "=") {
+                options.append((name, SourceText(value, at: word.place)))
+            } else if !isSwitch, !Self.switches.contains(word.text), let value = rest.popFirst() {
+                options.append((word.text, value))
+            }
+        }
+    }
+
+    private func values(_ names: String...) -> [SourceText] { options.filter { names.contains($0.name) }.map(\.value) }
+
+    func run(in shell: inout ShellSimulation) {
+        guard shell.container == nil, let verb, let first = operands.first else { return }
+        if verb.text == "build" {
+            let context = shell.path(first.text)
+            let file = values("-f", "--file").last.map { shell.path($0.text) } ?? context + "/Dockerfile"
+            for tag in values("-t", "--tag") {
+                shell.project.note(image: tag.text, Dockerfile.Reference(file: file, context: context))
+            }
+        } else if ["run", "create"].contains(verb.text) {
+            let container = container(first, shell)
+            for start in shell.project.starts(in: container, written: shell.state.files.written) { shell.record(start) }
+        }
+    }
+
+    private func container(_ image: SourceText, _ shell: ShellSimulation) -> Container {
+        let name = values("--name").last?.text.known ?? "container-\(shell.starts.count + 1)"
+        var container = Container(name: name, at: verb?.place ?? image.place)
+        container.image = ContainerImage(image.text)
+        container.command = operands.count > 1 ? Array(operands.dropFirst()) : nil
+        container.entrypoint = values("--entrypoint").last.map { [$0] }
+        container.folder = values("-w", "--workdir").last?.text
+        container.aliases = values("--ip", "-h", "--hostname", "--network-alias").map(\.text)
+        container.usesHostNetwork = values("--net", "--network").last?.text == "host"
+        for port in values("-p", "--publish") { container.publish(port) }
+        if let size = values("-m", "--memory").last { container.limitMemory(to: size) }
+        for file in values("--env-file") { container.variables.add(Variables(shell.read(file))) }
+        for entry in values("-e", "--env") {
+            let (name, value) = entry.text.halves(at: "=") ?? (entry.text, .unknown)
+            container.variables.values[name] = SourceText(value, at: entry.place)
+        }
+        let (folder, project) = (shell.state.folder, FilePath.name(of: container.place.file))
+        for volume in values("-v", "--volume") { container.mount(volume.text, from: folder, project: project) }
+        for mount in values("--mount") {
+            let pairs = mount.text.split(separator: ",").compactMap { String($0).halves(at: "=") }
+            guard let target = pairs.first(where: { ["target", "dst", "destination"].contains($0.head) }) else {
+                continue
+            }
+            let source = pairs.first { ["source", "src"].contains($0.head) }?.tail
+            let isReadOnly = mount.text.split(separator: ",").contains {
+                ["ro", "readonly", "ro=true", "readonly=true"].contains($0)
+            }
+            container.mount(source, at: target.tail, from: folder, project: project, isReadOnly: isReadOnly)
+        }
+        return container
+    }
+}

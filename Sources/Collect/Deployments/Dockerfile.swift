@@ -1,0 +1,127 @@
+import Foundation
+import Platform
+
+/// What an image that is built from the examined files holds, and what it runs.
+package struct Dockerfile {
+    package struct Reference: Sendable {
+        let file: String
+        let context: String
+        var arguments: Variables
+
+        package init(file: String, context: String, arguments: Variables = Variables()) {
+            self.file = file
+            self.context = context
+            self.arguments = arguments
+        }
+    }
+
+    private(set) var image = ContainerImage("")
+    private(set) var entrypoint: [SourceText]?
+    private(set) var command: [SourceText]?
+    private(set) var variables = Variables()
+    private(set) var folder: String?
+    private(set) var files: DeployedFiles
+
+    /// An image that is not built here.
+    init(_ image: ContainerImage, files: DeployedFiles) {
+        self.image = image
+        self.files = files
+    }
+
+    /// Follows the instructions of the last stage; nil if the file is not at hand.
+    init?(_ reference: Reference, files: DeployedFiles, _ project: Project) {
+        guard let lines = project.lines(reference.file) else { return nil }
+        project.note(read: reference.file)
+        self.files = files
+        var arguments = Variables()
+        var stages: Set<String> = []
+        for instruction in Self.instructions(lines) where project.spend(1) {
+            guard let (keyword, rest) = instruction.text.replacing("\t", with: " ").halves(at: " ") else { continue }
+            let line = SourceText(rest.trimmed, at: instruction.place)
+            var scope = arguments
+            scope.add(variables)
+            let words = ShellParser.words(SourceText(scope.substituting(in: line.text), at: line.place))
+            let operands = words.map(\.text).filter { !$0.hasPrefix("--") }
+            switch keyword.uppercased() {
+            case "FROM":
+                guard let base = operands.first else { continue }
+                if !stages.contains(base) { self = Dockerfile(ContainerImage(base), files: files) }
+                stages.formUnion(operands.dropFirst(2))
+            case "ARG":
+                for word in words {
+                    let (name, value) = word.text.halves(at: "=") ?? (word.text, .unknown)
+                    arguments.values[name] = reference.arguments.values[name] ?? SourceText(value, at: word.place)
+                }
+            case "ENV": set(words)
+            case "WORKDIR": folder = FilePath.absolute(operands.first ?? ".", in: workingFolder)
+            case "COPY", "ADD":
+                guard !line.text.contains("--from") else { continue }
+                copy(Self.list(line)?.map(\.text) ?? operands, from: reference.context, project)
+            case "RUN":
+                var shell = ShellSimulation(project, files: self.files, folder: workingFolder, variables: scope)
+                shell.container = Container(name: "", at: line.place)
+                shell.execute(Self.commandLine(line))
+                self.files = shell.state.files
+            case "CMD": command = Self.commandLine(line)
+            case "ENTRYPOINT": entrypoint = Self.commandLine(line)
+            default: break
+            }
+        }
+    }
+
+    var workingFolder: String { folder ?? ([.official, .stack].contains(image.family) ? "/data" : "/") }
+
+    private mutating func set(_ words: [SourceText]) {
+        guard let first = words.first else { return }
+        guard first.text.contains("=") else {
+            let value = words.dropFirst().map(\.text).joined(separator: " ")
+            return variables.values[first.text] = SourceText(value, at: first.place)
+        }
+        for (name, value) in words.compactMap({ $0.text.halves(at: "=") }) {
+            variables.values[name] = SourceText(value, at: first.place)
+        }
+    }
+
+    private mutating func copy(_ operands: [String], from context: String, _ project: Project) {
+        guard let written = operands.last else { return }
+        let target = FilePath.normal(FilePath.absolute(written, in: workingFolder))
+        let folders = ["/", "/etc", "/usr/local/bin", "/usr/local/etc", "/usr/bin", "/data", workingFolder]
+        let isFolder = written.hasSuffix("/") || folders.contains(target)
+        for name in operands.dropLast() {
+            let pattern = FilePath.normal(context + "/" + name)
+            guard FilePath.isWithin(pattern, files.root), project.spend(20) else { continue }
+            for source in FileTree.isPattern(name) ? files.disk.matches(pattern) : [pattern] {
+                let isInside = isFolder && !files.disk.isFolder(source)
+                let path = isInside ? FilePath.absolute(FilePath.name(of: source), in: target) : target
+                files.layers.append(Mount(target: path, source: source))
+                files.written[files.location(path)] = nil
+            }
+        }
+    }
+
+    /// Joins continued lines, and drops comments.
+    private static func instructions(_ lines: [SourceText]) -> [SourceText] {
+        var result: [SourceText] = []
+        var isContinued = false
+        for line in lines {
+            let text = line.text.trimmed
+            guard !text.isEmpty, !text.hasPrefix("#") else { continue }
+            let part = text.hasSuffix("\\") ? String(text.dropLast()) + " " : text
+            if isContinued {
+                result[result.count - 1].text += part
+            } else {
+                result.append(SourceText(part, at: line.place))
+            }
+            isContinued = text.hasSuffix("\\")
+        }
+        return result
+    }
+
+    private static func list(_ line: SourceText) -> [SourceText]? {
+        (try? JSONDecoder().decode([String].self, from: Data(line.text.utf8)))?.map { SourceText($0, at: line.place) }
+    }
+
+    private static func commandLine(_ line: SourceText) -> [SourceText] {
+        list(line) ?? ShellSimulation.shellCommand(line)
+    }
+}

@@ -1,0 +1,124 @@
+import ClusterModel
+import Keyspace
+package import Platform
+
+/// What a file is, by its content and, where that leaves a choice, its name.
+package enum FileKind {
+    case config, template, nodesConf, acl, rdb, aof, log, yaml, script, unit, dockerfile
+
+    package static let largestYAML = 4 << 20
+    private static let templateEndings = [".j2", ".jinja", ".tmpl", ".tpl", ".erb", ".template", ".in"]
+    private static let endings = [
+        ".conf", ".cnf", ".yml", ".yaml", ".sh", ".bash", ".service", ".acl", ".rdb", ".aof", ".log",
+    ]
+
+    /// Whether a file in a folder is worth opening.
+    package static func isCandidate(_ name: String) -> Bool {
+        !name.contains(".") || name.lowercased().contains("dockerfile") || name.contains(".conf")
+            || (endings + templateEndings).contains(where: name.hasSuffix)
+    }
+
+    /// Nil for a file that has nothing to do with Redis.
+    ///
+    /// - Parameter isNamed: the user named it, so it is a config file unless it is something else.
+    package init?(_ path: String, _ disk: FileTree, isNamed: Bool) {
+        let name = FilePath.name(of: path)
+        // A damaged file with one of these names must not be missed.
+        let isUsual = isNamed || ["redis.conf", "valkey.conf", "kvrocks.conf"].contains(name)
+        let head = (try? disk.read(path, .start(4096))) ?? []
+        let start = String(decoding: head, as: UTF8.self)
+        let lines = start.split(whereSeparator: \.isNewline).map { String($0).trimmed }
+        let first = lines.first { !$0.isEmpty && !$0.hasPrefix("#") } ?? ""
+        if name.hasSuffix(".aof") || first.hasPrefix("*") && lines.dropFirst().first?.hasPrefix("$") == true {
+            self = .aof
+        } else if name.hasSuffix(".rdb") || RDBHeader(head) != nil {
+            self = .rdb
+        } else if first.split(separator: " ").first.flatMap({ NodeID(String($0)) }) != nil, start.contains(":"),
+            isNamed || name.hasSuffix(".conf")
+        {
+            self = .nodesConf
+        } else if name.hasSuffix(".log") {
+            guard LogSummary(start).format != nil else { return nil }
+            self = .log
+        } else if name.lowercased().contains("dockerfile") {
+            self = .dockerfile
+        } else if ShellSimulation.isShebang(lines.first ?? "") || name.hasSuffix(".sh") || name.hasSuffix(".bash") {
+            self = .script
+        } else if name.hasSuffix(".yml") || name.hasSuffix(".yaml") {
+            self = .yaml
+        } else if name.hasSuffix(".service") {
+            self = .unit
+        } else if isNamed || name.contains("."), let text = disk.smallText(path, limit: Self.largestYAML),
+            let kind = Self.kind(of: text, name: name, isNamed: isNamed)
+        {
+            self = kind
+        } else if isUsual {
+            self = .config
+        } else {
+            return nil
+        }
+    }
+
+    private static func kind(of text: String, name: String, isNamed: Bool) -> FileKind? {
+        let lines = text.utf8.split(separator: 0x0A).lazy.filter { $0.first != UInt8(ascii: "#") }
+            .map { String(Substring($0)).trimmed }.filter { !$0.isEmpty && !$0.hasPrefix("#") }
+        let sample = Array(lines.prefix(400))
+        let names = sample.map { $0.prefix { !$0.isWhitespace }.lowercased() }
+        if isNamed {
+            if names.contains(where: { ["services:", "apiversion:", "\"apiversion\":"].contains($0) }) { return .yaml }
+            if names.contains("[service]") { return .unit }
+        }
+        if !names.isEmpty, names.allSatisfy({ $0 == "user" }), isNamed || name.hasSuffix(".acl") { return .acl }
+        let known = names.filter(KnownDirectives.contains)
+        if known.isEmpty || known.count * 2 < names.count, !known.contains("cluster-enabled") {
+            let startsServer = text.mentions("docker run") || ShellSimulation.servers.contains(where: text.mentions)
+            return isNamed && startsServer && !name.hasSuffix(".conf") ? .script : nil
+        }
+        // Other programs have `port`, `bind` and `include` too.
+        guard !sample.contains(where: { $0.hasSuffix(";") }) || isNamed else { return nil }
+        let hasPlaceholder = sample.contains { line in
+            let words = line.split(whereSeparator: \.isWhitespace).map(String.init)
+            return !Placeholder.isPassword(words) && !Placeholder.positions(in: words).isEmpty
+        }
+        if hasPlaceholder || templateEndings.contains(where: name.hasSuffix) { return .template }
+        return isNamed || name.hasSuffix(".conf") || name.hasSuffix(".cnf") ? .config : nil
+    }
+}
+
+/// What stands in a template for a value that is filled in later.
+package enum Placeholder {
+    /// Directives whose values are no names of the user's choice, so that a word in capitals can't be meant as it is.
+    private static let strict = [
+        "port", "bind", "replicaof", "slaveof", "announce", "sentinel", "maxmemory", "timeout",
+    ]
+
+    /// The words of a config line that are placeholders.
+    package static func positions(in words: [String]) -> [Int] {
+        let name = words.first?.lowercased() ?? ""
+        let isStrict = !isPassword(words) && strict.contains { name.contains($0) }
+        // The third word of a Sentinel's option is the name of a master.
+        return words.indices.filter { index in
+            let isName = index == 0 || name == "sentinel" && index == 2 && words.count > 3
+            return isOne(words[index], countingCapitals: isStrict && !isName)
+        }
+    }
+
+    /// `{{ port }}`, `${PORT}`, `$PORT`, `<%= port %>`, `<port>`, `%PORT%`, `@PORT@`, `__PORT__` or `REDIS_PORT`.
+    private static func isOne(_ word: String, countingCapitals: Bool) -> Bool {
+        if ["{{", "{%", "${", "<%", "$("].contains(where: { word.contains($0) }) { return true }
+        let parts = word.split { "/:\"-.".contains($0) }
+        return parts.contains { part in
+            guard part.count > 2, let first = part.first, let last = part.last else { return false }
+            let isCapital = countingCapitals && part.allSatisfy { $0.isUppercase || $0.isNumber || $0 == "_" }
+            return first == "$" || ["<>", "%%", "@@", "__", "{}"].contains("\(first)\(last)")
+                || isCapital && (part.contains("_") || ["PORT", "HOST", "IP"].contains(where: part.hasSuffix))
+        }
+    }
+
+    /// Whether a line holds a password or a name for a command, which may look like anything.
+    static func isPassword(_ words: [String]) -> Bool {
+        guard let name = words.first?.lowercased() else { return false }
+        if name == "sentinel" { return words.dropFirst().first?.contains("pass") == true }
+        return ConfigName.isSecret(name) || name == "proc-title-template"
+    }
+}

@@ -1,0 +1,236 @@
+import Foundation
+import Platform
+
+/// The pods that Kubernetes manifests describe, with their ConfigMaps, Secrets and Services.
+package struct Manifests {
+    private static let workloads: Set = [
+        "StatefulSet", "Deployment", "DaemonSet", "ReplicaSet", "ReplicationController", "Pod",
+    ]
+    private static let maxReplicas = 100
+
+    private let project: Project
+    private(set) var objects: [YAMLValue] = []
+    /// The files that gave a pod something besides its workload.
+    package private(set) var used: Set<String> = []
+
+    package init(_ project: Project) { self.project = project }
+
+    package mutating func add(_ document: YAMLValue) {
+        if document["kind"]?.text?.hasSuffix("List") == true {
+            objects += document["items"]?.items ?? []
+        } else if document["kind"] != nil {
+            objects.append(document)
+        }
+        // Of a kustomization, only the ConfigMaps that it makes of files.
+        for generator in document["configMapGenerator"]?.items ?? [] {
+            var data: [String: YAMLValue] = [:]
+            for entry in generator["files"]?.items.compactMap(\.text) ?? [] {
+                let (key, name) = entry.halves(at: "=") ?? (FilePath.name(of: entry), entry)
+                let path = FilePath.normal(FilePath.folder(of: document.place.file) + "/" + name)
+                guard let lines = project.lines(path) else { continue }
+                project.note(read: path)
+                let text = lines.map(\.text).joined(separator: "\n")
+                data[key] = YAMLValue(.text(text), at: SourcePlace(file: path, line: 1))
+            }
+            let place = generator.place
+            let kind = YAMLValue(.text("ConfigMap"), at: place)
+            let fields = ["kind": kind, "metadata": generator, "data": YAMLValue(.map(data), at: place)]
+            objects.append(YAMLValue(.map(fields), at: place))
+        }
+    }
+
+    /// The servers of each workload.
+    package mutating func starts() -> [[ServerStart]] {
+        let project = project
+        return objects.filter { Self.workloads.contains($0["kind"]?.text ?? "") }.map { workload in
+            let kind = workload["kind"]?.text
+            let name = workload["metadata"]?["name"]?.text ?? "pod"
+            guard let template = kind == "Pod" ? workload : workload["spec"]?["template"] else { return [] }
+            let count = workload["spec"]?["replicas"]?.text.flatMap { Int($0) } ?? 1
+            var starts: [ServerStart] = []
+            for index in 0..<max(0, min(count, Self.maxReplicas)) where index == 0 || !starts.isEmpty {
+                var pod = Container(name: kind == "Pod" ? name : "\(name)-\(index)", at: workload.place)
+                pod.workload = name
+                pod.isPod = true
+                // Only these have names that are known beforehand.
+                let hostname = kind == "StatefulSet" || kind == "Pod" ? pod.name : .unknown
+                pod.variables.values["HOSTNAME"] = SourceText(hostname, at: workload.place)
+                starts += project.bounded(workload.place.file) { self.starts(pod, template, of: workload) }
+            }
+            return starts
+        }
+    }
+
+    private mutating func starts(_ pod: Container, _ template: YAMLValue, of workload: YAMLValue) -> [ServerStart] {
+        guard let spec = template["spec"] else { return [] }
+        var pod = pod
+        let containers = spec["containers"]?.items ?? []
+        let hasHostPort = containers.contains { $0["ports"]?.items.contains { $0["hostPort"] != nil } == true }
+        pod.isSpread =
+            spec["affinity"]?["podAntiAffinity"] != nil || spec["topologySpreadConstraints"]?.items.isEmpty == false
+            || hasHostPort || spec["hostNetwork"]?.text == "true" || spec["nodeName"] != nil
+            || workload["kind"]?.text == "DaemonSet"
+        pod.arePortsKnown = spec["hostNetwork"]?.text != "true"
+        addServices(to: &pod, labels: template["metadata"]?["labels"])
+        var written: [String: [SourceText]] = [:]
+        var volumes: [String: Mount] = [:]
+        for claim in workload["spec"]?["volumeClaimTemplates"]?.items ?? [] {
+            let name = claim["metadata"]?["name"]?.text ?? ""
+            volumes[name] = Mount(target: "", source: "claim \(name)-\(pod.name):")
+        }
+        for volume in spec["volumes"]?.items ?? [] {
+            guard let name = volume["name"]?.text, volumes[name] == nil else { continue }
+            volumes[name] = self.volume(volume, "volume \(name) of \(pod.name):", &written)
+        }
+        for step in spec["initContainers"]?.items ?? [] {
+            let container = container(step, in: pod, volumes)
+            let shell = project.simulate(container, written: written)
+            written = shell.state.files.written
+            // Without a command it runs the program of its image, which may write anything.
+            guard container.entrypoint == nil, container.command == nil else { continue }
+            pod.variables.isOpen = true
+        }
+        return containers.flatMap { project.starts(in: container($0, in: pod, volumes), written: written) }
+    }
+
+    private mutating func addServices(to pod: inout Container, labels: YAMLValue?) {
+        for service in objects where service["kind"]?.text == "Service" {
+            let selector = service["spec"]?["selector"]?.entries ?? []
+            let selects = selector.allSatisfy { key, value in
+                value.text == (key == "statefulset.kubernetes.io/pod-name" ? pod.name : labels?[key]?.text)
+            }
+            guard !selector.isEmpty, selects, let name = service["metadata"]?["name"]?.text else { continue }
+            pod.aliases.append(name)
+            guard ["NodePort", "LoadBalancer"].contains(service["spec"]?["type"]?.text ?? "") else { continue }
+            for port in service["spec"]?["ports"]?.items ?? [] {
+                guard let own = port["port"]?.text else { continue }
+                let inside = port["targetPort"]?.text.flatMap { Int($0) == nil ? nil : $0 } ?? own
+                pod.publish(SourceText("\(port["nodePort"]?.text ?? own):\(inside)", at: port.place))
+            }
+        }
+    }
+
+    private mutating func volume(_ volume: YAMLValue, _ own: String, _ written: inout [String: [SourceText]]) -> Mount {
+        if let claim = volume["persistentVolumeClaim"]?["claimName"]?.text {
+            return Mount(target: "", source: "claim \(claim) of \(FilePath.name(of: volume.place.file)):")
+        }
+        guard let reference = volume["configMap"] ?? volume["secret"] else {
+            // A volume without a type is an emptyDir.
+            return Mount(target: "", source: own, isKept: volume["emptyDir"] == nil && volume.entries.count > 1)
+        }
+        let kind = volume["secret"] == nil ? "ConfigMap" : "Secret"
+        guard let data = data(kind, reference["name"] ?? reference["secretName"]) else {
+            return Mount(target: "", source: own, isOpaque: true, isReadOnly: true)
+        }
+        let chosen = reference["items"]?.items.map { ($0["key"]?.text ?? "", $0["path"]?.text ?? "") }
+        for (key, path) in chosen ?? data.keys.map({ ($0, $0) }) {
+            written[FilePath.normal("\(own)/\(path)")] = data[key].map(project.lines)
+        }
+        return Mount(target: "", source: own, isKept: false, isReadOnly: true)
+    }
+
+    /// The entries of a ConfigMap or Secret; of several with one name, the one nearest to the file that refers to it.
+    private mutating func data(_ kind: String, _ name: YAMLValue?) -> [String: SourceText]? {
+        guard let name, project.spend(1 + objects.count / 20) else { return nil }
+        let home = FilePath.parts(name.place.file)
+        func nearness(_ object: YAMLValue) -> Int {
+            zip(home, FilePath.parts(object.place.file)).prefix { $0 == $1 }.count
+        }
+        let found = objects.filter { $0["kind"]?.text == kind && $0["metadata"]?["name"]?.text == name.text }
+        guard let object = found.max(by: { nearness($0) < nearness($1) }) else { return nil }
+        used.insert(object.place.file)
+        var data: [String: SourceText] = [:]
+        for (key, value) in object["data"]?.entries ?? [] {
+            data[key] = value.source
+            guard kind == "Secret" else { continue }
+            let bytes = Data(base64Encoded: value.text ?? "", options: .ignoreUnknownCharacters)
+            data[key]?.text = bytes.flatMap { String(validating: $0, as: UTF8.self) } ?? .unknown
+        }
+        for (key, value) in object["stringData"]?.entries ?? [] { data[key] = value.source }
+        return data
+    }
+
+    private mutating func container(_ spec: YAMLValue, in pod: Container, _ volumes: [String: Mount]) -> Container {
+        var container = pod
+        container.image = ContainerImage(spec["image"]?.text ?? "")
+        container.folder = spec["workingDir"]?.text
+        if let size = spec["resources"]?["limits"]?["memory"]?.source { container.limitMemory(to: size) }
+        for source in spec["envFrom"]?.items ?? [] {
+            let found =
+                data("ConfigMap", source["configMapRef"]?["name"]) ?? data("Secret", source["secretRef"]?["name"])
+            container.variables.add(Variables(values: found ?? [:], isOpen: found == nil))
+        }
+        for entry in spec["env"]?.items ?? [] {
+            guard let name = entry["name"]?.text else { continue }
+            let text = entry["valueFrom"].map { value($0, pod) } ?? Self.expand(entry["value"]?.text ?? "", container)
+            container.variables.values[name] = SourceText(text, at: entry.place)
+        }
+        func words(_ list: YAMLValue) -> [SourceText] {
+            list.items.compactMap(\.source).map { SourceText(Self.expand($0.text, container), at: $0.place) }
+        }
+        let (entrypoint, command) = (spec["command"].map(words), spec["args"].map(words))
+        (container.entrypoint, container.command) = (entrypoint, command)
+        container.undefinedVariables = Self.undefinedVariables(in: spec, container)
+        for entry in spec["volumeMounts"]?.items ?? [] {
+            guard let target = entry["mountPath"]?.text, let volume = volumes[entry["name"]?.text ?? ""] else {
+                continue
+            }
+            let part = Self.expand((entry["subPath"] ?? entry["subPathExpr"])?.text ?? "", container)
+            let source = FilePath.normal(volume.source + "/" + (part.known ?? pod.name))
+            container.mounts.append(
+                Mount(
+                    target: FilePath.normal(target),
+                    source: source,
+                    isKept: volume.isKept,
+                    isOpaque: volume.isOpaque,
+                    isReadOnly: volume.isReadOnly || entry["readOnly"]?.text == "true"
+                )
+            )
+        }
+        return container
+    }
+
+    private mutating func value(_ source: YAMLValue, _ pod: Container) -> String {
+        if source["fieldRef"]?["fieldPath"]?.text == "metadata.name" { return pod.variables["HOSTNAME"] ?? .unknown }
+        for (kind, key) in [("ConfigMap", "configMapKeyRef"), ("Secret", "secretKeyRef")] {
+            guard let reference = source[key] else { continue }
+            return data(kind, reference["name"])?[reference["key"]?.text ?? ""]?.text ?? .unknown
+        }
+        return .unknown
+    }
+
+    /// References that Kubernetes passes to the server as they are written.
+    ///
+    /// Only those at the start of an argument count: anything else may be part of a password.
+    private static func undefinedVariables(in spec: YAMLValue, _ container: Container) -> [String: SourcePlace] {
+        let words = ["command", "args"].flatMap { spec[$0]?.items ?? [] }.compactMap(\.source)
+        guard let program = words.first?.text, !container.variables.isOpen,
+            program.hasPrefix("-") || program.hasSuffix(".conf")
+                || ShellSimulation.servers.contains(FilePath.name(of: program))
+        else { return [:] }
+        var found: [String: SourcePlace] = [:]
+        for word in words where word.text.hasPrefix("$(") {
+            guard let name = String(word.text.dropFirst(2)).halves(at: ")")?.head, !name.isEmpty,
+                name.allSatisfy({ $0.isUppercase || $0.isNumber || $0 == "_" }), container.variables[name] == nil
+            else { continue }
+            // Kubernetes defines such variables for each Service of the namespace.
+            if !name.contains("_SERVICE_"), !name.contains("_PORT_") { found[name] = word.place }
+        }
+        return found
+    }
+
+    /// Replaces `$(NAME)` where that variable is set; the rest is left to the shell.
+    private static func expand(_ text: String, _ container: Container) -> String {
+        guard text.mentions("$(") else { return text }
+        let parts = text.components(separatedBy: "$(")
+        var result = parts[0]
+        for part in parts.dropFirst() {
+            guard result.utf8.count < 1 << 18 else { return .unknown }
+            let (name, rest) = part.halves(at: ")") ?? ("", "")
+            let isVariable = !name.isEmpty && name.allSatisfy { $0.isUppercase || $0.isNumber || $0 == "_" }
+            let value = container.variables[name] ?? (isVariable ? .unknown : nil)
+            result += value.map { $0 + rest } ?? "$(" + part
+        }
+        return result
+    }
+}

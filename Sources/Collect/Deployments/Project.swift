@@ -1,0 +1,173 @@
+package import Platform
+
+/// The examined folder, while its compose files, manifests and scripts are followed.
+///
+/// They refer to each other, and have a budget of steps, so that no input can keep a scan busy.
+package final class Project {
+    package let files: DeployedFiles
+    /// Files that another one uses: entrypoints, Dockerfiles, the sources of generated config files.
+    package private(set) var used: Set<String> = []
+    /// By file, why something in it was not understood.
+    package private(set) var doubts: [String: String] = [:]
+    /// Files that scripts of the folder generate.
+    package var generated: [String: [SourceText]] = [:]
+    private var images: [String: Dockerfile.Reference] = [:]
+    private var parsed: [String: [YAMLValue]] = [:]
+    /// What is left for the file that is being followed, and for all files.
+    private var steps = 0, reserve = 1_000_000
+
+    package init(root: String, disk: FileTree) { files = DeployedFiles(disk: disk, root: root) }
+
+    /// The servers that a file starts; none if following it takes too many steps.
+    package func bounded(_ file: String, _ follow: () -> [ServerStart]) -> [ServerStart] {
+        let granted = min(100_000, reserve)
+        steps = granted
+        let starts = follow()
+        reserve -= granted - max(0, steps)
+        guard steps <= 0 else { return starts }
+        doubt(file, "too many steps to follow")
+        return []
+    }
+
+    /// False once the budget is used up.
+    func spend(_ count: Int) -> Bool {
+        steps -= count
+        return steps > 0
+    }
+
+    func note(read path: String) { used.insert(path) }
+    func note(image tag: String, _ build: Dockerfile.Reference) { images[ContainerImage(tag).name] = build }
+    package func doubt(_ file: String, _ reason: String) { doubts[file] = doubts[file] ?? reason }
+
+    func lines(_ path: String) -> [SourceText]? { path.hasPrefix("/") ? files.lines(path) : nil }
+
+    /// The lines of a word or a YAML value.
+    ///
+    /// They have lines of their own in the file if it holds them like that.
+    func lines(of text: SourceText) -> [SourceText] {
+        let lines = SourceText.lines(text.text, from: text.place)
+        guard lines.count > 1, let file = self.lines(text.place.file), spend(file.count / 200) else { return lines }
+        let found = lines.count { line in
+            guard file.indices.contains(line.place.line - 1) else { return false }
+            return file[line.place.line - 1].text.trimmed.hasPrefix(line.text.trimmed.prefix(4))
+        }
+        return found * 2 > lines.count ? lines : SourceText.lines(text.text, from: text.place, isVerbatim: false)
+    }
+
+    package func documents(_ path: String) -> [YAMLValue] {
+        if let known = parsed[path] { return known }
+        guard files.onDisk(path) != nil, let text = files.disk.smallText(path, limit: FileKind.largestYAML) else {
+            return []
+        }
+        do {
+            parsed[path] = try YAMLValue.documents(text, file: path)
+        } catch {
+            parsed[path] = []
+            doubt(path, error.description)
+        }
+        return parsed[path] ?? []
+    }
+
+    /// The servers that a container starts.
+    package func starts(in container: Container, written: [String: [SourceText]] = [:]) -> [ServerStart] {
+        let shell = simulate(container, written: written)
+        guard var container = shell.container else { return [] }
+        let family = container.image.family
+        if shell.starts.isEmpty, family == .custom, container.command == nil, container.entrypoint == nil {
+            doubt(container.place.file, "\(container.workload): what its image starts is not known")
+        }
+        if family == .official, container.build == nil, container.entrypoint == nil, !shell.starts.isEmpty {
+            let isDirect = container.command?.first.map { ShellSimulation.servers.contains($0.text) } ?? true
+            let variable = ContainerImage.bitnamiVariables.first { container.variables[$0]?.isEmpty == false }
+            if isDirect { container.ignoredVariable = variable }
+        }
+        return shell.starts.map { start in
+            var start = start
+            start.container = container
+            start.place = container.place
+            if family == .official || family == .stack {
+                // These images are built with protected mode off.
+                start.defaults.insert(SourceText("protected-mode no", at: container.place), at: 0)
+            }
+            // An entrypoint that is not known may add settings.
+            if [.custom, .other].contains(family), container.entrypoint == nil, container.build == nil {
+                start.isComplete = false
+            }
+            return start
+        }
+    }
+
+    /// Runs a container's command in its image.
+    func simulate(_ container: Container, written: [String: [SourceText]]) -> ShellSimulation {
+        var container = container
+        var files = files
+        files.container = container.name
+        if [.custom, .other].contains(container.image.family), container.build == nil {
+            container.build = images[container.image.name]
+        }
+        let image =
+            container.build.flatMap { Dockerfile($0, files: files, self) } ?? Dockerfile(container.image, files: files)
+        container.image = image.image
+        files = image.files
+        files.mounts = container.mounts
+        files.written.merge(generated.merging(written) { $1 }) { own, _ in own }
+        for (path, lines) in container.contents { files.written[files.location(path)] = lines }
+        var variables = image.variables
+        variables.values["HOSTNAME"] = SourceText(.unknown, at: container.place)
+        variables.add(container.variables)
+        let folder = container.folder ?? image.workingFolder
+        var shell = ShellSimulation(self, files: files, folder: folder, variables: variables)
+        shell.container = container
+        // An entrypoint of one's own discards the command of the image.
+        let command = container.command ?? (container.entrypoint == nil ? image.command : nil) ?? []
+        let words: [SourceText]
+        if let entrypoint = container.entrypoint ?? image.entrypoint {
+            words = entrypoint + command
+        } else if image.image.family == .official {
+            let flags = variables.values["VALKEY_EXTRA_FLAGS"].map(ShellParser.words) ?? []
+            words = ContainerImage.officialCommand(command, at: container.place) + flags
+        } else {
+            words = command.isEmpty ? [SourceText("/entrypoint.sh", at: container.place)] : command
+        }
+        shell.container?.startsServerDirectly = ShellSimulation.servers.contains(
+            FilePath.name(of: words.first?.text ?? "")
+        )
+        shell.execute(words)
+        return shell
+    }
+
+    /// The servers that a script starts on its own machine, and in containers.
+    package func starts(script: String) -> [ServerStart] {
+        guard let lines = lines(script) else { return [] }
+        let folder = FilePath.folder(of: script)
+        var shell = ShellSimulation(self, files: files, folder: folder, variables: Variables(isOpen: true))
+        shell.state.arguments = [script]
+        shell.run(ShellParser.script(lines))
+        for (path, lines) in shell.state.files.written where files.disk.written(path) == nil { generated[path] = lines }
+        return shell.starts
+    }
+
+    /// The server of a systemd service.
+    package func starts(unit: String) -> [ServerStart] {
+        var settings: [String: SourceText] = [:]
+        var variables = Variables(isOpen: true)
+        var last: String?
+        for line in lines(unit) ?? [] {
+            if let name = last, let text = settings[name]?.text, text.hasSuffix("\\") {
+                settings[name]?.text = text.dropLast() + " " + line.text
+            } else if let (name, value) = line.text.halves(at: "=") {
+                let setting = SourceText(value.trimmed, at: line.place)
+                last = name.trimmed
+                settings[name.trimmed] = setting
+                if last == "Environment" { variables.add(Variables(ShellParser.words(setting))) }
+            }
+        }
+        guard var command = settings["ExecStart"] else { return [] }
+        command.text = variables.substituting(in: String(command.text.drop { "-+!@:".contains($0) }))
+            .replacing("%i", with: String.unknown)
+        let folder = settings["WorkingDirectory"]?.text ?? "/"
+        var shell = ShellSimulation(self, files: files, folder: folder, variables: variables)
+        shell.execute(ShellParser.words(command))
+        return shell.starts
+    }
+}

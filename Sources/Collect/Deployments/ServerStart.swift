@@ -1,0 +1,278 @@
+package import ClusterModel
+import Platform
+
+/// One start of a server: with which file and arguments, in which file system and network, as which version.
+package struct ServerStart: Sendable {
+    /// The compose file, manifest, script or unit, and the line that starts the server or its container.
+    package var place: SourcePlace
+    /// The config file, as the server is given it.
+    package var config: String?
+    /// Settings that the image has before any file is read.
+    package var defaults: [SourceText] = []
+    /// Arguments, as config lines.
+    package var options: [SourceText] = []
+    package var isSentinel = false
+    package var folder: String
+    package var files: DeployedFiles
+    package var container: Container?
+    /// False if something that was not understood may set more.
+    package var isComplete = true
+    /// False if it depends on a condition that could not be decided.
+    package var isCertain = true
+    package var deployment = ""
+
+    package init(at place: SourcePlace, folder: String, files: DeployedFiles) {
+        self.place = place
+        self.folder = folder
+        self.files = files
+    }
+
+    /// Reads the arguments as `main` in `server.c` does.
+    ///
+    /// Nil where the program starts no server, as with `--version`.
+    init?(_ words: [SourceText], folder: String, files: DeployedFiles) {
+        guard let program = words.first else { return nil }
+        self.init(at: program.place, folder: folder, files: files)
+        isSentinel = FilePath.name(of: program.text).contains("-sentinel")
+        var rest = words.dropFirst()
+        if let first = rest.first?.text {
+            if ["-v", "--version", "-h", "--help", "--test-memory", "--check-system"].contains(first) { return nil }
+            if !first.hasPrefix("-") {
+                config = FilePath.normal(FilePath.absolute(rest.removeFirst().text, in: folder))
+            }
+        }
+        var groups: [[SourceText]] = []
+        for word in rest {
+            if word.text.hasPrefix("--") {
+                groups.append([word])
+            } else if groups.isEmpty {
+                isComplete = false
+            } else {
+                groups[groups.count - 1].append(word)
+            }
+        }
+        for group in groups {
+            // One argument may hold name and value: "--appendonly yes".
+            let name = String(group[0].text.dropFirst(2))
+            if name == "sentinel", group.count == 1 {
+                isSentinel = true
+                continue
+            }
+            let values = group.dropFirst().map { Self.quoted($0.text) }
+            // What an unknown word holds may be further options.
+            if values.dropFirst().contains(where: { !$0.isKnown }), !name.hasSuffix("of") { isComplete = false }
+            let line = ([name] + (values.isEmpty && name == "save" ? ["\"\""] : values)).joined(separator: " ")
+            options.append(SourceText(line.replacing("\n", with: " "), at: files.disk.place(of: group[0])))
+        }
+    }
+
+    package static func quoted(_ word: String) -> String {
+        guard word.isEmpty || word.contains(where: { $0.isWhitespace || "\"'\\".contains($0) }) else { return word }
+        return "\"" + word.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"") + "\""
+    }
+}
+
+/// A container, as a compose file, a manifest or `docker run` describes it.
+package struct Container: Sendable {
+    package struct Port: Sendable {
+        package let inside: Int
+        /// Nil if the platform chooses it.
+        package let outside: Int?
+        package let place: SourcePlace
+    }
+
+    /// A host port or a static address, which only one container can have.
+    package struct Reservation: Sendable {
+        package enum Kind: String { case port, address }
+
+        package let kind: Kind
+        package let value: String
+        /// Where it has to be unique: the host's address for a port, the network for an address.
+        let scope: String
+        package let place: SourcePlace
+
+        /// For two with the same value: a port on all addresses takes it on each IPv4 address.
+        func overlaps(_ other: Reservation) -> Bool {
+            let scopes = [scope, other.scope]
+            return scope == other.scope || kind == .port && scopes.contains("0.0.0.0") && !scopes.joined().contains(":")
+        }
+    }
+
+    /// The host name by which others reach it.
+    package var name: String
+    /// The service or workload.
+    package var workload: String
+    package var place: SourcePlace
+    package var isPod = false
+    package var image = ContainerImage("")
+    package var build: Dockerfile.Reference?
+    /// Nil for that of the image.
+    var entrypoint: [SourceText]?
+    var command: [SourceText]?
+    package var variables = Variables()
+    var folder: String?
+    var mounts: [Mount] = []
+    /// Further names and addresses that lead to it.
+    package var aliases: [String] = []
+    package var usesHostNetwork = false
+    /// The service whose address it has.
+    package var sharesNetworkOf: String?
+    /// The networks that it joins; nil if they are not known, or if a name or a port may be redirected.
+    package var networks: Set<String>?
+    /// By name, where its arguments refer to a variable that the pod does not define.
+    package var undefinedVariables: [String: SourcePlace] = [:]
+    /// By path, files whose text is in the compose file.
+    var contents: [String: [SourceText]] = [:]
+    package var ports: [Port] = []
+    /// False if some published ports could not be read.
+    package var arePortsKnown = true
+    package var memoryLimit: (bytes: Int, place: SourcePlace)?
+    package var isSpread = false
+    /// False for an image alone, which says nothing about volumes and ports.
+    package var isDescribed = true
+    package var ignoredVariable: String?
+    /// Whether its command is the server itself, without a shell or a script around it.
+    package var startsServerDirectly = false
+    var reservations: [Reservation] = []
+    /// One of them that another service has too.
+    package var conflict: (reservation: Reservation, service: String)?
+
+    package init(name: String, at place: SourcePlace) {
+        self.name = name
+        workload = name
+        self.place = place
+    }
+
+    /// Adds `[[address:]outside:]inside[/protocol]`, where both may be ranges.
+    mutating func publish(_ port: SourceText) {
+        let parts = port.text.prefix { $0 != "/" }.split(separator: ":", omittingEmptySubsequences: false)
+        func range(_ text: Substring?) -> ClosedRange<Int>? {
+            let ends = (text ?? "").split(separator: "-").map { UInt16($0).map(Int.init) }
+            guard let first = ends.first ?? nil, let last = ends.last ?? nil, first <= last else { return nil }
+            return first...last
+        }
+        let outside = range(parts.dropLast().last)
+        guard let inside = range(parts.last), ports.count + inside.count < 2000 else { return arePortsKnown = false }
+        ports += inside.map { number in
+            let mapped = outside.flatMap { $0.count == inside.count ? $0.lowerBound + number - inside.lowerBound : nil }
+            return Port(inside: number, outside: mapped, place: port.place)
+        }
+    }
+
+    /// Adds `[source:]target[:mode]`; a source is a path or the name of a volume.
+    mutating func mount(_ text: String, from folder: String, project: String) {
+        let parts = text.split(separator: ":").map(String.init)
+        guard let target = parts.dropFirst().first(where: { $0.hasPrefix("/") }) else {
+            if let first = parts.first { mount(nil, at: first, from: folder, project: project) }
+            return
+        }
+        let isReadOnly = parts.last?.split(separator: ",").contains("ro") == true
+        mount(parts[0], at: target, from: folder, project: project, isReadOnly: isReadOnly)
+    }
+
+    mutating func mount(
+        _ source: String?,
+        at target: String,
+        from folder: String,
+        project: String,
+        isReadOnly: Bool = false
+    ) {
+        let target = FilePath.normal(target)
+        var mount = Mount(target: target, source: "\(name):\(target)", isKept: false)
+        if let source, !source.isKnown || source.hasPrefix("~") {
+            mount = Mount(target: target, source: mount.source, isOpaque: true)
+        } else if let source, source.hasPrefix(".") || source.contains("/") {
+            mount = Mount(target: target, source: FilePath.normal(FilePath.absolute(source, in: folder)))
+        } else if let source {
+            mount = Mount(target: target, source: "volume \(source) of \(project):")
+        }
+        mount.isReadOnly = isReadOnly
+        mounts.removeAll { $0.target == target }
+        mounts.append(mount)
+    }
+
+    /// Takes `512m` or `1.5gb` of Docker, where units are powers of 1024, or `512Mi` and `1G` of Kubernetes.
+    mutating func limitMemory(to size: SourceText) {
+        let digits = size.text.prefix { $0.isNumber || $0 == "." }
+        let unit = size.text.dropFirst(digits.count).trimmingPrefix(" ")
+        let letters = isPod ? ["k", "M", "G", "T"] : ["k", "m", "g", "t"]
+        let power = letters.firstIndex(of: isPod ? String(unit.prefix(1)) : unit.prefix(1).lowercased()).map { $0 + 1 }
+        guard var bytes = Double(digits), power != nil || unit.isEmpty || unit == "b" else { return }
+        for _ in 0..<(power ?? 0) { bytes *= isPod && !unit.hasSuffix("i") ? 1000 : 1024 }
+        if bytes >= 1, bytes < 1e18 { memoryLimit = (Int(bytes), size.place) }
+    }
+}
+
+/// What the name of an image says about the server in it.
+package struct ContainerImage: Sendable {
+    package enum Family {
+        case official, bitnami, stack
+        /// Named after Redis or Valkey, with an entrypoint that is not known.
+        case custom
+        case other
+    }
+
+    /// Without registry and tag.
+    let name: String
+    package let family: Family
+    package let program: ServerRelease?
+
+    init(_ text: String) {
+        var parts = text.prefix { $0 != "@" }.lowercased().split(separator: "/").map(String.init)
+        let last = parts.popLast() ?? ""
+        let (name, tag) = last.halves(at: ":") ?? (last, "")
+        let owner = parts.last ?? ""
+        self.name = name
+        let flavour = Flavour.allCases.first { name.contains($0.rawValue) }
+        let tools = ["export", "insight", "commander", "proxy", "operator", "-ui", "-cli", "admin", "trib", "manager"]
+        let isRegistry = owner.contains(".") || owner.contains(":") || !owner.isKnown
+        if flavour == nil || tools.contains(where: { name.contains($0) }) {
+            family = .other
+        } else if owner.hasPrefix("bitnami") {
+            family = .bitnami
+        } else if name.hasPrefix("redis-stack") {
+            family = .stack
+        } else if name == flavour?.rawValue, isRegistry || ["", "library", "valkey", "arm64v8"].contains(owner) {
+            family = .official
+        } else {
+            family = .custom
+        }
+        let version = tag.prefix { $0.isNumber || $0 == "." }
+        program =
+            [.official, .bitnami].contains(family)
+            ? flavour.flatMap { ServerRelease("\($0.rawValue)-\(version)") } : nil
+    }
+}
+
+/// The server that will read a file, as an image tag or a person names it: `redis-7`, `valkey-8.1`, `redis-7.2.4`.
+package struct ServerRelease: Sendable, Hashable, CustomStringConvertible {
+    /// The newest version that the name can mean.
+    package let version: ServerVersion
+    package let description: String
+
+    /// Nil unless the text is a flavour and one to three numbers.
+    package init?(_ text: String) {
+        guard let (name, rest) = text.lowercased().halves(at: "-"), let flavour = Flavour(rawValue: name) else {
+            return nil
+        }
+        let parts = rest.split(separator: ".", omittingEmptySubsequences: false)
+        let numbers = parts.compactMap { UInt8($0).map(Int.init) }.filter { $0 < 100 }
+        guard (1...3).contains(parts.count), numbers.count == parts.count, numbers[0] > 1 else { return nil }
+        let all = numbers + [99, 99]
+        version = ServerVersion(flavour, all[0], all[1], all[2])
+        description = "\(flavour) \(rest)"
+    }
+}
+
+extension FileTree {
+    /// The line with an option, which in a folded YAML text is below the line on which that text begins.
+    fileprivate func place(of option: SourceText) -> SourcePlace {
+        let start = option.place
+        guard let text = smallText(start.file), let name = option.text.split(separator: " ").first else { return start }
+        let lines = text.utf8.split(separator: 0x0A, maxSplits: start.line + 40, omittingEmptySubsequences: false)
+        let found = lines.dropFirst(max(0, start.line - 1)).prefix(40).firstIndex { line in
+            line.split { $0 <= 0x20 || "\"',[]".utf8.contains($0) }.contains { $0.elementsEqual(name.utf8) }
+        }
+        return SourcePlace(file: start.file, line: found.map { $0 + 1 } ?? start.line)
+    }
+}

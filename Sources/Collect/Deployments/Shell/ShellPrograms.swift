@@ -1,0 +1,293 @@
+import Foundation
+import Platform
+
+/// What the programs that start scripts use would do.
+extension ShellSimulation {
+    static let shells: Set = ["sh", "bash", "ash", "dash", "zsh"]
+    static let servers: Set = ["redis-server", "valkey-server", "redis-sentinel", "valkey-sentinel"]
+
+    /// Programs that run their arguments, with how many operands of their own they take first.
+    private static let wrappers = [
+        "exec": 0, "nohup": 0, "sudo": 0, "env": 0, "setsid": 0, "nice": 0, "time": 0, "tini": 0, "dumb-init": 0,
+        "setpriv": 0, "gosu": 1, "su-exec": 1, "timeout": 1,
+    ]
+    /// Programs that change no config file and print nothing that matters.
+    private static let harmless: Set = [
+        "mkdir", "chmod", "chown", "sleep", "rm", "true", ":", "trap", "wait", "ulimit", "umask", "ls", "ln", "unset",
+    ]
+
+    /// A command line that a shell reads.
+    static func shellCommand(_ line: SourceText) -> [SourceText] {
+        [SourceText("sh", at: line.place), SourceText("-c", at: line.place), line]
+    }
+
+    @discardableResult
+    mutating func execute(_ words: [SourceText]) -> Status {
+        guard let first = words.first, project.spend(1 + words.count / 20) else { return true }
+        let name = String(FilePath.name(of: first.text).replacing(".exe", with: ""))
+        let rest = Array(words.dropFirst())
+        if let body = state.functions[first.text] { return call(body, [state.arguments[0]] + rest.map(\.text)) }
+        if Self.servers.contains(name) {
+            if let start = ServerStart(words, folder: state.folder, files: state.files) { record(start) }
+            return true
+        }
+        if Self.wrappers[name] != nil { return unwrap(words) }
+        if Self.shells.contains(name) { return shell(rest) }
+        if Self.harmless.contains(name) { return true }
+        switch name {
+        case "false": return false
+        case "exit": state.flow = .exited
+        case "return":
+            state.flow = .returned
+            return rest.first.flatMap { Int($0.text) }.map { $0 == 0 }
+        case "break": state.flow = .broken
+        case "continue": state.flow = .continued
+        case "[", "[[", "test": return test(rest.map(\.text).dropLast(name == "[" ? 1 : 0), matches: name == "[[")
+        case "cd", "pushd": state.folder = path(rest.last?.text ?? .unknown)
+        case "shift": if state.arguments.count > 1 { state.arguments.remove(at: 1) }
+        case "set": if rest.first?.text == "--" { state.arguments[1...] = rest.dropFirst().map(\.text)[...] }
+        case "let": for word in rest { _ = calculate(word.text, at: word.place) }
+        case "read":
+            for word in rest { state.variables.values[word.text] = SourceText(.unknown, at: word.place) }
+            return nil
+        case "eval":
+            return run(ShellParser.script([SourceText(rest.map(\.text).joined(separator: " "), at: first.place)]))
+        case ".", "source":
+            guard let file = rest.first, let script = script(file) else {
+                state.variables.isOpen = true
+                return nil
+            }
+            return call(script, state.arguments)
+        case "supervisord": supervise(rest)
+        case "docker", "podman": DockerCommand(rest).run(in: &self)
+        default: return utility(name, first, rest)
+        }
+        return true
+    }
+
+    private mutating func unwrap(_ words: [SourceText]) -> Status {
+        var rest = words[...]
+        while let count = rest.first.flatMap({ Self.wrappers[FilePath.name(of: $0.text)] }) {
+            rest.removeFirst()
+            while let word = rest.first, word.text.hasPrefix("-") || word.text.contains("=") {
+                rest = rest.dropFirst(["-u", "-n", "--reuid", "--regid"].contains(word.text) ? 2 : 1)
+                if let (name, value) = word.text.halves(at: "=") {
+                    state.variables.values[name] = SourceText(value, at: word.place)
+                }
+            }
+            rest = rest.dropFirst(count)
+        }
+        let status = execute(Array(rest))
+        if words[0].text == "exec", !rest.isEmpty { state.flow = .exited }
+        return status
+    }
+
+    /// Starts the `command` of each program in the files of supervisord.
+    private mutating func supervise(_ words: [SourceText]) {
+        guard project.spend(50) else { return }
+        let named = words.drop { $0.text != "-c" }.dropFirst().prefix(1).map { path($0.text) }
+        let copied = state.files.layers.map(\.target).filter { $0.hasPrefix("/etc/supervisor") }
+        for file in Set(named + copied + ["/etc/supervisor/supervisord.conf"]).sorted() {
+            for line in state.files.lines(file) ?? [] {
+                guard let (key, value) = line.text.halves(at: "="), key.trimmed == "command" else { continue }
+                let program = ShellParser.words(SourceText(value, at: line.place))
+                run(
+                    .subshell(
+                        .command(program.map { ScriptWord(parts: [.text($0.text, isQuoted: true)], place: $0.place) })
+                    )
+                )
+            }
+        }
+    }
+
+    private mutating func call(_ body: ScriptNode, _ arguments: [String]) -> Status {
+        let outer = state.arguments
+        state.arguments = arguments
+        let status = run(body)
+        state.arguments = outer
+        if state.flow == .returned { state.flow = .running }
+        return status
+    }
+
+    private mutating func shell(_ words: [SourceText]) -> Status {
+        let options = words.prefix { $0.text.hasPrefix("-") || $0.text == "pipefail" }
+        guard let first = words.dropFirst(options.count).first else { return nil }
+        let rest = words.dropFirst(options.count + 1).map(\.text)
+        if options.contains(where: { !$0.text.hasPrefix("--") && $0.text.contains("c") }) {
+            let body = ShellParser.script(project.lines(of: first))
+            return isolated { $0.call(body, rest.isEmpty ? [""] : rest) }
+        }
+        guard let body = script(first) else { return unknownProgram(first, []) }
+        let arguments = [path(first.text)] + rest
+        return isolated { $0.call(body, arguments) }
+    }
+
+    /// Nil unless the file is at hand and a shell script.
+    private func script(_ name: SourceText) -> ScriptNode? {
+        let folders = name.text.contains("/") ? [] : ["/usr/local/bin", "/usr/bin", "/bin"]
+        for place in [path(name.text)] + (container == nil ? [] : folders.map { "\($0)/\(name.text)" }) {
+            guard let lines = state.files.lines(place), project.spend(lines.count / 2) else { continue }
+            if let first = lines.first?.text, first.hasPrefix("#!"), !Self.isShebang(first) { return nil }
+            if let real = state.files.onDisk(place) { project.note(read: real) }
+            return ShellParser.script(lines)
+        }
+        return nil
+    }
+
+    static func isShebang(_ line: String) -> Bool {
+        line.hasPrefix("#!") && line.split { " /".contains($0) }.contains { shells.contains(String($0)) }
+    }
+
+    private mutating func utility(_ name: String, _ program: SourceText, _ words: [SourceText]) -> Status {
+        let operands = words.filter { !$0.text.hasPrefix("-") }
+        let first = operands.first?.text ?? ""
+        var printed: String?
+        switch name {
+        case "echo":
+            let options = words.prefix { ["-e", "-n", "-ne", "-en"].contains($0.text) }
+            let text = words.dropFirst(options.count).map(\.text).joined(separator: " ")
+            printed = text.replacing("\\n", with: "\n")
+        case "printf": printed = Self.format(words.map(\.text))
+        case "pwd": printed = state.folder
+        case "dirname": printed = first.known.map(FilePath.folder) ?? .unknown
+        case "basename" where operands.count == 1: printed = FilePath.name(of: first)
+        case "realpath", "readlink": printed = first.known.map(path) ?? .unknown
+        case "hostname" where words.isEmpty: printed = state.variables["HOSTNAME"] ?? .unknown
+        case "expr":
+            let value = ShellArithmetic.evaluate(words.map(\.text).joined(separator: " "), Variables()).value
+            printed = value.map(String.init) ?? .unknown
+        case "seq": printed = Self.sequence(operands.map(\.text))
+        case "which": printed = Self.servers.contains(first) ? first : .unknown
+        case "cat": output += operands.isEmpty ? standardInput(program) : operands.flatMap(read)
+        case "touch": for file in operands where container != nil { write([], to: file.text, appends: true) }
+        case "tee":
+            for file in operands { write(standardInput(program), to: file.text, appends: words[0].text == "-a") }
+        case "cp", "mv": copy(operands)
+        case "sed": edit(words, program)
+        case "envsubst":
+            output += standardInput(program).map { SourceText(state.variables.substituting(in: $0.text), at: $0.place) }
+        default:
+            guard program.text.contains("/") || container != nil, let body = script(program) else {
+                return unknownProgram(program, words)
+            }
+            let arguments = [path(program.text)] + words.map(\.text)
+            return isolated { $0.call(body, arguments) }
+        }
+        if let printed { output += project.lines(of: SourceText(printed, at: words.last?.place ?? program.place)) }
+        return true
+    }
+
+    private func standardInput(_ program: SourceText) -> [SourceText] {
+        input ?? [SourceText(.unknown, at: program.place)]
+    }
+
+    private mutating func unknownProgram(_ program: SourceText, _ words: [SourceText]) -> Status {
+        let name = FilePath.name(of: program.text)
+        if let container, let start = container.image.start(by: [program] + words, in: state) {
+            record(start)
+        } else if name == "docker-entrypoint.sh" {
+            return execute(ContainerImage.officialCommand(words, at: program.place))
+        } else if !name.hasSuffix("-cli"), !["grep", "head", "tail", "wc", "awk", "diff"].contains(name) {
+            for word in words where word.text.hasSuffix(".conf") { doubt(word) }
+        }
+        output.append(SourceText(.unknown, at: program.place))
+        return nil
+    }
+
+    /// Notes that a file was changed in a way that is not known.
+    private mutating func doubt(_ file: SourceText) {
+        write([SourceText(.unknown, at: file.place)], to: file.text, appends: true)
+    }
+
+    private mutating func copy(_ operands: [SourceText]) {
+        guard let target = operands.last?.text else { return }
+        let tree = FileTree(state.files)
+        for source in operands.dropLast().prefix(50) {
+            let name = FilePath.name(of: source.text)
+            let isFolder =
+                operands.count > 2 || target.hasSuffix("/") || tree.isFolder(path(target))
+                || name.contains(".") && !FilePath.name(of: target).dropFirst().contains(".")
+            write(read(source), to: isFolder ? "\(target)/\(name)" : target)
+        }
+    }
+
+    private mutating func edit(_ words: [SourceText], _ program: SourceText) {
+        var scripts: [String] = []
+        var files: [SourceText] = []
+        var rest = words[...]
+        while let word = rest.popFirst() {
+            if word.text == "-e" {
+                scripts += [rest.popFirst()?.text].compactMap(\.self)
+            } else if !word.text.hasPrefix("-"), !word.text.isEmpty {
+                if scripts.isEmpty { scripts = [word.text] } else { files.append(word) }
+            }
+        }
+        let isExtended = words.contains { ["-E", "-r", "-ri", "-Ei"].contains($0.text) }
+        let editors = scripts.flatMap { script -> [StreamEditor?] in
+            if let whole = StreamEditor(script, isExtended: isExtended) { return [whole] }
+            return script.split { $0 == ";" || $0 == "\n" }.map { StreamEditor(String($0), isExtended: isExtended) }
+        }
+        func edited(_ lines: [SourceText], _ project: Project) -> [SourceText] {
+            editors.reduce(lines) { lines, editor in
+                guard let editor, lines.count < 20_000, project.spend(1 + lines.count / 4) else {
+                    return lines + [SourceText(.unknown, at: program.place)]
+                }
+                return lines.flatMap(editor.edit)
+            }
+        }
+        if words.contains(where: { $0.text.hasPrefix("-i") || ["-ri", "-Ei"].contains($0.text) }) {
+            for file in files { write(edited(read(file), project), to: file.text) }
+        } else {
+            output += edited(files.isEmpty ? standardInput(program) : files.flatMap(read), project)
+        }
+    }
+
+    private static func format(_ words: [String]) -> String {
+        guard let format = words.first else { return "" }
+        var arguments = words.dropFirst()
+        var text = ""
+        repeat {
+            let parts = format.replacing("%d", with: "%s").split(separator: "%s", omittingEmptySubsequences: false)
+            guard !parts.contains(where: { $0.contains("%") }), text.utf8.count < 1 << 16 else { return .unknown }
+            text += parts.dropLast().map { String($0) + (arguments.popFirst() ?? "") }.joined() + (parts.last ?? "")
+            if parts.count == 1 { break }
+        } while !arguments.isEmpty
+        return text.replacing("\\n", with: "\n")
+    }
+
+    private static func sequence(_ words: [String]) -> String {
+        let numbers = words.compactMap { Int32($0).map(Int.init) }
+        guard numbers.count == words.count, let last = numbers.last else { return .unknown }
+        let step = numbers.count == 3 && numbers[1] != 0 ? numbers[1] : 1
+        return stride(from: numbers.count > 1 ? numbers[0] : 1, through: last, by: step).prefix(200).map(String.init)
+            .joined(separator: "\n")
+    }
+
+    /// - Parameter matches: whether the right side of `==` is a pattern.
+    private func test(_ words: ArraySlice<String>, matches: Bool) -> Status {
+        guard words.count < 40 else { return nil }
+        for (symbol, decisive) in [("-o", true), ("-a", false)] where words.contains(symbol) {
+            let results = words.split(separator: symbol).map { test($0, matches: matches) }
+            return results.contains(decisive) ? decisive : results.contains(nil) ? nil : !decisive
+        }
+        if words.first == "!" { return test(words.dropFirst(), matches: matches).map { !$0 } }
+        let words = Array(words)
+        guard words.allSatisfy(\.isKnown) else { return nil }
+        switch (words.count, words.first, words.count == 3 ? words[1] : "") {
+        case (0, _, _): return false
+        // An empty variable without quotes leaves the operator alone.
+        case (1, "-n", _): return !matches
+        case (1, _, _): return !words[0].isEmpty
+        case (2, "-z", _): return words[1].isEmpty
+        case (2, "-n", _): return !words[1].isEmpty
+        case (2, "-f", _), (2, "-e", _), (2, "-s", _), (2, "-r", _), (2, "-d", _):
+            return FileTree(state.files).written(path(words[1])) != nil ? true : nil
+        case (3, _, "="), (3, _, "=="), (3, _, "!="):
+            return (matches ? words[0].fits(words[2]) : words[0] == words[2]) == (words[1] != "!=")
+        case (3, _, let symbol):
+            guard let left = Int(words[0]), let right = Int(words[2]) else { return nil }
+            return ShellArithmetic.apply(symbol, left, right).map { $0 != 0 }
+        default: return nil
+        }
+    }
+}

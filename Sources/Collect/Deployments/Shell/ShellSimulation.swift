@@ -1,0 +1,416 @@
+import Platform
+
+/// Works out which servers a script would start, and with which files.
+///
+/// Nothing is run, and nothing is written.
+/// Whatever depends on the outside (the output of a program, a variable that nothing sets) is unknown. Where a
+/// condition is unknown both branches are followed, and what they leave different is unknown afterwards.
+struct ShellSimulation {
+    /// The exit status of a command: true for success, nil if unknown.
+    typealias Status = Bool?
+
+    /// What a branch may change.
+    struct State {
+        enum Flow { case running, continued, broken, returned, exited }
+
+        var variables: Variables
+        var lists: [String: [String]] = [:]
+        var functions: [String: ScriptNode] = [:]
+        /// `$0`, `$1` and so on.
+        var arguments: [String] = [""]
+        var folder: String
+        var files: DeployedFiles
+        var flow = Flow.running
+    }
+
+    private static let longestLoop = 200
+    private static let longestText = 1 << 14
+    private static let maxStarts = 300
+
+    var state: State
+    let project: Project
+    /// The container in which the script runs.
+    var container: Container?
+    private(set) var starts: [ServerStart] = []
+    var input: [SourceText]?
+    var output: [SourceText] = []
+    private var depth = 0
+    private var openBranches = 0
+
+    init(_ project: Project, files: DeployedFiles, folder: String, variables: Variables) {
+        self.project = project
+        state = State(variables: variables, folder: folder, files: files)
+    }
+
+    mutating func record(_ start: ServerStart) {
+        guard starts.count < Self.maxStarts else { return }
+        var start = start
+        if openBranches > 0 { start.isCertain = false }
+        starts.append(start)
+    }
+
+    // MARK: Commands
+
+    @discardableResult
+    mutating func run(_ node: ScriptNode) -> Status {
+        depth += 1
+        defer { depth -= 1 }
+        guard state.flow == .running, depth < 60, project.spend(1 + output.count / 1000) else { return nil }
+        switch node {
+        case .command(let words): return command(words)
+        case .sequence(let nodes):
+            var status: Status = true
+            for node in nodes where state.flow == .running { status = run(node) }
+            return status
+        case .pipeline(let nodes): return pipeline(nodes)
+        case .subshell(let body): return isolated { $0.run(body) }
+        case .not(let body): return run(body).map { !$0 }
+        case .chain(let first, let rest): return chain(first, rest)
+        case .condition(let test, let body, let other):
+            guard let holds = run(test) else { return either([body, other]) }
+            return run(holds ? body : other)
+        case .each(let name, let words, let body):
+            for item in words.flatMap({ fields($0) }).prefix(Self.longestLoop) {
+                state.variables.values[name] = item
+                guard iterate(body) else { break }
+            }
+            return true
+        case .loop(let test, let runsOn, let body): return loop(test, runsOn, body)
+        case .choice(let word, let branches): return choose(word, branches)
+        case .function(let name, let body):
+            state.functions[name] = body
+            return true
+        case .arithmetic(let word): return calculate(text(word), at: word.place).map { $0 != 0 }
+        case .redirected(let body, let redirections): return redirected(body, redirections)
+        }
+    }
+
+    private mutating func command(_ words: [ScriptWord]) -> Status {
+        var rest = words[...]
+        let declares = ["export", "local", "declare", "readonly"].contains(rest.first?.literal ?? "")
+        if declares {
+            for word in rest { _ = assign(word) }
+            return true
+        }
+        while let word = rest.first, assign(word) { rest.removeFirst() }
+        return rest.isEmpty ? true : execute(rest.flatMap { fields($0) })
+    }
+
+    private mutating func assign(_ word: ScriptWord) -> Bool {
+        guard case .text(let first, false)? = word.parts.first, let (left, start) = first.halves(at: "=") else {
+            return false
+        }
+        let appends = left.hasSuffix("+")
+        let name = appends ? String(left.dropLast()) : left
+        guard !name.isEmpty, name.allSatisfy({ $0.isLetter || $0.isNumber || $0 == "_" }) else { return false }
+        if case .list(let items)? = word.parts.last {
+            let all = (appends ? state.lists[name] ?? [] : []) + items.flatMap { fields($0) }.map(\.text)
+            state.lists[name] = Array(all.prefix(Self.longestLoop))
+            return true
+        }
+        var value = word
+        value.parts[0] = .text(start, isQuoted: true)
+        if appends { value.parts.insert(.variable(name, operation: "", nil, isQuoted: true), at: 0) }
+        let result = text(value)
+        state.variables.values[name] = SourceText(result, at: word.place)
+        return true
+    }
+
+    private mutating func chain(_ first: ScriptNode, _ rest: [(runsOn: Bool, command: ScriptNode)]) -> Status {
+        var status = run(first)
+        var isTest = Self.isTest(first)
+        for (runsOn, command) in rest {
+            // Programs are taken to succeed; only a test can go either way.
+            if status == nil, isTest {
+                _ = either([command, .sequence([])])
+            } else if status ?? true == runsOn {
+                status = run(command)
+                isTest = Self.isTest(command)
+            }
+        }
+        return status
+    }
+
+    private static func isTest(_ node: ScriptNode) -> Bool {
+        switch node {
+        case .command(let words): ["[", "[[", "test", "grep"].contains(words.first?.literal ?? "")
+        case .not, .arithmetic, .pipeline: true
+        default: false
+        }
+    }
+
+    private mutating func pipeline(_ nodes: [ScriptNode]) -> Status {
+        let outer = (input, output)
+        var status: Status = nil
+        for node in nodes {
+            output = []
+            status = isolated { $0.run(node) }
+            input = output
+        }
+        (input, output) = (outer.0, outer.1 + output)
+        return status
+    }
+
+    private mutating func loop(_ test: ScriptNode, _ runsOn: Bool, _ body: ScriptNode) -> Status {
+        for round in 0..<Self.longestLoop {
+            guard let holds = run(test) else {
+                if round == 0 { _ = either([body, .sequence([])]) }
+                if [.broken, .continued].contains(state.flow) { state.flow = .running }
+                break
+            }
+            let before = state.variables.values
+            // A loop that changes no variable waits for something.
+            guard holds == runsOn, iterate(body), state.variables.values != before else { break }
+        }
+        return true
+    }
+
+    /// False if the loop ends.
+    private mutating func iterate(_ body: ScriptNode) -> Bool {
+        run(body)
+        let flow = state.flow
+        if flow == .broken || flow == .continued { state.flow = .running }
+        return flow == .running || flow == .continued
+    }
+
+    private mutating func choose(_ word: ScriptWord, _ branches: [(patterns: [ScriptWord], body: ScriptNode)]) -> Status
+    {
+        guard let subject = text(word).known else { return either(branches.map(\.body)) }
+        for branch in branches where branch.patterns.contains(where: { subject.fits(text($0)) }) {
+            return run(branch.body)
+        }
+        return true
+    }
+
+    private mutating func redirected(_ body: ScriptNode, _ redirections: [ScriptNode.Redirection]) -> Status {
+        let outer = (input, output)
+        var target: (path: String, appends: Bool)?
+        for redirection in redirections {
+            switch redirection {
+            case .write(let word, let appends): target = (text(word), appends)
+            case .read(let word): input = read(SourceText(text(word), at: word.place))
+            case .document(let words):
+                input = words.flatMap { SourceText.lines(text($0), from: $0.place, isVerbatim: false) }
+            }
+        }
+        if target != nil { output = [] }
+        let status = run(body)
+        input = outer.0
+        if let target {
+            write(output, to: target.path, appends: target.appends)
+            output = outer.1
+        }
+        return status
+    }
+
+    /// Runs something as a process of its own: only its files and servers stay.
+    mutating func isolated(_ body: (inout ShellSimulation) -> Status) -> Status {
+        var outer = state
+        let status = body(&self)
+        outer.files = state.files
+        state = outer
+        return status
+    }
+
+    /// Follows branches of which one is taken, and keeps what those that continue agree on.
+    private mutating func either(_ branches: [ScriptNode]) -> Status {
+        let before = state
+        var ends: [State] = []
+        let printed = output
+        output = []
+        openBranches += 1
+        for branch in branches {
+            state = before
+            run(branch)
+            ends.append(state)
+        }
+        openBranches -= 1
+        output = printed + Self.doubted(output)
+        let running = ends.filter { $0.flow == .running }
+        state = running.first ?? ends.first { $0.flow != .exited } ?? ends.first ?? before
+        for other in running.dropFirst() { merge(other) }
+        return nil
+    }
+
+    private mutating func merge(_ other: State) {
+        guard project.spend(1 + (state.variables.values.count + state.files.written.count) / 20) else { return }
+        for (name, value) in state.variables.values.merging(other.variables.values, uniquingKeysWith: { $1 })
+        where state.variables[name] != other.variables[name] {
+            state.variables.values[name] = SourceText(.unknown, at: value.place)
+        }
+        state.lists.merge(other.lists) { $0 == $1 ? $0 : [.unknown] }
+        state.functions.merge(other.functions) { own, _ in own }
+        for location in Set(state.files.written.keys).union(other.files.written.keys) {
+            let versions = [state.files, other.files].compactMap { $0.written[location] ?? project.lines(location) }
+            guard let first = versions.first, let last = versions.last, project.spend(first.count / 50) else {
+                continue
+            }
+            guard first != last else {
+                state.files.written[location] = first
+                continue
+            }
+            let (one, two) = (Set(first.map(\.text)), Set(last.map(\.text)))
+            let differing = first.filter { !two.contains($0.text) } + last.filter { !one.contains($0.text) }
+            state.files.written[location] = first.filter { two.contains($0.text) } + Self.doubted(differing)
+        }
+    }
+
+    /// Of a config line that only one branch writes, the setting is known and its value is not.
+    private static func doubted(_ lines: [SourceText]) -> [SourceText] {
+        lines.compactMap { line in
+            line.text.split(separator: " ").first.map { SourceText("\($0) \(String.unknown)", at: line.place) }
+        }
+    }
+
+    // MARK: Files
+
+    func path(_ name: String) -> String { FilePath.normal(FilePath.absolute(name, in: state.folder)) }
+
+    /// A file that can't be seen is one unknown line.
+    func read(_ name: SourceText) -> [SourceText] {
+        guard let lines = state.files.lines(path(name.text)), project.spend(lines.count / 20) else {
+            return [SourceText(.unknown, at: name.place)]
+        }
+        if let real = state.files.onDisk(path(name.text)) { project.note(read: real) }
+        return lines
+    }
+
+    mutating func write(_ lines: [SourceText], to name: String, appends: Bool = false) {
+        guard !name.isEmpty, !name.hasPrefix("/dev/") else { return }
+        let all = (appends ? state.files.lines(path(name)) ?? [] : []) + lines
+        guard all.count < 20_000, project.spend(all.count / 200) else { return }
+        state.files.written[state.files.location(path(name))] = all
+    }
+
+    // MARK: Expansion
+
+    /// The word as one text, as in an assignment.
+    mutating func text(_ word: ScriptWord) -> String {
+        let text = word.parts.map { values($0, at: word.place).joined(separator: " ") }.joined()
+        return text.utf8.count < Self.longestText && project.spend(text.utf8.count / 200) ? text : .unknown
+    }
+
+    /// The arguments that a word becomes.
+    mutating func fields(_ word: ScriptWord) -> [SourceText] {
+        var done: [String] = []
+        // Several at once after braces: node{1..3}.conf.
+        var open: [String] = []
+        var isPattern = false
+        func extend(_ endings: [String]) {
+            let starts = open.isEmpty ? [""] : open
+            open = Array(starts.lazy.flatMap { start in endings.map { start + $0 } }.prefix(Self.longestLoop))
+        }
+        for part in word.parts {
+            var pieces = values(part, at: word.place)
+            switch part {
+            case .text(let text, false):
+                isPattern = isPattern || text.contains("*") || text.contains("?")
+                extend(Self.braces(text))
+                continue
+            case .variable(_, _, _, false), .output(_, false):
+                pieces = pieces.joined(separator: " ")
+                    .split(omittingEmptySubsequences: false, whereSeparator: \.isWhitespace).map(String.init)
+                for (index, piece) in pieces.enumerated() {
+                    if index > 0 { (done, open) = (done + open, []) }
+                    if !piece.isEmpty { extend([piece]) }
+                }
+            default:
+                for (index, piece) in pieces.enumerated() {
+                    if index > 0 { (done, open) = (done + open, []) }
+                    extend([piece])
+                }
+            }
+            let size = (done + open).reduce(0) { $0 + $1.utf8.count + 1 }
+            guard size < Self.longestText, project.spend(size / 200) else {
+                return [SourceText(.unknown, at: word.place)]
+            }
+        }
+        return (done + open).flatMap { isPattern ? matches($0) : [$0] }.map { SourceText($0, at: word.place) }
+    }
+
+    private func matches(_ pattern: String) -> [String] {
+        guard FilePath.parts(pattern).count(where: FileTree.isPattern) < 3, project.spend(20) else { return [pattern] }
+        let prefix = pattern.hasPrefix("/") ? "" : state.folder + "/"
+        let found = FileTree(state.files).matches(path(pattern)).prefix(Self.longestLoop)
+        return found.isEmpty ? [pattern] : found.map { String($0.trimmingPrefix(prefix)) }
+    }
+
+    /// Expands the first `{1..3}` or `{a,b}`.
+    private static func braces(_ text: String) -> [String] {
+        guard let (head, rest) = text.halves(at: "{"), let (inner, tail) = rest.halves(at: "}") else { return [text] }
+        let ends = inner.split(separator: "..").compactMap { Int32($0).map(Int.init) }
+        if ends.count == 2, ends[0] <= ends[1] {
+            let width = inner.hasPrefix("0") ? inner.prefix { $0 != "." }.count : 0
+            return (ends[0]...ends[1]).prefix(longestLoop).map { number in
+                head + String(repeating: "0", count: max(0, width - String(number).count)) + String(number) + tail
+            }
+        }
+        return inner.contains(",") ? inner.split(separator: ",").map { head + $0 + tail } : [text]
+    }
+
+    private mutating func values(_ part: ScriptWord.Part, at place: SourcePlace) -> [String] {
+        switch part {
+        case .text(let text, _): return [text]
+        case .list: return [.unknown]
+        case .arithmetic(let word): return [calculate(text(word), at: place).map(String.init) ?? .unknown]
+        case .variable(let name, let operation, let word, _): return variable(name, operation, word, at: place)
+        case .output(let body, _):
+            let outer = output
+            output = []
+            _ = isolated { $0.run(body) }
+            defer { output = outer }
+            return [output.prefix(2000).map(\.text).joined(separator: "\n")]
+        }
+    }
+
+    mutating func calculate(_ expression: String, at place: SourcePlace) -> Int? {
+        let (value, name) = ShellArithmetic.evaluate(expression, state.variables)
+        if let name { state.variables.values[name] = SourceText(value.map(String.init) ?? .unknown, at: place) }
+        return value
+    }
+
+    private mutating func variable(_ name: String, _ operation: String, _ word: ScriptWord?, at place: SourcePlace)
+        -> [String]
+    {
+        // Nobody knows the arguments of a script that a person starts.
+        let areArgumentsOpen = state.arguments.count == 1 && container == nil
+        if name == "@" || name == "*" { return Array(state.arguments.dropFirst()) }
+        if name == "#" { return [areArgumentsOpen ? .unknown : String(state.arguments.count - 1)] }
+        if name == "BASH_SOURCE" { return [state.arguments[0]] }
+        let argument = word.map { text($0) } ?? ""
+        if operation.hasSuffix("[]") {
+            guard let list = state.lists[name] else { return [.unknown] }
+            if operation != "[]" { return [String(list.count)] }
+            if argument == "@" || argument == "*" { return list }
+            return [calculate(argument, at: place).flatMap { list.indices.contains($0) ? list[$0] : nil } ?? .unknown]
+        }
+        var set = name == "PWD" ? state.folder : state.variables[name]
+        var isOpen = state.variables.isOpen || ["?", "$", "!", "RANDOM", "HOME"].contains(name)
+        if let index = Int(name) {
+            set = index < state.arguments.count ? state.arguments[index] : nil
+            isOpen = areArgumentsOpen
+        }
+        // Kubernetes sets variables for each Service.
+        if container?.isPod == true, name.contains("_SERVICE_") { isOpen = true }
+        let value = set ?? (isOpen ? .unknown : "")
+        let isSet = set != nil && !(operation.hasPrefix(":") && value.isEmpty)
+        switch operation {
+        case "", "?", ":?": return [value]
+        case "-", ":-": return [isSet ? value : argument]
+        case "=", ":=":
+            if !isSet { state.variables.values[name] = SourceText(argument, at: place) }
+            return [isSet ? value : argument]
+        case "+", ":+": return [isSet ? argument : ""]
+        case "#", "##", "%", "%%": return [Self.trim(value, operation, argument)]
+        default: return [.unknown]
+        }
+    }
+
+    private static func trim(_ value: String, _ operation: String, _ pattern: String) -> String {
+        guard value.isKnown, pattern.isKnown, value.count < 300 else { return .unknown }
+        let lengths = operation.count == 2 ? Array((0...value.count).reversed()) : Array(0...value.count)
+        let isPrefix = operation.hasPrefix("#")
+        let length = lengths.first { String(isPrefix ? value.prefix($0) : value.suffix($0)).fits(pattern) } ?? 0
+        return String(isPrefix ? value.dropFirst(length) : value.dropLast(length))
+    }
+}

@@ -1,0 +1,150 @@
+import Foundation
+
+/// A line of a file that the user has.
+package struct SourcePlace: Sendable, Hashable, CustomStringConvertible {
+    package let file: String
+    /// Counted from 1.
+    package let line: Int
+
+    package init(file: String, line: Int) {
+        self.file = file
+        self.line = line
+    }
+
+    package var description: String { "\(file):\(line)" }
+}
+
+/// A word or a line, and where the user wrote it.
+///
+/// It may hold a password, so it has no printable form.
+package struct SourceText: Sendable, Hashable, CustomReflectable {
+    package var text: String
+    package let place: SourcePlace
+
+    package init(_ text: String, at place: SourcePlace) {
+        self.text = text
+        self.place = place
+    }
+
+    package var customMirror: Mirror { Mirror(self, children: ["place": place]) }
+
+    /// The lines of a text that begins at a place.
+    ///
+    /// - Parameter isVerbatim: whether each of them is a line of the file, too.
+    static func lines(_ text: String, from place: SourcePlace, isVerbatim: Bool = true) -> [SourceText] {
+        var parts = text.utf8.split(separator: 0x0A, omittingEmptySubsequences: false)
+        if parts.last?.isEmpty == true { parts.removeLast() }
+        return parts.enumerated().map { index, part in
+            SourceText(
+                String(decoding: part.last == 0x0D ? part.dropLast() : part, as: UTF8.self),
+                at: SourcePlace(file: place.file, line: place.line + (isVerbatim ? index : 0))
+            )
+        }
+    }
+}
+
+extension String {
+    /// Stands for text that is known only when the deployment runs: a pod's address, a variable that nothing sets.
+    package static let unknown = "\u{E000}"
+
+    package var isKnown: Bool { !unicodeScalars.contains("\u{E000}") }
+
+    /// Nil if a part of it is unknown.
+    package var known: String? { isKnown ? self : nil }
+
+    var trimmed: String { trimmingCharacters(in: .whitespacesAndNewlines) }
+
+    /// Whether it holds this text; much faster than `contains` for a whole file.
+    package func mentions(_ text: String) -> Bool { withCString { strstr($0, text) != nil } }
+
+    /// The parts before and after the first separator.
+    func halves(at separator: Character) -> (head: String, tail: String)? {
+        firstIndex(of: separator).map { (String(self[..<$0]), String(self[index(after: $0)...])) }
+    }
+
+    /// Whether it matches a pattern of the shell.
+    func fits(_ pattern: String) -> Bool { fnmatch(pattern, self, 0) == 0 }
+
+    /// The same for the names of siblings: node1 and node12.
+    package var withoutDigits: String { filter { !$0.isNumber } }
+}
+
+/// Environment variables.
+package struct Variables: Sendable {
+    var values: [String: SourceText] = [:]
+    /// Whether more may be set from outside, so that a missing one is unknown and not empty.
+    package var isOpen = false
+
+    package subscript(name: String) -> String? { values[name]?.text }
+
+    mutating func add(_ other: Variables) {
+        values.merge(other.values) { $1 }
+        isOpen = isOpen || other.isOpen
+    }
+}
+
+extension Variables {
+    /// Reads `NAME=value` lines, as in `.env`; a value may refer to earlier ones.
+    init(_ lines: [SourceText]) {
+        for line in lines.prefix(2000) {
+            let text = String(line.text.trimmed.trimmingPrefix("export "))
+            guard !text.hasPrefix("#"), let (name, written) = text.halves(at: "=") else { continue }
+            var value = written.trimmed
+            let quote = value.first.flatMap { "\"'".contains($0) ? $0 : nil }
+            if let quote {
+                value = String(value.dropFirst().prefix { $0 != quote })
+            } else if let comment = value.firstRange(of: " #") {
+                value = String(value[..<comment.lowerBound]).trimmed
+            }
+            values[name.trimmed] = SourceText(quote == "'" ? value : substituting(in: value), at: line.place)
+        }
+    }
+
+    /// Replaces `$NAME`, `${NAME}`, `${NAME:-default}` and `$$`, as Compose does.
+    ///
+    /// What is not set is unknown.
+    func substituting(in text: String, depth: Int = 0) -> String {
+        guard text.utf8.contains(UInt8(ascii: "$")) else { return text }
+        var result = ""
+        var rest = text[...]
+        func isName(_ character: Character) -> Bool {
+            character.isASCII && (character.isLetter || character.isNumber || character == "_")
+        }
+        while let character = rest.popFirst() {
+            guard result.utf8.count < 1 << 16, depth < 8 else { return .unknown }
+            guard character == "$", let next = rest.first, next == "$" || next == "{" || isName(next), !next.isNumber
+            else {
+                result.append(character)
+                continue
+            }
+            if next == "$" {
+                result.append(rest.removeFirst())
+            } else if next == "{" {
+                var level = 0
+                let inner = rest.prefix {
+                    level += $0 == "{" ? 1 : $0 == "}" ? -1 : 0
+                    return level > 0
+                }.dropFirst()
+                rest = rest[inner.endIndex...].dropFirst()
+                let name = inner.prefix(while: isName)
+                var form = inner[name.endIndex...]
+                var value = self[String(name)]
+                if form.first == ":" {
+                    form.removeFirst()
+                    if value == "" { value = nil }
+                }
+                let word = substituting(in: String(form.dropFirst()), depth: depth + 1)
+                switch form.first {
+                case "-": result += value ?? word
+                case "+": result += value == nil ? "" : word
+                default: result += self[String(name)] ?? .unknown
+                }
+            } else {
+                let name = rest.prefix(while: isName)
+                rest = rest[name.endIndex...]
+                result += self[String(name)] ?? .unknown
+            }
+        }
+        return result
+    }
+}

@@ -1,0 +1,84 @@
+import ClusterModel
+import Glibc
+package import MachineAccess
+package import Nodes
+
+/// Traffic as the machines of all nodes see it, captured there at the same time.
+package struct MachineCapture: Sendable {
+    private let access: MachineAccess
+    private let routes: Routes
+
+    package init(_ access: MachineAccess, _ routes: Routes) {
+        self.access = access
+        self.routes = routes
+    }
+
+    /// - Returns: what was captured, by machine, and why others captured nothing.
+    package func run(_ nodes: [NodeSample], seconds: Double) async -> (recordings: [Recording], troubles: [String]) {
+        let hosts = Dictionary(grouping: nodes.filter { !$0.endpoint.isOnlyLocal }, by: \.endpoint.host)
+        let ports = Set(nodes.flatMap { [$0.endpoint.port, $0.busEndpoint?.port ?? $0.endpoint.port + 10_000] })
+        let wanted = "tcp and (" + ports.sorted().map { "port \($0)" }.joined(separator: " or ") + ")"
+        // Each machine captures what it sends, plus traffic from hosts outside this set.
+        let own = hosts.keys.sorted().map { "src host \($0)" }.joined(separator: " or ")
+        let query = ShellQuery.capture("\(wanted) and (outbound or not (\(own)))", seconds: seconds)
+        return await withTaskGroup(of: (String, Result<Recording, ShellTrouble>).self) { group in
+            for (host, nodes) in hosts {
+                guard let node = nodes.first else { continue }
+                group.addTask { (host, await record(query, node.endpoint, seconds)) }
+            }
+            var recordings: [Recording] = []
+            var troubles: [String] = []
+            for await (host, result) in group {
+                switch result {
+                case .success(let recording): recordings.append(recording)
+                case .failure(let trouble): troubles.append("no traffic from the machine \(host): \(trouble)")
+                }
+            }
+            return (recordings.sorted { $0.machine < $1.machine }, troubles.sorted())
+        }
+    }
+
+    private func record(
+        _ query: ShellQuery,
+        _ node: Endpoint,
+        _ seconds: Double
+    ) async -> Result<Recording, ShellTrouble> {
+        do throws(ShellTrouble) {
+            let limit = access.timeout + .seconds(seconds)
+            let answer = try await access.call([query], at: node, routes, within: limit)[0]
+            guard answer.status == 0 else {
+                throw ShellTrouble(answer.text.split(separator: "\n").last.map(String.init) ?? "it does not say why")
+            }
+            return .success(try Recording(node.host, answer.bytes))
+        } catch {
+            return .failure(error)
+        }
+    }
+}
+
+/// What one machine captured, in memory: traffic holds passwords, which must never be written to disk.
+package final class Recording: Sendable {
+    package let machine: String
+    private let descriptor: Int32
+
+    /// A path for code that expects a file.
+    package var path: String { "/proc/self/fd/\(descriptor)" }
+
+    init(_ machine: String, _ bytes: [UInt8]) throws(ShellTrouble) {
+        self.machine = machine
+        let name = "/rcdoctor-" + String(UInt64.random(in: .min ... .max), radix: 36)
+        descriptor = shm_open(name, O_CREAT | O_EXCL | O_RDWR, 0o600)
+        guard descriptor >= 0 else { throw ShellTrouble("no memory for it: \(String(cString: strerror(errno)))") }
+        shm_unlink(name)
+        var written = 0
+        while written < bytes.count {
+            let count = bytes.withUnsafeBytes { raw in
+                write(descriptor, raw.baseAddress.map { $0 + written }, raw.count - written)
+            }
+            guard count > 0 else { throw ShellTrouble("no memory for it: \(String(cString: strerror(errno)))") }
+            written += count
+        }
+    }
+
+    deinit { close(descriptor) }
+}

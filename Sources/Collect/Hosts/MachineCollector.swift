@@ -1,0 +1,210 @@
+package import ClusterModel
+package import ConfigFiles
+package import Facts
+package import MachineAccess
+package import Nodes
+import Platform
+
+/// Examines a cluster's machines: the local one, and any others that are accessible.
+///
+/// It reads `/proc`, `/sys` and the output of a few read-only commands through a ``FileTree``. Nothing throws: a
+/// machine that can't be reached becomes a `CollectionFact`.
+package struct MachineCollector: Sendable {
+    /// Config files that the operator named besides the nodes.
+    package var given: FileCollector?
+    package var examinesThisOne = true
+    /// Access to other machines.
+    package var access: MachineAccess?
+    package var routes = Routes()
+    package var known = KnownServers()
+
+    package init() {}
+
+    package func collect(_ nodes: [NodeSample]) async -> MachineSample {
+        var sample = MachineSample()
+        guard !nodes.isEmpty || given != nil else { return sample }
+        let here = FileTree(at: sample.taken)
+        if examinesThisOne { sample.host = await HostCollector(files: here, known: known).collect(nodes) }
+        let local = Set(sample.host.processes.map(\.node))
+        let own = sample.host.hosts.isEmpty ? [] : HostCollector.ownAddresses(here).map(String.init)
+        let hosts = Set(nodes.filter { local.contains($0.name) }.map(\.endpoint.host) + own)
+        let isNear = { (node: NodeSample) in
+            local.contains(node.name) || node.endpoint.isOnlyLocal || hosts.contains(node.endpoint.host)
+        }
+        if !sample.host.hosts.isEmpty {
+            let near = nodes.filter(isNear)
+            sample.here = Set(near.map(\.name))
+            sample.addStopped(near, here, known)
+        }
+        if case .pods(let pods)? = access?.transport { sample.host.pods = pods.facts(of: nodes.map(\.endpoint)) }
+        if let access { await visit(nodes.filter { !isNear($0) }, of: nodes, access, &sample) }
+        sample.files = await filesHere(nodes, sample)
+        return sample
+    }
+
+    /// Reads the files of this machine once more, as what they are compared with has changed.
+    package func collectAgain(_ nodes: [NodeSample], after first: MachineSample) async -> MachineSample {
+        var sample = first
+        let running = Set(nodes.filter { $0.state == .answered }.map(\.name))
+        sample.host.stopped.removeAll { running.contains($0.node) }
+        // Ages of files are compared with each other, and with the uptimes of servers.
+        sample.taken = .own
+        sample.files = await filesHere(nodes, sample)
+        let seconds = sample.taken.now - first.taken.now
+        for index in sample.settled.dataFiles.indices { sample.settled.dataFiles[index].age(by: seconds) }
+        return sample
+    }
+
+    private func filesHere(_ nodes: [NodeSample], _ sample: MachineSample) async -> FileSample {
+        guard examinesThisOne || given != nil else { return FileSample() }
+        let rest = nodes.filter { !sample.visited.contains($0.name) }
+        return await RunningFiles(given: given, files: FileTree(at: sample.taken)).collect(rest, sample.host)
+    }
+
+    private func visit(
+        _ nodes: [NodeSample],
+        of cluster: [NodeSample],
+        _ access: MachineAccess,
+        _ sample: inout MachineSample
+    ) async {
+        var visits: [[String]: MachineVisit] = [:]
+        for node in nodes {
+            do throws(ShellTrouble) {
+                let command = try access.command(for: node.endpoint, routes)
+                visits[command, default: MachineVisit(command, node.endpoint.host, cluster, access.timeout)].nodes
+                    .append(node)
+            } catch {
+                sample.host.refusals.append(.refused(node.name, error))
+            }
+        }
+        var waiting = visits.values.sorted { $0.name < $1.name }[...]
+        var results: [String: MachineSample] = [:]
+        await withTaskGroup(of: (String, MachineSample).self) { group in
+            for visit in waiting.prefix(MachineAccess.parallel) { group.addTask { await visit.run(known) } }
+            waiting = waiting.dropFirst(MachineAccess.parallel)
+            for await (name, result) in group {
+                results[name] = result
+                if let next = waiting.popFirst() { group.addTask { await next.run(known) } }
+            }
+        }
+        var names: Set<String> = Set(sample.host.hosts.map(\.machine))
+        for (address, result) in results.sorted(by: { $0.key < $1.key }) {
+            var result = result
+            // Clones of one image may all have the same name.
+            for host in result.host.hosts where !names.insert(host.machine).inserted {
+                result.host.rename(host.machine, to: "\(host.machine) (\(address))")
+            }
+            sample.add(result)
+        }
+    }
+}
+
+/// Data collected about machines and the servers on them.
+package struct MachineSample: Sendable {
+    var host = HostSample()
+    /// Files of this machine, and those that the operator named.
+    var files = FileSample()
+    /// Files of other machines, and of stopped servers.
+    var settled = FileSample()
+    /// Nodes on remote machines that were examined.
+    var visited: Set<String> = []
+    /// Nodes whose machine is this one.
+    package var here: Set<String> = []
+    /// Programs of this machine, if they were looked for.
+    package var tools: ToolSample?
+    /// The moment that the ages of data files refer to.
+    var taken = MachineClock.own
+
+    package init() {}
+
+    /// Whether no remote machine was examined.
+    package var isEmpty: Bool { visited.isEmpty }
+
+    /// The servers of files that were examined alone, as if they had just been started.
+    package var atRest: LiveSample {
+        let servers = OfflineCluster(files)
+        return LiveSample(nodes: servers.nodes, probes: servers.probes)
+    }
+
+    /// Whether a path is that of a config file itself, and not of a script or YAML file that holds settings.
+    package func isConfigFile(_ path: String) -> Bool {
+        files.inputs.contains { $0.path == path && $0.kind.hasSuffix("config") }
+            || files.nodesConfs.contains { $0.fact.file == path && $0.fact.realPath.hasPrefix("/") }
+                && !files.configs.contains { $0.container != nil && $0.nodesPath == path }
+    }
+
+    /// Whether the files of a stopped server were found.
+    package var knowsStopped: Bool { host.stopped.contains { $0.configFile != nil || $0.logFile != nil } }
+
+    /// Whether a node's machine is accessible.
+    package func isOpen(_ node: String) -> Bool { visited.contains(node) || here.contains(node) }
+
+    /// What is known of a stopped node on an accessible machine.
+    package func stopped(_ node: String) -> StoppedServerFact? {
+        isOpen(node) ? host.stopped.first { $0.node == node } : nil
+    }
+
+    /// Replication partners that only logs name, while a cluster misses a member whose address it has dropped, or a
+    /// master outside a cluster has just lost a replica.
+    package func placesInLogs(missingFrom nodes: [NodeSample]) -> Set<Endpoint> {
+        let unknown = partners.subtracting(nodes.map(\.endpoint))
+        if unknown.isEmpty { return [] }
+        if nodes.allSatisfy({ $0.nodes == nil }) { return hasLostReplica ? unknown : [] }
+        let found = Set(nodes.compactMap(\.id))
+        let isMissing = nodes.contains { node in
+            node.nodes?.nodes.contains { $0.flags.contains(.noaddr) && !found.contains($0.id) } ?? false
+        }
+        guard isMissing else { return [] }
+        return unknown.filter { !$0.isOnlyLocal }
+    }
+
+    /// The nodes whose logs were read.
+    package var nodesWithLogs: Set<String> { Set((files.logs + settled.logs).map(\.node)) }
+
+    /// Replication peers mentioned in the logs.
+    var partners: Set<Endpoint> { Set((files.logs + settled.logs).flatMap(\.partners)) }
+
+    /// Whether a log says that a replica was disconnected within the last hour.
+    var hasLostReplica: Bool {
+        (files.logs + settled.logs).flatMap(\.events).contains {
+            $0.kind == LogEventKind.replicaLinkLost.rawValue && $0.ageSeconds ?? .max < 3600
+        }
+    }
+
+    mutating func add(_ other: MachineSample) {
+        host.add(other.host)
+        settled.add(other.files)
+        settled.add(other.settled)
+        visited.formUnion(other.visited)
+    }
+
+    /// Looks for the files of stopped nodes.
+    mutating func addStopped(_ nodes: [NodeSample], _ files: FileTree, _ known: KnownServers) {
+        let running = Set(host.processes.map(\.node))
+        let ports = Set(host.listeners.map(\.port))
+        let dead = nodes.filter { node in
+            // Without permission to see the process, assume that the listener may be the server, unless it speaks
+            // another protocol.
+            node.info == nil && !running.contains(node.name)
+                && (node.state == .notRedis || !ports.contains(node.endpoint.port))
+        }
+        guard !dead.isEmpty, let machine = host.hosts.first?.machine else { return }
+        let neighbours = nodes.filter { running.contains($0.name) }
+        var servers = StoppedServers(files: files, known: known, neighbours: neighbours)
+        servers.isAlone = nodes.count == 1
+        let stopped = servers.scan(for: dead, on: machine)
+        host.add(stopped.host)
+        settled.add(stopped.files)
+    }
+
+    /// Writes it into a store; passwords become "set" and a number.
+    package func write(to store: FactStore, numbers: inout SampleNumbers) throws {
+        var all = files
+        all.add(settled)
+        try store.add { writer in
+            try tools?.write(to: writer)
+            try host.write(to: writer)
+            try all.write(to: writer, &numbers.passwords, &numbers.wholes)
+        }
+    }
+}

@@ -1,0 +1,78 @@
+import Facts
+import MachineAccess
+import Nodes
+import Platform
+
+/// Examines one remote machine for the nodes on it.
+struct MachineVisit: Sendable {
+    /// Address by which the nodes call it.
+    let name: String
+    var nodes: [NodeSample] = []
+    /// All nodes of the cluster.
+    private let peers: [NodeSample]
+    private let command: [String]
+    private let timeout: Duration
+
+    /// A config file leads to others, these to data: a handful of rounds is enough for everything.
+    private static let maxRounds = 20
+
+    init(_ command: [String], _ name: String, _ peers: [NodeSample], _ timeout: Duration) {
+        self.command = command
+        self.name = name
+        self.peers = peers
+        self.timeout = timeout
+    }
+
+    /// Reruns the collectors until the machine has answered all their requests.
+    func run(_ known: KnownServers) async -> (String, MachineSample) {
+        let files = RemoteFiles(name)
+        var seen = HostSample()
+        do throws(ShellTrouble) {
+            let session = try ShellSession(command, within: timeout * 4, silence: timeout)
+            defer { session.close() }
+            for round in 0..<Self.maxRounds {
+                let sample = await scan(FileTree(files), known)
+                seen = sample.host
+                let queries = files.takeOpen()
+                if queries.isEmpty { return (name, sample) }
+                let (answers, trouble) = await session.ask(queries, isFirst: round == 0)
+                if let trouble { throw trouble }
+                files.learn(queries, answers)
+            }
+            throw ShellTrouble("its files reference each other endlessly")
+        } catch {
+            var sample = MachineSample()
+            // A file that was not read would count as missing. The network holds as far as it was seen, and may be why.
+            (sample.host.cards, sample.host.paths, sample.host.probes) = (seen.cards, seen.paths, seen.probes)
+            sample.host.settings = seen.settings
+            sample.host.refusals = nodes.map { .refused($0.name, error) }
+            return (name, sample)
+        }
+    }
+
+    private func scan(_ files: FileTree, _ known: KnownServers) async -> MachineSample {
+        var sample = MachineSample()
+        sample.host = await HostCollector(files: files, known: known).collect(nodes)
+        sample.addStopped(nodes, files, known)
+        if let machine = sample.host.hosts.first?.machine {
+            sample.host.firewall = FirewallReader(files: files).facts(machine)
+            sample.host.troubles = KernelLog(files: files).troubles(machine)
+        }
+        sample.host.settings = HostSettingReader(files: files).facts(of: nodes, sample.host.processes)
+        let view = PeerView(from: sample.host.processes, in: peers, files)
+        sample.host.probes = PeerProbe(files: files).facts(view)
+        (sample.host.cards, sample.host.paths) = NetworkReader(files: files).facts(view)
+        let running = nodes.filter { $0.info != nil }
+        sample.files = await RunningFiles(files: files).collect(running, sample.host)
+        sample.visited = Set(nodes.map(\.name))
+        return sample
+    }
+}
+
+extension CollectionFact {
+    /// A machine that could not be examined.
+    static func refused(_ node: String, _ trouble: ShellTrouble) -> CollectionFact {
+        let detail = "the machine of \(node): \(trouble)"
+        return CollectionFact(node: node, collector: .host, status: .unreachable, detail: detail)
+    }
+}

@@ -1,0 +1,81 @@
+import ClusterModel
+import Facts
+import Nodes
+import Platform
+
+/// Who is connected to a port of this machine, from `/proc/net/tcp` and `tcp6`.
+struct ConnectionReader {
+    private struct Connection {
+        let local: (host: String, port: Int)
+        let remote: (host: String, port: Int)
+        let inode: Int
+
+        /// Nil unless the connection is established.
+        init?(_ line: Substring) {
+            let words = line.split(separator: " ")
+            guard words.count > 9, words[3] == "01", let local = Self.place(words[1]),
+                let remote = Self.place(words[2]),
+                let inode = Int(words[9])
+            else { return nil }
+            self.local = local
+            self.remote = remote
+            self.inode = inode
+        }
+
+        private static func place(_ text: Substring) -> (String, Int)? {
+            let parts = text.split(separator: ":")
+            guard parts.count == 2, let port = Int(parts[1], radix: 16), let host = ListeningSocket.address(parts[0])
+            else {
+                return nil
+            }
+            return (host.hasPrefix("::ffff:") ? String(host.dropFirst(7)) : host, port)
+        }
+    }
+
+    let files: FileTree
+
+    func holder(of node: NodeSample) -> ConnectionHolderFact? {
+        let all = ["/proc/net/tcp", "/proc/net/tcp6"].flatMap { path in
+            (files.text(path) ?? "").split(separator: "\n").dropFirst().compactMap { Connection($0) }
+        }
+        let clients = all.filter { $0.local.port == node.endpoint.port }
+        let hosts = Dictionary(grouping: clients, by: \.remote.host)
+        guard let most = hosts.max(by: { $0.value.count < $1.value.count }) else { return nil }
+        // The client ends of local connections, and their owners.
+        let ports = Set(most.value.map(\.remote.port))
+        let ends = Set(
+            all.filter { ports.contains($0.local.port) && $0.remote.port == node.endpoint.port }.map(\.inode)
+        )
+        let owner = ends.isEmpty ? nil : self.owner(of: ends)
+        return ConnectionHolderFact(
+            node: node.name,
+            clientHost: most.key,
+            program: owner?.program,
+            connections: owner?.count ?? most.value.count,
+            total: clients.count
+        )
+    }
+
+    /// The process that has most of these sockets.
+    private func owner(of inodes: Set<Int>) -> (program: String, count: Int)? {
+        var best: (program: String, count: Int)?
+        for pid in files.names(in: "/proc").compactMap({ Int($0) }) {
+            let folder = "/proc/\(pid)/fd"
+            var count = 0
+            files.withLinks(in: folder) { link in
+                for name in files.names(in: folder) {
+                    guard let text = link(name), text.hasPrefix("socket:["),
+                        let inode = Int(text.dropFirst(8).dropLast())
+                    else {
+                        continue
+                    }
+                    count += inodes.contains(inode) ? 1 : 0
+                }
+            }
+            guard count > best?.count ?? 0 else { continue }
+            best = (files.line("/proc/\(pid)/comm") ?? "process \(pid)", count)
+            if count * 2 > inodes.count { break }
+        }
+        return best
+    }
+}

@@ -1,0 +1,47 @@
+import Facts
+import Platform
+
+/// The largest file on a nearly full disk, which is rarely one of the server's.
+struct DiskHog {
+    private(set) var path: String
+    private(set) var bytes: Int
+    /// The process that holds a deleted file open; the space is freed when it exits.
+    private(set) var holder: String?
+
+    /// - Parameter mount: where the disk is mounted.
+    init?(below mount: String, of total: Int, _ files: FileTree) {
+        let least = max(1 << 20, total / 20)
+        var found: DiskHog?
+        func take(_ path: String, _ bytes: Int, _ holder: String?) {
+            guard bytes >= least, bytes > found?.bytes ?? 0 else { return }
+            found = DiskHog(path: path, bytes: bytes, holder: holder)
+        }
+        // Search for one second only: a disk may hold millions of files.
+        let large = [
+            "1", "find", mount, "-xdev", "-type", "f", "-size", "+\(least >> 10)k", "-exec", "ls", "-ln", "{}", "+",
+        ]
+        for line in (files.output(of: "timeout", large) ?? "").split(separator: "\n") {
+            // `-rw-r--r-- 1 0 0 53000000 Dec 17 22:10 /data/core.4711`
+            let words = line.split(separator: " ", maxSplits: 8)
+            if words.count == 9, let bytes = Int(words[4]) { take(String(words[8]), bytes, nil) }
+        }
+        let open = ["1", "find", "/proc", "-maxdepth", "3", "-path", "*/fd/*", "-lname", "\(mount)*(deleted)"]
+        for line in (files.output(of: "timeout", open) ?? "").split(separator: "\n") where line.hasPrefix("/proc/") {
+            let path = String(line)
+            guard let bytes = (try? files.status(path))?.size, let link = files.link(path),
+                // Memory-backed pseudo-files.
+                !["/memfd:", "/dev/", "/SYSV"].contains(where: link.hasPrefix),
+                let process = path.split(separator: "/").dropFirst().first
+            else { continue }
+            take(String(link.dropLast(" (deleted)".count)), bytes, files.line("/proc/\(process)/comm"))
+        }
+        guard let found else { return nil }
+        self = found
+    }
+
+    private init(path: String, bytes: Int, holder: String?) {
+        self.path = path
+        self.bytes = bytes
+        self.holder = holder
+    }
+}

@@ -1,0 +1,73 @@
+import Facts
+import Platform
+
+/// The file system on which a node keeps its data.
+struct DiskReader {
+    /// Below this share of free space, find out what fills the disk.
+    private static let littleRoom = 10
+
+    private let files: FileTree
+    private let mounts: [Mount]
+    /// Folders on which a separate disk should be mounted.
+    private let wanted: [String]
+
+    private struct Mount {
+        let device: String
+        let path: String
+        let kind: String
+        let isReadOnly: Bool
+    }
+
+    init(files: FileTree) {
+        self.files = files
+        mounts = (files.text("/proc/mounts") ?? "").split(separator: "\n").compactMap { line in
+            let words = line.split(separator: " ").map(String.init)
+            guard words.count > 3 else { return nil }
+            let options = words[3].split(separator: ",")
+            return Mount(device: words[0], path: words[1], kind: words[2], isReadOnly: options.contains("ro"))
+        }
+        let table = (files.text("/etc/fstab") ?? "").split(separator: "\n")
+            .map { $0.split(whereSeparator: \.isWhitespace) }
+            .filter { $0.count > 3 && !$0[0].hasPrefix("#") && $0[1].hasPrefix("/") }
+        let root = table.first { $0[1] == "/" }?[0]
+        // Parts of the system's own disk may be mounted elsewhere, too.
+        wanted = table.filter { $0[1] != "/" && $0[0] != root && !$0[3].split(separator: ",").contains("noauto") }
+            .map { String($0[1]) }
+    }
+
+    /// - Parameters:
+    ///   - files: as the server sees them: a container has others.
+    ///   - permissions: the server's permissions, if known.
+    func fact(_ node: String, _ folder: String, _ files: FileTree, _ permissions: ProcessPermissions?) -> DiskFact? {
+        guard let space = files.space(folder) else { return nil }
+        // Of two mounts on one path, the later hides the earlier.
+        let mount = mounts.reversed().filter { Self.leads($0.path, to: folder) }.max { $0.path.count < $1.path.count }
+        let isFull = space.free < space.total / Self.littleRoom
+        let hog = isFull ? mount.flatMap { DiskHog(below: $0.path, of: space.total, self.files) } : nil
+        return DiskFact(
+            node: node,
+            path: folder,
+            totalBytes: space.total,
+            freeBytes: space.free,
+            freeInodes: space.freeInodes,
+            kind: mount?.kind,
+            device: mount?.device,
+            readOnly: mount?.isReadOnly,
+            unmounted: wanted.first { Self.leads($0, to: folder) && !hasDisk($0) },
+            writable: permissions.flatMap { permissions in (try? files.status(folder)).map(permissions.mayWrite) },
+            largestFile: hog?.path,
+            largestBytes: hog?.bytes,
+            largestHolder: hog?.holder
+        )
+    }
+
+    /// Whether something is mounted there that is not a folder of the system's own disk.
+    private func hasDisk(_ path: String) -> Bool {
+        let root = mounts.last { $0.path == "/" }?.device
+        return mounts.last { $0.path == path }.map { $0.device != root || !$0.device.hasPrefix("/dev/") } ?? false
+    }
+
+    private static func leads(_ mount: String, to folder: String) -> Bool {
+        mount == "/" || folder == mount || folder.hasPrefix(mount + "/")
+    }
+}

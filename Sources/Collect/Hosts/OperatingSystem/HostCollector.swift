@@ -1,0 +1,199 @@
+import ClusterModel
+package import Facts
+package import Nodes
+package import Platform
+
+/// Examines a machine for the nodes that run, or should run, on it.
+package struct HostCollector: Sendable {
+    private let files: FileTree
+    private let known: KnownServers
+
+    /// - Parameter known: where servers had their files when they were last seen alive.
+    package init(files: FileTree = FileTree(), known: KnownServers = KnownServers()) {
+        self.files = files
+        self.known = known
+    }
+
+    package func collect(_ nodes: [NodeSample]) async -> HostSample {
+        let listeners = ListeningSocket.all(files)
+        let byInode = Dictionary(listeners.map { ($0.inode, $0) }) { first, _ in first }
+        let found = await nodes.concurrentMap { node in
+            LocalProcess(node, files, byInode, formerPID: node.info == nil ? silentProcess(node, listeners) : nil)
+        }.compactMap { $0 }
+        let processes = ownProcesses(among: found)
+        // A remote machine is examined because it hosts nodes; the local one may be unrelated.
+        guard !processes.isEmpty || files.isRemote || isMissingHere(nodes) else { return HostSample() }
+        let machine = files.line("/proc/sys/kernel/hostname") ?? "this machine"
+        let owners = Dictionary(
+            processes.flatMap { process in process.sockets.map { ($0, process) } }
+        ) { first, _ in first }
+        let reader = ProcessReader(files: files)
+        let disks = DiskReader(files: files)
+        let looked = await processes.concurrentMap { process in
+            let status = files.fields("/proc/\(process.pid)/status")
+            let permissions = status["Uid"].flatMap { user in
+                status["Gid"].map { ProcessPermissions(user: user, group: $0) }
+            }
+            let disk = process.dataFolder.flatMap {
+                disks.fact(process.node, $0, files.seen(by: process.pid), permissions)
+            }
+            return (process: reader.fact(process.node, process.pid, machine, status), disk: disk)
+        }
+        // Vulnerabilities are not reported for a practice cluster on loopback.
+        let isExposed = nodes.contains { !$0.endpoint.isOnlyLocal }
+        return HostSample(
+            hosts: [MachineReader(files: files).fact(machine, nodes: processes.count)],
+            processes: looked.map(\.process),
+            packageFixes: isExposed ? PackageReader(files: files).fixes(of: looked.map(\.process)) : [],
+            disks: looked.compactMap(\.disk),
+            listeners: listeners.map { socket in
+                let owner = owners[socket.inode]
+                return ListenerFact(
+                    machine: machine,
+                    address: socket.address,
+                    port: socket.port,
+                    pid: owner?.pid,
+                    program: owner.map { $0.program },
+                    node: owner?.node,
+                    waiting: socket.waiting
+                )
+            },
+            holders: nodes.filter { node in
+                node.state == .maxClients && listeners.contains { $0.port == node.endpoint.port }
+            }.compactMap(ConnectionReader(files: files).holder)
+        )
+    }
+
+    /// If several nodes match one process, keeps those with an address of this machine.
+    ///
+    /// On machines that are alike, servers have the same port and often the same process id, in containers always.
+    private func ownProcesses(among found: [LocalProcess]) -> [LocalProcess] {
+        // Its threads have their own ids in /proc, and the same sockets.
+        func identity(_ process: LocalProcess) -> Int { process.sockets.min() ?? -process.pid }
+        let claims = Dictionary(grouping: found, by: identity)
+        guard claims.contains(where: { $0.value.count > 1 }) else { return found }
+        let own = Self.ownAddresses(files)
+        return found.filter { process in
+            guard claims[identity(process)]?.count != 1, let endpoint = Endpoint(process.node) else { return true }
+            return endpoint.isOnlyLocal || own.contains(endpoint.host[...])
+        }
+    }
+
+    /// Whether a server should run on this machine, and does not.
+    private func isMissingHere(_ nodes: [NodeSample]) -> Bool {
+        let missing = nodes.filter { $0.state == .refused }
+        guard !missing.isEmpty else { return false }
+        let own = Self.ownAddresses(files)
+        return missing.contains { $0.endpoint.isOnlyLocal || own.contains($0.endpoint.host[...]) }
+    }
+
+    static func ownAddresses(_ files: FileTree) -> Set<Substring> {
+        // `|-- 10.0.0.2` and below it `/32 host LOCAL`.
+        var own: Set<Substring> = []
+        var address: Substring = ""
+        for line in (files.text("/proc/net/fib_trie") ?? "").split(separator: "\n") {
+            let words = line.split(separator: " ")
+            if words.first == "|--", words.count > 1 { address = words[1] }
+            if words.last == "LOCAL" { own.insert(address) }
+        }
+        return own
+    }
+
+    /// Finds the process of a node that reports no pid: by process title, or else by its last known pid.
+    private func silentProcess(_ node: NodeSample, _ listeners: [ListeningSocket]) -> Int? {
+        if files.isRemote {
+            let title = "^[^ ]*(redis|valkey|server)[^ ]* [^ ]*:\(node.endpoint.port)( |$)"
+            let found = files.output(of: "pgrep", ["-o", "-f", title])?.split(separator: "\n").first
+            return found.flatMap { Int($0) } ?? known[node.name]?.pid
+        }
+        let endpoint = node.endpoint
+        guard listeners.contains(where: { $0.port == endpoint.port }),
+            endpoint.isOnlyLocal || Self.ownAddresses(files).contains(endpoint.host[...])
+        else { return known[node.name]?.pid }
+        return LocalProcess.titled(endpoint, files) ?? known[node.name]?.pid
+    }
+}
+
+/// Data collected about machines and the nodes on them.
+package struct HostSample: Sendable {
+    var hosts: [HostFact] = []
+    var processes: [HostProcessFact] = []
+    var packageFixes: [PackageFixFact] = []
+    var disks: [DiskFact] = []
+    var listeners: [ListenerFact] = []
+    var holders: [ConnectionHolderFact] = []
+    var stopped: [StoppedServerFact] = []
+    var kills: [KernelKillFact] = []
+    var firewall: [FirewallRuleFact] = []
+    var troubles: [KernelTroubleFact] = []
+    var missingPermissions: [MissingPermissionFact] = []
+    var cards: [NetworkCardFact] = []
+    var paths: [NetworkPathFact] = []
+    var settings: [HostSettingFact] = []
+    var pods: [PodFact] = []
+    /// Results of probes between machines.
+    var probes: [ProbeFact] = []
+    /// Machines that could not be examined, by the nodes on them.
+    var refusals: [CollectionFact] = []
+
+    mutating func add(_ other: HostSample) {
+        hosts += other.hosts
+        processes += other.processes
+        packageFixes += other.packageFixes
+        disks += other.disks
+        listeners += other.listeners
+        holders += other.holders
+        stopped += other.stopped
+        kills += other.kills
+        firewall += other.firewall
+        troubles += other.troubles
+        missingPermissions += other.missingPermissions
+        cards += other.cards
+        paths += other.paths
+        settings += other.settings
+        pods += other.pods
+        probes += other.probes
+        refusals += other.refusals
+    }
+
+    /// Renames a machine in all its facts.
+    mutating func rename(_ machine: String, to name: String) {
+        for index in hosts.indices where hosts[index].machine == machine { hosts[index].machine = name }
+        for index in processes.indices where processes[index].machine == machine { processes[index].machine = name }
+        for index in listeners.indices where listeners[index].machine == machine { listeners[index].machine = name }
+        for index in stopped.indices where stopped[index].machine == machine { stopped[index].machine = name }
+        for index in kills.indices where kills[index].machine == machine { kills[index].machine = name }
+        for index in firewall.indices where firewall[index].machine == machine { firewall[index].machine = name }
+        for index in troubles.indices where troubles[index].machine == machine { troubles[index].machine = name }
+    }
+
+    func write(to writer: borrowing FactWriter) throws {
+        try writer.add(hosts)
+        try writer.add(processes)
+        try writer.add(packageFixes)
+        try writer.add(disks)
+        try writer.add(listeners)
+        try writer.add(holders)
+        try writer.add(stopped)
+        try writer.add(kills)
+        try writer.add(firewall)
+        try writer.add(troubles)
+        try writer.add(missingPermissions)
+        try writer.add(cards)
+        try writer.add(paths)
+        try writer.add(settings)
+        try writer.add(pods)
+        try writer.add(probes)
+        let seen = Set(processes.map(\.node) + stopped.map(\.node))
+        try writer.add(seen.sorted().map { CollectionFact(node: $0, collector: .host, status: .ok) } + refusals)
+    }
+}
+
+/// What earlier examinations know, looked up only where a node does not answer.
+package struct KnownServers: Sendable {
+    private let find: @Sendable (String) -> NodePlaces?
+
+    package init(_ find: @escaping @Sendable (String) -> NodePlaces? = { _ in nil }) { self.find = find }
+
+    subscript(node: String) -> NodePlaces? { find(node) }
+}

@@ -1,0 +1,27 @@
+import Facts
+import Nodes
+import Platform
+
+/// Lists what can keep a server from working and is normally the same on all machines.
+///
+/// Nothing is judged here: a rule compares the machine of a node in trouble with the others. To cover one more setting,
+/// add a line to `ShellQuery.hostSettingsScript`.
+struct HostSettingReader {
+    let files: FileTree
+
+    func facts(of nodes: [NodeSample], _ processes: [HostProcessFact]) -> [HostSettingFact] {
+        let ofMachine = files.output(of: "f_host_settings") ?? ""
+        return nodes.flatMap { node in
+            let process = processes.first { $0.node == node.name }
+            let ofProcess = process.flatMap { files.output(of: "f_process_settings", ["\($0.pid)"]) } ?? ""
+            return (ofMachine + "\n" + ofProcess).split(separator: "\n").prefix(500).compactMap {
+                line -> HostSettingFact? in
+                let words = line.split { $0.isWhitespace || $0 == "\\" }
+                guard words.count > 1 else { return nil }
+                let text = words.dropFirst().joined(separator: " ")
+                return HostSettingFact(node: node.name, kind: String(words[0]), text: String(text.prefix(200)))
+            }
+        }
+    }
+
+}

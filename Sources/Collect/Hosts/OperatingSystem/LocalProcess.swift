@@ -1,0 +1,90 @@
+import ClusterModel
+import Nodes
+import Platform
+
+/// A node's process on the examined machine.
+///
+/// A node runs here if the process whose id it reports listens on the node's port.
+///
+/// A process id alone says nothing, since a container has its own pids, and neither does the program's name: Debian's
+/// redis-server is a link to redis-check-rdb.
+struct LocalProcess: Sendable {
+    let node: String
+    let pid: Int
+    let program: String
+    /// Inodes of the sockets on which it listens.
+    let sockets: [Int]
+    let dataFolder: String?
+
+    /// A server opens its listeners first, consecutively; after this many descriptors without one, the rest are clients
+    /// and files.
+    private static let fartherThanListeners = 16
+    /// Try this many descriptors directly; if none is a listener, list the folder.
+    private static let tried = 256
+
+    /// Nil for a node that does not run here.
+    ///
+    /// - Parameter formerPID: its process when it last answered.
+    init?(_ node: NodeSample, _ files: FileTree, _ listeners: [Int: ListeningSocket], formerPID: Int? = nil) {
+        guard let pid = node.info?.integer("process_id") ?? formerPID else { return nil }
+        let wanted = Set([node.endpoint.port, node.busEndpoint?.port].compactMap { $0 })
+        let own = Self.sockets(of: pid, files, among: listeners, wanted)
+        let program = files.link("/proc/\(pid)/exe").map(FilePath.name)
+        guard
+            own.contains(where: { $0.port == node.endpoint.port })
+                || own.isEmpty && Self.title(of: pid, files, names: node.endpoint.port)
+        else { return nil }
+        self.node = node.name
+        self.pid = pid
+        self.program = program ?? files.line("/proc/\(pid)/comm") ?? "redis-server"
+        sockets = own.map(\.inode)
+        dataFolder = node.config?["dir"]?.text
+    }
+
+    /// The descriptors of another user's process can't be seen, but a server's title says where it listens:
+    /// `redis-server *:7000 [cluster]`.
+    private static func title(of pid: Int, _ files: FileTree, names port: Int) -> Bool {
+        address(of: pid, files)?.hasSuffix(":\(port)") ?? false
+    }
+
+    private static func address(of pid: Int, _ files: FileTree) -> Substring? {
+        (files.text("/proc/\(pid)/cmdline") ?? "").split { $0 == " " || $0 == "\0" }.dropFirst().first
+    }
+
+    /// The process whose title names this address of the machine, or the port on all addresses.
+    static func titled(_ endpoint: Endpoint, _ files: FileTree) -> Int? {
+        let names = [endpoint.description, "*:\(endpoint.port)", "0.0.0.0:\(endpoint.port)"]
+        let found = files.names(in: "/proc").compactMap { Int($0) }.compactMap { pid in
+            address(of: pid, files).flatMap { names.firstIndex(of: String($0)) }.map { (rank: $0, pid: pid) }
+        }
+        return found.min { ($0.rank, $0.pid) < ($1.rank, $1.pid) }?.pid
+    }
+
+    /// The sockets on which a process listens.
+    private static func sockets(
+        of pid: Int,
+        _ files: FileTree,
+        among listeners: [Int: ListeningSocket],
+        _ wanted: Set<Int>
+    ) -> [ListeningSocket] {
+        let folder = "/proc/\(pid)/fd"
+        var own: [ListeningSocket] = []
+        files.withLinks(in: folder) { link in
+            func listener(_ descriptor: Int) -> ListeningSocket? {
+                guard let text = link("\(descriptor)"), text.hasPrefix("socket:[") else { return nil }
+                return Int(text.dropFirst(8).dropLast()).flatMap { listeners[$0] }
+            }
+            var last = 0
+            for descriptor in 0..<tried {
+                if let socket = listener(descriptor) {
+                    own.append(socket)
+                    last = descriptor
+                } else if descriptor - last >= fartherThanListeners, wanted.isSubset(of: own.map(\.port)) {
+                    return
+                }
+            }
+            own = files.names(in: folder).compactMap { Int($0) }.sorted().compactMap(listener)
+        }
+        return own
+    }
+}

@@ -1,0 +1,37 @@
+import Facts
+import Platform
+
+/// Reads which vulnerabilities a distribution has fixed without changing the server's version number.
+struct PackageReader {
+    let files: FileTree
+
+    func fixes(of processes: [HostProcessFact]) -> [PackageFixFact] {
+        let byProgram = Dictionary(grouping: processes.filter(runsInstalledProgram)) { $0.executable ?? "" }
+        return byProgram.sorted { $0.key < $1.key }.flatMap { program, processes in
+            Self.vulnerabilities(in: changelog(of: program) ?? "").flatMap { cve in
+                processes.map { PackageFixFact(node: $0.node, cve: cve) }
+            }
+        }
+    }
+
+    /// The package says nothing about a server in a container, or about one that was not restarted after an update.
+    private func runsInstalledProgram(_ process: HostProcessFact) -> Bool {
+        guard let program = process.executable, program.hasPrefix("/usr/bin/") else { return false }
+        let (running, installed) = (try? files.status("/proc/\(process.pid)/exe"), try? files.status(program))
+        return running != nil && running?.size == installed?.size && running?.written == installed?.written
+    }
+
+    private func changelog(of program: String) -> String? {
+        // `dpkg --search` reads the lists of all packages, which takes longer than a scan.
+        let package = ["redis-tools", "redis-server", "valkey-tools", "valkey-server"].first { name in
+            files.text("/var/lib/dpkg/info/\(name).list")?.split(separator: "\n").contains(program[...]) == true
+        }
+        guard let package else { return files.output(of: "rpm", ["--query", "--changelog", "--file", program]) }
+        return files.output(of: "gzip", ["-dc", "/usr/share/doc/\(package)/changelog.Debian.gz"])
+    }
+
+    static func vulnerabilities(in changelog: String) -> [String] {
+        let words = changelog.split { !$0.isLetter && !$0.isNumber && $0 != "-" }
+        return Set(words.filter { $0.hasPrefix("CVE-") && $0.count <= 20 }).sorted().suffix(200).map(String.init)
+    }
+}

@@ -1,0 +1,82 @@
+import ClusterModel
+import Facts
+import MachineAccess
+import Nodes
+import Platform
+
+/// Tests from a node's machine whether it reaches the ports of the others, and whether large packets get there, too.
+struct PeerProbe {
+    let files: FileTree
+
+    func facts(_ view: PeerView) -> [ProbeFact] {
+        let targets = targets(view)
+        let answers = answers(targets)
+        var results: [Substring: (result: ProbeResult, detail: String)] = [:]
+        for answer in answers {
+            let parts = answer.split(separator: " ", maxSplits: 3, omittingEmptySubsequences: false)
+            guard parts.count == 4, let result = Self.result(parts[2], parts[3]) else { continue }
+            results["\(parts[0]) \(parts[1])"] = (result, String(parts[3]))
+        }
+        return view.origins.flatMap { origin in
+            targets.compactMap { target in
+                results["\(target.address.host) \(target.address.port)"].map { said in
+                    ProbeFact(
+                        kind: target.kind,
+                        origin: origin.node,
+                        node: target.node,
+                        target: target.address.description,
+                        ok: said.result == .open,
+                        result: said.result,
+                        detail: said.detail.isEmpty ? nil : said.detail
+                    )
+                }
+            }
+        }
+    }
+
+    /// How many packets the machine retransmitted meanwhile.
+    func resent(_ view: PeerView) -> Int? {
+        let counts = answers(targets(view)).filter { $0.hasPrefix("Tcp: ") }.compactMap { line -> Int? in
+            let numbers = line.split(separator: " ")
+            return numbers.count > 12 ? Int(numbers[12]) : nil
+        }
+        return counts.count == 2 ? counts[1] - counts[0] : nil
+    }
+
+    private struct Target {
+        let kind: ProbeKind
+        let node: String
+        let address: Endpoint
+    }
+
+    private func targets(_ view: PeerView) -> [Target] {
+        view.peers.flatMap { peer -> [Target] in
+            let client = Target(kind: .peerClientPort, node: peer.name, address: peer.endpoint)
+            let bus = peer.busEndpoint.map { Target(kind: .peerBusPort, node: peer.name, address: $0) }
+            return [client] + [bus].compactMap { $0 }
+        }
+    }
+
+    private func answers(_ targets: [Target]) -> [Substring] {
+        guard !targets.isEmpty else { return [] }
+        let words = targets.flatMap { target in
+            [target.address.host, "\(target.address.port)", target.kind == .peerClientPort ? "large" : "small"]
+        }
+        return (files.output(of: ShellQuery.tryPorts, words) ?? "").split(separator: "\n")
+    }
+
+    /// Nil if the probing tool gave no clear result.
+    private static func result(_ status: Substring, _ words: Substring) -> ProbeResult? {
+        if status == "0" { return .open }
+        if words.contains("large packet") { return .largeLost }
+        if words.contains("refused") { return .refused }
+        // A prohibit or blackhole route, or no free port: the kernel sends nothing.
+        let refusals = [
+            "No route", "unreachable", "Permission denied", "Operation not permitted", "Invalid argument",
+            "assign requested address",
+        ]
+        if refusals.contains(where: { words.contains($0) }) { return .unreachable }
+        // The exit codes of `timeout`.
+        return status == "124" || status == "143" || words.contains("timed out") ? .timedOut : nil
+    }
+}

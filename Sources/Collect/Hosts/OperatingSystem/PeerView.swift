@@ -1,0 +1,32 @@
+import ClusterModel
+import Facts
+import Nodes
+import Platform
+
+/// The other nodes, as seen from one machine.
+struct PeerView {
+    /// Maximum nodes probed from one machine.
+    private static let maxCount = 64
+
+    /// Nodes that run there.
+    let origins: [(node: String, endpoint: Endpoint)]
+    let peers: [NodeSample]
+
+    /// - Parameter processes: those of the nodes that run there.
+    init(from processes: [HostProcessFact], in cluster: [NodeSample], _ files: FileTree) {
+        // A containerized server has its own network, so probes from the machine don't apply.
+        let network = files.link("/proc/self/ns/net")
+        let own = Set(processes.filter { files.link("/proc/\($0.pid)/ns/net") == network }.map(\.node))
+        origins = cluster.filter { own.contains($0.name) }.map { ($0.name, $0.endpoint) }
+        let others = cluster.filter { $0.state == .answered && !own.contains($0.name) && !$0.endpoint.isOnlyLocal }
+        peers = origins.isEmpty ? [] : Array(others.prefix(Self.maxCount))
+    }
+
+    /// The ports on which the nodes listen.
+    var ports: Set<Int> {
+        Set(
+            (origins.map(\.endpoint.port) + peers.map(\.endpoint.port)).flatMap { [$0, $0 + 10_000] }
+                + peers.compactMap(\.busEndpoint?.port)
+        )
+    }
+}

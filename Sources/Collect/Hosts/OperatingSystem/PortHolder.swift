@@ -1,0 +1,30 @@
+import ClusterModel
+import Platform
+
+/// The process that has a port which a server that does not run would need.
+struct PortHolder {
+    let port: Int
+    let program: String
+    let pid: Int
+    /// Whom it is connected to, if it does not listen: outgoing connections get any free port of the machine.
+    let peer: String?
+
+    /// `LISTEN 0 5 0.0.0.0:7000 0.0.0.0:* users:(("python3",pid=22,fd=3))`.
+    init?(of ports: [Int], _ files: FileTree) {
+        let filter = ports.flatMap { ["or", "sport", "=", ":\($0)"] }.dropFirst()
+        for line in (files.output(of: "ss", ["-Htanp"] + filter) ?? "").split(separator: "\n") {
+            let words = line.split(whereSeparator: \.isWhitespace)
+            guard words.count > 5, let port = words[3].split(separator: ":").last.flatMap({ Int($0) }) else { continue }
+            let owner = words[5...].joined(separator: " ").split(separator: "\"", omittingEmptySubsequences: false)
+            guard owner.count > 2, let pid = Int(owner[2].drop { !$0.isNumber }.prefix(while: \.isNumber)) else {
+                continue
+            }
+            self.port = port
+            program = String(owner[1])
+            self.pid = pid
+            peer = words[0] == "LISTEN" ? nil : String(words[4])
+            return
+        }
+        return nil
+    }
+}

@@ -1,0 +1,65 @@
+import ClusterModel
+import ConfigFiles
+import Facts
+import Platform
+
+/// Whether a stopped server's user can read and write the files needed at startup.
+///
+/// If not, the server exits, usually before it can log why.
+struct ServerPermissions {
+    let files: FileTree
+    let users: UserTable
+
+    func missing(
+        _ node: String,
+        _ user: String,
+        _ permissions: ProcessPermissions,
+        _ config: ConfigSample
+    ) -> [MissingPermissionFact] {
+        func fact(_ path: String, _ permission: String, _ status: FileStatus) -> MissingPermissionFact {
+            let owner = users.name(of: status.user) ?? "\(status.user)"
+            return MissingPermissionFact(node: node, user: user, path: path, permission: permission, owner: owner)
+        }
+        var facts: [MissingPermissionFact] = []
+        for path in read(config) {
+            if let status = try? files.status(path), !permissions.mayRead(status) {
+                facts.append(fact(path, "read", status))
+            }
+        }
+        for path in written(config) {
+            if let status = try? files.status(path) {
+                if !permissions.mayWrite(status) { facts.append(fact(path, "write", status)) }
+            } else if let status = try? files.status(FilePath.folder(of: path)), !permissions.mayWrite(status) {
+                facts.append(fact(FilePath.folder(of: path), "write", status))
+            }
+        }
+        return facts
+    }
+
+    private func read(_ config: ConfigSample) -> [String] {
+        guard config.isReadable else { return [config.file] }
+        let data = DataFolder(config)
+        var paths = [config.file]
+        if let users = config.text("aclfile") { paths.append(FilePath.absolute(users, in: data.folder)) }
+        guard data.writesAOF == true else { return paths + [data.rdb] }
+        for name in files.names(in: data.aofFolder).sorted() where name.hasSuffix(".rdb") || name.hasSuffix(".manifest")
+        {
+            paths.append(FilePath.absolute(name, in: data.aofFolder))
+        }
+        return paths
+    }
+
+    private func written(_ config: ConfigSample) -> [String] {
+        guard config.isReadable else { return [] }
+        let data = DataFolder(config)
+        var paths = [config.text("logfile")].compactMap { $0 }.filter { !$0.isEmpty }
+        if config.clusterEnabled == true { paths.append(config.nodesFile) }
+        if data.writesAOF == true {
+            // Only the last part is written again.
+            let parts = files.names(in: data.aofFolder).sorted().filter { $0.hasSuffix(".incr.aof") }
+            if let last = parts.last { paths.append(FilePath.absolute(last, in: data.aofFolder)) }
+            if files.isFolder(data.aofFolder) { paths.append(data.aofFolder) }
+        }
+        return paths.map { FilePath.absolute($0, in: data.folder) }
+    }
+}

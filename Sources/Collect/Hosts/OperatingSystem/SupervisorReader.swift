@@ -1,0 +1,95 @@
+import ClusterModel
+import Facts
+import Glibc
+import Platform
+
+/// Reads systemd services that start a server with a config file.
+struct SupervisorReader {
+    let files: FileTree
+
+    private static let folders = ["/etc/systemd/system", "/usr/lib/systemd/system", "/lib/systemd/system"]
+
+    func facts(_ machine: String) -> [SupervisorFact] {
+        let found = Self.folders.map { (folder: $0, names: names(in: $0)) }
+        let dropIns = found.flatMap { folder, names in names.filter { $0.contains("/") }.map { "\(folder)/\($0)" } }
+        var seen: Set<String> = []
+        return found.flatMap { folder, names in
+            names.compactMap { name -> SupervisorFact? in
+                // A unit in /etc overrides the packaged one.
+                guard name.hasSuffix(".service"), !name.contains("/"), seen.insert(name).inserted,
+                    let text = files.text("\(folder)/\(name)"),
+                    var fact = Self.fact(machine, "\(folder)/\(name)", text)
+                else { return nil }
+                for path in dropIns where path.contains("/\(name).d/") {
+                    guard let change = files.text(path),
+                        let changed = Self.fact(machine, fact.source, text + "\n" + change),
+                        changed.config != fact.config
+                    else { continue }
+                    let own = fact.config
+                    fact = changed
+                    fact.ownConfig = own
+                    fact.dropIn = path
+                }
+                return fact
+            }
+        }
+    }
+
+    /// A machine has hundreds of units; only those that mention a server matter, and only they are fetched from a
+    /// remote machine.
+    private func names(in folder: String) -> [String] {
+        guard files.isRemote else {
+            return files.names(in: folder).sorted().flatMap { name in
+                name.hasSuffix(".service.d")
+                    ? files.names(in: "\(folder)/\(name)").sorted().map { "\(name)/\($0)" } : [name]
+            }
+        }
+        let found = files.output(of: "grep", ["-rlsE", "(redis|valkey)-server", folder]) ?? ""
+        return found.split(separator: "\n").filter { $0.hasPrefix(folder + "/") }
+            .map { String($0.dropFirst(folder.count + 1)) }.sorted()
+    }
+
+    /// Nil for a unit that starts no server.
+    static func fact(_ machine: String, _ source: String, _ text: String) -> SupervisorFact? {
+        // A machine has hundreds of units.
+        guard text.withCString({ strstr($0, "-server") != nil }) else { return nil }
+        var type: String?
+        var user: String?
+        var command: [String]?
+        for line in text.split(whereSeparator: \.isNewline) {
+            let parts = line.split(separator: "=", maxSplits: 1).map { $0.trimming() }
+            guard parts.count == 2 else { continue }
+            if parts[0] == "Type" { type = parts[1] }
+            if parts[0] == "User" { user = parts[1] }
+            if parts[0] == "ExecStart" {
+                command = parts[1].split(separator: " ").map { String($0.drop { "-+!@:".contains($0) && $0 != "-" }) }
+            }
+        }
+        guard let command, let program = command.first.map(FilePath.name),
+            program.hasPrefix("redis-server") || program.hasPrefix("valkey-server"),
+            let config = command.dropFirst().first, config.hasPrefix("/")
+        else { return nil }
+        func option(_ name: String) -> String? {
+            command.lastIndex(of: name).flatMap { $0 + 1 < command.count ? command[$0 + 1] : nil }
+        }
+        return SupervisorFact(
+            machine: machine,
+            source: source,
+            config: config,
+            program: command.first,
+            type: type ?? "simple",
+            daemonize: option("--daemonize"),
+            supervised: option("--supervised"),
+            user: user
+        )
+    }
+}
+
+extension Substring {
+    fileprivate func trimming() -> String {
+        var text = self
+        while text.first?.isWhitespace == true { text.removeFirst() }
+        while text.last?.isWhitespace == true { text.removeLast() }
+        return String(text)
+    }
+}

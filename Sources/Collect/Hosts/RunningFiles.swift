@@ -1,0 +1,116 @@
+import ClusterModel
+import ConfigFiles
+import Facts
+import Nodes
+import Platform
+
+/// Matches running nodes to the config files that they were started with.
+struct RunningFiles: Sendable {
+    /// Config files that the operator passed along with the nodes.
+    private let given: [ConfigSample]
+    private var loose = FileSample()
+    /// The files of the examined machine.
+    private let files: FileTree
+
+    init(given: FileCollector? = nil, files: FileTree = FileTree()) {
+        self.given = given?.configs ?? []
+        self.files = files
+        if let given {
+            loose = given.loose
+            loose.inputs = given.inputs
+        }
+    }
+
+    /// - Parameter host: nodes that run on the machine; their files are read where the nodes say they are.
+    func collect(_ nodes: [NodeSample], _ host: HostSample) async -> FileSample {
+        var files = loose
+        var left = given
+        var local: [(node: LocalNode, config: ConfigSample?)] = []
+        let processes = Dictionary(host.processes.map { ($0.node, $0) }) { first, _ in first }
+        for node in nodes where node.info != nil {
+            let here = processes[node.name].map { LocalNode(node, $0, self.files) }
+            let word = node.info?["config_file"].map(FilePath.tidy)
+            var config = take(of: node, among: nodes, here, word, from: &left)
+            // A process that runs from a file proves that the paths in it are those of this machine.
+            if config == nil || config?.lines.isPartial == true, let here, let word, !word.isEmpty {
+                config = here.config(word)
+            }
+            config?.runningNode = node.name
+            if let word { files.runsFrom.append(Self.runsFrom(node.name, word, config)) }
+            // An unreadable file provides no further facts.
+            let readable = config.flatMap { $0.isReadable ? $0 : nil }
+            if let here {
+                local.append((here, readable))
+            } else if let readable {
+                files.add(FileSample(readable))
+            }
+        }
+        let lines = SharedLines()
+        // Logs are slow to read.
+        for found in await local.concurrentMap({ $0.node.files($0.config, sharing: lines) }) { files.add(found) }
+        // Without running nodes, the files stand for the nodes that they describe.
+        if nodes.isEmpty { for place in left.indices { left[place].runningNode = left[place].node } }
+        for config in left { files.add(FileSample(config)) }
+        let names = Set(nodes.map(\.name))
+        let answered = nodes.isEmpty ? NodeSample.answeredByFiles : []
+        files.collections += left.filter { !names.contains($0.node) }
+            .flatMap { FileCollector.unasked($0.node, but: answered) }
+        if nodes.isEmpty, left.isEmpty, let path = loose.inputs.first?.path {
+            files.collections += FileCollector.unasked(path)
+        }
+        files.monitors = SentinelMonitorFact.all(left)
+        let deployments = Dictionary(grouping: given, by: \.deployment)
+        files.containers = given.compactMap { $0.containerFact(among: deployments[$0.deployment] ?? []) }
+        return files
+    }
+
+    private static func runsFrom(_ node: String, _ word: String, _ config: ConfigSample?) -> RunsFromFact {
+        if word.isEmpty { return RunsFromFact(node: node, read: false, reason: "it was started without a config file") }
+        guard let config else {
+            return RunsFromFact(
+                node: node,
+                file: word,
+                read: false,
+                reason: "the file is on another machine, or the process can't be seen from here"
+            )
+        }
+        return RunsFromFact(
+            node: node,
+            file: word,
+            origin: config.isReadable ? config.file : nil,
+            read: config.isReadable,
+            reason: config.isReadable ? nil : config.lines.trouble?.description
+        )
+    }
+
+    /// Removes a node's file from the given files and returns it.
+    ///
+    /// On this machine use the path that the node reports. Elsewhere the files are copies: the node id in the
+    /// nodes.conf beside one says whose it is, else its address, else a port that only one of the nodes has.
+    private func take(
+        of node: NodeSample,
+        among nodes: [NodeSample],
+        _ local: LocalNode?,
+        _ word: String?,
+        from left: inout [ConfigSample]
+    ) -> ConfigSample? {
+        guard !left.isEmpty else { return nil }
+        let index =
+            if let local {
+                left.firstIndex { config in word.map { local.isSame($0, as: config) } == true }
+            } else {
+                left.firstIndex { config in
+                    guard let id = node.id?.text else { return false }
+                    return NodesConfSample(config)?.myID == id
+                } ?? left.firstIndex { $0.describedNode == node.name } ?? onlyOne(left, node.endpoint.port, nodes)
+            }
+        return index.map { left.remove(at: $0) }
+    }
+
+    private func onlyOne(_ left: [ConfigSample], _ port: Int, _ nodes: [NodeSample]) -> Int? {
+        guard nodes.count(where: { $0.endpoint.port == port }) == 1, given.count(where: { $0.port == port }) == 1 else {
+            return nil
+        }
+        return left.firstIndex { $0.port == port }
+    }
+}

@@ -1,0 +1,88 @@
+package import ClusterModel
+import Platform
+import ServerConnection
+
+/// How a shell on the machine of a node is reached.
+package struct MachineAccess: Sendable {
+    package enum Transport: Sendable {
+        /// With the operator's own configuration, keys and known hosts.
+        case ssh(user: String?, config: String?)
+        /// A program and its arguments, in which `{host}` and `{port}` stand for those of the node.
+        case command([String])
+        /// With kubectl, into the pod that has the node's address.
+        case pods(Pods)
+    }
+
+    /// How many machines are examined in parallel.
+    package static let parallel = 16
+
+    package let transport: Transport
+    private let usesSudo: Bool
+    /// Inactivity timeout; a slow machine that keeps responding gets more time.
+    package var timeout: Duration = .seconds(5)
+
+    /// A shell on this machine.
+    package static let here = MachineAccess(.command([]))
+
+    package init(_ transport: Transport, usesSudo: Bool = false) {
+        self.transport = transport
+        self.usesSudo = usesSudo
+    }
+
+    /// Servers that the access method itself lists; nil if it lists none.
+    package var endpoints: [Endpoint]? {
+        guard case .pods(let pods) = transport else { return nil }
+        return pods.endpoints
+    }
+
+    /// The program to start here, and the shell that it starts there.
+    ///
+    /// Node addresses are untrusted: invalid ones are rejected, and no local shell parses the arguments.
+    package func command(for node: Endpoint, _ routes: Routes) throws(ShellTrouble) -> [String] {
+        var host = node.host
+        if case .tcp(let outside) = routes.address(of: node) { host = outside.host }
+        guard Self.isHost(host) else { throw ShellTrouble("its address is not the name of a machine") }
+        let shell = usesSudo ? ["sudo", "-n", "sh"] : ["sh"]
+        switch transport {
+        case .ssh(let user, let config):
+            let options = [
+                "BatchMode=yes", "ConnectTimeout=\(max(1, Int(timeout.milliseconds / 1000)))", "ForwardAgent=no",
+                "ForwardX11=no", "ClearAllForwardings=yes", "PermitLocalCommand=no", "RemoteCommand=none",
+                "RequestTTY=no", "LogLevel=ERROR",
+            ]
+            let own = (user.map { ["-l", $0] } ?? []) + (config.map { ["-F", $0] } ?? [])
+            return ["ssh"] + options.flatMap { ["-o", $0] } + own + ["--", host] + shell
+        case .command(let words):
+            return words.map { word in
+                word.replacing("{host}", with: host).replacing("{port}", with: "\(node.port)")
+            } + shell
+        case .pods(let pods): return try pods.command(for: host) + shell
+        }
+    }
+
+    /// Runs calls in sequence in a dedicated shell on a node's machine.
+    ///
+    /// - Parameter functions: shell definitions of the called functions.
+    package func call(
+        _ calls: [any ShellCall],
+        functions: String = "",
+        at node: Endpoint,
+        _ routes: Routes,
+        within: Duration
+    ) async throws(ShellTrouble) -> [ShellAnswer] {
+        let session = try ShellSession(try command(for: node, routes), within: within, silence: within)
+        defer { session.close() }
+        let (answers, trouble) = await session.ask(calls, isFirst: true, functions: functions)
+        if let trouble { throw trouble }
+        return answers
+    }
+
+    /// An IP address or a host name, which never looks like an option.
+    private static func isHost(_ text: String) -> Bool {
+        let isPlain = text.utf8.allSatisfy { byte in
+            (0x30...0x39).contains(byte) || (0x41...0x5A).contains(byte) || (0x61...0x7A).contains(byte)
+                || ".-_:%".utf8.contains(byte)
+        }
+        return isPlain && !text.isEmpty && text.utf8.count <= 255 && text.utf8.first != UInt8(ascii: "-")
+    }
+}

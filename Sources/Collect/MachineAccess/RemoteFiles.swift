@@ -1,0 +1,127 @@
+import ClusterModel
+import Glibc
+import Platform
+import Synchronization
+
+/// The files of a remote machine, read through a shell.
+///
+/// Collectors read them as they read any others. Anything not yet fetched is queued and treated as missing; once it
+/// arrives, they run again. So a config file leads to what it includes, to its log and to its data, and nobody has to
+/// know beforehand what a collector will want.
+package final class RemoteFiles: FileSource {
+    let isRemote = true
+    /// What the operator calls the machine.
+    let machine: String
+    private let state = Mutex(State())
+
+    private struct State {
+        var answers: [ShellQuery: ShellAnswer] = [:]
+        var open: [ShellQuery] = []
+        var noted: Set<ShellQuery> = []
+    }
+
+    package init(_ machine: String) { self.machine = machine }
+
+    private func ask(_ query: ShellQuery) -> ShellAnswer? {
+        state.withLock { state in
+            if let answer = state.answers[query] { return answer }
+            if state.noted.insert(query).inserted { state.open.append(query) }
+            return nil
+        }
+    }
+
+    /// Requests that have no answer yet.
+    package func takeOpen() -> [ShellQuery] {
+        state.withLock { state in
+            defer { state.open = [] }
+            return state.open
+        }
+    }
+
+    package func learn(_ queries: [ShellQuery], _ answers: [ShellAnswer]) {
+        state.withLock { state in
+            for (query, answer) in zip(queries, answers) { state.answers[query] = answer }
+        }
+    }
+
+    /// The output of a successful request.
+    private func bytes(_ query: ShellQuery, _ path: String) throws(FileTrouble) -> [UInt8] {
+        guard let answer = ask(query) else { throw FileTrouble("\(path) was not read in time") }
+        guard answer.status != 0 else { return answer.bytes }
+        // `head: cannot open '/x' for reading: Permission denied`, in busybox `head: /x: …`, maybe with more lines.
+        let reason = ["No such file or directory", "Permission denied", "Operation not permitted"]
+            .first { answer.text.contains($0) }
+        var trouble = FileTrouble(
+            "cannot read \(path): \(reason ?? "it is not a regular file, or the machine is in trouble")"
+        )
+        trouble.isMissing = reason?.hasPrefix("No") == true
+        trouble.isDenied = reason != nil && !trouble.isMissing
+        throw trouble
+    }
+
+    private func text(_ query: ShellQuery) -> String? {
+        ask(query).flatMap { $0.status == 0 ? $0.text : nil }
+    }
+
+    var clock: MachineClock {
+        let words = text(.clock)?.split(whereSeparator: \.isWhitespace) ?? []
+        guard words.count == 2, let now = Int(words[0]), let zone = Int(words[1]) else { return .own }
+        return MachineClock(now: now, offset: zone / 100 * 3600 + zone % 100 * 60)
+    }
+
+    func status(_ path: String) throws(FileTrouble) -> FileStatus {
+        let line = String(decoding: try bytes(.status(path), path), as: UTF8.self)
+        let words = line.split(whereSeparator: \.isWhitespace)
+        let numbers = words.dropFirst().compactMap { Int($0) }
+        guard let mode = words.first.flatMap({ UInt32($0, radix: 16) }), numbers.count == 4 else {
+            throw FileTrouble("cannot read \(path): the machine's stat gives no numbers")
+        }
+        return FileStatus(mode: mode, user: numbers[0], group: numbers[1], size: numbers[2], written: numbers[3])
+    }
+
+    func read(_ path: String, _ part: FilePart) throws(FileTrouble) -> [UInt8] {
+        // Callers usually need a file's size and age too: this saves a round trip.
+        if !path.hasPrefix("/proc/"), !path.hasPrefix("/sys/") { _ = ask(.status(path)) }
+        return try bytes(.read(path, part), path)
+    }
+
+    func entries(in folder: String) -> [FileEntry] {
+        (text(.list(folder)) ?? "").split(separator: "\n").compactMap { name in
+            let isFolder = name.hasSuffix("/")
+            let name = isFolder ? name.dropLast() : name
+            return name == "." || name == ".." ? nil : FileEntry(name: String(name), isFolder: isFolder)
+        }
+    }
+
+    func link(_ path: String) -> String? {
+        text(.link(path)).map { String($0.prefix { $0 != "\n" }) }
+    }
+
+    func withLinks(in folder: String, _ body: ((String) -> String?) -> Void) {
+        var links: [Substring: Substring] = [:]
+        // `lrwx------ 1 redis redis 64 Dec 17 11:20 6 -> socket:[4711]`; what could not be seen makes ls fail, too.
+        for line in (ask(.links(folder))?.text ?? "").split(separator: "\n") {
+            let halves = line.split(separator: " -> ", maxSplits: 1)
+            guard halves.count == 2, let name = halves[0].split(separator: " ").last else { continue }
+            links[name] = halves[1]
+        }
+        body { links[Substring($0)].map(String.init) }
+    }
+
+    func space(_ path: String) -> DiskSpace? {
+        let numbers = (text(.space(path)) ?? "").split(whereSeparator: \.isWhitespace).compactMap { Int($0) }
+        guard numbers.count == 5 else { return nil }
+        return DiskSpace(
+            total: numbers[0].times(numbers[1]),
+            free: numbers[0].times(numbers[2]),
+            freeInodes: numbers[3] == 0 ? nil : numbers[4]
+        )
+    }
+
+    /// Paths of two machines are never the same file.
+    func identity(_ path: String, resolvesLinks: Bool) -> String { "\(machine):\(path)" }
+
+    func output(of program: String, _ arguments: [String]) -> String? {
+        ask(.output([program] + arguments)).flatMap { $0.status == 127 ? nil : $0.text }
+    }
+}

@@ -1,0 +1,179 @@
+import Foundation
+import Glibc
+import Platform
+
+/// A remote shell that answers requests in sequence, through a transport program.
+package struct ShellSession: Sendable {
+    /// More than all that the collectors read of one machine.
+    private static let maxBytes = 64 << 20
+
+    private let process: ChildProcess
+    private let input: Int32
+    private let output: Int32
+    private let errors: Int32
+    private let mark: String
+    private let end: ContinuousClock.Instant
+    private let silence: Duration
+
+    /// Starts the program, found in the search path, without a shell on this side.
+    ///
+    /// - Parameters:
+    ///   - limit: how long it may take altogether.
+    ///   - silence: the inactivity timeout.
+    package init(_ command: [String], within limit: Duration, silence: Duration) throws(ShellTrouble) {
+        end = .now + limit
+        self.silence = silence
+        mark = "rcdoctor-" + (0..<2).map { _ in String(UInt64.random(in: .min ... .max), radix: 36) }.joined()
+        var pipes: [(read: Int32, write: Int32)] = []
+        do {
+            for _ in 0..<3 { pipes.append(try ChildProcess.pipe()) }
+            Self.keepDescriptors()
+            process = try ChildProcess(command, input: pipes[0].read, output: pipes[1].write, errors: pipes[2].write)
+        } catch {
+            for descriptor in pipes.flatMap({ [$0.read, $0.write] }) { Glibc.close(descriptor) }
+            throw ShellTrouble("\(command.first ?? "nothing") can't be started: \(error)")
+        }
+        for descriptor in [pipes[0].read, pipes[1].write, pipes[2].write] { Glibc.close(descriptor) }
+        (input, output, errors) = (pipes[0].write, pipes[1].read, pipes[2].read)
+        for descriptor in [input, output, errors] { _ = fcntl(descriptor, F_SETFL, O_NONBLOCK) }
+    }
+
+    /// A server that is started there may run for years, and would hold our connections open as long.
+    private static func keepDescriptors() {
+        for name in (try? FileManager.default.contentsOfDirectory(atPath: "/proc/self/fd")) ?? [] {
+            if let descriptor = Int32(name), descriptor > 2 { _ = fcntl(descriptor, F_SETFD, FD_CLOEXEC) }
+        }
+    }
+
+    package func close() {
+        for descriptor in [input, output, errors] { Glibc.close(descriptor) }
+        process.terminate()
+    }
+
+    /// The answers, in request order; fewer, with the reason, if it ended early.
+    ///
+    /// - Parameters:
+    ///   - isFirst: whether to send the script first.
+    ///   - functions: additional shell function definitions.
+    package func ask(
+        _ queries: [any ShellCall],
+        isFirst: Bool,
+        functions: String = ""
+    ) async -> (answers: [ShellAnswer], trouble: ShellTrouble?) {
+        let script = (isFirst ? ShellQuery.script(mark: mark) + functions : "") + queries.map(\.line).joined()
+        // Waiting would take a thread from all other tasks.
+        return await BlockingWork.run {
+            var talk = Talk(session: self, left: Array(script.utf8)[...], wanted: queries.count + (isFirst ? 1 : 0))
+            let trouble = talk.run()
+            // Any login banner comes before the first mark.
+            return (Array(isFirst ? talk.answers.dropFirst() : talk.answers[...]), trouble)
+        }
+    }
+
+    /// Writes and reads concurrently to avoid deadlock.
+    private struct Talk {
+        let session: ShellSession
+        var left: ArraySlice<UInt8>
+        let wanted: Int
+        var answers: [ShellAnswer] = []
+        private var heard: [UInt8] = []
+        private var complaints: [UInt8] = []
+        private var lastHeard = ContinuousClock.now
+        private var searched = 0
+        private var total = 0
+        private var isSilent = false
+        private let sign: [UInt8]
+
+        init(session: ShellSession, left: ArraySlice<UInt8>, wanted: Int) {
+            self.session = session
+            self.left = left
+            self.wanted = wanted
+            sign = Array("\n\(session.mark) ".utf8)
+        }
+
+        mutating func run() -> ShellTrouble? {
+            while answers.count < wanted {
+                let rest = (min(session.end, lastHeard + session.silence) - ContinuousClock.now).milliseconds
+                guard rest > 0 else { return trouble("it did not answer in time") }
+                var waits = [
+                    pollfd(fd: left.isEmpty ? -1 : session.input, events: Int16(POLLOUT), revents: 0),
+                    pollfd(fd: session.output, events: Int16(POLLIN), revents: 0),
+                    pollfd(fd: isSilent ? -1 : session.errors, events: Int16(POLLIN), revents: 0),
+                ]
+                guard poll(&waits, 3, Int32(min(rest, 60_000))) >= 0 || errno == EINTR else {
+                    return trouble("the connection broke")
+                }
+                if waits[0].revents != 0, !write() { left = [] }
+                if waits[2].revents != 0 { isSilent = Self.read(session.errors, into: &complaints) == nil }
+                if waits[1].revents != 0 {
+                    guard let count = Self.read(session.output, into: &heard) else {
+                        while let count = Self.read(session.errors, into: &complaints), count > 0 {}
+                        return trouble("the connection ended")
+                    }
+                    if count > 0 { lastHeard = .now }
+                    total += count
+                    guard total <= ShellSession.maxBytes else { return trouble("its output was too large") }
+                    cut()
+                }
+            }
+            return nil
+        }
+
+        /// Prefers the local program's error output to our own message.
+        private func trouble(_ words: String) -> ShellTrouble {
+            let lines = String(decoding: complaints, as: UTF8.self).split(whereSeparator: \.isNewline)
+            return ShellTrouble(lines.last.map { String($0.prefix(200)) } ?? words)
+        }
+
+        private mutating func write() -> Bool {
+            let count = left.withUnsafeBytes { Glibc.write(session.input, $0.baseAddress, $0.count) }
+            if count > 0 { left = left.dropFirst(count) }
+            return count > 0 || errno == EAGAIN
+        }
+
+        /// Nil at EOF.
+        private static func read(_ descriptor: Int32, into bytes: inout [UInt8]) -> Int? {
+            var chunk = [UInt8](repeating: 0, count: 64 << 10)
+            let count = Glibc.read(descriptor, &chunk, chunk.count)
+            if count > 0 { bytes += chunk[..<count] }
+            return count > 0 ? count : count < 0 && errno == EAGAIN ? 0 : nil
+        }
+
+        /// Extracts the complete answers.
+        private mutating func cut() {
+            var start = 0
+            while let found = position(from: max(start, searched)),
+                let end = heard[(found + sign.count)...].firstIndex(of: UInt8(ascii: "\n"))
+            {
+                let status = Int(String(decoding: heard[(found + sign.count)..<end], as: UTF8.self)) ?? 1
+                answers.append(ShellAnswer(status: status, bytes: Array(heard[start..<found])))
+                start = end + 1
+                searched = start
+            }
+            heard.removeFirst(start)
+            // The mark may have arrived only in part.
+            searched = max(0, heard.count - sign.count - 8)
+        }
+
+        private func position(from start: Int) -> Int? {
+            heard.withUnsafeBytes { raw in
+                guard let base = raw.baseAddress else { return nil }
+                var start = start
+                while start + sign.count <= raw.count,
+                    let found = memchr(base + start, Int32(sign[0]), raw.count - start - sign.count + 1)
+                {
+                    if memcmp(found, sign, sign.count) == 0 { return UnsafeRawPointer(found) - base }
+                    start = UnsafeRawPointer(found) - base + 1
+                }
+                return nil
+            }
+        }
+    }
+}
+
+/// Why a machine could not be asked.
+package struct ShellTrouble: Error, CustomStringConvertible {
+    package let description: String
+
+    package init(_ description: String) { self.description = description }
+}

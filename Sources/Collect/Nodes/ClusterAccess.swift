@@ -1,0 +1,68 @@
+package import ClusterModel
+package import MachineAccess
+package import ServerConnection
+
+/// How nodes are reached: credentials, transport, and how long each may take.
+package struct ClusterAccess: Sendable {
+    package var username: String?
+    package var password: Secret?
+    /// Per-node passwords, tried in place of `password`.
+    package var nodePasswords: [Endpoint: Secret] = [:]
+    /// Passwords of other nodes, which a repair may have given to a node that refuses its own.
+    package var laterPasswords: Set<Secret> = []
+    package var options: ConnectionOptions
+    /// Timeout for all queries to one node.
+    package var timeout: Duration
+    /// How many sockets may be open at once.
+    package var parallel = 64
+    /// Alternative addresses for nodes that are not directly reachable.
+    package var routes = Routes()
+    /// Access to the nodes' machines; nil if only the nodes are queried.
+    package var machines: MachineAccess?
+    /// The options that make redis-cli, or another run of rcdoctor, connect like this one; they hold no password.
+    package var commandLine = ConnectionWords()
+    /// Whether key names and client names may become facts.
+    package var includesUserData = false
+
+    package init(
+        username: String? = nil,
+        password: Secret? = nil,
+        options: ConnectionOptions = ConnectionOptions(),
+        timeout: Duration = .seconds(3)
+    ) {
+        self.username = username
+        self.password = password
+        self.options = options
+        self.timeout = timeout
+    }
+
+    /// The password of a node, by its own address or by the one at which it is reached.
+    package func password(for node: Endpoint) -> Secret? {
+        if let password = nodePasswords[node] { return password }
+        if case .tcp(let outside) = routes.address(of: node), let password = nodePasswords[outside] { return password }
+        return password
+    }
+
+    /// Connects to a node by the name that it has in the cluster.
+    package func connect(
+        to node: Endpoint,
+        deadline: ContinuousClock.Instant
+    ) async throws(ConnectionError) -> ServerConnection {
+        try await ServerConnection.connect(to: routes.address(of: node), options: options, deadline: deadline)
+    }
+
+    /// All addresses of a user-supplied name; empty if the first that accepts must be used.
+    func addresses(behind name: Endpoint) async -> [Endpoint] {
+        // A certificate is checked against the name.
+        guard options.tls == nil, !routes.leadsElsewhere(name) else { return [] }
+        return await Sockets.addresses(of: name, family: options.addressFamily)
+    }
+
+    /// Checks whether a port of a node is open, by the node's own address.
+    package func probe(_ target: Endpoint, deadline: ContinuousClock.Instant) async -> Sockets.Probe {
+        guard case .tcp(let outside) = routes.address(of: target) else {
+            return await Sockets.probe(target, deadline: deadline, family: options.addressFamily)
+        }
+        return await Sockets.probe(outside, deadline: deadline, family: options.addressFamily)
+    }
+}

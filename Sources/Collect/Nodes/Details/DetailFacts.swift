@@ -1,0 +1,65 @@
+package import ClusterModel
+package import Facts
+
+/// A node's parsed replies to the second batch.
+///
+/// Users and libraries keep their passwords and code in memory until the whole cluster can be compared.
+package struct DetailFacts: Sendable {
+    struct Library: Sendable {
+        let name: String
+        let engine: String?
+        let functions: Int?
+        let code: Secret
+    }
+
+    /// Which queries were sent.
+    var asked: Set<DetailQuery> = []
+    /// Verbatim error replies.
+    var refusals: [DetailQuery: String] = [:]
+
+    /// User data that was seen and not kept, by kind.
+    var leftOut: [String: Int] = [:]
+
+    var user: String?
+    var shardID: String?
+    var commandCount: Int?
+    var commandStats: [InfoText.Entry] = []
+    var clients: [ClientFact] = []
+    /// Id prefixes of the connected Sentinels, with a count for each: cloned Sentinels share an id.
+    var sentinels: [String: Int] = [:]
+    /// Commands that other servers of its version have and this one does not.
+    package var missingCommands: [MissingCommandFact] = []
+    var slowEntries: [SlowEntryFact] = []
+    var latencyEvents: [LatencyEventFact] = []
+    var users: [ACLRules] = []
+    var refusedByACL: [ACLLogFact] = []
+    var modules: [ModuleFact] = []
+    var libraries: [Library] = []
+    var busLinks: [BusLinkFact] = []
+    package var advertisedEndpoints: [AdvertisedEndpointFact] = []
+    var doctorMessages: [DoctorMessageFact] = []
+    var memoryStats: [MemoryStatFact] = []
+    var slotStats: [SlotStatFact] = []
+    var slotMigrations: [SlotMigrationFact] = []
+
+    /// Whether the scan's user may send these commands for any key; each refusal would be entered in ACL LOG.
+    func mayRead(with commands: [String]) -> Bool {
+        guard let rules = users.first(where: { $0.user == user }) else { return false }
+        return rules.keys.contains { $0 == "~*" || $0 == "%R~*" } && commands.allSatisfy(rules.allows)
+    }
+
+    /// Hosts from which Sentinels try to log in, and fail: nobody else sends these four commands.
+    var refusedSentinels: Set<String> {
+        let isRefused = ["publish", "subscribe", "ping", "info"].map { "cmdstat_\($0)" }.allSatisfy { field in
+            commandStats.contains { $0.field == field && InfoPairs($0.value).integer("rejected_calls") ?? 0 > 0 }
+        }
+        guard isRefused else { return [] }
+        // An authenticated Sentinel has a client name.
+        let foreignNodes = clients.filter {
+            $0.sentinel == nil && $0.subscriptions == 0 && ["publish", "subscribe"].contains($0.command)
+        }
+        return Set(foreignNodes.map(\.host))
+    }
+
+    package init(users: [ACLRules] = []) { self.users = users }
+}

@@ -1,0 +1,95 @@
+import ClusterModel
+import Facts
+import RESP
+
+/// The second batch of queries, sent after authentication if the node's version supports them.
+package enum DetailQuery: CaseIterable {
+    case whoAmI, aclList, aclLog
+    case clientList, slowlog, largeRequests, largeReplies, latencyLatest
+    case memoryStats, memoryDoctor, moduleList, functionList, commandCount, neededCommands, commandStats
+    case myShardID, busLinks, clusterSlots, clusterShards, slotStats, slotMigrations
+
+    /// More clients than this are not listed: the answer would be megabytes, and the totals are in INFO.
+    static let clientLimit = 2_000
+    static let slowLimit = 128
+    /// What Sentinels and replicas send, in all versions; `rename-command` may have removed it.
+    package static let needed = [
+        "slaveof", "config", "multi", "exec", "publish", "subscribe", "client", "info", "ping", "psync", "replconf",
+        "migrate",
+    ]
+
+    func command(for version: ServerVersion) -> RESPCommand {
+        switch self {
+        case .whoAmI: RESPCommand("ACL", "WHOAMI")
+        case .aclList: RESPCommand("ACL", "LIST")
+        case .aclLog: RESPCommand("ACL", "LOG", "128")
+        case .clientList: RESPCommand("CLIENT", "LIST")
+        case .slowlog: RESPCommand("SLOWLOG", "GET", .number(Self.slowLimit))
+        case .largeRequests: RESPCommand("COMMANDLOG", "GET", .number(Self.slowLimit), "large-request")
+        case .largeReplies: RESPCommand("COMMANDLOG", "GET", .number(Self.slowLimit), "large-reply")
+        case .latencyLatest: RESPCommand("LATENCY", "LATEST")
+        case .memoryStats: RESPCommand("MEMORY", "STATS")
+        case .memoryDoctor: RESPCommand("MEMORY", "DOCTOR")
+        case .moduleList: RESPCommand("MODULE", "LIST")
+        case .functionList: RESPCommand("FUNCTION", "LIST", "WITHCODE")
+        case .commandCount: RESPCommand("COMMAND", "COUNT")
+        case .neededCommands:
+            RESPCommand("COMMAND", arguments: ["INFO"] + Self.needed.map { RESPCommand.Argument.text($0) })
+        case .commandStats: RESPCommand("INFO", "commandstats")
+        case .myShardID: RESPCommand("CLUSTER", "MYSHARDID")
+        case .busLinks: RESPCommand("CLUSTER", "LINKS")
+        case .clusterSlots: RESPCommand("CLUSTER", "SLOTS")
+        case .clusterShards: RESPCommand("CLUSTER", "SHARDS")
+        case .slotStats: RESPCommand("CLUSTER", "SLOT-STATS", "ORDERBY", "KEY-COUNT", "LIMIT", "16")
+        case .slotMigrations where version.flavour == .redis: RESPCommand("CLUSTER", "MIGRATION", "STATUS", "ALL")
+        case .slotMigrations: RESPCommand("CLUSTER", "GETSLOTMIGRATIONS")
+        }
+    }
+
+    /// The collector under whose name the answer is recorded; nil where it only completes a table that others fill.
+    var collector: CollectorName? {
+        switch self {
+        case .whoAmI, .commandCount, .neededCommands, .commandStats, .myShardID: nil
+        case .aclList: .aclUsers
+        case .aclLog: .aclLog
+        case .clientList: .clientList
+        case .slowlog: .slowlog
+        case .largeRequests: .commandLog
+        case .largeReplies: nil
+        case .latencyLatest: .latency
+        case .memoryStats: .memoryStats
+        case .memoryDoctor: .memoryDoctor
+        case .moduleList: .modules
+        case .functionList: .functions
+        case .busLinks: .busLinks
+        case .clusterSlots: .clusterSlots
+        case .clusterShards: .clusterShards
+        case .slotStats: .slotStats
+        case .slotMigrations: .slotMigrations
+        }
+    }
+
+    var isAboutCluster: Bool { collector.map(CollectorName.ofClusters.contains) ?? (self == .myShardID) }
+
+    /// The first versions that support it, as sortable numbers; nil for a flavour that never did.
+    ///
+    /// Probed on 18 builds of Redis 3.0 to 8.2 and Valkey 7.2 to 9.1; CLUSTER MIGRATION of Redis 8.4 by its source.
+    private var since: (redis: Int?, valkey: Int?) {
+        switch self {
+        case .clientList, .slowlog, .latencyLatest, .commandCount, .neededCommands, .commandStats, .clusterSlots:
+            (20_800, 0)
+        case .memoryStats, .memoryDoctor, .moduleList: (40_000, 0)
+        case .whoAmI, .aclList, .aclLog: (60_000, 0)
+        case .functionList, .busLinks, .clusterShards: (70_000, 0)
+        case .myShardID: (70_200, 0)
+        case .slotStats: (80_200, 80_000)
+        case .largeRequests, .largeReplies: (nil, 80_100)
+        case .slotMigrations: (80_400, 90_000)
+        }
+    }
+
+    func isKnown(to version: ServerVersion) -> Bool {
+        guard let first = version.flavour == .valkey ? since.valkey : since.redis else { return version.isDevelopment }
+        return version.number >= first
+    }
+}

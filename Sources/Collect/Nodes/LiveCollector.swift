@@ -1,0 +1,248 @@
+package import ClusterModel
+import Facts
+import MachineAccess
+import RESP
+import ServerConnection
+
+/// Finds every node of a cluster from any of its nodes and queries them concurrently.
+///
+/// An unresponsive node costs one timeout. Meanwhile the other nodes are sampled again, so that ruling out transient
+/// problems needs no extra wait.
+///
+/// Nothing throws: a node that fails is a sample with a ``NodeState`` and the error text. Measured times are
+/// milliseconds.
+package struct LiveCollector: Sendable {
+    package let access: ClusterAccess
+    /// Where to look for members whose address the cluster has lost.
+    package var lostNodes = LostNodes()
+    /// The result of a recent search of the keyspace, to be used instead of a new one.
+    package var keys: KeySample?
+    /// The nodes of a scan that has just ended: those that timed out in it get `secondScan` to answer, not the timeout.
+    package var earlier: [NodeSample] = []
+    private var asksForDetails = true
+    /// Delay before rechecking possibly transient problems.
+    package static let secondScan: Duration = .milliseconds(2050)
+    /// One pass takes milliseconds, too few to see what happens to clients.
+    private static let rateWindow: Duration = .seconds(1)
+    /// The share of a node's timeout for the first batch; the rest is reserved for follow-up queries.
+    private static let share = 0.85
+    /// Minimum time for follow-ups: the nodes are responsive, but replies from a thousand nodes are being stored
+    /// meanwhile.
+    static let minForFollowUp: Duration = .seconds(2)
+    /// After this, or twenty times the timeout, nodes still queued are skipped.
+    private static let queueLimit: Duration = .seconds(30)
+
+    package init(access: ClusterAccess) {
+        self.access = access
+    }
+
+    /// Takes one sample, and a second one if a node kept us waiting long enough for it.
+    package func collect(from seeds: [Endpoint]) async -> (first: LiveSample, second: LiveSample?) {
+        await complete(await visit(seeds))
+    }
+
+    /// Sends the common queries to all nodes; pass the result to `complete`.
+    package func visit(_ seeds: [Endpoint]) async -> LiveVisit {
+        let visit = Visit(access)
+        var discovery = Discovery(seeds: seeds, parallel: access.parallel, lostNodes: lostNodes)
+        // Bounds the scan even with thousands of dead addresses.
+        let queueLimit = visit.started + max(Self.queueLimit, access.timeout * 20)
+        await withTaskGroup(of: DiscoveryEvent.self) { group in
+            for seed in Set(seeds) { group.addTask { await query(seed, seed: true, visit, queueLimit) } }
+            for name in discovery.names { group.addTask { .resolved(name, await access.addresses(behind: name)) } }
+            group.addTask {
+                try? await Task.sleep(until: visit.started + Self.secondScan)
+                return .timeForSecondScan
+            }
+            while !discovery.isFinished, let report = await group.next() {
+                for step in discovery.take(report) {
+                    switch step {
+                    case .query(let endpoint):
+                        let isNamed = discovery.isNamed(endpoint)
+                        group.addTask { await query(endpoint, seed: isNamed, visit, queueLimit) }
+                    case .probeBus(let node, let target):
+                        group.addTask { await probeBus(node, target, visit) }
+                    case .listen(let node, let sentinels):
+                        group.addTask { .heard(await listen(to: node, for: sentinels)) }
+                    case .rescan(let node):
+                        group.addTask { await rescan(node, visit) }
+                    }
+                }
+            }
+            group.cancelAll()
+        }
+        var (first, second) = discovery.samples()
+        // A named user has a password of its own.
+        first.givenPassword = access.username == nil ? access.password : nil
+        second?.givenPassword = first.givenPassword
+        return LiveVisit(first: first, second: second, visit: visit)
+    }
+
+    /// Finds the nodes, with the first batch of queries only.
+    package func survey(_ seeds: [Endpoint]) async -> LiveSample {
+        var collector = self
+        collector.asksForDetails = false
+        let visited = await collector.visit(seeds)
+        await visited.visit.pool.closeAll()
+        return visited.first
+    }
+
+    /// Runs the follow-up queries and ends the visit.
+    ///
+    /// - Parameter waitsForRates: reads the counters again after a second, rather than at once.
+    package func complete(_ visited: LiveVisit, waitsForRates: Bool = false) async
+        -> (first: LiveSample, second: LiveSample?)
+    {
+        let visit = visited.visit
+        var (first, second) = (visited.first, visited.second)
+        // A large cluster takes longer, but each follow-up query still gets its share of time.
+        let share = max(access.timeout * (1 - Self.share), Self.minForFollowUp)
+        let window = waitsForRates ? Self.rateWindow : .zero
+        let end = max(visit.started + access.timeout, ContinuousClock.now + share) + window
+        await FollowUp(access: access, pool: visit.pool, deadline: end, rateWindow: window).complete(&first, keys: keys)
+        first.wasCutShort = Task.isCancelled
+        if second != nil {
+            second?.setRates(since: first.counters)
+            second?.probes = first.probes
+            second?.slotKeys = first.slotKeys
+            second?.censuses = first.censuses
+            second?.keys = first.keys
+            second?.uncounted = first.uncounted
+        }
+        await visit.pool.closeAll()
+        return (first, second)
+    }
+
+    /// When a query that is sent now times out; a node that is found late is not blamed for the time before that.
+    func deadline(from start: ContinuousClock.Instant) -> ContinuousClock.Instant {
+        let timeout = access.timeout * Self.share
+        return max(start + timeout, .now + min(timeout, Self.minForFollowUp))
+    }
+
+    private func query(
+        _ endpoint: Endpoint,
+        seed: Bool,
+        _ visit: Visit,
+        _ queueLimit: ContinuousClock.Instant
+    ) async -> DiscoveryEvent {
+        let hasWaited = await visit.pool.enter()
+        if hasWaited, ContinuousClock.now > queueLimit {
+            await visit.pool.leave()
+            return .leftOut
+        }
+        // Time in the queue doesn't count against the node.
+        let deadline = deadline(from: hasWaited ? .now : visit.started)
+        let query = NodeCollector(access: access, endpoint: endpoint, seed: seed, lines: visit.lines)
+        let silent = earlier.first { $0.asked == endpoint && [.timedOut, .unresponsive].contains($0.state) }
+        var (sample, connection) = await query.run(
+            until: silent == nil ? deadline : min(deadline, .now + Self.secondScan)
+        )
+        // The earlier error says how long it was really waited for.
+        if let silent, sample.state == silent.state { sample.detail = silent.detail }
+        if seed, let alternate = sample.alternateEndpoint {
+            let next = NodeCollector(access: access, endpoint: alternate, seed: true, lines: visit.lines)
+            let other = await next.run(until: deadline)
+            if other.sample.state == .answered {
+                await connection?.close()
+                (sample, connection) = other
+            } else {
+                await other.connection?.close()
+            }
+        }
+        guard let connection else {
+            await visit.pool.leave()
+            return .queried(sample)
+        }
+        if sample.state == .answered {
+            await SentinelCollector().run(&sample, over: connection, until: deadline)
+            let details = DetailCollector(access: access, quotas: visit.quotas)
+            if asksForDetails { await details.run(&sample, over: connection, until: deadline) }
+        }
+        await visit.pool.keep(connection, to: sample.endpoint)
+        return .queried(sample)
+    }
+
+    /// Each Sentinel announces its address every two seconds.
+    private func listen(
+        to node: NodeSample,
+        for sentinels: [String: Set<Endpoint>]
+    ) async -> (id: String, address: Endpoint)? {
+        let deadline = ContinuousClock.now + .milliseconds(2200)
+        guard let connection = try? await access.connect(to: node.endpoint, deadline: deadline) else {
+            return nil
+        }
+        if let password = access.password(for: node.endpoint) {
+            _ = try? await connection.send([NodeCollector.auth(access.username, password)], deadline: deadline)
+        }
+        // ip,port,id,epoch,name of the master,…
+        func sender(_ hello: String) -> (id: String, address: Endpoint)? {
+            let words = hello.split(separator: ",")
+            guard words.count > 2, let known = sentinels[String(words[2].prefix(8))], let port = Int(words[1]),
+                (1...65535).contains(port)
+            else { return nil }
+            let address = Endpoint(host: String(words[0]), port: port).advertised(by: node.endpoint)
+            return known.contains(address) ? nil : (String(words[2].prefix(8)), address)
+        }
+        let hello = await connection.firstMessage(on: "__sentinel__:hello", deadline: deadline) { sender($0) != nil }
+        await connection.close()
+        return hello.flatMap(sender)
+    }
+
+    private func rescan(_ sample: NodeSample, _ visit: Visit) async -> DiscoveryEvent {
+        let deadline = deadline(from: visit.started)
+        let query = NodeCollector(
+            access: access,
+            endpoint: sample.endpoint,
+            seed: sample.seed,
+            lines: visit.lines
+        )
+        let answer = await visit.pool.with(sample.endpoint, until: deadline) { connection in
+            var again = await query.ask(connection, authenticate: false, until: deadline)
+            again.details = sample.details
+            // Rates of errors and of failed commands must cover the same time.
+            let statistics = try? await connection.send([RESPCommand("INFO", "commandstats")], deadline: deadline)
+            if let text = statistics?.first?.string { again.details?.commandStats = InfoText(text).entries }
+            return again
+        }
+        guard var again = answer else { return .lookedAgain(sample) }
+        again.authRequired = sample.authRequired
+        again.sentinel = sample.sentinel
+        again.connectMilliseconds = sample.connectMilliseconds
+        again.certificateEnd = sample.certificateEnd
+        (again.certificateHosts, again.usesServerName) = (sample.certificateHosts, sample.usesServerName)
+        return .lookedAgain(again)
+    }
+
+    private func probeBus(_ node: NodeSample, _ target: Endpoint, _ visit: Visit) async -> DiscoveryEvent {
+        // Where only the client port is forwarded, the bus port of the node is out of reach and yet may be open.
+        guard !access.routes.leadsElsewhere(node.endpoint) || access.routes.leadsElsewhere(target) else {
+            return .probed(nil)
+        }
+        let hasWaited = await visit.pool.enter()
+        let start = hasWaited ? ContinuousClock.now : visit.started
+        let limit = min(deadline(from: start), ContinuousClock.now + .seconds(1))
+        let probe = await access.probe(target, deadline: limit)
+        await visit.pool.leave()
+        return .probed(ProbeFact(bus: probe, node: node.name, target: target))
+    }
+}
+
+/// The nodes' first replies, and the connections to them.
+package struct LiveVisit: Sendable {
+    /// Excludes follow-up results.
+    package let first: LiveSample
+    let second: LiveSample?
+    fileprivate let visit: Visit
+}
+
+/// What the tasks of one collection share.
+private struct Visit: Sendable {
+    let started = ContinuousClock.now
+    let pool: ConnectionPool
+    let lines = SharedLines()
+    let quotas = LargeAnswerQuotas()
+
+    init(_ access: ClusterAccess) {
+        pool = ConnectionPool(access)
+    }
+}

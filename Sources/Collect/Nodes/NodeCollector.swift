@@ -1,0 +1,259 @@
+import ClusterModel
+import Facts
+import Foundation
+import MachineAccess
+import Platform
+import RESP
+import ServerConnection
+
+/// Sends one pipelined batch of queries to a node and interprets the replies.
+struct NodeCollector {
+    var access: ClusterAccess
+    let endpoint: Endpoint
+    let seed: Bool
+    /// Deduplicates lines that several nodes report.
+    var lines: SharedLines?
+
+    /// Connects and asks.
+    ///
+    /// Never throws: any failure becomes the node's state.
+    func run(until deadline: ContinuousClock.Instant) async -> (sample: NodeSample, connection: ServerConnection?) {
+        do throws(ConnectionError) {
+            // A node that was still in the queue at Ctrl-C.
+            if Task.isCancelled { throw ConnectionError(.cancelled, address: access.routes.address(of: endpoint)) }
+            guard endpoint.host != Endpoint.misreadHost else {
+                let detail = "the other nodes have no valid address for this node; name it as a target, too"
+                return (NodeSample(endpoint: endpoint, seed: seed, state: .unresolvable, detail: detail), nil)
+            }
+            let connection = try await access.connect(to: endpoint, deadline: deadline)
+            var sample = await ask(connection, authenticate: true, until: deadline)
+            // A repair may have given it the password of the others meanwhile.
+            for password in otherPasswords where sample.state == .wrongPassword {
+                var other = self
+                other.access.nodePasswords[endpoint] = password
+                sample = await other.ask(connection, authenticate: true, until: deadline)
+            }
+            if sample.state == .closed { await explainClosing(&sample, deadline) }
+            if seed, sample.state == .unresponsive, await swallowsCommands() { sample = behindProxyHeader }
+            sample.takeInsideName(access.routes)
+            if seed, sample.endpoint == endpoint {
+                sample.endpoint = await clusterAddress(of: sample, connection, deadline)
+            }
+            sample.connectMilliseconds = connection.connectMilliseconds
+            sample.certificateEnd = connection.certificateEnd
+            sample.certificateHosts = connection.certificateHosts
+            sample.usesServerName = access.options.tls?.options.serverName != nil
+            return (sample, connection)
+        } catch {
+            var sample = failed(error)
+            if case .handshakeTimedOut = error.kind, await speaksPlainText() {
+                (sample.state, sample.tlsFailure) = (.tls, .tlsOff)
+                sample.detail = "\(endpoint) does not answer the TLS handshake: it speaks plain text."
+            }
+            return (sample, nil)
+        }
+    }
+
+    /// Tells apart what closes a connection: a TLS port, a proxy, and a server that has just ended.
+    private func explainClosing(_ sample: inout NodeSample, _ deadline: ContinuousClock.Instant) async {
+        if await speaksTLS(deadline) {
+            (sample.state, sample.tlsFailure) = (.tls, .tlsOnly)
+            sample.detail = "\(endpoint) speaks TLS only. Use --tls, and --cacert with its CA certificate."
+            return
+        }
+        // A process that is being killed resets its connections before it stops listening.
+        try? await Task.sleep(for: .milliseconds(100))
+        do throws(ConnectionError) {
+            let connection = try await access.connect(to: endpoint, deadline: deadline)
+            if await isProxy(connection, deadline) {
+                sample = unsupported(
+                    "is a proxy such as twemproxy: it answers PING and closes the connection on INFO. "
+                        + "Name one of the servers behind it."
+                )
+            }
+            await connection.close()
+        } catch {
+            if case .refused = error.kind { sample = failed(error) }
+        }
+    }
+
+    /// A proxy that shards by key can't forward a command without one; a server would answer both or neither.
+    private func isProxy(_ connection: ServerConnection, _ deadline: ContinuousClock.Instant) async -> Bool {
+        guard let pong = try? await connection.send([RESPCommand("PING")], deadline: deadline).first,
+            pong.string == "PONG" || pong.error?.code == "NOAUTH"
+        else { return false }
+        do throws(ConnectionError) {
+            _ = try await connection.send([RESPCommand("INFO")], deadline: deadline)
+            return false
+        } catch {
+            return NodeState(error) == .closed
+        }
+    }
+
+    /// After a binary PROXY header a server waits for the end of that line, and so looks frozen.
+    ///
+    /// Unlike a frozen one, it objects once the line is longer than 64 KiB (`PROTO_INLINE_MAX_SIZE`).
+    private func swallowsCommands() async -> Bool {
+        let deadline = ContinuousClock.now + .milliseconds(300)
+        guard let connection = try? await access.connect(to: endpoint, deadline: deadline) else { return false }
+        let echo = RESPCommand("ECHO", .text(String(repeating: "x", count: 1 << 16)))
+        let replies = try? await connection.send([echo], deadline: deadline)
+        await connection.close()
+        return replies?.first?.error?.text.contains("too big inline request") == true
+    }
+
+    private var behindProxyHeader: NodeSample {
+        unsupported("is a proxy that sends a PROXY protocol header. Remove send-proxy from its settings.")
+    }
+
+    /// Holds none of its replies, so that no rule and no repair takes them for those of Redis.
+    private func unsupported(_ what: String) -> NodeSample {
+        NodeSample(endpoint: endpoint, seed: seed, state: .unsupported, detail: "\(endpoint) \(what)")
+    }
+
+    /// A TLS port closes a connection that begins with a plain command, and so does a server that is shutting down.
+    private func speaksTLS(_ deadline: ContinuousClock.Instant) async -> Bool {
+        guard access.options.tls == nil, let tls = try? TLSContext(TLSOptions(skipsVerification: true)) else {
+            return false
+        }
+        var encrypted = access
+        encrypted.options.tls = tls
+        guard let connection = try? await encrypted.connect(to: endpoint, deadline: deadline) else { return false }
+        await connection.close()
+        return true
+    }
+
+    /// A plain port waits for the rest of what it takes for a command, and so looks frozen.
+    ///
+    /// No password is sent.
+    private func speaksPlainText() async -> Bool {
+        var plain = access
+        plain.options.tls = nil
+        let deadline = ContinuousClock.now + .milliseconds(300)
+        guard let connection = try? await plain.connect(to: endpoint, deadline: deadline) else { return false }
+        let replies = try? await connection.send([RESPCommand("PING")], deadline: deadline)
+        await connection.close()
+        return replies != nil
+    }
+
+    private var otherPasswords: Set<Secret> {
+        let all = access.laterPasswords.union([access.password].compactMap(\.self))
+        return all.subtracting([access.password(for: endpoint)].compactMap(\.self))
+    }
+
+    /// The user-supplied address is just one way to reach a node: name it by its cluster address if that also works
+    /// from here, or else by the address that it was reached at.
+    private func clusterAddress(
+        of sample: NodeSample,
+        _ connection: ServerConnection,
+        _ deadline: ContinuousClock.Instant
+    ) async -> Endpoint {
+        let reached = endpoint.hostIsAddress ? endpoint : connection.peer ?? endpoint
+        guard let id = sample.id, let advertised = sample.nodes?.myself?.endpoint, advertised != reached,
+            !access.routes.leadsElsewhere(endpoint)
+        else { return reached }
+        let probe = await AddressProbe(id: id, node: sample.name, target: advertised, run: sample.info?["run_id"]).run(
+            access,
+            until: deadline
+        )
+        return probe.ok ? advertised : reached
+    }
+
+    /// Queries over an existing connection; used for the recheck.
+    func ask(
+        _ connection: ServerConnection,
+        authenticate: Bool,
+        until deadline: ContinuousClock.Instant
+    ) async -> NodeSample {
+        let password = authenticate ? access.password(for: endpoint) : nil
+        var commands = NodeQuery.allCases.map(\.command)
+        if let password { commands.insert(Self.auth(access.username, password), at: 0) }
+        let started = ContinuousClock.now
+        var replies: [RESPValue]
+        var failure: ConnectionError?
+        do throws(ConnectionError) {
+            replies = try await connection.send(commands, deadline: deadline)
+        } catch {
+            replies = error.replies
+            failure = error
+        }
+        let answered = ContinuousClock.now
+        // The server takes a PROXY header for a command. Its refusal comes before or after the queries are sent.
+        let early = seed ? await connection.unsolicitedError() : nil
+        if let text = (early ?? replies.first?.error)?.text, text.contains("unknown command"), text.contains("PROXY") {
+            return behindProxyHeader
+        }
+        var sample = NodeSample(endpoint: endpoint, seed: seed, state: .answered)
+        sample.answeredAt = answered
+        sample.replyMilliseconds = (answered - started).milliseconds
+        sample.localMilliseconds = Int64(
+            Date().timeIntervalSince1970 * 1000 - (answered - started).milliseconds / 2
+        )
+        if password != nil, !replies.isEmpty {
+            noteAuthentication(replies.removeFirst(), &sample)
+        }
+        for (query, reply) in zip(NodeQuery.allCases, replies) { query.take(reply, &sample, lines) }
+        if sample.info?["kvrocks_version"] != nil { return unsupported("is a Kvrocks server. \(Kvrocks.reason)") }
+        conclude(failure, &sample)
+        return sample
+    }
+
+    static func auth(_ username: String?, _ password: Secret) -> RESPCommand {
+        let secret = RESPCommand.Argument.secret(password.reveal(), named: "password")
+        guard let username else { return RESPCommand("AUTH", secret) }
+        return RESPCommand("AUTH", .text(username), secret)
+    }
+
+    /// `AUTH` to a default user without a password is an error, but not a rejection: the node is open.
+    private func noteAuthentication(_ reply: RESPValue, _ sample: inout NodeSample) {
+        guard let error = reply.error else {
+            if access.username == nil { sample.authRequired = true }
+            return
+        }
+        if error.text.contains("without any password") || error.text.contains("no password is set") {
+            sample.authRequired = false
+        } else if let state = NodeState(refusal: error) {
+            sample.state = state
+            sample.detail = error.description
+        }
+    }
+
+    /// Decides the node's state from what was answered and what was not.
+    private func conclude(_ failure: ConnectionError?, _ sample: inout NodeSample) {
+        if let info = sample.info, sample.nodes != nil || sample.isOutsideCluster {
+            // Something that says OK to everything is not a server.
+            guard !info.entries.isEmpty, sample.nodes?.nodes.isEmpty != true else {
+                sample.state = .notRedis
+                sample.detail =
+                    "\(endpoint) answers, but not like a server: "
+                    + (info.entries.isEmpty ? "INFO has no field. " : "CLUSTER NODES lists no nodes. ")
+                    + "Check that this is the client port of a server."
+                return
+            }
+            // A wrong password does no harm where the default user is open.
+            sample.state = .answered
+            sample.detail = nil
+            if sample.authRequired == nil, access.password(for: endpoint) == nil { sample.authRequired = false }
+            return
+        }
+        if sample.state == .wrongPassword {
+            sample.authRequired = true
+            return
+        }
+        if let refusal = sample.refusals[.clusterNodes] ?? sample.refusals[.info] {
+            sample.state = NodeState(refusal: RESPErrorReply(line: refusal)) ?? .closed
+            sample.detail = refusal
+            if sample.state == .noPassword { sample.authRequired = true }
+        } else if let failure {
+            sample.state = failure.serverSaid.flatMap { NodeState(refusal: $0) } ?? NodeState(failure)
+            sample.tlsFailure = failure.tlsFailure
+            sample.detail = failure.description
+        }
+    }
+
+    private func failed(_ error: ConnectionError) -> NodeSample {
+        var sample = NodeSample(endpoint: endpoint, seed: seed, state: NodeState(error), detail: error.description)
+        sample.tlsFailure = error.tlsFailure
+        return sample
+    }
+}

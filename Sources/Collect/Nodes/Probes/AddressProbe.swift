@@ -1,0 +1,110 @@
+import ClusterModel
+import Facts
+import Platform
+import RESP
+import ServerConnection
+
+/// Tries an address that is announced for a node but is not the one at which it was reached.
+///
+/// Checks that something answers there, and that it is the expected node.
+struct AddressProbe: Hashable {
+    let id: NodeID
+    /// The node's name in all tables.
+    let node: String
+    let target: Endpoint
+    /// Its run id: a clone has the same node id but a different run id.
+    let run: String?
+    /// The target is a host name that the node itself does not announce, so it is not worth a DNS query.
+    var isContradicted = false
+
+    /// Limit per node: enough for a few interfaces and their names.
+    private static let maxPerNode = 8
+    private static let maxCount = 2_048
+
+    /// Addresses worth probing: what members say about others, and where clients are sent.
+    static func needed(in sample: LiveSample) -> [AddressProbe] {
+        let known = sample.nodes.compactMap { node in
+            node.id.map {
+                ($0, (name: node.name, endpoint: node.endpoint, run: node.info?["run_id"], hosts: node.ownHosts))
+            }
+        }
+        let reached = Dictionary(known) { first, _ in first }
+        var probes: Set<AddressProbe> = []
+        func note(_ id: NodeID, _ endpoint: Endpoint) {
+            guard let node = reached[id], node.endpoint != endpoint, "\(endpoint)" != node.name else { return }
+            var probe = AddressProbe(id: id, node: node.name, target: endpoint, run: node.run)
+            probe.isContradicted = !endpoint.hostIsAddress && !node.hosts.contains(endpoint.host)
+            probes.insert(probe)
+        }
+        var seen: Set<ObjectIdentifier> = []
+        for view in sample.nodes.compactMap(\.nodes) {
+            for line in view.nodes
+            where seen.insert(ObjectIdentifier(line.advertised)).inserted && !line.flags.contains(.handshake) {
+                if let endpoint = line.endpoint { note(line.id, endpoint) }
+            }
+        }
+        // Many nodes report the same addresses.
+        var advertised: Set<Advertised> = []
+        for fact in sample.nodes.flatMap({ $0.details?.advertisedEndpoints ?? [] }) {
+            guard let id = fact.id, let host = fact.endpoint, !host.isEmpty, host != "?", let port = fact.port,
+                (1...65535).contains(port)
+            else { continue }
+            advertised.insert(Advertised(id: id, endpoint: Endpoint(host: host, port: port)))
+        }
+        for advertised in advertised {
+            if let id = NodeID(advertised.id) { note(id, advertised.endpoint) }
+        }
+        var counts: [String: Int] = [:]
+        let few = probes.sorted { ($0.node, $0.target) < ($1.node, $1.target) }.filter { probe in
+            counts[probe.node, default: 0] += 1
+            return counts[probe.node, default: 0] <= maxPerNode
+        }
+        return Array(few.prefix(maxCount))
+    }
+
+    private struct Advertised: Hashable {
+        let id: String
+        let endpoint: Endpoint
+    }
+
+    func run(_ access: ClusterAccess, until deadline: ContinuousClock.Instant) async -> ProbeFact {
+        let started = ContinuousClock.now
+        let limit = min(deadline, started + .seconds(1))
+        let (result, answer) = await ask(access, until: limit)
+        return ProbeFact(
+            kind: .announcedAddress,
+            origin: nil,
+            node: node,
+            target: "\(target)",
+            ok: result == .sameNode,
+            result: result,
+            detail: answer,
+            milliseconds: (ContinuousClock.now - started).milliseconds
+        )
+    }
+
+    private func ask(_ access: ClusterAccess, until deadline: ContinuousClock.Instant) async -> (ProbeResult, String?) {
+        if isContradicted { return (.contradicted, "\(node) does not announce this name") }
+        do throws(ConnectionError) {
+            let connection = try await access.connect(to: target, deadline: deadline)
+            var commands = [RESPCommand("INFO", "server"), RESPCommand("CLUSTER", "MYID")]
+            let password = access.password(for: target)
+            if let password { commands.insert(NodeCollector.auth(access.username, password), at: 0) }
+            let replies = try? await connection.send(commands, deadline: deadline)
+            await connection.close()
+            // CLUSTER MYID came with 3.0, and any refusal of it still means that somebody listens.
+            guard let said = replies?.last?.string else { return (.open, replies?.last?.error?.description) }
+            guard said == id.text else { return (.otherNode, said) }
+            let process = replies?.dropLast().last?.string.flatMap { InfoText($0)["run_id"] }
+            let isClone = if let run, let process { run != process } else { false }
+            return (isClone ? .clone : .sameNode, said)
+        } catch {
+            switch NodeState(error) {
+            case .refused: return (.refused, error.description)
+            case .unresolvable: return (.unresolvable, error.description)
+            case .timedOut, .unresponsive: return (.timedOut, error.description)
+            default: return (.unreachable, error.description)
+            }
+        }
+    }
+}

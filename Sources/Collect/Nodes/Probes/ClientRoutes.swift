@@ -1,0 +1,82 @@
+import ClusterModel
+import Facts
+import ServerConnection
+
+/// Follows a cluster client's start: the seed as it was typed, its slot map, and each host exactly as the map gives it.
+///
+/// It opens no connection: the scan has dialled each of these addresses, as a node or with an `AddressProbe`.
+struct ClientRoutes {
+    private let seeds: [NodeSample]
+    private let byID: [String: NodeSample]
+    private let byAddress: [String: NodeSample]
+    private let probes: [[String]: ProbeFact]
+
+    /// All seeds of a healthy cluster give the same map.
+    private static let maxMaps = 3
+
+    init(_ sample: LiveSample) {
+        let nodes = sample.nodes.filter { $0.placeOfSetting == nil }
+        seeds = nodes.filter(\.seed)
+        byID = Dictionary(nodes.compactMap { node in node.id.map { ($0.text, node) } }) { first, _ in first }
+        byAddress = Dictionary(nodes.map { ($0.name, $0) }) { first, _ in first }
+        let announced = sample.probes.filter { $0.kind == .announcedAddress }
+        probes = Dictionary(announced.map { ([$0.node, $0.target], $0) }) { first, _ in first }
+    }
+
+    var facts: [ClientRouteFact] {
+        let withMap = seeds.filter { $0.details?.advertisedEndpoints.isEmpty == false }
+        return seeds.map(start) + withMap.prefix(Self.maxMaps).flatMap(routes)
+    }
+
+    private func start(at seed: NodeSample) -> ClientRouteFact {
+        var fact = ClientRouteFact(source: "seed", observer: seed.name)
+        (fact.node, fact.endpoint, fact.port) = (seed.name, seed.asked.host, seed.asked.port)
+        note(seed, &fact)
+        check(seed, &fact)
+        return fact
+    }
+
+    private func routes(from seed: NodeSample) -> [ClientRouteFact] {
+        var seen: Set<[String?]> = []
+        return (seed.details?.advertisedEndpoints ?? []).compactMap { entry in
+            // CLUSTER SHARDS has both ports; CLUSTER SLOTS has the one that fits the connection.
+            let port = seed.certificateHosts == nil ? entry.port : entry.tlsPort ?? entry.port
+            guard seen.insert([entry.id, entry.endpoint, port.map { String($0) }]).inserted else { return nil }
+            var fact = ClientRouteFact(source: entry.source, observer: seed.name)
+            (fact.endpoint, fact.port, fact.role) = (entry.endpoint, port, entry.role)
+            let address = Endpoint(host: entry.endpoint ?? "", port: port ?? 0).description
+            let node = entry.id.flatMap { byID[$0] } ?? byAddress[address]
+            fact.node = node?.name
+            if entry.endpoint?.isEmpty != false {
+                fact.result = "empty_host"
+            } else if entry.endpoint == "?" {
+                fact.result = "unknown_host"
+            } else if let node {
+                follow(address, to: node, id: entry.id, &fact)
+            }
+            return fact
+        }
+    }
+
+    private func follow(_ address: String, to node: NodeSample, id: String?, _ fact: inout ClientRouteFact) {
+        if address == node.name {
+            note(node, &fact)
+            if let id, let found = node.id, found.text != id { fact.result = ProbeResult.otherNode.rawValue }
+        } else if let probe = probes[[node.name, address]] {
+            fact.result = [.sameNode, .open].contains(probe.result) ? "ok" : probe.result.rawValue
+            (fact.detail, fact.milliseconds) = (probe.ok ? nil : probe.detail, probe.milliseconds)
+        }
+        check(node, &fact)
+    }
+
+    private func note(_ node: NodeSample, _ fact: inout ClientRouteFact) {
+        fact.result = node.state == .answered ? "ok" : node.tlsFailure?.rawValue ?? node.state.rawValue
+        (fact.detail, fact.milliseconds) = (node.detail, node.connectMilliseconds)
+    }
+
+    private func check(_ node: NodeSample, _ fact: inout ClientRouteFact) {
+        guard let hosts = node.certificateHosts, let host = fact.endpoint else { return }
+        fact.addresses = hosts.names.joined(separator: " ")
+        fact.certificateFits = node.usesServerName ? nil : hosts.covers(host)
+    }
+}

@@ -1,0 +1,89 @@
+import ClusterModel
+import Facts
+import Platform
+
+/// The counters of one node at one moment; two of them give rates.
+package struct Counters: Sendable {
+    /// Counters whose current rate matters, besides those of errors and failed commands.
+    private static let followed: Set<String> = [
+        "total_connections_received", "total_commands_processed", "rejected_connections", "evicted_keys",
+        "evicted_clients", "expired_keys", "keyspace_hits", "keyspace_misses", "sync_full", "sync_partial_err",
+        "aof_delayed_fsync", "total_error_replies", "total_net_input_bytes", "total_net_output_bytes", "used_cpu_sys",
+        "used_cpu_user", "eventloop_duration_sum", "used_cpu_sys_main_thread", "used_cpu_user_main_thread",
+        "client_output_buffer_limit_disconnections", "current_save_keys_processed",
+    ]
+    /// In a shorter window, a single event dominates the rate.
+    private static let shortest: Duration = .milliseconds(5)
+
+    let time: ContinuousClock.Instant
+    private let run: String?
+    private let hasCommandStats: Bool
+    private let ownCommands: Double
+    private var values: [String: Double] = [:]
+
+    /// - Parameter own: commands that the scan itself sent afterwards.
+    init(_ info: InfoText, commandStats: [InfoText.Entry] = [], at time: ContinuousClock.Instant, own: Int = 0) {
+        self.time = time
+        run = info["run_id"]
+        ownCommands = Double(own)
+        hasCommandStats = !commandStats.isEmpty
+        for entry in info.entries {
+            if Self.followed.contains(entry.field), let value = Double(entry.value), value.isFinite {
+                values[entry.field] = value
+            } else if entry.field.hasPrefix("errorstat_") {
+                values[entry.field] = InfoPairs(entry.value).integer("count").map(Double.init)
+            }
+        }
+        for entry in commandStats where !entry.value.hasSuffix("rejected_calls=0,failed_calls=0") {
+            let pairs = InfoPairs(entry.value)
+            for outcome in ["rejected", "failed"] {
+                guard let calls = pairs.integer("\(outcome)_calls"), calls > 0 else { continue }
+                values["cmd\(outcome)_\(entry.field.trimmingPrefix("cmdstat_"))"] = Double(calls)
+            }
+        }
+    }
+
+    /// Whether clients have had trouble at some time since startup; only a rate can tell whether it lasts.
+    var showsTrouble: Bool {
+        func sum(_ prefix: String) -> Double { values.reduce(0) { $1.key.hasPrefix(prefix) ? $0 + $1.value : $0 } }
+        let connections = sum("total_connections_received")
+        // Scans and exporters cause errors, too: CLUSTER INFO on a plain server, or ACL LOG without permission.
+        let handshake = ["|setinfo", "|slots", "|shards"]
+        let monitoring = values.filter { name, _ in
+            (name.contains("|") || name.hasSuffix("_cluster")) && !handshake.contains(where: name.hasSuffix)
+        }.values.reduce(0, +)
+        return sum("errorstat_") - monitoring >= 10 || sum("evicted_") + sum("client_output_") > 0
+            || connections >= 100_000
+            || connections >= 100 && connections * 10 > sum("total_commands_processed")
+    }
+
+    /// No rates if the server was restarted in between.
+    func rates(since earlier: Counters, node: String) -> [RateFact] {
+        let window = time - earlier.time
+        // This may be an extract of INFO without the run id.
+        guard run == nil || run == earlier.run, window >= Self.shortest else { return [] }
+        return values.sorted { $0.key < $1.key }.compactMap { name, now in
+            guard let before = earlier.value(of: name), now >= before else { return nil }
+            let rise = max(0, now - before - (name == "total_commands_processed" ? earlier.ownCommands : 0))
+            return RateFact(
+                node: node,
+                name: name,
+                difference: rise,
+                perSecond: rise * 1000 / window.milliseconds,
+                windowMilliseconds: Int(window.milliseconds.rounded())
+            )
+        }
+    }
+
+    /// Errors are listed only once they have occurred.
+    private func value(of name: String) -> Double? {
+        values[name] ?? (name.hasPrefix("errorstat_") || hasCommandStats && name.hasPrefix("cmd") ? 0 : nil)
+    }
+}
+
+extension NodeSample {
+    func counters(own: Int = 0) -> Counters? {
+        guard let info, let answeredAt else { return nil }
+        return Counters(info, commandStats: details?.commandStats ?? [], at: answeredAt, own: own)
+    }
+}

@@ -1,0 +1,33 @@
+package import ClusterModel
+import Facts
+
+extension ACLUserFact {
+    /// A user without its passwords: they become numbers.
+    package init(
+        _ rules: ACLRules,
+        node: String,
+        origin: String,
+        _ numbers: inout SecretNumbers,
+        _ wholes: inout SecretNumbers
+    ) {
+        let missing = rules.missingForSentinels
+        self.init(
+            node: node,
+            origin: origin,
+            user: rules.user,
+            isOn: rules.isOn,
+            nopass: rules.nopass,
+            passwords: rules.passwords,
+            passwordNo: rules.passwordSet.flatMap { numbers.number(of: $0) },
+            commands: rules.commands.joined(separator: " "),
+            keys: rules.keys.joined(separator: " "),
+            channels: rules.channels.joined(separator: " "),
+            selectors: rules.selectors.count,
+            rulesNo: wholes.number(of: rules.whole) ?? 0,
+            canReplicate: rules.canReplicate,
+            missingForSentinels: missing.isEmpty ? nil : missing.joined(separator: " "),
+            hearsSentinels: rules.hearsSentinels,
+            dangerous: rules.allowsDangerous
+        )
+    }
+}

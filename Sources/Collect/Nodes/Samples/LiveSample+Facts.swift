@@ -1,0 +1,203 @@
+import ClusterModel
+package import Facts
+import Foundation
+
+extension LiveSample {
+    /// Writes everything collected into a store.
+    ///
+    /// Passwords become "set" and a number.
+    package func write(to store: FactStore) throws {
+        var numbers = SampleNumbers()
+        try writeNodes(to: store, &numbers)
+        try writeRest(to: store)
+    }
+
+    /// Writes the nodes' first replies: most of the data, available while follow-ups are still running.
+    package func writeNodes(to store: FactStore, _ numbers: inout SampleNumbers) throws {
+        let ledger = NodeViewTable(self)
+        let (nodeViews, disagreements) = ledger.facts()
+        let names = Dictionary(nodes.compactMap { node in node.id.map { ($0, node.name) } }) { first, _ in first }
+        try store.add { writer in
+            try writer.add(nodes.map(\.fact))
+            try writer.add(nodes.flatMap(\.collectionFacts))
+            try writer.add(nodes.flatMap(\.detailCollectionFacts))
+            for node in nodes { try writer.add(node.infoFacts) }
+            try writer.add(nodes.compactMap { $0.certificateFact(now: Date()) })
+            try writer.add(nodes.compactMap(\.clusterInfoFact))
+            try writer.add(nodes.compactMap(\.clockFact))
+            try writeSettings(to: writer)
+            for node in nodes {
+                try writer.add(node.secretFacts(&numbers.passwords))
+                try writer.add(node.openHalves)
+                try node.writeDetails(to: writer, &numbers)
+                try writer.add(node.silences(names))
+            }
+            try writer.add(aclLog)
+            try writer.add(nodeViews)
+            try writer.add(disagreements)
+            try writer.add(ledger.unaware)
+            try writer.add(aliases.map { AliasFact(address: $0.address.description, node: $0.node) })
+            let addresses = NodeNames(self)
+            try writer.add(nodes.compactMap { $0.sentinelFact() })
+            try writer.add(nodes.flatMap { $0.sentinelMasterFacts(addresses) })
+            try writer.add(nodes.flatMap { $0.sentinelReplicaFacts(addresses) })
+            try writer.add(nodes.flatMap { $0.sentinelPeerFacts(addresses) })
+            try writeDetails(to: writer)
+        }
+    }
+
+    /// ACL LOG of all nodes, without the passwords that were sent as user names, as `redis://PASSWORD@HOST` does.
+    private var aclLog: [ACLLogFact] {
+        let entries = nodes.flatMap { $0.details?.refusedByACL ?? [] }
+        let users = nodes.flatMap { $0.details?.users ?? [] }
+        let unknown = Set(entries.compactMap(\.user)).subtracting(users.map(\.user)).subtracting(["default"])
+        guard !unknown.isEmpty else { return entries }
+        let settings = nodes.flatMap { ($0.config?.settings ?? []).compactMap(\.value.secret) }
+        let plain = Set(settings + [givenPassword].compactMap { $0 }).filter { !$0.isEmpty }
+        let hashes = Set(users.flatMap(\.hashes) + plain.map(ACLRules.hash))
+        let passwords = unknown.filter { name in
+            // Of most passwords only a hash is known: try the parts of `USER:PASSWORD` or of a line.
+            let parts = [name] + name.split { $0 == ":" || $0 == "@" || $0.isWhitespace }.map(String.init)
+            // A short password is in many a name by chance.
+            return parts.contains { hashes.contains(ACLRules.hash(of: Secret($0))) }
+                || plain.contains { $0.reveal().count >= 6 && name.contains($0.reveal()) }
+        }
+        return entries.map { entry in
+            var entry = entry
+            if let user = entry.user, passwords.contains(user) { entry.user = Secret(user).description }
+            return entry
+        }
+    }
+
+    /// Name by name: that is the order of the index, and much faster.
+    private func writeSettings(to writer: borrowing FactWriter) throws {
+        let addresses = nodes.map(\.name)
+        var names: Set<String> = []
+        for node in nodes { names.formUnion((node.config?.settings ?? []).lazy.map(\.name)) }
+        for name in names.sorted() {
+            try writer.add(nodes.indices.compactMap { nodes[$0].configFact(name, node: addresses[$0]) })
+        }
+    }
+
+    /// Writes follow-up results, and data from this machine and the config files.
+    package func writeRest(to store: FactStore) throws {
+        try store.add { writer in
+            try writer.add(rates)
+            try writer.add(probes)
+            try writer.add(ClientRoutes(self).facts)
+            try writer.add(client.permissions)
+            try writer.add(client.pings)
+            try writer.add(slotKeys)
+            try writer.add(censuses)
+            try writer.add(keys.largest)
+            try writer.add(keys.groups)
+            try writer.add(keys.consumerGroups)
+            try writer.add(followUpCollections)
+        }
+    }
+}
+
+/// The numbers that stand for what is never stored: passwords, users' whole lists of them, and code of functions.
+package struct SampleNumbers {
+    package var passwords = SecretNumbers()
+    package var wholes = SecretNumbers()
+    var codes = SecretNumbers()
+
+    package init() {}
+}
+
+extension LiveSample {
+    /// Collection entries for follow-up queries; none for nodes that were not queried.
+    var followUpCollections: [CollectionFact] {
+        let counted = Set(slotKeys.map(\.node)).union(censuses.map(\.node)).subtracting(uncounted.map(\.node))
+            .sorted().map { CollectionFact(node: $0, collector: .slotKeys, status: .ok) }
+        let unasked = CollectionFact(
+            node: "\(leftOut) more nodes",
+            collector: .connect,
+            status: .timedOut,
+            detail:
+                "\(leftOut) more nodes are listed, but were not queried: there are more than \(Discovery.maxCount), "
+                + "or time ran out. Use a longer --timeout, or scan from a node that lists fewer."
+        )
+        let cutShort = CollectionFact(
+            node: "follow-up queries",
+            collector: .connect,
+            status: .timedOut,
+            detail: "follow-up queries were interrupted, so errors that clients get now may be missing."
+        )
+        return (leftOut > 0 ? [unasked] : []) + (wasCutShort ? [cutShort] : []) + counted + uncounted
+            + probes.map { probe in
+                CollectionFact(
+                    node: probe.node,
+                    collector: Self.collector(ofProbe: probe.kind),
+                    status: .ok,
+                    milliseconds: probe.milliseconds
+                )
+            }
+    }
+
+    private static func collector(ofProbe kind: ProbeKind) -> CollectorName {
+        switch kind {
+        case .busPort: .busProbe
+        case .announcedAddress: .addressProbe
+        default: .loginProbe
+        }
+    }
+}
+
+extension LiveSample {
+    /// Writes second-batch facts about other nodes, and what was omitted.
+    func writeDetails(to writer: borrowing FactWriter) throws {
+        let names = Dictionary(nodes.compactMap { node in node.id.map { ($0.text, node.name) } }) { first, _ in first }
+        for node in nodes {
+            try writer.add((node.details?.busLinks ?? []).map { named($0, node, names) })
+        }
+        let leftOut = nodes.reduce(into: [String: Int]()) { sums, node in
+            sums.merge(node.details?.leftOut ?? [:]) { $0 + $1 }
+        }
+        try writer.add(leftOut.keys.sorted().map { LeftOutFact(what: $0, count: leftOut[$0] ?? 0) })
+        try writer.add(Self.interned(nodes.flatMap { $0.details?.advertisedEndpoints ?? [] }, names))
+    }
+
+    /// Adds the peer's address to a link, using the observer's view if the peer could not be queried.
+    private func named(_ link: BusLinkFact, _ observer: NodeSample, _ names: [String: String]) -> BusLinkFact {
+        var link = link
+        link.peer =
+            names[link.peerID]
+            ?? NodeID(link.peerID).flatMap { observer.nodes?[$0]?.endpoint?.description }
+        return link
+    }
+
+    /// Each distinct answer once, with the number of nodes that gave it; offsets differ from view to view, the highest counts.
+    private static func interned(_ facts: [AdvertisedEndpointFact], _ names: [String: String])
+        -> [AdvertisedEndpointFact]
+    {
+        var order: [AdvertisedKey] = []
+        var merged: [AdvertisedKey: AdvertisedEndpointFact] = [:]
+        for fact in facts {
+            let key = AdvertisedKey(fact)
+            if var known = merged[key] {
+                known.observers += 1
+                known.replicationOffset = [known.replicationOffset, fact.replicationOffset].compactMap { $0 }.max()
+                merged[key] = known
+            } else {
+                var fact = fact
+                fact.node = fact.id.flatMap { names[$0] }
+                merged[key] = fact
+                order.append(key)
+            }
+        }
+        return order.compactMap { merged[$0] }
+    }
+}
+
+/// What makes two answers about a node the same.
+private struct AdvertisedKey: Hashable {
+    let texts: [String?]
+    let numbers: [Int?]
+
+    init(_ fact: AdvertisedEndpointFact) {
+        texts = [fact.source, fact.id, fact.endpoint, fact.hostname, fact.role, fact.health]
+        numbers = [fact.port, fact.tlsPort]
+    }
+}

@@ -1,0 +1,140 @@
+package import ClusterModel
+package import Facts
+
+/// A cluster's replies at one moment, before they become facts.
+package struct LiveSample: Sendable {
+    package var nodes: [NodeSample]
+    package var probes: [ProbeFact]
+    /// Nodes discovered but not queried: there were too many, or time ran out.
+    package var leftOut = 0
+    /// Other addresses at which nodes answered.
+    package var aliases: [Alias] = []
+    /// The follow-up queries did not finish.
+    package var wasCutShort = false
+    package var slotKeys: [SlotKeysFact]
+    package var censuses: [KeyCensusFact] = []
+    package var keys = KeySample()
+    /// Commands that the search for large keys sent to each node.
+    var searchCommands: [String: Int] = [:]
+    /// Why keys could not be counted at some nodes.
+    package var uncounted: [CollectionFact] = []
+    package var rates: [RateFact] = []
+    /// What the nodes said about one application.
+    package var client = ClientProbe.Sample()
+    /// The password that was given for all nodes; memory only.
+    package var givenPassword: Secret?
+    package var commandLine = ConnectionWords()
+
+    package init(nodes: [NodeSample] = [], probes: [ProbeFact] = [], slotKeys: [SlotKeysFact] = []) {
+        self.nodes = nodes
+        self.probes = probes
+        self.slotKeys = slotKeys
+    }
+
+    /// Passwords that the nodes returned for CONFIG GET.
+    ///
+    /// Memory only.
+    package var vault: SecretVault {
+        var vault = SecretVault()
+        vault.given = givenPassword
+        for node in nodes {
+            for setting in node.config?.settings ?? [] {
+                if let secret = setting.value.secret { vault[node.name, setting.name] = secret }
+            }
+        }
+        return vault
+    }
+
+    /// Address of the node with this id, where it answered.
+    package func name(of id: NodeID) -> String? {
+        nodes.first { $0.id == id }?.name
+    }
+
+    /// The sample of a node that gave no id itself, by the address that another node has for that id.
+    func node(seenAs id: NodeID, by observer: NodeSample) -> NodeSample? {
+        guard let endpoint = observer.nodes?[id]?.endpoint else { return nil }
+        return nodes.first { $0.endpoint == endpoint }
+    }
+
+    /// Rates over a second or more are more reliable than over the milliseconds of one pass.
+    package mutating func setRates(since earlier: [String: Counters]) {
+        let new = nodes.flatMap { node in
+            earlier[node.name].flatMap { node.counters()?.rates(since: $0, node: node.name) } ?? []
+        }
+        if !new.isEmpty { rates = new }
+    }
+
+    /// The counters of each node, as the baseline for rates.
+    package var counters: [String: Counters] {
+        // Counting and searching keys often takes more commands than clients send in the same time.
+        var own = searchCommands
+        for census in censuses { own[census.node, default: 0] += census.searched ? HashSlot.count : census.ownedSlots }
+        return nodes.reduce(into: [:]) { $0[$1.name] = $1.counters(own: own[$1.name] ?? 0) }
+    }
+
+    /// Whether a node that has had trouble with clients is receiving requests now.
+    package var needsRates: Bool {
+        nodes.contains { node in
+            // The acknowledgements of two replicas stay below this.
+            let hasInput = node.info?["instantaneous_input_kbps"].flatMap(Double.init) ?? 0 > 0.1
+            let hasClient = node.details?.clients.contains {
+                $0.kind == "normal" && $0.own != true && $0.idleSeconds ?? 0 < 3
+            }
+            return (hasInput || hasClient == true) && node.counters()?.showsTrouble == true
+        }
+    }
+
+    /// Slots that stand open somewhere, that two masters claim, or that nobody owns in any view.
+    var doubtfulSlots: SlotSet {
+        var owned = SlotSet()
+        var open = SlotSet()
+        var seen: Set<ObjectIdentifier> = []
+        for view in nodes.compactMap(\.nodes) {
+            for node in view.nodes where seen.insert(ObjectIdentifier(node.advertised)).inserted {
+                owned.formUnion(node.slots)
+            }
+            for half in view.myself?.openSlots ?? [] { open.insert(half.slot) }
+        }
+        open.formUnion(disputedSlots)
+        return owned.isEmpty ? open : open.union(SlotSet.all.subtracting(owned))
+    }
+
+    /// Slots that two masters claim; none where whole shards are in dispute, as in the middle of a failover.
+    private var disputedSlots: SlotSet {
+        var claimed = SlotSet()
+        var disputed = SlotSet()
+        for own in nodes.compactMap({ $0.nodes?.myself }) where own.isMaster {
+            disputed.formUnion(claimed.intersection(own.slots))
+            claimed.formUnion(own.slots)
+        }
+        return disputed.count > KeyCounting.slotLimit / 4 ? SlotSet() : disputed
+    }
+}
+
+/// An alternative address of a node.
+package struct Alias: Sendable, Hashable {
+    package let address: Endpoint
+    package let node: String
+}
+
+/// Passwords of nodes by directive.
+///
+/// It has no description that shows them and is never stored.
+package struct SecretVault: Sendable {
+    private var secrets: [String: [String: Secret]] = [:]
+    /// The password that the operator gave for all nodes, and so the one that all should have.
+    package var given: Secret?
+
+    /// What a directive is set to on any node.
+    package func all(_ directive: String) -> Set<Secret> {
+        Set(secrets.values.compactMap { $0[directive] }.filter { !$0.isEmpty })
+    }
+
+    package init() {}
+
+    /// The password called `name` (requirepass, masterauth) of a node; nil if it could not be read.
+    package subscript(node: String, name: String) -> Secret? {
+        get { secrets[node]?[name] }
+        set { secrets[node, default: [:]][name] = newValue }
+    }
+}

@@ -1,0 +1,372 @@
+import ClusterModel
+package import Facts
+import Foundation
+
+extension NodeSample {
+    var fact: NodeFact {
+        let version = info.flatMap { ServerVersion(info: $0) }
+        let own = nodes?.myself
+        return NodeFact(
+            node: name,
+            host: endpoint.host,
+            port: endpoint.port,
+            id: id?.text,
+            state: state.rawValue,
+            detail: detail,
+            seed: seed,
+            connectMilliseconds: connectMilliseconds,
+            replyMilliseconds: replyMilliseconds,
+            flavour: version?.flavour.rawValue,
+            version: version.map { "\($0.major).\($0.minor).\($0.patch)" },
+            versionNumber: version?.number,
+            rdbVersion: version?.rdbVersion,
+            clusterEnabled: info?.integer("cluster_enabled").map { $0 == 1 }
+                ?? (nodes != nil || clusterInfo?.state != nil ? true : isSentinel ? false : nil),
+            role: role,
+            authRequired: authRequired,
+            knownNodes: clusterInfo?.knownNodes ?? nodes?.nodes.count
+                ?? (isOutsideCluster ? neighbours.count + 1 : nil),
+            slotsOwned: own?.slots.count ?? (clusterInfo?.slotsAssigned == 0 ? 0 : nil),
+            keys: keys,
+            uptimeSeconds: info?.integer("uptime_in_seconds"),
+            configFile: info?["config_file"],
+            busPort: busEndpoint?.port,
+            nodeTimeoutMilliseconds: nodeTimeout,
+            user: details?.user,
+            shardID: details?.shardID,
+            commandCount: details?.commandCount,
+            service: service,
+            tlsFailure: tlsFailure,
+            origin: origin
+        )
+    }
+
+    /// The cloud service that runs it, if one does.
+    package var service: String? { ManagedService.name(asked.host, info) }
+
+    private var role: String? {
+        if isSentinel { return "sentinel" }
+        if let own = nodes?.myself { return own.isReplica ? "replica" : "master" }
+        return info.flatMap { ReplicationInfo($0) }?.role.rawValue
+    }
+
+    var nodeTimeout: Int? { config?["cluster-node-timeout"]?.text.flatMap { Int($0) } }
+
+    /// Keys of all databases; an empty keyspace can't be told from one that was not pasted.
+    private var keys: Int? {
+        guard let databases = info?.databases, origin != .pasted || !databases.isEmpty else { return nil }
+        return databases.values.reduce(0) { $0.plus($1) }
+    }
+
+    var infoFacts: [InfoFact] {
+        let name = name
+        // Entries come section by section.
+        var section = (title: "", key: "")
+        return ((info?.entries ?? []) + (details?.commandStats ?? [])).map { entry in
+            if entry.section != section.title { section = (entry.section, entry.section.lowercased()) }
+            return InfoFact(node: name, section: section.key, field: entry.field, value: entry.value)
+        }
+    }
+
+    var clusterInfoFact: ClusterInfoFact? {
+        guard let info = clusterInfo, let state = info.state else { return nil }
+        return ClusterInfoFact(
+            node: name,
+            state: state,
+            slotsAssigned: info.slotsAssigned ?? 0,
+            slotsOk: info.slotsOk ?? 0,
+            slotsPfail: info.slotsPfail ?? 0,
+            slotsFail: info.slotsFail ?? 0,
+            knownNodes: info.knownNodes ?? 0,
+            size: info.size ?? 0,
+            currentEpoch: Int(info.currentEpoch ?? 0),
+            myEpoch: Int(info.myEpoch ?? 0),
+            messagesSent: info.others["cluster_stats_messages_sent"].flatMap { Int($0) },
+            publishSent: info.others["cluster_stats_messages_publish_sent"].flatMap { Int($0) },
+            linksOverLimit: info.others["total_cluster_links_buffer_limit_exceeded"].flatMap { Int($0) },
+            votesAsked: info.others["cluster_stats_messages_auth-req_sent"].flatMap { Int($0) } ?? 0,
+            votesGiven: info.others["cluster_stats_messages_auth-ack_sent"].flatMap { Int($0) } ?? 0,
+            messagesReceived: info.others["cluster_stats_messages_received"].flatMap { Int($0) }
+        )
+    }
+
+    var clockFact: ClockFact? {
+        guard let clockMilliseconds, let localMilliseconds else { return nil }
+        return ClockFact(
+            node: name,
+            unixSeconds: Int(clockMilliseconds / 1000),
+            skewMilliseconds: Int(clockMilliseconds.minus(localMilliseconds)),
+            uncertaintyMilliseconds: Int(((replyMilliseconds ?? 0) / 2).rounded(.up))
+        )
+    }
+
+    /// Nil for a password, or a setting that the node does not have.
+    func configFact(_ setting: String, node: String) -> ConfigFact? {
+        guard let value = config?[setting]?.text else { return nil }
+        let place = placeOfSetting?(setting)
+        return ConfigFact(node: node, name: setting, value: value, origin: "live", file: place?.file, line: place?.line)
+    }
+
+    func secretFacts(_ numbers: inout SecretNumbers) -> [SecretFact] {
+        (config?.settings ?? []).compactMap { setting in
+            guard let secret = setting.value.secret else { return nil }
+            let place = placeOfSetting?(setting.name)
+            return SecretFact(
+                node: name,
+                name: setting.name,
+                isSet: !secret.isEmpty,
+                valueNumber: numbers.number(of: secret),
+                file: place?.file,
+                line: place?.line
+            )
+        }
+    }
+
+    var openHalves: [OpenHalfFact] {
+        (nodes?.myself?.openSlots ?? []).map {
+            OpenHalfFact(node: name, slot: $0.slot, direction: $0.direction.rawValue, peerID: $0.peer.text)
+        }
+    }
+
+    /// Pings of this node that have been pending for a second or longer.
+    ///
+    /// - Parameter names: addresses of the nodes that answered.
+    func silences(_ names: [NodeID: String]) -> [BusSilenceFact] {
+        guard let clock = clockMilliseconds else { return [] }
+        let name = name
+        return (nodes?.nodes ?? []).compactMap { line in
+            guard !line.isMyself, line.pingSent > 0, clock.minus(line.pingSent) >= 1000 else { return nil }
+            let subject = names[line.id] ?? line.endpoint?.description ?? "node \(line.id.short)"
+            return BusSilenceFact(
+                observer: name,
+                node: subject,
+                pingAgeMilliseconds: Int(clock.minus(line.pingSent)),
+                pongAgeMilliseconds: line.pongReceived > 0 ? Int(clock.minus(line.pongReceived)) : nil
+            )
+        }
+    }
+
+    /// Collectors that a stopped server's files can replace.
+    package static let answeredByFiles: [CollectorName] = [.clusterNodes, .config, .aclUsers]
+
+    var collectionFacts: [CollectionFact] {
+        if origin == .pasted { return pastedCollections }
+        if placeOfSetting != nil {
+            return Self.answeredByFiles.map { collector in
+                let isKnown = collector != .clusterNodes || nodes != nil
+                return CollectionFact(node: name, collector: collector, status: isKnown ? .ok : .notAsked)
+            }
+        }
+        let connect = CollectionFact(
+            node: name,
+            collector: .connect,
+            status: state.collectionStatus,
+            milliseconds: connectMilliseconds,
+            detail: detail
+        )
+        guard state == .answered || info != nil else { return [connect] }
+        var asked: [CollectionFact] = NodeQuery.allCases.compactMap { query in
+            guard let collector = query.collector else { return nil }
+            let refusal = refusals[collector]
+            var status = refusal.map { CollectionStatus(refusal: $0) } ?? .ok
+            // On a Sentinel, an unknown command is unsupported, not renamed.
+            if refusal != nil, isSentinel { status = .unsupported }
+            // A plain server has nothing to hide by refusing these.
+            if isOutsideCluster, [.clusterNodes, .clusterInfo].contains(query), status == .denied {
+                status = .unsupported
+            }
+            return CollectionFact(
+                node: name,
+                collector: collector,
+                status: status,
+                milliseconds: replyMilliseconds,
+                detail: refusal
+            )
+        }
+        if isSentinel {
+            let refusal = sentinel?.refusal
+            asked.append(
+                CollectionFact(
+                    node: name,
+                    collector: .sentinel,
+                    status: refusal.map { CollectionStatus(refusal: $0) } ?? .ok,
+                    detail: refusal
+                )
+            )
+        }
+        return [connect] + asked
+    }
+
+    func certificateFact(now: Date) -> CertificateFact? {
+        certificateEnd.map { seconds in
+            let end = Date(timeIntervalSince1970: Double(seconds))
+            return CertificateFact(
+                node: name,
+                validUntil: end.formatted(.iso8601),
+                daysLeft: Int((end.timeIntervalSince(now) / 86_400).rounded(.down))
+            )
+        }
+    }
+}
+
+// MARK: - What a Sentinel says
+
+extension NodeSample {
+    func sentinelFact() -> SentinelFact? {
+        guard isSentinel, let info else { return nil }
+        return SentinelFact(
+            node: name,
+            id: sentinel?.id,
+            masters: info.integer("sentinel_masters") ?? 0,
+            tilt: info.integer("sentinel_tilt").map { $0 != 0 },
+            tiltSeconds: info.integer("sentinel_tilt_since_seconds").flatMap { $0 < 0 ? nil : $0 },
+            runningScripts: info.integer("sentinel_running_scripts"),
+            queuedScripts: info.integer("sentinel_scripts_queue_length")
+        )
+    }
+
+    func sentinelMasterFacts(_ names: NodeNames) -> [SentinelMasterFact] {
+        (sentinel?.masters ?? []).compactMap { master in
+            let line = master.line
+            guard let advertised = line.endpoint, let title = line.text("name") else { return nil }
+            return SentinelMasterFact(
+                node: name,
+                name: title,
+                master: names.name(of: advertised, by: self),
+                host: advertised.host,
+                port: advertised.port,
+                flags: line.text("flags") ?? "",
+                down: line.has("s_down"),
+                agreedDown: line.has("o_down"),
+                roleReported: line.text("role-reported"),
+                quorum: line.integer("quorum"),
+                sentinels: (line.integer("num-other-sentinels") ?? 0).plus(1),
+                replicas: line.integer("num-slaves") ?? 0,
+                hasQuorum: master.hasQuorum,
+                quorumWord: master.quorumWord,
+                downAfterMilliseconds: line.integer("down-after-milliseconds"),
+                failoverTimeoutMilliseconds: line.integer("failover-timeout"),
+                parallelSyncs: line.integer("parallel-syncs"),
+                configEpoch: line.integer("config-epoch"),
+                failoverState: line.text("failover-state"),
+                replyAgeMilliseconds: line.integer("last-ping-reply"),
+                okReplyAgeMilliseconds: line.integer("last-ok-ping-reply"),
+                downMilliseconds: line.integer("s-down-time"),
+                notificationScript: line.text("notification-script"),
+                reconfigurationScript: line.text("client-reconfig-script")
+            )
+        }
+    }
+
+    func sentinelReplicaFacts(_ names: NodeNames) -> [SentinelReplicaFact] {
+        (sentinel?.masters ?? []).flatMap { master in
+            master.replicas.compactMap { line in
+                guard let advertised = line.endpoint else { return nil }
+                let followed = line.text("master-host").flatMap { host in
+                    line.integer("master-port").map { Endpoint(host: host, port: $0) }
+                }
+                return SentinelReplicaFact(
+                    node: name,
+                    name: master.line.text("name") ?? "",
+                    replica: names.name(of: advertised, by: self),
+                    master: followed.flatMap { $0.port == 0 || $0.host == "?" ? nil : names.name(of: $0, by: self) },
+                    down: line.has("s_down"),
+                    linkStatus: line.text("master-link-status"),
+                    priority: line.integer("slave-priority"),
+                    offset: line.integer("slave-repl-offset"),
+                    heard: line.text("runid").map { !$0.isEmpty },
+                    linkDownMilliseconds: line.integer("master-link-down-time"),
+                    replyAgeMilliseconds: line.integer("last-ping-reply"),
+                    okReplyAgeMilliseconds: line.integer("last-ok-ping-reply")
+                )
+            }
+        }
+    }
+
+    func sentinelPeerFacts(_ names: NodeNames) -> [SentinelPeerFact] {
+        (sentinel?.masters ?? []).flatMap { master in
+            master.sentinels.compactMap { line in
+                guard let advertised = line.endpoint else { return nil }
+                return SentinelPeerFact(
+                    node: name,
+                    name: master.line.text("name") ?? "",
+                    peer: names.name(of: advertised, by: self),
+                    peerID: line.text("runid"),
+                    down: line.has("s_down"),
+                    helloAgeMilliseconds: line.integer("last-hello-message")
+                )
+            }
+        }
+    }
+}
+
+// MARK: - What the second batch of queries brought
+
+extension NodeSample {
+    /// Writes second-batch facts, except those about other nodes; passwords and code become numbers.
+    func writeDetails(to writer: borrowing FactWriter, _ numbers: inout SampleNumbers) throws {
+        guard let details else { return }
+        try writer.add(details.clients)
+        try writer.add(details.slowEntries)
+        try writer.add(details.latencyEvents)
+        try writer.add(
+            details.users.map { ACLUserFact($0, node: name, origin: "live", &numbers.passwords, &numbers.wholes) }
+        )
+        try writer.add(details.modules)
+        try writer.add(details.missingCommands)
+        try writer.add(
+            details.libraries.map { library in
+                FunctionLibraryFact(
+                    node: name,
+                    name: library.name,
+                    engine: library.engine,
+                    functions: library.functions,
+                    codeNo: numbers.codes.number(of: library.code)
+                )
+            }
+        )
+        try writer.add(details.doctorMessages)
+        try writer.add(details.memoryStats)
+        try writer.add(details.slotStats)
+        try writer.add(details.slotMigrations)
+    }
+
+    /// The outcome of each second-batch query, including unsupported ones.
+    var detailCollectionFacts: [CollectionFact] {
+        guard state == .answered, placeOfSetting == nil, origin != .pasted else { return [] }
+        return DetailQuery.allCases.compactMap { query in
+            guard let collector = query.collector else { return nil }
+            let (status, detail) = detailStatus(query)
+            return CollectionFact(node: name, collector: collector, status: status, detail: detail)
+        }
+    }
+
+    private func detailStatus(_ query: DetailQuery) -> (CollectionStatus, String?) {
+        guard let details else { return (.notAsked, nil) }
+        guard details.asked.contains(query) else {
+            switch query {
+            case _ where nodes == nil && query.isAboutCluster: return (.unsupported, "it is not in a cluster")
+            case .clientList where info?.integer("connected_clients") ?? 0 > DetailQuery.clientLimit:
+                return (.notAsked, "it has more than \(DetailQuery.clientLimit) clients")
+            case .clusterSlots, .clusterShards: return (.notAsked, nil)
+            case .busLinks where nodes?.nodes.count ?? 0 > LargeAnswerQuotas.smallCluster: return (.notAsked, nil)
+            default: return (.unsupported, "this version has no such command")
+            }
+        }
+        guard let refusal = details.refusals[query] else { return (.ok, nil) }
+        return (CollectionStatus(refusal: refusal), refusal)
+    }
+}
+
+extension NodeSample {
+    /// Which commands its pasted replies answer; no other was asked.
+    var pastedCollections: [CollectionFact] {
+        let found: [CollectorName: Bool] = [
+            .connect: true, .info: info != nil, .config: config != nil, .clusterNodes: nodes != nil,
+            .clusterInfo: clusterInfo != nil, .clusterSlots: details != nil, .sentinel: sentinel != nil,
+        ]
+        return CollectorName.live.filter { $0 != .sentinel || sentinel != nil }.map {
+            CollectionFact(node: name, collector: $0, status: found[$0] == true ? .ok : .notAsked)
+        }
+    }
+}

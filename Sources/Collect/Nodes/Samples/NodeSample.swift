@@ -1,0 +1,209 @@
+package import ClusterModel
+package import Facts
+import Foundation
+import MachineAccess
+import ServerConnection
+
+/// One node's parsed replies at one moment.
+package struct NodeSample: Sendable {
+    /// Where it was reached.
+    package var endpoint: Endpoint
+    /// Where it was looked for: a user-supplied name, or an address that another node gave.
+    let asked: Endpoint
+    package var seed: Bool
+    package var state: NodeState
+    package var detail: String?
+    package var origin = Origin.observed
+    /// Set if the state is `tls`.
+    var tlsFailure: ConnectionResult?
+    package var connectMilliseconds: Double?
+    /// Certificate expiry, Unix time in seconds.
+    package var certificateEnd: Int?
+    var certificateHosts: CertificateHosts?
+    /// With --sni, the certificate is checked against that name, whatever the host.
+    var usesServerName = false
+    package var replyMilliseconds: Double?
+    package var info: InfoText?
+    package var nodes: ClusterNodes?
+    package var clusterInfo: ClusterInfo?
+    /// Settings, passwords included; these stay in memory.
+    package var config: ConfigReply?
+    /// The node's clock, Unix time in milliseconds.
+    package var clockMilliseconds: Int64?
+    /// This machine's clock half-way between request and reply, Unix time in milliseconds.
+    var localMilliseconds: Int64?
+    /// When it gave its answers.
+    package var answeredAt: ContinuousClock.Instant?
+    /// Whether the default user needs a password here.
+    package var authRequired: Bool?
+    /// For a stopped server: where its config has a setting; without a line if the setting has its default.
+    package var placeOfSetting: (@Sendable (_ name: String) -> (file: String, line: Int?))?
+    /// Its view as a Sentinel.
+    package var sentinel: SentinelView?
+    /// Its replies to the second batch; nil if not sent.
+    package var details: DetailFacts?
+    /// Rejected queries, with the server's error.
+    var refusals: [CollectorName: String] = [:]
+
+    package init(endpoint: Endpoint, seed: Bool, state: NodeState, detail: String? = nil) {
+        self.endpoint = endpoint
+        asked = endpoint
+        self.seed = seed
+        self.state = state
+        self.detail = detail
+    }
+
+    /// The node's own id; outside a cluster that of its process.
+    package var id: NodeID? {
+        if let nodes { return nodes.myself?.id }
+        return state == .answered ? info?["run_id"].flatMap { NodeID($0) } : nil
+    }
+
+    /// The address it goes by.
+    package var name: String { endpoint.description }
+
+    /// Whether it answered, or showed why it can't serve.
+    package var isExamined: Bool { [.answered, .unresponsive, .busy, .loading, .maxClients].contains(state) }
+
+    /// Why it could not be examined, with its address.
+    package var trouble: String {
+        let detail = detail ?? state.rawValue
+        return detail.contains(name) ? detail : "\(name): \(detail)"
+    }
+
+    /// Renames a node given by its external address or socket to the address that other nodes use.
+    mutating func takeInsideName(_ routes: Routes) {
+        if endpoint.port == 0 {
+            let advertised = nodes?.myself?.endpoint
+            let port = info?.integer("tcp_port").flatMap { $0 > 0 ? $0 : nil }
+            if let own = advertised ?? port.map({ Endpoint(host: "127.0.0.1", port: $0) }) { endpoint = own }
+        } else if !routes.isEmpty, let own = nodes?.myself?.endpoint, routes.address(of: own) == .tcp(endpoint) {
+            endpoint = own
+        }
+    }
+
+    /// The cluster bus address that it reports.
+    package var busEndpoint: Endpoint? {
+        guard let own = nodes?.myself else { return nil }
+        let host = own.host.isEmpty ? endpoint.host : own.host
+        return Endpoint(host: host, port: own.busPort ?? own.port + 10_000)
+    }
+
+    /// Whether it may hide the keys of slots that it neither owns nor imports, as Redis does since atomic slot migration
+    /// (8.4; measured on 8.6.2 and 8.8.0).
+    package var hidesForeignKeys: Bool {
+        info.flatMap { ServerVersion(info: $0) }.map { $0.flavour != .valkey && $0.number >= 80_400 } ?? false
+    }
+
+    /// The permissions of an ACL user on this node.
+    package func rules(of user: String) -> ACLRules? { details?.users.first { $0.user == user } }
+
+    /// Whether an ACL user exists here; nil if that could not be asked.
+    package func hasUser(_ name: String) -> Bool? {
+        guard let users = details?.users, !users.isEmpty else { return nil }
+        return users.contains { $0.user == name }
+    }
+}
+
+// MARK: - Whom it names
+
+extension NodeSample {
+    /// A server that runs without cluster mode, or a Sentinel, and answers as such.
+    var isOutsideCluster: Bool {
+        guard nodes == nil, let info, let refusal = refusals[.clusterNodes] else { return false }
+        // A server that is loading data or running a long script reports nothing else.
+        return info["cluster_enabled"] != "1"
+            && (info["cluster_enabled"] == "0" || CollectionStatus(refusal: refusal) != .denied)
+            && !["LOADING", "BUSY"].contains { refusal.hasPrefix($0) }
+    }
+
+    /// The port that may have been meant: the client port where a bus port was named, or a Sentinel's where no server listens.
+    var alternateEndpoint: Endpoint? {
+        let isBus = [.closed, .notRedis].contains(state) && endpoint.port > 10_000
+        if isBus { return Endpoint(host: endpoint.host, port: endpoint.port - 10_000) }
+        return state == .refused && endpoint.port == 6379 ? Endpoint(host: endpoint.host, port: 26_379) : nil
+    }
+
+    package var isSentinel: Bool { (info?["server_mode"] ?? info?["redis_mode"]) == "sentinel" }
+
+    /// The servers that it lists: in a cluster the other members, else its master, its replicas, and whatever a
+    /// Sentinel watches.
+    var neighbours: [Endpoint] {
+        guard nodes == nil else { return [] }
+        var advertised = sentinel?.endpoints ?? []
+        if let replication = info.flatMap({ ReplicationInfo($0) }) {
+            if let host = replication.masterHost, let port = replication.masterPort {
+                advertised.append(Endpoint(host: host, port: port))
+            }
+            advertised += replication.replicas.map { Endpoint(host: $0.ip, port: $0.port) }
+        }
+        // Programs that only read the stream announce no port.
+        return advertised.filter { !$0.host.isEmpty && (1...65535).contains($0.port) }.map {
+            $0.advertised(by: endpoint)
+        }
+    }
+
+    /// Where this replica looks for its master, if the cluster has lost the master's address.
+    var masterWithoutAddress: Endpoint? {
+        guard let nodes, let master = nodes.myself?.masterID, nodes[master]?.endpoint == nil,
+            let link = info.flatMap({ ReplicationInfo($0) }), let host = link.masterHost, let port = link.masterPort,
+            !host.isEmpty, port > 0
+        else { return nil }
+        return Endpoint(host: host, port: port)
+    }
+
+    /// Addresses of this master's connected replicas, if they outnumber its replicas that were reached as members.
+    func unlistedReplicas(_ reached: Set<NodeID>) -> [Endpoint] {
+        guard nodes != nil, let id, let replicas = info.flatMap({ ReplicationInfo($0) })?.replicas, !replicas.isEmpty,
+            replicas.count > nodes?.nodes.count(where: { $0.masterID == id && reached.contains($0.id) }) ?? 0
+        else { return [] }
+        return replicas.filter { !$0.ip.isEmpty && $0.port > 0 }.map { Endpoint(host: $0.ip, port: $0.port) }
+    }
+}
+
+// MARK: - Where it is
+
+extension NodeSample {
+    /// Whether it was reached at a loopback address and announces no other.
+    package var isOnLoopback: Bool {
+        let advertised = nodes?.myself?.host ?? ""
+        return endpoint.isOnlyLocal && Endpoint(host: advertised, port: endpoint.port).isOnlyLocal
+    }
+
+    /// The host that it announces: reaching a node at another address doesn't put it on another machine.
+    package var machine: String {
+        guard let host = nodes?.myself?.host, !host.isEmpty else { return endpoint.host }
+        return host
+    }
+
+    /// The hosts at which it was reached, and those that it announces.
+    package var ownHosts: [String] {
+        [asked.host, endpoint.host, nodes?.myself?.host, nodes?.myself?.hostname].compactMap(\.self)
+    }
+
+    /// Whether a server answers there, if only to refuse us.
+    var speaks: Bool {
+        switch state {
+        case .answered, .noPassword, .wrongPassword, .noPermission: true
+        default: false
+        }
+    }
+
+    func listens(at link: ReplicationInfo) -> Bool {
+        endpoint.host == link.masterHost && endpoint.port == link.masterPort
+    }
+}
+
+// MARK: - What it was
+
+extension NodeSample {
+    /// Whether one of the two replicated from the other before it became a master itself: it keeps that replication id.
+    package func sharesHistory(with other: NodeSample) -> Bool {
+        followed(other) || other.followed(self)
+    }
+
+    private func followed(_ other: NodeSample) -> Bool {
+        guard let id = info?["master_replid2"], id.contains(where: { $0 != "0" }) else { return false }
+        return other.info?["master_replid"] == id
+    }
+}

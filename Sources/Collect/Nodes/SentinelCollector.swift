@@ -1,0 +1,110 @@
+package import ClusterModel
+import RESP
+import ServerConnection
+
+/// Queries a Sentinel after authentication: what it monitors, and how it sees each server.
+struct SentinelCollector {
+    /// Some installations watch hundreds of masters with the same Sentinels.
+    private static let maxMasters = 200
+
+    func run(_ sample: inout NodeSample, over connection: ServerConnection, until deadline: ContinuousClock.Instant)
+        async
+    {
+        guard sample.isSentinel else { return }
+        var view = SentinelView()
+        let first = await ask([RESPCommand("SENTINEL", "MASTERS"), RESPCommand("SENTINEL", "MYID")])
+        view.id = first.count > 1 ? first[1].string : nil
+        view.refusal = first.first?.error?.description
+        let masters = Self.lines(first.first).prefix(Self.maxMasters)
+        let queries = masters.flatMap { master in
+            ["SLAVES", "SENTINELS", "CKQUORUM"].map {
+                RESPCommand("SENTINEL", .text($0), .text(master.text("name") ?? ""))
+            }
+        }
+        let answers = await ask(queries)
+        for (index, master) in masters.enumerated() {
+            var watched = SentinelView.Master(master)
+            let place = index * 3
+            if place + 2 < answers.count {
+                // Sentinel takes `redis-cli --rdb` for a replica at port 0.
+                watched.replicas = Self.lines(answers[place]).filter { $0.integer("port") != 0 }
+                watched.sentinels = Self.lines(answers[place + 1])
+                let quorum = answers[place + 2]
+                watched.quorumWord = quorum.error?.description ?? quorum.string
+                watched.hasQuorum = quorum.error == nil
+            }
+            view.masters.append(watched)
+        }
+        sample.sentinel = view
+
+        func ask(_ commands: [RESPCommand]) async -> [RESPValue] {
+            do throws(ConnectionError) {
+                return try await connection.send(commands, deadline: deadline)
+            } catch {
+                return error.replies
+            }
+        }
+    }
+
+    private static func lines(_ reply: RESPValue?) -> [SentinelLine] {
+        (reply?.array ?? []).compactMap { SentinelLine($0) }
+    }
+}
+
+/// What a Sentinel reports.
+package struct SentinelView: Sendable {
+    /// One of the masters that it watches.
+    package struct Master: Sendable {
+        package let line: SentinelLine
+        package var replicas: [SentinelLine] = []
+        package var sentinels: [SentinelLine] = []
+        /// Whether a failover could be agreed upon now; nil if that was not answered.
+        var hasQuorum: Bool?
+        /// The answer to SENTINEL CKQUORUM.
+        var quorumWord: String?
+
+        package init(_ line: SentinelLine) { self.line = line }
+    }
+
+    /// The name under which the other Sentinels know it.
+    var id: String?
+    var refusal: String?
+    package var masters: [Master] = []
+
+    /// Addresses of the other Sentinels that it knows, by id prefix.
+    var others: [(id: String, address: Endpoint)] {
+        masters.flatMap(\.sentinels).compactMap { line in
+            guard let id = line.text("runid"), let address = line.endpoint else { return nil }
+            return (String(id.prefix(8)), address)
+        }
+    }
+
+    /// Addresses of all servers that it knows.
+    var endpoints: [Endpoint] {
+        masters.flatMap { [$0.line] + $0.replicas + $0.sentinels }.compactMap(\.endpoint)
+    }
+
+    package init(masters: [Master] = []) { self.masters = masters }
+}
+
+/// One server as a Sentinel describes it: names and values.
+package struct SentinelLine: Sendable {
+    private let fields: [String: String]
+
+    init?(_ reply: RESPValue) {
+        guard let pairs = reply.pairs else { return nil }
+        fields = Dictionary(pairs.map { ($0.key.string ?? "", $0.value.string ?? "") }) { first, _ in first }
+        guard fields["name"] != nil else { return nil }
+    }
+
+    package init(_ fields: [String: String]) { self.fields = fields }
+
+    package func text(_ name: String) -> String? { fields[name] }
+    package func integer(_ name: String) -> Int? { fields[name].flatMap { Int($0) } }
+    package func has(_ flag: String) -> Bool { (fields["flags"] ?? "").split(separator: ",").contains { $0 == flag } }
+
+    package var endpoint: Endpoint? {
+        guard let host = fields["ip"], !host.isEmpty, let port = integer("port") else { return nil }
+        return Endpoint(host: host, port: port)
+    }
+}

@@ -1,0 +1,252 @@
+import ClusterModel
+package import Facts
+import Foundation
+package import Nodes
+import PastedText
+import Platform
+
+/// Whatever somebody has in hand: files, folders, archives and standard input, each recognized by its content.
+///
+/// Nothing throws: an input that can't be read or understood is listed in `unknown`. Nothing in an input is run, and
+/// no address in one is contacted. Of a long text only the last 4 MiB are kept.
+package struct Inputs: Sendable {
+    package private(set) var snapshots: [String] = []
+    package private(set) var captures: [String] = []
+    /// Config files and the like, and folders to search for them; absolute paths.
+    package private(set) var files: [String] = []
+    package private(set) var folders: [String] = []
+    /// The inputs as they are shown: absolute paths, or `-`.
+    package private(set) var targets: [String] = []
+    /// The names of the inputs of which temporary copies were made, by the path of the copy.
+    package private(set) var copies: [String: String] = [:]
+    private var pastes: [(name: String, paste: Paste)] = []
+    private var facts: [InputFact] = []
+    private var scratch: [ScratchFolder] = []
+
+    private static let maxTextBytes = 4 << 20
+    /// A pipe that never ends is read up to here.
+    private static let maxStreamBytes = 4 << 30
+    private static let maxLooseFiles = 200
+
+    /// - Parameters:
+    ///   - targets: paths, or `-` for standard input.
+    ///   - configs: paths of files that are config files, whatever they look like.
+    package init(_ targets: [String], configs: [String] = []) {
+        files = configs.map { URL(fileURLWithPath: $0).standardizedFileURL.path }
+        self.targets = files
+        for target in targets {
+            let path = target == "-" ? target : URL(fileURLWithPath: target).standardizedFileURL.path
+            guard !self.targets.contains(path) else { continue }
+            self.targets.append(path)
+            if FileTree().isFolder(path) {
+                folders.append(path)
+            } else if path.hasSuffix(".rcd") {
+                // Its reader says best what is wrong with a damaged one.
+                snapshots.append(target)
+            } else {
+                add(path, as: target == "-" ? "standard input" : target)
+            }
+        }
+    }
+
+    /// The inputs that were not understood, each with the reason.
+    package var unknown: [InputFact] { facts.filter { $0.kind == "unknown" } }
+
+    /// Whether replies or logs were found.
+    package var hasPastes: Bool { !pastes.isEmpty }
+
+    /// Whether replies of servers were found, which then stand for the servers.
+    package var hasReplies: Bool { pastes.contains { !$0.paste.replies.isEmpty || $0.paste.check.isComplete } }
+
+    /// Records why `files` and `folders` gave no server.
+    ///
+    /// - Parameters:
+    ///   - found: what was made of the files that looked relevant.
+    ///   - reason: for all of them together, if nothing else was understood either.
+    package mutating func refuse(_ found: [InputFact], otherwise reason: String) {
+        let named = { [copies] (text: String) in copies.reduce(text) { $0.replacing($1.key, with: $1.value) } }
+        let refused = found.filter { $0.kind == "unknown" }
+        for input in refused.prefix(20) { refuse(named(input.path), named(input.detail ?? "not understood")) }
+        guard refused.isEmpty, !hasPastes, captures.isEmpty else { return }
+        refuse(named((files + folders).joined(separator: " ")), named(reason))
+    }
+
+    private mutating func refuse(_ name: String, _ reason: String) { note(name, "unknown", reason) }
+
+    /// Looks at the logs, texts and captures that lie in the folders.
+    ///
+    /// Next to a deployment they are often old, or examples; there they are read only if they came in an archive.
+    package mutating func searchFolders(hasServers: Bool) {
+        for folder in folders where !hasServers || copies[folder] != nil {
+            // Documentation and programs quote examples.
+            let skipped = [".md", ".rst", ".html", ".java", ".go", ".py", ".js", ".ts", ".c", ".rs", ".rb", ".tcl"]
+            let found = Self.files(below: folder, depth: 4).filter { path in
+                !skipped.contains(where: path.hasSuffix) && !FilePath.name(of: path).lowercased().hasPrefix("readme")
+            }
+            if found.count > Self.maxLooseFiles, !hasServers {
+                refuse(
+                    copies[folder] ?? folder,
+                    "only the first \(Self.maxLooseFiles) of its files were searched for logs and replies"
+                )
+            }
+            for path in found.prefix(Self.maxLooseFiles) {
+                var single = Inputs([])
+                single.add(path, as: copies[folder].map { $0 + path.dropFirst(folder.count) } ?? path, depth: 1)
+                guard single.files.isEmpty, single.folders.isEmpty, single.unknown.isEmpty else { continue }
+                pastes += single.pastes
+                captures += single.captures
+                facts += single.facts
+                scratch += single.scratch
+            }
+        }
+    }
+
+    private static func files(below folder: String, depth: Int) -> [String] {
+        let tree = FileTree()
+        return tree.entries(in: folder).prefix(2000).sorted { $0.name < $1.name }.flatMap { entry -> [String] in
+            let path = FilePath.absolute(entry.name, in: folder)
+            guard !entry.name.hasPrefix("."), entry.name != "node_modules" else { return [] }
+            return entry.isFolder
+                ? depth > 0 ? files(below: path, depth: depth - 1) : [] : tree.isFile(path) ? [path] : []
+        }
+    }
+
+    /// Adds what the inputs were taken for, and the facts of pasted text; temporary paths become the names of inputs.
+    ///
+    /// - Parameters:
+    ///   - live: what running nodes said; empty if none was asked.
+    ///   - nodesWithLogs: those whose logs were read on their machines.
+    package func write(
+        to store: FactStore,
+        beside live: LiveSample,
+        nodesWithLogs: Set<String>,
+        numbers: inout SampleNumbers
+    ) throws {
+        try store.add(facts)
+        try PasteSample(pastes, beside: live, nodesWithLogs: nodesWithLogs).write(to: store, &numbers)
+        for (path, name) in copies { try store.replace(path: path, with: name) }
+    }
+
+    private mutating func note(_ name: String, _ kind: String, _ detail: String? = nil) {
+        facts.append(InputFact(path: name, kind: kind, detail: detail))
+    }
+
+    private mutating func add(_ path: String, as name: String, depth: Int = 0) {
+        do {
+            let handle =
+                path == "-" ? FileHandle.standardInput : try FileHandle(forReadingFrom: URL(fileURLWithPath: path))
+            try read(handle, path: FileTree().isFile(path) ? path : nil, name, depth)
+        } catch let trouble as InputTrouble {
+            refuse(name, trouble.reason)
+        } catch {
+            refuse(name, "it can't be read: \(SystemReason.of(error))")
+        }
+    }
+
+    /// - Parameter path: nil for a pipe.
+    private mutating func read(_ handle: FileHandle, path: String?, _ name: String, _ depth: Int) throws {
+        var head: [UInt8] = []
+        while head.count < InputFormat.headSize, let more = try handle.read(upToCount: InputFormat.headSize),
+            !more.isEmpty
+        {
+            head += more
+        }
+        let format = InputFormat(head: head)
+        // A file that is too damaged to be recognized is still judged as what its name says.
+        let isNamed =
+            path != nil && depth == 0
+            && [".conf", ".rdb", ".aof", ".acl", ".yml", ".yaml", ".sh"].contains(where: name.hasSuffix)
+        let pipe = path == nil && format != .text && format != .binary ? try folder(inMemory: true) : nil
+        let file = { (usual: String) in try path ?? pipe?.write(head, then: handle, as: usual) ?? name }
+        switch format {
+        case .snapshot: snapshots.append(try file("snapshot.rcd"))
+        case .capture: addCapture(try file("capture.pcap"), name)
+        case .serverFile(let usual): addFile(try file(usual), name, isCopy: path == nil || depth > 0)
+        case .tar, .zip:
+            guard depth < 2 else { throw InputTrouble("it is an archive within an archive. Unpack it") }
+            let unpacked = try folder(inMemory: path == nil).extract(try file("archive"), isZip: format == .zip)
+            folders.append(unpacked)
+            copies[unpacked] = name
+            note(name, "archive")
+        case .compressed(let program):
+            guard depth < 2 else { throw InputTrouble("it is compressed several times. Unpack it") }
+            try addCompressed(try file("compressed"), program, name, inMemory: path == nil, depth)
+        case .text, .binary:
+            let text = format == .text ? InputFormat.text(try Self.tail(handle, head, isFile: path != nil)) : ""
+            if try addText(text, name) { return }
+            if isNamed, let path { return addFile(path, name, isCopy: false) }
+            let what = head.isEmpty ? "it is empty" : format == .binary ? "it is binary data of an unknown format" : nil
+            refuse(name, what ?? "it holds no reply, log line or config file of Redis or Valkey")
+        }
+    }
+
+    private mutating func addCompressed(
+        _ file: String,
+        _ program: String,
+        _ name: String,
+        inMemory: Bool,
+        _ depth: Int
+    ) throws {
+        let folder = try folder(inMemory: inMemory)
+        // Captures are decompressed while they are read, as they may have any size.
+        if InputFormat(head: try folder.head(of: file, with: program)) == .capture, ["gzip", "zstd"].contains(program) {
+            return addCapture(file, name)
+        }
+        add(try folder.decompress(file, with: program), as: name, depth: depth + 1)
+    }
+
+    private mutating func addCapture(_ path: String, _ name: String) {
+        captures.append(path)
+        note(name, "capture")
+    }
+
+    private mutating func addFile(_ path: String, _ name: String, isCopy: Bool) {
+        files.append(path)
+        if isCopy { copies[path] = name }
+    }
+
+    /// False if nothing in it was recognized.
+    private mutating func addText(_ text: String, _ name: String) throws -> Bool {
+        let blocks = InputFormat.fencedFiles(in: text).filter { $0.name != "nodes.conf" }
+        let folder = blocks.isEmpty ? nil : try self.folder(inMemory: true)
+        for (place, block) in blocks.enumerated() {
+            guard let folder else { break }
+            // Servers that have nothing else to tell them apart are named after their folders.
+            mkdir("\(folder.path)/block-\(place + 1)", 0o700)
+            let file = try folder.write(Array(block.text.utf8), as: "block-\(place + 1)/\(block.name)")
+            addFile(file, blocks.count == 1 ? name : "\(name) (block \(place + 1))", isCopy: true)
+        }
+        let paste = Paste(text)
+        if !paste.isEmpty { pastes.append((name, paste)) }
+        return !paste.isEmpty || !blocks.isEmpty
+    }
+
+    /// The end of a text whose beginning has been read.
+    private static func tail(_ handle: FileHandle, _ head: [UInt8], isFile: Bool) throws -> [UInt8] {
+        var (bytes, total) = (head, head.count)
+        if isFile {
+            let start = max(
+                UInt64(head.count),
+                max(try handle.seekToEnd(), UInt64(maxTextBytes)) - UInt64(maxTextBytes)
+            )
+            try handle.seek(toOffset: start)
+            if start > head.count { (bytes, total) = ([], Int(start)) }
+        }
+        while total < maxStreamBytes || isFile && bytes.count < maxTextBytes,
+            let more = try handle.read(upToCount: 1 << 20), !more.isEmpty
+        {
+            bytes += more
+            total += more.count
+            if bytes.count > 2 * maxTextBytes { bytes.removeFirst(maxTextBytes) }
+        }
+        guard total > maxTextBytes else { return bytes }
+        // The first line is only the end of one.
+        return Array(bytes.suffix(maxTextBytes).drop { $0 != 0x0A })
+    }
+
+    private mutating func folder(inMemory: Bool) throws -> ScratchFolder {
+        let folder = try ScratchFolder(inMemory: inMemory)
+        scratch.append(folder)
+        return folder
+    }
+}

@@ -1,0 +1,201 @@
+import ClusterModel
+import ConfigFiles
+import Facts
+import Nodes
+import PastedText
+import Platform
+
+/// What pasted replies and logs say, before it becomes facts.
+///
+/// Replies become the samples of nodes, as those of a live scan do. Where running nodes are examined, too, these have
+/// the last word: the text counts only for servers that did not answer.
+struct PasteSample: Sendable {
+    private var servers: [PastedServer] = []
+    private var logs: [LogSample] = []
+    private var faults: [ReportedFaultFact] = []
+    private var inputs: [InputFact] = []
+    private let live: LiveSample
+    private let nodesWithLogs: Set<String>
+
+    /// A view that is this much older than another shows an earlier state, in milliseconds.
+    private static let maxViewAge: Int64 = 60_000
+    private static let maxServers = 300
+
+    /// - Parameters:
+    ///   - pastes: each with the name of its input.
+    ///   - live: what running nodes said; empty if none was asked.
+    init(_ pastes: [(name: String, paste: Paste)], beside live: LiveSample, nodesWithLogs: Set<String>) {
+        self.nodesWithLogs = nodesWithLogs
+        self.live = live
+        for (name, paste) in pastes { addReplies(of: paste, name) }
+        if let newest = servers.compactMap(\.viewTime).max() {
+            servers.removeAll { $0.viewTime.map { newest - $0 > Self.maxViewAge } == true }
+        }
+        var taken: Set<Endpoint> = []
+        let lines = servers.flatMap { $0.lists.values.flatMap(\.nodes) }
+        for place in servers.indices {
+            servers[place].chooseName(lines, taken: taken)
+            taken.insert(servers[place].name)
+        }
+        faults = servers.flatMap { $0.faults(among: servers) }
+        for (name, paste) in pastes {
+            let names = paste.logs.map { addLog($0, name, &taken) }
+            let checked = paste.check.nodes.first?.name ?? PastedServer.unnamed
+            faults += paste.check.faults.map {
+                ReportedFaultFact($0, of: checked, source: "\(name), redis-cli --cluster")
+            }
+            for (speaker, fault) in paste.faults {
+                let known = servers.first { $0.speaker == speaker }?.name ?? speaker.endpoint
+                let node = known?.description ?? speaker.label ?? PastedServer.unnamed
+                faults.append(ReportedFaultFact(fault, of: node, source: name))
+            }
+            inputs.append(input(name, paste, logs: names))
+        }
+        let answered = Set(live.nodes.filter { $0.state == .answered }.map(\.name))
+        // Faults of the cluster as a whole would be judged better by its running nodes.
+        let speakers = answered.isEmpty ? [] : servers.map(\.name.description)
+        faults.removeAll { answered.contains($0.node) || speakers.contains($0.node) }
+    }
+
+    private mutating func addReplies(of paste: Paste, _ source: String) {
+        var last: Int?
+        for reply in paste.replies {
+            var new = PastedServer(reply.speaker, source: source)
+            new.add(reply.command, reply.content)
+            let guess = reply.speaker == Speaker() ? last : servers.lastIndex { $0.speaker == reply.speaker }
+            last =
+                servers.firstIndex { $0.isSource(of: new) }
+                ?? guess.flatMap { servers[$0].mayContinue(with: new) ? $0 : nil }
+            if let last {
+                servers[last].merge(new)
+            } else if servers.count < Self.maxServers {
+                last = servers.count
+                servers.append(new)
+            }
+        }
+        // It has no epochs, so it can't be compared with another view.
+        guard paste.check.isComplete, servers.allSatisfy({ $0.view == nil }) else { return }
+        var nodes = paste.check.nodes
+        nodes[0].flags.insert(.myself)
+        var asked = PastedServer(Speaker(), source: source)
+        (asked.speaker.host, asked.speaker.port) = (nodes[0].host, nodes[0].port)
+        asked.add(PastedServer.check, .nodes(NodeList(nodes: nodes, isComplete: true)))
+        if let known = servers.firstIndex(where: { $0.isSource(of: asked) }) {
+            servers[known].merge(asked)
+        } else {
+            servers.append(asked)
+        }
+    }
+
+    /// Returns the name of its server.
+    private mutating func addLog(_ log: PastedLog, _ source: String, _ taken: inout Set<Endpoint>) -> String {
+        let text = log.text
+        let ending = LogEnding(text, LogSummary(text))
+        let running = live.nodes.filter { node in
+            ending.id.map { $0 == node.id } ?? (log.speaker.label.map(node.ownHosts.contains) == true)
+        }
+        if let node = running.first, running.count == 1, node.state == .answered {
+            // It may have been read in place already.
+            if !nodesWithLogs.contains(node.name), !logs.contains(where: { $0.node == node.name }) {
+                logs.append(LogSample(node: node.name, source: source, text: text, clock: .own))
+            }
+            return node.name
+        }
+        let listed = servers.flatMap { $0.lists.values.flatMap(\.nodes) }.first { $0.id == ending.id }?.endpoint
+        let labelled = servers.first { log.speaker.label != nil && $0.speaker.label == log.speaker.label }?.name
+        let own = Endpoint(host: log.speaker.label ?? PastedServer.unnamed, port: ending.port ?? 0)
+        let name = listed ?? labelled ?? PastedServer.unused(own, taken)
+        taken.insert(name)
+        logs.append(LogSample(node: name.description, source: source, text: text, clock: nil))
+        // A view knows more about a node than a log, which has only its id.
+        let viewed = Set(servers.flatMap { $0.lists.values.flatMap(\.nodes) }.map { "node \($0.id.short)" })
+        faults += ending.faults.filter { !viewed.contains($0.node ?? "") }
+            .map { ReportedFaultFact($0, of: name.description, source: source) }
+        return name.description
+    }
+
+    private func input(_ name: String, _ paste: Paste, logs: [String]) -> InputFact {
+        func list(_ names: [String]) -> String {
+            names.count > 3 ? "\(names.count) servers" : names.joined(separator: ", ")
+        }
+        var speakers: [String: [String]] = [:]
+        for server in servers where server.source == name && server.commands != [PastedServer.check] {
+            speakers[server.commands.joined(separator: ", "), default: []].append(server.name.description)
+        }
+        var parts = speakers.sorted { $0.key < $1.key }.map { "\($0.key) of \(list($0.value))" }
+        if parts.isEmpty, !paste.replies.isEmpty {
+            parts = [Set(paste.replies.map(\.command)).sorted().joined(separator: ", ")]
+        }
+        if paste.check.isFound { parts.append("output of redis-cli --cluster") }
+        if parts.isEmpty, !paste.faults.isEmpty { parts.append("an error message") }
+        if !parts.isEmpty, !live.nodes.isEmpty { parts.append("used only for nodes that did not answer") }
+        let lines = paste.logs.reduce(0) { $0 + $1.count }
+        let ofLogs = logs.isEmpty ? [] : ["\(lines) log line\(lines == 1 ? "" : "s") of \(list(logs))"]
+        return InputFact(
+            path: name,
+            kind: parts.isEmpty ? "log" : "paste",
+            detail: (parts + ofLogs).joined(separator: "; ")
+        )
+    }
+
+    /// One or two commands, the most telling first.
+    private var missing: [String] {
+        let kinds = Set(faults.compactMap { StatedFault.Kind(rawValue: $0.kind) })
+        let lines = servers.flatMap { $0.lists.values.flatMap(\.nodes) }
+        let first = servers.first?.name.description ?? logs.first?.node
+        let replica = servers.first { $0.info["master_link_status"] == "down" }
+        let isCluster =
+            !lines.isEmpty || servers.contains { !$0.clusterInfo.entries.isEmpty }
+            || !kinds.isDisjoint(with: [
+                .masterFailed, .slotsOpen, .slotsUncovered, .viewsDiffer, .notEmpty, .joinHangs,
+            ])
+        var commands: [String] = []
+        if kinds.contains(.exits) { return ["grep -v '^#' CONFIGFILE"] }
+        if let replica, logs.isEmpty { commands.append("tail -n 100 LOGFILE   # on \(replica.name)") }
+        if let link = replica.flatMap({ ReplicationInfo($0.info) }), let host = link.masterHost,
+            let port = link.masterPort
+        {
+            commands.append(client(Endpoint(host: host, port: port).description, "info replication"))
+        } else if isCluster {
+            // The other side of an open slot, or of a failure, knows most.
+            let heard = Set(servers.map(\.name.description))
+            let unheard = lines.filter { !heard.contains($0.name) && $0.endpoint != nil }
+            let open = faults.first { $0.kind == StatedFault.Kind.slotsOpen.rawValue }?.peer
+            let other = open ?? (unheard.first { !$0.isHeard } ?? unheard.first)?.name
+            let hasView = servers.contains { $0.view != nil }
+            if !hasView || other != nil { commands.append(client(hasView ? other : first, "cluster nodes")) }
+        } else if !servers.contains(where: { $0.info["used_memory"] != nil && $0.info["role"] != nil }) {
+            commands.append(client(first, "info"))
+        }
+        if logs.isEmpty, replica == nil { commands.append("tail -n 100 LOGFILE") }
+        return Array(commands.prefix(2))
+    }
+
+    private func client(_ node: String?, _ command: String) -> String {
+        let known = node.flatMap { Endpoint($0) }.flatMap { isAddress($0) ? $0 : nil }
+        return "redis-cli \(known.map { "-h \($0.host) -p \($0.port)" } ?? "-h HOST -p PORT") \(command)"
+    }
+
+    private func isAddress(_ endpoint: Endpoint) -> Bool {
+        Speaker.name(endpoint.host) != nil && !endpoint.host.hasPrefix("unnamed-") && !endpoint.host.hasPrefix("node-")
+    }
+
+    /// Whether replies of servers were found, and no running node takes their place.
+    var hasNodes: Bool { live.nodes.isEmpty && !servers.isEmpty }
+
+    func write(to store: FactStore, _ numbers: inout SampleNumbers) throws {
+        if hasNodes { try LiveSample(nodes: servers.map(\.sample)).writeNodes(to: store, &numbers) }
+        try store.add { writer in
+            try writer.add(inputs)
+            try writer.add(logs.map(\.fact))
+            try writer.add(logs.flatMap(\.events))
+            try writer.add(logs.map(\.collection))
+            try writer.add(faults)
+            guard live.nodes.isEmpty, !inputs.isEmpty else { return }
+            try writer.add(missing.map { MissingOutputFact(command: $0) })
+            guard servers.isEmpty else { return }
+            let node = logs.first?.node ?? PastedServer.unnamed
+            try writer.add(CollectorName.live.map { CollectionFact(node: node, collector: $0, status: .notAsked) })
+        }
+    }
+}

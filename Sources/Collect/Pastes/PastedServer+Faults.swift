@@ -1,0 +1,118 @@
+import ClusterModel
+import Facts
+import Nodes
+import PastedText
+
+extension PastedServer {
+    /// What its replies state about servers that are not heard themselves, and about slots.
+    ///
+    /// - Parameter all: every server of the text, this one included.
+    func faults(among all: [PastedServer]) -> [ReportedFaultFact] {
+        let heard = Set(all.map(\.name.description))
+        let lines = all.flatMap { $0.lists.values.flatMap(\.nodes) }
+        let stated = lists.sorted { $0.key < $1.key }.flatMap { command, list in
+            (failures(in: list, but: heard) + openSlots(in: list, lines)).map { (command, $0) }
+        }
+        let others = all.contains { $0.view != nil } ? [] : slotFaults
+        return (stated + others + linkFaults + sentinelFaults(but: heard)).map { command, fault in
+            ReportedFaultFact(fault, of: name.description, source: "\(name) \(command)")
+        }
+    }
+
+    private func failures(in list: NodeList, but heard: Set<String>) -> [StatedFault] {
+        let owners = list.nodes.filter { !$0.slots.isEmpty }
+        let isSuspected = { (node: ClusterNode) in !node.flags.isDisjoint(with: [.fail, .pfail]) }
+        // A node that has lost most masters tells more about itself than about them.
+        if list.isComplete, owners.count >= 3, owners.count(where: isSuspected) * 2 >= owners.count { return [] }
+        return list.nodes.compactMap { node in
+            // In a whole view, ids without an address have rules of their own.
+            let isGone = list.isComplete && !node.flags.isDisjoint(with: [.noaddr, .handshake])
+            guard isSuspected(node), !isGone, !heard.contains(node.name) else { return nil }
+            let kind: StatedFault.Kind =
+                !node.flags.contains(.fail) ? .nodeSuspected : node.isReplica ? .replicaFailed : .masterFailed
+            let text = "\(node.id.short) \(node.name) \(node.flags) \(node.slots)"
+            return StatedFault(kind, node: node.name, peer: name.description, slots: node.slots, text: text)
+        }
+    }
+
+    private func openSlots(in list: NodeList, _ lines: [ClusterNode]) -> [StatedFault] {
+        let halves = list.nodes.first(where: \.isMyself)?.openSlots ?? []
+        return Dictionary(grouping: halves, by: \.peer).sorted { $0.key < $1.key }.compactMap { id, halves in
+            // Where the other side is heard, too, the two are compared.
+            let other = lines.first { $0.id == id && $0.isMyself }
+            guard let first = halves.first, other == nil || first.direction == .migrating && other?.openSlots != []
+            else { return nil }
+            let peer = lines.first { $0.id == id && $0.endpoint != nil }?.name ?? "node \(id.short)"
+            let slots = SlotSet(halves.map { $0.slot...$0.slot })
+            let text = "[\(first.slot)\(first.direction == .migrating ? "->-" : "-<-")\(id)]"
+            return StatedFault(.slotsOpen, peer: peer, slots: slots, text: text)
+        }
+    }
+
+    /// Without a whole view, the counts of CLUSTER INFO or the gaps of a slot map are all there is.
+    private var slotFaults: [(String, StatedFault)] {
+        var faults: [(String, StatedFault)] = []
+        if let assigned = clusterInfo.integer("cluster_slots_assigned"), (0..<HashSlot.count).contains(assigned),
+            assigned > 0 || clusterInfo.integer("cluster_known_nodes") != 1
+        {
+            faults.append(("CLUSTER INFO", StatedFault(.slotsUncovered, text: "cluster_slots_assigned:\(assigned)")))
+        }
+        for field in ["cluster_slots_fail", "cluster_slots_pfail"] {
+            guard let count = clusterInfo.integer(field), count > 0 else { continue }
+            faults.append(("CLUSTER INFO", StatedFault(.slotsFailed, text: "\(field):\(count)")))
+        }
+        if faults.isEmpty, clusterInfo["cluster_state"] == "fail", sample.clusterInfo?.knownNodes != 1 {
+            faults.append(("CLUSTER INFO", StatedFault(.clusterFail, text: "cluster_state:fail")))
+        }
+        for command in ["CLUSTER SLOTS", "CLUSTER SHARDS"] where clusterInfo.entries.isEmpty {
+            guard let missing = lists[command]?.nodes.reduce(SlotSet.all, { $0.subtracting($1.slots) }),
+                !missing.isEmpty
+            else { continue }
+            faults.append((command, StatedFault(.slotsUnlisted, slots: missing, text: "no range holds \(missing)")))
+        }
+        return faults
+    }
+
+    /// With the address of the master, INFO replication says this by itself.
+    private var linkFaults: [(String, StatedFault)] {
+        guard info["master_link_status"] == "down", ReplicationInfo(info)?.masterPort == nil else { return [] }
+        return [("INFO replication", StatedFault(.syncFailed, peer: "unnamed-master", text: "master_link_status:down"))]
+    }
+
+    private func sentinelFaults(but heard: Set<String>) -> [(String, StatedFault)] {
+        let whole = Set(sentinelView.masters.map { $0.line.text("name") })
+        return watched.flatMap { line -> [StatedFault] in
+            guard let node = line.endpoint?.description else { return [] }
+            var faults: [StatedFault] = []
+            if line.has("s_down"), !heard.contains(node) {
+                let kind: StatedFault.Kind =
+                    line.has("master") ? .masterDown : line.has("sentinel") ? .sentinelDown : .replicaFailed
+                let text = "\(node) flags \(line.has("o_down") ? "s_down,o_down" : "s_down")"
+                faults.append(StatedFault(kind, node: node, peer: name.description, text: text))
+            }
+            guard line.has("master"), !whole.contains(line.text("name")) else { return faults }
+            if line.integer("num-slaves") == 0 {
+                faults.append(StatedFault(.noReplicas, peer: node, text: "num-slaves 0"))
+            }
+            if line.integer("num-other-sentinels") == 0 {
+                faults.append(StatedFault(.loneSentinel, peer: node, text: "num-other-sentinels 0"))
+            }
+            return faults
+        }.map { ("SENTINEL", $0) }
+    }
+}
+
+extension ReportedFaultFact {
+    init(_ fault: StatedFault, of speaker: String, source: String) {
+        self.init(
+            node: fault.node ?? speaker,
+            kind: fault.kind,
+            peer: fault.peer,
+            slots: fault.slots?.description,
+            slotCount: fault.slots?.count,
+            count: fault.count,
+            source: source,
+            text: fault.text
+        )
+    }
+}

@@ -1,0 +1,190 @@
+import ClusterModel
+import Facts
+import Nodes
+import PastedText
+
+/// The pasted replies of one server.
+struct PastedServer: Sendable {
+    var speaker: Speaker
+    /// The input that holds its first reply.
+    let source: String
+    private(set) var name = Endpoint(host: PastedServer.unnamed, port: 0)
+    private(set) var commands: [String] = []
+    /// By command.
+    private(set) var lists: [String: NodeList] = [:]
+    private(set) var info = InfoText([])
+    private(set) var clusterInfo = InfoText([])
+    private var config: [String] = []
+    private var sentinel: [[String: String]] = []
+
+    /// Stands for a host that the text does not give.
+    static let unnamed = "unnamed-server"
+
+    init(_ speaker: Speaker, source: String) {
+        self.speaker = speaker
+        self.source = source
+    }
+
+    private var own: ClusterNode? { lists.values.lazy.flatMap(\.nodes).first(where: \.isMyself) }
+
+    /// The list that shows the whole cluster, if one does.
+    var view: [ClusterNode]? {
+        ["CLUSTER NODES", "CLUSTER SHARDS", Self.check].lazy.compactMap { lists[$0] }.first(where: \.isComplete)?.nodes
+    }
+
+    static let check = "--cluster check"
+
+    /// Whether the reply is certainly its own, by an id or by an address.
+    func isSource(of reply: PastedServer) -> Bool {
+        if let own, let other = reply.own { return own.id == other.id }
+        if let id = info["run_id"], let other = reply.info["run_id"] { return id == other && NodeID(id) != nil }
+        return reply.speaker.endpoint != nil && reply.speaker.endpoint == speaker.endpoint ?? own?.endpoint
+    }
+
+    /// Whether the reply may be its next one: `127.0.0.1:6379>` is the prompt of every server.
+    func mayContinue(with reply: PastedServer) -> Bool {
+        let isRepeated =
+            reply.lists.keys.contains { lists[$0] != nil } || reply.info.entries.contains { info[$0.field] != nil }
+            || !clusterInfo.entries.isEmpty && !reply.clusterInfo.entries.isEmpty
+            || reply.config.first.map(config.contains) == true || reply.sentinel.contains(where: hasRecord)
+        let isSameKind = isSentinel == reply.isSentinel
+        return source == reply.source && !isRepeated && isSameKind
+    }
+
+    private func hasRecord(_ record: [String: String]) -> Bool { sentinel.contains { $0["name"] == record["name"] } }
+
+    private var isSentinel: Bool {
+        !sentinel.isEmpty || info["sentinel_masters"] != nil || info["master0"] != nil
+            || (info["server_mode"] ?? info["redis_mode"]) == "sentinel"
+    }
+
+    mutating func add(_ command: String, _ content: PastedReply.Content) {
+        if !commands.contains(command) { commands.append(command) }
+        switch content {
+        case .nodes(let list): lists[command] = list
+        case .info(let entries): info = InfoText(entries)
+        case .clusterInfo(let entries): clusterInfo = InfoText(entries)
+        case .config(let pairs): config = pairs
+        case .sentinel(let records): sentinel = records
+        }
+    }
+
+    /// Adds later replies; they replace the sections and records that they repeat.
+    mutating func merge(_ later: PastedServer) {
+        if speaker == Speaker() { speaker = later.speaker }
+        commands += later.commands.filter { !commands.contains($0) }
+        lists.merge(later.lists) { $1 }
+        let repeated = Set(later.info.entries.filter { info[$0.field] != nil }.map(\.section))
+        info = InfoText(info.entries.filter { !repeated.contains($0.section) } + later.info.entries)
+        if !later.clusterInfo.entries.isEmpty { clusterInfo = later.clusterInfo }
+        config = later.config + config
+        sentinel = sentinel.filter { !later.hasRecord($0) } + later.sentinel
+    }
+
+    /// When it gave its view, Unix time in milliseconds; nil unless it hears from all other nodes.
+    var viewTime: Int64? {
+        guard let nodes = lists["CLUSTER NODES"]?.nodes, nodes.allSatisfy(\.isHeard) else { return nil }
+        return nodes.map(\.pongReceived).max().flatMap { $0 > 0 ? $0 : nil }
+    }
+
+    /// Takes the best name that the text gives: its own, that in the view of another node, or that of its prompt.
+    ///
+    /// - Parameter lines: those of all views in the text.
+    mutating func chooseName(_ lines: [ClusterNode], taken: Set<Endpoint>) {
+        let own = own
+        let listed = own.flatMap { own in
+            own.endpoint ?? lines.first { $0.id == own.id && $0.endpoint != nil }?.endpoint
+        }
+        let port = speaker.port ?? own.flatMap { $0.port > 0 ? $0.port : nil } ?? info.integer("tcp_port") ?? 0
+        // Where all nodes run on one machine, the port tells which of them spoke.
+        let hosts = Set(lines.compactMap(\.endpoint?.host))
+        let isLocal = speaker.port != nil && hosts.allSatisfy { Endpoint(host: $0, port: 0).isOnlyLocal }
+        let byPort = hosts.count == 1 && own == nil ? lines.first { $0.port == port }?.endpoint : nil
+        // Loopback addresses that it reports would otherwise seem to be those of another machine.
+        let reported = watched.compactMap(\.endpoint?.host) + [info["master_host"]].compactMap(\.self)
+        let isAlone = !reported.isEmpty && reported.allSatisfy { Endpoint(host: $0, port: 0).isOnlyLocal }
+        let local = port > 0 ? "127.0.0.1" : "localhost"
+        let host = isAlone ? local : speaker.label ?? (isLocal ? local : Self.unnamed)
+        let wanted =
+            listed ?? speaker.endpoint ?? byPort ?? Endpoint(host: host, port: (0...65_535).contains(port) ? port : 0)
+        name = Self.unused(wanted, taken)
+    }
+
+    /// The name itself, or one with a number if another server has it.
+    static func unused(_ wanted: Endpoint, _ taken: Set<Endpoint>) -> Endpoint {
+        let stem = wanted.hostIsAddress ? unnamed : wanted.host
+        let numbered = (2...taken.count + 2).lazy.map { Endpoint(host: "\(stem)-\($0)", port: wanted.port) }
+        return taken.contains(wanted) ? numbered.first { !taken.contains($0) } ?? wanted : wanted
+    }
+
+    /// Its replies as if it had been asked.
+    var sample: NodeSample {
+        var node = NodeSample(endpoint: name, seed: false, state: .answered)
+        node.origin = .pasted
+        node.nodes = view.map { ClusterNodes(nodes: $0) }
+        let mode = isSentinel ? [InfoText.Entry(section: "Server", field: "redis_mode", value: "sentinel")] : []
+        let entries = info.entries + mode.filter { info[$0.field] == nil }
+        node.info = entries.isEmpty ? nil : InfoText(entries)
+        // Facts have no place for a count that is not known.
+        if ["cluster_state", "cluster_slots_assigned", "cluster_known_nodes"].allSatisfy({ clusterInfo[$0] != nil }) {
+            node.clusterInfo = ClusterInfo.parse(clusterInfo.entries.map { "\($0.field):\($0.value)\n" }.joined())
+        }
+        node.config = config.isEmpty ? nil : ConfigReply(flat: config)
+        node.sentinel = isSentinel ? sentinelView : nil
+        let advertised = (lists["CLUSTER SLOTS"]?.nodes ?? []).map { line in
+            AdvertisedEndpointFact(
+                source: "CLUSTER SLOTS",
+                id: line.id.text,
+                endpoint: line.host,
+                port: line.port,
+                role: line.isMaster ? "master" : "replica",
+                observers: 1,
+                observer: name.description
+            )
+        }
+        if !advertised.isEmpty {
+            node.details = DetailFacts()
+            node.details?.advertisedEndpoints = advertised
+        }
+        return node
+    }
+
+    /// Each server that it reports as a Sentinel, those of INFO sentinel included.
+    var watched: [SentinelLine] {
+        // `master0:name=main,status=ok,address=10.0.0.1:6379,slaves=2,sentinels=3`
+        let summaries = info.entries(in: "Sentinel").filter { $0.field.hasPrefix("master") }.compactMap {
+            entry -> [String: String]? in
+            let pairs = InfoPairs(entry.value)
+            guard let name = pairs["name"], let address = pairs["address"].flatMap({ Endpoint($0) }) else { return nil }
+            let flags = ["sdown": "s_down,master", "odown": "s_down,o_down,master"][pairs["status"] ?? ""]
+            return [
+                "name": name, "ip": address.host, "port": "\(address.port)", "flags": flags ?? "master",
+                "num-slaves": "\(pairs.integer("slaves") ?? 0)",
+                "num-other-sentinels": "\((pairs.integer("sentinels") ?? 1).minus(1))",
+            ]
+        }
+        return (sentinel + summaries.filter { !hasRecord($0) }).filter { Speaker.name($0["ip"] ?? "") != nil }
+            .map { SentinelLine($0) }
+    }
+
+    /// The masters of which all replicas and Sentinels are listed; a part would show a Sentinel that knows too few.
+    var sentinelView: SentinelView {
+        let lines = watched
+        let masters = lines.filter { $0.has("master") }
+        return SentinelView(
+            masters: masters.compactMap { line in
+                var master = SentinelView.Master(line)
+                // The lists don't name their master.
+                if masters.count == 1 {
+                    (master.replicas, master.sentinels) = (
+                        lines.filter { $0.has("slave") }, lines.filter { $0.has("sentinel") }
+                    )
+                }
+                let isWhole =
+                    line.integer("num-slaves") == master.replicas.count
+                    && line.integer("num-other-sentinels") == master.sentinels.count
+                return isWhole ? master : nil
+            }
+        )
+    }
+}

@@ -1,0 +1,21 @@
+import Glibc
+
+/// An exclusive advisory lock (flock) on a file, held until it is deallocated or the process ends, however it ends.
+package final class FileLock: Sendable {
+    private let descriptor: Int32
+
+    private init(descriptor: Int32) { self.descriptor = descriptor }
+
+    /// Creates the file if necessary, for its owner only; nil if somebody else holds the lock.
+    package static func acquire(at path: String) throws(SystemError) -> FileLock? {
+        let descriptor = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
+        guard descriptor >= 0 else { throw SystemError(errno) }
+        guard flock(descriptor, LOCK_EX | LOCK_NB) == 0 else {
+            close(descriptor)
+            return nil
+        }
+        return FileLock(descriptor: descriptor)
+    }
+
+    deinit { close(descriptor) }
+}

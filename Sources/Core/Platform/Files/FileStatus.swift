@@ -1,0 +1,68 @@
+import Glibc
+
+/// The type and owner of the file at a path.
+package struct FileStatus: Sendable {
+    let mode: UInt32
+    package let user: Int
+    package let group: Int
+    package let size: Int
+    /// Unix time.
+    package let written: Int
+
+    package init(mode: UInt32, user: Int, group: Int, size: Int, written: Int) {
+        self.mode = mode
+        self.user = user
+        self.group = group
+        self.size = size
+        self.written = written
+    }
+
+    var isFolder: Bool { mode & S_IFMT == S_IFDIR }
+    var isFile: Bool { mode & S_IFMT == S_IFREG }
+}
+
+/// The user and group of a process, and what they may write by owner, group and mode.
+package struct ProcessPermissions {
+    package let user: Int
+    let group: Int
+    /// Supplementary groups.
+    var groups: Set<Int> = []
+
+    package init(user: Int, group: Int, groups: Set<Int> = []) {
+        self.user = user
+        self.group = group
+        self.groups = groups
+    }
+
+    package func mayWrite(_ file: FileStatus) -> Bool { may(S_IWOTH, file) }
+    package func mayRead(_ file: FileStatus) -> Bool { may(S_IROTH, file) }
+
+    /// Root may do everything.
+    ///
+    /// - Parameter right: the mode bit for "other".
+    private func may(_ right: UInt32, _ file: FileStatus) -> Bool {
+        if user == 0 { return true }
+        if file.user == user { return file.mode & right << 6 != 0 }
+        if file.group == group || groups.contains(file.group) { return file.mode & right << 3 != 0 }
+        return file.mode & right != 0
+    }
+}
+
+/// Why a file can't be read.
+package struct FileTrouble: Error, CustomStringConvertible {
+    package let description: String
+    /// Permission is missing, as opposed to everything else.
+    package var isDenied = false
+    package var isMissing = false
+    /// The path is in a container or on another machine, where it may well exist.
+    package var isOutOfSight = false
+
+    package init(_ description: String) { self.description = description }
+
+    static func system(_ path: String, _ code: Int32) -> FileTrouble {
+        var trouble = FileTrouble("cannot read \(path): \(String(cString: strerror(code)))")
+        trouble.isDenied = code == EACCES || code == EPERM
+        trouble.isMissing = code == ENOENT
+        return trouble
+    }
+}

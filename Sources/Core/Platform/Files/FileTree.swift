@@ -1,0 +1,213 @@
+import ClusterModel
+import Glibc
+
+/// A machine's files, as collectors read them: local, from a folder that represents a machine, or through a shell.
+///
+/// Paths are absolute, as the machine or its container sees them.
+package struct FileTree: Sendable {
+    private let source: any FileSource
+    /// The prefix of each path: a folder with a machine's files, or the root of a container's process.
+    private let root: String
+    private let isContainer: Bool
+
+    /// - Parameter root: a folder that stands for `/`.
+    package init(_ root: String = "") { self.init(SystemFiles(), root: root) }
+
+    /// Local files whose ages all refer to one moment, however long it takes to read them.
+    ///
+    /// Ages decide which copy of the data is the newer one, and a second that passes between two files must not.
+    package init(at moment: MachineClock) { self.init(SystemFiles(moment: moment)) }
+
+    package init(_ source: any FileSource, root: String = "", isContainer: Bool = false) {
+        self.source = source
+        self.root = root
+        self.isContainer = isContainer
+    }
+
+    /// The files as a process sees them: from its own root if it is in a different mount namespace.
+    package func seen(by pid: Int) -> FileTree {
+        let own = link("/proc/self/ns/mnt")
+        let other = link("/proc/\(pid)/ns/mnt")
+        guard let own, let other, own != other else { return self }
+        return FileTree(source, root: root + "/proc/\(pid)/root", isContainer: true)
+    }
+
+    /// Whether this is the local machine, which can also be queried by other means than files.
+    package var isOwn: Bool { source is SystemFiles && root.isEmpty }
+
+    /// Whether reads go to a remote machine.
+    package var isRemote: Bool { source.isRemote }
+
+    package var clock: MachineClock { source.clock }
+
+    // MARK: Files that a server reads and writes
+
+    /// Reads a whole regular file; fails above 16 MB.
+    package func read(_ path: String) throws(FileTrouble) -> [UInt8] {
+        let bytes = try source.read(root + path, .start(Self.limit + 1))
+        guard bytes.count <= Self.limit else { throw FileTrouble("\(path) is larger than \(Self.limit >> 20) MB") }
+        return bytes
+    }
+
+    /// Larger than any config file or `nodes.conf` of a thousand nodes.
+    package static let limit = 16 << 20
+
+    package func read(_ path: String, _ part: FilePart) throws(FileTrouble) -> [UInt8] {
+        try source.read(root + path, part)
+    }
+
+    package func status(_ path: String) throws(FileTrouble) -> FileStatus { try source.status(root + path) }
+
+    package func isFolder(_ path: String) -> Bool { (try? status(path))?.isFolder == true }
+    package func isFile(_ path: String) -> Bool { (try? status(path))?.isFile == true }
+    /// When a file was last written, Unix time.
+    package func written(_ path: String) -> Int? { (try? status(path))?.written }
+
+    /// The file system that contains a path.
+    package func space(_ path: String) -> DiskSpace? { source.space(root + path) }
+
+    /// Equal for the same file, different for files of different containers and machines.
+    package func identity(_ path: String) -> String { source.identity(root + path, resolvesLinks: !isContainer) }
+
+    package func entries(in folder: String) -> [FileEntry] { source.entries(in: root + folder) }
+
+    package func names(in folder: String) -> [String] { entries(in: folder).map(\.name) }
+
+    /// Paths that match a pattern, in order; `*`, `?` and `[…]` stand for parts of one name.
+    package func matches(_ pattern: String) -> [String] {
+        var paths = [""]
+        for part in pattern.split(separator: "/") {
+            paths = paths.flatMap { folder -> [String] in
+                guard Self.isPattern(part) else { return ["\(folder)/\(part)"] }
+                return names(in: folder.isEmpty ? "/" : folder).sorted()
+                    .filter { fnmatch(String(part), $0, FNM_PERIOD) == 0 }.map { "\(folder)/\($0)" }
+            }
+        }
+        let isLastNamed = pattern.split(separator: "/").last.map { !Self.isPattern($0) } ?? true
+        return isLastNamed ? paths.filter { written($0) != nil } : paths
+    }
+
+    package static func isPattern(_ text: some StringProtocol) -> Bool { text.contains { "*?[".contains($0) } }
+
+    package func link(_ path: String) -> String? { source.link(root + path) }
+
+    /// Reads a folder's symlinks by name; the kernel walks the path to it only once.
+    package func withLinks(in folder: String, _ body: ((String) -> String?) -> Void) {
+        source.withLinks(in: root + folder, body)
+    }
+
+    /// The output of a read-only program, nil if not installed; nothing is run for a folder that represents a machine.
+    package func output(of program: String, _ arguments: [String] = []) -> String? {
+        root.isEmpty ? source.output(of: program, arguments) : nil
+    }
+
+    // MARK: Files in which Linux tells about itself
+
+    /// Reads a file in /proc or /sys, truncated at 4 MB.
+    ///
+    /// Nil if unreadable, as is common in containers and for other users' processes.
+    package func text(_ path: String) -> String? {
+        (try? source.read(root + path, .start(4 << 20))).map { String(decoding: $0, as: UTF8.self) }
+    }
+
+    /// A file with one line.
+    package func line(_ path: String) -> String? {
+        let lines = text(path)?.utf8.split(separator: UInt8(ascii: "\n"), maxSplits: 1)
+        let isBlank: (UInt8) -> Bool = { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\t") }
+        return lines?.first.map { line in
+            let rest = line.drop(while: isBlank)
+            return String(Substring(rest.dropLast(rest.reversed().prefix(while: isBlank).count)))
+        }
+    }
+
+    package func integer(_ path: String) -> Int? { line(path).flatMap { Int($0) } }
+
+    /// `Name:  123 kB` lines, in bytes if they have a unit.
+    package func fields(_ path: String) -> [String: Int] {
+        guard var text = text(path) else { return [:] }
+        var fields: [String: Int] = [:]
+        text.withUTF8 { bytes in
+            for line in bytes.split(separator: UInt8(ascii: "\n")) {
+                guard let name = line.firstIndex(where: Self.isSeparator),
+                    let start = line[name...].firstIndex(where: { !Self.isSeparator($0) })
+                else { continue }
+                let end = line[start...].firstIndex(where: Self.isSeparator) ?? line.endIndex
+                guard let value = Int(String(decoding: line[start..<end], as: UTF8.self)) else { continue }
+                let isKilobytes = line[end...].suffix(2).elementsEqual("kB".utf8)
+                fields[String(decoding: line[..<name], as: UTF8.self)] = isKilobytes ? value.times(1024) : value
+            }
+        }
+        return fields
+    }
+
+    private static func isSeparator(_ byte: UInt8) -> Bool {
+        byte == UInt8(ascii: ":") || byte == UInt8(ascii: "\t") || byte == UInt8(ascii: " ")
+    }
+
+    /// The choice in brackets: `always [madvise] never`.
+    package func choice(_ path: String) -> String? {
+        line(path)?.split(separator: " ").first { $0.hasPrefix("[") }.map { String($0.dropFirst().dropLast()) }
+    }
+
+    /// How many descriptors a process has; since Linux 6.2 their folder reports it as its size.
+    ///
+    /// Nil if access is denied.
+    package func descriptors(of pid: Int) -> Int? {
+        let folder = "/proc/\(pid)/fd"
+        if root.isEmpty, let size = (try? status(folder))?.size, size > 0 { return size }
+        let count = entries(in: folder).count
+        return count > 0 ? count : nil
+    }
+}
+
+/// Where a machine's files come from.
+package protocol FileSource: Sendable {
+    /// Whether reads go to another machine.
+    var isRemote: Bool { get }
+    var clock: MachineClock { get }
+    /// The status of a path, following symlinks.
+    func status(_ path: String) throws(FileTrouble) -> FileStatus
+    /// A part of a regular file; never waits for a pipe.
+    func read(_ path: String, _ part: FilePart) throws(FileTrouble) -> [UInt8]
+    func entries(in folder: String) -> [FileEntry]
+    func link(_ path: String) -> String?
+    func withLinks(in folder: String, _ body: ((String) -> String?) -> Void)
+    func space(_ path: String) -> DiskSpace?
+    /// - Parameter resolvesLinks: false below a process's root, which looks like a link to our own.
+    func identity(_ path: String, resolvesLinks: Bool) -> String
+    func output(of program: String, _ arguments: [String]) -> String?
+}
+
+extension FileSource {
+    package var isRemote: Bool { false }
+}
+
+/// At most this many bytes from the start or the end of a file.
+package enum FilePart: Hashable {
+    case start(Int), end(Int)
+}
+
+package struct FileEntry: Sendable, Hashable {
+    package let name: String
+    /// A link to a folder does not count.
+    package let isFolder: Bool
+
+    package init(name: String, isFolder: Bool) {
+        self.name = name
+        self.isFolder = isFolder
+    }
+}
+
+package struct DiskSpace: Sendable {
+    package let total: Int
+    /// Available to non-root users.
+    package let free: Int
+    /// Nil where there is no limit.
+    package let freeInodes: Int?
+
+    package init(total: Int, free: Int, freeInodes: Int?) {
+        self.total = total
+        self.free = free
+        self.freeInodes = freeInodes
+    }
+}

@@ -1,0 +1,52 @@
+import Foundation
+import Synchronization
+
+/// A second process that removes a ``ScratchFolder`` if this one ends without doing so.
+///
+/// Unpacked files hold passwords. A signal handler would miss SIGKILL and crashes; the cleaner waits for the end of a
+/// pipe, which the kernel closes however this process ends.
+package struct ScratchCleaner: Sendable {
+    private static let flag = "---remove-scratch-folder"
+    /// Only a program that has called `serve` can be started as a cleaner.
+    private static let isAvailable = Atomic(false)
+
+    private let process: ChildProcess
+    private let descriptor: Int32
+
+    /// Does the work and exits if this process was started as a cleaner; to be called first in `main`.
+    package static func serve(_ arguments: [String]) {
+        guard arguments.count == 2, arguments[0] == flag, ScratchFolder.isName(ofOne: arguments[1]) else {
+            isAvailable.store(true, ordering: .relaxed)
+            return
+        }
+        var byte: UInt8 = 0
+        while read(STDIN_FILENO, &byte, 1) < 0, errno == EINTR {}
+        // tar or unzip may outlive the scan, and add files until their folder is gone.
+        for _ in 1...100 where !ScratchFolder.remove(arguments[1]) { usleep(50_000) }
+        exit(0)
+    }
+
+    /// Nil if it can't be started.
+    init?(of folder: String) {
+        guard Self.isAvailable.load(ordering: .relaxed), let pipe = try? ChildProcess.pipe() else { return nil }
+        defer { close(pipe.read) }
+        do {
+            process = try ChildProcess(
+                ["/proc/self/exe", Self.flag, folder],
+                environment: Environment.variables.filter { $0.key == "LD_LIBRARY_PATH" },
+                input: pipe.read,
+                isDetached: true
+            )
+        } catch {
+            close(pipe.write)
+            return nil
+        }
+        descriptor = pipe.write
+    }
+
+    /// Ends it, once the folder is gone.
+    func stop() {
+        process.kill()
+        close(descriptor)
+    }
+}

@@ -1,0 +1,149 @@
+import ClusterModel
+package import Foundation
+
+/// A private folder for inputs that must be files to be read; it is removed with this value, or with this process.
+package final class ScratchFolder: Sendable {
+    package let path: String
+    private let cleaner: ScratchCleaner?
+
+    /// The most that is unpacked from one input, in bytes.
+    static let maxBytes = 1 << 30
+
+    /// - Parameter inMemory: for what came through a pipe, and may hold passwords that are on no disk yet.
+    package init(inMemory: Bool) throws(InputTrouble) {
+        let environment = Environment.variables
+        let places = (inMemory ? [environment["XDG_RUNTIME_DIR"], "/dev/shm"] : []) + [environment["TMPDIR"], "/tmp"]
+        for place in places.compactMap(\.self) where place.hasPrefix("/") {
+            var pattern = Array("\(place)/rcdoctor-XXXXXX".utf8CString)
+            guard mkdtemp(&pattern) != nil else { continue }
+            let made = String(decoding: pattern.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self)
+            let real = URL(fileURLWithPath: made).resolvingSymlinksInPath().path
+            path = real
+            cleaner = ScratchCleaner(of: real)
+            return
+        }
+        throw InputTrouble("there is no folder for temporary files. Set TMPDIR to one that can be written")
+    }
+
+    deinit {
+        _ = Self.remove(path)
+        cleaner?.stop()
+    }
+
+    /// Whether a path has the form that `init` gives it.
+    static func isName(ofOne path: String) -> Bool {
+        path.wholeMatch(of: #/(?s)(?:/.*)?/rcdoctor-[A-Za-z0-9]{6}/#) != nil
+    }
+
+    /// Whether the folder is gone afterwards.
+    static func remove(_ path: String) -> Bool {
+        // An archive may hold folders that their owner can't write to.
+        tidy(path)
+        try? FileManager.default.removeItem(atPath: path)
+        return access(path, F_OK) != 0
+    }
+
+    /// Writes a file with these bytes and what the handle has left, and returns its path.
+    package func write(_ bytes: [UInt8], then rest: FileHandle? = nil, as name: String) throws(InputTrouble) -> String {
+        let file = "\(path)/\(name)"
+        var size = bytes.count
+        do {
+            try Data(bytes).write(to: URL(fileURLWithPath: file))
+            let handle = try FileHandle(forUpdating: URL(fileURLWithPath: file))
+            try handle.seekToEnd()
+            while size <= Self.maxBytes, let more = try rest?.read(upToCount: 1 << 20), !more.isEmpty {
+                try handle.write(contentsOf: more)
+                size += more.count
+            }
+        } catch {
+            throw InputTrouble(
+                "it can't be copied to \(FilePath.folder(of: path)): \(SystemReason.of(error)). Give it as a file"
+            )
+        }
+        guard size <= Self.maxBytes else { throw InputTrouble("it has more than 1 GiB. Give it as a file") }
+        return file
+    }
+
+    /// The first bytes of a compressed file.
+    package func head(of file: String, with program: String) throws(InputTrouble) -> [UInt8] {
+        var head: [UInt8] = []
+        _ = try run(program, ["-dcf", file]) {
+            head += $0
+            return head.count < 64
+        }
+        return head
+    }
+
+    /// Decompresses a file, and returns the path of the result.
+    package func decompress(_ file: String, with program: String) throws(InputTrouble) -> String {
+        let result = try write([], as: "unpacked")
+        let handle = FileHandle(forWritingAtPath: result)
+        try unpack(program, ["-dcf", file]) { (try? handle?.write(contentsOf: $0)) != nil }
+        return result
+    }
+
+    /// Extracts an archive, and returns the folder with its files; links and devices are left out.
+    package func extract(_ file: String, isZip: Bool) throws(InputTrouble) -> String {
+        let (folder, program) = (path + "/files", isZip ? "unzip" : "tar")
+        mkdir(folder, 0o700)
+        defer { Self.tidy(folder) }
+        // The sizes that an archive declares may be wrong, so the limit is checked against what comes out.
+        try unpack(program, isZip ? ["-p", "-P", "", file] : ["-xOf", file])
+        try unpack(program, isZip ? ["-qq", "-o", "-P", "", file, "-d", folder] : ["-xof", file, "-C", folder])
+        return folder
+    }
+
+    /// Makes files and folders private and readable, and removes everything else.
+    private static func tidy(_ root: String) {
+        var paths = [root]
+        while let path = paths.popLast() {
+            var status = stat()
+            guard lstat(path, &status) == 0 else { continue }
+            switch status.st_mode & S_IFMT {
+            case S_IFREG: chmod(path, 0o600)
+            case S_IFDIR:
+                chmod(path, 0o700)
+                paths += ((try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []).map { "\(path)/\($0)" }
+            default: unlink(path)
+            }
+        }
+    }
+
+    /// Runs a program that must succeed, and write no more than `maxBytes`.
+    private func unpack(
+        _ program: String,
+        _ arguments: [String],
+        sink: @escaping (ArraySlice<UInt8>) -> Bool = { _ in true }
+    ) throws(InputTrouble) {
+        var (size, isWritten) = (0, true)
+        let status = try run(program, arguments) {
+            size += $0.count
+            isWritten = sink($0)
+            return isWritten && size <= Self.maxBytes
+        }
+        if size > Self.maxBytes { throw InputTrouble("it holds more than 1 GiB. Unpack it yourself") }
+        if !isWritten { throw InputTrouble("\(FilePath.folder(of: path)) has no room to unpack it. Set TMPDIR") }
+        if status != 0 { throw InputTrouble("\(program) can't unpack it: it is damaged or encrypted") }
+    }
+
+    /// Returns the exit status.
+    private func run(
+        _ program: String,
+        _ arguments: [String],
+        sink: @escaping (ArraySlice<UInt8>) -> Bool
+    ) throws(InputTrouble) -> Int32? {
+        let folders = (Environment.variables["PATH"] ?? "").split(separator: ":") + ["/usr/bin", "/bin"]
+        let paths: [String] = folders.map { "\($0)/\(program)" }
+        guard let found = paths.first(where: { $0.hasPrefix("/") && access($0, X_OK) == 0 }) else {
+            throw InputTrouble("\(program) is needed to unpack it. Install that, or unpack it yourself")
+        }
+        return ProgramOutput.of(found, arguments, seconds: 120, sink: sink)?.status
+    }
+}
+
+/// Why an input could not be read: the part of a sentence that follows its name.
+package struct InputTrouble: Error {
+    package let reason: String
+
+    package init(_ reason: String) { self.reason = reason }
+}

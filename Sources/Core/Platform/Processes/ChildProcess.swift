@@ -1,0 +1,87 @@
+import Foundation
+
+/// A running program whose standard streams the caller reads and writes itself, without a task.
+///
+/// Collectors and the capture reader are synchronous, which swift-subprocess does not support; asynchronous callers use
+/// ``ShellScript``.
+package struct ChildProcess: Sendable {
+    private let processID: pid_t
+
+    /// Starts a program without a shell.
+    ///
+    /// - Parameters:
+    ///   - command: the program, as a path or a name in the search path, and its arguments.
+    ///   - input: a descriptor that stays the caller's to close, as do `output` and `errors`; nil for /dev/null.
+    ///   - isDetached: keeps the signals away that a terminal or a supervisor sends to all our processes.
+    package init(
+        _ command: [String],
+        environment: [String: String] = Environment.withoutPasswords,
+        input: Int32? = nil,
+        output: Int32? = nil,
+        errors: Int32? = nil,
+        isDetached: Bool = false
+    ) throws(SystemError) {
+        var actions = posix_spawn_file_actions_t()
+        posix_spawn_file_actions_init(&actions)
+        defer { posix_spawn_file_actions_destroy(&actions) }
+        for (stream, descriptor) in [(STDIN_FILENO, input), (STDOUT_FILENO, output), (STDERR_FILENO, errors)] {
+            if let descriptor {
+                posix_spawn_file_actions_adddup2(&actions, descriptor, stream)
+            } else {
+                posix_spawn_file_actions_addopen(&actions, stream, "/dev/null", O_RDWR, 0)
+            }
+        }
+        var attributes = posix_spawnattr_t()
+        posix_spawnattr_init(&attributes)
+        defer { posix_spawnattr_destroy(&attributes) }
+        if isDetached {
+            var signals = sigset_t()
+            sigemptyset(&signals)
+            for number in [SIGINT, SIGTERM, SIGHUP, SIGQUIT] { sigaddset(&signals, number) }
+            posix_spawnattr_setsigmask(&attributes, &signals)
+            posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETPGROUP))
+        }
+        let arguments: [UnsafeMutablePointer<CChar>?] = command.map { strdup($0) } + [nil]
+        let variables: [UnsafeMutablePointer<CChar>?] = environment.map { strdup("\($0)=\($1)") } + [nil]
+        defer { for text in arguments + variables { free(text) } }
+        var child = pid_t()
+        let code = posix_spawnp(&child, command.first ?? "", &actions, &attributes, arguments, variables)
+        guard code == 0 else { throw SystemError(code) }
+        processID = child
+    }
+
+    /// A pipe that only the child which is given one of its ends inherits.
+    package static func pipe() throws(SystemError) -> (read: Int32, write: Int32) {
+        var ends: [Int32] = [-1, -1]
+        guard Glibc.pipe(&ends) == 0 else { throw SystemError(errno) }
+        for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
+        return (ends[0], ends[1])
+    }
+
+    /// Blocks until it has ended, and returns its exit status; nil if a signal ended it.
+    @discardableResult
+    package func wait() -> Int32? {
+        var status: Int32 = 0
+        while waitpid(processID, &status, 0) < 0 {
+            guard errno == EINTR else { return nil }
+        }
+        return status & 0x7F == 0 ? status >> 8 & 0xFF : nil
+    }
+
+    /// Ends it at once; the result is that of ``wait()``.
+    @discardableResult
+    package func kill() -> Int32? {
+        _ = Glibc.kill(processID, SIGKILL)
+        return wait()
+    }
+
+    /// Asks it to end, and kills it after 100 ms.
+    package func terminate() {
+        _ = Glibc.kill(processID, SIGTERM)
+        for _ in 0..<50 {
+            guard waitpid(processID, nil, WNOHANG) == 0 else { return }
+            usleep(2000)
+        }
+        kill()
+    }
+}

@@ -1,0 +1,32 @@
+import Glibc
+
+/// The clock of a machine, by which its files and logs are dated.
+package struct MachineClock: Sendable {
+    /// Unix time.
+    package let now: Int
+    /// Seconds that its local time is ahead of UTC; nil for this machine, which knows its zone.
+    var offset: Int?
+
+    package init(now: Int, offset: Int? = nil) {
+        self.now = now
+        self.offset = offset
+    }
+
+    package static var own: MachineClock { MachineClock(now: time(nil)) }
+
+    /// Seconds since a moment.
+    package func age(_ moment: Int) -> Int { max(0, now - moment) }
+
+    /// Unix time of a moment in local time.
+    package func local(year: Int, month: Int, day: Int, hour: Int, minute: Int, second: Int) -> Int {
+        var parts = tm()
+        parts.tm_year = Int32(year - 1900)
+        parts.tm_mon = Int32(month - 1)
+        parts.tm_mday = Int32(day)
+        parts.tm_hour = Int32(hour)
+        parts.tm_min = Int32(minute)
+        parts.tm_sec = Int32(second)
+        parts.tm_isdst = -1
+        return offset.map { timegm(&parts) - $0 } ?? mktime(&parts)
+    }
+}

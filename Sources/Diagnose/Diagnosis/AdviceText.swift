@@ -1,0 +1,135 @@
+import Facts
+import Foundation
+import Localization
+import RuleFormat
+import Rules
+
+/// The advice of a rule for one finding.
+///
+/// Omits commands (by line) and prose (by sentence) that refer to unknown values, or to clusters when there is none. If
+/// a block loses all its commands, its introductory sentence is dropped too. A node that is known only by its files may
+/// not run, or not at that address: its settings are given as lines of a config file.
+struct AdviceText {
+    private let finding: Finding
+    private let row: ResultRow
+    private let topology: Topology
+    private var lines: [String] = []
+    /// Prose lines since the last command, placeholders unfilled.
+    private var words: [String] = []
+    private var hasCommand = false
+    private var hasLostCommand = false
+    private var hasSettings = false
+
+    var text: String { lines.joined(separator: "\n") }
+
+    init(_ advice: String, _ finding: Finding, _ topology: Topology) {
+        self.finding = finding
+        self.topology = topology
+        row = finding.row.worded(finding.rule)
+        for line in advice.split(separator: "\n", omittingEmptySubsequences: false).map(String.init) {
+            if !line.hasPrefix("  ") {
+                if hasCommand || hasLostCommand { endBlock() }
+                words.append(line)
+            } else if let command = command(line) {
+                if !hasCommand { endWords(leadOn: true) }
+                hasCommand = true
+                lines.append(command)
+            } else {
+                hasLostCommand = true
+            }
+        }
+        endBlock()
+    }
+
+    /// Nil for a command that does not apply, or that repeats a line above.
+    private mutating func command(_ template: String) -> String? {
+        guard fits(template) else { return nil }
+        let line = filled(template)
+        guard finding.isPredicted, let match = line.wholeMatch(of: #/  redis-cli -u \S+ CONFIG (REWRITE|SET (.+))/#)
+        else { return line }
+        guard let setting = match.output.2.map({ "  \($0)" }), !lines.contains(setting) else { return nil }
+        hasSettings = true
+        return setting
+    }
+
+    private mutating func endBlock() {
+        if !hasCommand { endWords(leadOn: !hasLostCommand) }
+        if hasSettings {
+            let place = finding.rule.language.either(
+                "Write this into the config file, or into the command that starts the server, with -- before the name.",
+                "把它写进配置文件，或在名称前加上 -- 后写进启动服务器的命令。"
+            )
+            lines.append(place)
+        }
+        (hasCommand, hasLostCommand, hasSettings) = (false, false, false)
+    }
+
+    /// - Parameter leadOn: whether the commands that the last sentence introduces follow.
+    private mutating func endWords(leadOn: Bool) {
+        let all = Self.sentences(words.joined(separator: " "))
+        let left = all.enumerated().filter { index, sentence in
+            guard index == all.count - 1, [":", "："].contains(sentence.last) else { return fits(sentence) }
+            return leadOn
+        }
+        // Keep the original lines if nothing was removed.
+        if left.count == all.count {
+            lines += words.map(filled)
+        } else if !left.isEmpty {
+            lines.append(filled(left.map(\.element).joined(separator: " ")))
+        }
+        words = []
+    }
+
+    private func fits(_ text: String) -> Bool {
+        let isKnown = (try? Template(text))?.columns.allSatisfy { row[$0]?.isNull == false } ?? true
+        return isKnown && topology.fits(text)
+    }
+
+    private func filled(_ text: String) -> String {
+        (try? Template(text))?.filled(with: row, in: finding.rule.language).namingServers ?? text
+    }
+
+    /// Parts that end with a full stop before a capital letter.
+    private static func sentences(_ text: String) -> [String] {
+        var sentences: [String] = []
+        var open = ""
+        for word in text.split(separator: " ") {
+            if open.hasSuffix("."), word.first?.isUppercase == true {
+                sentences.append(open)
+                open = ""
+            }
+            open += open.isEmpty ? String(word) : " \(word)"
+        }
+        return open.isEmpty ? sentences : sentences + [open]
+    }
+}
+
+extension Topology {
+    /// False if the evidence comes from a command or setting of clusters, and there is none.
+    func fits(_ evidence: RuleEvidence) -> Bool {
+        switch evidence {
+        case .info: true
+        case .config(_, let name): fits(name)
+        case .text(let source, _): fits(source)
+        }
+    }
+
+    /// False if the template mentions clusters and there is none.
+    ///
+    /// Never pass text that is filled in: names and paths may hold the same words.
+    func fits(_ text: String) -> Bool {
+        self == .cluster
+            || !["CLUSTER ", "--cluster", "cluster-", "In a cluster", "cluster_state", "cluster bus", "集群"]
+                .contains(where: text.contains)
+    }
+
+    /// The clauses of a template that fit; all of them if none does.
+    func fitting(_ text: String) -> String {
+        let isChinese = text.contains("，") || text.contains("；") || text.contains("。")
+        let (stop, pause) = isChinese ? ("。", "；") : (". ", "; ")
+        let left = text.components(separatedBy: stop)
+            .map { $0.components(separatedBy: pause).filter(fits).joined(separator: pause) }
+            .filter { !$0.isEmpty }
+        return left.isEmpty ? text : left.joined(separator: stop)
+    }
+}

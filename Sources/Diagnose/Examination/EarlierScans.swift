@@ -1,0 +1,82 @@
+import Diagnosis
+package import Foundation
+import Nodes
+import RuleFormat
+import Rules
+import Synchronization
+
+/// A watch's earlier results: its next scan serves as the recheck that some rules require, so no scan has to wait.
+package final class EarlierScans: Sendable {
+    private struct State {
+        /// When each finding was first seen, if every scan since has found it.
+        var since: [String: Date] = [:]
+        var isUndecided = false
+        /// Baselines for rates, oldest first.
+        var counters: [(time: Date, nodes: [String: Counters])] = []
+        /// The cause of each finding of the last scan, should it persist.
+        var causes: [String: String] = [:]
+    }
+
+    /// The shortest window of a rate.
+    private static let rateSeconds: TimeInterval = 2
+
+    private let state = Mutex(State())
+
+    package init() {}
+
+    /// Whether a prompt recheck would settle a finding.
+    package var isUndecided: Bool { state.withLock { $0.isUndecided } }
+
+    /// When a finding was first seen, if its rule requires a recheck.
+    package func beginning(of finding: String) -> Date? { state.withLock { $0.since[finding] } }
+
+    /// What would explain a finding, if it lasts.
+    package func cause(of finding: String) -> String? { state.withLock { $0.causes[finding] } }
+
+    /// The latest baseline for rates that is old enough.
+    func counters(before time: Date) -> [String: Counters]? {
+        state.withLock { $0.counters.last { time.timeIntervalSince($0.time) >= Self.rateSeconds }?.nodes }
+    }
+
+    /// Records a scan, and returns its outcomes without the findings that have not lasted yet; nil if all of them stand.
+    func confirm(_ outcomes: [RuleOutcome], _ diagnosis: Diagnosis, _ sample: LiveSample, at time: Date)
+        -> [RuleOutcome]?
+    {
+        // A scan that no node answered proves nothing.
+        guard sample.nodes.contains(where: { $0.state == .answered }) else { return nil }
+        let lasting = take(outcomes, at: time)
+        let isDecided = Confirmation.doubtful(in: diagnosis).allSatisfy { lasting.contains($0.id) }
+        end(sample.counters, undecided: isDecided ? nil : diagnosis, at: time)
+        return isDecided ? nil : Confirmation.keep(outcomes) { lasting.contains(Fingerprint.of($0, $1)) }
+    }
+
+    /// Records a scan's findings.
+    ///
+    /// - Returns: ids of findings that have lasted for as long as their rules require.
+    func take(_ outcomes: [RuleOutcome], at time: Date) -> Set<String> {
+        state.withLock { state in
+            var since: [String: Date] = [:]
+            var lasting: Set<String> = []
+            for outcome in outcomes {
+                for row in outcome.rows {
+                    guard let wait = outcome.rule.applying(row).confirmMilliseconds else { continue }
+                    let id = Fingerprint.of(outcome.rule, row)
+                    let first = state.since[id] ?? time
+                    since[id] = first
+                    if time.timeIntervalSince(first) * 1000 >= Double(wait) { lasting.insert(id) }
+                }
+            }
+            state.since = since
+            return lasting
+        }
+    }
+
+    private func end(_ counters: [String: Counters], undecided: Diagnosis?, at time: Date) {
+        state.withLock { state in
+            state.isUndecided = undecided != nil
+            state.causes = (undecided?.findings ?? []).reduce(into: [:]) { $0[$1.id] = $1.causedBy }
+            let needed = state.counters.lastIndex { time.timeIntervalSince($0.time) >= Self.rateSeconds } ?? 0
+            state.counters = state.counters[needed...] + [(time, counters)]
+        }
+    }
+}

@@ -1,0 +1,105 @@
+import Derivations
+package import Diagnosis
+package import Facts
+package import RuleFormat
+package import Rules
+
+/// Examines a cluster from whatever is available: running nodes, machines, config files, captures, or a snapshot.
+package struct Examiner: Sendable {
+    package let rules: [Rule]
+    package let toolVersion: String
+    /// Rules that could not be read: counted as broken.
+    package var unreadable: [RuleOutcome] = []
+    /// Findings that are already known.
+    package var policy = ReportPolicy()
+
+    package init(rules: [Rule], toolVersion: String) {
+        self.rules = rules
+        self.toolVersion = toolVersion
+    }
+
+    /// Collects facts, derives further ones, evaluates the rules, and links causes to consequences.
+    ///
+    /// - Parameter note: called with a label for each slow step, for the progress line.
+    package func examine(
+        _ sources: Sources,
+        note: @Sendable (String) -> Void = { _ in }
+    ) async throws -> Examination {
+        var scan = try await sources.scan(toolVersion, note)
+        var outcomes = try await judge(scan.store, sources)
+        var diagnosis = try diagnose(outcomes, scan.store)
+
+        // A transient condition, such as a failover, is reported only if a second scan finds it again.
+        if let watch = sources.earlierScans {
+            if let lasting = watch.confirm(outcomes, diagnosis, scan.sample, at: sources.started) {
+                diagnosis = try diagnose(lasting, scan.store)
+            }
+        } else if sources.isLive {
+            var earlier = (outcomes: outcomes, doubtful: Confirmation.doubtful(in: diagnosis).map(\.rule))
+            for _ in 1...2 where !earlier.doubtful.isEmpty {
+                guard let later = try await sources.rescan(after: scan, for: earlier.doubtful, toolVersion, note)
+                else {
+                    try scan.store.add([Confirmation.cutShort(earlier.doubtful)])
+                    diagnosis = try diagnose(Confirmation.keep(earlier.outcomes, seenIn: []), scan.store)
+                    break
+                }
+                scan = later
+                try sources.fill(scan)
+                outcomes = try await judge(scan.store, sources)
+                diagnosis = try diagnose(Confirmation.keep(outcomes, seenIn: earlier.outcomes), scan.store)
+                // A node that fails during the scan shows one fault first and another then; neither is transient.
+                guard !diagnosis.isComplete, !diagnosis.problems.contains(where: { $0.worst >= .error }) else { break }
+                let new = Confirmation.doubtful(in: try diagnose(outcomes, scan.store)).filter { $0.severity >= .error }
+                earlier = (outcomes, new.map(\.rule))
+            }
+        }
+
+        try diagnosis.write(to: scan.store)
+        return try Examination(sources, scan, diagnosis)
+    }
+
+    /// Derives further facts from the collected ones, and evaluates the rules on all of them.
+    private func judge(_ store: FactStore, _ sources: Sources) async throws -> [RuleOutcome] {
+        if let target = sources.upgrade { try store.add([UpgradeFact(target)]) }
+        let rules = try rules(for: store, sources)
+        var outcomes = try await RuleEngine(store: store).evaluate(rules, after: { try Derivations.run(on: store) })
+        outcomes = try UnreadableCapture.qualify(outcomes, store)
+        return sources.snapshot.map { Confirmation.keep(outcomes, where: $0.confirms) } ?? outcomes
+    }
+
+    /// The rules that have data to evaluate.
+    private func rules(for store: FactStore, _ sources: Sources) throws -> [Rule] {
+        let hasTraffic = try store.holdsTraffic()
+        let hasCluster = try store.run()?.kind != Examination.Kind.capture.rawValue
+        let hasPastes = try store.inputs().contains { ["paste", "log"].contains($0.kind) }
+        return rules.compactMap { rule in
+            rule.keepingQueries { query in
+                // Custom rules always run; they report missing data themselves.
+                guard let tables = query.reading?.needed else { return true }
+                if query.readsTraffic { return hasTraffic }
+                if tables.contains(ReportedFaultFact.table.name) { return hasCluster && hasPastes }
+                return hasCluster
+                    && (sources.upgrade != nil || !tables.contains { $0.hasPrefix(UpgradeFact.table.name) })
+            }
+        }
+    }
+
+    private func diagnose(_ outcomes: [RuleOutcome], _ store: FactStore) throws -> Diagnosis {
+        try Diagnosis(outcomes: outcomes + unreadable, store: store, policy: policy)
+    }
+
+    /// An anonymized copy of the examination, evaluated with the same rules.
+    ///
+    /// - Returns: also the pseudonyms, with those that were added.
+    package func anonymize(
+        _ examination: Examination,
+        _ pseudonyms: Pseudonyms
+    ) async throws -> (examination: Examination, pseudonyms: Pseudonyms) {
+        let (store, scrub, pseudonyms) = try examination.store.anonymized(pseudonyms)
+        let findings = examination.diagnosis.findings.map { finding in
+            Fingerprint.of(finding.rule, finding.row.mapTexts(scrub))
+        }
+        let sources = Sources(Snapshot(store: store, findings: Set(findings), rules: Set(rules.map(\.id))))
+        return (try await examine(sources), pseudonyms)
+    }
+}

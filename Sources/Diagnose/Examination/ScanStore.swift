@@ -1,0 +1,120 @@
+package import ClusterModel
+package import Facts
+package import Foundation
+package import Hosts
+package import Nodes
+import Platform
+
+/// A saved scan.
+package struct EarlierScan {
+    package let file: URL
+    package let title: SnapshotTitle
+
+    /// Nodes or their config files were looked at, not captured traffic alone.
+    package var hasCluster: Bool { title.kind != "capture" }
+    package var isOfFiles: Bool { title.kind == "files" }
+    /// Running nodes were asked: only then may its addresses and paths be used again.
+    package var isLive: Bool { title.kind == "live" }
+
+    package func isComparable(_ other: EarlierScan) -> Bool { title.kind == other.title.kind }
+
+    /// Its display name.
+    package var words: String { title.words }
+
+    package init(_ file: URL) throws {
+        self.file = file
+        title = try SnapshotTitle(file)
+    }
+}
+
+/// The snapshots of earlier scans: what `fix`, `diff` and `query` mean by "the last scan".
+package enum ScanStore {
+    private static let kept = 20
+    private static let suffix = ".rcd"
+
+    static var folder: URL? { StateFolder.url()?.appending(path: "snapshots") }
+
+    /// Saves the facts of a scan, and deletes the oldest snapshots.
+    ///
+    /// - Returns: the path of the snapshot; nil if the environment names no state folder.
+    package static func save(_ store: FactStore) throws -> String? {
+        guard let folder else { return nil }
+        try StateFolder.create(folder)
+        let stamp = Date.now.formatted(.iso8601.dateSeparator(.omitted).timeSeparator(.omitted))
+        let milliseconds = Int(Date.now.timeIntervalSince1970 * 1000) % 1000
+        let padded = String(milliseconds + 1000).dropFirst()
+        let stems = StateFolder.stems(in: folder, suffix: suffix)
+        let name = StateFolder.stem("\(stamp.dropLast())\(padded)Z", after: stems)
+        let file = folder.appending(path: name + suffix)
+        try store.save(to: file)
+        for old in stems.dropLast(kept - 1) { _ = unlink(folder.appending(path: old + suffix).path) }
+        return file.path
+    }
+
+    /// Where servers had their files when they last answered.
+    package static let known = KnownServers { node in
+        for snapshot in liveSnapshots() {
+            if let places = try? NodePlaces(of: node, inSnapshot: snapshot) { return places }
+        }
+        return nil
+    }
+
+    /// Where nodes were when they last answered a scan or a watch.
+    ///
+    /// - Parameter watched: addresses by node id, from the histories of watches.
+    package static func lostNodes(alsoOnThisMachine isHere: Bool, watched: @escaping @Sendable () -> [String: String])
+        -> LostNodes
+    {
+        let remembered: @Sendable (Set<NodeID>) -> [Endpoint] = { ids in
+            var known: [String: String] = [:]
+            for snapshot in liveSnapshots() {
+                known.merge((try? NodePlaces.addresses(inSnapshot: snapshot)) ?? [:]) { newer, _ in newer }
+                if ids.allSatisfy({ known[$0.text] != nil }) { break }
+            }
+            if ids.contains(where: { known[$0.text] == nil }) {
+                known.merge(watched()) { scanned, _ in scanned }
+            }
+            return ids.compactMap { known[$0.text] }.compactMap { Endpoint($0) }
+        }
+        guard isHere else { return LostNodes(remembered: remembered) }
+        return LostNodes(listeningPorts: LostNodes.ownPorts, remembered: remembered)
+    }
+
+    /// The newest scan that meets the condition.
+    package static func newest(
+        before later: URL? = nil,
+        where condition: (EarlierScan) -> Bool = \.hasCluster
+    ) throws -> EarlierScan? {
+        for file in snapshots().reversed().drop(while: { later != nil && $0 != later }) where file != later {
+            do {
+                let scan = try EarlierScan(file)
+                if condition(scan) { return scan }
+            } catch {
+                throw InputError(
+                    "the last scan can't be read: \(error). Name a node or a snapshot, or delete that file."
+                )
+            }
+        }
+        return nil
+    }
+
+    /// Other nodes of the cluster that one of these belonged to when it was last scanned.
+    package static func neighbours(of seeds: [Endpoint]) -> [Endpoint] {
+        let names = Set(seeds.map(\.description))
+        let scan = try? newest { scan in
+            scan.isLive && !names.isDisjoint(with: scan.title.nodes + scan.title.targets)
+        }
+        return (scan?.title.nodes ?? []).filter { !names.contains($0) }.compactMap { Endpoint($0) }
+    }
+
+    /// Newest first.
+    private static func liveSnapshots() -> some Sequence<URL> {
+        snapshots().reversed().lazy.filter { (try? EarlierScan($0))?.isLive == true }
+    }
+
+    /// Oldest first.
+    private static func snapshots() -> [URL] {
+        guard let folder else { return [] }
+        return StateFolder.stems(in: folder, suffix: suffix).map { folder.appending(path: $0 + suffix) }
+    }
+}

@@ -1,0 +1,53 @@
+package import Diagnosis
+package import Facts
+package import Foundation
+package import Nodes
+import RuleFormat
+import Rules
+
+/// A saved examination: its facts, and what the scan made of them.
+///
+/// Single use: examining it adds to the store.
+package struct Snapshot: Sendable {
+    package let store: FactStore
+    /// Where it was read from; nil for one that was made in memory or comes from a history.
+    package var file: URL?
+    /// The fixes that the scan offered, by finding id.
+    package private(set) var fixes: [String: FixSummary] = [:]
+    /// The nodes' replies, when planning a repair; empty otherwise.
+    package private(set) var sample = LiveSample()
+    /// Ids of the scan's findings.
+    private let findings: Set<String>
+    /// Rules that the scan had.
+    private let rules: Set<String>
+
+    /// Throws `SnapshotError` for a file that is not a snapshot, or a damaged one.
+    ///
+    /// - Parameter forRepair: also rebuilds the input for a repair plan.
+    package init(_ file: URL, forRepair: Bool = false) throws {
+        let (findings, rules) = try FactStore.results(inSnapshot: file)
+        self.init(store: try FactStore(snapshot: file), findings: findings, rules: rules)
+        self.file = file
+        fixes = FixSummary.from(try FactStore.fixes(inSnapshot: file))
+        if forRepair { sample = try SavedSample.read(store) }
+    }
+
+    /// Merges scans of one cluster taken from different locations.
+    package init(joining scans: [Snapshot]) throws {
+        self.init(store: try JoinedScans.join(scans.map(\.store)), findings: [], rules: [])
+    }
+
+    /// - Parameters:
+    ///   - findings: ids of the findings that the scan confirmed.
+    ///   - rules: ids of the rules whose other findings it dropped as transient.
+    package init(store: FactStore, findings: Set<String>, rules: Set<String>) {
+        self.store = store
+        self.findings = findings
+        self.rules = rules
+    }
+
+    /// A snapshot can't be rechecked, so findings that the original scan dropped as transient stay dropped.
+    func confirms(_ rule: Rule, _ row: ResultRow) -> Bool {
+        !rules.contains(rule.id) || findings.contains(Fingerprint.of(rule, row))
+    }
+}

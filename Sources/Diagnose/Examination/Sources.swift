@@ -1,0 +1,222 @@
+package import Capture
+package import ClusterModel
+package import ConfigFiles
+import Facts
+import Foundation
+package import Hosts
+package import Nodes
+package import Pastes
+import Platform
+import RuleFormat
+
+/// The inputs of an examination, alone or combined.
+package struct Sources: Sendable {
+    /// Running nodes to start from; the others are found by asking these.
+    package var seeds: [Endpoint] = []
+    package var access = ClusterAccess()
+    /// Whether to also examine this machine if nodes run on it.
+    package var examinesHost = true
+    /// Whether to wait a second for rates where clients have had trouble; the rescans during a repair do without.
+    package var measuresRates = false
+    /// Where servers had their files when they last answered.
+    package var known = KnownServers()
+    /// Where to look for nodes whose address the cluster has lost.
+    package var lostNodes = LostNodes()
+    /// An earlier scan whose data on machines, files and keys is reused, for callers that scan often.
+    package var surroundings: Surroundings?
+    /// Results of earlier scans, for callers that scan repeatedly.
+    package var earlierScans: EarlierScans?
+    /// Questions about one application, asked once after the first pass.
+    package var client: ClientProbe?
+    /// Also checks the tools on this machine.
+    package var tools: ToolCollector?
+    /// Config files of nodes, which need not be running.
+    package var files: FileCollector?
+    /// The files and texts that were given, each recognized; `files` and `traffic` hold those that are of their kind.
+    package var inputs: Inputs?
+    /// Captured traffic, and the files or the interface that it comes from.
+    package var traffic: TrafficSummary?
+    package var captures: [String] = []
+    /// The target version, when preparing an upgrade.
+    package var upgrade: UpgradeTarget?
+    /// A saved examination; with one, nothing else is looked at.
+    package let snapshot: Snapshot?
+
+    /// The time of an examination counts from here, so that reading a capture is part of it.
+    let started = Date.now
+    let clock = ContinuousClock.now
+
+    package init(_ snapshot: Snapshot? = nil) {
+        self.snapshot = snapshot
+    }
+
+    package init(seeds: [Endpoint], access: ClusterAccess) {
+        self.init()
+        self.seeds = seeds
+        self.access = access
+    }
+
+    var isLive: Bool { !seeds.isEmpty }
+
+    /// Collects from all sources and stores the results.
+    func scan(_ toolVersion: String, _ note: @Sendable (String) -> Void) async throws -> Scan {
+        if let snapshot { return Scan(store: snapshot.store, sample: snapshot.sample) }
+        let collector = liveCollector
+        async let empty = newStore(toolVersion)
+        let visit = await collector.visit(seeds)
+        // Run follow-up queries and examine the machine while the first replies are being stored.
+        let waitsForRates = measuresRates && visit.first.needsRates
+        if waitsForRates { note("measuring rates") }
+        async let answers = collector.complete(visit, waitsForRates: waitsForRates)
+        async let around = collectMachines(visit.first.nodes)
+        let store = try await empty
+        var numbers = SampleNumbers()
+        try visit.first.writeNodes(to: store, &numbers)
+        var (sample, second) = await answers
+        var machines = await around
+        // A node that nobody lists may still be named in the logs.
+        if lostNodes.advertised.isEmpty, isLive, !Task.isCancelled {
+            var wider = self
+            wider.lostNodes.advertised = machines.placesInLogs(missingFrom: sample.nodes)
+            if !wider.lostNodes.advertised.isEmpty { return try await wider.scan(toolVersion, note) }
+        }
+        if let client { sample.client = await client.run(sample.nodes, access) }
+        if isLive || files?.mayRunHere != false { machines.tools = tools?.collect() }
+        sample.commandLine = access.commandLine
+        if let earlier = earlierScans?.counters(before: started) { sample.setRates(since: earlier) }
+        if kind == .files {
+            let servers = machines.atRest
+            try servers.writeNodes(to: store, &numbers)
+            try store.add(servers.probes)
+        }
+        try sample.writeRest(to: store)
+        try machines.write(to: store, numbers: &numbers)
+        try traffic?.write(to: store, isAlone: kind == .capture)
+        try inputs?.write(to: store, beside: sample, nodesWithLogs: machines.nodesWithLogs, numbers: &numbers)
+        return Scan(store: store, sample: sample, machines: machines, second: second, advertised: lostNodes.advertised)
+    }
+
+    /// Queries the nodes again after the delay that the unconfirmed rules require; nil if interrupted.
+    ///
+    /// Files are read again, as what they are compared with changes, too; the machine is not looked at again. The
+    /// store is left for `fill`, so that the caller can release the first one before.
+    func rescan(
+        after first: Scan,
+        for doubtful: [Rule],
+        _ toolVersion: String,
+        _ note: @Sendable (String) -> Void
+    ) async throws -> Scan? {
+        if Task.isCancelled { return nil }
+        var sample: LiveSample
+        if let second = first.second {
+            sample = second
+        } else {
+            let wait = doubtful.compactMap(\.confirmMilliseconds).max() ?? 0
+            let names = Set(doubtful.map(\.id)).sorted().joined(separator: ", ")
+            note("checking again in \(wait) ms: \(names)")
+            await WaitClock.wait(for: .milliseconds(wait) - first.collected.duration(to: .now))
+            // An interrupted recheck has less data than the first pass.
+            if Task.isCancelled { return nil }
+            // Outside a cluster, a replica that keeps reconnecting is listed only now and then.
+            let replicas = first.sample.nodes.filter { $0.nodes == nil && $0.info?["master_link_status"] == "down" }
+            var collector = liveCollector
+            collector.lostNodes.advertised = first.advertised.union(replicas.map(\.endpoint))
+            collector.keys = first.sample.keys
+            collector.earlier = first.sample.nodes
+            sample = await collector.collect(from: seeds).first
+        }
+        sample.setRates(since: first.sample.counters)
+        sample.client = first.sample.client
+        sample.commandLine = access.commandLine
+        let machines = await machineCollector.collectAgain(sample.nodes, after: first.machines)
+        return Scan(store: try newStore(toolVersion), sample: sample, machines: machines, advertised: first.advertised)
+    }
+
+    /// Writes the facts of a rescan.
+    func fill(_ scan: Scan) throws {
+        var numbers = SampleNumbers()
+        try scan.sample.writeNodes(to: scan.store, &numbers)
+        try scan.sample.writeRest(to: scan.store)
+        try scan.machines.write(to: scan.store, numbers: &numbers)
+        try traffic?.write(to: scan.store, isAlone: false)
+        try inputs?.write(
+            to: scan.store,
+            beside: scan.sample,
+            nodesWithLogs: scan.machines.nodesWithLogs,
+            numbers: &numbers
+        )
+    }
+
+    private func collectMachines(_ nodes: [NodeSample]) async -> MachineSample {
+        if let surroundings { return surroundings.machines }
+        return await machineCollector.collect(nodes)
+    }
+
+    private var liveCollector: LiveCollector {
+        var collector = LiveCollector(access: access)
+        collector.lostNodes = lostNodes
+        collector.keys = surroundings?.keys
+        return collector
+    }
+
+    private var machineCollector: MachineCollector {
+        var collector = MachineCollector()
+        collector.given = files
+        collector.examinesThisOne = examinesHost
+        collector.access = access.machines
+        collector.routes = access.routes
+        collector.known = known
+        return collector
+    }
+
+    private func newStore(_ toolVersion: String) throws -> FactStore {
+        let run = RunFact(
+            started: started.formatted(.iso8601),
+            kind: kind.rawValue,
+            targets: targets.joined(separator: " "),
+            toolVersion: toolVersion,
+            timeoutMilliseconds: seeds.isEmpty ? 0 : Int(access.timeout.milliseconds)
+        )
+        let store = try FactStore()
+        try store.add([run])
+        return store
+    }
+
+    private var kind: Examination.Kind {
+        if !seeds.isEmpty { return .live }
+        // What servers have said counts for more than what their files predict.
+        if let inputs, files == nil ? inputs.hasPastes : inputs.hasReplies { return .pasted }
+        return files == nil ? .capture : .files
+    }
+
+    /// The targets listed in reports.
+    var targets: [String] {
+        if !seeds.isEmpty { return seeds.map(\.description) }
+        return inputs?.targets ?? files?.targets ?? captures
+    }
+}
+
+/// The part of an examination that is expensive to collect and changes slowly: machines, files and keys.
+package struct Surroundings: Sendable {
+    let machines: MachineSample
+    let keys: KeySample
+
+    package init(of examination: Examination) {
+        machines = examination.machines
+        keys = examination.sample.keys
+    }
+}
+
+/// The data from one collection pass.
+struct Scan: Sendable {
+    let store: FactStore
+    /// The raw data behind the facts, with passwords; empty for a snapshot or a capture.
+    var sample = LiveSample()
+    var machines = MachineSample()
+    /// A second sample, taken while the first pass waited for an unresponsive node.
+    var second: LiveSample?
+    /// Addresses that were tried because logs name them.
+    var advertised: Set<Endpoint> = []
+    /// When the last reply had arrived; the time that rules take since then counts as waiting.
+    let collected = ContinuousClock.now
+}

@@ -1,0 +1,172 @@
+package import Localization
+
+/// How servers belong together.
+package enum Topology: String, Sendable, Hashable, CaseIterable {
+    /// Redis Cluster or Valkey Cluster.
+    case cluster
+    /// A server alone, or a master with replicas, with or without Sentinels.
+    case replication
+}
+
+/// One fault: one file below `rules/`, with an SQL query whose rows are findings.
+///
+/// Rows carry data; all text is in templates with named placeholders such as `{replica:node}`. The format is described
+/// in docs/writing-rules.md.
+package struct Rule: Sendable, Hashable {
+    /// `<area>/<name>`, the same as the file's path.
+    package var id: String
+    package var title = ""
+    package var severity = Severity.notice
+    /// Server versions that it applies to, such as `>=3.0`.
+    package var applies = ">=3.0"
+    /// The topology that it applies to; nil for whatever its tables are filled for.
+    package var topology: Topology?
+    /// Result columns that identify a finding between two runs.
+    package var key: [String] = []
+    /// Result columns with what it is about: nodes, a shard, slots, a link.
+    package var subjects: [RuleSubject] = []
+    /// The facts are collected a second time after this number of milliseconds, and the row must still be there.
+    package var confirmMilliseconds: Int?
+    /// Numbers and texts that its query uses as `:name`, and that the settings of an operator may change.
+    package var parameters: [RuleParameter] = []
+    /// As written; empty if only its cases have queries.
+    package var sql = ""
+    /// Tables that the query can do without, besides those that it joins with LEFT JOIN.
+    package var optionalTables: [String] = []
+    package var tables: [RuleTable] = []
+    package var cases: [RuleCase] = []
+    /// The case whose query `sql` is; nil for the rule's own.
+    package var queryName: String?
+    package var message = ""
+    package var impact = ""
+    package var explain = ""
+    /// The functions (see `Dependencies`) that fail because of this fault.
+    package var breaks: [String] = []
+    /// The functions whose failure, whatever its cause, brings about this finding.
+    package var symptomOf: [String] = []
+    /// Something unusual that may be harmless: reported only with a consequence that nothing else explains.
+    package var isSuspect = false
+    /// Reported only if no other finding covers what it saw.
+    package var isFallback = false
+    /// While it is found, any repair could lose data, so none is planned.
+    package var stopsRepairs = false
+    /// Ids of rules whose findings on the same subject are consequences of this one, whatever `breaks` says.
+    package var explains: [String] = []
+    /// Ids of former rules that this one replaced: settings, mutes and baselines may still name them.
+    package var replaces: [String] = []
+    /// Templates for the settings or error codes that it is about; a cause and its consequence must share one.
+    package var topics: [String] = []
+    /// An operator has set the severity, so a `severity` column does not change it.
+    package var hasFixedSeverity = false
+    package var harm = Harm.now
+    /// A column `client_effect` replaces it where it is not NULL.
+    package var clientEffect = ClientEffect.unproved
+    package var evidence: [RuleEvidence] = []
+    package var falsePositives: [String] = []
+    package var references: [String] = []
+    package var fixes: [RuleFix] = []
+    /// What is known of its query beforehand, because `rules check` has seen it: nil for a rule just read from a file.
+    package var reading: RuleReading?
+    /// It comes from an operator's folder, not from the binary: it gets less time and memory.
+    package var isUserMade = false
+    /// The language of its texts.
+    package var language = Language.english
+    /// For a column that holds codes, the template that a placeholder prints for each code.
+    package var words: [String: [String: String]] = [:]
+
+    /// - Parameter parts: what the file has at its top of the parts that a case can replace.
+    package init(id: String, _ parts: RuleCase = RuleCase("")) {
+        self.id = id
+        replace(with: parts)
+    }
+}
+
+extension Rule {
+    /// The result column that selects a case.
+    package static let caseColumn = "case"
+
+    /// The rule once for each of its queries.
+    package var queries: [Rule] {
+        (sql.isEmpty ? [] : [self]) + cases.filter { $0.sql != nil }.map { applying($0.name) }
+    }
+
+    /// The rule with only some of its queries; nil if none is left.
+    package func keepingQueries(where isWanted: (Rule) -> Bool) -> Rule? {
+        var rule = self
+        if !sql.isEmpty, !isWanted(self) { rule.sql = "" }
+        rule.cases.removeAll { $0.sql != nil && !isWanted(applying($0.name)) }
+        return rule.sql.isEmpty && rule.cases.allSatisfy { $0.sql == nil } ? nil : rule
+    }
+
+    /// The rule with what one of its cases replaces; unchanged if it has no such case.
+    package func applying(_ name: String?) -> Rule {
+        guard let new = cases.first(where: { $0.name == name }) else { return self }
+        var rule = self
+        rule.replace(with: new)
+        if new.sql != nil { rule.queryName = name }
+        return rule
+    }
+
+    /// Its own parameters, then those of its cases, whose meanings name the case; a name may be in both.
+    package var allParameters: [RuleParameter] {
+        var all = parameters
+        for part in cases {
+            for var parameter in part.parameters {
+                parameter.meaning += " (only in the case '\(part.name)')"
+                all.append(parameter)
+            }
+        }
+        return all
+    }
+
+    /// The rule with other values for parameters, wherever they are declared; unknown names are ignored.
+    package func setting(parameters values: [String: RuleScalar]) -> Rule {
+        func set(_ parameters: inout [RuleParameter]) {
+            for (index, parameter) in parameters.enumerated() {
+                parameters[index].value = values[parameter.name] ?? parameter.value
+            }
+        }
+        var rule = self
+        set(&rule.parameters)
+        for index in cases.indices { set(&rule.cases[index].parameters) }
+        return rule
+    }
+
+    private mutating func replace(with new: RuleCase) {
+        if let sql = new.sql {
+            (self.sql, reading) = (sql, new.reading)
+            (optionalTables, confirmMilliseconds) = (new.optionalTables, nil)
+        }
+        parameters = parameters.filter { own in !new.parameters.contains { $0.name == own.name } } + new.parameters
+        title = new.title ?? title
+        severity = hasFixedSeverity ? severity : new.severity ?? severity
+        harm = new.harm ?? harm
+        clientEffect = new.clientEffect ?? clientEffect
+        topology = new.topology ?? topology
+        key = new.key ?? key
+        subjects = new.subjects ?? subjects
+        confirmMilliseconds = new.confirmMilliseconds ?? confirmMilliseconds
+        message = new.message ?? message
+        impact = new.impact ?? impact
+        breaks = new.breaks ?? breaks
+        symptomOf = new.symptomOf ?? symptomOf
+        isSuspect = new.isSuspect ?? isSuspect
+        explains = new.explains ?? explains
+        topics = new.topics ?? topics
+        evidence = new.evidence ?? evidence
+        fixes = new.fixes ?? fixes
+    }
+
+    /// The query as SQLite gets it, with the rule's tables in front.
+    package var statement: String {
+        guard !tables.isEmpty else { return sql }
+        let definitions = "WITH " + tables.map(\.definition).joined(separator: ", ")
+        let words = SQLTokens(sql, limit: 2).all.prefix { $0.isWord("WITH") || $0.isWord("RECURSIVE") }
+        guard let first = words.first, let last = words.last else { return definitions + " " + sql }
+        // The comma takes the room of WITH, so that all offsets move by the same amount.
+        let bytes = Array(sql.utf8)
+        let comma = Array(("," + String(repeating: " ", count: last.end - first.start - 1)).utf8)
+        return definitions
+            + String(decoding: bytes[..<first.start] + comma + bytes[last.end...], as: UTF8.self)
+    }
+}

@@ -1,0 +1,31 @@
+package import Localization
+
+/// What a YAML file below a folder of rules holds, by its name.
+package enum RuleFileKind: Sendable, Hashable {
+    /// `<area>/<name>.yaml`
+    case rule
+    /// `<area>/<name>.tests.yaml`: further tests of the rule beside it, which a reader can do without.
+    case tests
+    /// `<area>/texts.<language>.yaml`: the words of all rules of the area.
+    case texts(Language)
+    /// `dependencies.yaml`: what depends on what.
+    case dependencies
+    /// Below `why`: symptoms, candidates, libraries or events.
+    case symptoms
+
+    package init(_ path: String) {
+        if SymptomBook.Part(path: path) != nil {
+            self = .symptoms
+        } else if path.hasSuffix(Self.testsSuffix) {
+            self = .tests
+        } else if path.split(separator: "/").last?.elementsEqual(Dependencies.fileName) == true {
+            self = .dependencies
+        } else if let language = Language.allCases.first(where: { path.hasSuffix(".\($0.rawValue).yaml") }) {
+            self = .texts(language)
+        } else {
+            self = .rule
+        }
+    }
+
+    package static let testsSuffix = ".tests.yaml"
+}

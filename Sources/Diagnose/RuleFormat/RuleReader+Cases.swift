@@ -1,0 +1,86 @@
+import Yams
+
+extension RuleReader {
+    /// What a rule and a case have in common.
+    ///
+    /// - Parameter keyIsSubject: whether the key names the subjects where the mapping has none.
+    static func parts(_ map: YAMLMapping, of name: String, keyIsSubject: Bool = true) -> RuleCase {
+        func given<Value>(_ key: String, _ read: (String) -> Value?) -> Value? {
+            map.node(key) == nil ? nil : read(key)
+        }
+        var parts = RuleCase(name)
+        parts.sql = map.optionalString("sql")
+        parts.optionalTables = map.strings("optional")
+        parts.parameters = parameters(map)
+        parts.title = map.optionalString("title")
+        parts.severity = given("severity") { map.choice($0, Severity.self) }
+        parts.harm = given("harm") { map.choice($0, Harm.self) }
+        parts.clientEffect = given("client_effect") { map.choice($0, ClientEffect.self) }
+        parts.topology = given("for") { map.choice($0, Topology.self) }
+        parts.key = given("key", map.strings)
+        parts.subjects =
+            given("subjects") { _ in subjects(map) } ?? (keyIsSubject ? parts.key?.map { RuleSubject($0) } : nil)
+        parts.confirmMilliseconds = confirm(map)
+        parts.message = map.optionalString("message")
+        parts.impact = map.optionalString("impact")
+        parts.breaks = given("breaks", map.strings)
+        parts.symptomOf = given("symptom_of", map.strings)
+        parts.isSuspect = map.flag("suspect")
+        parts.explains = given("explains", map.strings)
+        parts.topics = given("topics", map.strings)
+        parts.evidence = given("evidence") { each($0, map, evidence) }
+        parts.fixes = given("fix") { each($0, map, fix) }
+        return parts
+    }
+
+    static func cases(_ top: YAMLMapping) -> [RuleCase] {
+        top.named("cases").compactMap { name, value in
+            guard let map = YAMLMapping(value, top.context, path: "cases.\(name)", known: caseKeys) else { return nil }
+            for key in ["optional", "parameters"] where map.node("sql") == nil {
+                guard let node = map.node(key) else { continue }
+                top.context.report("'\(key)' belongs to a query, and this case has none", at: node)
+            }
+            return parts(map, of: name, keyIsSubject: top.node("subjects") == nil)
+        }
+    }
+
+    static func tables(_ top: YAMLMapping) -> [RuleTable] {
+        let context = top.context
+        return top.named("tables").compactMap { name, value in
+            guard let map = YAMLMapping(value, context, path: "tables.\(name)", known: ["columns", "rows"]) else {
+                return nil
+            }
+            let columns = map.strings("columns")
+            if columns.isEmpty || map.items("rows").isEmpty {
+                context.report("a table needs columns and rows", at: value)
+            }
+            for column in columns { map.requireName(column, at: map.node("columns") ?? value) }
+            if Set(columns).count < columns.count { context.report("a column of '\(name)' appears twice", at: value) }
+            let rows = map.items("rows").map { row in
+                let cells = row.sequence.map(Array.init) ?? []
+                if cells.count != columns.count {
+                    context.report("a row of '\(name)' is a list of \(columns.count) cells", at: row)
+                }
+                for cell in cells where cell.float?.isFinite == false || cell.string?.contains("\0") == true {
+                    context.report("a cell can't be infinite or hold a NUL", at: cell)
+                }
+                return cells.map { scalar($0, context) }
+            }
+            return RuleTable(name: name, columns: columns, rows: rows)
+        }
+    }
+
+    /// By column and code.
+    static func words(_ top: YAMLMapping) -> [String: [String: String]] {
+        var words: [String: [String: String]] = [:]
+        for (column, codes) in top.named("words") {
+            if codes.mapping == nil { top.context.report("'\(column)' must be a mapping of codes to texts", at: codes) }
+            for (key, value) in codes.mapping ?? [:] {
+                let code = top.context.string(key, "words")
+                top.context.remember(top.path("words.\(column).\(code)"), value)
+                words[column, default: [:]][code] = top.context.string(value, code)
+            }
+        }
+        return words
+    }
+}

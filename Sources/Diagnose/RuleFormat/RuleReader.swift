@@ -1,0 +1,186 @@
+import Yams
+
+/// Reads a rule file.
+///
+/// Every mistake is reported with line, column and caret; all of them at once.
+package enum RuleReader {
+    /// What both a rule and its cases may have.
+    static let caseKeys = [
+        "title", "severity", "harm", "for", "key", "subjects", "confirm", "optional", "sql", "message", "impact",
+        "client_effect", "breaks", "symptom_of", "suspect", "explains", "topics", "evidence", "fix", "parameters",
+    ]
+    private static let keys =
+        caseKeys + [
+            "applies", "tables", "words", "cases", "explain", "replaces", "fallback", "stops_repairs",
+            "falsepositives",
+            "references", "tests",
+        ]
+
+    /// - Parameters:
+    ///   - id: `<area>/<name>`, from the file's path.
+    ///   - file: the file name used in messages.
+    /// - Throws: `RuleProblems`.
+    package static func read(_ text: String, id: String, file: String) throws(RuleProblems) -> RuleFile {
+        let context = YAMLContext(file: file, text: text)
+        guard let root = compose(text, context), let top = YAMLMapping(root, context, known: keys) else {
+            throw RuleProblems(problems: context.problems)
+        }
+        var rule = Rule(id: id, parts(top, of: ""))
+        (rule.applies, rule.explain) = (applies(top), top.string("explain"))
+        (rule.tables, rule.words, rule.cases) = (tables(top), words(top), cases(top))
+        (rule.falsePositives, rule.references) = (top.strings("falsepositives"), top.strings("references"))
+        (rule.isFallback, rule.stopsRepairs) = (top.flag("fallback") ?? false, top.flag("stops_repairs") ?? false)
+        rule.replaces = top.strings("replaces")
+        for key in ["title", "severity"] + (rule.cases.isEmpty ? ["message", "impact"] : []) { _ = top.required(key) }
+        if rule.cases.allSatisfy({ $0.sql == nil }) { _ = top.required("sql") }
+        _ = top.required("key")
+        let tests = each("tests", top, test)
+        guard context.problems.isEmpty else { throw RuleProblems(problems: context.problems) }
+        return RuleFile(rule: rule, tests: tests, source: context.source)
+    }
+
+    /// Reads further tests of a rule from a file of their own.
+    ///
+    /// - Returns: the rule with these tests alone; places are those of this file.
+    /// - Throws: `RuleProblems`.
+    package static func readTests(_ text: String, of rule: Rule, file: String) throws(RuleProblems) -> RuleFile {
+        let context = YAMLContext(file: file, text: text)
+        guard let root = compose(text, context), let top = YAMLMapping(root, context, known: ["tests"]) else {
+            throw RuleProblems(problems: context.problems)
+        }
+        let tests = each("tests", top, test)
+        guard context.problems.isEmpty else { throw RuleProblems(problems: context.problems) }
+        return RuleFile(rule: rule, tests: tests, source: context.source)
+    }
+
+    static func each<Item>(
+        _ key: String,
+        _ top: YAMLMapping,
+        _ read: (Node, String, YAMLContext) -> Item?
+    ) -> [Item] {
+        top.items(key).enumerated().compactMap { read($0.element, top.path("\(key).\($0.offset)"), top.context) }
+    }
+
+    static func compose(_ text: String, _ context: YAMLContext) -> Node? {
+        do {
+            if let node = try Yams.compose(yaml: text) { return node }
+            context.report("the file is empty", line: 1, column: 1)
+        } catch let error as YamlError {
+            switch error {
+            case .scanner(_, let problem, let mark, _), .parser(_, let problem, let mark, _),
+                .composer(_, let problem, let mark, _):
+                context.report(problem, line: mark.line, column: mark.column)
+            case .duplicatedKeysInMapping(let keys, let place):
+                for key in keys.sorted() {
+                    context.report(twice: key, line: place.mark.line, column: place.mark.column)
+                }
+            default: context.report("this is not YAML: \(error)", line: 1, column: 1)
+            }
+        } catch {
+            context.report("this is not YAML: \(error)", line: 1, column: 1)
+        }
+        return nil
+    }
+}
+
+// MARK: - Its head
+
+extension RuleReader {
+    /// `>=7.0`, the only form: a rule applies to a version and all that follow.
+    static func applies(_ top: YAMLMapping) -> String {
+        let text = top.string("applies")
+        if let node = top.node("applies"), node.scalar != nil,
+            text.wholeMatch(of: #/>=[0-9]{1,3}(\.[0-9]{1,3}){0,2}/#) == nil
+        {
+            top.context.report("'\(text)' is not a range of versions; write \">=3.0\"", at: node)
+        }
+        return text
+    }
+
+    /// A recheck must not make a person wait for long.
+    static func confirm(_ top: YAMLMapping) -> Int? {
+        guard let milliseconds = top.milliseconds("confirm"), let node = top.node("confirm") else { return nil }
+        if !(0...60_000).contains(milliseconds) {
+            top.context.report("the second check runs after 1m at most", at: node)
+        }
+        return milliseconds
+    }
+
+    /// A list of columns with nodes, or a mapping of columns to what they hold.
+    static func subjects(_ top: YAMLMapping) -> [RuleSubject] {
+        guard let node = top.node("subjects") else { return [] }
+        guard let pairs = node.mapping else { return top.strings("subjects").map { RuleSubject($0) } }
+        let names = RuleSubject.Kind.allCases.map(\.rawValue)
+        var subjects: [RuleSubject] = []
+        for (key, value) in pairs {
+            let column = top.context.string(key, "subjects")
+            let word = top.context.string(value, "subjects")
+            top.context.remember(top.path("subjects.\(subjects.count)"), key)
+            let kind = RuleSubject.Kind(rawValue: word)
+            if kind == nil {
+                let hint = didYouMean(word, among: names).map { ", did you mean '\($0)'?" } ?? ""
+                top.context.report(
+                    "'\(word)' is not a kind of subject; expected one of \(names.joined(separator: ", "))\(hint)",
+                    at: value
+                )
+            }
+            subjects.append(RuleSubject(column, kind ?? .about))
+        }
+        let ends = (subjects.count { $0.kind == .from }, subjects.count { $0.kind == .to })
+        if ends != (0, 0), ends != (1, 1) {
+            top.context.report("a pair has one subject of kind 'from' and one of kind 'to'", at: node)
+        }
+        return subjects
+    }
+
+    static func parameters(_ top: YAMLMapping) -> [RuleParameter] {
+        top.named("parameters").compactMap { name, value in
+            let path = top.path("parameters.\(name)")
+            let known = ["default", "unit", "meaning"]
+            guard let map = YAMLMapping(value, top.context, path: path, known: known) else { return nil }
+            return RuleParameter(
+                name: name,
+                value: map.required("default").map { scalar($0, top.context) } ?? .null,
+                unit: map.optionalString("unit") ?? "",
+                meaning: map.string("meaning")
+            )
+        }
+    }
+}
+
+// MARK: - What it quotes, and what can be done
+
+extension RuleReader {
+    static func evidence(_ node: Node, _ path: String, _ context: YAMLContext) -> RuleEvidence? {
+        let known = ["node", "info", "config", "source", "text"]
+        guard let map = YAMLMapping(node, context, path: path, known: known) else { return nil }
+        if let field = map.optionalString("info") { return .info(node: map.string("node"), field: field) }
+        if let name = map.optionalString("config") { return .config(node: map.string("node"), name: name) }
+        return .text(source: map.string("source"), text: map.string("text"))
+    }
+
+    static func fix(_ node: Node, _ path: String, _ context: YAMLContext) -> RuleFix? {
+        let known = ["title", "risk", "on", "run", "undo", "check", "loses", "procedure", "advice"]
+        guard let map = YAMLMapping(node, context, path: path, known: known) else { return nil }
+        if let advice = map.optionalString("advice") { return .advice(advice) }
+        let title = map.string("title")
+        let risk = map.choice("risk", Risk.self) ?? .manual
+        if let procedure = map.optionalString("procedure") {
+            return .procedure(name: procedure, title: title, risk: risk)
+        }
+        let check = map.node("check").flatMap {
+            YAMLMapping($0, context, path: map.path("check"), known: ["gone_within"])
+        }
+        return .command(
+            RuleCommand(
+                title: title,
+                risk: risk,
+                node: map.string("on"),
+                run: map.strings("run"),
+                undo: map.strings("undo"),
+                goneWithinMilliseconds: check?.milliseconds("gone_within"),
+                loses: map.optionalString("loses")
+            )
+        )
+    }
+}

@@ -1,0 +1,103 @@
+package import Localization
+
+/// A text in English, and in Chinese if it has been translated.
+package struct Wording: Sendable, Hashable {
+    package var english = ""
+    package var chinese: String?
+
+    package func text(in language: Language) -> String { language.either(english, chinese ?? english) }
+}
+
+/// What an application shows, or a person complains of: one file in `rules/why/symptoms`.
+///
+/// The format of this and the other files below `rules/why` is described in docs/why.md.
+package struct Symptom: Sendable {
+    /// Who words it; of two symptoms in one text, the later kind is nearer to the cause.
+    package enum Kind: String, Sendable, CaseIterable {
+        case complaint, library, system, server
+    }
+
+    package let name: String
+    package let title: Wording
+    package let kind: Kind
+    /// The first word of the server's reply, as in INFO errorstats.
+    package let error: String?
+    /// Patterns of the messages that mean it.
+    package let texts: [String]
+    /// Patterns that mean it only in a short text with no known message.
+    package let words: [String]
+    /// Patterns that only give details, such as the address.
+    package let tells: [String]
+    /// Names of candidates, the likeliest first.
+    package let candidates: [String]
+    /// Candidates that the message alone proves.
+    package let proves: [String]
+    /// Server settings that bear on it.
+    package let settings: [String]
+    /// For how long the nodes are sent PINGs to find pauses, milliseconds.
+    package let pingMilliseconds: Int?
+    /// Whole messages that must be recognized as this symptom.
+    package let examples: [String]
+    package let source: RuleSource
+}
+
+/// A possible cause of symptoms: one entry of a file in `rules/why/candidates`.
+package struct Candidate: Sendable {
+    package enum Role: String, CaseIterable, Sendable {
+        case master, replica
+    }
+
+    /// Something that speaks for or against a candidate.
+    package enum Proof: Sendable {
+        /// A finding of the rule with this id.
+        case finding(String)
+        /// A row of a query, with the templates that quote it.
+        case query(sql: String, source: String, text: String)
+    }
+
+    package let name: String
+    package let title: Wording
+    package let confirmedBy: [Proof]
+    /// What puts it before the other open candidates, without proving it.
+    package let suggestedBy: [Proof]
+    package let ruledOutBy: [Proof]
+    /// If the message names an address, only findings about that address confirm it.
+    package let isAboutAddress: Bool
+    /// Findings about dead nodes of another role do not count.
+    package let aboutRole: Role?
+    /// What decides it while it is open.
+    package let check: Wording
+    /// What to do once it is confirmed without a finding.
+    package let fix: Wording?
+    /// Keys of `ClientLibrary.options` that bear on it.
+    package let options: [String]
+    package let source: RuleSource
+}
+
+/// A client library: one file in `rules/why/libraries`.
+package struct ClientLibrary: Sendable {
+    package let name: String
+    package let title: String
+    /// The version whose messages were recorded; nil if they were only read in its source.
+    package let tested: String?
+    /// Patterns that give it away, such as its package names.
+    package let signs: [String]
+    /// Patterns of its own messages, by the name of the symptom.
+    package let messages: [String: [String]]
+    /// Patterns that only give details.
+    package let tells: [String]
+    /// Commands without which it does not start; those whose refusal it survives are not listed.
+    package let startsWith: [String]
+    /// How its options are written, by topic.
+    package let options: [String: String]
+    package let source: RuleSource
+}
+
+/// A query for something that has just happened: one entry of `rules/why/events.yaml`.
+package struct EventQuery: Sendable {
+    package let name: String
+    /// Its column `ago` holds the seconds since then, or NULL.
+    package let sql: String
+    package let text: Wording
+    package let source: RuleSource
+}

@@ -1,0 +1,197 @@
+package import Diagnosis
+package import Examination
+import Facts
+import Foundation
+package import Localization
+import Platform
+import RuleCompiler
+package import RuleFormat
+import Rules
+import StockRules
+
+/// The rules of one run: built-in and custom, with the settings applied.
+package struct RuleBook {
+    package private(set) var rules: [Rule]
+    /// Rule files that can't be read, as outcomes: they are counted and named, and the scan continues.
+    private(set) var unreadable: [RuleOutcome] = []
+    private(set) var policy = ReportPolicy()
+    /// What is wrong with rule files and settings, as lines for standard error.
+    package private(set) var warnings: [String] = []
+    /// Examples for custom rules.
+    private var examples: [String: RuleExample] = [:]
+
+    /// Without any settings.
+    package init(language: Language = .english) {
+        rules = StockRules.all
+        translate(StockTexts.all(in: language), language)
+    }
+
+    /// - Parameters:
+    ///   - folders: of further rules, besides those that the settings name.
+    ///   - ignoring: ids or names of rules, besides those that the settings ignore.
+    ///   - baseline: a snapshot whose findings are known.
+    /// - Throws: `InputError` for a folder or a baseline that can't be read.
+    package init(settings: DoctorSettings, folders: [String], ignoring: [String], baseline: String?, language: Language)
+        throws
+    {
+        self.init(language: language)
+        var settings = settings
+        for folder in settings.folders + folders { try add(folder, language) }
+        refuseCircles()
+        // As everywhere on the command line, the name of a rule is enough.
+        settings.ignored += ignoring.map { name in
+            let named = rules(named: name)
+            return named.count == 1 ? named[0].id : name
+        }
+        settings = RuleNames(rules).current(settings)
+        apply(settings)
+        let ignored = Set(settings.ignored)
+        warn(ignored.union(settings.named), ignored: ignoring)
+        rules.removeAll { ignored.contains($0.id) }
+        policy.mutes = settings.mutes
+        if !policy.mutes.isEmpty { policy.today = String(Date.now.formatted(.iso8601).prefix(10)) }
+        if let baseline { policy.baseline = (baseline, try Self.findings(in: baseline)) }
+    }
+
+    /// An examiner that uses these rules.
+    package func examiner(toolVersion: String) -> Examiner {
+        var examiner = Examiner(rules: rules, toolVersion: toolVersion)
+        examiner.unreadable = unreadable
+        examiner.policy = policy
+        return examiner
+    }
+
+    /// The rules that an id means, with or without its area, or a former id; several if it is ambiguous.
+    package func rules(named name: String) -> [Rule] {
+        let id = RuleNames(rules).current(name)
+        let named = rules.filter { $0.id == id || $0.id.hasSuffix("/" + id) }
+        guard named.isEmpty else { return named }
+        return Array(rules.filter { $0.replaces.contains { $0.hasSuffix("/" + id) } }.prefix(1))
+    }
+
+    /// What a rule says when it fires.
+    package func example(of rule: Rule) -> Finding? {
+        let example = rule.isUserMade ? examples[rule.id] : StockExamples.example(of: rule.id)
+        return try? example?.finding(of: rule)
+    }
+
+    /// Rules from a folder replace those with the same id.
+    private mutating func add(_ folder: String, _ language: Language) throws {
+        for file in try RuleFolder(folder).files() {
+            do {
+                let read = try RuleReader.read(file.text(), id: file.id, file: file.path)
+                var rule = StockRules.dependencies.completing(read.rule)
+                examples[rule.id] = RuleExample(read.tests)
+                rule.isUserMade = true
+                rule.fixes = rule.fixes.map(\.withOwnRisk)
+                for index in rule.cases.indices {
+                    rule.cases[index].fixes = rule.cases[index].fixes?.map(\.withOwnRisk)
+                }
+                rules.removeAll { $0.id == rule.id }
+                rules.append(rule)
+            } catch let error as RuleProblems {
+                warnings.append(error.description)
+                rules.removeAll { $0.id == file.id }
+                let first = error.problems.first.map { "\($0.file):\($0.line):\($0.column): \($0.message)" }
+                unreadable.append(.unreadable(file.id, first ?? "it can't be read"))
+            }
+        }
+        rules.sort { $0.id < $1.id }
+        for file in try RuleFolder(folder).texts() where file.kind == .texts(language) {
+            do {
+                let area = file.id.prefix { $0 != "/" }
+                let texts = try TextsReader.read(file.text(), file: file.path).texts
+                translate(Dictionary(texts.map { ("\(area)/\($0)", $1) }) { $1 }, language)
+            } catch let error as RuleProblems {
+                // Fall back to English.
+                warnings.append(error.description)
+            }
+        }
+    }
+
+    private mutating func translate(_ texts: [String: RuleTexts], _ language: Language) {
+        guard language != .english else { return }
+        for index in rules.indices {
+            if let words = texts[rules[index].id] {
+                rules[index] = rules[index].translated(by: words, into: language)
+            }
+        }
+    }
+
+    /// A rule that explains itself through others would hide every cause.
+    private mutating func refuseCircles() {
+        while let (id, circle) = circle() {
+            let words = circle.joined(separator: " → ")
+            warnings.append("rcdoctor: the rule \(id) is left out: it explains itself through other rules: \(words)")
+            rules.removeAll { $0.id == id }
+            unreadable.append(.unreadable(id, "it explains itself through other rules: \(words)"))
+        }
+    }
+
+    private func circle() -> (String, [String])? {
+        guard rules.contains(where: \.isUserMade) else { return nil }
+        let graph = RuleGraph(rules)
+        return rules.lazy.filter(\.isUserMade).compactMap { rule in
+            graph.circle(through: rule.id).map { (rule.id, $0) }
+        }.first
+    }
+
+    private mutating func apply(_ settings: DoctorSettings) {
+        for index in rules.indices {
+            let id = rules[index].id
+            if let severity = settings.severities[id] {
+                rules[index].severity = severity
+                rules[index].hasFixedSeverity = true
+            }
+            guard let values = settings.parameters[id] else { continue }
+            let known = rules[index].allParameters.map(\.name)
+            for name in values.keys.sorted() where !known.contains(name) {
+                let hint = didYouMean(name, among: known).map { " Did you mean '\($0)'?" } ?? ""
+                warnings.append("rcdoctor: the settings name '\(name)', which is not a parameter of \(id).\(hint)")
+            }
+            rules[index] = rules[index].setting(parameters: values)
+        }
+    }
+
+    /// An unknown rule may belong to another version: warn, but never fail the scan.
+    ///
+    /// - Parameter ignored: those that the command line names, not the settings.
+    private mutating func warn(_ named: Set<String>, ignored: [String]) {
+        let known = rules.map(\.id) + unreadable.map(\.rule.id)
+        for id in named.subtracting(known).sorted() {
+            let language = Language.current
+            let meant = didYouMean(id, among: known) ?? known.first { $0.hasSuffix("/" + id) }
+            let hint = meant.map { language.either(" Did you mean '\($0)'?", "是不是想写 '\($0)'？") } ?? ""
+            let words =
+                ignored.contains(id)
+                ? language.either("--ignore: there is no rule '\(id)'.", "--ignore：没有规则 '\(id)'。")
+                : language.either("the settings name '\(id)', which is not a rule.", "设置中的 '\(id)' 不是规则。")
+            warnings.append("rcdoctor: \(words)\(hint)")
+        }
+    }
+
+    private static func findings(in path: String) throws -> Set<String> {
+        guard FileManager.default.fileExists(atPath: path) else {
+            throw InputError("--baseline: there is no file \(path)")
+        }
+        do {
+            let results = try FactStore.results(inSnapshot: URL(fileURLWithPath: path))
+            guard !results.rules.isEmpty else {
+                throw InputError("--baseline: \(path) holds no findings. Make one with scan --save.")
+            }
+            return results.findings
+        } catch let error as InputError {
+            throw error
+        } catch {
+            throw InputError("--baseline: \(path) is not a snapshot: \(error)")
+        }
+    }
+}
+
+extension RuleOutcome {
+    fileprivate static func unreadable(_ id: String, _ reason: String) -> RuleOutcome {
+        var rule = Rule(id: id)
+        rule.title = "A rule that can't be read"
+        return RuleOutcome(rule: rule, status: .broken("\(id): \(reason)"))
+    }
+}

@@ -1,0 +1,66 @@
+import Foundation
+import Platform
+import RuleCompiler
+package import RuleFormat
+
+/// The parsed rule files below a path, and the errors of those that failed.
+package struct RuleSources {
+    package private(set) var files: [RuleFile] = []
+    /// Additional tests, from separate files.
+    package private(set) var furtherTests: [RuleFile] = []
+    package private(set) var problems: [RuleProblem] = []
+    package private(set) var brokenIDs: [String] = []
+    /// Translation files, with their area.
+    package private(set) var texts: [(area: String, file: RuleTextsFile)] = []
+    package private(set) var brokenTexts = 0
+    /// The generated reference, if the folder has one.
+    package let reference: RuleReferenceFile?
+
+    package init(_ path: String) throws {
+        let folder = RuleFolder(path)
+        reference = RuleReferenceFile(folder: path)
+        for file in try folder.files() {
+            do {
+                files.append(try RuleReader.read(file.text(), id: file.id, file: file.path))
+            } catch let error as RuleProblems {
+                problems += error.problems
+                brokenIDs.append(file.id)
+            }
+        }
+        for file in try folder.tests() where !brokenIDs.contains(file.id) {
+            do {
+                guard let rule = files.first(where: { $0.rule.id == file.id })?.rule else {
+                    throw InputError("\(file.path) has tests of a rule that is not beside it")
+                }
+                furtherTests.append(try RuleReader.readTests(file.text(), of: rule, file: file.path))
+            } catch let error as RuleProblems {
+                problems += error.problems
+                brokenIDs.append(file.id)
+            }
+        }
+        for file in try folder.texts() {
+            do {
+                let area = String(file.id.prefix { $0 != "/" })
+                texts.append((area, try TextsReader.read(file.text(), file: file.path)))
+            } catch let error as RuleProblems {
+                problems += error.problems
+                brokenTexts += 1
+            }
+        }
+    }
+}
+
+/// `README.md` of a folder of rules.
+package struct RuleReferenceFile {
+    let path: String
+    private let text: String?
+
+    /// Nil where there is none, or where it is not ours.
+    init?(folder: String) {
+        path = URL(fileURLWithPath: folder).appending(path: "README.md").path
+        text = try? String(contentsOfFile: path, encoding: .utf8)
+        guard text?.hasPrefix(RuleReference.marker) == true else { return nil }
+    }
+
+    package func isStale(_ rules: [Rule]) -> Bool { text != RuleReference.text(rules) }
+}

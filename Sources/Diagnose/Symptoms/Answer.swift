@@ -1,0 +1,53 @@
+package import Diagnosis
+package import Localization
+import RuleFormat
+
+/// The answer to a complaint: each of its candidates confirmed, ruled out or open, and what has just happened.
+package struct Answer: Sendable {
+    package enum Status: String, Sendable {
+        case confirmed, open
+        case ruledOut = "ruled_out"
+    }
+
+    /// What is known of one candidate.
+    package struct Cause: Sendable {
+        package let name: String
+        package let title: String
+        package let status: Status
+        /// What confirms it or rules it out; for an open one, what speaks for it.
+        package let evidence: [Evidence]
+        /// The findings that confirm it.
+        package let findings: [Finding]
+        /// What decides it while it is open.
+        package var check: String
+        /// What to do if no finding says it.
+        package var fix: String?
+        /// The options of the application's library that bear on it.
+        package let options: [String]
+    }
+
+    /// Something that happened shortly before.
+    package struct Event: Sendable {
+        /// Nil if nothing shows when.
+        package let secondsAgo: Int?
+        package let text: String
+
+        package init(secondsAgo: Int?, text: String) {
+            self.secondsAgo = secondsAgo
+            self.text = text
+        }
+    }
+
+    package let complaint: Complaint
+    package let language: Language
+    /// Confirmed ones, open ones with evidence, other open ones, and those that are ruled out; the likeliest first.
+    package var causes: [Cause]
+    /// The oldest first.
+    package var events: [Event] = []
+    /// The values of the settings that bear on the symptom, such as `cluster-node-timeout 5000`.
+    package var settings: [String] = []
+    /// Queries that failed, each with the reason.
+    package var failures: [String] = []
+
+    package func causes(_ status: Status) -> [Cause] { causes.filter { $0.status == status } }
+}

@@ -1,0 +1,245 @@
+import ClusterModel
+package import Diagnosis
+package import Facts
+import GRDB
+package import Localization
+package import RuleFormat
+import Rules
+
+/// Holds the candidates of a complaint against the facts and findings of an examination.
+///
+/// Only a fact that contradicts a candidate rules it out; the absence of a finding never does.
+package struct Inquiry {
+    /// What queries can use as `:name`, and texts as `{name}`; NULL where it is not known.
+    static let parameters = [
+        "symptom", "error", "slot", "address", "host", "node", "owner", "user", "command", "timeout_ms", "library",
+        "seed",
+    ]
+    private static let maxEvidence = 3
+    private static let maxEvents = 8
+
+    /// What proofs of one kind have found.
+    private struct Support {
+        var evidence: [Evidence] = []
+        var findings: [Finding] = []
+        /// The first row of a query; texts may use its columns.
+        var row: ResultRow?
+
+        var isEmpty: Bool { evidence.isEmpty && findings.isEmpty }
+    }
+
+    private let complaint: Complaint
+    private let book: SymptomBook
+    private let language: Language
+    private var values: [String: RuleScalar] = [:]
+    private var findings: [Finding] = []
+    /// The members that did not answer, by role.
+    private var silent: [String: [String]] = [:]
+    private var store: FactStore?
+    private var connection: RuleConnection?
+    /// Whether running nodes were asked: rows from files or pasted text neither confirm by themselves nor rule out.
+    private var isLive = false
+    private var failures: [String] = []
+
+    /// Without facts, all candidates are open, except those that the message itself proves.
+    package init(_ complaint: Complaint, _ book: SymptomBook, language: Language) {
+        self.complaint = complaint
+        self.book = book
+        self.language = language
+        let texts: [String: String?] = [
+            "symptom": complaint.symptom.name, "error": complaint.symptom.error, "host": complaint.host,
+            "address": complaint.address?.description, "user": complaint.user, "command": complaint.command,
+            "library": complaint.library?.name,
+        ]
+        values = texts.compactMapValues { $0.map(RuleScalar.text) }
+        values["slot"] = complaint.slot.map { .integer(Int64($0)) }
+        values["timeout_ms"] = complaint.timeoutMilliseconds.map { .integer(Int64($0)) }
+    }
+
+    /// Adds the result of an examination.
+    package mutating func consult(_ store: FactStore, _ diagnosis: Diagnosis) throws {
+        self.store = store
+        connection = try RuleConnection(store)
+        findings = diagnosis.open
+        isLive = try store.run()?.kind == "live"
+        let (addresses, slot) = (complaint.address.map(Self.spellings) ?? [], complaint.slot)
+        silent = try store.read { db -> [String: [String]] in
+            let sql = "SELECT role, node FROM member WHERE answered = 0 AND role IS NOT NULL AND node IS NOT NULL"
+            let pairs = try Row.fetchAll(db, sql: sql).map { ($0["role"] as String, [$0["node"] as String]) }
+            return Dictionary(pairs) { $0 + $1 }
+        }
+        let found: [String: String?] = try store.read { db in
+            let named = """
+                SELECT node FROM node WHERE node = ?1 UNION ALL SELECT node FROM alias WHERE address = ?1
+                UNION ALL SELECT node FROM client_route WHERE endpoint || ':' || port = ?1 AND node IS NOT NULL
+                """
+            let seed = "SELECT node FROM node ORDER BY state <> 'answered', seed DESC, rowid"
+            let owner = try Row.fetchAll(db, sql: "SELECT master, slots FROM shard").first { row in
+                slot.map { Self.ranges((row["slots"] as String?) ?? "", contain: $0) } ?? false
+            }
+            let nodes = try addresses.compactMap { try String.fetchOne(db, sql: named, arguments: [$0]) }
+            return [
+                "node": nodes.first,
+                "seed": try String.fetchOne(db, sql: seed), "owner": owner.flatMap { $0["master"] as String? },
+            ]
+        }
+        values.merge(found.compactMapValues { $0.map(RuleScalar.text) }) { $1 }
+    }
+
+    /// The address, and for loopback the other ways to write it; no name is looked up.
+    private static func spellings(of address: Endpoint) -> [String] {
+        let loopback = ["127.0.0.1", "::1", "localhost"]
+        let others: [String] = loopback.contains(address.host) ? loopback : []
+        return [address.description] + others.map { Endpoint(host: $0, port: address.port).description }
+    }
+
+    package mutating func answer() throws -> Answer {
+        let causes = complaint.symptom.candidates.compactMap { book.candidates[$0] }.map { judge($0) }
+        let sorted = causes.enumerated().sorted {
+            (Self.place($0.element), $0.offset) < (Self.place($1.element), $1.offset)
+        }
+        var answer = Answer(complaint: complaint, language: language, causes: sorted.map(\.element))
+        answer.events = events()
+        answer.settings = try settings()
+        answer.failures = failures
+        return answer
+    }
+
+    private static func place(_ cause: Answer.Cause) -> Int {
+        switch cause.status {
+        case .confirmed: cause.findings.isEmpty || cause.findings.contains { $0.causedBy == nil } ? 0 : 1
+        case .open: cause.evidence.isEmpty ? 3 : 2
+        case .ruledOut: 4
+        }
+    }
+
+    private mutating func judge(_ candidate: Candidate) -> Answer.Cause {
+        let found = support(candidate.confirmedBy, candidate)
+        // A notice describes something that is over, or harmless.
+        let proving = found.findings.filter { $0.severity > .notice && fits($0, candidate) && concerns($0, candidate) }
+        if !proving.isEmpty {
+            return cause(candidate, .confirmed, Support(evidence: proving.prefix(3).map(Self.quote), findings: proving))
+        }
+        if isLive, !found.evidence.isEmpty {
+            return cause(candidate, .confirmed, Support(evidence: found.evidence, row: found.row))
+        }
+        if complaint.symptom.proves.contains(candidate.name) {
+            let message = Evidence(source: language.either("the message", "错误信息"), text: complaint.pattern)
+            return cause(candidate, .confirmed, Support(evidence: [message]))
+        }
+        let hints = support(candidate.suggestedBy, candidate)
+        if isLive, found.isEmpty, hints.isEmpty {
+            let against = support(candidate.ruledOutBy, candidate)
+            if !against.evidence.isEmpty { return cause(candidate, .ruledOut, against) }
+        }
+        let fitting = (found.findings + hints.findings).filter { fits($0, candidate) }
+        let evidence = found.evidence + fitting.map(Self.quote) + hints.evidence
+        return cause(candidate, .open, Support(evidence: evidence, row: found.row ?? hints.row))
+    }
+
+    private static func quote(_ finding: Finding) -> Evidence {
+        Evidence(source: finding.rule.id, text: finding.message)
+    }
+
+    /// A finding about other slots than the message's, or about a dead node of another role, is not evidence.
+    private func fits(_ finding: Finding, _ candidate: Candidate) -> Bool {
+        if let role = candidate.aboutRole {
+            let roles = silent.filter { $0.value.contains { finding.nodes.contains($0) } }
+            if !roles.isEmpty, roles[role.rawValue] == nil { return false }
+        }
+        guard let slot = complaint.slot else { return true }
+        if let slots = finding.subjects.slots { return slots.contains(slot) }
+        return finding.row["slot"]?.integer.map { $0 == Int64(slot) } ?? true
+    }
+
+    /// A node that is down does not explain an error about another one.
+    private func concerns(_ finding: Finding, _ candidate: Candidate) -> Bool {
+        guard candidate.isAboutAddress, let address = complaint.address?.description else { return true }
+        let names = [address] + [values["node"]].compactMap { $0.flatMap { FactValue($0).text } }
+        return names.contains { finding.nodes.contains($0) || finding.row.values.contains(.text($0)) }
+    }
+
+    private mutating func support(_ proofs: [Candidate.Proof], _ candidate: Candidate) -> Support {
+        var support = Support()
+        for proof in proofs {
+            switch proof {
+            case .finding(let id): support.findings += findings.filter { $0.rule.id == id }
+            case .query(let sql, let source, let text):
+                // The first query that holds is quoted; those after it are weaker.
+                guard support.row == nil else { continue }
+                let rows = rows(sql, of: candidate.name)
+                support.row = rows.first
+                support.evidence = rows.prefix(Self.maxEvidence).map {
+                    Evidence(source: fill(source, $0), text: fill(text, $0))
+                }
+            }
+        }
+        return support
+    }
+
+    private mutating func rows(_ sql: String, of name: String) -> [ResultRow] {
+        let parameters = values.map { RuleParameter(name: $0.key, value: $0.value, unit: "", meaning: "") }
+        do {
+            return try connection?.prepare(sql).rows(parameters) ?? []
+        } catch {
+            failures.append("\(name): \(error)")
+            return []
+        }
+    }
+
+    private func cause(_ candidate: Candidate, _ status: Answer.Status, _ support: Support) -> Answer.Cause {
+        let row = status == .ruledOut ? nil : support.row
+        return Answer.Cause(
+            name: candidate.name,
+            title: candidate.title.text(in: language),
+            status: status,
+            evidence: Array(support.evidence.prefix(Self.maxEvidence)),
+            findings: support.findings,
+            check: fill(candidate.check.text(in: language), row),
+            fix: support.findings.isEmpty ? candidate.fix.map { fill($0.text(in: language), row) } : nil,
+            options: candidate.options.compactMap { complaint.library?.options[$0] }
+        )
+    }
+
+    /// A placeholder without a value is shown in capitals, for the reader to replace.
+    private func fill(_ text: String, _ row: ResultRow?) -> String {
+        guard let template = try? Template(text) else { return text }
+        let cells = template.columns.map { name -> FactValue in
+            if let value = row?[name], !value.isNull { return value }
+            if let value = values[name] ?? (name == "node" ? values["seed"] : nil) { return FactValue(value) }
+            return .text(["node", "seed", "owner", "address"].contains(name) ? "HOST:PORT" : name.uppercased())
+        }
+        let filled = template.filled(with: ResultRow(columns: template.columns, values: cells), in: language)
+        return filled.hasSuffix("\n") ? String(filled.dropLast()) : filled
+    }
+
+    private mutating func events() -> [Answer.Event] {
+        var events: [Answer.Event] = []
+        for query in book.events.values.sorted(by: { $0.name < $1.name }) {
+            for row in rows(query.sql, of: query.name).prefix(Self.maxEvents) {
+                let text = fill(query.text.text(in: language), row)
+                events.append(Answer.Event(secondsAgo: row["ago"]?.integer.map { Int($0) }, text: text))
+            }
+        }
+        return Array(events.sorted { $0.secondsAgo ?? .max > $1.secondsAgo ?? .max }.suffix(Self.maxEvents))
+    }
+
+    private func settings() throws -> [String] {
+        let sql = """
+            SELECT DISTINCT value FROM config WHERE name = ? AND shadowed IS NULL AND value IS NOT NULL
+            ORDER BY value LIMIT 4
+            """
+        return try complaint.symptom.settings.compactMap { name in
+            let found = try store?.read { try String.fetchAll($0, sql: sql, arguments: [name]) } ?? []
+            return found.isEmpty ? nil : "\(name) \(found.map { $0.isEmpty ? "\"\"" : $0 }.joined(separator: " | "))"
+        }
+    }
+
+    /// Reads ranges such as `0-5460,6000`.
+    private static func ranges(_ text: String, contain slot: Int) -> Bool {
+        text.split { $0 == "," || $0 == " " }.contains { range in
+            let ends = range.split(separator: "-").compactMap { Int($0) }
+            return ends.first.map { $0 <= slot } == true && ends.last.map { slot <= $0 } == true
+        }
+    }
+}

@@ -1,0 +1,442 @@
+package import Foundation
+import GRDB
+import Platform
+
+/// What happened to one cluster, in one SQLite file: problems with their beginning and end, changes, metrics,
+/// snapshots.
+///
+/// Each scan is one transaction, so a killed process loses at most one. Old metrics are averaged, old snapshots
+/// thinned, and the file size is capped.
+///
+/// Times are stored as Unix time in milliseconds. A file of another program or of a newer version throws
+/// ``HistoryError``.
+package struct History: Sendable {
+    /// What one scan of the cluster adds.
+    package struct Moment: Sendable {
+        package var time: Date
+        /// Since when scans have followed each other without a break: the time between two such periods was not watched.
+        package var watchingSince: Date
+        /// Addresses of the members by their ids.
+        package var members: [String: String] = [:]
+        package var events: [Event] = []
+        /// Episodes that began, changed or ended.
+        package var episodes: [Episode] = []
+        package var numbers: [NodeNumbers] = []
+        package var snapshots: [Snapshot] = []
+
+        package init(_ time: Date, watchingSince: Date) {
+            self.time = time
+            self.watchingSince = watchingSince
+        }
+    }
+
+    /// All facts of one scan.
+    package struct Snapshot: Sendable {
+        package let time: Date
+        /// Whether it is kept when its day's snapshots are thinned.
+        package let isCritical: Bool
+        /// A compact snapshot, as a file holds it.
+        package let data: Data
+
+        package init(_ time: Date, isCritical: Bool = false, _ data: Data) {
+            self.time = time
+            self.isCritical = isCritical
+            self.data = data
+        }
+    }
+
+    package let file: URL
+    private let database: DatabaseQueue
+    private let lock: FileLock?
+
+    /// SQLite's application id of our histories: "rcdh".
+    private static let applicationID: Int32 = 0x7263_6468
+    private static let format = 1
+    /// Pages of 4 kB: half a gigabyte, whatever happens.
+    private static let maxPages = 131_072
+    /// The share available to snapshots.
+    private static let snapshotBytes = 128 << 20
+    /// The separate budget for capture files.
+    private static let packetBytes = 256 << 20
+
+    /// Opens a history for reading or writing, creating it if needed.
+    ///
+    /// Throws if another watch is writing to it.
+    package init(_ file: URL, readonly: Bool = false) throws {
+        self.file = file
+        lock = try readonly ? nil : FileLock.acquire(forHistory: file)
+        var configuration = Configuration()
+        configuration.readonly = readonly
+        configuration.busyMode = .timeout(2)
+        configuration.prepareDatabase { db in
+            try db.execute(sql: "PRAGMA trusted_schema = OFF")
+            guard !readonly else { return }
+            try db.execute(
+                sql: """
+                    PRAGMA auto_vacuum = INCREMENTAL; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL;
+                    PRAGMA journal_size_limit = 4194304; PRAGMA max_page_count = \(Self.maxPages)
+                    """
+            )
+        }
+        if !readonly, !FileManager.default.fileExists(atPath: file.path) {
+            // SQLite gives its auxiliary files the same permissions.
+            _ = FileManager.default.createFile(atPath: file.path, contents: nil, attributes: [.posixPermissions: 0o600])
+        }
+        database = try DatabaseQueue(path: file.path, configuration: configuration)
+        let known = try database.read { try Int32.fetchOne($0, sql: "PRAGMA application_id") }
+        let version = try database.read { try Int.fetchOne($0, sql: "PRAGMA user_version") } ?? 0
+        if known == 0, !readonly {
+            try database.write(Self.create)
+            return
+        }
+        guard known == Self.applicationID else { throw HistoryError("\(file.path) was not written by rcdoctor watch") }
+        guard version <= Self.format else {
+            throw HistoryError("\(file.path) was written by a newer rcdoctor. Update this one.")
+        }
+    }
+
+    private static func create(_ db: Database) throws {
+        try db.execute(
+            sql: """
+                CREATE TABLE watching (since INTEGER PRIMARY KEY, until INTEGER NOT NULL) STRICT;
+                CREATE TABLE member (id TEXT PRIMARY KEY, node TEXT NOT NULL, last INTEGER NOT NULL) STRICT, WITHOUT ROWID;
+                CREATE TABLE episode (
+                    finding TEXT NOT NULL, opened INTEGER NOT NULL, closed INTEGER, rule TEXT NOT NULL, cause TEXT,
+                    json TEXT NOT NULL, PRIMARY KEY (finding, opened)
+                ) STRICT, WITHOUT ROWID;
+                CREATE INDEX open_episode ON episode (closed, opened);
+                CREATE TABLE event (number INTEGER PRIMARY KEY, time INTEGER NOT NULL, json TEXT NOT NULL) STRICT;
+                CREATE INDEX event_time ON event (time);
+                CREATE TABLE sample (
+                    time INTEGER NOT NULL, node TEXT NOT NULL, memory REAL, operations REAL, clients REAL, lag REAL,
+                    latency REAL, PRIMARY KEY (time, node)
+                ) STRICT, WITHOUT ROWID;
+                CREATE TABLE counter (
+                    node TEXT NOT NULL, name TEXT NOT NULL, value INTEGER NOT NULL, PRIMARY KEY (node, name)
+                ) STRICT, WITHOUT ROWID;
+                CREATE TABLE growth (
+                    hour INTEGER NOT NULL, name TEXT NOT NULL, node TEXT NOT NULL, amount INTEGER NOT NULL,
+                    last INTEGER NOT NULL, PRIMARY KEY (hour, name, node)
+                ) STRICT, WITHOUT ROWID;
+                CREATE TABLE snapshot (
+                    time INTEGER PRIMARY KEY, is_critical INTEGER NOT NULL, size INTEGER NOT NULL, data BLOB NOT NULL
+                ) STRICT;
+                PRAGMA application_id = \(applicationID); PRAGMA user_version = \(format)
+                """
+        )
+    }
+}
+
+// MARK: Writing
+
+extension History {
+    package func record(_ moment: Moment) throws {
+        let now = moment.time.milliseconds
+        try database.write { db in
+            try db.execute(
+                sql: "INSERT INTO watching VALUES (?, ?) ON CONFLICT DO UPDATE SET until = excluded.until",
+                arguments: [moment.watchingSince.milliseconds, now]
+            )
+            for (id, node) in moment.members {
+                // Once an hour is enough to know who is still there.
+                try db.execute(
+                    sql: """
+                        INSERT INTO member VALUES (?1, ?2, ?3) ON CONFLICT DO UPDATE SET node = ?2, last = ?3
+                        WHERE node <> ?2 OR last < ?3 - 3600000
+                        """,
+                    arguments: [id, node, now]
+                )
+            }
+            for episode in moment.episodes {
+                try db.execute(
+                    sql: "INSERT OR REPLACE INTO episode VALUES (?, ?, ?, ?, ?, ?)",
+                    arguments: [
+                        episode.finding, episode.opened.milliseconds, episode.closed?.milliseconds, episode.rule,
+                        episode.cause, try Self.json(episode),
+                    ]
+                )
+            }
+            for event in moment.events {
+                try db.execute(
+                    sql: "INSERT INTO event (time, json) VALUES (?, ?)",
+                    arguments: [event.time.milliseconds, try Self.json(event)]
+                )
+            }
+            for sample in moment.numbers {
+                try db.execute(
+                    sql: "INSERT OR REPLACE INTO sample VALUES (?, ?, ?, ?, ?, ?, ?)",
+                    arguments: [
+                        now, sample.node, sample.memory, sample.operations, sample.clients, sample.lag, sample.latency,
+                    ]
+                )
+                try count(sample, now, db)
+            }
+            for snapshot in moment.snapshots {
+                try db.execute(
+                    sql: "INSERT OR REPLACE INTO snapshot VALUES (?, ?, ?, ?)",
+                    arguments: [
+                        snapshot.time.milliseconds, snapshot.isCritical, snapshot.data.count, snapshot.data,
+                    ]
+                )
+            }
+        }
+    }
+
+    /// Records counter increases since the last scan; a decrease means a reset.
+    private func count(_ sample: NodeNumbers, _ now: Int64, _ db: Database) throws {
+        let known = try Row.fetchAll(
+            db,
+            sql: "SELECT name, value FROM counter WHERE node = ?",
+            arguments: [sample.node]
+        )
+        .reduce(into: [String: Int]()) { $0[$1["name"]] = $1["value"] }
+        for (name, value) in sample.counters where known[name] != value {
+            try db.execute(
+                sql: "INSERT OR REPLACE INTO counter VALUES (?, ?, ?)",
+                arguments: [sample.node, name, value]
+            )
+            guard let before = known[name], value > 0 else { continue }
+            try db.execute(
+                sql: """
+                    INSERT INTO growth VALUES (?1, ?2, ?3, ?4, ?5)
+                    ON CONFLICT DO UPDATE SET amount = amount + ?4, last = ?5
+                    """,
+                arguments: [now / 3_600_000, name, sample.node, value >= before ? value - before : value, now]
+            )
+        }
+    }
+
+    /// Downsamples old data; once an hour is enough.
+    package func thin(_ now: Date = .now) throws {
+        let (now, minute, day) = (now.milliseconds, Int64(60_000), Int64(86_400_000))
+        try database.write { db in
+            for (age, step) in [(day, 5 * minute), (14 * day, 60 * minute)] {
+                let end = (now - age) / step * step
+                // Only what is not on the grid is averaged, so what was thinned once stays as it is.
+                try db.execute(
+                    sql: """
+                        CREATE TEMP TABLE thinned AS
+                        SELECT time / ?1 * ?1 AS time, node, avg(memory), avg(operations), avg(clients), max(lag), avg(latency)
+                        FROM sample WHERE time < ?2 AND time / ?1 IN (
+                            SELECT DISTINCT time / ?1 FROM sample WHERE time < ?2 AND time % ?1 <> 0
+                        ) GROUP BY 1, 2
+                        """,
+                    arguments: [step, end]
+                )
+                try db.execute(sql: "DELETE FROM sample WHERE time < ? AND time % ? <> 0", arguments: [end, step])
+                try db.execute(sql: "INSERT OR REPLACE INTO sample SELECT * FROM thinned; DROP TABLE thinned")
+            }
+            let old = now - 400 * day
+            for table in ["sample WHERE time", "event WHERE time", "episode WHERE closed", "member WHERE last"] {
+                try db.execute(sql: "DELETE FROM \(table) < ?", arguments: [old])
+            }
+            try db.execute(sql: "DELETE FROM growth WHERE last < ?", arguments: [old])
+            // A problem that flaps for a year must not fill the disk.
+            try db.execute(
+                sql: "DELETE FROM event WHERE number <= (SELECT max(number) FROM event) - 200000"
+            )
+            try thinSnapshots(db, before: now - 2 * day, day)
+        }
+        try database.writeWithoutTransaction { db in
+            try db.execute(sql: "PRAGMA incremental_vacuum(10000)")
+            try db.execute(sql: "PRAGMA wal_checkpoint(TRUNCATE)")
+        }
+    }
+
+    /// Keeps the last snapshot of each older day, and critical ones; the oldest are evicted to make room.
+    private func thinSnapshots(_ db: Database, before: Int64, _ day: Int64) throws {
+        try db.execute(
+            sql: """
+                DELETE FROM snapshot WHERE time < ?1 AND NOT is_critical
+                AND time NOT IN (SELECT max(time) FROM snapshot GROUP BY time / ?2)
+                """,
+            arguments: [before, day]
+        )
+        var bytes = 0
+        for row in try Row.fetchAll(db, sql: "SELECT time, size FROM snapshot ORDER BY time DESC") {
+            bytes += row["size"] as Int
+            guard bytes > Self.snapshotBytes else { continue }
+            try db.execute(sql: "DELETE FROM snapshot WHERE time <= ?", arguments: [row["time"] as Int64])
+            break
+        }
+    }
+
+    /// A path next to the history for a new capture file; the oldest are evicted to make room.
+    package func placeForPackets(_ time: Date) -> URL {
+        let folder = file.deletingLastPathComponent()
+        let stem = file.deletingPathExtension().lastPathComponent + "."
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
+        var bytes = 0
+        for name in names.filter({ $0.hasPrefix(stem) && $0.hasSuffix(".pcap") }).sorted(by: >) {
+            let path = folder.appending(path: name).path
+            bytes += (try? FileManager.default.attributesOfItem(atPath: path))?[.size] as? Int ?? 0
+            if bytes > Self.packetBytes { unlink(path) }
+        }
+        let stamp = time.formatted(.iso8601.dateSeparator(.omitted).timeSeparator(.omitted))
+        return folder.appending(path: "\(stem)\(stamp).pcap")
+    }
+
+    private static func json<Value: Encodable>(_ value: Value) throws -> String {
+        let encoder = JSONEncoder()
+        encoder.dateEncodingStrategy = .millisecondsSince1970
+        return String(decoding: try encoder.encode(value), as: UTF8.self)
+    }
+}
+
+// MARK: Reading
+
+extension History {
+    /// Events in a time range, oldest first; limited to the newest `most`.
+    package func events(_ range: Range<Date> = .distantPast..<(.distantFuture), maxCount: Int = 100_000) throws
+        -> [Event]
+    {
+        let sql = "SELECT json FROM event WHERE time >= ? AND time < ? ORDER BY time DESC, number DESC LIMIT ?"
+        return try values(sql, [range.lowerBound.milliseconds, range.upperBound.milliseconds, maxCount]).reversed()
+    }
+
+    /// Problems that were open at a time, oldest first.
+    package func episodes(at time: Date) throws -> [Episode] {
+        try values(
+            "SELECT json FROM episode WHERE opened <= ?1 AND (closed IS NULL OR closed > ?1) ORDER BY opened, finding",
+            [time.milliseconds]
+        )
+    }
+
+    /// Problems that were open at any time of a range, oldest first.
+    package func episodes(_ range: Range<Date>) throws -> [Episode] {
+        try values(
+            "SELECT json FROM episode WHERE opened < ?2 AND (closed IS NULL OR closed >= ?1) ORDER BY opened, finding",
+            [range.lowerBound.milliseconds, range.upperBound.milliseconds]
+        )
+    }
+
+    /// Problems that have not ended.
+    package func openEpisodes() throws -> [Episode] {
+        try values("SELECT json FROM episode WHERE closed IS NULL ORDER BY opened, finding", [])
+    }
+
+    /// The periods that were watched.
+    package func watches() throws -> [ClosedRange<Date>] {
+        try database.read { db in
+            try Row.fetchAll(db, sql: "SELECT since, until FROM watching WHERE until >= since ORDER BY since").map {
+                Date(milliseconds: $0["since"])...Date(milliseconds: $0["until"])
+            }
+        }
+    }
+
+    /// Counters that have grown since a time, the latest first.
+    package func growth(since: Date) throws -> [Growth] {
+        try database.read { db in
+            let sql = """
+                SELECT name, node, sum(amount) AS amount, max(last) AS last FROM growth WHERE last >= ?
+                GROUP BY name, node ORDER BY max(last) DESC, name, node
+                """
+            return try Row.fetchAll(db, sql: sql, arguments: [since.milliseconds]).map {
+                Growth(
+                    counter: $0["name"],
+                    node: $0["node"],
+                    amount: $0["amount"],
+                    last: Date(milliseconds: $0["last"])
+                )
+            }
+        }
+    }
+
+    /// Time series per node, with at most `points` points each.
+    package func numbers(_ range: Range<Date>, points: Int = 300) throws -> [(time: Date, numbers: NodeNumbers)] {
+        let (start, end) = (range.lowerBound.milliseconds, range.upperBound.milliseconds)
+        let step = max(1, (end - start) / Int64(points))
+        return try database.read { db in
+            let sql = """
+                SELECT time / ?3 * ?3 AS time, node, avg(memory) AS memory, avg(operations) AS operations,
+                    avg(clients) AS clients, max(lag) AS lag, avg(latency) AS latency
+                FROM sample WHERE time >= ?1 AND time < ?2 GROUP BY 1, 2 ORDER BY 1, 2
+                """
+            return try Row.fetchAll(db, sql: sql, arguments: [start, end, step]).map { row in
+                let numbers = NodeNumbers(
+                    node: row["node"],
+                    memory: (row["memory"] as Double?).map { Int($0) },
+                    operations: row["operations"],
+                    clients: (row["clients"] as Double?).map { Int($0) },
+                    lag: (row["lag"] as Double?).map { Int($0) },
+                    latency: row["latency"]
+                )
+                return (Date(milliseconds: row["time"]), numbers)
+            }
+        }
+    }
+
+    /// The last snapshot that was taken up to a time.
+    package func snapshot(at time: Date) throws -> Snapshot? {
+        try database.read { db in
+            let sql = "SELECT time, is_critical, data FROM snapshot WHERE time <= ? ORDER BY time DESC LIMIT 1"
+            return try Row.fetchOne(db, sql: sql, arguments: [time.milliseconds]).map {
+                Snapshot(Date(milliseconds: $0["time"]), isCritical: $0["is_critical"], $0["data"])
+            }
+        }
+    }
+
+    /// Ids of all members that it has seen, and when it saw them last.
+    package func members() throws -> [String: Date] {
+        try database.read { db in
+            try Row.fetchAll(db, sql: "SELECT id, last FROM member").reduce(into: [:]) {
+                $0[$1["id"]] = Date(milliseconds: $1["last"])
+            }
+        }
+    }
+
+    /// By node id, where each member last answered.
+    func addresses() throws -> [String: String] {
+        try database.read { db in
+            var addresses: [String: String] = [:]
+            for row in try Row.fetchAll(db, sql: "SELECT id, node FROM member WHERE id IS NOT NULL ORDER BY last") {
+                let (id, node): (String, String) = (try row.decode(atIndex: 0), try row.decode(atIndex: 1))
+                addresses[id] = node
+            }
+            return addresses
+        }
+    }
+
+    /// Addresses of the members, the latest first.
+    package func nodes() throws -> [String] {
+        try database.read { try String.fetchAll($0, sql: "SELECT node FROM member ORDER BY last DESC, node") }
+    }
+
+    private func values<Value: Decodable>(_ sql: String, _ arguments: StatementArguments) throws -> [Value] {
+        let decoder = JSONDecoder()
+        decoder.dateDecodingStrategy = .millisecondsSince1970
+        return try database.read { db in
+            try String.fetchAll(db, sql: sql, arguments: arguments).compactMap {
+                try? decoder.decode(Value.self, from: Data($0.utf8))
+            }
+        }
+    }
+}
+
+extension Date {
+    fileprivate init(milliseconds: Int64) { self.init(timeIntervalSince1970: Double(milliseconds) / 1000) }
+
+    fileprivate var milliseconds: Int64 { Int64(max(-1e14, min(1e14, timeIntervalSince1970 * 1000)).rounded()) }
+}
+
+/// Why a history can't be read or written.
+package struct HistoryError: Error, CustomStringConvertible {
+    package let description: String
+
+    package init(_ description: String) {
+        self.description = description
+    }
+}
+
+extension FileLock {
+    /// Only one watch writes a history at a time; throws if another one does.
+    fileprivate static func acquire(forHistory file: URL) throws -> FileLock {
+        let path = file.path + ".lock"
+        do {
+            if let lock = try acquire(at: path) { return lock }
+        } catch {
+            throw HistoryError("\(path) can't be created: \(error)")
+        }
+        throw HistoryError("another watch of this cluster writes \(file.path)")
+    }
+}

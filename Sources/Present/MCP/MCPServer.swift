@@ -1,0 +1,181 @@
+package import Foundation
+import Localization
+import Reports
+import Synchronization
+
+/// The Model Context Protocol on standard input and output: one JSON-RPC message a line.
+///
+/// Source: the specification at modelcontextprotocol.io. Revision 2026-07-28 names its version in each request;
+/// earlier ones begin with `initialize`. Tools run one at a time, so that a client can't multiply the load on a cluster.
+package final class MCPServer: Sendable {
+    private struct State {
+        var isInitialized = false
+        /// Calls that were neither answered nor cancelled, by request id.
+        var calls: [JSONValue: Task<Void, Never>] = [:]
+        var last: Task<Void, Never>?
+    }
+
+    private struct Refusal: Error {
+        let code: Int
+        let message: String
+        var data: JSONValue?
+    }
+
+    private static let current = "2026-07-28"
+    /// Newest first; they don't differ in anything that is used here.
+    private static let earlier = ["2025-11-25", "2025-06-18", "2025-03-26", "2024-11-05"]
+    private static let prefix = "io.modelcontextprotocol/"
+    /// The longest request, bytes.
+    private static let maxLine = 4 << 20
+
+    private let tools: [MCPTool]
+    private let instructions: String
+    private let info: JSONValue
+    private let write: @Sendable (Data) -> Void
+    private let language = Language.current
+    private let state = Mutex(State())
+
+    /// - Parameter write: sends one line to the client.
+    package init(tools: [MCPTool], instructions: String, version: String, write: @escaping @Sendable (Data) -> Void) {
+        info = ["name": "rcdoctor", "version": .string(version)]
+        self.write = write
+        self.tools = tools
+        self.instructions = instructions
+    }
+
+    /// Returns at the end of input, once all calls are answered.
+    package func run() async {
+        await withCheckedContinuation { continuation in
+            Thread.detachNewThread {
+                // A thread does not inherit it, and the tasks of the tools are started there.
+                Language.$current.withValue(self.language) { self.readRequests() }
+                continuation.resume()
+            }
+        }
+        for call in state.withLock(\.calls).values { await call.value }
+    }
+
+    private func readRequests() {
+        var line = Data()
+        var buffer = [UInt8](repeating: 0, count: 1 << 16)
+        while true {
+            let count = read(STDIN_FILENO, &buffer, buffer.count)
+            if count < 0, errno == EINTR { continue }
+            guard count > 0 else { return take(line) }
+            let pieces = buffer[..<count].split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+            for (index, piece) in pieces.enumerated() {
+                if index > 0 {
+                    take(line)
+                    line = Data()
+                }
+                if line.count <= Self.maxLine { line += piece }
+            }
+        }
+    }
+
+    private func take(_ line: Data) {
+        guard line.contains(where: { $0 > UInt8(ascii: " ") }) else { return }
+        guard line.count <= Self.maxLine, let message = try? JSONDecoder().decode(JSONValue.self, from: line) else {
+            return refuse(.null, Refusal(code: -32700, message: "Send one JSON message a line, of at most 4 MB."))
+        }
+        guard let method = message["method"]?.string else {
+            // A response: this server asks nothing.
+            if message["result"] != nil || message["error"] != nil { return }
+            return refuse(message["id"] ?? .null, Refusal(code: -32600, message: "This is not a JSON-RPC request."))
+        }
+        let parameters = message["params"] ?? [:]
+        guard let id = message["id"] else {
+            guard method == "notifications/cancelled", let id = parameters["requestId"] else { return }
+            state.withLock { $0.calls.removeValue(forKey: id) }?.cancel()
+            return
+        }
+        do {
+            try serve(method, parameters, id)
+        } catch {
+            refuse(id, error)
+        }
+    }
+
+    private func serve(_ method: String, _ parameters: JSONValue, _ id: JSONValue) throws(Refusal) {
+        let offer: [String: JSONValue] = ["capabilities": ["tools": [:]], "instructions": .string(instructions)]
+        if method == "initialize" {
+            let version = Self.earlier.first { $0 == parameters["protocolVersion"]?.string } ?? Self.earlier[0]
+            state.withLock { $0.isInitialized = true }
+            let result = offer.merging(["protocolVersion": .string(version), "serverInfo": info]) { $1 }
+            return send(["id": id, "result": .object(result)])
+        }
+        if method == "ping" { return send(["id": id, "result": [:]]) }
+        let common = try commonMembers(for: parameters["_meta"])
+        // Neither changes while the server runs, but both name its targets.
+        let cache: [String: JSONValue] = common.isEmpty ? [:] : ["ttlMs": 60_000, "cacheScope": "private"]
+        var result = common.merging(cache) { $1 }
+        switch method {
+        case "server/discover":
+            result.merge(offer) { $1 }
+            result["supportedVersions"] = .strings([Self.current])
+        case "tools/list": result["tools"] = .array(tools.map(\.description))
+        case "tools/call": return try call(parameters, id, common)
+        default: throw Refusal(code: -32601, message: "There is no such method; this server has only tools.")
+        }
+        send(["id": id, "result": .object(result)])
+    }
+
+    /// What each result must hold in the revision that a request uses; throws if that is unclear or not supported.
+    private func commonMembers(for meta: JSONValue?) throws(Refusal) -> [String: JSONValue] {
+        let version = meta?[Self.prefix + "protocolVersion"]?.string
+        if version == nil, state.withLock(\.isInitialized) { return [:] }
+        if let version, version != Self.current {
+            let data: JSONValue = ["supported": .strings([Self.current]), "requested": .string(version)]
+            throw Refusal(
+                code: -32022,
+                message: "Unsupported protocol version. Earlier ones need initialize.",
+                data: data
+            )
+        }
+        guard version != nil, meta?[Self.prefix + "clientCapabilities"] != nil else {
+            throw Refusal(
+                code: -32602,
+                message: "_meta needs \(Self.prefix)protocolVersion and \(Self.prefix)clientCapabilities; "
+                    + "or send initialize first."
+            )
+        }
+        return ["resultType": "complete", "_meta": [Self.prefix + "serverInfo": info]]
+    }
+
+    private func call(_ parameters: JSONValue, _ id: JSONValue, _ common: [String: JSONValue]) throws(Refusal) {
+        guard let tool = tools.first(where: { $0.name == parameters["name"]?.string }) else {
+            let names = tools.map(\.name).joined(separator: ", ")
+            throw Refusal(code: -32602, message: "There is no such tool. Expected one of \(names).")
+        }
+        guard state.withLock({ $0.calls[id] == nil }) else {
+            throw Refusal(code: -32600, message: "A request with this id is still running.")
+        }
+        state.withLock { state in
+            state.last = Task { [earlier = state.last] in
+                await earlier?.value
+                guard !Task.isCancelled else { return }
+                let (text, isError) = await tool.answer(parameters["arguments"] ?? [:])
+                guard !Task.isCancelled, self.state.withLock({ $0.calls.removeValue(forKey: id) }) != nil else {
+                    return
+                }
+                var result = common
+                result["content"] = .array([["type": "text", "text": .string(text)]])
+                result["isError"] = .bool(isError)
+                self.send(["id": id, "result": .object(result)])
+            }
+            state.calls[id] = state.last
+        }
+    }
+
+    private func refuse(_ id: JSONValue, _ refusal: Refusal) {
+        var error: [String: JSONValue] = ["code": .integer(refusal.code), "message": .string(refusal.message)]
+        error["data"] = refusal.data
+        send(["id": id, "error": .object(error)])
+    }
+
+    private func send(_ members: [String: JSONValue]) {
+        guard let line = try? JSONText.line(members.merging(["jsonrpc": "2.0"]) { $1 }) else { return }
+        // Two threads answer, and their lines must not mix.
+        state.withLock { _ in write(line) }
+    }
+}

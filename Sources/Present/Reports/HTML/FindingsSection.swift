@@ -1,0 +1,138 @@
+import Diagnosis
+import Localization
+import RuleFormat
+import Rules
+
+/// The problems, worst first: each with its evidence, what it means, what to do, and what follows from it.
+struct FindingsSection {
+    let report: Report
+
+    /// After the first finding of a problem, this many are listed; the rest is folded.
+    private static let listed = 3
+    private static let maxCount = 200
+
+    var html: String {
+        let problems = report.diagnosis.problems
+        let body =
+            problems.isEmpty
+            ? "<p class=\"nothing \(report.diagnosis.verdict.rawValue)\">\(nothing)</p>"
+            : problems.map(article).joined(separator: "\n")
+        return """
+            <section id="findings" aria-labelledby="findings-title">
+            <div class="row"><h2 id="findings-title">\(language.either("Findings", "发现"))</h2>\
+            \(problems.isEmpty ? "" : filter(problems))</div>
+            \(body)
+            </section>
+            """
+    }
+
+    private var language: Language { report.language }
+
+    private var nothing: String {
+        if report.isUnjudgedCapture { return language.capturesAreNotJudged }
+        return report.diagnosis.verdict == .incomplete ? language.nothingFoundButIncomplete : language.noProblems
+    }
+
+    private func filter(_ problems: [Problem]) -> String {
+        let present = Severity.allCases.reversed().filter { severity in problems.contains { $0.severity == severity } }
+        let boxes = present.map { severity in
+            let name = severity.rawValue
+            return """
+                <label><input type="checkbox" class="severity-box" value="\(name)" checked> \
+                \(language.name(of: severity)) <span class="count">\(report.diagnosis.count(severity))</span></label>
+                """
+        }
+        return """
+            <form class="filter" hidden role="search" aria-label="\(language.either("Filter the findings", "筛选发现"))">
+            <label><span class="unseen">\(language.either("Search", "搜索"))</span><input type="search" id="search" \
+            placeholder="\(language.either("Search findings", "搜索发现"))"></label>
+            \(boxes.joined())
+            <button type="button" id="open-all" data-close="\(language.either("Collapse all", "全部收起"))">\
+            \(language.either("Expand all", "全部展开"))</button>
+            <output id="shown" aria-live="polite" data-words="\(language.either("{n} of {all} shown", "显示 {n} / {all}"))"></output>
+            </form>
+            """
+    }
+
+    private func article(_ problem: Problem) -> String {
+        guard let first = problem.findings.first else { return "" }
+        let severity = problem.severity.rawValue
+        return """
+            <article class="problem \(severity)" data-severity="\(severity)">
+            <h3><span class="label">\(language.name(of: problem.severity))</span> \(HTML.text(problem.rule.title)) \
+            <code class="rule">\(HTML.text(problem.rule.id))</code></h3>
+            <p class="message">\(HTML.text(first.message))</p>\(evidence(first))\(others(problem.findings.dropFirst()))
+            <p><strong>\(language.either("Impact:", "影响："))</strong> \(HTML.text(first.impact))</p>
+            \(remedy(problem))
+            \(consequences(problem))
+            <details><summary>\(language.either("Why this happens", "原因"))</summary>\(advice.html(problem.rule.explain))</details>
+            </article>
+            """
+    }
+
+    /// Each with its evidence folded.
+    private func others(_ findings: ArraySlice<Finding>) -> String {
+        let items = findings.prefix(Self.maxCount).map { finding in
+            let message = HTML.text(finding.message)
+            return finding.evidence.isEmpty
+                ? "<p>\(message)</p>" : "<details><summary>\(message)</summary>\(evidence(finding))</details>"
+        }
+        guard findings.count > Self.listed else { return items.joined() }
+        let more = findings.count > items.count ? "<p>\(language.moreLikeIt(findings.count - items.count))</p>" : ""
+        return "<details><summary>\(language.moreLikeIt(findings.count))</summary>\(items.joined())\(more)</details>"
+    }
+
+    private func evidence(_ finding: Finding) -> String {
+        guard !finding.evidence.isEmpty else { return "" }
+        let rows = finding.evidence.map {
+            "<tr><th scope=\"row\">\(HTML.text($0.source))</th><td>\(HTML.text($0.text))</td></tr>"
+        }
+        return
+            "<table class=\"evidence\" aria-label=\"\(language.either("Evidence", "证据"))\"><tbody>\(rows.joined())</tbody></table>"
+    }
+
+    private func remedy(_ problem: Problem) -> String {
+        let fixes = problem.findings.compactMap { report.fixes[$0.id] }
+        var seen: Set<[String]> = []
+        let steps = fixes.flatMap(\.steps).filter { seen.insert([$0.on, $0.run]).inserted }
+        var html = ""
+        if !steps.isEmpty {
+            let risk = language.name(of: fixes.filter { !$0.steps.isEmpty }.map(\.risk).max() ?? .safe)
+            let rows = steps.map { "<tr><th scope=\"row\">\(HTML.text($0.on))</th><td>\(HTML.text($0.run))</td></tr>" }
+            let summary = language.either(
+                steps.count == 1 ? "The step that it runs" : "The \(steps.count) steps that it runs",
+                "它将执行的 \(steps.count) 个步骤"
+            )
+            html = """
+                <h4>\(language.either("Repair (\(risk))", "修复（\(risk)）"))</h4>\
+                \(advice.command("\(report.repairCommand) --apply"))\
+                <details><summary>\(summary)</summary><table class="evidence">\(rows.joined())</table></details>
+                """
+        }
+        let texts = MergedAdvice.texts(problem.advice(report.fixes), language, keepsAll: true).map(advice.html)
+        if let first = texts.first { html += "<h4>\(language.either("What to do", "如何处理"))</h4>\(first)" }
+        if texts.count > 1 {
+            html +=
+                "<details><summary>\(language.moreLikeIt(texts.count - 1))</summary>\(texts.dropFirst().joined())</details>"
+        }
+        return html
+    }
+
+    private var advice: AdviceHTML { AdviceHTML(language: language) }
+
+    private func consequences(_ problem: Problem) -> String {
+        guard !problem.consequences.isEmpty else { return "" }
+        let list = problem.consequences.sorted { ($1.severity, $0.rule.id) < ($0.severity, $1.rule.id) }.prefix(
+            Self.maxCount
+        ).map { finding in
+            """
+            <li><span class="label \(finding.severity.rawValue)">\(language.name(of: finding.severity))</span> \
+            \(HTML.text(finding.message)) <code class="rule">\(HTML.text(finding.rule.id))</code></li>
+            """
+        }
+        return """
+            <details open class="consequences"><summary>\(language.consequences(problem.consequences.count))</summary>\
+            <ul>\(list.joined())</ul></details>
+            """
+    }
+}

@@ -1,0 +1,151 @@
+import Diagnosis
+import Localization
+import RuleFormat
+import Rules
+
+/// The report as one page that needs nothing else: no network, no second file, readable without its script, too.
+package struct HTMLReport {
+    let report: Report
+    private let picture: ClusterPicture?
+    private let nonce: String
+
+    package init(_ report: Report) throws {
+        self.report = report
+        picture = try report.facts.flatMap { try ClusterPicture($0) }
+        nonce = HTML.nonce()
+    }
+
+    package var text: String {
+        """
+        <!DOCTYPE html>
+        <html lang="\(language.either("en", "zh-CN"))">
+        <head>
+        <meta charset="utf-8">
+        <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'nonce-\(nonce)'; \
+        script-src 'nonce-\(nonce)'; img-src data:; base-uri 'none'; form-action 'none'">
+        <meta name="viewport" content="width=device-width, initial-scale=1">
+        <meta name="color-scheme" content="light dark">
+        <meta name="referrer" content="no-referrer">
+        <link rel="icon" href="data:,">
+        <title>rcdoctor: \(HTML.text(verdict)), \(HTML.text(targets))</title>
+        <style nonce="\(nonce)">\(String(decoding: PageFiles.style, as: UTF8.self))</style>
+        </head>
+        <body data-copy="\(copy)" data-copied="\(language.either("Copied", "已复制"))" \
+        data-selected="\(language.either("Selected", "已选中"))">
+        <a class="skip" href="#findings">\(language.either("Skip to the findings", "跳到发现"))</a>
+        \(header)
+        \(navigation)
+        <main>
+        \(FindingsSection(report: report).html)
+        \(inputs)
+        \(report.capture.map { CaptureSection(overview: $0, language: language).html } ?? "")
+        \(drawings)
+        \(StorySection(report: report).html)
+        \(RulesSection(report: report).html)
+        </main>
+        <footer>rcdoctor \(HTML.text(report.toolVersion)) · \
+        \(language.either("took ", "用时 "))\(language.seconds("\((report.source.seconds * 100).rounded() / 100)")) · \
+        \(language.either("this page contains no passwords", "本页不含任何密码"))</footer>
+        <script nonce="\(nonce)">\(String(decoding: PageFiles.script, as: UTF8.self))</script>
+        </body>
+        </html>
+
+        """
+    }
+
+    /// What the live page shows of it, by the id of the section.
+    package var parts: [String: String] {
+        var parts = ["facts": facts, "findings": FindingsSection(report: report).html]
+        guard let picture else { return parts }
+        parts["topology"] = TopologySection(picture: picture, language: language).html
+        parts["slots"] = SlotSection(picture: picture, language: language).html
+        parts["views"] = picture.views.map { ViewSection(matrix: $0, language: language).html } ?? ""
+        return parts
+    }
+
+    private var language: Language { report.language }
+
+    private var copy: String { language.either("Copy", "复制") }
+
+    private var verdict: String { language.name(of: report.diagnosis.verdict) }
+
+    private var targets: String { String(report.source.targets.joined(separator: " ").prefix(200)) }
+
+    private var header: String {
+        let started = report.source.started.replacing("T", with: " ").replacing("Z", with: " UTC")
+        // An endless name must not push the findings off the screen.
+        let headline = report.headline(language).replacing(/[!-~]{100,}/) { "\($0.output.prefix(20))…" }
+        return """
+            <header>
+            <p class="subject"><span class="verdict \(report.diagnosis.verdict.rawValue)">\(HTML.text(verdict))</span> \
+            <strong>\(HTML.name(targets, limit: 60))</strong> <time>\(HTML.text(started))</time></p>
+            <h1 id="headline">\(HTML.text(headline))</h1>
+            \(facts)
+            </header>
+            """
+    }
+
+    /// The cluster in figures; nothing where no node was asked.
+    private var facts: String {
+        let cluster = report.diagnosis.cluster
+        guard cluster.nodes > 0, !report.diagnosis.isOfPastedText else { return "" }
+        var facts = [
+            (language.either("nodes examined", "已检查的节点"), portion(cluster.reachable, cluster.nodes)),
+            (language.either("masters", "主节点"), "\(cluster.masters)"),
+            (language.either("replicas", "从节点"), "\(cluster.replicas)"),
+        ]
+        if cluster.topology == .cluster {
+            // A node that says fail serves none of its slots.
+            let name =
+                cluster.nodesDown == 0
+                ? language.either("slots served", "可服务的槽") : language.either("slots covered", "有主的槽")
+            facts.append((name, portion(cluster.slotsServed, 16384)))
+        } else if cluster.sentinels > 0 {
+            facts.append(("Sentinels", "\(cluster.sentinels)"))
+        }
+        facts.append((language.either("state", "状态"), cluster.state))
+        if let version = cluster.version { facts.append((language.either("version", "版本"), version)) }
+        let list = facts.map { "<div><dt>\($0.0)</dt><dd>\(HTML.name($0.1))</dd></div>" }.joined()
+        return "<dl class=\"facts\">\(list)</dl>"
+    }
+
+    private var inputs: String {
+        let list = InputList(report, language)
+        let lines = list.read().map { "\(list.readTitle): \($0)" } + list.unknown.map { "\(list.unknownTitle): \($0)" }
+        let commands = report.diagnosis.missingOutputs.map(AdviceHTML(language: language).command)
+        guard !lines.isEmpty || !commands.isEmpty else { return "" }
+        return """
+            <section id="inputs" aria-labelledby="inputs-title">
+            <h2 id="inputs-title">\(language.either("Inputs", "输入"))</h2>
+            \(lines.map { "<p>\(HTML.text($0))</p>" }.joined())
+            \(commands.isEmpty ? "" : "<p>\(list.missingTitle)</p>" + commands.joined())
+            </section>
+            """
+    }
+
+    private func portion(_ some: Int, _ all: Int) -> String {
+        language.either("\(some) of \(all)", "\(some) / \(all)")
+    }
+
+    private var navigation: String {
+        var links = [("findings", language.either("Findings", "发现"))]
+        if report.capture != nil { links.append(("capture", language.either("Capture", "抓包"))) }
+        if let picture {
+            links.append(("topology", language.either("Topology", "拓扑")))
+            if picture.hasSlots { links.append(("slots", language.either("Slots", "槽"))) }
+            if picture.views != nil { links.append(("views", language.either("Who sees whom", "谁看见谁"))) }
+        }
+        links.append(("rules", language.either("Rules", "规则")))
+        let list = links.map { "<a href=\"#\($0.0)\">\($0.1)</a>" }.joined()
+        return "<nav aria-label=\"\(language.either("Sections", "章节"))\">\(list)</nav>"
+    }
+
+    private var drawings: String {
+        guard let picture else { return "" }
+        return [
+            TopologySection(picture: picture, language: language).html,
+            SlotSection(picture: picture, language: language).html,
+            picture.views.map { ViewSection(matrix: $0, language: language).html } ?? "",
+        ].joined(separator: "\n")
+    }
+}

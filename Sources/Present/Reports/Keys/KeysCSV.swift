@@ -1,0 +1,74 @@
+package import Keyspace
+import Localization
+import RuleFormat
+
+/// A ``KeyReport`` as one table (RFC 4180), whose first column names the ranking.
+package enum KeysCSV {
+    private enum Column: String, CaseIterable {
+        case list, name, source, database, slot, type, keys, bytes, elements
+        case keysWithTTL = "keys_with_ttl"
+        case ttl = "ttl_ms"
+        case counter = "lfu_counter"
+        case cpu = "cpu_microseconds"
+        case accuracy
+    }
+
+    private typealias Row = [Column: String]
+
+    package static func text(_ report: KeyReport) -> String {
+        let summary = report.summary
+        func sums(_ list: String, _ totals: KeyTotals, _ label: Row, isLowerBound: Bool = false) -> Row {
+            var row = label
+            row[.list] = list
+            (row[.keys], row[.bytes], row[.keysWithTTL]) = ("\(totals.keys)", "\(totals.bytes)", "\(totals.expiring)")
+            row[.accuracy] = isLowerBound ? "lower bound" : report.isSample || report.isOfFiles ? "estimate" : nil
+            return row
+        }
+        func groups<Label>(_ list: String, _ groups: [KeySummary.Group<Label>], _ label: (Label) -> Row) -> [Row] {
+            groups.map { sums(list, $0.totals, label($0.label), isLowerBound: $0.isLowerBound) }
+        }
+        var rows = [sums("total", summary.totals, [:])]
+        rows += summary.largest.map { key("largest", $0, report) }
+        rows += summary.longest.map { key("most_elements", $0, report) }
+        rows += summary.hottest.map { key("hottest", $0, report) }
+        rows += groups("prefixes", Array(summary.patterns.prefix(report.top))) { [.name: "\($0)"] }
+        rows += groups("types", summary.types) { [.type: "\($0)"] }
+        rows += groups("databases", summary.databases) { [.database: "\($0)"] }
+        rows += report.sources.map { sums("sources", $0.totals, [.source: $0.name]) }
+        rows += groups("slots", summary.slots) { [.slot: "\($0)"] }
+        rows += groups("hash_tags", summary.tags) { [.name: "\($0.name)", .slot: "\($0.slot)"] }
+        rows += groups("expiry_minutes", summary.expiries) { [.name: KeyTables.minute($0) + " UTC"] }
+        for slot in report.busySlots {
+            rows.append([
+                .list: "busy_slots", .source: slot.node, .slot: "\(slot.slot)", .cpu: "\(slot.cpuMicroseconds)",
+            ])
+        }
+        let words = KeyWords(report: report, language: .english)
+        for (subject, note) in report.notes {
+            rows.append([.list: note.isGap ? "incomplete" : "notes", .name: words.sentence(note, about: subject)])
+        }
+        let lines = [Column.allCases.map(\.rawValue)] + rows.map { row in Column.allCases.map { cell(row[$0] ?? "") } }
+        return lines.map { $0.joined(separator: ",") + "\r\n" }.joined()
+    }
+
+    private static func key(_ list: String, _ key: KeySummary.Key, _ report: KeyReport) -> Row {
+        var row: Row = [.list: list, .source: report.sources[key.source].name, .type: "\(key.record.type)"]
+        (row[.database], row[.slot], row[.bytes]) = ("\(key.record.database)", "\(key.slot)", "\(key.record.bytes)")
+        row[.name] = key.name?.description
+        row[.elements] = key.record.elements?.description
+        row[.ttl] = key.ttl?.description
+        row[.counter] = key.record.frequency?.description
+        row[.accuracy] = report.isOfFiles ? "estimate" : nil
+        return row
+    }
+
+    /// A spreadsheet would run a text that begins with `= + - @` as a formula, so it gets an apostrophe.
+    private static func cell(_ text: String) -> String {
+        var text = TerminalText.clean(text)
+        if let first = text.unicodeScalars.first(where: { $0 != " " }), "=+-@".unicodeScalars.contains(first) {
+            text = "'" + text
+        }
+        guard text.unicodeScalars.contains(where: ",;\"\n".unicodeScalars.contains) else { return text }
+        return "\"" + text.unicodeScalars.map { $0 == "\"" ? "\"\"" : String($0) }.joined() + "\""
+    }
+}

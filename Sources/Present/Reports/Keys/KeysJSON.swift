@@ -1,0 +1,111 @@
+package import Foundation
+package import Keyspace
+import Localization
+import RuleFormat
+
+/// A ``KeyReport`` as JSON, schema 1: keys may be added, none is lost or changed; see docs/keys.md.
+package enum KeysJSON {
+    package static func data(_ report: KeyReport) throws -> Data { try JSONText.pretty(document(report)) }
+
+    package static func document(_ report: KeyReport) -> JSONValue {
+        let summary = report.summary
+        func keys(_ keys: [KeySummary.Key]) -> JSONValue { .array(keys.map { key($0, report) }) }
+        let fields: [String: JSONValue] = [
+            "schema": 1,
+            "kind": report.isOfFiles ? "files" : "live",
+            "complete": .bool(report.isComplete),
+            "sampled": .bool(report.isSample),
+            "memory_estimated": .bool(report.isOfFiles || report.isSample),
+            "seconds": .number((report.seconds * 1000).rounded() / 1000),
+            "measured_keys": .integer(summary.measured),
+            "total": object(summary.totals, [:]),
+            "sources": .array(report.sources.map(source)),
+            "largest": keys(summary.largest),
+            "most_elements": keys(summary.longest),
+            "hottest": keys(summary.hottest),
+            "types": groups(summary.types) { ["type": .string("\($0)")] },
+            "databases": groups(summary.databases) { ["database": .integer($0)] },
+            "prefixes": groups(Array(summary.patterns.prefix(report.top))) { ["prefix": .string("\($0)")] },
+            "slots": groups(summary.slots) { ["slot": .integer($0)] },
+            "hash_tags": groups(summary.tags) { ["tag": .string("\($0.name)"), "slot": .integer($0.slot)] },
+            "expiry_minutes": groups(summary.expiries) { ["minute": .integer($0)] },
+            "busy_slots": .array(report.busySlots.map(busySlot)),
+            "notes": .array(report.notes.map { note($0.note, $0.subject, report) }),
+        ]
+        return .object(fields)
+    }
+
+    private static func optional(_ number: Int?) -> JSONValue { number.map(JSONValue.integer) ?? .null }
+    private static func optional(_ text: String?) -> JSONValue { text.map(JSONValue.string) ?? .null }
+
+    private static func object(_ totals: KeyTotals, _ fields: [String: JSONValue]) -> JSONValue {
+        var fields = fields
+        fields["keys"] = .integer(totals.keys)
+        fields["bytes"] = .integer(totals.bytes)
+        fields["keys_with_ttl"] = .integer(totals.expiring)
+        fields["bytes_with_ttl"] = .integer(totals.expiringBytes)
+        return .object(fields)
+    }
+
+    private static func groups<Label>(
+        _ groups: [KeySummary.Group<Label>],
+        _ label: (Label) -> [String: JSONValue]
+    ) -> JSONValue {
+        .array(
+            groups.map { group in
+                var fields = label(group.label)
+                fields["lower_bound"] = .bool(group.isLowerBound)
+                return object(group.totals, fields)
+            }
+        )
+    }
+
+    private static func key(_ key: KeySummary.Key, _ report: KeyReport) -> JSONValue {
+        [
+            "name": optional(key.name?.description),
+            "source": .string(report.sources[key.source].name),
+            "database": .integer(key.record.database),
+            "slot": .integer(key.slot),
+            "type": .string("\(key.record.type)"),
+            "bytes": .integer(key.record.bytes),
+            "elements": optional(key.record.elements),
+            "expires_at_ms": optional(key.record.expiry),
+            "ttl_ms": optional(key.ttl),
+            "lfu_counter": optional(key.record.frequency),
+        ]
+    }
+
+    private static func source(_ source: KeyReport.Source) -> JSONValue {
+        let fields: [String: JSONValue] = [
+            "name": .string(source.name),
+            "replica": optional(source.replica),
+            "server": optional(source.server),
+            "written": optional(source.written),
+            "expected_keys": optional(source.expectedKeys),
+        ]
+        return object(source.totals, fields)
+    }
+
+    private static func busySlot(_ slot: KeyReport.BusySlot) -> JSONValue {
+        [
+            "slot": .integer(slot.slot),
+            "source": .string(slot.node),
+            "cpu_microseconds": .integer(slot.cpuMicroseconds),
+            "network_bytes": .integer(slot.networkBytes),
+        ]
+    }
+
+    private static func note(_ note: KeyReport.Note, _ subject: String?, _ report: KeyReport) -> JSONValue {
+        var fields: [String: JSONValue] = [
+            "code": .string(note.code),
+            "source": optional(subject),
+            "incomplete": .bool(note.isGap),
+            "text": .string(KeyWords(report: report, language: .english).sentence(note, about: subject)),
+        ]
+        switch note {
+        case .damaged(let error), .newerFormat(_, let error): fields["offset"] = .integer(error.offset)
+        default: break
+        }
+        return .object(fields)
+    }
+}

@@ -1,0 +1,132 @@
+import Foundation
+package import Keyspace
+package import Localization
+import RuleFormat
+
+/// A ``KeyReport`` as one page with a treemap of the prefixes; it has no script and needs no network.
+package struct KeysPage {
+    private struct Tile {
+        let label: String
+        let bytes: Int
+        /// Nil for the tile of all the rest.
+        let group: KeySummary.Group<KeyName>?
+    }
+
+    private static let colours = 8
+
+    private let report: KeyReport
+    private let language: Language
+
+    package init(_ report: KeyReport, language: Language) {
+        self.report = report
+        self.language = language
+    }
+
+    package var text: String {
+        let words = KeyWords(report: report, language: language)
+        let nonce = HTML.nonce()
+        let (map, positions) = treemap
+        let gaps = "<h2 class=\"gaps\">\(language.either("Incomplete", "不完整"))</h2>\(list(words.gaps))"
+        return """
+            <!DOCTYPE html>
+            <html lang="\(language.either("en", "zh-CN"))">
+            <head>
+            <meta charset="utf-8">
+            <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'nonce-\(nonce)'; \
+            img-src data:; base-uri 'none'; form-action 'none'">
+            <meta name="viewport" content="width=device-width, initial-scale=1">
+            <meta name="color-scheme" content="light dark">
+            <link rel="icon" href="data:,">
+            <title>rcdoctor keys: \(HTML.text(words.headline))</title>
+            <style nonce="\(nonce)">\(String(decoding: PageFiles.style, as: UTF8.self))
+            \(String(decoding: PackageResources.keys_css, as: UTF8.self))
+            \(positions)</style>
+            </head>
+            <body>
+            <header><h1>\(HTML.text(words.headline))</h1><p>\(HTML.text(words.origin))</p></header>
+            <main>
+            \(words.gaps.isEmpty ? "" : gaps)
+            \(map)
+            \(KeyTables(report: report, language: language).all.map(section).joined(separator: "\n"))
+            </main>
+            <footer>\(list(words.remarks))</footer>
+            </body>
+            </html>
+
+            """
+    }
+
+    private func list(_ sentences: [String]) -> String {
+        HTML.element("ul", [], sentences.map { HTML.element("li", [], HTML.text($0)) }.joined())
+    }
+
+    private func section(_ table: KeyTable) -> String {
+        let hasBars = table.rows.contains { $0.share != nil }
+        let titles = ([table.labelTitle] + table.columns).map { HTML.element("th", [("scope", "col")], HTML.text($0)) }
+        let rows = table.rows.map { row in
+            let name = HTML.element("th", [("scope", "row")], HTML.name(row.label, limit: 200))
+            let bar = row.share.map { "<td class=\"bar\"><progress value=\"\(Self.rounded($0))\"></progress></td>" }
+            return "<tr>\(name)\(row.cells.map { "<td>\(HTML.text($0))</td>" }.joined())\(bar ?? "")</tr>"
+        }
+        return """
+            <section><h2>\(HTML.text(table.title))</h2><div class="ranking" tabindex="0"><table>
+            <thead><tr>\(titles.joined())\(hasBars ? "<td class=\"bar\"></td>" : "")</tr></thead>
+            <tbody>\(rows.joined(separator: "\n"))</tbody></table></div></section>
+            """
+    }
+
+    /// Patterns with the same first segment, largest first; then all that are too small to see.
+    private var families: [[Tile]] {
+        let total = report.summary.totals.bytes
+        let shown = report.summary.patterns.filter { $0.totals.bytes > total / 2000 }
+        let grouped = Dictionary(grouping: shown) { $0.label.bytes.prefix { !":/|#".utf8.contains($0) } }
+        var families = grouped.values.map {
+            $0.map { Tile(label: KeyTables.text($0.label), bytes: $0.totals.bytes, group: $0) }
+        }
+        families.sort { (Self.weight($0), $0[0].label) > (Self.weight($1), $1[0].label) }
+        let rest = shown.reduce(total) { max(0, $0 - $1.totals.bytes) }
+        if rest > 0, !shown.isEmpty {
+            families.append([Tile(label: language.either("all others", "其他"), bytes: rest, group: nil)])
+        }
+        return families
+    }
+
+    private static func weight(_ tiles: [Tile]) -> Double { tiles.reduce(0) { $0 + Double($1.bytes) } }
+
+    private static func rounded(_ value: Double) -> String { String(format: "%.3f", value) }
+
+    /// The positions are rules of the style sheet, because the page's policy forbids style attributes.
+    private var treemap: (html: String, style: String) {
+        let families = families
+        guard !families.isEmpty else { return ("", "") }
+        // Between the shapes that it has on a wide screen and on a phone.
+        let frame = Treemap.Box(x: 0, y: 0, width: 150, height: 100)
+        var (tiles, rules) = ([String](), [String]())
+        for (number, area) in Treemap.boxes(families.map(Self.weight), in: frame).enumerated() {
+            let family = families[number]
+            for (tile, box) in zip(family, Treemap.boxes(family.map { Double($0.bytes) }, in: area)) {
+                let edges = [("left", box.x / 1.5), ("top", box.y), ("width", box.width / 1.5), ("height", box.height)]
+                rules.append("#t\(tiles.count){\(edges.map { "\($0):\(Self.rounded($1))%" }.joined(separator: ";"))}")
+                let colour = tile.group == nil ? "rest" : "c\(number % Self.colours)"
+                tiles.append(html(tile, id: "t\(tiles.count)", colour: colour))
+            }
+        }
+        let title = HTML.text(language.either("Memory by prefix", "各前缀占用的内存"))
+        return (
+            "<section><h2>\(title)</h2><div class=\"treemap\">\(tiles.joined(separator: "\n"))</div></section>",
+            rules.joined(separator: "\n")
+        )
+    }
+
+    private func html(_ tile: Tile, id: String, colour: String) -> String {
+        let mark = tile.group?.isLowerBound == true ? ">=" : report.isSample || report.isOfFiles ? "~" : ""
+        let share = KeyTables.percent(tile.bytes, of: report.summary.totals.bytes)
+        let figures = "\(mark)\(KeyTables.bytes(tile.bytes)) · \(share)"
+        let keys = tile.group.map { " · " + language.count($0.totals.keys, "key", "个键") } ?? ""
+        return HTML.element(
+            "div",
+            [("id", id), ("class", colour), ("title", "\(tile.label)\n\(figures)\(keys)")],
+            "<p><b><bdi>\(HTML.text(tile.label))</bdi></b><span>\(HTML.text(figures))</span></p>"
+        )
+    }
+}

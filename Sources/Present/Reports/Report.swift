@@ -1,0 +1,105 @@
+package import Diagnosis
+package import Facts
+package import Localization
+import RuleFormat
+import Rules
+
+/// Everything that a report is made from.
+///
+/// Each format is a function of this value and does no I/O. Texts from servers are still raw here: each format escapes
+/// them.
+package struct Report: Sendable {
+    package let diagnosis: Diagnosis
+    package let source: ReportSource
+    package let toolVersion: String
+    /// What can be done, by the id of the finding.
+    package let fixes: [String: FixSummary]
+    /// Where the snapshot was saved, if it was.
+    package var snapshot: String?
+    /// The facts, for the formats that draw.
+    package var facts: FactStore?
+    /// The traffic summary, if captures were examined.
+    package var capture: CaptureOverview?
+    /// Shell-quoted arguments that make `rcdoctor fix` examine the same targets.
+    package var repairTargets: [String] = []
+    /// Shell-quoted options that make it connect in the same way.
+    package var repairOptions: [String] = []
+    /// Config files were examined, and no node.
+    package var isOfFiles = false
+    /// Remote machines were examined, and a repair may need access to them.
+    package var hasMachines = false
+    /// What a watch has seen lately that the nodes no longer show, or show without a date.
+    package var lately: [PastTrouble] = []
+    /// The scan is clean, which does not prove that applications work.
+    package var mentionsWhy = false
+    /// For the formats that people read.
+    package var language = Language.english
+
+    /// The command that plans a repair of these targets, wherever it is run.
+    var repairCommand: String { (["rcdoctor fix"] + repairTargets + repairOptions).joined(separator: " ") }
+
+    /// Nothing but captures was examined.
+    var isCapture: Bool {
+        capture != nil && diagnosis.cluster.nodes == 0 && !diagnosis.isOfPastedText
+            && !diagnosis.collection.contains { $0.collector == .configFile && $0.status != .notAsked }
+    }
+
+    /// There are rules about traffic, or what a capture shows is left to the reader.
+    var isUnjudgedCapture: Bool {
+        isCapture && !diagnosis.outcomes.contains { $0.rule.queries.contains(where: \.readsTraffic) }
+    }
+
+    package init(
+        diagnosis: Diagnosis,
+        source: ReportSource,
+        toolVersion: String,
+        fixes: [String: FixSummary],
+        snapshot: String? = nil,
+        facts: FactStore? = nil,
+        capture: CaptureOverview? = nil
+    ) {
+        self.diagnosis = diagnosis
+        self.source = source
+        self.toolVersion = toolVersion
+        self.fixes = fixes
+        self.snapshot = snapshot
+        self.facts = facts
+        self.capture = capture
+    }
+}
+
+/// Something that happened before this scan, and when it last did.
+package struct PastTrouble: Sendable {
+    /// The rule that found it, or the counter that grew.
+    package let subject: String
+    package let node: String?
+    package let count: Int
+    /// RFC 3339, UTC.
+    package let last: String
+    /// The event as a sentence.
+    package let text: String
+
+    package init(subject: String, node: String?, count: Int, last: String, text: String) {
+        self.subject = subject
+        self.node = node
+        self.count = count
+        self.last = last
+        self.text = text
+    }
+}
+
+/// What was examined.
+package struct ReportSource: Sendable {
+    package let kind: String
+    package let targets: [String]
+    /// RFC 3339, UTC.
+    package let started: String
+    package let seconds: Double
+
+    package init(kind: String, targets: [String], started: String, seconds: Double) {
+        self.kind = kind
+        self.targets = targets
+        self.started = started
+        self.seconds = seconds
+    }
+}

@@ -1,0 +1,422 @@
+package import Capture
+import ClusterModel
+import Diagnosis
+package import Examination
+import Facts
+package import Foundation
+package import History
+import Nodes
+package import Reports
+import RuleFormat
+import Rules
+
+/// Repeated examinations, with history.
+///
+/// Each call of `look` is one round; the caller shows, serves and sends the result. A failed scan is an event like any
+/// other.
+package struct Watch {
+    /// What a watch does, and how often.
+    package struct Plan: Sendable {
+        /// The sources, rebuilt for each round.
+        package var sources: @Sendable () async throws -> Sources
+        package var examiner: Examiner
+        /// Adds what can be done about each finding.
+        package var report: @Sendable (Examination) throws -> Report
+        package var every: Duration
+        package var style: TerminalStyle
+        /// Where histories are kept; nil keeps none.
+        package var histories: HistoryFolder?
+        /// The packets of the last seconds, kept in a file when something critical begins.
+        package var packets: PacketRing?
+
+        package init(
+            sources: @escaping @Sendable () async throws -> Sources,
+            examiner: Examiner,
+            report: @escaping @Sendable (Examination) throws -> Report,
+            every: Duration,
+            style: TerminalStyle,
+            histories: HistoryFolder?
+        ) {
+            self.sources = sources
+            self.examiner = examiner
+            self.report = report
+            self.every = every
+            self.style = style
+            self.histories = histories
+        }
+    }
+
+    /// The result of one scan.
+    package struct Round: Sendable {
+        package let number: Int
+        package let time: Date
+        /// The whole report; nil where nothing could be examined.
+        package let report: Report?
+        package let events: [Event]
+        /// Problems that are open, consequences left out.
+        package let open: [Episode]
+        /// Problems that were resolved.
+        package let ended: [Episode]
+        package let numbers: [NodeNumbers]
+        /// What is wrong with the watch itself: a history that can't be written.
+        package let notes: [String]
+        /// When the next scan is due.
+        package let pause: Duration
+        package let seconds: Double
+
+        /// Whether a node answered; without one, logs and machines may still give a report.
+        package var hasAnswer: Bool { report?.diagnosis.cluster.reachable ?? 0 > 0 }
+    }
+
+    /// The problem raised when no node answers.
+    static let noAnswer = "watch/no-answer"
+    /// The delay before a recheck.
+    private static let secondScan: Duration = .seconds(1)
+    /// For this long after a change, scan more often while something is wrong.
+    private static let unrest: TimeInterval = 300
+    /// The snapshot interval when nothing changes.
+    private static let snapshotEvery: TimeInterval = 6 * 3600
+    private static let maxUnwritten = 1000
+    /// Machine, logs, config files and keys cost more than the nodes: while the findings stay the same, they are read at
+    /// this interval.
+    private static let machineEvery: TimeInterval = 60
+    /// For this long after something new is seen, each scan reads them; their interval while an error is recent.
+    private static let closeLook: TimeInterval = 10
+    /// A scan that is this late ends the period that counts as watched: the process was stopped, or the machine slept.
+    private static let maxDelay: TimeInterval = 30
+
+    private let plan: Plan
+    private var began = Date.now
+    private var due = Date.distantFuture
+    private var number = 0
+    private var tracker = ProblemTracker()
+    private var changes: ClusterChanges
+    private let earlierScans = EarlierScans()
+    private var lastUnrest = Date.distantPast
+    /// Members that answered last, as a fallback if the seeds are gone.
+    private var known: [String] = []
+
+    private var members: [String: String] = [:]
+    /// The scan that last read the machine and the files.
+    private var surroundings: (time: Date, sample: Surroundings, findings: Set<String>)?
+    /// The scan since which a finding has been unconfirmed.
+    private var doubtful: Date?
+
+    package private(set) var history: History?
+    /// What happened before there was a history, or while it could not be written.
+    private var unwritten: [Event] = []
+    private var historyTrouble: String?
+    private var lastSnapshot = Date.distantPast
+    private var lastThinning = Date.distantPast
+    private var lastPackets = Date.distantPast
+    /// The last scan before anything new was seen.
+    private var calm: (time: Date, store: FactStore)?
+
+    package init(_ plan: Plan) {
+        self.plan = plan
+        changes = ClusterChanges(plan.style)
+    }
+
+    /// One round; nil if it was cancelled: what an interrupted scan does not see proves nothing.
+    package mutating func scan() async -> Round? {
+        number += 1
+        let clock = ContinuousClock.now
+        let time = Date.now
+        var report: Report?
+        var events: [Event] = []
+        var numbers: [NodeNumbers] = []
+        var notes: [String] = []
+        if time.timeIntervalSince(due) > Self.maxDelay { began = time }
+        do {
+            let examination = try await examine(time)
+            if Task.isCancelled { return nil }
+            var made = try plan.report(examination)
+            made.language = plan.style.language
+            if Self.hasAnswer(examination) {
+                let picture = try ComparedCluster(examination.store)
+                notes += openHistory(picture, examination.sample)
+                events = changes.take(picture, at: time)
+                let nodes = examination.sample.nodes
+                plan.packets?.follow(
+                    Set(nodes.flatMap { [$0.endpoint.port, $0.busEndpoint?.port ?? $0.endpoint.port] })
+                )
+            }
+            events = judge(made, examination, time) + events
+            numbers = try NodeNumbers.all(examination.store)
+            report = made
+        } catch {
+            if Task.isCancelled { return nil }
+            events += tracker.take([blind("\(error)", time)], at: time) { _, _ in true }
+        }
+        if !events.isEmpty { lastUnrest = time }
+        do {
+            if let event = try keepPackets(events, time) { events.append(event) }
+        } catch {
+            if let trouble = tell("the packets can't be kept: \(error)") { notes.append(trouble) }
+        }
+        if let trouble = record(report, events, numbers, time) { notes.append(trouble) }
+        if let store = report?.facts, !isUndecided { calm = (time, store) }
+        doubtful = isUndecided ? doubtful ?? time : nil
+        let pause = pause(time, ContinuousClock.now - clock)
+        // A scan that took minutes was interrupted, too.
+        due = time + min((ContinuousClock.now - clock) / .seconds(1), Self.machineEvery) + pause / .seconds(1)
+        return Round(
+            number: number,
+            time: time,
+            report: report,
+            events: events,
+            open: tracker.open,
+            ended: tracker.ended,
+            numbers: numbers,
+            notes: notes,
+            pause: pause,
+            seconds: (ContinuousClock.now - clock) / .seconds(1)
+        )
+    }
+
+    /// Whether a prompt recheck would settle a finding.
+    private var isUndecided: Bool { tracker.isUndecided || earlierScans.isUndecided }
+
+    /// Examines as a plain scan does, except that files, machines and keys are reused while nothing changes.
+    private mutating func examine(_ time: Date) async throws -> Examination {
+        let isNew = doubtful.map { time.timeIntervalSince($0) < Self.closeLook } ?? false
+        let maxAge = isTroubled(time) ? Self.closeLook : Self.machineEvery
+        if let last = surroundings, time.timeIntervalSince(last.time) < maxAge, !isNew {
+            let examination = try await examine(reusing: last.sample)
+            // Old logs and files would give a new finding no cause, or a wrong one.
+            if Self.findings(examination) == last.findings { return try Self.requireResult(examination) }
+        }
+        let examination = try await examine(reusing: nil)
+        surroundings = (time, Surroundings(of: examination), Self.findings(examination))
+        return try Self.requireResult(examination)
+    }
+
+    /// Scans from the seeds; if none answers, from the last known members as well.
+    private func examine(reusing surroundings: Surroundings?) async throws -> Examination {
+        var sources = try await plan.sources()
+        sources.earlierScans = earlierScans
+        sources.surroundings = surroundings
+        // Later scans have the one before them to compare with.
+        sources.measuresRates = number == 1
+        let examination = try await plan.examiner.examine(sources)
+        let others = known.compactMap { Endpoint($0) }.filter { !sources.seeds.contains($0) }
+        if Self.hasAnswer(examination) || others.isEmpty { return examination }
+        sources.seeds += others
+        return try await plan.examiner.examine(sources)
+    }
+
+    private static func findings(_ examination: Examination) -> Set<String> {
+        Set(examination.diagnosis.findings.map(\.id))
+    }
+
+    private static func requireResult(_ examination: Examination) throws -> Examination {
+        guard hasAnswer(examination) || examination.hasResult else { throw HistoryError(troubles(examination)) }
+        return examination
+    }
+
+    private static func troubles(_ examination: Examination) -> String {
+        examination.sample.nodes.map(\.trouble).joined(separator: "; ")
+    }
+
+    private static func hasAnswer(_ examination: Examination) -> Bool {
+        examination.kind != .live || examination.sample.nodes.contains { $0.state == .answered }
+    }
+}
+
+// MARK: What came of a scan
+
+extension Watch {
+    private mutating func judge(_ report: Report, _ examination: Examination, _ time: Date) -> [Event] {
+        let nodes = examination.sample.nodes
+        let named = Set(nodes.map(\.name))
+        let answered = Set(nodes.filter { $0.state == .answered }.map(\.name))
+        if !answered.isEmpty { known = Array(answered.sorted().prefix(5)) }
+        let unjudged = Set(
+            report.diagnosis.outcomes.compactMap { outcome -> String? in
+                switch outcome.status {
+                case .fired, .clean: nil
+                case .notEvaluated, .broken: outcome.rule.id
+                }
+            }
+        )
+        let silence = answered.isEmpty ? [blind(Self.troubles(examination), time)] : []
+        return tracker.take(sightings(report, answered, time) + silence, at: time) { episode, hadAnswer in
+            if unjudged.contains(episode.rule) || hadAnswer && answered.isEmpty { return true }
+            guard hadAnswer, let node = episode.nodes.first else { return false }
+            return named.contains(node) && !answered.contains(node)
+        }
+    }
+
+    /// Short if a recheck is pending; reduced while something is wrong and changing.
+    private func pause(_ time: Date, _ elapsed: Duration) -> Duration {
+        // Measured from start to start, with a minimum pause to spare this machine.
+        max(interval(time) - elapsed, min(plan.every, elapsed / 4))
+    }
+
+    private func interval(_ time: Date) -> Duration {
+        if isUndecided { return min(plan.every, Self.secondScan) }
+        return isTroubled(time) ? min(plan.every, max(Self.secondScan, plan.every / 5)) : plan.every
+    }
+
+    /// Whether an error is open, and something has happened lately.
+    private func isTroubled(_ time: Date) -> Bool {
+        tracker.open.contains { $0.severity >= .error } && time.timeIntervalSince(lastUnrest) < Self.unrest
+    }
+
+    private func sightings(
+        _ report: Report,
+        _ answered: Set<String>,
+        _ time: Date
+    ) -> [ProblemTracker.Sighting] {
+        report.diagnosis.problems.flatMap { problem in
+            (problem.findings + problem.consequences).map { finding -> ProblemTracker.Sighting in
+                let beginning = min(earlierScans.beginning(of: finding.id) ?? time, time)
+                let episode = Episode(
+                    finding: finding.id,
+                    rule: finding.rule.id,
+                    severity: finding.severity,
+                    title: finding.rule.title,
+                    message: finding.message,
+                    impact: finding.impact,
+                    nodes: finding.nodes,
+                    remedy: report.fixes[finding.id].flatMap(Self.remedy),
+                    cause: finding.causedBy ?? earlierScans.cause(of: finding.id),
+                    opened: beginning
+                )
+                return ProblemTracker.Sighting(
+                    episode,
+                    hasAnswer: finding.nodes.first.map(answered.contains) ?? true,
+                    consequences: finding.causedBy == nil ? problem.consequences.count : 0,
+                    isCertain: beginning < time
+                )
+            }
+        }
+    }
+
+    private static func remedy(_ fix: FixSummary) -> String? {
+        fix.steps.isEmpty ? fix.advice : "rcdoctor fix --apply"
+    }
+
+    /// No answer from any node is also a problem, and the worst.
+    private func blind(_ reason: String, _ time: Date) -> ProblemTracker.Sighting {
+        let style = plan.style
+        return .init(
+            Episode(
+                finding: "0000000000000000",
+                rule: Self.noAnswer,
+                severity: .critical,
+                title: style.either("The cluster can't be examined", "无法检查集群"),
+                message: style.either("no node could be examined: ", "没有可检查的节点：") + reason,
+                impact: style.either(
+                    "the cluster is down, or it can't be reached from here",
+                    "集群已停止，或者从这里无法连接"
+                ),
+                nodes: [],
+                remedy: style.either(
+                    "run rcdoctor scan HOST:PORT, here and on another machine",
+                    "在本机和另一台机器上运行 rcdoctor scan HOST:PORT"
+                ),
+                opened: time
+            )
+        )
+    }
+}
+
+// MARK: History
+
+extension Watch {
+    /// Opens the history as soon as the cluster is identified, and resumes where the last watch ended.
+    private mutating func openHistory(_ picture: ComparedCluster, _ sample: LiveSample) -> [String] {
+        // Scans look for a lost member where it last answered, so that address is kept when the cluster drops it.
+        let answered = Dictionary(sample.nodes.compactMap { node in node.id.map { ($0.text, node.name) } }) { $1 }
+        let before = members
+        members = picture.members.reduce(into: [:]) { members, member in
+            let listed = ClusterChanges.isAddress(member.value.node) ? member.value.node : nil
+            members[member.key] = answered[member.key] ?? before[member.key] ?? listed
+        }
+        // A server outside a cluster has no id that outlives it.
+        if members.isEmpty { members = Dictionary(uniqueKeysWithValues: picture.nodes.keys.map { ($0, $0) }) }
+        guard history == nil, let histories = plan.histories else { return [] }
+        do {
+            let history = try histories.open(members.keys)
+            tracker.resume(try history.openEpisodes())
+            self.history = history
+            return []
+        } catch {
+            return tell("the history can't be opened: \(error)").map { [$0] } ?? []
+        }
+    }
+
+    /// Saves one scan.
+    ///
+    /// - Returns: why that was not possible, once.
+    private mutating func record(
+        _ report: Report?,
+        _ events: [Event],
+        _ numbers: [NodeNumbers],
+        _ time: Date
+    ) -> String? {
+        guard plan.histories != nil else { return nil }
+        unwritten = (unwritten + events).suffix(Self.maxUnwritten)
+        guard let history else { return nil }
+        var moment = History.Moment(time, watchingSince: began)
+        moment.members = members
+        moment.events = unwritten
+        moment.episodes = tracker.changed
+        moment.numbers = numbers
+        do {
+            if let report { moment.snapshots = try snapshots(report, events, time, history) }
+            try history.record(moment)
+            unwritten = []
+            tracker.changed = []
+            if !moment.snapshots.isEmpty { lastSnapshot = time }
+            if time.timeIntervalSince(lastThinning) >= 3600 {
+                try history.thin(time)
+                lastThinning = time
+            }
+            historyTrouble = nil
+            return nil
+        } catch {
+            return tell("the history can't be written, but the watch continues: \(error)")
+        }
+    }
+
+    /// The flight recorder: a snapshot at each event, plus the preceding state for critical ones.
+    private func snapshots(
+        _ report: Report,
+        _ events: [Event],
+        _ time: Date,
+        _ history: History
+    ) throws -> [History.Snapshot] {
+        guard !events.isEmpty || time.timeIntervalSince(lastSnapshot) >= Self.snapshotEvery, let store = report.facts
+        else { return [] }
+        let folder = history.file.deletingLastPathComponent()
+        let isCritical = events.contains(where: Self.isCritical)
+        try store.add(report.fixes.keys.sorted().flatMap { report.fixes[$0]?.facts(of: $0) ?? [] })
+        var snapshots = [History.Snapshot(time, isCritical: isCritical, try store.compactSnapshot(in: folder))]
+        if isCritical, let calm, calm.time < time {
+            snapshots.append(History.Snapshot(calm.time, isCritical: true, try calm.store.compactSnapshot(in: folder)))
+        }
+        return snapshots
+    }
+
+    private static func isCritical(_ event: Event) -> Bool { event.kind == .opened && event.severity == .critical }
+
+    /// Saves the packets that led to something critical, if the last file does not hold them yet.
+    private mutating func keepPackets(_ events: [Event], _ time: Date) throws -> Event? {
+        guard let packets = plan.packets, let history, events.contains(where: Self.isCritical),
+            time.timeIntervalSince(lastPackets) >= Double(packets.seconds)
+        else { return nil }
+        let file = history.placeForPackets(time).path
+        guard let seconds = try packets.write(to: file) else { return nil }
+        lastPackets = time
+        let words = plan.style.either("the last \(seconds) s before this", "此前 \(seconds) 秒的数据包")
+        return Event(time, .packets, "\(words): rcdoctor pcap \(file)")
+    }
+
+    /// Reports the same error only once.
+    private mutating func tell(_ trouble: String) -> String? {
+        defer { historyTrouble = trouble }
+        return historyTrouble == trouble ? nil : trouble
+    }
+}

@@ -1,0 +1,463 @@
+import ClusterModel
+import Diagnosis
+import Foundation
+package import HTTP
+package import History
+package import Localization
+package import Reports
+import RuleFormat
+import Synchronization
+
+/// What a watch serves: the live page, its data, metrics, and its health.
+///
+/// Everything is read-only. Without a token it answers only requests for a loopback name, so that no page from
+/// elsewhere can read it through the visitor's browser.
+package final class WatchSite: Sendable {
+    private struct Board {
+        var round: Watch.Round
+        var history: History?
+        var scans = 0
+        var failures = 0
+    }
+
+    private struct Reader {
+        let cluster: String
+        let send: AsyncStream<Data>.Continuation
+    }
+
+    private struct State {
+        var boards: [String: Board] = [:]
+        var readers: [Int: Reader] = [:]
+        var nextReader = 0
+    }
+
+    /// What the page shows of one moment.
+    private struct Scene: Encodable {
+        var cluster: String
+        var time: Date
+        var status: Status
+        /// Parts of the report by the id of their place in the page.
+        var parts: [String: String]
+        /// Seconds between two scans.
+        var every: Double
+        var hasEvents = false
+        var numbers: [NodeNumbers] = []
+    }
+
+    /// One entry of the overview.
+    private struct Card: Encodable {
+        let cluster: String
+        let time: Date
+        let verdict: String
+        let status: Status
+        let summary: JSONValue?
+        /// A sentence for each problem, worst first.
+        let problems: [String]
+    }
+
+    /// The verdict: its class, its name, and the sentence.
+    private struct Status: Encodable {
+        let verdict: String
+        let name: String
+        let headline: String
+
+        init(_ report: Report, _ language: Language) {
+            verdict = report.diagnosis.verdict.rawValue
+            name = language.name(of: report.diagnosis.verdict)
+            headline = report.headline(language)
+        }
+
+        init(_ round: Watch.Round, _ language: Language) {
+            if let report = round.report, round.hasAnswer {
+                self.init(report, language)
+            } else {
+                let reason = round.open.first { $0.rule == Watch.noAnswer }?.message
+                self.init(unreachable: round.report?.headline(language) ?? reason, language)
+            }
+        }
+
+        private init(unreachable reason: String?, _ language: Language) {
+            verdict = "unreachable"
+            name = language.either("no answer", "没有应答")
+            headline = reason ?? language.either("No node could be examined.", "没有可检查的节点。")
+        }
+    }
+
+    private static let heartbeat: Duration = .seconds(15)
+    private static let maxReaders = 64
+    private static let maxNodes = 1000
+
+    private let state = Mutex(State())
+    private let token: String?
+    private let names: [String]
+    private let every: Duration
+    private let language: Language
+    /// Re-evaluates a snapshot from the history.
+    private let recall: @Sendable (History.Snapshot) async throws -> Report
+
+    /// - Parameter clusters: names of all clusters, including those not scanned yet.
+    package init(
+        clusters: [String],
+        token: String?,
+        every: Duration,
+        language: Language = .english,
+        recall: @escaping @Sendable (History.Snapshot) async throws -> Report
+    ) {
+        names = clusters
+        self.token = token
+        self.every = every
+        self.language = language
+        self.recall = recall
+    }
+
+    /// Shows a round to everybody who watches its cluster.
+    package func take(_ round: Watch.Round, of cluster: String, _ history: History?) {
+        let readers = state.withLock { state in
+            var board = state.boards[cluster] ?? Board(round: round)
+            board.round = round
+            board.history = history
+            board.scans += 1
+            board.failures += round.hasAnswer ? 0 : 1
+            state.boards[cluster] = board
+            return state.readers.values.filter { $0.cluster == cluster || $0.cluster.isEmpty }
+        }
+        guard !readers.isEmpty else { return }
+        if let message = try? Self.message(scene(round, cluster)) {
+            for reader in readers where !reader.cluster.isEmpty { reader.send.yield(message) }
+        }
+        if let message = try? Self.message(overview()) {
+            for reader in readers where reader.cluster.isEmpty { reader.send.yield(message) }
+        }
+    }
+
+    package func answer(_ request: HTTPRequest) async -> HTTPResponse {
+        guard request.method == "GET" || request.method == "HEAD" else {
+            return HTTPResponse(405, "only GET is served here")
+        }
+        if request.path == "/healthz" { return health() }
+        guard isWelcome(request) else {
+            // The page itself asks for the token; it holds no data.
+            if request.path == "/" { return page(.login) }
+            if request.path.hasPrefix("/page/") { return Self.file(String(request.path.dropFirst(6))) }
+            return token == nil
+                ? HTTPResponse(403, "request this page at a loopback address")
+                : HTTPResponse(401, "send the token: Authorization: Bearer TOKEN")
+        }
+        do {
+            return try await serve(request)
+        } catch {
+            return HTTPResponse(500, "\(error)")
+        }
+    }
+
+    private func serve(_ request: HTTPRequest) async throws -> HTTPResponse {
+        let cluster = request.query["cluster"] ?? (names.count == 1 ? names[0] : "")
+        switch request.path {
+        case "/": return page(.page)
+        case "/login": return login(request)
+        case "/metrics":
+            return Self.secure(HTTPResponse(type: "text/plain; version=0.0.4; charset=utf-8", Data(metrics().utf8)))
+        case "/live": return live(cluster)
+        case "/clusters": return try Self.json(overview())
+        case "/api":
+            guard let board = board(cluster) else { return HTTPResponse(404, "no such cluster has been scanned") }
+            guard let report = board.round.report else { return HTTPResponse(503, "no node answers") }
+            return Self.secure(HTTPResponse(type: "application/json", try JSONReport.data(report)))
+        case "/past": return try past(cluster, request.query)
+        case "/at": return try await scene(cluster, at: request.query["time"])
+        default:
+            guard request.path.hasPrefix("/page/") else {
+                return HTTPResponse(404, "there is nothing at \(request.path)")
+            }
+            return Self.file(String(request.path.dropFirst(6)))
+        }
+    }
+
+    private func board(_ cluster: String) -> Board? { state.withLock { $0.boards[cluster] } }
+}
+
+// MARK: Who may read
+
+extension WatchSite {
+    private func isWelcome(_ request: HTTPRequest) -> Bool {
+        guard let token else {
+            return Self.isLoopback(request.headers["host"] ?? "")
+        }
+        let given = request.headers["authorization"].map { $0.replacing("Bearer ", with: "", maxReplacements: 1) }
+        if let given, Self.isEqual(SHA256.hex(given.utf8), SHA256.hex(token.utf8)) { return true }
+        let cookies = (request.headers["cookie"] ?? "").split(separator: ";").map {
+            $0.trimmingCharacters(in: .whitespaces)
+        }
+        return cookies.contains {
+            $0.hasPrefix("rcdoctor=") && Self.isEqual(String($0.dropFirst(9)), SHA256.hex(token.utf8))
+        }
+    }
+
+    /// Whether the host of a request, with or without a port, means this machine.
+    private static func isLoopback(_ host: String) -> Bool {
+        if host.hasPrefix("[::1]") { return true }
+        let name = String(host.prefix(while: { $0 != ":" }))
+        return name == "localhost" || name.hasPrefix("127.") && name.allSatisfy { $0.isNumber || $0 == "." }
+    }
+
+    /// Turns the token of a header into a cookie, so that it never appears in a URL.
+    private func login(_ request: HTTPRequest) -> HTTPResponse {
+        var response = Self.secure(HTTPResponse(200, "welcome"))
+        if let token {
+            response.headers.append(
+                ("Set-Cookie", "rcdoctor=\(SHA256.hex(token.utf8)); HttpOnly; SameSite=Strict; Path=/")
+            )
+        }
+        return response
+    }
+
+    /// Constant-time comparison.
+    private static func isEqual(_ left: String, _ right: String) -> Bool {
+        let (left, right) = (Array(left.utf8), Array(right.utf8))
+        return left.count == right.count && zip(left, right).reduce(0) { $0 | ($1.0 ^ $1.1) } == 0
+    }
+
+    private static func secure(_ response: HTTPResponse) -> HTTPResponse {
+        var response = response
+        response.headers += [
+            (
+                "Content-Security-Policy",
+                "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; img-src 'self' data:; "
+                    + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
+            ),
+            ("X-Content-Type-Options", "nosniff"), ("Referrer-Policy", "no-referrer"), ("Cache-Control", "no-store"),
+        ]
+        return response
+    }
+
+    private static func file(_ name: String) -> HTTPResponse {
+        guard let file = PageFile(rawValue: name) else { return HTTPResponse(404, "there is no such file") }
+        return secure(HTTPResponse(type: file.type, file.data))
+    }
+
+    /// The script of a page takes its language from the `lang` attribute.
+    private func page(_ file: PageFile) -> HTTPResponse {
+        let text = String(decoding: file.data, as: UTF8.self)
+            .replacing("<html lang=\"en\">", with: "<html lang=\"\(language.either("en", "zh-CN"))\">")
+        return Self.secure(HTTPResponse(type: file.type, Data(text.utf8)))
+    }
+
+    private static func json(_ value: some Encodable) throws -> HTTPResponse {
+        secure(HTTPResponse(type: "application/json", try JSONText.line(value)))
+    }
+}
+
+// MARK: The live page
+
+extension WatchSite {
+    /// Sends the current state at once, and each further round as it comes (server-sent events).
+    private func live(_ cluster: String) -> HTTPResponse {
+        let (stream, continuation) = AsyncStream<Data>.makeStream(bufferingPolicy: .bufferingNewest(4))
+        let number = state.withLock { state -> Int? in
+            guard state.readers.count < Self.maxReaders else { return nil }
+            state.nextReader += 1
+            state.readers[state.nextReader] = Reader(cluster: cluster, send: continuation)
+            return state.nextReader
+        }
+        guard let number else { return HTTPResponse(503, "too many readers") }
+        continuation.yield((try? greeting(cluster)) ?? Data(": waiting for the first scan\n\n".utf8))
+        // A disconnected client is detected only on write.
+        let heart = Task {
+            while !Task.isCancelled {
+                try await Task.sleep(for: Self.heartbeat)
+                continuation.yield(Data(": still here\n\n".utf8))
+            }
+        }
+        continuation.onTermination = { [weak self] _ in
+            heart.cancel()
+            self?.forget(number)
+        }
+        var response = Self.secure(HTTPResponse(type: "text/event-stream", Data()))
+        response.body = .stream(stream)
+        return response
+    }
+
+    private func forget(_ reader: Int) { state.withLock { $0.readers[reader] = nil } }
+
+    /// The current state; nil before the first scan.
+    private func greeting(_ cluster: String) throws -> Data? {
+        if cluster.isEmpty { return try Self.message(overview()) }
+        return try board(cluster).map { try Self.message(scene($0.round, cluster)) }
+    }
+
+    private static func message(_ value: some Encodable) throws -> Data {
+        Data("data: ".utf8) + (try JSONText.line(value)) + Data("\n".utf8)
+    }
+
+    private func scene(_ round: Watch.Round, _ cluster: String) throws -> Scene {
+        try Scene(
+            cluster: cluster,
+            time: round.time,
+            status: Status(round, language),
+            parts: round.report.map { try HTMLReport($0).parts } ?? [:],
+            every: every / .seconds(1),
+            hasEvents: !round.events.isEmpty,
+            numbers: round.numbers
+        )
+    }
+
+    /// The page as of an earlier moment.
+    private func scene(_ cluster: String, at text: String?) async throws -> HTTPResponse {
+        guard let history = board(cluster)?.history, let seconds = text.flatMap(Double.init) else {
+            return HTTPResponse(404, "there is no history of this cluster")
+        }
+        let time = Date(timeIntervalSince1970: seconds)
+        guard let snapshot = try history.snapshot(at: time) else {
+            return HTTPResponse(404, "the history does not go back that far")
+        }
+        var report = try await recall(snapshot)
+        report.language = language
+        return try Self.json(
+            Scene(
+                cluster: cluster,
+                time: snapshot.time,
+                status: Status(report, language),
+                parts: try HTMLReport(report).parts,
+                every: every / .seconds(1)
+            )
+        )
+    }
+
+    private func overview() -> [Card] {
+        let boards = state.withLock { $0.boards }
+        return names.compactMap { name in
+            guard let round = boards[name]?.round else { return nil }
+            let status = Status(round, language)
+            return Card(
+                cluster: name,
+                time: round.time,
+                verdict: status.verdict,
+                status: status,
+                summary: round.report.map { JSONReport.cluster($0.diagnosis.cluster) },
+                problems: Self.problems(round)
+            )
+        }
+    }
+
+    private static func problems(_ round: Watch.Round) -> [String] {
+        round.report?.diagnosis.problems.compactMap(\.findings.first?.message)
+            ?? round.open.filter { $0.rule == Watch.noAnswer }.map(\.message)
+    }
+
+    /// An event in the words of the terminal.
+    private struct Entry: Encodable {
+        let time: Date
+        let kind: Event.Kind
+        let severity: Severity?
+        let rule: String?
+        let label: String
+        let text: String
+
+        init(_ event: Event, _ language: Language) {
+            (time, kind, severity, rule) = (event.time, event.kind, event.severity, event.rule)
+            (label, text) = (event.label(language), event.sentence(language))
+        }
+    }
+
+    /// Data for the timeline and charts.
+    private struct Past: Encodable {
+        let since: Date
+        let until: Date
+        let episodes: [Episode]
+        let events: [Entry]
+        /// Nil if no history is kept.
+        let watched: [[Date]]?
+        /// For each node a row of `[time, memory, operations, clients, lag, latency]`.
+        let numbers: [String: [[Double?]]]
+    }
+
+    private func past(_ cluster: String, _ query: [String: String]) throws -> HTTPResponse {
+        let until = query["until"].flatMap(Double.init).map { Date(timeIntervalSince1970: $0) } ?? .now
+        let since = query["since"].flatMap(Double.init).map { Date(timeIntervalSince1970: $0) } ?? until - 3600
+        guard let history = board(cluster)?.history, since < until else {
+            return try Self.json(Past(since: since, until: until, episodes: [], events: [], watched: nil, numbers: [:]))
+        }
+        var numbers: [String: [[Double?]]] = [:]
+        for (time, point) in try history.numbers(since..<until, points: 240) {
+            numbers[point.node, default: []].append([
+                time.timeIntervalSince1970, point.memory.map(Double.init), point.operations,
+                point.clients.map(Double.init),
+                point.lag.map(Double.init), point.latency,
+            ])
+        }
+        return try Self.json(
+            Past(
+                since: since,
+                until: until,
+                episodes: try history.episodes(since..<until).filter { $0.cause == nil }.suffix(500),
+                events: Event.reported(try history.events(since..<until, maxCount: 500)).map { Entry($0, language) },
+                watched: try history.watches().filter { $0.upperBound > since }.map { [$0.lowerBound, $0.upperBound] },
+                numbers: numbers
+            )
+        )
+    }
+}
+
+// MARK: Metrics
+
+extension WatchSite {
+    /// 200 while rounds run on schedule.
+    private func health() -> HTTPResponse {
+        let boards = state.withLock { $0.boards }
+        let late = names.filter { name in
+            guard let round = boards[name]?.round else { return true }
+            return Date.now.timeIntervalSince(round.time) > every / .seconds(1) * 3 + 60
+        }
+        return late.isEmpty
+            ? HTTPResponse(200, "ok") : HTTPResponse(503, "no recent scan of \(late.count) of \(names.count) clusters")
+    }
+
+    private func metrics() -> String {
+        let boards = state.withLock { $0.boards }
+        var page = MetricPage(common: [])
+        for (name, board) in boards.sorted(by: { $0.key < $1.key }) {
+            page.common = [("cluster", String(name.prefix(256)))]
+            let round = board.round
+            page.gauge("rcdoctor_up", "1 if any node answered the last scan.", [([], round.hasAnswer ? 1 : 0)])
+            page.counter(
+                "rcdoctor_scans_total",
+                "Scans of the cluster since the watch began.",
+                [([], Double(board.scans))]
+            )
+            page.counter("rcdoctor_failed_scans_total", "Scans that no node answered.", [([], Double(board.failures))])
+            page.gauge(
+                "rcdoctor_last_scan_timestamp_seconds",
+                "When the last scan began.",
+                [([], round.time.timeIntervalSince1970.rounded(.down))]
+            )
+            var open: [String: (labels: [MetricPage.Label], count: Double)] = [:]
+            for episode in round.open {
+                let labels = [("rule", episode.rule), ("severity", episode.severity.rawValue)]
+                open["\(episode.rule) \(episode.severity)", default: (labels, 0)].count += 1
+            }
+            page.gauge(
+                "rcdoctor_open_problems",
+                "Findings that two scans have confirmed, consequences left out.",
+                open.sorted { $0.key < $1.key }.map { ($0.value.labels, $0.value.count) }
+            )
+            if let report = round.report { PrometheusReport(report).write(to: &page) }
+            nodes(round.numbers.prefix(Self.maxNodes), &page)
+        }
+        return page.text
+    }
+
+    private func nodes(_ numbers: some Collection<NodeNumbers>, _ page: inout MetricPage) {
+        func gauge(_ name: String, _ help: String, _ value: (NodeNumbers) -> Double?) {
+            page.gauge(name, help, numbers.compactMap { node in value(node).map { ([("node", node.node)], $0) } })
+        }
+        gauge("rcdoctor_node_memory_bytes", "Memory that the node uses.") { $0.memory.map(Double.init) }
+        gauge("rcdoctor_node_clients", "Clients that are connected.") { $0.clients.map(Double.init) }
+        gauge("rcdoctor_node_replication_lag_bytes", "How far a replica is behind its master.") {
+            $0.lag.map(Double.init)
+        }
+        gauge("rcdoctor_node_commands_per_second", "Commands that the node runs.") { $0.operations }
+        gauge("rcdoctor_node_answer_seconds", "Time it took to answer all queries.") {
+            $0.latency.map { $0 / 1000 }
+        }
+    }
+}

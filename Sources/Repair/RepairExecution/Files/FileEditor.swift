@@ -1,0 +1,53 @@
+import ClusterModel
+import Foundation
+import RepairPlanning
+
+/// The bytes of a file after a step; everything that the step does not name stays as it is.
+enum FileEditor {
+    static func edited(_ old: Data, _ step: FileStep) throws -> Data {
+        switch step.edit {
+        case .rename(let line, let from, let to):
+            guard let data = renamed(old, line, from, to) else {
+                throw JournalError(
+                    "\(step.file):\(line) is no longer the directive \(from). Nothing was changed there."
+                )
+            }
+            return data
+        case .set(let name, let value):
+            return Data(ConfigFile(bytes: old).setting(name, to: value).bytes)
+        case .copySecret(let name, let from, let place):
+            let source = ConfigFile(bytes: try FileRepair.read(place))
+            guard let secret = source.value(of: from)?.secret, !secret.isEmpty else {
+                throw JournalError("\(place) no longer has \(from). Nothing was changed in \(step.file).")
+            }
+            let base = name == "requirepass" ? withoutOpenDefaultUser(old) : old
+            return Data(ConfigFile(bytes: base).setting(name, to: secret).bytes)
+        case .rebuild(let peer, let port):
+            let text = String(decoding: try FileRepair.read(peer), as: UTF8.self)
+            return Data(try NodesConfRebuild(peer: text, peerFile: peer).text(forPort: port).utf8)
+        }
+    }
+
+    /// Comments out the unrestricted default user that CONFIG REWRITE writes, because it overrides requirepass.
+    private static func withoutOpenDefaultUser(_ old: Data) -> Data {
+        let lines = old.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false).map { line in
+            let words = String(decoding: line, as: UTF8.self).split(separator: " ")
+                .filter { !["sanitize-payload", "alldbs", "&*"].contains($0) }
+            return words == ["user", "default", "on", "nopass", "~*", "+@all"] ? Data("# ".utf8) + line : line
+        }
+        return Data(lines.joined(separator: [UInt8(ascii: "\n")]))
+    }
+
+    private static func renamed(_ old: Data, _ line: Int, _ from: String, _ to: String) -> Data? {
+        var lines = Array(old).split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false).map(Array.init)
+        guard lines.indices.contains(line - 1) else { return nil }
+        let text = String(decoding: lines[line - 1], as: UTF8.self)
+        let start = text.prefix { $0 == " " || $0 == "\t" }
+        let name = text.dropFirst(start.count).prefix { !$0.isWhitespace }
+        // A repair that was interrupted may have done it.
+        if name.lowercased() == to.lowercased() { return old }
+        guard name.lowercased() == from.lowercased() else { return nil }
+        lines[line - 1] = Array((start + to + text.dropFirst(start.count + name.count)).utf8)
+        return Data(lines.joined(separator: [UInt8(ascii: "\n")]))
+    }
+}

@@ -1,0 +1,134 @@
+import ClusterModel
+import Derivations
+import Foundation
+import Platform
+import RESP
+import Rules
+
+/// A copy of data that was saved before a step could overwrite it.
+package struct SavedCopy: Sendable {
+    package let node: String
+    /// A file of this machine, or, for a stopped node, a folder on its machine.
+    package let path: String
+    package let bytes: Int
+    /// Nil for files that were copied as they are.
+    package let keys: Int?
+    /// For such files, the server that can load them.
+    package let program: String?
+}
+
+/// Saves the keys of a running node as a file of SELECT and RESTORE commands, which is also a valid AOF.
+///
+/// A replica without a link refuses SYNC, and BGSAVE writes the very file that a full sync replaces; so the keys are
+/// read with SCAN and DUMP.
+struct CopySaver {
+    private static let batch = 100
+    /// Stays free for the journal, and for everything else on that disk.
+    private static let reserve = 64 << 20
+
+    let connections: RepairConnections
+    let node: String
+
+    /// - Parameter estimate: bytes of the data in memory, which are more than those of the file.
+    func save(to path: String, estimate: Int) async throws(RepairFailure) -> SavedCopy {
+        let folder = URL(fileURLWithPath: path).deletingLastPathComponent()
+        do { try StateFolder.create(folder) } catch { throw RepairFailure("\(error)") }
+        var disk = statvfs()
+        if statvfs(folder.path, &disk) == 0, case let free = Int(disk.f_bavail).times(Int(disk.f_frsize)),
+            free < estimate.plus(Self.reserve)
+        {
+            throw RepairFailure(
+                "it needs about \(Formatter.bytes(Int64(estimate))), and \(folder.path) has \(Formatter.bytes(Int64(free))) "
+                    + "free. Set XDG_STATE_HOME to a folder with more room"
+            )
+        }
+        let descriptor = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0o600)
+        guard descriptor >= 0 else { throw RepairFailure("\(path): \(String(cString: strerror(errno)))") }
+        let file = FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
+        do {
+            let keys = try await write(to: file)
+            try file.synchronize()
+            return SavedCopy(node: node, path: path, bytes: Int(try file.offset()), keys: keys, program: nil)
+        } catch {
+            unlink(path)
+            throw error as? RepairFailure ?? RepairFailure("\(path): \(SystemReason.of(error))")
+        }
+    }
+
+    private func write(to file: FileHandle) async throws -> Int {
+        let (before, after) = try await access()
+        var count = 0
+        for database in try await connections.databases(of: node, lane: .backup) {
+            try file.write(contentsOf: RESPEncoder.encode([RESPCommand("SELECT", .number(database))]))
+            // Settings are changed and restored in one write, so that they are restored even if rcdoctor is killed.
+            func ask(_ commands: [RESPCommand]) async throws(RepairFailure) -> [RESPValue] {
+                let all = try await connections.sendAll(
+                    before + commands + after,
+                    to: node,
+                    lane: .backup,
+                    database: database,
+                    within: .seconds(120)
+                )
+                let replies = Array(all.dropFirst(before.count).prefix(commands.count))
+                guard let error = replies.lazy.compactMap(\.error).first else { return replies }
+                throw RepairFailure("\(node) does not show its keys: \(error.code)")
+            }
+            var cursor = "0"
+            repeat {
+                if Task.isCancelled { throw RepairFailure("interrupted") }
+                let page = try await ask([RESPCommand("SCAN", .text(cursor), "COUNT", .number(Self.batch))])[0].array
+                guard let page, page.count == 2, let next = page[0].string,
+                    let keys = page[1].array?.compactMap(\.bytes)
+                else { throw RepairFailure("\(node) does not list its keys") }
+                cursor = next
+                // Big keys go alone: the replies to one batch are limited.
+                let sizes = try await ask(keys.map { RESPCommand("MEMORY", "USAGE", .bytes($0)) })
+                for part in KeyBatch.cut(keys, sizes.map { $0.integer.map(Int.init) }) {
+                    let queries = part.keys.flatMap {
+                        [RESPCommand("PTTL", .bytes($0)), RESPCommand("DUMP", .bytes($0))]
+                    }
+                    let commands = Self.commands(part.keys, try await ask(queries))
+                    try file.write(contentsOf: RESPEncoder.encode(commands))
+                    count += commands.count
+                }
+            } while cursor != "0"
+        }
+        return count
+    }
+
+    private static func commands(_ keys: [[UInt8]], _ replies: [RESPValue]) -> [RESPCommand] {
+        let now = Int(Date.now.timeIntervalSince1970 * 1000)
+        return keys.enumerated().compactMap { index, key in
+            guard let left = replies[2 * index].integer, left != -2, let value = replies[2 * index + 1].bytes else {
+                return nil
+            }
+            return RESPCommand(
+                "RESTORE",
+                .bytes(key),
+                .number(left < 0 ? 0 : now.plus(Int(left))),
+                .bytes(value),
+                "ABSTTL"
+            )
+        }
+    }
+
+    /// Commands that make a node serve reads while its link or its cluster is down, and those that end that.
+    private func access() async throws(RepairFailure) -> (before: [RESPCommand], after: [RESPCommand]) {
+        var (before, after): ([RESPCommand], [RESPCommand]) = ([], [])
+        var settings = ["replica-serve-stale-data"]
+        if try await connections.send(RESPCommand("CLUSTER", "INFO"), to: node, lane: .backup).error == nil {
+            before.append(RESPCommand("READONLY"))
+            settings.append("cluster-allow-reads-when-down")
+            if let hidden = try? await connections.hiddenKeys(at: node, lane: .backup), hidden > 0 {
+                throw RepairFailure("\(node) hides \(hidden) keys of slots that it does not own")
+            }
+        }
+        for name in settings {
+            let reply = try await connections.send(RESPCommand("CONFIG", "GET", .text(name)), to: node, lane: .backup)
+            guard reply[name]?.string == "no" else { continue }
+            before.append(RESPCommand("CONFIG", "SET", .text(name), "yes"))
+            after.append(RESPCommand("CONFIG", "SET", .text(name), "no"))
+        }
+        return (before, after)
+    }
+}

@@ -1,0 +1,159 @@
+import ClusterModel
+import Derivations
+import Examination
+import Nodes
+import Platform
+import RESP
+import RepairPlanning
+import RuleFormat
+
+/// The gate right before a step: it asks the nodes that the step concerns once more.
+actor LiveGate {
+    private let connections: RepairConnections
+    private var gate: Gate
+    /// When the nodes answered the scan; the times of copies count from there.
+    private var scanned: ContinuousClock.Instant
+    private var lastCensus: ContinuousClock.Instant?
+
+    init(connections: RepairConnections, examination: Examination) {
+        self.connections = connections
+        gate = Gate(examination)
+        scanned = examination.answeredAt
+    }
+
+    /// A new scan has read the files of stopped nodes again.
+    func use(_ examination: Examination) {
+        gate = Gate(examination)
+        scanned = examination.answeredAt
+    }
+
+    func judge(_ action: Action, on node: String) async -> Gate.Verdict {
+        var verdict = Gate.Verdict()
+        // Nodes answer at different moments, so one that has just changed its role is asked again.
+        for attempt in 0..<2 {
+            if attempt > 0 { await WaitClock.wait(for: .milliseconds(300)) }
+            await refresh(concerned(by: action, node))
+            await count(for: action, on: node)
+            verdict = gate.judge(action, on: node)
+            if case .move(let move) = action, !verdict.mayLose, await hasStaleCopies(move) {
+                verdict.risk = .destructive
+                verdict.reasons = [
+                    "\(move.target.node) has some of these keys itself, so they are copies; clients have deleted keys there, and "
+                        + "those would come back. Add --allow destructive to move them all the same."
+                ]
+            }
+            if !verdict.mayLose { break }
+        }
+        if case .closeSlot = action {} else { lastCensus = nil }
+        return verdict
+    }
+
+    /// Where a stopped node's files are replaced depends on the steps so far.
+    func apply(_ action: Action, on node: String) { gate.apply(action, on: node) }
+
+    private func concerned(by action: Action, _ node: String) -> Set<String> {
+        var nodes: Set = [node]
+        switch action {
+        case .rewriteConfig, .forget: return []
+        case .move(let move):
+            return Set([move.source.node, move.target.node] + gate.copies.followers(of: move.source.node).map(\.node))
+        case .follow(let other), .switchOver(let other), .meet(let other, _):
+            nodes.insert(gate.copies.node(at: other.description))
+        case .replicate(let id): nodes.formUnion([gate.name(of: id)].compactMap(\.self))
+        case .addSlots, .assignSlot, .closeSlot, .bumpEpoch: return nodes.union(masters)
+        default: break
+        }
+        if !gate.copies.contains(node) { return Set(gate.copies.all.map(\.node)) }
+        let shards = nodes.map { gate.copies[$0].master ?? $0 }
+        return nodes.union(shards).union(shards.flatMap { gate.copies.followers(of: $0).map(\.node) })
+    }
+
+    /// MIGRATE leaves a key on one side only.
+    ///
+    /// If a sample has keys that the owner has and keys that it lacks, the latter may have been deleted there.
+    private func hasStaleCopies(_ move: SlotMove) async -> Bool {
+        guard move.kind == .keys, gate.nodes[move.target.node]?.hasDeleted == true else { return false }
+        let slots = move.slots.filter { gate.nodes[move.source.node]?.counts[$0] ?? 0 > 0 }.prefix(10)
+        let queries = slots.map { RESPCommand("CLUSTER", "GETKEYSINSLOT", .number($0), "1000") }
+        let lists = (try? await connections.sendAll(queries, to: move.source.node, lane: .gate)) ?? []
+        let checks = lists.flatMap { $0.array ?? [] }.compactMap(\.bytes).map { RESPCommand("EXISTS", .bytes($0)) }
+        let answers = (try? await connections.sendAll(checks, to: move.target.node, lane: .gate)) ?? []
+        return Set(answers.compactMap(\.integer)) == [0, 1]
+    }
+
+    private var masters: [String] { gate.nodes.filter { $1.isMaster && $1.id != nil }.map(\.key) }
+
+    private func refresh(_ nodes: Set<String>) async {
+        let queries = [RESPCommand("INFO"), RESPCommand("INFO", "commandstats"), RESPCommand("CLUSTER", "NODES")]
+        let answers = await withTaskGroup(of: (String, [RESPValue]?).self) { group in
+            for node in nodes where connections.endpoints[node] != nil {
+                // One that was silent during the scan costs its timeout once more at the next scan, not at each step.
+                let within: Duration = gate.copies[node].place == .unknown ? .milliseconds(300) : .seconds(5)
+                group.addTask { [connections] in
+                    (node, try? await connections.sendAll(queries, to: node, lane: .gate, within: within))
+                }
+            }
+            var answers: [(String, [RESPValue]?)] = []
+            for await answer in group { answers.append(answer) }
+            return answers
+        }
+        for (node, replies) in answers {
+            let old = gate.copies[node]
+            var copy = old.place == .memory ? DataCopy(node: node) : old
+            copy.master = old.master
+            if let replies, let text = replies[0].string {
+                let info = InfoText(text + "\n" + (replies[1].string ?? ""))
+                let now = Int((ContinuousClock.now - scanned).components.seconds)
+                copy = DataCopy(node: node, info: info, files: old.files, at: now)
+                copy.remember(old)
+                copy.master = master(of: old, info)
+                let view = replies[2].string.map { ClusterNodes.parse($0) }
+                gate.nodes[node, default: NodeLimits(info, view)].update(info, view)
+            }
+            gate.copies[node] = copy
+        }
+    }
+
+    private func master(of old: DataCopy, _ info: InfoText) -> String? {
+        guard let host = info["master_host"], let port = info.integer("master_port") else {
+            // A master that was replaced has not heard of it yet.
+            return old.process?.isMaster == false ? nil : old.master
+        }
+        let advertised = Endpoint(host: host, port: port)
+        let master = gate.copies.node(
+            at: (Endpoint(old.node).map(advertised.advertised(by:)) ?? advertised).description
+        )
+        return gate.copies.contains(master) ? master : old.master ?? master
+    }
+
+    /// Counts the keys of the slots in question, and holds all counts against DBSIZE.
+    private func count(for action: Action, on node: String) async {
+        var (slots, nodes) = (SlotSet(), masters)
+        switch action {
+        case .addSlots(let some): slots = some
+        case .assignSlot(let slot, _), .closeSlot(let slot): slots.insert(slot)
+        case .move(let move): (slots, nodes) = (move.slots, [move.source.node])
+        case .bumpEpoch:
+            let others = nodes.filter { $0 != node }.reduce(SlotSet()) { $0.union(gate.nodes[$1]?.slots ?? SlotSet()) }
+            slots = others.intersection(gate.nodes[node]?.slots ?? SlotSet())
+        default: return
+        }
+        guard !slots.isEmpty else { return }
+        // An interrupted reshard leaves dozens of slots to close, one right after the other.
+        var needsCensus = lastCensus.map { ContinuousClock.now - $0 > .seconds(2) } ?? true
+        if case .move(let move) = action, move.kind == .slots { needsCensus = false }
+        for name in nodes where !gate.copies[name].isEmpty {
+            guard let counts = try? await connections.keys(in: Array(slots), at: name, lane: .gate) else { continue }
+            for (slot, keys) in zip(slots, counts) { gate.nodes[name]?.counts[slot] = keys }
+            let isOwner = gate.nodes[name].map { slots.subtracting($0.slots).isEmpty } ?? false
+            if needsCensus, !isOwner, let hidden = try? await connections.hiddenKeys(at: name, lane: .gate) {
+                gate.nodes[name]?.hiddenKeys = hidden
+            }
+        }
+        if needsCensus { lastCensus = .now }
+    }
+}
+
+extension Examination {
+    fileprivate var answeredAt: ContinuousClock.Instant { sample.nodes.compactMap(\.answeredAt).min() ?? .now }
+}

@@ -1,0 +1,60 @@
+package import RepairPlanning
+import RuleFormat
+
+/// One line of a journal.
+///
+/// It holds no password: commands contain `<masterauth>` instead.
+package struct JournalEntry: Codable, Sendable {
+    package enum Event: String, Codable, Sendable {
+        /// The plan as it was confirmed; one for each round of the repair.
+        case planned
+        /// First line: what this repair is about.
+        case started
+        /// Written before the command is sent: after a crash this step may or may not have happened.
+        case begin
+        case done
+        case failed
+        /// The step was not needed any more.
+        case dropped
+        /// The step was undone.
+        case undone
+        /// The copy of `node` was saved; `detail` says where.
+        case saved
+        case finished
+    }
+
+    package var event: Event
+    /// RFC 3339, UTC.
+    package var at: String
+    package var step: Int?
+    package var rule: String?
+    package var node: String?
+    package var run: String?
+    /// The undo command; a password is named, never written.
+    package var undo: [CommandWord]?
+    package var undoMove: SlotMove?
+    /// The undo action on the machine of `node`.
+    package var undoMachine: MachineWork?
+    /// Where it is sent, if not to `node`.
+    package var undoNodes: [String]?
+    /// The same in journals up to version 0.1.
+    package var undoNode: String?
+    /// How a changed file is restored.
+    package var restore: FileRestore?
+    package var undoLast: Bool?
+    /// Nodes that must hold no keys before this step is undone.
+    package var undoNeedsEmpty: [String]?
+    package var detail: String?
+    /// Only where a round begins.
+    package var plan: RepairPlan?
+    /// Only in the first line: targets of the repair, and the tool's version.
+    package var targets: [String]?
+    /// Node ids at the time: another cluster may have the same addresses later.
+    package var members: [String]?
+    package var tool: String?
+
+    init(_ event: Event, at: String) {
+        self.event = event
+        self.at = at
+    }
+}

@@ -1,0 +1,56 @@
+package import RepairPlanning
+
+/// How far a repair got, read from its journal.
+package struct JournalState: Sendable {
+    package enum Step: Sendable, Hashable {
+        /// Started, outcome unknown: it may have happened.
+        case begun
+        case done
+        case failed
+        case dropped
+    }
+
+    package let targets: [String]
+    private let members: Set<String>?
+    package let plan: RepairPlan
+    package let steps: [Int: Step]
+    package let isFinished: Bool
+    package let isUndone: Bool
+
+    /// Whether anything is left to resume.
+    package var isOpen: Bool { !isFinished && !isUndone && !steps.isEmpty }
+
+    /// Whether it was about the cluster with these node ids.
+    package func concerns(_ ids: [String]) -> Bool { members.map { !$0.isDisjoint(with: ids) } ?? true }
+
+    package init(_ journal: Journal) throws {
+        let entries = try journal.entries()
+        guard let first = entries.first, first.event == .started, let targets = first.targets else {
+            throw JournalError("\(journal.path) is not an rcdoctor journal. Give the path that rcdoctor fix printed.")
+        }
+        // Steps of later rounds continue the numbering.
+        guard let last = entries.lastIndex(where: { $0.event == .planned }), var plan = entries[last].plan else {
+            throw JournalError(
+                "\(journal.path) has no plan, so there is nothing to resume. Run rcdoctor fix for a new one."
+            )
+        }
+        plan.steps = entries.compactMap(\.plan).flatMap(\.steps)
+        self.targets = targets
+        members = first.members.map { Set($0) }
+        self.plan = plan
+        var steps: [Int: Step] = [:]
+        for entry in entries {
+            guard let number = entry.step else { continue }
+            switch entry.event {
+            case .begin: steps[number] = .begun
+            case .done: steps[number] = .done
+            case .failed: steps[number] = .failed
+            case .dropped: steps[number] = .dropped
+            case .started, .planned, .undone, .saved, .finished: break
+            }
+        }
+        self.steps = steps
+        isFinished = entries[last...].contains { $0.event == .finished }
+        isUndone = entries.contains { $0.event == .undone }
+    }
+}

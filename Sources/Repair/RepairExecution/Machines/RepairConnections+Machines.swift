@@ -1,0 +1,151 @@
+import ClusterModel
+import Derivations
+import Facts
+import Foundation
+import MachineAccess
+import Nodes
+import RESP
+import RepairPlanning
+
+/// Work on the machines of nodes.
+extension RepairConnections {
+    /// A server loading a lot of data may take longer, but is starting up by then.
+    private static let startsWithin: Duration = .seconds(60)
+    /// A server that still refuses connections this long after starting has exited.
+    private static let silence: Duration = .seconds(3)
+
+    func carryOut(_ work: MachineWork, at node: String) async throws(RepairFailure) {
+        switch work {
+        case .edit(let step, let backup):
+            let old = try await file(step.file, at: node)
+            let new = try edited(old, step)
+            guard new != old, let backup else { return }
+            try await shellCommand(.replace(step.file, keeping: backup, with: new), at: node)
+        case .restore(let step, let backup):
+            // Without a backup the file was not touched either.
+            guard let old = try? await file(backup, at: node) else { return }
+            guard try await file(step.file, at: node) == edited(old, step) else {
+                throw RepairFailure("\(step.file) has since changed; compare it with \(backup) and decide")
+            }
+            try await shellCommand(.restore(step.file, from: backup), at: node)
+        case .start(let server):
+            // Without systemd the program is only our guess.
+            if server.unit == nil, let version = server.version {
+                try await shellCommand(.require(version, of: server.program, as: server.user), at: node)
+            }
+            let answer = try await call([ShellCommand.start(server)], at: node)[0]
+            if await comesUp(node) { return }
+            let reason = await reason(server, answer.text, at: node)
+            throw RepairFailure("it does not come up: \(reason)")
+        case .stop(let server):
+            if let unit = server.unit { return try await shellCommand(.stop(unit: unit), at: node) }
+            let reply = try await send(RESPCommand("INFO", "server"), to: node)
+            guard let process = reply.string.flatMap({ InfoText($0).integer("process_id") }) else {
+                throw RepairFailure("\(node) does not report its process")
+            }
+            try await shellCommand(.stop(process: process), at: node)
+        }
+    }
+
+    /// Copies the data files of a stopped node into a folder beside them.
+    func save(_ copy: DataCopy, as name: String, program: String?) async throws(RepairFailure) -> SavedCopy {
+        let files = copy.place == .aof ? copy.files.aof : [copy.files.rdb].compactMap(\.self)
+        let main = files.first { ["aof-manifest", "aof", "rdb"].contains($0.kind) }
+        guard let main, let rdb = copy.files.facts.first(where: { $0.kind == "rdb" }) else {
+            throw RepairFailure("its files are not known")
+        }
+        let folder = URL(fileURLWithPath: rdb.path).deletingLastPathComponent().appending(path: "rcdoctor-copy-\(name)")
+            .path
+        let file = URL(fileURLWithPath: main.path).lastPathComponent
+        let config =
+            switch main.kind {
+            case "rdb": "dbfilename \"\(file)\"\n"
+            case "aof": "appendonly yes\nappendfilename \"\(file)\"\n"
+            default: "appendonly yes\nappenddirname aof\nappendfilename \"\(file.dropLast(".manifest".count))\"\n"
+            }
+        let bytes = copy.bytes ?? 0
+        try await shellCommand(.save(files.map(\.path), bytes: bytes, to: folder, config: config), at: copy.node)
+        return SavedCopy(node: copy.node, path: folder, bytes: bytes, keys: nil, program: program ?? "redis-server")
+    }
+
+    // MARK: - The shell there
+
+    private func call(_ calls: [any ShellCall], at node: String) async throws(RepairFailure) -> [ShellAnswer] {
+        guard let machines = nodesHere.contains(node) ? .here : access.machines else {
+            throw RepairFailure("this is done on the machine of \(node). Say how to reach it: --ssh or --via COMMAND")
+        }
+        guard let endpoint = endpoints[node] ?? Endpoint(node) else {
+            throw RepairFailure("\(node) is not an address. Write HOST:PORT.")
+        }
+        do {
+            return try await machines.call(
+                calls,
+                functions: ShellCommand.functions,
+                at: endpoint,
+                access.routes,
+                within: .seconds(120)
+            )
+        } catch {
+            throw RepairFailure("the machine of \(node): \(error)", leavesTrace: true)
+        }
+    }
+
+    private func shellCommand(_ shellCommand: ShellCommand, at node: String) async throws(RepairFailure) {
+        let answer = try await call([shellCommand], at: node)[0]
+        guard answer.status != 0 else { return }
+        let words = answer.text.split(whereSeparator: \.isNewline).last.map(String.init)
+        throw RepairFailure("the machine of \(node) refuses: \(words ?? "no reason given")")
+    }
+
+    private func file(_ path: String, at node: String) async throws(RepairFailure) -> String {
+        let answer = try await call([ShellQuery.file(path)], at: node)[0]
+        guard answer.status == 0, let text = String(bytes: answer.bytes, encoding: .utf8) else {
+            throw RepairFailure("\(path) can't be read on the machine of \(node)")
+        }
+        return text
+    }
+
+    private nonisolated func edited(_ text: String, _ step: FileStep) throws(RepairFailure) -> String {
+        do {
+            return String(decoding: try FileEditor.edited(Data(text.utf8), step), as: UTF8.self)
+        } catch {
+            throw RepairFailure("\(error)")
+        }
+    }
+
+    // MARK: - Starting
+
+    private func comesUp(_ node: String) async -> Bool {
+        let deadline = ContinuousClock.now + Self.startsWithin
+        var lastSign = ContinuousClock.now
+        while ContinuousClock.now < deadline {
+            if let reply = try? await send(RESPCommand("PING"), to: node, within: .seconds(1)) {
+                if reply.error?.code != "LOADING" { return true }
+                lastSign = .now
+            }
+            if ContinuousClock.now - lastSign > Self.silence { return false }
+            try? await Task.sleep(for: .milliseconds(100))
+        }
+        return true
+    }
+
+    /// Why a server exited: from its startup output, its log, or its unit's journal.
+    private func reason(_ server: ServerStart, _ said: String, at node: String) async -> String {
+        var queries: [ShellQuery] = []
+        if let log = server.log { queries.append(.end(of: log, 64 << 10)) }
+        if let unit = server.unit { queries.append(.journal(of: unit)) }
+        let answers = (try? await call(queries, at: node)) ?? []
+        for text in [said] + answers.filter({ $0.status == 0 }).map(\.text) {
+            let summary = LogSummary(text, isTail: true)
+            let start = summary[.started]?.line ?? 0
+            let last = summary.events.last { $0.line >= start && Self.endings.contains($0.kind) }
+            if let last = last ?? summary[.lastWord] { return last.text }
+        }
+        return "it does not say why" + (server.log.map { ". Its log is \($0)" } ?? "")
+    }
+
+    private static let endings: Set<LogEventKind> = [
+        .crash, .outOfMemory, .configFileError, .aclError, .moduleError, .portTooHigh, .portInUse, .listenFailed,
+        .nodesConfCorrupt, .nodesConfInUse, .nodesConfUnwritable, .rdbCorrupt, .aofCorrupt, .diskFull,
+    ]
+}

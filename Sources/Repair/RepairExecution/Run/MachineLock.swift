@@ -1,0 +1,23 @@
+package import Foundation
+import Platform
+
+/// Keeps two rcdoctor processes on this machine from operating on one cluster at the same time.
+package struct MachineLock: ~Copyable {
+    private let lock: FileLock
+
+    /// - Parameter cluster: ids of the members; any order.
+    package static func take(cluster: [String], in folder: URL) throws -> MachineLock {
+        try StateFolder.create(folder)
+        let name = cluster.min().map { String($0.prefix(16)) } ?? "none"
+        let path = folder.appending(path: "\(name).lock").path
+        do {
+            if let lock = try FileLock.acquire(at: path) { return MachineLock(lock: lock) }
+        } catch {
+            throw JournalError("cannot write the lock \(path): \(error). Nothing was changed.")
+        }
+        throw JournalError(
+            "another rcdoctor fix is running on this cluster (lock \(path)). Wait for it, then run again. "
+                + "Nothing was changed."
+        )
+    }
+}

@@ -1,0 +1,365 @@
+import ClusterModel
+import Examination
+import Hosts
+import MachineAccess
+import Nodes
+import RESP
+import RepairPlanning
+import ServerConnection
+
+/// A repair's connections: authenticated and allowed to write.
+///
+/// A node has lanes, each a separate connection, so that a long command holds up only its own lane. Replies are awaited
+/// even if the task is cancelled, so a step is never abandoned halfway.
+actor RepairConnections {
+    /// What a connection of a node is for.
+    enum Lane: Hashable { case main, survey, handOver, lock, vitalSigns, login, gate, backup }
+
+    private struct Line: Hashable {
+        let node: String
+        let lane: Lane
+        let database: Int
+    }
+
+    let access: ClusterAccess
+    /// Nodes by name, with the address at which they were reached.
+    let endpoints: [String: Endpoint]
+    /// Nodes of this machine that are known by a loopback address: only they may be given one.
+    private let localNodes: Set<String>
+    /// Nodes whose files and processes are those of this machine.
+    let nodesHere: Set<String>
+    private var vault: SecretVault
+    /// Open, or about to be.
+    private var connections: [Line: Task<ServerConnection, any Error>] = [:]
+    private var lastMove: SlotMove?
+
+    init(access: ClusterAccess, examination: Examination) {
+        let nodes = examination.sample.nodes
+        self.access = access
+        endpoints = Dictionary(nodes.map { ($0.name, $0.endpoint) }) { first, _ in first }
+        localNodes = Set(nodes.filter(\.isOnLoopback).map(\.name))
+        nodesHere = examination.machines.here
+        vault = examination.vault
+    }
+
+    /// For a server of this machine that listens on this Unix socket alone.
+    init(socket: String) {
+        access = ClusterAccess()
+        endpoints = [socket: Routes.socket(socket)]
+        (localNodes, nodesHere, vault) = ([], [], SecretVault())
+    }
+
+    /// Passwords may have changed since the start.
+    func use(_ vault: SecretVault) { self.vault = vault }
+
+    /// Sends one command and returns its reply; error replies are returned, not thrown.
+    func send(
+        _ command: RESPCommand,
+        to node: String,
+        lane: Lane = .main,
+        within: Duration = .seconds(10)
+    ) async throws(RepairFailure) -> RESPValue {
+        let replies = try await sendAll([command], to: node, lane: lane, within: within)
+        guard let reply = replies.first else { throw RepairFailure("\(node) gave no reply to \(command)") }
+        return reply
+    }
+
+    /// The CLUSTER NODES of a node.
+    func view(of node: String) async throws(RepairFailure) -> ClusterNodes {
+        let reply = try await send(RESPCommand("CLUSTER", "NODES"), to: node)
+        guard let text = reply.string else {
+            throw RepairFailure("\(node) does not show CLUSTER NODES: \(reply.error?.description ?? "no text")")
+        }
+        return ClusterNodes.parse(text)
+    }
+
+    /// Notes a move of slots, and returns whether the one before it was between other nodes.
+    func begin(_ move: SlotMove) -> Bool {
+        defer { lastMove = move }
+        return lastMove?.source.node != move.source.node || lastMove?.target.node != move.target.node
+    }
+
+    /// Sends commands as a transaction and returns the last reply, or the first error.
+    func sendAsOne(_ commands: [RESPCommand], to node: String) async throws(RepairFailure) -> RESPValue {
+        guard commands.count > 1 else { return try await send(commands[0], to: node) }
+        let replies = try await sendAll([RESPCommand("MULTI")] + commands + [RESPCommand("EXEC")], to: node)
+        let results = replies.last?.array ?? []
+        guard let last = results.last else {
+            // EXEC only says that one was refused.
+            return replies.first { $0.error != nil } ?? .null
+        }
+        return results.first { $0.error != nil } ?? last
+    }
+
+    /// Pipelines commands and returns their replies.
+    func sendAll(
+        _ commands: [RESPCommand],
+        to node: String,
+        lane: Lane = .main,
+        database: Int = 0,
+        within: Duration = .seconds(10)
+    ) async throws(RepairFailure) -> [RESPValue] {
+        for command in commands { try refuseLocalAddress(in: command, to: node) }
+        let line = Line(node: node, lane: lane, database: database)
+        // An unstructured task is not cancelled with its parent.
+        let work = Task { () -> Result<[RESPValue], RepairFailure> in
+            let deadline = ContinuousClock.now + within
+            let opening = connections[line] ?? open(line, until: deadline)
+            connections[line] = opening
+            do {
+                let replies = try await opening.value.send(commands, deadline: deadline, permission: .repair)
+                TestKill.answered(commands)
+                return .success(replies)
+            } catch {
+                // Somebody else may have opened a new one by now.
+                if connections[line] == opening { connections[line] = nil }
+                return .failure(failure(error, node))
+            }
+        }
+        return try await work.value.get()
+    }
+
+    func close() async {
+        let all = connections.values
+        connections = [:]
+        for opening in all { try? await opening.value.close() }
+    }
+
+    private func failure(_ error: any Error, _ node: String) -> RepairFailure {
+        switch error {
+        case let error as RepairFailure: error
+        case let error as ConnectionError: RepairFailure(error.description)
+        default: RepairFailure("\(node): \(error)")
+        }
+    }
+
+    /// A server pointed at 127.0.0.1 reaches itself, and gossips that address to all others.
+    func refuseLocalAddress(in command: RESPCommand, to node: String) throws(RepairFailure) {
+        let words: (name: String, place: Int)? =
+            switch (command.name, command.word(1)) {
+            case ("CLUSTER", "MEET"): ("CLUSTER MEET", 2)
+            case ("MIGRATE", _): ("MIGRATE", 1)
+            default: nil
+            }
+        guard let words, let host = command.word(words.place)?.lowercased(),
+            Endpoint(host: host, port: 1).isOnlyLocal, !localNodes.contains(node)
+        else { return }
+        throw RepairFailure(
+            "\(words.name) was not sent: \(node) is on another machine, where \(host) points to itself. Name the nodes by the "
+                + "addresses that they have for each other"
+        )
+    }
+
+    // MARK: - Queries
+
+    func holds(_ condition: Condition) async throws(RepairFailure) -> Bool {
+        let reply: RESPValue
+        if case .admits(let user, let password) = condition.kind {
+            guard let password = password.argument(vault) else { return false }
+            // Use a separate connection: AUTH changes its user.
+            let login = RESPCommand("AUTH", arguments: [.text(user), password])
+            reply = try await send(login, to: condition.node, lane: .login)
+            let line = Line(node: condition.node, lane: .login, database: 0)
+            if let opening = connections.removeValue(forKey: line) { try? await opening.value.close() }
+        } else if case .keysInSlot(let slot, _) = condition.kind {
+            reply = .integer(Int64(try await keys(in: [slot], at: condition.node).reduce(0) { $0.plus($1) }))
+        } else {
+            reply = try await send(condition.query, to: condition.node)
+        }
+        return condition.holds(reply, vault)
+    }
+
+    /// Waits until the condition holds, up to a timeout.
+    ///
+    /// Failed queries count as "not yet".
+    func await(_ condition: Condition, within: Duration) async -> Bool {
+        let deadline = ContinuousClock.now + within
+        while true {
+            if (try? await holds(condition)) == true { return true }
+            guard ContinuousClock.now < deadline, !Task.isCancelled else { return false }
+            try? await Task.sleep(for: .milliseconds(100))
+        }
+    }
+
+    /// Databases in which a node holds keys, and the first one.
+    func databases(of node: String, lane: Lane = .main) async throws(RepairFailure) -> [Int] {
+        let reply = try await send(RESPCommand("INFO", "keyspace"), to: node, lane: lane)
+        guard let text = reply.string else {
+            throw RepairFailure("\(node) does not say where it has keys: \(reply.error?.description ?? "no text")")
+        }
+        return Set(InfoText(text).databases.keys).union([0]).sorted()
+    }
+
+    /// How many keys a node holds in each of the slots, in all databases together.
+    func keys(in slots: [Int], at node: String, lane: Lane = .main) async throws(RepairFailure) -> [Int] {
+        let queries = slots.map { RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number($0)) }
+        var sums = slots.map { _ in 0 }
+        for database in try await databases(of: node, lane: lane) {
+            let replies = try await sendAll(queries, to: node, lane: lane, database: database, within: .seconds(20))
+            for (index, reply) in replies.enumerated() {
+                guard let count = reply.integer else {
+                    throw RepairFailure("\(node) does not count its keys: \(reply.error?.description ?? "\(reply)")")
+                }
+                sums[index] = sums[index].plus(Int(count))
+            }
+        }
+        return sums
+    }
+
+    /// How many keys DBSIZE counts that no slot shows, in all databases together.
+    func hiddenKeys(at node: String, lane: Lane = .main) async throws(RepairFailure) -> Int {
+        var sum = 0
+        for database in try await databases(of: node, lane: lane) {
+            let replies = try await sendAll(
+                HiddenKeys.commands,
+                to: node,
+                lane: lane,
+                database: database,
+                within: .seconds(20)
+            )
+            guard let count = replies.last.flatMap(HiddenKeys.count) else {
+                throw RepairFailure("\(node) does not count its keys in a transaction")
+            }
+            sum = sum.plus(count)
+        }
+        return sum
+    }
+
+    /// Throws unless that many more bytes fit below the node's maxmemory.
+    func requireRoom(for bytes: Int, at node: String) async throws(RepairFailure) {
+        guard bytes > 0, let text = try await send(RESPCommand("INFO", "memory"), to: node, lane: .gate).string else {
+            return
+        }
+        if let reason = NodeLimits(InfoText(text), nil).lacksRoom(for: bytes, node) { throw RepairFailure(reason) }
+    }
+
+    // MARK: - Passwords and other words that only memory or a node knows
+
+    /// The words of a step with everything filled in.
+    func command(_ words: [CommandWord]) async throws(RepairFailure) -> RESPCommand {
+        if case .libraryCode(let node, let library)? = words.last, let head = Array(words.dropLast()).command(vault) {
+            let code = try await code(of: library, at: node)
+            return RESPCommand(head.name, arguments: Array(head.words.dropFirst()) + [.text(code)])
+        }
+        guard let place = words.firstIndex(where: { if case .aclRules = $0 { true } else { false } }),
+            case .aclRules(let node, let user) = words[place]
+        else {
+            if let command = words.command(vault) { return command }
+            throw RepairFailure("a password that this command needs is not known here: \(words.shown)")
+        }
+        guard let head = Array(words[..<place]).command(vault) else {
+            throw RepairFailure("not a command: \(words.shown)")
+        }
+        let rules = try await aclRules(of: user, at: node)
+        return RESPCommand(head.name, arguments: Array(head.words.dropFirst()) + rules)
+    }
+
+    private func code(of library: String, at node: String) async throws(RepairFailure) -> String {
+        let query = RESPCommand("FUNCTION", "LIST", "LIBRARYNAME", .text(library), "WITHCODE")
+        let reply = try await send(query, to: node)
+        guard let code = reply.array?.first?["library_code"]?.string else {
+            throw RepairFailure("\(node) has no library \(library): \(reply.error?.description ?? "no such library")")
+        }
+        return code
+    }
+
+    /// The rules after `user NAME` in ACL LIST; they hold hashes of passwords, so all of them are secret.
+    private func aclRules(of user: String, at node: String) async throws(RepairFailure) -> [RESPCommand.Argument] {
+        let reply = try await send(RESPCommand("ACL", "LIST"), to: node)
+        guard let lines = reply.array?.compactMap(\.string) else {
+            throw RepairFailure("\(node) does not list its users: \(reply.error?.description ?? "no list")")
+        }
+        let start = "user \(user) "
+        guard let line = lines.first(where: { $0.hasPrefix(start) }) else {
+            throw RepairFailure("\(node) has no user \(user)")
+        }
+        // Selectors are in parentheses and may contain spaces.
+        var rules: [String] = []
+        var depth = 0
+        for part in line.dropFirst(start.count).split(separator: " ") {
+            if depth > 0 { rules[rules.count - 1] += " " + part } else { rules.append(String(part)) }
+            depth += part.count { $0 == "(" } - part.count { $0 == ")" }
+        }
+        return rules.map { .secret($0, named: "rule") }
+    }
+
+    /// How another server would log in to this node; empty if it requires no password.
+    func credentials(for node: String) -> [RESPCommand.Argument] {
+        if let username = access.username, let password = password(ofUserAt: node) {
+            return ["AUTH2", .text(username), .secret(password.reveal(), named: "password")]
+        }
+        let own = vault[node, "requirepass"]
+        if let own { return own.isEmpty ? [] : ["AUTH", .secret(own.reveal(), named: "password")] }
+        return password(ofUserAt: node).map { ["AUTH", .secret($0.reveal(), named: "password")] } ?? []
+    }
+
+    private func password(ofUserAt node: String) -> Secret? {
+        access.password(for: endpoints[node] ?? Endpoint(node) ?? Endpoint(host: node, port: 0))
+    }
+
+    // MARK: - Connecting
+
+    private func open(_ line: Line, until deadline: ContinuousClock.Instant) -> Task<ServerConnection, any Error> {
+        Task { try await connection(for: line, until: deadline) }
+    }
+
+    private func connection(for line: Line, until deadline: ContinuousClock.Instant) async throws -> ServerConnection {
+        let node = line.node
+        guard let endpoint = endpoints[node] ?? Endpoint(node) else {
+            throw RepairFailure("\(node) is not an address. Write HOST:PORT.")
+        }
+        var access = access
+        if line.lane == .backup { access.options.limits = .server }
+        let connection = try await access.connect(to: endpoint, deadline: deadline)
+        do {
+            // The node's own requirepass works even if the operator's password differs; but its default user may have
+            // been given another one since, and the operator's was accepted once.
+            let own = vault[node, "requirepass"].flatMap { $0.isEmpty ? nil : $0 }
+            let given = access.password(for: endpoint)
+            if access.username == nil, let own, let given, own != given {
+                do {
+                    try await authenticate(connection, own, node, deadline)
+                } catch is RepairFailure {
+                    try await authenticate(connection, given, node, deadline)
+                }
+            } else if let password = access.username == nil ? own ?? given : given {
+                try await authenticate(connection, password, node, deadline)
+            }
+            if line.database != 0 {
+                let select = RESPCommand("SELECT", .number(line.database))
+                let reply = try await connection.send([select], deadline: deadline).first
+                if let error = reply?.error { throw RepairFailure("\(node) refuses \(select): \(error)") }
+            }
+        } catch {
+            await connection.close()
+            throw error
+        }
+        return connection
+    }
+
+    private func authenticate(
+        _ connection: ServerConnection,
+        _ password: Secret,
+        _ node: String,
+        _ deadline: ContinuousClock.Instant
+    ) async throws {
+        var arguments: [RESPCommand.Argument] = [.secret(password, named: "password")]
+        if let username = access.username { arguments.insert(.text(username), at: 0) }
+        let reply = try await connection.send([RESPCommand("AUTH", arguments: arguments)], deadline: deadline).first
+        guard let error = reply?.error else { return }
+        let isOpen = error.text.contains("without any password") || error.text.contains("no password is set")
+        if !isOpen { throw RepairFailure("\(node) refuses the password: \(error)") }
+    }
+}
+
+/// Why a step could not be carried out.
+package struct RepairFailure: Error, CustomStringConvertible, Sendable {
+    package let description: String
+    /// Whether something may have changed anyway.
+    let leavesTrace: Bool
+
+    init(_ description: String, leavesTrace: Bool = false) {
+        self.description = description
+        self.leavesTrace = leavesTrace
+    }
+}

@@ -1,0 +1,375 @@
+import ClusterModel
+import Derivations
+import Examination
+import Facts
+import Foundation
+import Hosts
+import Nodes
+import Platform
+import RESP
+package import RepairPlanning
+import RuleFormat
+import Synchronization
+
+/// Runs individual steps of a plan: guard, journal, run, check, and a look at the cluster's vital signs.
+package struct RepairExecutor: Sendable {
+    /// Progress events.
+    package enum Event: Sendable {
+        case done(number: Int, RepairStep, milliseconds: Double, checks: [Condition])
+        case failed(number: Int, RepairStep, reason: String, wasRun: Bool)
+        /// The step is skipped because its finding is gone.
+        case dropped(number: Int, RepairStep)
+        /// The step is skipped because the plan for its finding has changed; the next round has the new one.
+        case replanned(number: Int, RepairStep)
+        case saved(number: Int, SavedCopy)
+        /// Progress of a long step.
+        case progress(number: Int, RepairStep, String)
+    }
+
+    /// The result of a step.
+    enum Outcome: Sendable {
+        case done
+        /// Rejected or undone with no side effects: other findings can still be repaired.
+        case withoutTrace
+        /// Nothing more may run until a person has checked.
+        case stopped
+    }
+
+    /// A forgotten id is banned for a minute, so MEET is retried until the ban expires.
+    private static let ban: Duration = .seconds(90)
+
+    private let connections: RepairConnections
+    private let vitalSigns: VitalSignsMonitor
+    private let gate: LiveGate
+    private let journal: Journal
+    private let machines: MachineSample
+    private let saved = SavedCopies()
+    /// `--allow destructive` was given: deleted keys may come back even where the plan could not foresee it.
+    var allowsDestructive = false
+
+    init(access: ClusterAccess, examination: Examination, journal: Journal) {
+        connections = RepairConnections(access: access, examination: examination)
+        vitalSigns = VitalSignsMonitor(connections: connections, examination: examination)
+        gate = LiveGate(connections: connections, examination: examination)
+        self.journal = journal
+        machines = examination.machines
+    }
+
+    /// Before the first step.
+    func begin() async { await vitalSigns.begin() }
+
+    /// Passwords and copies may have changed since the last scan.
+    func use(_ examination: Examination) async {
+        await connections.use(examination.vault)
+        await gate.use(examination)
+    }
+
+    func finish() async throws {
+        try journal.append(journal.entry(.finished))
+        await close()
+    }
+
+    func close() async { await connections.close() }
+
+    func drop(_ step: RepairStep, number: Int) throws {
+        try journal.append(entry(.dropped, step, number))
+    }
+
+    func guardsHold(_ steps: [RepairStep]) async -> Bool {
+        for condition in steps.flatMap(\.guards) where (try? await connections.holds(condition)) != true {
+            return false
+        }
+        return true
+    }
+
+    /// - Parameters:
+    ///   - mayLose: it was confirmed as a destructive step.
+    ///   - before: what the journal of an interrupted repair says about this step.
+    func run(
+        _ step: RepairStep,
+        number: Int,
+        mayLose: Bool,
+        before: JournalState.Step? = nil,
+        report: @escaping @Sendable (Event) -> Void
+    ) async throws -> Outcome {
+        let started = ContinuousClock.now
+        var isOver = before == .done
+        var merged = 0
+        if before == .begun, step.move == nil { isOver = await hasHappened(step) }
+        if !isOver {
+            if let reason = await objection(to: step, before) {
+                report(.failed(number: number, step, reason: reason, wasRun: false))
+                return .withoutTrace
+            }
+            let paused: String?
+            do throws(RepairFailure) {
+                paused = try await pass(step, number, mayLose: mayLose, report)
+            } catch {
+                report(.failed(number: number, step, reason: error.description, wasRun: false))
+                return .withoutTrace
+            }
+            let result = try await carryOut(step, number, report)
+            if let paused {
+                // An election takes a moment; a server ends the pause by itself if rcdoctor dies meanwhile.
+                if case (.success, .failover) = (result, step.action) {
+                    _ = await connections.await(Condition(step.node, .leads), within: .seconds(5))
+                }
+                _ = try? await connections.send(RESPCommand("CLIENT", "UNPAUSE"), to: paused)
+            }
+            switch result {
+            case .success(let count):
+                merged = count
+                await gate.apply(step.action, on: step.node)
+            case .failure(let failure):
+                report(.failed(number: number, step, reason: failure.description, wasRun: false))
+                return failure.leavesTrace ? .stopped : .withoutTrace
+            }
+        } else if before == .begun {
+            try journal.append(entry(.done, step, number))
+        }
+        if let trouble = try await trouble(after: step, number, merged) {
+            report(.failed(number: number, step, reason: trouble.description, wasRun: true))
+            return trouble.leavesTrace ? .stopped : .withoutTrace
+        }
+        let milliseconds = (ContinuousClock.now - started).milliseconds
+        report(.done(number: number, step, milliseconds: milliseconds, checks: step.checks))
+        return .done
+    }
+
+    /// Asks the gate, and saves the copies that the step endangers; throws if the step must not run.
+    ///
+    /// - Returns: a master whose writes are paused, so that it gets none that the gate has not seen.
+    private func pass(
+        _ step: RepairStep,
+        _ number: Int,
+        mayLose: Bool,
+        _ report: @Sendable (Event) -> Void
+    ) async throws(RepairFailure) -> String? {
+        var paused: String?
+        while true {
+            let verdict = await gate.judge(step.action, on: step.node)
+            do throws(RepairFailure) {
+                if let refusal = verdict.refusal { throw RepairFailure(refusal) }
+                if verdict.risk == .destructive, !mayLose,
+                    !(allowsDestructive && verdict.endangered.isEmpty && step.move != nil)
+                {
+                    let reasons = verdict.reasons.joined(separator: " ")
+                    throw RepairFailure("it is destructive, and was not confirmed as that. \(reasons)")
+                }
+                for copy in verdict.endangered where copy.place != .unknown && !saved.contains(copy) {
+                    report(.saved(number: number, try await save(copy, number)))
+                    saved.insert(copy)
+                }
+            } catch {
+                if let paused { _ = try? await connections.send(RESPCommand("CLIENT", "UNPAUSE"), to: paused) }
+                throw error
+            }
+            guard paused == nil, let master = verdict.replaced,
+                (try? await connections.send(RESPCommand("CLIENT", "PAUSE", "10000", "WRITE"), to: master))?.isOK
+                    == true
+            else { return paused }
+            paused = master
+        }
+    }
+
+    private func save(_ copy: DataCopy, _ number: Int) async throws(RepairFailure) -> SavedCopy {
+        let name =
+            backup(number) + "-"
+            + String(copy.node.map { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == ".") ? $0 : "-" })
+        do throws(RepairFailure) {
+            let result: SavedCopy
+            if copy.place == .memory {
+                let folder = URL(fileURLWithPath: journal.path).deletingLastPathComponent().deletingLastPathComponent()
+                let path = folder.appending(path: "copies/\(name).aof").path
+                result = try await CopySaver(connections: connections, node: copy.node).save(
+                    to: path,
+                    estimate: copy.bytes ?? 0
+                )
+            } else {
+                result = try await connections.save(copy, as: name, program: machines.stopped(copy.node)?.program)
+            }
+            var entry = journal.entry(.saved)
+            (entry.node, entry.detail) = (copy.node, result.path)
+            // The next line of the journal fails, too, and ends the repair.
+            try? journal.append(entry)
+            return result
+        } catch {
+            throw RepairFailure("the copy of \(copy.node) could not be saved: \(error)")
+        }
+    }
+
+    /// What is wrong after a step; it is undone if it did harm, was a MEET that produced no link, or gave a replica a
+    /// password that doesn't work.
+    private func trouble(after step: RepairStep, _ number: Int, _ merged: Int) async throws -> RepairFailure? {
+        if let failure = await failedCheck(step) {
+            guard step.isUndoneUnlessProved, !step.undo.isEmpty, !Task.isCancelled else {
+                return RepairFailure(failure, leavesTrace: true)
+            }
+            let (isUndone, words) = try await runUndo(step, number)
+            return RepairFailure("\(failure); \(words)", leavesTrace: !isUndone)
+        }
+        guard let harm = await vitalSigns.harm(by: step, merged: merged) else { return nil }
+        let words = try await runUndo(step, number).words
+        return RepairFailure(
+            "carried out, and the cluster is worse off than before: \(harm); \(words)",
+            leavesTrace: true
+        )
+    }
+
+    /// Whether an interrupted step took effect.
+    private func hasHappened(_ step: RepairStep) async -> Bool {
+        guard !step.checks.isEmpty else { return false }
+        for condition in step.checks where (try? await connections.holds(condition)) != true { return false }
+        return true
+    }
+
+    /// Why a step must not run now; nil if its guards hold.
+    private func objection(to step: RepairStep, _ before: JournalState.Step?) async -> String? {
+        // An interrupted move no longer meets its guards; it works out what is left itself.
+        if before != nil, step.move != nil { return nil }
+        for condition in step.guards {
+            do throws(RepairFailure) {
+                if try await !connections.holds(condition) { return "guard failed: expected that \(condition)" }
+            } catch {
+                return "guard failed: \(error)"
+            }
+        }
+        return nil
+    }
+
+    /// - Returns: how many duplicate keys were merged, or why it could not be done.
+    private func carryOut(
+        _ step: RepairStep,
+        _ number: Int,
+        _ report: @escaping @Sendable (Event) -> Void
+    ) async throws -> Result<Int, RepairFailure> {
+        if step.action == .saveCopy {
+            for event in [JournalEntry.Event.begin, .done] { try journal.append(entry(event, step, number)) }
+            return .success(0)
+        }
+        if let move = step.move {
+            try journal.append(entry(.begin, step, number))
+            let merged: Int
+            do throws(RepairFailure) {
+                let mover = SlotMover(connections: connections, move: move) {
+                    report(.progress(number: number, step, $0))
+                }
+                merged = try await mover.run()
+            } catch {
+                // It stays begun in the journal: part of it may have been done.
+                return .failure(RepairFailure(error.description, leavesTrace: true))
+            }
+            try journal.append(entry(.done, step, number))
+            return .success(merged)
+        }
+        if let work = step.machine?.keeping(backup(number)) {
+            try journal.append(entry(.begin, step, number))
+            do throws(RepairFailure) {
+                try await connections.carryOut(work, at: step.node)
+            } catch {
+                if !error.leavesTrace { try journal.append(entry(.failed, step, number)) }
+                return .failure(error)
+            }
+            try journal.append(entry(.done, step, number))
+            return .success(0)
+        }
+        var commands: [RESPCommand] = []
+        do throws(RepairFailure) {
+            for words in (step.first ?? []) + [step.run] { commands.append(try await connections.command(words)) }
+            for command in commands { try await connections.refuseLocalAddress(in: command, to: step.node) }
+        } catch {
+            return .failure(error)
+        }
+        try journal.append(entry(.begin, step, number))
+        let reply: RESPValue
+        do throws(RepairFailure) {
+            reply = try await connections.sendAsOne(commands, to: step.node)
+        } catch {
+            // The command may have run anyway, so the journal keeps it as begun, for undo.
+            return .failure(RepairFailure("\(error); whether it was carried out is not known", leavesTrace: true))
+        }
+        if let error = reply.error {
+            var entry = entry(.failed, step, number)
+            entry.detail = error.description
+            try journal.append(entry)
+            return .failure(RepairFailure("\(step.node) answered: \(error)"))
+        }
+        try journal.append(entry(.done, step, number))
+        return .success(0)
+    }
+
+    /// - Returns: the check that failed.
+    private func failedCheck(_ step: RepairStep) async -> String? {
+        let end = ContinuousClock.now + Self.ban
+        var failure = await failedCheckOnce(step)
+        while step.introduces, failure != nil, ContinuousClock.now < end, !Task.isCancelled {
+            guard let command = try? await connections.command(step.run) else { break }
+            _ = try? await connections.send(command, to: step.node)
+            failure = await failedCheckOnce(step)
+        }
+        return failure
+    }
+
+    private func failedCheckOnce(_ step: RepairStep) async -> String? {
+        if let settle = step.settle { await WaitClock.wait(for: .milliseconds(settle)) }
+        for condition in step.checks where await !connections.await(condition, within: .milliseconds(step.checkWithin))
+        {
+            if Task.isCancelled { return "carried out; interrupted before confirming that \(condition)" }
+            return "carried out, but after \(step.checkWithin / 1000) s it is not true that \(condition)"
+        }
+        guard let lasting = step.lastsFor else { return nil }
+        await WaitClock.wait(for: .milliseconds(lasting))
+        for condition in step.checks where (try? await connections.holds(condition)) == false {
+            return "carried out, but \(lasting / 1000) s later it was no longer true that \(condition)"
+        }
+        return nil
+    }
+
+    private func runUndo(_ step: RepairStep, _ number: Int) async throws -> (isUndone: Bool, words: String) {
+        guard let back = UndoStep(entry(.begin, step, number), isCertain: true), !step.undoLast else {
+            return (false, "it can't be undone")
+        }
+        if let problem = await back.runUndo(connections, gate, remembersPasswords: true) {
+            return (false, "it could not be undone: \(problem)")
+        }
+        try journal.append(entry(.undone, step, number))
+        return (true, "it was undone")
+    }
+
+    /// The suffix of a step's backup file on a machine.
+    private func backup(_ number: Int) -> String { "\(journal.name)-\(number)" }
+
+    private func entry(_ event: JournalEntry.Event, _ step: RepairStep, _ number: Int) -> JournalEntry {
+        var entry = journal.entry(event)
+        entry.step = number
+        entry.rule = step.rule
+        entry.node = step.node
+        entry.run = step.run.shown
+        guard event == .begin, !step.undo.isEmpty else { return entry }
+        entry.undo = step.undo
+        entry.undoMove = step.undoMove
+        entry.undoMachine = step.machine?.keeping(backup(number)).reversed
+        entry.undoNodes = step.undoNodes
+        entry.undoLast = step.undoLast
+        entry.undoNeedsEmpty = step.undoGuards.isEmpty ? nil : step.undoGuards.map(\.node)
+        return entry
+    }
+}
+
+/// The copies that this round has saved, as they were then.
+private final class SavedCopies: Sendable {
+    private struct State: Hashable {
+        let node: String
+        let keys: Int?
+        let position: DataCopy.Position?
+    }
+
+    private let states = Mutex<Set<State>>([])
+
+    func contains(_ copy: DataCopy) -> Bool { states.withLock { $0.contains(Self.state(copy)) } }
+    func insert(_ copy: DataCopy) { states.withLock { _ = $0.insert(Self.state(copy)) } }
+
+    private static func state(_ copy: DataCopy) -> State {
+        State(node: copy.node, keys: copy.keys, position: copy.position)
+    }
+}

@@ -1,0 +1,98 @@
+package import Examination
+package import Nodes
+import Platform
+package import RepairPlanning
+import Synchronization
+
+/// A whole repair: the confirmed plan, then further rounds for what is left or has come up, in one journal.
+package struct RepairLoop: Sendable {
+    /// One problem may hide another; new findings get their own plan.
+    private static let maxRounds = 6
+
+    private let access: ClusterAccess
+    private let journal: Journal
+    private let allowsDestructive: Bool
+    private let reexamine: @Sendable () async throws -> Examination
+
+    package init(
+        access: ClusterAccess,
+        journal: Journal,
+        allowsDestructive: Bool,
+        reexamine: @escaping @Sendable () async throws -> Examination
+    ) {
+        self.access = access
+        self.journal = journal
+        self.allowsDestructive = allowsDestructive
+        self.reexamine = reexamine
+    }
+
+    /// Runs rounds for as long as they have new steps; only the first may have destructive ones.
+    ///
+    /// - Parameters:
+    ///   - replan: makes the plan of a further round; nil if only `plan` was confirmed.
+    ///   - announceRound: called before each further round.
+    /// - Returns: false if a step failed or the task was cancelled.
+    /// - Throws: `JournalError`, and what `reexamine` throws.
+    package func run(
+        _ plan: RepairPlan,
+        from examination: Examination,
+        replan: (@Sendable (Examination) -> RepairPlan)?,
+        report: @escaping RepairRun.Report,
+        announceRound: () -> Void
+    ) async throws -> Bool {
+        var (plan, view) = (plan, examination)
+        var tried: [RepairStep] = []
+        // Numbers of the steps that were skipped although their findings are still there.
+        let skipped = Mutex<Set<Int>>([])
+        var count = 0
+        for number in 1...Self.maxRounds {
+            let isComplete = try await round(from: view).run(plan, after: count) { event in
+                if case .replanned(let step, _) = event { skipped.withLock { _ = $0.insert(step) } }
+                report(event)
+            }
+            guard isComplete else { return false }
+            for step in plan.steps {
+                count += 1
+                if !skipped.withLock({ $0.contains(count) }) { tried.append(step) }
+            }
+            guard let replan, number < Self.maxRounds, !Task.isCancelled else { break }
+            view = try await scanAfterElections()
+            plan = replan(view)
+            // A limit that was raised for a replica now differs from those of the other nodes, and has to.
+            plan.steps.removeAll { step in tried.contains { step.undoes($0) } }
+            plan.steps.removeAll { step in step.action == .saveCopy && tried.contains { $0.isSameWork(as: step) } }
+            plan = plan.withoutDestructive(view)
+            guard plan.steps.contains(where: { step in !tried.contains { $0.isSameWork(as: step) } }) else { break }
+            announceRound()
+        }
+        return true
+    }
+
+    /// Finishes the plan of an interrupted repair, without further rounds; the result is that of `run`.
+    package func resume(_ state: JournalState, from examination: Examination, report: @escaping RepairRun.Report)
+        async throws -> Bool
+    {
+        try await round(from: examination).resume(state, report: report)
+    }
+
+    private func round(from examination: Examination) -> RepairRun {
+        RepairRun(
+            access: access,
+            examination: examination,
+            journal: journal,
+            allowsDestructive: allowsDestructive,
+            reexamine: reexamine
+        )
+    }
+
+    /// A repair may unblock an election, and what is left depends on who wins it.
+    private func scanAfterElections() async throws -> Examination {
+        let deadline = WaitClock.now + .seconds(30)
+        var view = try await reexamine()
+        while view.awaitsElection, WaitClock.now < deadline, !Task.isCancelled {
+            await WaitClock.wait(for: .seconds(1))
+            view = try await reexamine()
+        }
+        return view
+    }
+}

@@ -1,0 +1,210 @@
+import Diagnosis
+package import Examination
+import Facts
+package import Nodes
+import Platform
+package import RepairPlanning
+import RuleFormat
+
+/// One round of a repair: one finding at a time, with a rescan in between.
+///
+/// Steps for a finding that is already gone are dropped. Only planned steps run: new findings wait for the next round.
+/// A step that fails with no side effects ends only its finding's repair; any other failure ends the whole repair.
+///
+/// A failed step is reported and journalled, and the result is false. It throws if the journal can't be written.
+package struct RepairRun: Sendable {
+    package typealias Report = @Sendable (RepairExecutor.Event) -> Void
+
+    private var executor: RepairExecutor
+    private let reexamine: @Sendable () async throws -> Examination
+    private let examination: Examination
+    private let journal: Journal
+
+    package init(
+        access: ClusterAccess,
+        examination: Examination,
+        journal: Journal,
+        allowsDestructive: Bool = false,
+        reexamine: @escaping @Sendable () async throws -> Examination
+    ) {
+        executor = RepairExecutor(access: access, examination: examination, journal: journal)
+        executor.allowsDestructive = allowsDestructive
+        self.examination = examination
+        self.journal = journal
+        self.reexamine = reexamine
+    }
+
+    /// - Parameter count: how many steps earlier rounds of the same repair had.
+    package func run(_ plan: RepairPlan, after count: Int = 0, report: @escaping Report) async throws -> Bool {
+        try journal.write(plan)
+        return try await go(plan.groups(after: count), [:], report)
+    }
+
+    /// Resumes an interrupted repair: skips finished steps and checks those that were started.
+    package func resume(_ state: JournalState, report: @escaping Report) async throws -> Bool {
+        try await go(state.plan.groups(), state.steps, report)
+    }
+
+    private func go(
+        _ groups: [[(number: Int, step: RepairStep)]],
+        _ before: [Int: JournalState.Step],
+        _ report: @escaping Report
+    ) async throws -> Bool {
+        var view = examination
+        // Whether a step has run since the last scan.
+        var isStale = false
+        var hasActed = false
+        var previous: [RepairStep] = []
+        var promises = Promises(groups.joined().map { $0 })
+        // Findings whose repair has failed.
+        var failed: Set<String> = []
+        await executor.begin()
+        for group in groups {
+            let numbers = group.map(\.number)
+            let isNew = numbers.allSatisfy { before[$0] == nil }
+            if numbers.allSatisfy({ before[$0] == .done || before[$0] == .dropped }) { continue }
+            if group.allSatisfy({ failed.isSuperset(of: $0.step.findings) }) { continue }
+            let goesOn = hasActed && isNew ? await self.goesOn(group.map(\.step), after: previous) : false
+            if isStale, isNew, !goesOn {
+                guard let fresh = try await scan() else { return await stop() }
+                view = fresh
+                await executor.use(view)
+            }
+            previous = group.map(\.step)
+            let wanted = isNew && !goesOn && (hasActed || !before.isEmpty) ? RepairPlanner.plan(view) : nil
+            let needless = wanted.map { $0.lacks(of: group) } ?? []
+            var wasRefused = false
+            for (number, planned) in group where before[number] != .done && before[number] != .dropped {
+                if failed.isSuperset(of: planned.findings) { continue }
+                if planned.isAlternative == true, !wasRefused {
+                    try executor.drop(planned, number: number)
+                    report(.dropped(number: number, planned))
+                    continue
+                }
+                var step = planned
+                if let wanted {
+                    // A finding isn't gone just because its node can't be seen.
+                    let state = view.sample.nodes.first { $0.name == planned.node }?.state
+                    let isStarted = group.contains { $0.step.node == planned.node && $0.step.machine != nil }
+                    guard state == .answered || state == .busy || isStarted else {
+                        let reason = "\(planned.node) can no longer be queried"
+                        report(.failed(number: number, planned, reason: reason, wasRun: false))
+                        failed.formUnion(planned.findings)
+                        continue
+                    }
+                    guard !needless.contains(number), let fresh = wanted.step(like: planned) else {
+                        try executor.drop(step, number: number)
+                        let isOpen = view.diagnosis.findings.contains { step.findings.contains($0.id) }
+                        report(isOpen ? .replanned(number: number, step) : .dropped(number: number, step))
+                        continue
+                    }
+                    step = fresh
+                }
+                if Task.isCancelled { return await stop() }
+                hasActed = true
+                isStale = true
+                promises.note(planned)
+                switch try await executor.run(
+                    step,
+                    number: number,
+                    mayLose: planned.risk == .destructive,
+                    before: before[number],
+                    report: report
+                ) {
+                case .done: wasRefused = false
+                case .withoutTrace:
+                    wasRefused = true
+                    let hasAlternative = group.contains { $0.number == number + 1 && $0.step.isAlternative == true }
+                    if !hasAlternative { failed.formUnion(planned.findings) }
+                case .stopped: return await stop()
+                }
+            }
+            promises.release(failed)
+            let due = promises.due(at: numbers.last ?? 0)
+            guard let last = group.last, let limit = due.values.max() else { continue }
+            guard let fresh = try await scan(until: due, within: .milliseconds(limit)) else { return await stop() }
+            (view, isStale) = (fresh, false)
+            await executor.use(view)
+            for left in fresh.diagnosis.findings where due[left.id] != nil {
+                let reason = "carried out, but after \(limit / 1000) s the problem remains: \(left.message)"
+                report(.failed(number: last.number, last.step, reason: reason, wasRun: true))
+                failed.insert(left.id)
+            }
+        }
+        if Task.isCancelled || !failed.isEmpty { return await stop() }
+        try await executor.finish()
+        return true
+    }
+
+    /// Whether these steps can run without a rescan first.
+    ///
+    /// An interrupted migration leaves dozens of open slots, each a finding; the guards are enough to close the next
+    /// one.
+    private func goesOn(_ steps: [RepairStep], after previous: [RepairStep]) async -> Bool {
+        let isAlike = steps.allSatisfy { $0.closesSlot && $0.rule == previous.first?.rule }
+        return isAlike && !Task.isCancelled ? await executor.guardsHold(steps) : false
+    }
+
+    /// Rescans until these findings are gone or their time is up.
+    ///
+    /// - Returns: the last scan; nil if interrupted.
+    private func scan(until gone: [String: Int], within limit: Duration) async throws -> Examination? {
+        let deadline = WaitClock.now + limit
+        while let view = try await scan() {
+            let isDone = !view.diagnosis.findings.contains { gone[$0.id] != nil }
+            if isDone || WaitClock.now > deadline { return view }
+            await WaitClock.wait(for: .milliseconds(300))
+        }
+        return nil
+    }
+
+    /// Nil if interrupted.
+    private func scan() async throws -> Examination? {
+        var view: Examination?
+        for _ in 0..<3 where !Task.isCancelled {
+            let seen = try await reexamine()
+            view = seen
+            // Where a busy node did not count its keys in time, stray ones would seem to be gone.
+            if !seen.sample.uncounted.contains(where: { $0.status == .timedOut }) { break }
+        }
+        return Task.isCancelled ? nil : view
+    }
+
+    private func stop() async -> Bool {
+        await executor.close()
+        return false
+    }
+}
+
+/// Findings that steps promise to repair.
+///
+/// A step may serve several, and a finding may need steps of several groups: it is due when the last of them is over.
+private struct Promises {
+    private var last: [String: Int] = [:]
+    /// Milliseconds allowed for each repaired finding to clear.
+    private var limits: [String: Int] = [:]
+
+    init(_ steps: [(number: Int, step: RepairStep)]) {
+        for (number, step) in steps {
+            for finding in step.findings { last[finding] = number }
+        }
+    }
+
+    /// Records what a step must repair; nothing is promised for other findings that it serves.
+    mutating func note(_ step: RepairStep) {
+        guard let limit = step.goneWithin, let finding = step.findings.first else { return }
+        limits[finding] = max(limits[finding] ?? 0, limit)
+    }
+
+    /// Stops expecting findings to clear once their repair has failed.
+    mutating func release(_ findings: Set<String>) {
+        for finding in findings { limits[finding] = nil }
+    }
+
+    /// What must be gone after this step, and how soon.
+    mutating func due(at number: Int) -> [String: Int] {
+        let due = limits.filter { finding, _ in last[finding].map { $0 <= number } ?? true }
+        for finding in due.keys { limits[finding] = nil }
+        return due
+    }
+}

@@ -1,0 +1,129 @@
+package import Examination
+package import Nodes
+import RESP
+package import RepairPlanning
+
+/// Undoes a repair: its steps in reverse order, CONFIG REWRITE last.
+package struct RepairUndo: Sendable {
+    package let targets: [String]
+    package let steps: [UndoStep]
+    private let journal: Journal
+
+    /// Reads what is left to undo.
+    ///
+    /// A step with no recorded end may have run; undoing it is harmless.
+    package init(_ journal: Journal) throws {
+        self.journal = journal
+        let entries = try journal.entries()
+        guard let first = entries.first, first.event == .started, let targets = first.targets else {
+            throw JournalError("\(journal.path) is not an rcdoctor journal. Give the path that rcdoctor fix printed.")
+        }
+        self.targets = targets
+        let done = Set(entries.filter { $0.event == .done }.compactMap(\.step))
+        let ended = Set(entries.filter { [.failed, .undone].contains($0.event) }.compactMap(\.step))
+        let begun = entries.filter { $0.event == .begin && !ended.contains($0.step ?? 0) }
+        let back = begun.reversed().filter { $0.undo != nil }
+        let ordered = back.filter { $0.undoLast != true } + back.filter { $0.undoLast == true }
+        steps = ordered.compactMap { UndoStep($0, isCertain: done.contains($0.step ?? 0)) }
+    }
+
+    /// - Parameter examination: the cluster as it is now, with the passwords that the nodes hold.
+    /// - Returns: whether everything was undone.
+    package func run(
+        access: ClusterAccess,
+        examination: Examination,
+        report: @escaping @Sendable (UndoStep, String?) -> Void,
+        progress: @escaping @Sendable (String) -> Void = { _ in }
+    ) async throws -> Bool {
+        let connections = RepairConnections(access: access, examination: examination)
+        let gate = LiveGate(connections: connections, examination: examination)
+        var complete = true
+        for step in steps {
+            let problem = await step.runUndo(connections, gate, progress)
+            report(step, problem)
+            if problem == nil {
+                var entry = journal.entry(.undone)
+                entry.step = step.number
+                try journal.append(entry)
+            } else {
+                complete = false
+                // Steps that need a person are reported and skipped; any other failure stops the undo, as in a repair.
+                if !step.needsOldPassword { break }
+            }
+        }
+        await connections.close()
+        return complete
+    }
+}
+
+/// The undo of one step.
+package struct UndoStep: Sendable {
+    package let number: Int
+    package let nodes: [String]
+    package let words: [CommandWord]
+    private let move: SlotMove?
+    private let machine: MachineWork?
+    private let needsEmpty: [String]
+    /// Whether the step definitely ran.
+    private let isCertain: Bool
+
+    /// Nil if the step can't be undone.
+    ///
+    /// - Parameter entry: the journal entry written before the step.
+    init?(_ entry: JournalEntry, isCertain: Bool) {
+        guard let number = entry.step, let node = entry.node, let words = entry.undo else { return nil }
+        self.number = number
+        nodes = entry.undoNodes ?? [entry.undoNode ?? node]
+        self.words = words
+        move = entry.undoMove
+        machine = entry.undoMachine
+        needsEmpty = entry.undoNeedsEmpty ?? []
+        self.isCertain = isCertain
+    }
+
+    /// Passwords that were replaced are not in the journal, so such a step can't be undone automatically.
+    package var needsOldPassword: Bool { words.needsPassword }
+
+    /// - Parameter remembersPasswords: those from before the step are still in memory.
+    /// - Returns: why it could not be undone; nil if it was.
+    func runUndo(
+        _ connections: RepairConnections,
+        _ gate: LiveGate,
+        remembersPasswords: Bool = false,
+        _ progress: @escaping @Sendable (String) -> Void = { _ in }
+    ) async -> String? {
+        if needsOldPassword, !remembersPasswords {
+            return "the old password is not in the journal; set it by hand: \(words.shown)"
+        }
+        do throws(RepairFailure) {
+            for node in needsEmpty where try await !connections.holds(Condition(node, .noKeys)) {
+                return "\(node) holds keys; undoing this would lose them"
+            }
+            let action = move.map(Action.move) ?? machine.map(Action.machine) ?? Action(words)
+            for node in nodes {
+                let verdict = await gate.judge(action, on: node)
+                if verdict.mayLose { return "undoing this may lose data. \(verdict.warning)" }
+            }
+            if let move {
+                try await SlotMover(connections: connections, move: move, report: progress).run()
+                return nil
+            }
+            if let machine {
+                for node in nodes { try await connections.carryOut(machine, at: node) }
+                return nil
+            }
+            let command = try await connections.command(words)
+            for node in nodes {
+                let reply = try await connections.send(command, to: node)
+                // A step that was begun and perhaps never carried out: a refusal then means that there is nothing to undo.
+                guard isCertain, let error = reply.error, !error.text.contains("Unknown node"),
+                    !error.text.contains("already unassigned")
+                else { continue }
+                return "\(node) answered: \(error)"
+            }
+            return nil
+        } catch {
+            return error.description
+        }
+    }
+}

@@ -1,0 +1,119 @@
+import ClusterModel
+import RepairPlanning
+import RuleFormat
+
+/// The cluster's health for clients at one moment: slots that are served, keys, replicas, and nodes that know each
+/// other.
+///
+/// Measured independently of rules and procedures, so that their bugs can't hide themselves.
+struct VitalSigns: Sendable {
+    enum Sign: Sendable, Hashable {
+        case nodes
+        case slots
+        case keys
+        case links
+        case members
+    }
+
+    /// What one node reports about itself.
+    struct Node: Sendable {
+        var id: NodeID?
+        var isMaster = false
+        var linkIsUp = false
+        /// It says cluster_state:ok; any other node refuses clients, and counts each refusal as an error.
+        var isServing = true
+        /// Keys of all databases.
+        var keys = 0
+        var losses = KeyLosses()
+    }
+
+    /// Nodes that answered, by name.
+    var nodes: [String: Node] = [:]
+    /// Slots that are served to a client using this node's slot map.
+    var served: [String: SlotSet] = [:]
+    /// Members that this node knows.
+    var known: [String: Set<NodeID>] = [:]
+
+    /// Describes what got worse; empty if nothing did.
+    ///
+    /// - Parameters:
+    ///   - expected: signs that the step in between had to worsen.
+    ///   - merged: duplicate keys that the step merged.
+    func worsening(since before: VitalSigns, except expected: Set<Sign>, merged: Int = 0) -> [String] {
+        var words: [String] = []
+        func note(_ sign: Sign, _ text: String?) {
+            if let text, !expected.contains(sign) { words.append(text) }
+        }
+        note(.nodes, Self.list(Set(before.nodes.keys).subtracting(nodes.keys)).map { "\($0) no longer answers" })
+        note(.slots, lostSlots(since: before))
+        note(.keys, lostKeys(since: before, merged: merged))
+        note(.links, lostLinks(since: before))
+        note(.members, lostMembers(since: before))
+        return words
+    }
+
+    private func lostSlots(since before: VitalSigns) -> String? {
+        let lost = before.served.compactMap { node, slots in
+            served[node].map { (node: node, slots: slots.subtracting($0)) }
+        }
+        guard let worst = lost.max(by: { ($0.slots.count, $1.node) < ($1.slots.count, $0.node) }), !worst.slots.isEmpty
+        else { return nil }
+        return "clients of \(worst.node) can no longer reach \(worst.slots.count) slots (\(worst.slots))"
+    }
+
+    /// Clients delete keys meanwhile, and keys expire: what these can account for is not loss.
+    private func lostKeys(since before: VitalSigns, merged: Int) -> String? {
+        let missing = before.keys - keys - merged
+        guard missing > 0 else { return nil }
+        var explained = 0
+        // Replicas repeat the deletions of their masters, and get MIGRATE as DEL.
+        for (name, node) in nodes where node.isMaster && before.nodes[name]?.isMaster == true {
+            explained = explained.plus(node.losses.upperBound(since: before.nodes[name]?.losses ?? KeyLosses()))
+        }
+        return missing > explained ? "\(missing) of \(before.keys) keys are gone" : nil
+    }
+
+    private func lostLinks(since before: VitalSigns) -> String? {
+        // A replica that was promoted has no link, and the master that it replaced has one, if it is up.
+        let (old, new) = (before.linked.subtracting(nodes.filter { $1.isMaster }.keys), linked)
+        guard new.count < old.count else { return nil }
+        return Self.list(old.subtracting(new)).map { "\($0) has lost its link to its master" }
+    }
+
+    private func lostMembers(since before: VitalSigns) -> String? {
+        let living = Set(nodes.values.compactMap(\.id))
+        let forgetful = before.known.filter { node, ids in
+            known[node].map { !ids.intersection(living).subtracting($0).isEmpty } ?? false
+        }
+        return Self.list(Set(forgetful.keys)).map { "\($0) no longer knows all members" }
+    }
+
+    /// Keys of the masters; in a cluster, clients can't reach keys on a node that no other node knows.
+    private var keys: Int {
+        var members: Set<NodeID> = []
+        for (node, ids) in known { members.formUnion(ids.subtracting([nodes[node]?.id].compactMap { $0 })) }
+        return nodes.values.filter { $0.isMaster && $0.id.map(members.contains) ?? known.isEmpty }
+            .reduce(0) { $0.plus($1.keys) }
+    }
+
+    private var linked: Set<String> { Set(nodes.filter { !$1.isMaster && $1.linkIsUp }.keys) }
+
+    private static func list(_ names: Set<String>) -> String? {
+        names.isEmpty ? nil : names.sorted().joined(separator: ", ")
+    }
+}
+
+extension RepairStep {
+    /// Vital signs that it necessarily worsens for a while.
+    var unsettles: Set<VitalSigns.Sign> {
+        switch action {
+        // Forgetting an id that owns slots leaves them without an owner.
+        case .forget: risk > .safe ? [.members, .slots] : [.members]
+        // Another copy becomes the master's; the gate has compared the two.
+        case .failover(.force), .failover(.takeover), .follow, .promote, .sentinelFailover, .switchOver:
+            [.keys, .links]
+        case .erase: [.keys]
+        default: []
+        }
+    }
+}

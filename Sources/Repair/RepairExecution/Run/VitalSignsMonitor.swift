@@ -1,0 +1,169 @@
+import ClusterModel
+import Examination
+import Nodes
+import Platform
+import RESP
+import RepairPlanning
+import RuleFormat
+
+/// Watches the vital signs of a cluster while it is repaired: as they are before the first step, and after each one.
+actor VitalSignsMonitor {
+    /// How many nodes' views are read; each grows with the cluster.
+    private static let observers = 16
+    /// Larger clusters are checked only after risky steps: each check takes as long as a step.
+    private static let smallCluster = 100
+    /// How long gossip, links and elections may take to recover.
+    private static let timeout: Duration = .seconds(15)
+
+    private let connections: RepairConnections
+    private let nodes: [String]
+    /// Names of nodes by the address that the cluster has for them.
+    private let names: [String: String]
+    private var last: VitalSigns?
+
+    init(connections: RepairConnections, examination: Examination) {
+        let answered = examination.sample.nodes.filter { $0.state == .answered }
+        self.connections = connections
+        nodes = answered.map(\.name).sorted()
+        names = Dictionary(answered.map { ($0.nodes?.myself?.endpoint?.description ?? $0.name, $0.name) }) { $1 }
+    }
+
+    /// Records the baseline that no step may worsen.
+    func begin() async {
+        if last == nil { last = await measure() }
+    }
+
+    /// Waits until the cluster is as healthy as before the step.
+    ///
+    /// - Returns: what is still worse; nil if nothing is.
+    func harm(by step: RepairStep, merged: Int) async -> String? {
+        guard let before = last, nodes.count <= Self.smallCluster || step.risk > .safe else { return nil }
+        let deadline = WaitClock.now + Self.timeout
+        while true {
+            let now = await measure()
+            let words = now.worsening(since: before, except: step.unsettles, merged: merged)
+            if words.isEmpty {
+                last = now
+                return nil
+            }
+            // Gossip was given no time, so nothing is proved.
+            if Task.isCancelled { return nil }
+            guard WaitClock.now < deadline else { return words.joined(separator: "; ") }
+            await WaitClock.wait(for: .milliseconds(200))
+        }
+    }
+
+    // MARK: - One scan
+
+    private func measure() async -> VitalSigns {
+        var signs = VitalSigns()
+        var maps: [String: ClusterNodes] = [:]
+        let distance = max(1, nodes.count / Self.observers)
+        await withTaskGroup(of: (String, VitalSigns.Node?, ClusterNodes?).self) { group in
+            for (index, node) in nodes.enumerated() {
+                let observes = index.isMultiple(of: distance)
+                group.addTask { await self.ask(node, observes) }
+            }
+            for await (name, node, map) in group {
+                signs.nodes[name] = node
+                maps[name] = map
+            }
+        }
+        for (node, map) in maps {
+            signs.known[node] = Set(map.nodes.filter { $0.flags.isDisjoint(with: [.handshake]) }.map(\.id))
+        }
+        let refusing = Set(signs.nodes.filter { !$1.isServing }.keys)
+        signs.served = await served(maps, refusing)
+        return signs
+    }
+
+    private func ask(_ node: String, _ observes: Bool) async -> (String, VitalSigns.Node?, ClusterNodes?) {
+        let sections = ["keyspace", "replication", "stats", "commandstats"].map { RESPCommand("INFO", .text($0)) }
+        let own = sections + [RESPCommand("CLUSTER", "MYID"), RESPCommand("CLUSTER", "INFO")]
+        let queries = own + (observes ? [RESPCommand("CLUSTER", "NODES")] : [])
+        let replies = try? await connections.sendAll(queries, to: node, lane: .vitalSigns, within: .seconds(2))
+        guard let replies, replies[0].string != nil else { return (node, nil, nil) }
+        let info = InfoText(replies[..<sections.count].compactMap(\.string).joined(separator: "\n"))
+        let replication = ReplicationInfo(info)
+        var sign = VitalSigns.Node()
+        sign.id = replies[sections.count].string.flatMap { NodeID($0) }
+        sign.isServing = replies[sections.count + 1].string.map { ClusterInfo.parse($0).state == "ok" } ?? true
+        sign.isMaster = replication?.role == .master
+        // A large full sync is slow, but will end in a working link.
+        sign.linkIsUp = replication?.linkStatus == .up || replication?.syncMoves == true
+        sign.keys = info.databases.values.reduce(0) { $0.plus($1) }
+        sign.losses = KeyLosses(info)
+        return (node, sign, observes ? replies.last?.string.map { ClusterNodes.parse($0) } : nil)
+    }
+
+    // MARK: - As a client asks
+
+    private struct NodeQuery: Hashable {
+        let address: String
+        let slot: Int
+    }
+
+    /// Follows each slot map as a client would, and requests a key in each slot range.
+    private func served(_ maps: [String: ClusterNodes], _ refusing: Set<String>) async -> [String: SlotSet] {
+        var ranges: [String: [(query: NodeQuery, slots: ClosedRange<Int>)]] = [:]
+        for (node, map) in maps {
+            ranges[node] = map.nodes.filter { $0.isMaster && $0.flags.isDisjoint(with: [.fail, .pfail, .noaddr]) }
+                .flatMap { owner in
+                    let advertised = owner.endpoint?.description ?? node
+                    let address = owner.isMyself ? node : names[advertised] ?? advertised
+                    return owner.slots.ranges.map { (NodeQuery(address: address, slot: $0.lowerBound), $0) }
+                }
+        }
+        let answered = await answered(
+            Set(ranges.values.joined().map(\.query).filter { !refusing.contains($0.address) })
+        )
+        return ranges.mapValues { SlotSet($0.filter { answered.contains($0.query) }.map(\.slots)) }
+    }
+
+    /// Which requests are served, directly or after following MOVED.
+    private func answered(_ queries: Set<NodeQuery>) async -> Set<NodeQuery> {
+        let replies = await ask(queries)
+        var answered: Set<NodeQuery> = []
+        var moved: [NodeQuery: NodeQuery] = [:]
+        for (query, reply) in replies {
+            guard let error = reply.error else {
+                answered.insert(query)
+                continue
+            }
+            switch error.code {
+            case "MOVED":
+                guard let advertised = error.text.split(separator: " ").last.map(String.init) else { continue }
+                moved[query] = NodeQuery(address: names[advertised] ?? advertised, slot: query.slot)
+            case "CLUSTERDOWN", "LOADING", "MASTERDOWN", "BUSY", "NOAUTH": continue
+            // ASK counts as served; so does an error because the user may not read keys.
+            default: answered.insert(query)
+            }
+        }
+        let second = await ask(Set(moved.values))
+        for (query, other) in moved where second[other].map({ $0.error == nil }) == true {
+            answered.insert(query)
+        }
+        return answered
+    }
+
+    private func ask(_ queries: Set<NodeQuery>) async -> [NodeQuery: RESPValue] {
+        await withTaskGroup(of: [(NodeQuery, RESPValue)].self) { group in
+            for (address, queries) in Dictionary(grouping: queries, by: \.address) {
+                group.addTask {
+                    // It counts neither as a hit nor as a miss.
+                    let commands = queries.map { RESPCommand("MEMORY", "USAGE", .bytes(HashSlot.key(in: $0.slot))) }
+                    let replies = try? await self.connections.sendAll(
+                        commands,
+                        to: address,
+                        lane: .vitalSigns,
+                        within: .seconds(1)
+                    )
+                    return Array(zip(queries, replies ?? []))
+                }
+            }
+            var all: [NodeQuery: RESPValue] = [:]
+            for await part in group { all.merge(part) { $1 } }
+            return all
+        }
+    }
+}

@@ -1,0 +1,249 @@
+import ClusterModel
+import RESP
+import RepairPlanning
+
+/// Moves the keys of open slots with MIGRATE, in batches bounded by count and bytes; a big key goes alone.
+///
+/// MIGRATE blocks the source while it runs, so the bounds limit how long a client may have to wait. It sees one
+/// database, and so does each carrier. Names of keys are user data and never appear in messages.
+struct KeyMigrator {
+    /// Keys asked for at once, for each slot.
+    static let listed = 1_000
+    static let batchKeys = 400
+    static let batchBytes = 256 << 10
+    static let bigBytes = 1 << 20
+    /// How many quarter-second waits are allowed for a slot to be served.
+    private static let maxWaits = 40
+
+    let connections: RepairConnections
+    let move: SlotMove
+    var database = 0
+
+    private var source: String { move.source.node }
+    private var target: String { move.target.node }
+
+    /// - Parameter known: an earlier survey of the slots, if any.
+    func carry(_ slots: [Int], known: KeySurvey? = nil) async throws(RepairFailure) -> MigratedKeys {
+        var known = known
+        let login = await connections.credentials(for: target)
+        var carried = MigratedKeys()
+        var left = slots
+        var previous: [[[UInt8]]] = []
+        while !left.isEmpty {
+            let survey: KeySurvey
+            if let first = known { survey = first } else { survey = try await self.survey(left) }
+            // Seen before the slot was open, so that clients may have written since: each is listed once more.
+            let isEarly = known != nil
+            known = nil
+            // Keys whose values differ on the two sides stay.
+            let lists = survey.lists.map { keys in keys.filter { !carried.conflicts.contains($0) } }
+            guard isEarly || lists != previous || lists.allSatisfy(\.isEmpty) else {
+                throw RepairFailure("\(source) keeps keys that it says it has moved to \(target); nothing is lost")
+            }
+            previous = isEarly ? [] : lists
+            var batches: [KeyBatch] = []
+            var open: [Int] = []
+            for (index, slot) in left.enumerated() {
+                let fresh = zip(survey.lists[index], survey.sizes[index]).filter { !carried.conflicts.contains($0.0) }
+                if fresh.isEmpty { continue }
+                open.append(slot)
+                batches += KeyBatch.cut(fresh.map(\.0), fresh.map(\.1))
+            }
+            try await connections.requireRoom(for: batches.reduce(0) { $0.plus($1.bytes) }, at: target)
+            carried += try await send(KeyBatch.groups(batches), login)
+            carried.moved += batches.reduce(0) { $0 + $1.keys.count }
+            if !isEarly { left = open }
+        }
+        return carried
+    }
+
+    /// Which keys are in the slots, up to ``listed`` of each, and how large they are.
+    func survey(
+        _ slots: [Int],
+        lane: RepairConnections.Lane = .main
+    ) async throws(RepairFailure) -> KeySurvey {
+        var survey = KeySurvey()
+        survey.lists = try await keys(of: slots, lane)
+        // One pipeline for all slots: round trips dominate the cost.
+        var sizes = try await sizes(Array(survey.lists.joined()), lane)[...]
+        for list in survey.lists {
+            survey.sizes.append(Array(sizes.prefix(list.count)))
+            sizes = sizes.dropFirst(list.count)
+        }
+        return survey
+    }
+
+    private func keys(
+        of slots: [Int],
+        _ lane: RepairConnections.Lane
+    ) async throws(RepairFailure) -> [[[UInt8]]] {
+        let commands = slots.map { RESPCommand("CLUSTER", "GETKEYSINSLOT", .number($0), .number(Self.listed)) }
+        var lists: [[[UInt8]]] = []
+        for reply in try await connections.sendAll(commands, to: source, lane: lane, database: database) {
+            guard let keys = reply.array?.compactMap(\.bytes) else {
+                throw RepairFailure("\(source) does not list its keys: \(reply.error?.description ?? "\(reply)")")
+            }
+            lists.append(keys)
+        }
+        return lists
+    }
+
+    /// Bytes of each key in memory; nil where the server can't tell (before 4.0) or the key is gone.
+    private func sizes(
+        _ keys: [[UInt8]],
+        _ lane: RepairConnections.Lane
+    ) async throws(RepairFailure) -> [Int?] {
+        if keys.isEmpty { return [] }
+        let commands = keys.map { RESPCommand("MEMORY", "USAGE", .bytes($0)) }
+        let replies = try await connections.sendAll(
+            commands,
+            to: source,
+            lane: lane,
+            database: database,
+            within: .seconds(60)
+        )
+        return replies.map { $0.integer.map(Int.init) }
+    }
+
+    // MARK: - MIGRATE, and what its refusals mean
+
+    /// Queues the next group at the source while one is in transit, so that it is never idle.
+    private func send(
+        _ groups: [[KeyBatch]],
+        _ login: [RESPCommand.Argument]
+    ) async throws(RepairFailure) -> MigratedKeys {
+        var carried = MigratedKeys()
+        var underWay: Task<Result<MigratedKeys, RepairFailure>, Never>?
+        for (index, group) in groups.enumerated() {
+            let before = index > 0 ? groups[index - 1] : []
+            let next = Task { () -> Result<MigratedKeys, RepairFailure> in
+                do throws(RepairFailure) {
+                    return .success(try await send(group, login, behind: before))
+                } catch {
+                    return .failure(error)
+                }
+            }
+            let result = await underWay?.value
+            underWay = next
+            // Always wait for what was sent, whatever happened to the previous group.
+            if case .failure? = result { _ = await next.value }
+            if let result { carried += try result.get() }
+        }
+        if let last = await underWay?.value { carried += try last.get() }
+        return carried
+    }
+
+    private func send(
+        _ batches: [KeyBatch],
+        _ login: [RESPCommand.Argument],
+        behind others: [KeyBatch] = []
+    ) async throws(RepairFailure) -> MigratedKeys {
+        let wait = (others + batches).reduce(Duration.seconds(10)) { $0 + .milliseconds($1.timeout) }
+        let replies = try await connections.sendAll(
+            batches.map { migrate($0, login) },
+            to: source,
+            database: database,
+            within: wait
+        )
+        var carried = MigratedKeys()
+        for (batch, reply) in zip(batches, replies) {
+            guard let error = reply.error else { continue }
+            if batch.keys.count == 1 {
+                carried += try await settle(batch, error, login)
+                continue
+            }
+            // Some keys have moved; retry one by one to find the one that failed.
+            for key in batch.keys {
+                carried += try await send([KeyBatch(keys: [key], bytes: batch.bytes)], login)
+            }
+        }
+        return carried
+    }
+
+    private func migrate(_ batch: KeyBatch, _ login: [RESPCommand.Argument], replace: Bool = false) -> RESPCommand {
+        var words: [RESPCommand.Argument] = [
+            .text(move.target.host), .number(move.target.port), "", .number(database), .number(batch.timeout),
+        ]
+        if replace { words.append("REPLACE") }
+        return RESPCommand("MIGRATE", arguments: words + login + ["KEYS"] + batch.keys.map { .bytes($0) })
+    }
+
+    /// Handles a rejected key: retries it, merges identical copies, or records a conflict.
+    private func settle(
+        _ batch: KeyBatch,
+        _ error: RESPErrorReply,
+        _ login: [RESPCommand.Argument]
+    ) async throws(RepairFailure) -> MigratedKeys {
+        if error.code == "IOERR", batch.attempts < 3 {
+            var again = batch
+            again.attempts += 1
+            return try await send([again], login)
+        }
+        // The owner has just got the slot, and does not serve it yet.
+        if error.description.contains("CLUSTERDOWN"), batch.waits < Self.maxWaits, !Task.isCancelled {
+            var again = batch
+            again.waits += 1
+            try? await Task.sleep(for: .milliseconds(250))
+            return try await send([again], login)
+        }
+        guard error.description.contains("BUSYKEY"), let key = batch.keys.first else {
+            throw RepairFailure(
+                "\(source) could not move a key to \(target): \(error). Slots left open are finished by the "
+                    + "next rcdoctor fix, or by --resume"
+            )
+        }
+        let (here, there) = (try await dump(key, at: source), try await dump(key, at: target))
+        if here.isNull { return MigratedKeys() }
+        guard here == there else { return MigratedKeys(conflicts: [key]) }
+        switch move.kind {
+        case .slots:
+            // Clients are served by the source as long as it has the key, so its copy is authoritative.
+            let replies = try await connections.sendAll(
+                [migrate(batch, login, replace: true)],
+                to: source,
+                database: database,
+                within: .milliseconds(batch.timeout) + .seconds(10)
+            )
+            if let error = replies.first?.error {
+                throw RepairFailure("\(source) could not move a key to \(target): \(error)")
+            }
+        case .keys:
+            // The owner's copy is authoritative, and may change at any time; the equal one here is dropped.
+            let replies = try await connections.sendAll(
+                [RESPCommand("ASKING"), RESPCommand("DEL", .bytes(key))],
+                to: source,
+                database: database
+            )
+            if let error = replies.last?.error {
+                throw RepairFailure("\(source) could not drop an identical copy: \(error)")
+            }
+        }
+        return MigratedKeys(merged: 1)
+    }
+
+    /// The serialized value; null if the key doesn't exist.
+    ///
+    /// ASKING, since one of the two sides does not own the slot.
+    private func dump(_ key: [UInt8], at node: String) async throws(RepairFailure) -> RESPValue {
+        let commands = [RESPCommand("ASKING"), RESPCommand("DUMP", .bytes(key))]
+        let replies = try await connections.sendAll(commands, to: node, database: database, within: .seconds(60))
+        let reply = replies.last ?? .null
+        if let error = reply.error { throw RepairFailure("\(node) does not show a key that both sides hold: \(error)") }
+        return reply
+    }
+}
+
+/// What became of the keys that were to be moved.
+struct MigratedKeys: Sendable {
+    var moved = 0
+    /// Identical duplicates that were merged.
+    var merged = 0
+    /// Keys that both sides have with different values.
+    var conflicts: Set<[UInt8]> = []
+
+    static func += (sum: inout MigratedKeys, more: MigratedKeys) {
+        sum.moved += more.moved
+        sum.merged += more.merged
+        sum.conflicts.formUnion(more.conflicts)
+    }
+}

@@ -1,0 +1,280 @@
+import ClusterModel
+import RESP
+import RepairPlanning
+
+/// Carries out a ``SlotMove``: SETSLOT, MIGRATE, SETSLOT, a window of slots at a time; or the servers do it (AtomicMove).
+///
+/// It asks both sides first and does what is left to do, so it can be run again after any interruption. Keys are moved
+/// without REPLACE; where both sides have a key, equal copies are merged and different ones are left alone. A server
+/// that gives a slot up deletes the keys that it still has in it, so no slot is handed over before it is empty in every
+/// database.
+struct SlotMover {
+    /// How many slots are open at once.
+    static let window = 32
+
+    let connections: RepairConnections
+    let move: SlotMove
+    let report: @Sendable (String) -> Void
+
+    private var source: String { move.source.node }
+    private var target: String { move.target.node }
+
+    /// - Returns: how many identical duplicate keys were merged.
+    @discardableResult
+    func run() async throws(RepairFailure) -> Int {
+        var todo: [Int]
+        switch move.kind {
+        case .slots:
+            todo = try await slotsLeft()
+            if todo.isEmpty { return 0 }
+            // Only keys that are moved one by one are measured before they arrive.
+            let limit = try await connections.send(RESPCommand("INFO", "memory"), to: target).string.flatMap {
+                InfoText($0).integer("maxmemory")
+            }
+            if limit ?? 0 == 0, try await AtomicMove(connections: connections, move: move, report: report).run(todo) {
+                return 0
+            }
+            todo = try await slotsLeft()
+            // Only a move to the source can give the target new marks.
+            if await connections.begin(move) { try await UnclaimedSlots(connections: connections, move: move).clear() }
+        case .keys: todo = Array(move.slots)
+        }
+        var done = 0
+        var carried = MigratedKeys()
+        var known: KeySurvey?
+        var handingOver: Task<Result<Void, RepairFailure>, Never>?
+        while done < todo.count {
+            if Task.isCancelled {
+                try await handingOver?.value.get()
+                throw RepairFailure("interrupted: \(done) of \(todo.count) slots are done, and none is open")
+            }
+            let slots = Array(todo[done..<min(done + Self.window, todo.count)])
+            done += slots.count
+            // While this window's keys move, the next window is measured and the previous one changes owner.
+            let ahead = lookAhead(Array(todo[done..<min(done + Self.window, todo.count)]))
+            let result: Result<MigratedKeys, RepairFailure>
+            do throws(RepairFailure) {
+                result = .success(try await carry(slots, known))
+            } catch {
+                result = .failure(error)
+            }
+            known = await ahead?.value
+            try await handingOver?.value.get()
+            carried += try result.get()
+            handingOver = move.kind == .slots ? Task { await handOver(slots) } : nil
+            if done < todo.count { report("\(done) of \(todo.count) slots, \(carried.moved) keys") }
+        }
+        try await handingOver?.value.get()
+        return carried.merged
+    }
+
+    private func lookAhead(_ slots: [Int]) -> Task<KeySurvey?, Never>? {
+        guard move.kind == .slots, !slots.isEmpty else { return nil }
+        let carrier = KeyMigrator(connections: connections, move: move)
+        return Task { try? await carrier.survey(slots, lane: .survey) }
+    }
+
+    private func carry(_ slots: [Int], _ known: KeySurvey?) async throws(RepairFailure) -> MigratedKeys {
+        switch move.kind {
+        case .slots:
+            let known =
+                if let known { known } else {
+                    try await KeyMigrator(connections: connections, move: move).survey(slots)
+                }
+            try await connections.requireRoom(for: known.sizes.joined().reduce(0) { $0.plus($1 ?? 0) }, at: target)
+            try await setSlots(slots, target, "IMPORTING", move.source.id)
+            try await setSlots(slots, source, "MIGRATING", move.target.id)
+            return try await carryKeys(slots, known: known)
+        case .keys:
+            return try await migrateToOwner(slots)
+        }
+    }
+
+    /// The keys of all databases.
+    ///
+    /// - Parameter known: what was found in the first database already.
+    private func carryKeys(_ slots: [Int], known: KeySurvey? = nil) async throws(RepairFailure) -> MigratedKeys {
+        var carried = MigratedKeys()
+        for database in try await connections.databases(of: source) {
+            let carrier = KeyMigrator(connections: connections, move: move, database: database)
+            carried += try await carrier.carry(slots, known: database == 0 ? known : nil)
+        }
+        guard carried.conflicts.isEmpty else { throw conflict(carried.conflicts) }
+        return carried
+    }
+
+    private func conflict(_ keys: Set<[UInt8]>) -> RepairFailure {
+        let slots = SlotSet(keys.map { HashSlot.of(key: $0) }.map { $0...$0 })
+        let slot = slots.min() ?? 0
+        // The side that doesn't serve the slot answers only redirected clients, and only while the slot is open.
+        let other = move.kind == .slots ? target : source
+        let opening =
+            move.kind == .slots ? "" : "first CLUSTER SETSLOT \(slot) IMPORTING \(move.target.id.text), then "
+        return RepairFailure(
+            "\(source) and \(target) both hold \(keys.count) keys with different values, in slots \(slots). Neither copy was "
+                + "touched; all others were moved. CLUSTER GETKEYSINSLOT \(slot) 100 names them; compare them with DUMP and "
+                + "delete the unwanted copy with DEL. On \(other), in one redis-cli session: \(opening)ASKING "
+                + "before each DUMP and DEL. Then run rcdoctor fix again"
+        )
+    }
+
+    // MARK: - Slots that change owners
+
+    /// Which slots the source still owns.
+    ///
+    /// A slot that an interrupted undo left open is first moved over, so that it starts from one side.
+    private func slotsLeft() async throws(RepairFailure) -> [Int] {
+        let (from, to) = (try await own(source), try await own(target))
+        let back = to.openSlots.filter {
+            $0.direction == .migrating && $0.peer == move.source.id && move.slots.contains($0.slot)
+        }
+        var set = SlotSet()
+        for half in back { set.insert(half.slot) }
+        if !set.isEmpty {
+            var first = move.reversed
+            first.slots = set
+            try await SlotMover(connections: connections, move: first, report: report).run()
+        }
+        // The target's own claim counts: it is told first, and wins by its epoch.
+        let lost = move.slots.subtracting(from.slots).subtracting(to.slots)
+        guard lost.isEmpty else {
+            throw RepairFailure("slots \(lost) belong neither to \(source) nor to \(target) any more")
+        }
+        // The target was told that it is the owner, the source heard it from gossip, and keeps its half open.
+        let stale = from.openSlots.filter {
+            $0.direction == .migrating && $0.peer == move.target.id && move.slots.contains($0.slot)
+                && to.slots.contains($0.slot) && !from.slots.contains($0.slot)
+        }.map(\.slot)
+        if !stale.isEmpty {
+            _ = try await carryKeys(stale)
+            try await setSlots(stale, source, "NODE", move.target.id, forgiving: "only with masters")
+        }
+        let settled = move.slots.intersection(to.slots).intersection(from.slots).subtracting(set)
+        if !settled.isEmpty {
+            _ = try await carryKeys(Array(settled))
+            try await hand(over: Array(settled))
+        }
+        return Array(move.slots.intersection(from.slots.union(set)).subtracting(settled))
+    }
+
+    private func own(_ node: String) async throws(RepairFailure) -> ClusterNode {
+        guard let own = try await connections.view(of: node).myself else {
+            throw RepairFailure("\(node) does not show CLUSTER NODES: no own line")
+        }
+        return own
+    }
+
+    private func handOver(_ slots: [Int]) async -> Result<Void, RepairFailure> {
+        do throws(RepairFailure) {
+            return .success(try await hand(over: slots))
+        } catch {
+            return .failure(error)
+        }
+    }
+
+    /// Target, source, then all other masters: this order avoids redirect loops.
+    private func hand(over slots: [Int]) async throws(RepairFailure) {
+        try await requireEmpty(slots)
+        try await setSlots(slots, target, "NODE", move.target.id, lane: .handOver)
+        // A master that gave its last slot away may have become a replica, and learns the rest from its master.
+        try await setSlots(slots, source, "NODE", move.target.id, lane: .handOver, forgiving: "only with masters")
+        // The others learn it from gossip, too; this only saves clients a redirection.
+        await withTaskGroup { group in
+            for other in move.others where other != source && other != target {
+                group.addTask { try? await setSlots(slots, other, "NODE", move.target.id, lane: .handOver) }
+            }
+        }
+    }
+
+    /// The final check before the source gives slots up.
+    private func requireEmpty(_ slots: [Int]) async throws(RepairFailure) {
+        let left = zip(slots, try await connections.keys(in: slots, at: source, lane: .handOver)).filter { $1 > 0 }
+        guard let (slot, keys) = left.first else { return }
+        throw RepairFailure(
+            "\(source) still holds \(keys) keys of slot \(slot) and would delete them with the slot, so it keeps both. Run "
+                + "rcdoctor fix again"
+        )
+    }
+
+    private func setSlots(
+        _ slots: [Int],
+        _ node: String,
+        _ state: String,
+        _ id: NodeID?,
+        lane: RepairConnections.Lane = .main,
+        forgiving: String? = nil
+    ) async throws(RepairFailure) {
+        if slots.isEmpty { return }
+        let words: [RESPCommand.Argument] = [.text(state)] + (id.map { [.text($0.text)] } ?? [])
+        let commands = slots.map { RESPCommand("CLUSTER", arguments: ["SETSLOT", .number($0)] + words) }
+        let replies = try await connections.sendAll(commands, to: node, lane: lane, within: .seconds(20))
+        for (slot, reply) in zip(slots, replies) {
+            guard let error = reply.error else { continue }
+            if let forgiving, error.description.contains(forgiving) { continue }
+            throw RepairFailure("\(node) answered CLUSTER SETSLOT \(slot) \(state): \(error)")
+        }
+    }
+
+    // MARK: - Keys that go home
+
+    /// Moves keys on the source whose slots belong to the target.
+    private func migrateToOwner(_ slots: [Int]) async throws(RepairFailure) -> MigratedKeys {
+        let view = try await connections.view(of: source)
+        let claimed = view.myself?.slots ?? SlotSet()
+        let (strays, disputed) = (slots.filter { !claimed.contains($0) }, slots.filter { claimed.contains($0) })
+        if !disputed.isEmpty, view[move.target.id] == nil { return try await giveWay(disputed) }
+        // A node that imports a slot ignores news of its owner, and MIGRATE needs one.
+        let unowned = strays.filter { slot in !view.nodes.contains { $0.slots.contains(slot) } }
+        try await setSlots(unowned, source, "NODE", move.target.id)
+        try await setSlots(strays, source, "IMPORTING", move.target.id)
+        try await setSlots(disputed, source, "MIGRATING", move.target.id)
+        let result: Result<MigratedKeys, RepairFailure>
+        do throws(RepairFailure) {
+            result = .success(try await carryKeys(slots))
+        } catch {
+            result = .failure(error)
+        }
+        // The slots are the target's, and must not stay open here; but some servers would hide the keys that are left.
+        let left = try await connections.keys(in: strays, at: source)
+        try await setSlots(strays, source, "STABLE", nil)
+        let shown = try await connections.keys(in: strays, at: source)
+        try await setSlots(
+            strays.indices.filter { shown[$0] < left[$0] }.map { strays[$0] },
+            source,
+            "IMPORTING",
+            move.target.id
+        )
+        if case .success = result {
+            try await requireEmpty(disputed)
+            try await setSlots(disputed, source, "NODE", move.target.id)
+        }
+        return try result.get()
+    }
+
+    /// Slots that the source claims in conflict with a target that it does not know, so that they can't be opened
+    /// towards it.
+    ///
+    /// What clients write between the last MIGRATE and DELSLOTS is found afterwards, and moved as well. Until the
+    /// source has released the slots, the two must not hear each other: the servers would drop the keys of one of them.
+    private func giveWay(_ slots: [Int]) async throws(RepairFailure) -> MigratedKeys {
+        var carried = MigratedKeys()
+        let hidden = try await connections.hiddenKeys(at: source)
+        for _ in 0..<5 {
+            carried += try await carryKeys(slots)
+            try await tell(slots, "DELSLOTS")
+            let isEmpty = try await connections.keys(in: slots, at: source).allSatisfy { $0 == 0 }
+            if isEmpty, try await connections.hiddenKeys(at: source) <= hidden { return carried }
+            try await tell(slots, "ADDSLOTS")
+        }
+        throw RepairFailure(
+            "clients keep writing to slots \(move.slots) at \(source), which \(target) owns. Stop them, then run rcdoctor "
+                + "fix again"
+        )
+    }
+
+    private func tell(_ slots: [Int], _ word: String) async throws(RepairFailure) {
+        let numbers = slots.map { RESPCommand.Argument.number($0) }
+        let reply = try await connections.send(RESPCommand("CLUSTER", arguments: [.text(word)] + numbers), to: source)
+        if let error = reply.error { throw RepairFailure("\(source) answered CLUSTER \(word): \(error)") }
+    }
+}

@@ -1,0 +1,74 @@
+import ClusterModel
+import RESP
+import RepairPlanning
+
+/// Keeps the target of a move from deleting the keys that it has just been given, on Redis 7.0.13 to 7.2.3.
+///
+/// These versions mark a slot as unclaimed when a packet of its owner lacks it, as happens during any migration, and
+/// keep the mark when they take the slot themselves (redis/redis#12564). A late packet of the source then wins the slot
+/// back whatever its config epoch: the target deletes the keys, and nobody owns the slot.
+///
+/// No command shows or clears the marks. They go when the target gets a packet from the source that differs from its
+/// view of the source. So the target is told a wrong owner for one slot, and gossip corrects that.
+struct UnclaimedSlots {
+    private static let timeout: Duration = .seconds(30)
+
+    let connections: RepairConnections
+    let move: SlotMove
+
+    private var source: String { move.source.node }
+    private var target: String { move.target.node }
+
+    /// Clears the target's marks on the source's slots.
+    ///
+    /// If it is interrupted, the next pings correct the target's view.
+    func clear() async throws(RepairFailure) {
+        let info = try await connections.send(RESPCommand("INFO", "server"), to: target).string.map { InfoText($0) }
+        guard let version = info.flatMap(ServerVersion.init(info:)), version.mayDropMovedSlot else { return }
+        let (from, to) = (try await connections.view(of: source), try await connections.view(of: target))
+        let owned = (from.myself?.slots ?? SlotSet()).intersection(to[move.source.id]?.slots ?? SlotSet())
+        let open = Set(to.myself?.openSlots.map(\.slot) ?? [])
+        guard let slot = owned.first(where: { !open.contains($0) }) ?? owned.intersection(move.slots).min() else {
+            return
+        }
+        // It sends clients on to the source. The source must know its config epoch, or an UPDATE would take the slot.
+        let other = to.nodes.first { node in
+            node.isMaster && node.isHeard && !node.isMyself && node.id != move.source.id
+                && from[node.id].map { $0.configEpoch >= node.configEpoch } == true
+        }
+        let number = RESPCommand.Argument.number(slot)
+        // An importing node ignores gossip about the slot. Without a third master, the target is down for a moment.
+        let change: [RESPCommand.Argument] =
+            other.map { ["SETSLOT", number, "NODE", .text($0.id.text)] } ?? ["DELSLOTS", number]
+        let commands = [["SETSLOT", number, "STABLE"], change].map { RESPCommand("CLUSTER", arguments: $0) }
+        if let error = try await connections.sendAll(commands, to: target).compactMap(\.error).first {
+            throw RepairFailure("\(target) refused a change of slot \(slot): \(error)")
+        }
+        var senders = [(source, from)]
+        for name in move.others where name != source && name != target && other != nil {
+            guard let view = try? await connections.view(of: name), view.myself?.id == other?.id else { continue }
+            senders.insert((name, view), at: 0)
+            break
+        }
+        let deadline = ContinuousClock.now + Self.timeout
+        while ContinuousClock.now < deadline {
+            for (name, view) in senders { await ping(from: name, view) }
+            // Unstructured, so that Ctrl-C does not end the wait.
+            await Task { try? await Task.sleep(for: .milliseconds(120)) }.value
+            if try await connections.view(of: target)[move.source.id]?.slots.contains(slot) == true { return }
+        }
+        let restore = RESPCommand("CLUSTER", arguments: ["SETSLOT", number, "NODE", .text(move.source.id.text)])
+        _ = try await connections.send(restore, to: target)
+        throw RepairFailure(
+            "\(target) hears nothing from \(source) on the cluster bus, so no slot was moved. Check the bus ports "
+                + "between them, then run rcdoctor fix again"
+        )
+    }
+
+    /// MEET makes a node send a packet within 100 ms; where it is refused, the next ping does the same.
+    private func ping(from node: String, _ view: ClusterNodes) async {
+        guard let known = view[move.target.id], let bus = known.busPort else { return }
+        let words: [RESPCommand.Argument] = ["MEET", .text(known.host), .number(known.port), .number(bus)]
+        _ = try? await connections.send(RESPCommand("CLUSTER", arguments: words), to: node)
+    }
+}

@@ -1,0 +1,135 @@
+package import ClusterModel
+import Rules
+
+/// What the gate knows of a running node besides its copy: memory, data format, slots, and keys by slot.
+package struct NodeLimits: Sendable {
+    package private(set) var id: NodeID?
+    private(set) var masterID: NodeID?
+    private(set) var version: ServerVersion?
+    package private(set) var isMaster = false
+    /// Clients have deleted keys there since it started.
+    package private(set) var hasDeleted = false
+    package var slots = SlotSet()
+    /// Keys of the slots that were counted.
+    package var counts: [Int: Int] = [:]
+    /// Keys that no slot shows.
+    package var hiddenKeys = 0
+    /// It has been in a cluster under its present id: it knows an epoch, and other nodes have sent it messages.
+    ///
+    /// A soft reset keeps both id and epoch; a hard one, or the loss of nodes.conf, keeps neither.
+    private(set) var hasBeenMember = false
+    private var view: ClusterNodes?
+    private var importing = SlotSet()
+    private(set) var keys = 0
+    /// Bytes that count towards `maxmemory`, and bytes of keys.
+    private var used = 0
+    private var dataset = 0
+    private var limit = 0
+    private var evicts = false
+    private var backlog = 0
+
+    package init(_ info: InfoText, _ view: ClusterNodes?, _ cluster: ClusterInfo? = nil) {
+        hasBeenMember = cluster.map { $0.currentEpoch ?? 0 > 0 && $0.messagesReceived > 0 } ?? false
+        update(info, view)
+    }
+
+    package mutating func update(_ info: InfoText, _ view: ClusterNodes?) {
+        version = ServerVersion(info: info)
+        isMaster = info["role"] == "master"
+        hasDeleted = KeyLosses(info).removals > 0
+        keys = info.databases.values.reduce(0) { $0.plus($1) }
+        used = (info.integer("used_memory") ?? 0).minus(info.integer("mem_not_counted_for_evict") ?? 0)
+        dataset = info.integer("used_memory_dataset") ?? used
+        limit = info.integer("maxmemory") ?? 0
+        evicts = info["maxmemory_policy"].map { $0 != "noeviction" } ?? false
+        backlog = info.integer("repl_backlog_size") ?? 0
+        guard let view, let own = view.myself else { return }
+        (id, masterID, slots) = (own.id, own.masterID, own.isMaster ? own.slots : SlotSet())
+        self.view = view
+        importing = SlotSet(own.openSlots.filter { $0.direction == .importing }.map { $0.slot...$0.slot })
+    }
+
+    /// A cluster replica serves only the slots of its master; for all others it answers MOVED, also to DUMP.
+    var servesNoKeys: Bool {
+        guard let masterID, let view else { return false }
+        return !view.nodes.contains { $0.id == masterID && !$0.slots.isEmpty }
+    }
+
+    mutating func set(_ name: String, _ value: String) {
+        if name == "maxmemory" { limit = Self.bytes(value) ?? limit }
+        if name == "maxmemory-policy" { evicts = value != "noeviction" }
+    }
+
+    mutating func giveUp(_ moved: SlotSet) {
+        slots = slots.subtracting(moved)
+        for slot in moved { counts[slot] = 0 }
+        hiddenKeys = 0
+    }
+
+    func knows(_ other: NodeID) -> Bool { view?[other] != nil }
+    var knowsOthers: Bool { view?.nodes.count ?? 0 > 1 }
+
+    // MARK: - Keys
+
+    /// Whether hidden keys may be in one of these slots.
+    func hides(in some: SlotSet) -> Bool { hiddenKeys > 0 && !some.subtracting(slots).subtracting(importing).isEmpty }
+
+    /// Nil if they were not counted, or if the count proves nothing.
+    func keys(in some: SlotSet) -> Int? {
+        if keys == 0 { return 0 }
+        let known = some.compactMap { counts[$0] }
+        return known.count < some.count || hides(in: some) ? nil : known.reduce(0) { $0.plus($1) }
+    }
+
+    func estimatedKeys(in some: SlotSet) -> Int {
+        let share = keys.times(some.intersection(slots).count) / max(1, slots.count)
+        return some.reduce(share) { slots.contains($1) ? $0 : $0.plus(counts[$1] ?? 0) }
+            .plus(hides(in: some) ? hiddenKeys : 0)
+    }
+
+    var bytesPerKey: Int { dataset / max(1, keys) }
+
+    // MARK: - Memory
+
+    /// Why that many more bytes don't fit; a twentieth stays free for the buffers of clients.
+    package func lacksRoom(for bytes: Int, _ name: String) -> String? {
+        guard limit > 0, bytes > 0, used.plus(bytes) > limit / 20 * 19 else { return nil }
+        return "\(name) has no room for about \(Self.size(bytes)) more: it uses \(Self.size(used)) of "
+            + "\(Self.size(limit)), and would \(evicts ? "evict keys" : "refuse them"). Raise its maxmemory first."
+    }
+
+    /// Why it might evict keys if it is given slots of another node; any one slot may hold nearly all of its data.
+    func eviction(byKeysOf other: NodeLimits, _ name: String) -> String? {
+        evicts && other.keys > 0 ? lacksRoom(for: other.dataset, name) : nil
+    }
+
+    func eviction(bySetting setting: String, to value: String, _ name: String) -> String? {
+        if setting == "repl-backlog-size" {
+            return evicts && isMaster ? lacksRoom(for: (Self.bytes(value) ?? 0).minus(backlog), name) : nil
+        }
+        var changed = self
+        changed.set(setting, value)
+        let isTighter = changed.evicts != evicts || limit == 0 || changed.limit < limit
+        return isTighter && setting.hasPrefix("maxmemory") ? changed.eviction(name, above: changed.limit / 10 * 9) : nil
+    }
+
+    /// A replica ignores its limit until it is promoted.
+    func evictionAsMaster(_ name: String) -> String? { eviction(name, above: limit) }
+
+    private func eviction(_ name: String, above mark: Int) -> String? {
+        guard evicts, limit > 0, keys > 0, used > mark else { return nil }
+        return "\(name) uses \(Self.size(used)), and would evict keys to stay below \(Self.size(limit)). Give it a "
+            + "higher maxmemory."
+    }
+
+    /// A size as CONFIG SET takes it: `100mb`, `1g`.
+    private static func bytes(_ value: String) -> Int? {
+        let digits = value.prefix(while: \.isNumber)
+        let units = [
+            "": 1, "b": 1, "k": 1000, "kb": 1 << 10, "m": 1_000_000, "mb": 1 << 20, "g": 1_000_000_000, "gb": 1 << 30,
+        ]
+        return Int(digits).flatMap { units[value.dropFirst(digits.count).lowercased()]?.times($0) }
+    }
+
+    private static func size(_ bytes: Int) -> String { Formatter.bytes(Int64(bytes)) }
+}

@@ -1,0 +1,148 @@
+package import ClusterModel
+package import Nodes
+package import RESP
+
+/// Something that must hold at a node: before a step (guard) or after it (check).
+///
+/// Data, so that a plan can show it.
+package struct Condition: Sendable, Hashable, Codable {
+    package enum Kind: Sendable, Hashable, Codable {
+        /// CONFIG GET name gives one of these values.
+        case config(name: String, oneOf: [CommandWord])
+        /// master_link_status is up.
+        case linkUp
+        /// The master lists no replica at this port as syncing; it may still do so when the replica has its link up.
+        case syncEnded(port: Int)
+        /// The node says role:master.
+        case leads
+        /// The Sentinel has the master of this group at this port.
+        case watches(group: String, port: Int)
+        /// Number of keys the node holds in a slot, in all databases.
+        case keysInSlot(Int, Int)
+        /// The node holds no key in any database.
+        case noKeys
+        /// The node's own line no longer shows this slot as open.
+        case slotClosed(Int)
+        /// The node's own line has this slot open in this direction.
+        case slotOpen(Int)
+        /// In this node's view the slots belong to the node with this id; nil: to nobody.
+        case slotsBelong(SlotSet, to: NodeID?)
+        /// The node knows all these ids and hears from them.
+        case knows([NodeID])
+        /// In this node's view `replica` follows `master`.
+        case follows(replica: NodeID, master: NodeID)
+        /// The node's own config epoch.
+        case ownEpoch(Int)
+        /// The node does not list this id.
+        case forgotten(NodeID)
+        /// In this node's view that node is a master.
+        case isMaster(NodeID)
+        /// The node answers PING.
+        case answers
+        /// The node accepts this user with this password.
+        case admits(user: String, password: CommandWord)
+        /// The node says cluster_state:ok and has all slots assigned.
+        case stateOK
+    }
+
+    package var node: String
+    package var kind: Kind
+
+    package init(_ node: String, _ kind: Kind) {
+        self.node = node
+        self.kind = kind
+    }
+}
+
+extension Condition: CustomStringConvertible {
+    package var description: String {
+        switch kind {
+        case .config(let name, let values):
+            "\(node) has \(name) \(values.map { $0.shown }.joined(separator: " or "))"
+        case .linkUp: "\(node) has its link to the master up"
+        case .syncEnded(let port): "\(node) has ended the sync of its replica at port \(port)"
+        case .leads: "\(node) is a master"
+        case .watches(let group, let port): "\(node) has the master of \(group) at port \(port)"
+        case .keysInSlot(let slot, let count): "\(node) holds \(count) keys of slot \(slot)"
+        case .noKeys: "\(node) holds no keys"
+        case .slotClosed(let slot): "slot \(slot) is closed at \(node)"
+        case .slotOpen(let slot): "slot \(slot) is still open at \(node)"
+        case .slotsBelong(let slots, nil): "\(node) sees no owner of \(slots)"
+        case .slotsBelong(let slots, let id?): "\(node) gives \(slots) to \(id.short)"
+        case .knows(let ids) where ids.count == 1: "\(node) hears from \(ids[0].short)"
+        case .knows(let ids): "\(node) knows all \(ids.count) nodes"
+        case .follows(let replica, let master): "\(node) sees \(replica.short) follow \(master.short)"
+        case .ownEpoch(let epoch): "\(node) has the config epoch \(epoch)"
+        case .forgotten(let id): "\(node) has forgotten \(id.short)"
+        case .isMaster(let id): "\(node) sees \(id.short) as a master"
+        case .answers: "\(node) answers"
+        case .admits(let user, let password): "\(node) authenticates \(user) with \(password.shown)"
+        case .stateOK: "\(node) says cluster_state:ok"
+        }
+    }
+}
+
+extension Condition {
+    /// The query to send to the node.
+    package var query: RESPCommand {
+        switch kind {
+        case .config(let name, _): RESPCommand("CONFIG", "GET", .text(name))
+        case .linkUp, .syncEnded, .leads: RESPCommand("INFO", "replication")
+        case .watches(let group, _): RESPCommand("SENTINEL", "GET-MASTER-ADDR-BY-NAME", .text(group))
+        case .keysInSlot(let slot, _): RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number(slot))
+        case .noKeys: RESPCommand("INFO", "keyspace")
+        case .stateOK: RESPCommand("CLUSTER", "INFO")
+        case .answers, .admits: RESPCommand("PING")
+        case .slotClosed, .slotOpen, .slotsBelong, .knows, .follows, .ownEpoch, .forgotten, .isMaster:
+            RESPCommand("CLUSTER", "NODES")
+        }
+    }
+
+    /// Whether the answer meets the condition.
+    package func holds(_ reply: RESPValue, _ vault: SecretVault) -> Bool {
+        switch kind {
+        case .config(let name, let values):
+            guard let current = reply[name]?.string else { return false }
+            return values.contains { $0.argument(vault)?.bytes == Array(current.utf8) }
+        case .linkUp:
+            guard let text = reply.string else { return false }
+            return ReplicationInfo(InfoText(text))?.linkStatus == .up
+        case .syncEnded(let port):
+            let replicas = reply.string.flatMap { ReplicationInfo(InfoText($0)) }?.replicas
+            return replicas?.allSatisfy { $0.port != port || $0.state == "online" } ?? false
+        case .leads: return reply.string.flatMap { ReplicationInfo(InfoText($0)) }?.role == .master
+        case .watches(_, let port): return reply.array?.last?.string == String(port)
+        case .keysInSlot(_, let count): return reply.integer == Int64(count)
+        case .noKeys:
+            guard let text = reply.string, text.contains("# Keyspace") else { return false }
+            return InfoText(text).databases.isEmpty
+        case .stateOK:
+            let info = reply.string.map { ClusterInfo.parse($0) }
+            return info?.state == "ok" && info?.slotsAssigned == HashSlot.count
+        case .answers, .admits: return reply.error == nil
+        case .slotClosed, .slotOpen, .slotsBelong, .knows, .follows, .ownEpoch, .forgotten, .isMaster:
+            return reply.string.map { holds(in: ClusterNodes.parse($0)) } ?? false
+        }
+    }
+
+    private func holds(in view: ClusterNodes) -> Bool {
+        switch kind {
+        case .slotClosed(let slot): view.myself?.openSlots.contains { $0.slot == slot } == false
+        case .slotOpen(let slot): view.myself?.openSlots.contains { $0.slot == slot } == true
+        case .slotsBelong(let slots, let id):
+            // A view without its own node is not a view, and proves nothing.
+            view.myself != nil
+                && view.nodes.allSatisfy { node in
+                    let shared = node.slots.intersection(slots)
+                    return node.id == id ? shared == slots : shared.isEmpty
+                } && (id.map { view[$0] != nil } ?? true)
+        case .knows(let ids):
+            ids.allSatisfy { view[$0]?.isHeard == true }
+        case .follows(let replica, let master): view[replica]?.masterID == master
+        case .ownEpoch(let epoch): view.myself?.configEpoch == Int64(epoch)
+        case .forgotten(let id): view.myself != nil && view[id] == nil
+        case .isMaster(let id): view[id]?.isMaster == true
+        default: false
+        }
+    }
+}

@@ -1,0 +1,67 @@
+import ClusterModel
+
+/// What a repair does on the machine of a node.
+package enum MachineWork: Sendable, Hashable, Codable {
+    /// Edits a config file, keeping a backup next to it once the repair has assigned a backup name.
+    case edit(FileStep, backup: String?)
+    /// Reverts an edit, unless somebody has changed the file since.
+    case restore(FileStep, backup: String)
+    case start(ServerStart)
+    case stop(ServerStart)
+
+    /// The same work with a backup name.
+    package func keeping(_ name: String) -> MachineWork {
+        guard case .edit(let step, _) = self else { return self }
+        return .edit(step, backup: "\(step.file).before-\(name)")
+    }
+
+    /// The undo action.
+    package var reversed: MachineWork? {
+        switch self {
+        case .edit(let step, let backup?): .restore(step, backup: backup)
+        case .start(let server): .stop(server)
+        case .edit, .restore, .stop: nil
+        }
+    }
+
+    /// As plans and journals show it.
+    var words: [CommandWord] {
+        switch self {
+        case .edit(let step, _): Self.words("edit \(step.file) \(step.words)")
+        case .restore(let step, _): Self.words("restore \(step.file)")
+        case .start(let server): Self.words(server.unit.map { "systemctl start \($0)" } ?? server.command)
+        case .stop(let server): Self.words("stop \(server.unit ?? server.command)")
+        }
+    }
+
+    private static func words(_ text: String) -> [CommandWord] { text.split(separator: " ").map { .text(String($0)) } }
+}
+
+/// How a server is started: by its systemd unit, or as a program with its config file.
+package struct ServerStart: Sendable, Hashable, Codable {
+    package var unit: String?
+    package var program: String
+    /// The version that it last ran: an older program may not read its files, and a newer one is an upgrade.
+    package var version: String?
+    var config: String
+    /// The working directory.
+    package var folder: String
+    /// Nil: the user running the repair.
+    package var user: String?
+    /// Where it logs why it exits.
+    package var log: String?
+
+    /// Overrides the config file, so that it loads the kind of file that holds its data.
+    var appendonly: Bool?
+
+    package var arguments: [String] { [config] + (appendonly.map { ["--appendonly", $0 ? "yes" : "no"] } ?? []) }
+
+    /// As a person types it.
+    var shellCommand: String {
+        if let unit { return "systemctl start \(ShellWord.quoted(unit))" }
+        return "cd \(ShellWord.quoted(folder)) && "
+            + ([program] + arguments).map(ShellWord.quoted).joined(separator: " ")
+    }
+
+    fileprivate var command: String { ([program] + arguments).joined(separator: " ") }
+}

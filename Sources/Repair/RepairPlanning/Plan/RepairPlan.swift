@@ -1,0 +1,123 @@
+package import Diagnosis
+package import Examination
+package import RuleFormat
+
+/// Everything that can be done about a diagnosis, in order, and what is left for a person.
+package struct RepairPlan: Sendable, Hashable, Codable {
+    package struct Advice: Sendable, Hashable, Codable {
+        package let rule: String
+        package let finding: String
+        package let text: String
+    }
+
+    package var steps: [RepairStep] = []
+    package var advice: [Advice] = []
+
+    package var isEmpty: Bool { steps.isEmpty && advice.isEmpty }
+    package var risk: Risk { steps.map(\.risk).max() ?? .safe }
+
+    /// The part that concerns each finding, by its id, as reports show it.
+    package func summaries(of findings: [Finding]) -> [String: FixSummary] {
+        var own: [String: [RepairStep]] = [:]
+        for step in steps {
+            for finding in Set(step.findings) { own[finding, default: []].append(step) }
+        }
+        let words = Dictionary(grouping: advice, by: \.finding)
+        let parts = findings.map { ($0.id, Self.summary(own[$0.id] ?? [], words[$0.id] ?? [])) }
+        return Dictionary(parts) { first, _ in first }
+    }
+
+    private static func summary(_ own: [RepairStep], _ advice: [Advice]) -> FixSummary {
+        FixSummary(
+            available: !own.isEmpty,
+            risk: own.isEmpty ? .manual : own.map(\.risk).max() ?? .safe,
+            steps: own.map {
+                if let edit = $0.edit, $0.undo.isEmpty {
+                    return FixSummary.Step(on: edit.file, run: edit.words, undo: nil)
+                }
+                return FixSummary.Step(on: $0.node, run: $0.run.shown, undo: $0.undo.isEmpty ? nil : $0.undo.shown)
+            },
+            advice: advice.isEmpty ? nil : advice.map(\.text).joined(separator: "\n")
+        )
+    }
+}
+
+extension RepairPlan {
+    /// Consecutive steps that repair the same finding, or findings of one rule by safe steps, with their numbers.
+    ///
+    /// - Parameter count: how many steps earlier rounds of the same repair had.
+    package func groups(after count: Int = 0) -> [[(number: Int, step: RepairStep)]] {
+        var groups: [[(number: Int, step: RepairStep)]] = []
+        for (index, step) in steps.enumerated() {
+            let number = count + index + 1
+            if let last = groups.last?.last?.step, last.belongsTogether(with: step) {
+                groups[groups.count - 1].append((number, step))
+            } else {
+                groups.append([(number, step)])
+            }
+        }
+        return groups
+    }
+
+    /// The steps to run: those for everything broken or, if a rule was selected, for all its findings.
+    package func chosen(_ rule: String?) -> RepairPlan {
+        var plan = self
+        guard let rule else {
+            plan.steps.removeAll { $0.isOptional == true }
+            return plan
+        }
+        plan.steps.removeAll { $0.rule != rule }
+        // The advice to select the rule is needless now, even if the gate has refused its steps.
+        let chosen = Set(plan.steps.filter { $0.isOptional == true }.flatMap(\.findings))
+        plan.advice.removeAll {
+            $0.rule != rule || chosen.contains($0.finding) || $0.text.contains("rcdoctor fix --only \(rule) --apply")
+        }
+        return plan
+    }
+
+    /// Leaves out the findings that need a destructive step; the gate is asked again, as later steps may rely on those.
+    package func withoutDestructive(_ examination: Examination) -> RepairPlan {
+        var plan = self
+        plan.steps.removeAll { $0.risk == .destructive && $0.isAlternative == true }
+        while plan.risk == .destructive {
+            let held = Set(plan.steps.filter { $0.risk == .destructive }.flatMap(\.findings))
+            plan.steps.removeAll { !held.isDisjoint(with: $0.findings) }
+            plan.pass(Gate(examination))
+        }
+        return plan
+    }
+
+    /// Gives each step the risk that the gate computes, unless it has a higher one; a finding with a step that the gate
+    /// refuses gets the reason in place of its steps.
+    mutating func pass(_ first: Gate) {
+        var gate = first
+        var judged = steps
+        for (index, step) in steps.enumerated() {
+            let action = step.action
+            let verdict = gate.judge(action, on: step.node)
+            if let refusal = verdict.refusal {
+                let text = "\(step.run.prefix(6).shown) on \(step.node) is not run: \(refusal)"
+                advice += step.findings.map { Advice(rule: step.rule, finding: $0, text: text) }.prefix(1)
+                steps.removeAll { $0 == step || !Set(step.findings).isDisjoint(with: $0.findings) }
+                return pass(first)
+            }
+            judged[index].risk = max(step.risk, verdict.risk)
+            judged[index].copies = verdict.reasons.isEmpty ? nil : verdict.reasons.joined(separator: " ")
+            gate.apply(action, on: step.node)
+        }
+        steps = judged
+    }
+
+    /// The step that does the same work.
+    package func step(like other: RepairStep) -> RepairStep? { steps.first { $0.isSameWork(as: other) } }
+
+    /// Numbers of the steps of an earlier plan's group that this plan no longer has.
+    ///
+    /// A replica swap is all or nothing: half of it would leave a master without a replica.
+    package func lacks(of group: [(number: Int, step: RepairStep)]) -> Set<Int> {
+        let gone = group.filter { step(like: $0.step) == nil }
+        let moving = group.filter(\.step.replicates)
+        let isBroken = moving.contains { one in gone.contains { $0.number == one.number } }
+        return Set((gone + (isBroken ? moving : [])).map(\.number))
+    }
+}

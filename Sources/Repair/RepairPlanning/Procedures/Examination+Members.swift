@@ -1,0 +1,161 @@
+import ClusterModel
+import Diagnosis
+import Examination
+import Facts
+package import Nodes
+import RuleFormat
+
+/// Membership queries for procedures.
+extension Examination {
+    func member(_ name: String?) -> NodeSample? {
+        name.flatMap { places[$0] }.map { sample.nodes[$0] }
+    }
+
+    /// Names of all nodes that gave a view of the cluster.
+    var views: [String] { sample.nodes.filter { $0.state == .answered && $0.nodes != nil }.map(\.name) }
+
+    /// Nodes that belong to the cluster: they know others.
+    var formed: [NodeSample] {
+        sample.nodes.filter { $0.state == .answered && ($0.nodes?.nodes.count ?? 0) > 1 }
+    }
+
+    /// Servers that may become each other's master: the nodes of the cluster, or all outside of one.
+    package var servers: [NodeSample] {
+        formed.isEmpty ? sample.nodes.filter { $0.state == .answered && !$0.isSentinel } : formed
+    }
+
+    package var masters: [NodeSample] { formed.filter { $0.nodes?.myself?.isMaster == true } }
+
+    /// Masters that the others know and that gave no view of their own: ownership is never decided from a partial view.
+    ///
+    /// One that failed and was replaced owns nothing, and follows its successor when it comes back.
+    var unseenMasters: [String] {
+        let seen = Set(sample.nodes.compactMap(\.id))
+        var missing: Set<String> = []
+        for view in sample.nodes.compactMap(\.nodes) {
+            for line in view.nodes
+            where line.isMaster && !seen.contains(line.id) && !line.flags.contains(.handshake)
+                && !(line.flags.contains(.fail) && line.slots.isEmpty)
+            {
+                missing.insert(line.endpoint?.description ?? line.id.text)
+            }
+        }
+        return missing.sorted()
+    }
+
+    /// Why slots and keys must not be moved now; nil if every master can be asked.
+    var partialView: String? {
+        let unseen = unseenMasters
+        guard !unseen.isEmpty else { return nil }
+        return
+            "\(unseen.joined(separator: ", ")) can't be queried and may own or hold what would be moved. Bring it back, or "
+            + "remove it from the cluster, then run rcdoctor fix again."
+    }
+
+    /// Why this may be the minority side of a partition; nil if most masters with slots were reached, or those that
+    /// were not are definitely down.
+    ///
+    /// A refused connection shows that the machine is up and the server is down. A timeout proves nothing.
+    var minorityDoubt: String? {
+        guard let view = masters.first?.nodes ?? formed.first?.nodes else { return nil }
+        let owners = view.nodes.filter { $0.isMaster && !$0.slots.isEmpty }
+        let states = Dictionary(sample.nodes.map { ($0.endpoint, $0.state) }) { first, _ in first }
+        let silent = owners.filter { owner in
+            guard sample.name(of: owner.id) == nil else { return false }
+            return [.timedOut, .unreachable, .unresolvable, nil].contains(owner.endpoint.flatMap { states[$0] })
+        }
+        let dead = owners.count { owner in
+            sample.name(of: owner.id) == nil && owner.endpoint.flatMap { states[$0] } == .refused
+        }
+        guard !silent.isEmpty, (owners.count - silent.count - dead) * 2 <= owners.count else { return nil }
+        let names = silent.map { $0.endpoint?.description ?? $0.id.short }.sorted().joined(separator: ", ")
+        return
+            "\(names) can't be reached from here, \(silent.count) of \(owners.count) masters. This may be the smaller side "
+            + "of a network partition, while the other side serves clients: owners, roles and members are not touched from here. "
+            + "Scan from a machine that reaches them, and restore the network."
+    }
+
+    /// The address under which `other` can reach this node: the one over which members talk to it, else the one at which
+    /// it was reached, else the one that it announces.
+    ///
+    /// Nil if every known address would point another machine to itself.
+    func address(of node: NodeSample, for other: NodeSample) -> Endpoint? {
+        let used = node.id.flatMap { id in
+            formed.lazy.compactMap { $0.nodes?[id] }.first { $0.isHeard && !$0.isMyself }?.endpoint
+        }
+        let known = [used, node.endpoint, node.nodes?.myself?.endpoint].compactMap { $0 }
+        return known.first { !$0.isOnlyLocal } ?? (other.isOnLoopback ? known.first : nil)
+    }
+
+    /// One side of a move, at the address under which the other side knows it.
+    func party(_ node: NodeSample, knownTo other: NodeSample) -> SlotMove.Party? {
+        guard let id = node.id else { return nil }
+        let advertised = other.nodes?[id]?.endpoint ?? node.endpoint
+        return SlotMove.Party(node: node.name, id: id, host: advertised.host, port: advertised.port)
+    }
+
+    func move(_ kind: SlotMove.Kind, _ slots: SlotSet, from source: NodeSample, to target: NodeSample) -> SlotMove? {
+        guard let from = party(source, knownTo: target), let to = party(target, knownTo: source) else { return nil }
+        let others = masters.map(\.name).filter { $0 != source.name && $0 != target.name }
+        return SlotMove(kind, slots: slots, source: from, target: to, others: others)
+    }
+
+    /// The step that moves slots or keys, with checks from every view.
+    func moveStep(_ finding: Finding, _ title: String, _ move: SlotMove) -> RepairStep {
+        var step = RepairStep(rule: finding.rule.id, findings: [finding.id], title: title, move: move)
+        let seers = formed.map(\.name)
+        step.checks = seers.map { Condition($0, .slotsBelong(move.slots, to: move.target.id)) }
+        step.checkWithin = 30_000
+        return step
+    }
+
+    /// A master that claims slots which this one claims, too.
+    func rival(of node: NodeSample) -> (node: NodeSample, slots: SlotSet)? {
+        guard let own = node.nodes?.myself?.slots, !own.isEmpty else { return nil }
+        for other in masters where other.name != node.name {
+            let shared = other.nodes?.myself?.slots.intersection(own) ?? SlotSet()
+            if !shared.isEmpty { return (other, shared) }
+        }
+        return nil
+    }
+
+    /// Keys that a node was found to hold in a slot; nil if nobody counted, or if it may hide some.
+    func keys(in slot: Int, at node: String) -> Int? {
+        hidesKeys(node, of: slot) ? nil : sample.slotKeys.first { $0.node == node && $0.slot == slot }?.keys
+    }
+
+    /// Whether a node has keys that no slot shows, and would not show those of this slot.
+    func hidesKeys(_ node: String, of slot: Int) -> Bool {
+        guard sample.censuses.contains(where: { $0.node == node && $0.hiddenKeys ?? 0 > 0 }),
+            let own = member(node)?.nodes?.myself
+        else { return false }
+        return !own.slots.contains(slot) && !own.openSlots.contains { $0.slot == slot && $0.direction == .importing }
+    }
+
+    /// The node with this id or, after a failover, the master that it follows now.
+    func master(of id: NodeID) -> NodeSample? {
+        let node = member(sample.name(of: id))
+        return node?.nodes?.myself?.masterID.map { member(sample.name(of: $0)) } ?? node
+    }
+
+    /// The master of the shard to which a node belonged before it was reset.
+    func formerMaster(of node: NodeSample) -> NodeSample? {
+        masters.first { $0.nodes?.myself?.slots.isEmpty == false && $0.sharesHistory(with: node) }
+    }
+
+    /// All masters with slots, as the first live node sees them.
+    var slotOwners: [ClusterNode] {
+        formed.first?.nodes?.nodes.filter { $0.isMaster && !$0.slots.isEmpty } ?? []
+    }
+
+    /// Whether a master is gone and one of its replicas is about to take over, which changes who owns what.
+    package var awaitsElection: Bool {
+        !diagnosis.findings.contains { $0.rule.symptomOf.contains("election") }
+            && slotOwners.contains { sample.name(of: $0.id) == nil && !liveReplicas(of: $0.id).isEmpty }
+    }
+
+    /// A master's responding replicas.
+    func liveReplicas(of master: NodeID) -> [NodeSample] {
+        formed.filter { $0.nodes?.myself?.masterID == master }
+    }
+}

@@ -1,0 +1,82 @@
+import ClusterModel
+import Derivations
+import Diagnosis
+import Examination
+import Facts
+import Hosts
+import RuleFormat
+import Rules
+
+/// Starts a stopped server on its machine, as it was started before.
+///
+/// A shard that is down starts from its newest copy: a master with older data waits until that copy has taken over.
+struct StartServer: Procedure {
+    static let name = "start-server"
+    static let stage = RepairStage.answers
+    static let columns: [[String]] = [["node"]]
+
+    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+        // If another finding caused the exit, the server would just exit again.
+        guard finding.causedBy == nil, let node = finding.row["node"]?.text else { return ProcedureResult() }
+        return Self.steps(node, finding, examination)
+    }
+
+    /// No steps if the machine is inaccessible, or it is unknown how the server was started.
+    static func steps(_ node: String, _ finding: Finding, _ examination: Examination) -> ProcedureResult {
+        let copies = examination.copies
+        guard let server = start(of: node, examination, copies),
+            server.unit != nil || examination.machines.stopped(node)?.daemonize == true
+        else { return ProcedureResult() }
+        // Without Sentinels or a cluster, nothing turns a master that was replaced into a replica.
+        if examination.views.isEmpty, copies.sentinels.isEmpty, copies[node].master == nil,
+            copies.followers(of: node).isEmpty,
+            let successor = copies.all.first(where: \.wasPromoted)
+        {
+            return ProcedureResult(advice: [
+                "\(successor.node) may have taken the place of \(node), which would start as a second master. If so, back up "
+                    + "its data files and add a replicaof line to \(server.config); then run rcdoctor fix again."
+            ])
+        }
+        var step = RepairStep(finding, on: node, "start the server as it was started before", .machine(.start(server)))
+        step.undo = MachineWork.stop(server).words
+        step.goneWithin = 20_000
+        var steps = [step]
+        if let appendonly = server.appendonly {
+            steps[0].title =
+                "start the server so that it loads its \(appendonly ? "AOF" : "RDB file"), which its config file would skip"
+            let action: Action = appendonly ? .rewriteConfig : .set("appendonly", .text("yes"))
+            steps.append(RepairStep(finding, on: node, "keep the data in an AOF from now on", action))
+        }
+        guard copies[node].master == nil, let best = copies.best(in: node), best.node != node else {
+            return ProcedureResult(steps: steps)
+        }
+        guard best.place == .memory else {
+            return ProcedureResult(advice: [
+                "Don't start \(node) (\(copies[node].summary)) before \(best.node) (\(best.summary)) runs and has taken "
+                    + "over: that has the newer data. Run rcdoctor fix again when it runs."
+            ])
+        }
+        return PromoteBestCopy.steps(best.node, over: node, starting: steps, finding, examination, copies)
+    }
+
+    /// How a stopped node is started, if that is known.
+    static func start(of node: String, _ examination: Examination, _ copies: Copies) -> ServerStart? {
+        guard let server = examination.machines.stopped(node), let config = server.configFile,
+            let folder = server.startFolder
+        else { return nil }
+        // No state means a unit file without systemd.
+        let unit = server.unitState == nil ? nil : server.unit
+        let copy = copies[node]
+        let isSkipped = [.rdb, .aof].contains(copy.place) && (copy.place == .aof) != copy.files.readsAOF
+        return ServerStart(
+            unit: unit,
+            program: server.program ?? (config.contains("valkey") ? "valkey-server" : "redis-server"),
+            version: server.version,
+            config: config,
+            folder: folder,
+            user: server.user,
+            log: server.logFile,
+            appendonly: isSkipped && unit == nil ? copy.place == .aof : nil
+        )
+    }
+}

@@ -1,0 +1,111 @@
+import ClusterModel
+import Diagnosis
+import Examination
+import Facts
+import Localization
+import Nodes
+import RuleFormat
+import Rules
+
+/// Clears leftover slots from a node that belongs to no cluster, so that it can be added.
+///
+/// A node with keys is flushed only if they are a copy: its old id belonged to the shard of the live master that owns
+/// all of these slots, as a replica, or as the master that was replaced. It then rejoins that shard.
+struct ClearForeignNode: Procedure {
+    static let name = "clear-foreign-node"
+    static let stage = RepairStage.members
+    static let columns: [[String]] = [["keys", "node"]]
+
+    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+        guard let node = examination.member(finding.row["node"]?.text), let own = node.nodes?.myself else {
+            return ProcedureResult()
+        }
+        guard node.info?.entries(in: "keyspace").isEmpty == false else {
+            return ProcedureResult(steps: [Self.drop(own.slots, finding, node)])
+        }
+        if examination.formed.isEmpty { return ProcedureResult(steps: RejoinNodes(finding, examination).stepsForAll()) }
+        guard let past = examination.past(of: node) else {
+            // Until its replica has taken its place, its copy is the only one that counts.
+            return ProcedureResult(steps: Self.takeover(from: own, at: node, finding, examination))
+        }
+        let keys = finding.row["keys"]?.integer.map { "\($0) " } ?? ""
+        var empty = RepairStep(
+            finding,
+            on: node,
+            "drop its copy; it belonged to the shard of \(past.master.name), which owns these slots",
+            .plain("FLUSHALL"),
+            risk: .destructive
+        )
+        empty.loses = finding.rule.language.either(
+            "its \(keys)keys; \(past.master.name) has them, unless it lost some since",
+            "丢弃它的 \(keys)个键；\(past.master.name) 也有这些键，除非此后有所丢失"
+        )
+        if let id = past.master.id {
+            empty.guards = [Condition(past.master.name, .slotsBelong(own.slots, to: id))]
+        }
+        empty.checks = [Condition(node.name, .noKeys)]
+        var steps = [empty, Self.drop(own.slots, finding, node)]
+        steps += ForgetNode.steps(past.id, finding, examination)
+        guard let living = examination.masters.first else { return ProcedureResult() }
+        let introduction = MeetNode().meet(finding, node, own.id, from: [living], isNewcomer: true, examination)
+        guard !introduction.steps.isEmpty else { return introduction }
+        steps += introduction.steps
+        steps += Replicate(examination).newcomer(finding, node, past.master, why: "it was one before")
+        return ProcedureResult(steps: steps)
+    }
+
+    /// For a master that lost its nodes.conf, and whose old id still owns the slots: its replica takes its place.
+    private static func takeover(
+        from own: ClusterNode,
+        at node: NodeSample,
+        _ finding: Finding,
+        _ examination: Examination
+    ) -> [RepairStep] {
+        let lost = examination.formed.lazy.compactMap(\.nodes).flatMap(\.nodes).first { line in
+            line.isMaster && line.id != own.id && !line.slots.isEmpty && own.slots.subtracting(line.slots).isEmpty
+                && examination.sample.name(of: line.id) == nil
+                && (line.flags.contains(.noaddr) || [own.endpoint, node.endpoint].contains(line.endpoint))
+        }
+        guard let lost else { return [] }
+        let why = "which came back as another node"
+        return PromoteReplica.takeover(from: lost, why, finding, examination).map { [$0] }
+            ?? RejoinNodes(finding, examination).steps(replacing: lost)
+    }
+
+    private static func drop(_ slots: SlotSet, _ finding: Finding, _ node: NodeSample) -> RepairStep {
+        var step = RepairStep(
+            finding,
+            on: node,
+            "give up its stale slot claims; it is empty",
+            .plain("CLUSTER", "FLUSHSLOTS"),
+            risk: .disruptive
+        )
+        step.guards = [Condition(node.name, .noKeys)]
+        step.checks = [Condition(node.name, .slotsBelong(slots, to: nil))]
+        step.undo = .plain("CLUSTER", "ADDSLOTS") + slots.map { .text(String($0)) }
+        return step
+    }
+}
+
+extension Examination {
+    /// The node's previous id at this address, if it belonged to the shard of a live master that owns all the slots
+    /// that the node now claims.
+    func past(of node: NodeSample) -> (id: NodeID, master: NodeSample)? {
+        guard let own = node.nodes?.myself, node.nodes?.nodes.count == 1 else { return nil }
+        let lines = formed.filter { $0.name != node.name }.compactMap(\.nodes).flatMap(\.nodes)
+        // An id whose address the others have dropped may be anybody's, so it must be the only one.
+        var found: [NodeID: NodeSample] = [:]
+        for line in lines where line.slots.isEmpty && line.id != own.id {
+            let isHere = line.endpoint != nil && [own.endpoint, node.endpoint].contains(line.endpoint)
+            guard isHere || line.flags.contains(.noaddr),
+                let master = masters.first(where: { master in
+                    master.nodes?.myself.map { own.slots.subtracting($0.slots).isEmpty } == true
+                        && (line.isMaster || master.id == line.masterID)
+                })
+            else { continue }
+            found[line.id] = master
+        }
+        guard found.count == 1, let (id, master) = found.first else { return nil }
+        return (id, master)
+    }
+}

@@ -1,0 +1,38 @@
+import ClusterModel
+import Diagnosis
+import Examination
+import Facts
+import Nodes
+import RuleFormat
+import Rules
+
+/// If a healthy node is still marked fail: the observers forget it and meet it again.
+struct MeetAgain: Procedure {
+    static let name = "meet-again"
+    static let stage = RepairStage.members
+    static let columns: [[String]] = [["node"]]
+
+    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+        guard let node = examination.member(finding.row["node"]?.text), let id = node.id else {
+            return ProcedureResult()
+        }
+        let observers = examination.formed.filter { observer in
+            observer.nodes?[id]?.flags.contains(.fail) == true && observer.nodes?.myself?.masterID != id
+        }
+        var result = ProcedureResult()
+        for observer in observers {
+            var forget = RepairStep(finding, on: observer, "drop the old mark", .plain("CLUSTER", "FORGET", id.text))
+            forget.checks = [Condition(observer.name, .forgotten(id))]
+            let introduction = MeetNode().meet(finding, node, id, from: [observer], examination)
+            result.advice += introduction.advice
+            guard var meet = introduction.steps.first else { continue }
+            forget.undo = meet.run
+            meet.title = "meet it again"
+            // Without it the node would stay forgotten.
+            meet.undo = []
+            meet.undoNodes = nil
+            result.steps += [forget, meet]
+        }
+        return result
+    }
+}

@@ -1,0 +1,131 @@
+import ClusterModel
+import Diagnosis
+import Examination
+import Facts
+import Nodes
+import RuleFormat
+import Rules
+
+/// Introduces a node to the cluster: one that lost its id, one that was never introduced, one that some do not know.
+///
+/// An empty node becomes the replica of the master that its old id followed, or of the one that needs it most.
+struct MeetNode: Procedure {
+    static let name = "meet-node"
+    static let stage = RepairStage.members
+    static let columns: [[String]] = [["node"], ["node", "id"], ["node", "id", "master", "old_id", "slot_count"]]
+
+    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+        guard let node = examination.member(finding.row["node"]?.text), let id = node.id else {
+            return ProcedureResult(steps: forgetNobody(finding, examination))
+        }
+        // Meeting a member also introduces all the nodes that it knows.
+        let company = [node] + examination.masters.filter { $0.id.map { node.nodes?[$0] != nil } ?? false }
+        for claimant in company {
+            guard let rival = examination.rival(of: claimant) else { continue }
+            return ProcedureResult(advice: [
+                "\(claimant.name) and \(rival.node.name) both claim slots \(rival.slots). They must not meet before that is "
+                    + "settled: the one with the lower config epoch would drop the slots with all its keys."
+            ])
+        }
+        let isForeignNode = (node.nodes?.nodes.count ?? 0) <= 1
+        let others = examination.formed.filter { $0.id != id }
+        // Nodes that have only its old address are given the new one; the rest learn it by gossip.
+        let misled = others.filter { $0.nodes?[id]?.isHeard == false }.prefix(1)
+        let lacking = others.filter { $0.nodes?[id] == nil } + misled
+        guard isForeignNode else {
+            var result = meet(finding, node, id, from: lacking, examination)
+            // The remaining nodes learn of it by gossip.
+            if !result.steps.isEmpty { result.steps[result.steps.count - 1].goneWithin = 30_000 }
+            return result
+        }
+        guard node.info?.entries(in: "keyspace").isEmpty == true else {
+            let old = finding.row["old_id"]?.text.flatMap { NodeID($0) }
+            if let old, let lost = examination.formed.first?.nodes?[old], examination.liveReplicas(of: old).isEmpty,
+                case let steps = RejoinNodes(finding, examination).steps(replacing: lost), !steps.isEmpty
+            {
+                return ProcedureResult(steps: steps)
+            }
+            return ProcedureResult(advice: [
+                "\(node.name) holds keys and belongs to no cluster. Save them first: it joins only when it is empty."
+            ])
+        }
+        let old = finding.row["old_id"]?.text.flatMap { NodeID($0) }
+        // A master with a new id will not come back for its slots, and the others may never mark it fail.
+        if let old, let lost = examination.formed.lazy.compactMap({ $0.nodes?[old] }).first, !lost.slots.isEmpty {
+            let why = "which came back as another node"
+            let takeover = PromoteReplica.takeover(from: lost, why, finding, examination)
+            return ProcedureResult(steps: takeover.map { [$0] } ?? [])
+        }
+        let slots = finding.row["slot_count"]?.integer ?? 0
+        guard slots == 0, let living = examination.masters.first else { return ProcedureResult() }
+        var result = ProcedureResult()
+        if let old { result.steps = ForgetNode.steps(old, finding, examination) }
+        let introduction = meet(finding, node, id, from: [living], isNewcomer: true, examination)
+        guard !introduction.steps.isEmpty else { return introduction }
+        result.steps += introduction.steps
+        if let former = examination.formerMaster(of: node) {
+            result.steps += Replicate(examination).newcomer(finding, node, former, why: "it was one before")
+        } else if let master = master(for: finding, examination) {
+            result.steps += Replicate(examination).newcomer(finding, node, master, why: "it has the fewest replicas")
+        }
+        return result
+    }
+
+    /// An id that some list and others do not, without an address in any view, is stale: nodes that list it forget it.
+    private func forgetNobody(_ finding: Finding, _ examination: Examination) -> [RepairStep] {
+        guard let id = finding.row["id"]?.text.flatMap({ NodeID($0) }) else { return [] }
+        let lines = examination.formed.compactMap { $0.nodes?[id] }
+        let isNobody = lines.allSatisfy { $0.endpoint == nil && $0.slots.isEmpty }
+        let isFollowed = examination.formed.contains { $0.nodes?.myself?.masterID == id }
+        guard !lines.isEmpty, isNobody, !isFollowed else { return [] }
+        return ForgetNode.steps(id, finding, examination)
+    }
+
+    /// Steps that introduce a node, each verified on both sides; a newcomer has to know all masters, and be known by
+    /// all members, before later steps rely on it.
+    func meet(
+        _ finding: Finding,
+        _ node: NodeSample,
+        _ id: NodeID,
+        from introducers: [NodeSample],
+        isNewcomer: Bool = false,
+        _ examination: Examination
+    ) -> ProcedureResult {
+        let bus = node.nodes?.myself?.busPort
+        let members = examination.formed.filter { $0.name != node.name }
+        var result = ProcedureResult()
+        for introducer in introducers {
+            guard let address = examination.address(of: node, for: introducer) else {
+                result.advice.append(
+                    "\(node.name) has no address that \(introducer.name) could reach. Let it listen on one that the other "
+                        + "machines reach (bind), or set cluster-announce-ip there, then run rcdoctor fix again."
+                )
+                continue
+            }
+            var step = RepairStep(finding, on: introducer, "make \(node.name) known")
+            step.run = .plain("CLUSTER", "MEET", address.host, String(address.port))
+            // MEET assumes the bus at port + 10000 unless told otherwise.
+            if let bus, bus != address.port + 10_000 { step.run.append(.text(String(bus))) }
+            step.undo = .plain("CLUSTER", "FORGET", id.text)
+            step.undoNodes = (isNewcomer ? members : [introducer]).map(\.name)
+            step.checks = (isNewcomer ? members : [introducer]).map { Condition($0.name, .knows([id])) }
+            let others = isNewcomer ? examination.masters : [introducer]
+            step.checks.append(Condition(node.name, .knows(others.compactMap(\.id))))
+            step.checkWithin = 30_000
+            // From 7.2 on, a forgotten id is gossiped for a minute, and other nodes forget it too.
+            let version = introducer.info.flatMap { ServerVersion(info: $0) }?.number ?? 0
+            if !isNewcomer, version >= 70_200 { step.lastsFor = 3_000 }
+            result.steps.append(step)
+        }
+        return result
+    }
+
+    /// The master of the lost id if it still is one; else the owner with the fewest replicas, if any shard has some.
+    private func master(for finding: Finding, _ examination: Examination) -> NodeSample? {
+        let owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }
+        if let old = finding.row["master"]?.text, let master = owners.first(where: { $0.name == old }) { return master }
+        let counted = owners.map { owner in (owner, owner.id.map { examination.liveReplicas(of: $0).count } ?? 0) }
+        guard counted.contains(where: { $0.1 > 0 }) else { return nil }
+        return counted.min { ($0.1, $0.0.name) < ($1.1, $1.0.name) }?.0
+    }
+}

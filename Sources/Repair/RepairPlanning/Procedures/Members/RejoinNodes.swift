@@ -1,0 +1,80 @@
+import ClusterModel
+import Derivations
+import Diagnosis
+import Examination
+import Nodes
+import RuleFormat
+
+/// Brings back masters that have lost their nodes.conf and kept their data, where no replica can take their place.
+///
+/// Such a node claims only the slots that its keys are in, and so does a former replica with the same keys. Of nodes with
+/// slots in common the best copy rejoins; the others stay outside, with their data.
+struct RejoinNodes {
+    private let finding: Finding
+    private let examination: Examination
+    /// One node for each shard; empty if the copies of a shard have diverged.
+    private let chosen: [NodeSample]
+
+    init(_ finding: Finding, _ examination: Examination) {
+        self.finding = finding
+        self.examination = examination
+        let copies = examination.copies
+        let alone = examination.sample.nodes.filter { $0.nodes?.nodes.count == 1 && !$0.slots.isEmpty }
+        var chosen: [NodeSample] = []
+        for node in alone.sorted(by: { $0.name < $1.name }) {
+            let rivals = alone.filter { $0.name != node.name && !$0.slots.intersection(node.slots).isEmpty }
+            // The others keep their data, so nothing is lost where no history tells which is newer.
+            let isBest = rivals.allSatisfy {
+                $0.slots.subtracting(node.slots).isEmpty && copies[node.name].holds(copies[$0.name]) > .lacking
+            }
+            if isBest, !chosen.contains(where: { !$0.slots.intersection(node.slots).isEmpty }) { chosen.append(node) }
+        }
+        let isComplete = alone.allSatisfy { node in chosen.contains { node.slots.subtracting($0.slots).isEmpty } }
+        self.chosen = isComplete ? chosen : []
+    }
+
+    /// One shard has lost its place in a cluster that still waits for the old master's id.
+    func steps(replacing lost: ClusterNode) -> [RepairStep] {
+        guard let node = chosen.first(where: { $0.slots.subtracting(lost.slots).isEmpty }), let id = node.id,
+            let member = examination.masters.first
+        else { return [] }
+        let introduction = MeetNode().meet(finding, node, id, from: [member], isNewcomer: true, examination).steps
+        guard !introduction.isEmpty else { return [] }
+        let replicas = member.nodes?.nodes.filter { $0.masterID == lost.id }.map(\.id) ?? []
+        // Before they meet: the old id has the higher config epoch, and the node would give way and delete its keys.
+        var forgetting = (replicas + [lost.id]).flatMap { ForgetNode.steps($0, finding, examination) }
+        for index in forgetting.indices { forgetting[index].risk = .disruptive }
+        return claim(lost.slots, node) + forgetting + introduction
+    }
+
+    /// All nodes have lost their nodes.conf; slots without keys go to the owner of the slot before them.
+    func stepsForAll() -> [RepairStep] {
+        guard chosen.count > 1, examination.sample.nodes.allSatisfy({ $0.state == .answered }) else { return [] }
+        let gaps = chosen.reduce(SlotSet.all) { $0.subtracting($1.slots) }.ranges
+        // A gap of half a shard is that of a node which was not named.
+        guard gaps.allSatisfy({ $0.count * 2 * (chosen.count + 1) < HashSlot.count }) else { return [] }
+        var steps = chosen.flatMap { node in
+            let own = gaps.filter { node.slots.contains($0.lowerBound == 0 ? $0.upperBound + 1 : $0.lowerBound - 1) }
+            return claim(SlotSet(own), node)
+        }
+        for node in chosen.dropFirst() {
+            guard let id = node.id else { return [] }
+            steps += MeetNode().meet(finding, node, id, from: [chosen[0]], examination).steps
+        }
+        guard var last = steps.popLast() else { return [] }
+        last.checks += chosen.map { Condition($0.name, .stateOK) }
+        return steps + [last]
+    }
+
+    private func claim(_ slots: SlotSet, _ node: NodeSample) -> [RepairStep] {
+        let missing = slots.subtracting(node.slots)
+        var step = RepairStep(finding, on: node.name, "claim the slots between those of its keys", .addSlots(missing))
+        step.risk = .disruptive
+        step.undo = .plain("CLUSTER", "DELSLOTS") + missing.map { .text(String($0)) }
+        return missing.isEmpty ? [] : [step]
+    }
+}
+
+extension NodeSample {
+    fileprivate var slots: SlotSet { nodes?.myself?.slots ?? SlotSet() }
+}

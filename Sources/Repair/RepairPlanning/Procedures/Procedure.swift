@@ -1,0 +1,92 @@
+import Diagnosis
+import Examination
+import Facts
+import Hosts
+import Rules
+
+/// A repair whose steps depend on one another or on several nodes.
+///
+/// It only plans; the executor runs.
+protocol Procedure: Sendable {
+    static var name: String { get }
+    static var stage: RepairStage { get }
+    /// The columns of a finding that it reads: a rule that names it must return all of one list. It sees no others.
+    static var columns: [[String]] { get }
+    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult
+    /// The same repair where only config files were examined.
+    func edits(_ finding: Finding) -> [FileStep]
+}
+
+extension Procedure {
+    func edits(_ finding: Finding) -> [FileStep] { [] }
+
+    func result(for finding: Finding, _ examination: Examination) -> ProcedureResult {
+        let finding = finding.restricted(to: Set(Self.columns.joined()))
+        guard examination.kind == .files else { return plan(finding, examination) }
+        let node = finding.row["replica"]?.text ?? finding.nodes.first ?? ""
+        let machines = examination.machines
+        let edits = edits(finding)
+        // Settings in YAML, scripts and templates are left to a person.
+        let areEditable = edits.allSatisfy { step in
+            if case .copySecret(_, _, let source) = step.edit, !machines.isConfigFile(source) { return false }
+            return machines.isConfigFile(step.file)
+        }
+        guard areEditable else { return ProcedureResult() }
+        return ProcedureResult(
+            steps: edits.map { RepairStep(finding, on: node, $0.title, .machine(.edit($0, backup: nil))) }
+        )
+    }
+}
+
+/// The order of repairs, regardless of finding: each stage builds on those before.
+enum RepairStage: Int, CaseIterable, Comparable {
+    /// Nodes that are busy or paused answer again.
+    case answers
+    /// Settings, passwords and users: nodes can talk to each other.
+    case settings
+    /// Who belongs to the cluster.
+    case members
+    /// Who is master, and who follows whom.
+    case roles
+    /// Who owns which slot; keys move only to an owner that is settled.
+    case owners
+    case keys
+    /// Replicas and slots are balanced.
+    case layout
+    /// Thresholds that the repaired cluster must meet.
+    case thresholds
+
+    static func < (left: RepairStage, right: RepairStage) -> Bool { left.rawValue < right.rawValue }
+}
+
+/// A procedure's result: steps, or advice if it must not act.
+struct ProcedureResult {
+    var steps: [RepairStep] = []
+    var advice: [String] = []
+}
+
+/// The procedures by the names that rule files use.
+package enum Procedures {
+    private static let all: [any Procedure] = [
+        AlignPasswords(), FormCluster(), AddUncoveredSlots(), CloseOpenSlot(), ReclaimSlots(), FinishMove(),
+        MigrateStrayKeys(),
+        ShareSlots(), UseEmptyMaster(), AddReplica(), FollowOwner(), ForgetNode(), MeetNode(), MeetAgain(),
+        PromoteReplica(),
+        SettleOwners(), GrantReplication(), ResetAnnouncedAddress(), ClearForeignNode(), StopScript(), KeepRunning(),
+        KeepUsers(), AlignSetting(), AllowFailover(), EndPause(), CopyLibrary(), SaveLikeOthers(), RaiseNodeTimeout(),
+        LowerMinReplicas(), TellSentinels(),
+        CloseOrphanedSlot(), SwapReplicas(), FailoverElsewhere(), CorrectFile(), StartServer(), CopyAgain(),
+        PromoteBestCopy(), EnableClusterMode(), CompletePasswords(), RebuildNodesConf(),
+    ]
+
+    package static var names: [String] { all.map { type(of: $0).name } }
+
+    /// The columns that each reads, by its name: all of one list.
+    package static var columns: [String: [[String]]] {
+        Dictionary(uniqueKeysWithValues: all.map { (type(of: $0).name, type(of: $0).columns) })
+    }
+
+    static func named(_ name: String) -> (any Procedure)? {
+        all.first { type(of: $0).name == name }
+    }
+}

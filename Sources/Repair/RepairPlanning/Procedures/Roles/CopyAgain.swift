@@ -1,0 +1,40 @@
+import ClusterModel
+import Diagnosis
+import Examination
+import Facts
+import Localization
+import Nodes
+import RuleFormat
+import Rules
+
+/// Forces a full sync on a replica that has dropped keys on its own.
+///
+/// Data written directly to a replica may be the only copy, so a person decides that case. In a cluster, only a restart
+/// forces a full sync.
+struct CopyAgain: Procedure {
+    static let name = "copy-again"
+    static let stage = RepairStage.roles
+    static let columns: [[String]] = [["evicts", "replica"]]
+
+    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+        guard finding.row["evicts"]?.integer == 1, let replica = examination.member(finding.row["replica"]?.text),
+            replica.nodes == nil, let link = replica.info.flatMap({ ReplicationInfo($0) }),
+            let host = link.masterHost, let port = link.masterPort
+        else { return ProcedureResult() }
+        let modern = "replica-ignore-maxmemory"
+        let name = replica.config?[modern] == nil ? "slave-ignore-maxmemory" : modern
+        var setting = RepairStep(finding, on: replica, "leave key eviction to the master")
+        setting.run = .plain("CONFIG", "SET", name, "yes")
+        setting.undo = .plain("CONFIG", "SET", name, "no")
+        var copy = RepairStep(finding, on: replica, "do a full sync from its master", risk: .disruptive)
+        // With its own replication history, it can't get a partial sync.
+        copy.first = [.plain("REPLICAOF", "NO", "ONE")]
+        copy.run = .plain("REPLICAOF", host, String(port))
+        copy.loses = finding.rule.language.either("it serves no reads while it loads the data", "它在加载数据期间不提供读取")
+        copy.settle = 1000
+        copy.checks = [Condition(replica.name, .linkUp)]
+        copy.checkWithin = 120_000
+        copy.goneWithin = 20_000
+        return ProcedureResult(steps: [setting, .keep(finding, on: replica), copy])
+    }
+}

@@ -1,0 +1,34 @@
+import ClusterModel
+import Diagnosis
+import Examination
+import Facts
+import Nodes
+import RuleFormat
+import Rules
+
+/// Enables failover on a replica, and on its master, which will be a replica after the next failover.
+struct AllowFailover: Procedure {
+    static let name = "allow-failover"
+    static let stage = RepairStage.settings
+    static let columns: [[String]] = [["replica", "master"]]
+
+    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+        let setting = "cluster-replica-no-failover"
+        var result = ProcedureResult()
+        for column in ["replica", "master"] {
+            guard let node = examination.member(finding.row[column]?.text), node.config?[setting]?.text == "yes" else {
+                continue
+            }
+            var step = RepairStep(
+                finding,
+                on: node,
+                "allow it to fail over",
+                .plain("CONFIG", "SET", setting, "no")
+            )
+            step.undo = .plain("CONFIG", "SET", setting, "yes")
+            step.goneWithin = 5_000
+            result.steps += [step, .keep(finding, on: node)]
+        }
+        return result
+    }
+}

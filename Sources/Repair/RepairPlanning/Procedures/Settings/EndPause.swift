@@ -1,0 +1,25 @@
+import ClusterModel
+import Diagnosis
+import Examination
+import Facts
+import Nodes
+import RuleFormat
+import Rules
+
+/// Ends CLIENT PAUSE at a node that answers; one that pauses everything lets no command through before 7.0.
+struct EndPause: Procedure {
+    static let name = "end-pause"
+    static let stage = RepairStage.answers
+    static let columns: [[String]] = [["node"]]
+
+    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+        guard let node = examination.member(finding.row["node"]?.text),
+            (node.info.flatMap { ServerVersion(info: $0) }?.number ?? 0) >= 60_200,
+            // Only FAILOVER ABORT ends the pause of a FAILOVER.
+            node.info?["master_failover_state"] ?? "no-failover" == "no-failover"
+        else { return ProcedureResult() }
+        var step = RepairStep(finding, on: node, "unpause its clients", .plain("CLIENT", "UNPAUSE"))
+        step.goneWithin = 10_000
+        return ProcedureResult(steps: [step])
+    }
+}

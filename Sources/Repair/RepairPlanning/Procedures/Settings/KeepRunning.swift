@@ -1,0 +1,106 @@
+import ClusterModel
+import Diagnosis
+import Examination
+import Facts
+import Hosts
+import Nodes
+import RuleFormat
+import Rules
+
+/// Persists runtime settings that were never in the file.
+///
+/// Where the file was edited since, or has a password that the server lacks, only a person knows which one is meant,
+/// unless the rest of the cluster settles it.
+struct KeepRunning: Procedure {
+    static let name = "keep-running"
+    static let stage = RepairStage.settings
+    static let columns: [[String]] = [["is_new", "node"], ["is_new", "node", "name", "file", "place"]]
+
+    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+        if let result = included(finding, examination) { return result }
+        // Don't persist a value that another finding flags as wrong.
+        guard let node = examination.member(finding.row["node"]?.text), finding.causedBy == nil,
+            !mayBeHarmful(finding, examination),
+            finding.row["is_new"]?.integer == 1 || isOnlyFileWithOtherPassword(finding, examination)
+        else { return ProcedureResult() }
+        var step = RepairStep(finding, on: node, "persist the running settings", .plain("CONFIG", "REWRITE"))
+        step.goneWithin = 10_000
+        return ProcedureResult(steps: [step])
+    }
+
+    /// CONFIG REWRITE leaves included files alone, and a line there may override what it writes.
+    private func included(_ finding: Finding, _ examination: Examination) -> ProcedureResult? {
+        guard let node = finding.row["node"]?.text, let name = finding.row["name"]?.text,
+            let main = finding.row["file"]?.text,
+            let place = finding.row["place"]?.text, let colon = place.lastIndex(of: ":"), place[..<colon] != main
+        else { return nil }
+        let vault = examination.vault
+        let isOnlyDifference =
+            examination.diagnosis.findings.count { $0.rule.id == finding.rule.id && $0.nodes.first == node } == 1
+        guard name == "masterauth", isOnlyDifference, examination.machines.here.contains(node),
+            vault[node, name]?.isEmpty == false, vault[node, name] == vault[node, "requirepass"]
+        else {
+            return ProcedureResult(advice: [
+                "\(place) sets the \(name) of \(node) at its next start, and CONFIG REWRITE does not change included files. "
+                    + "Correct that line."
+            ])
+        }
+        let title = "this included file overrides the config file"
+        let change = FileStep.Edit.copySecret(name: name, from: "requirepass", ofFile: main)
+        let edit = FileStep(
+            rule: finding.rule.id,
+            finding: finding.id,
+            title: title,
+            file: String(place[..<colon]),
+            edit: change,
+            risk: .safe
+        )
+        var step = RepairStep(finding, on: node, title, .machine(.edit(edit, backup: nil)))
+        step.undo = MachineWork.restore(edit, backup: "").words
+        step.goneWithin = 10_000
+        return ProcedureResult(steps: [step])
+    }
+
+    /// Whether an unsaved setting is under suspicion, or its node is in trouble: a restart may be what ends that.
+    private func mayBeHarmful(_ finding: Finding, _ examination: Examination) -> Bool {
+        guard finding.severity == .notice else { return false }
+        return examination.diagnosis.open.contains {
+            $0.nodes.first == finding.nodes.first && ($0.severity >= .error || $0.rule.isSuspect)
+        }
+    }
+
+    /// All nodes run with the same passwords, and the files of most have them: this one would be locked out by a restart.
+    private func isOnlyFileWithOtherPassword(_ finding: Finding, _ examination: Examination) -> Bool {
+        guard let name = finding.row["name"]?.text else { return false }
+        let nodes = examination.sample.nodes
+        let areAlike = ["requirepass", "masterauth"].allSatisfy { name in
+            let passwords = nodes.map { examination.vault[$0.name, name] }
+            return passwords.allSatisfy { $0 != nil && $0 == passwords.first }
+        }
+        let odd = examination.diagnosis.findings.count { $0.rule.id == finding.rule.id && $0.row["name"]?.text == name }
+        return areAlike && odd * 2 < nodes.count
+    }
+}
+
+/// Persists users to the aclfile, or else the config file.
+struct KeepUsers: Procedure {
+    static let name = "keep-users"
+    static let stage = RepairStage.settings
+    static let columns: [[String]] = [["is_new", "node"]]
+
+    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+        guard let node = examination.member(finding.row["node"]?.text), finding.row["is_new"]?.integer == 1 else {
+            return ProcedureResult()
+        }
+        // A person must decide whether to keep a user that exists only on this node.
+        let isExtra = examination.diagnosis.findings.contains {
+            $0.row["node"]?.text == node.name && $0.row["how"]?.text == "extra"
+        }
+        if isExtra { return ProcedureResult() }
+        var step = PersistUsers.step(finding, node)
+        step.undo = []
+        step.undoLast = false
+        step.goneWithin = 10_000
+        return ProcedureResult(steps: [step])
+    }
+}

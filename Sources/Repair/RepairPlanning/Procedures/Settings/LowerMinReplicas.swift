@@ -1,0 +1,38 @@
+import ClusterModel
+import Diagnosis
+import Examination
+import Facts
+import Localization
+import Nodes
+import RuleFormat
+import Rules
+
+/// Lowers min-replicas-to-write to the shard's replica count, if it is higher.
+///
+/// If one of the shard's replicas is down, it should be restored instead. Outside of clusters only Sentinels remember
+/// one that is gone.
+struct LowerMinReplicas: Procedure {
+    static let name = "lower-min-replicas"
+    static let stage = RepairStage.thresholds
+    static let columns: [[String]] = [["node", "replicas", "wanted"]]
+
+    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+        guard let node = examination.member(finding.row["node"]?.text),
+            let wanted = finding.row["wanted"]?.integer, let replicas = finding.row["replicas"]?.integer
+        else { return ProcedureResult() }
+        // Without any replica the limit is working as intended.
+        guard replicas > 0, replicas < wanted else { return ProcedureResult() }
+        let name = node.config?["min-replicas-to-write"] == nil ? "min-slaves-to-write" : "min-replicas-to-write"
+        var step = RepairStep(finding, on: node, "require the \(replicas) replicas that the shard has")
+        step.run = .plain("CONFIG", "SET", name, String(replicas))
+        step.undo = .plain("CONFIG", "SET", name, String(wanted))
+        step.risk = .disruptive
+        step.loses = finding.rule.language.either(
+            "writes are acknowledged with fewer copies than were asked for",
+            "写入得到确认时，副本数将少于原来的要求"
+        )
+        step.goneWithin = 10_000
+        let keep = RepairStep.keep(finding, on: node)
+        return ProcedureResult(steps: [step, keep])
+    }
+}

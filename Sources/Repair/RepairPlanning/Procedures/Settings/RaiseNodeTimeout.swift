@@ -1,0 +1,35 @@
+import ClusterModel
+import Diagnosis
+import Examination
+import Facts
+import Nodes
+import RuleFormat
+import Rules
+
+/// Sets the timeout on all nodes to more than twice the observed pause, up to half a minute.
+struct RaiseNodeTimeout: Procedure {
+    static let name = "raise-node-timeout"
+    static let stage = RepairStage.settings
+    static let columns: [[String]] = [["pause_ms"]]
+
+    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+        guard let pause = finding.row["pause_ms"]?.integer else { return ProcedureResult() }
+        // Too long for any timeout set here.
+        guard pause < 15_000 else { return ProcedureResult() }
+        let wanted = (Int(pause) * 2 / 1_000 + 1) * 1_000
+        guard wanted <= 30_000 else { return ProcedureResult() }
+        var result = ProcedureResult()
+        let setting = "cluster-node-timeout"
+        for node in examination.formed {
+            guard let value = node.config?[setting]?.text, let current = Int(value), current < wanted else { continue }
+            let title = "tolerate pauses like this one; a dead master is replaced that much later"
+            var step = RepairStep(finding, on: node, title, .plain("CONFIG", "SET", setting, String(wanted)))
+            step.undo = .plain("CONFIG", "SET", setting, value)
+            step.guards = [Condition(node.name, .config(name: setting, oneOf: [.text(value)]))]
+            let keep = RepairStep.keep(finding, on: node)
+            result.steps += [step, keep]
+        }
+        if !result.steps.isEmpty { result.steps[result.steps.count - 1].goneWithin = 10_000 }
+        return result
+    }
+}

@@ -1,0 +1,45 @@
+import ClusterModel
+import Examination
+import Nodes
+
+/// A dedicated replication user: masteruser, and its password in masterauth.
+///
+/// The two belong together: a password works only for its user, and requirepass belongs to the default user.
+struct ReplicationLogin {
+    let user: String
+    /// A node that has both.
+    let holder: String
+    let password: Secret
+
+    /// The most common password for this user, preferring nodes that replicate with it; nil if no node has one.
+    init?(_ user: String, _ examination: Examination) {
+        let nodes = examination.sample.nodes.filter { $0.replicationUser == user }
+        let working = nodes.filter { $0.info.flatMap { ReplicationInfo($0) }?.linkStatus == .up }
+        var holders: [Secret: [String]] = [:]
+        for node in working.isEmpty ? nodes : working {
+            guard let password = examination.vault[node.name, "masterauth"], !password.isEmpty else { continue }
+            holders[password, default: []].append(node.name)
+        }
+        let best = holders.max { ($0.value.count, $1.value[0]) < ($1.value.count, $0.value[0]) }
+        guard let best, let holder = best.value.min() else { return nil }
+        self.user = user
+        self.holder = holder
+        password = best.key
+    }
+
+    var masterauth: CommandWord { .secret(node: holder, name: "masterauth", shown: "masterauth") }
+}
+
+extension NodeSample {
+    /// Nil if it logs in as the default user.
+    var replicationUser: String? {
+        guard let user = config?["masteruser"]?.text, !user.isEmpty, user != "default" else { return nil }
+        return user
+    }
+
+    /// What a password was before it is changed: the empty text, or the name of the old one.
+    func previous(_ directive: String) -> CommandWord {
+        let isSet = config?[directive]?.isEmpty == false
+        return isSet ? .secret(node: name, name: directive, shown: "old \(directive)") : .text("")
+    }
+}

@@ -1,0 +1,43 @@
+import ClusterModel
+import Diagnosis
+import Examination
+import Facts
+import Localization
+import Nodes
+import RuleFormat
+import Rules
+
+/// Kills the script that blocks a node; if it has written and can't be killed, fails over to a replica.
+struct StopScript: Procedure {
+    static let name = "stop-script"
+    static let stage = RepairStage.answers
+    static let columns: [[String]] = [["node", "kill_command"]]
+
+    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+        guard let node = finding.row["node"]?.text, let kill = finding.row["kill_command"]?.text,
+            ["SCRIPT KILL", "FUNCTION KILL"].contains(kill)
+        else { return ProcedureResult() }
+        var step = RepairStep(
+            rule: finding.rule.id,
+            findings: [finding.id],
+            title: "kill the script",
+            node: node,
+            run: kill.split(separator: " ").map { .text(String($0)) },
+            risk: .disruptive
+        )
+        step.loses = finding.rule.language.either("its client gets an error", "它的客户端会收到错误")
+        step.checks = [Condition(node, .answers)]
+        let endpoint = examination.sample.nodes.first { $0.name == node }?.endpoint
+        let line = examination.formed.lazy.compactMap { other in
+            other.nodes?.nodes.first { $0.endpoint == endpoint && $0.isMaster && !$0.slots.isEmpty }
+        }.first
+        let why = "if its script has written and can't be killed"
+        guard let line, var takeover = PromoteReplica.takeover(from: line, why, finding, examination),
+            takeover.action == .failover(.force)
+        else {
+            return ProcedureResult(steps: [step])
+        }
+        takeover.isAlternative = true
+        return ProcedureResult(steps: [step, takeover])
+    }
+}

@@ -1,0 +1,37 @@
+import ClusterModel
+import Diagnosis
+import Examination
+import Facts
+import Nodes
+import RuleFormat
+import Rules
+
+/// Gives Sentinels the password of the master that refuses them.
+///
+/// There is no undo: Sentinels never reveal the old password, and it didn't work anyway.
+struct TellSentinels: Procedure {
+    static let name = "tell-sentinels"
+    static let stage = RepairStage.settings
+    static let columns: [[String]] = [["name", "nodes", "teach"]]
+
+    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+        // If only a replica rejects them, its password differs from its master's, and Sentinels use one for both.
+        guard let master = finding.row["teach"]?.text, let name = finding.row["name"]?.text,
+            examination.vault[master, "requirepass"]?.isEmpty == false
+        else { return ProcedureResult() }
+        let sentinels = (finding.row["nodes"]?.text ?? "").split(separator: " ").map(String.init).sorted()
+        var steps = sentinels.compactMap { examination.member($0) }.flatMap { sentinel -> [RepairStep] in
+            let password = CommandWord.secret(node: master, name: "requirepass", shown: "requirepass")
+            let run = [CommandWord].plain("SENTINEL", "SET", name, "auth-pass") + [password]
+            let step = RepairStep(finding, on: sentinel, "tell it the password of \(master)", run)
+            // Before 7.0 it keeps its connections, and never logs in. After a reset it finds the replicas again at once.
+            let version = sentinel.info.flatMap { ServerVersion(info: $0) }
+            guard let version, version.number < 70_000 else { return [step] }
+            let reset = [CommandWord].plain("SENTINEL", "RESET", name)
+            return [step, RepairStep(finding, on: sentinel, "make it reconnect", reset)]
+        }
+        guard !steps.isEmpty else { return ProcedureResult() }
+        steps[steps.count - 1].goneWithin = 30_000
+        return ProcedureResult(steps: steps)
+    }
+}

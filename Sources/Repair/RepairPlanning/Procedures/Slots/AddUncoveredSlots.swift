@@ -1,0 +1,97 @@
+import ClusterModel
+import Diagnosis
+import Examination
+import Facts
+import Nodes
+import RuleFormat
+import Rules
+
+/// Assigns unowned slots to the master that the evidence points to.
+///
+/// Refuses on a partial view: a master that can't be asked may own them, and two owners are worse than none.
+struct AddUncoveredSlots: Procedure {
+    static let name = "add-uncovered-slots"
+    static let stage = RepairStage.owners
+    static let columns: [[String]] = [["owner", "owner_reason", "slots"]]
+
+    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+        guard let owner = finding.row["owner"]?.text, let text = finding.row["slots"]?.text,
+            let slots = SlotSet(text: text),
+            let node = examination.sample.nodes.first(where: { $0.name == owner }), let id = node.id
+        else { return ProcedureResult() }
+        // Nodes that know nobody would each claim a part, and never hear of each other.
+        guard node.nodes?.nodes.count ?? 0 > 1 || examination.views.count == 1 else {
+            return ProcedureResult(advice: [
+                "\(owner) knows no other node, so it gets no slots. If these nodes were a cluster and have lost "
+                    + "their nodes.conf, name all of them: rcdoctor fix HOST:PORT HOST:PORT …"
+            ])
+        }
+        let unseen = examination.unseenMasters
+        guard unseen.isEmpty else {
+            return ProcedureResult(advice: [
+                "slots \(text): \(unseen.joined(separator: ", ")) can't be queried and may own them. "
+                    + "Bring it back, or remove it from the cluster, then run rcdoctor fix again."
+            ])
+        }
+        // This many slots are not lost by accident: their owner may still be running with the keys.
+        let isShare = slots.count * 2 * max(1, examination.masters.count) >= HashSlot.count
+        guard !isShare || ["keys", "hidden_keys"].contains(finding.row["owner_reason"]?.text) else {
+            return ProcedureResult(advice: [
+                "slots \(text): as many as a master has. If it still runs and the others have forgotten it, name it as well: "
+                    + "rcdoctor fix \(owner) HOST:PORT. Whoever gets its slots meanwhile gets them without their keys, and it "
+                    + "deletes those when it finds out. If it is gone for good: CLUSTER ADDSLOTSRANGE on a master."
+            ])
+        }
+        var step = RepairStep(
+            rule: finding.rule.id,
+            findings: [finding.id],
+            title: reason(finding),
+            node: owner,
+            run: .plain("CLUSTER", "ADDSLOTS") + slots.map { .text(String($0)) },
+            risk: .disruptive
+        )
+        // Nodes that still list an old owner learn the new one later.
+        let views = examination.sample.nodes.filter { node in
+            node.state == .answered
+                && node.nodes?.nodes.allSatisfy { $0.slots.intersection(slots).isEmpty } == true
+        }.map(\.name)
+        step.guards = views.map { Condition($0, .slotsBelong(slots, to: nil)) }
+        step.checks = views.map { Condition($0, .slotsBelong(slots, to: id)) }
+        step.checkWithin = 20_000
+        step.undo = .plain("CLUSTER", "DELSLOTS") + slots.map { .text(String($0)) }
+        step.undoNodes = views
+        return ProcedureResult(steps: [step] + gather(slots, at: node, finding, examination))
+    }
+
+    /// Keys of these slots at other masters are moved to the new owner.
+    private func gather(
+        _ slots: SlotSet,
+        at owner: NodeSample,
+        _ finding: Finding,
+        _ examination: Examination
+    ) -> [RepairStep] {
+        holders(of: slots, besides: owner.name, examination).compactMap { name in
+            guard let holder = examination.member(name) else { return nil }
+            let held = examination.sample.slotKeys.filter { $0.node == name && $0.keys > 0 && slots.contains($0.slot) }
+            let set = SlotSet(held.map { $0.slot...$0.slot })
+            return examination.move(.keys, set, from: holder, to: owner).map {
+                examination.moveStep(finding, "move its keys in these slots to \(owner.name)", $0)
+            }
+        }
+    }
+
+    private func holders(of slots: SlotSet, besides owner: String, _ examination: Examination) -> [String] {
+        let holding = examination.sample.slotKeys.filter { slots.contains($0.slot) && $0.keys > 0 && $0.node != owner }
+        return Set(holding.map(\.node)).sorted()
+    }
+
+    private func reason(_ finding: Finding) -> String {
+        switch finding.row["owner_reason"]?.text {
+        case "keys": "it holds keys in these slots"
+        case "hidden_keys": "it alone has keys that no slot shows"
+        case "neighbours": "it owns the slots on both sides"
+        case "one_neighbour": "it owns adjacent slots"
+        default: "it has the fewest slots"
+        }
+    }
+}

@@ -1,0 +1,62 @@
+import ClusterModel
+import Diagnosis
+import Examination
+import Facts
+import Localization
+import Nodes
+import RuleFormat
+import Rules
+
+/// Moves keys from a node that doesn't own their slot to the owner.
+///
+/// Never overwrites the owner's key: an identical stray copy is deleted; if they differ, both are kept.
+struct MigrateStrayKeys: Procedure {
+    static let name = "migrate-stray-keys"
+    static let stage = RepairStage.keys
+    static let columns: [[String]] = [["node", "slots"]]
+
+    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+        guard let node = examination.member(finding.row["node"]?.text), let slots = slots(finding, node, examination)
+        else { return ProcedureResult() }
+        if let objection = examination.partialView { return ProcedureResult(advice: ["slots \(slots): \(objection)"]) }
+        var result = ProcedureResult()
+        var left = slots
+        for owner in examination.masters where owner.name != node.name {
+            let shared = owner.nodes?.myself?.slots.intersection(slots) ?? SlotSet()
+            if shared.isEmpty { continue }
+            left = left.subtracting(shared)
+            guard let move = examination.move(.keys, shared, from: node, to: owner) else { continue }
+            var step = examination.moveStep(
+                finding,
+                "move the keys to the owner of their slots, then close the slots",
+                move
+            )
+            step.loses = finding.rule.language.either(
+                "keys that clients have deleted at the owner since then come back",
+                "客户端此后在槽的所有者上删除的键会重新出现"
+            )
+            // Hidden keys are looked for in all slots; the rescan shows whether any are left.
+            if shared.count <= ShareSlots.stepSize {
+                step.checks += shared.map { Condition(node.name, .keysInSlot($0, 0)) }
+            }
+            result.steps.append(step)
+        }
+        if !left.isEmpty { result.advice.append("slots \(left): nobody owns them; give them an owner first.") }
+        return result
+    }
+
+    /// The slots with keys: named by the finding, or counted at this node where it names a wider range.
+    private func slots(_ finding: Finding, _ node: NodeSample, _ examination: Examination) -> SlotSet? {
+        if let slot = finding.row["slot"]?.integer.map(Int.init) { return SlotSet(range: slot...slot) }
+        guard let named = finding.row["slots"]?.text.flatMap({ SlotSet(text: $0) }) else { return nil }
+        let own = node.nodes?.myself?.slots ?? SlotSet()
+        let counted = examination.sample.slotKeys.filter { $0.node == node.name && $0.keys > 0 }.map(\.slot)
+        var slots = SlotSet()
+        for slot in counted where named.contains(slot) && !own.contains(slot) { slots.insert(slot) }
+        let isHidden = named.contains { examination.hidesKeys(node.name, of: $0) }
+        guard isHidden else { return slots.isEmpty ? named.subtracting(own) : slots }
+        // A slot that is still open is finished by its own repair.
+        let open = examination.masters.flatMap { $0.nodes?.myself?.openSlots ?? [] }
+        return named.subtracting(own).subtracting(SlotSet(open.map { $0.slot...$0.slot }))
+    }
+}

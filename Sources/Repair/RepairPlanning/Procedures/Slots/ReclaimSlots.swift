@@ -1,0 +1,105 @@
+import ClusterModel
+import Diagnosis
+import Examination
+import Facts
+import Nodes
+import RuleFormat
+import Rules
+
+/// Makes an owner reclaim slots that it dropped while all other nodes still assign them to it.
+///
+/// Plans nothing where anybody else claims one of them: then it is a dispute, and not for this node to decide. Two
+/// nodes may each assign them to the other, after a SETSLOT that reached only one side: the one that more nodes name
+/// wins.
+struct ReclaimSlots: Procedure {
+    static let name = "reclaim-slots"
+    static let stage = RepairStage.owners
+    static let columns: [[String]] = [["keys", "node", "observers", "slots"]]
+
+    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+        guard let name = finding.row["node"]?.text, let text = finding.row["slots"]?.text,
+            let slots = SlotSet(text: text),
+            let node = examination.member(name), let id = node.id
+        else { return ProcedureResult() }
+        if let objection = examination.partialView { return ProcedureResult(advice: ["slots \(text): \(objection)"]) }
+        let claimants = examination.sample.nodes.filter { node in
+            node.id != id && node.nodes?.myself.map { !$0.slots.intersection(slots).isEmpty } == true
+        }
+        guard claimants.isEmpty else {
+            return ProcedureResult(advice: [
+                "slots \(text): \(claimants.map(\.name).joined(separator: ", ")) claims them too; settle that first."
+            ])
+        }
+        let rival = examination.diagnosis.findings.first { other in
+            other.rule.id == finding.rule.id && other.id != finding.id && Self.votes(finding) < Self.votes(other)
+                && other.row["slots"]?.text.flatMap { SlotSet(text: $0) }?.intersection(slots).isEmpty == false
+        }
+        if let winner = rival?.row["node"]?.text {
+            return ProcedureResult(advice: ["slots \(text): more nodes name \(winner), so it gets them."])
+        }
+        // If it thinks that another node owns them, correct that without ever leaving them unowned.
+        let unowned = (node.nodes?.nodes ?? []).reduce(slots) { $0.subtracting($1.slots) }
+        let title = "claim the slots that the others give to this node anyway"
+        var (handed, steps): ([RepairStep], [RepairStep]) = ([], [])
+        var own = slots
+        for slot in slots.subtracting(unowned) {
+            if let successor = successor(of: slot, from: node, examination), let successorID = successor.id {
+                handed.append(handOver(slot, to: successor, successorID, finding, examination))
+                own.remove(slot)
+            } else {
+                var step = RepairStep(finding, on: node, title)
+                step.run = .plain("CLUSTER", "SETSLOT", String(slot), "NODE", id.text)
+                steps.append(step)
+            }
+        }
+        if !unowned.isEmpty {
+            var step = RepairStep(finding, on: node, title)
+            step.run = .plain("CLUSTER", "ADDSLOTS") + unowned.map { .text(String($0)) }
+            step.guards = [Condition(name, .slotsBelong(unowned, to: nil))]
+            step.undo = .plain("CLUSTER", "DELSLOTS") + unowned.map { .text(String($0)) }
+            steps.append(step)
+        }
+        guard var last = steps.popLast() else { return ProcedureResult(steps: handed) }
+        last.checks = views(examination).map { Condition($0, .slotsBelong(own, to: id)) }
+        last.checkWithin = 20_000
+        return ProcedureResult(steps: handed + steps + [last])
+    }
+
+    /// The node that already has all keys of the slot.
+    ///
+    /// A reshard ended after the source gave the slot away and before the target took it. Back at the source, clients would
+    /// find it empty.
+    private func successor(of slot: Int, from node: NodeSample, _ examination: Examination) -> NodeSample? {
+        guard let target = node.nodes?.nodes.first(where: { $0.slots.contains(slot) })?.id,
+            let successor = examination.sample.nodes.first(where: { $0.id == target }),
+            (examination.keys(in: slot, at: successor.name) ?? 0) > 0,
+            (examination.keys(in: slot, at: node.name) ?? 0) == 0
+        else { return nil }
+        return successor
+    }
+
+    private func handOver(
+        _ slot: Int,
+        to successor: NodeSample,
+        _ id: NodeID,
+        _ finding: Finding,
+        _ examination: Examination
+    ) -> RepairStep {
+        var step = RepairStep(finding, on: successor, "take the slot whose keys it already has")
+        step.run = .plain("CLUSTER", "SETSLOT", String(slot), "NODE", id.text)
+        step.checks = views(examination).map { Condition($0, .slotsBelong(SlotSet(range: slot...slot), to: id)) }
+        step.checkWithin = 20_000
+        return step
+    }
+
+    private func views(_ examination: Examination) -> [String] {
+        examination.sample.nodes.filter { $0.state == .answered }.map(\.name)
+    }
+
+    /// Ranks by keys, then by how many nodes name it; ties go by name.
+    private static func votes(_ finding: Finding) -> (Int64, Int64, String) {
+        (
+            finding.row["keys"]?.integer ?? 0, finding.row["observers"]?.integer ?? 0, finding.row["node"]?.text ?? ""
+        )
+    }
+}

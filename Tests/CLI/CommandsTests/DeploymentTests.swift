@@ -1,0 +1,181 @@
+import CommandSupport
+import Foundation
+import TestSupport
+import Testing
+
+/// Compose files, manifests, scripts and units.
+///
+/// `make deployments` compares the same fixtures with the real tools.
+@Suite struct DeploymentTests {
+    private func fixture(_ name: String) throws -> String {
+        try ProjectFolder.url().appending(path: "fixtures/deployments/\(name)").path
+    }
+
+    private func scan(_ targets: [String]) async throws -> ScanReport {
+        let folder = try TemporaryFolder("deployment")
+        defer { folder.remove() }
+        let snapshot = folder.file("scan.rcd")
+        let run = try await folder.run(["scan"] + targets + ["--format", "json", "--save", snapshot])
+        let saved = try #require(FileManager.default.contents(atPath: snapshot), "\(run.text)")
+        #expect(!run.text.contains("fixture-secret") && saved.range(of: Data("fixture-secret".utf8)) == nil)
+        return try ScanReport(run)
+    }
+
+    /// By fixture: all rules with errors, and texts that findings must have.
+    private static let cases: [(name: String, errors: Set<String>, texts: [String])] = [
+        ("container-paths", [], []),
+        ("unpacked-server-beside-nodes", [], []),
+        ("include-from-working-folder", [], []),
+        ("valkey-file-old-redis-on-path", [], []),
+        ("template", [], []),
+        ("unrelated-servers", [], []),
+        ("nodes-conf-without-vars", [], []),
+        ("aof-line-ends-changed", ["persistence/aof-corrupt"], ["line ends"]),
+        ("sentinel-name-not-resolved", ["config/refused-by-server"], ["s1/sentinel.conf:2: from 6.2 on"]),
+        ("compose-published-ports-no-announce", [], ["docker-compose.yml:4: the client port is published for 3"]),
+        ("compose-announces-loopback", ["network/announce-ip-wrong"], ["b:6379 announces a loopback address"]),
+        (
+            "compose-containers-fail", ["config/port-used-twice", "config/daemonize-under-supervisor"],
+            ["b and a both claim host port 7001", "d and c both claim the address 10.5.0.3", "container of e:6379"]
+        ),
+        ("compose-containers-start", [], []),
+        ("kubernetes-configmap", [], ["cache-5:6379 has protected-mode no", "nothing keeps 6 pods"]),
+        ("unit", ["config/refused-by-server"], ["redis-7100.service:3: maxmemory takes"]),
+        (
+            "script-with-loop", ["config/refused-by-server"],
+            ["node.conf.tmpl:4: no server knows", "but not its bus port 17102"]
+        ),
+        (
+            "compose-features",
+            ["config/refused-by-server", "topology/nodes-conf-shared", "persistence/persistence-files-shared"],
+            [
+                "base.yaml:4: Redis 6.2 does not know the directive cluster-port", "compose.yaml:12: first is limited",
+                "cache sets REDIS_PASSWORD", "such as third:7104",
+            ]
+        ),
+        (
+            "sentinels-built-here",
+            [
+                "replication/masterauth-missing", "auth/password-not-on-every-node", "sentinel/quorum-too-high",
+                "sentinel/login-refused",
+            ],
+            ["sentinel/sentinel.conf:2: main has a quorum of 4"]
+        ),
+        (
+            "kubernetes-init-container", ["config/refused-by-server", "replication/masterauth-missing"],
+            ["store.yaml:13: maxmemory-policy takes", "store-2:6379 cannot sync: store-0:6379", "/data is on no"]
+        ),
+        ("replicas-within-reach", [], ["127.0.0.1:7101 accepts clients without a password"]),
+        (
+            "replicas-out-of-reach", ["replication/replication-link-down"],
+            ["by-published-port:6379 can't replicate", "on-other-network:6379 can't replicate"]
+        ),
+        ("sentinel-file-read-only", ["config/refused-by-server"], ["compose.yaml:2: a Sentinel must write to"]),
+        (
+            "kubernetes-cluster-mistakes", ["config/refused-by-server"],
+            [
+                "store.yaml:7: a cluster node must write to", "store-0:6379 listens on 127.0.0.1 only",
+                "$(POD_IP) is not defined",
+            ]
+        ),
+    ]
+
+    @Test("each fixture has the errors that it should have, and no others", arguments: cases.map(\.name))
+    func fixtures(_ name: String) async throws {
+        let expected = try #require(Self.cases.first { $0.name == name })
+        let report = try await scan([try fixture(name)])
+        let messages = report.findings.map(\.message)
+        #expect(report.serious == expected.errors, "\(messages)")
+        for text in expected.texts { #expect(messages.contains { $0.contains(text) }, "\(text) in \(messages)") }
+    }
+
+    @Test("advice names what can be edited, and sends no setting to a server that was never asked")
+    func advice() async throws {
+        let folder = try TemporaryFolder("deployment")
+        defer { folder.remove() }
+        let run = try await folder.run([
+            "scan", try fixture("compose-features"), try fixture("replicas-within-reach"),
+        ])
+        #expect(!run.output.contains("/[") && !run.output.contains("CONFIG SET m"), "\(run.output)")
+        #expect(run.output.contains("Give each container a volume"), "\(run.output)")
+        #expect(run.output.contains("  maxmemory '0'\n"), "\(run.output)")
+    }
+
+    @Test("a config file that no mount provides makes the scan incomplete")
+    func unread() async throws {
+        let folder = try TemporaryFolder("deployment")
+        defer { folder.remove() }
+        let run = try await folder.run(["scan", try fixture("kubernetes-config-not-mounted")])
+        #expect(!run.output.contains("No problems found") && run.output.contains("redis.conf"), "\(run.text)")
+    }
+
+    @Test("an anonymous snapshot has the same findings, and no names of services")
+    func anonymous() async throws {
+        let folder = try TemporaryFolder("deployment")
+        defer { folder.remove() }
+        let (path, hidden) = (try fixture("compose-features"), folder.file("hidden.rcd"))
+        let run = try await folder.run(["scan", path, "--save", hidden, "--anonymize", "--format", "json"])
+        let again = try await folder.run(["scan", hidden, "--format", "json"])
+        #expect(try ScanReport(again).findings.map(\.rule).sorted() == ScanReport(run).findings.map(\.rule).sorted())
+        #expect(!again.output.contains("third") && !again.output.contains("compose-features"), "\(again.output)")
+    }
+
+    @Test("--server names the version that will read a file")
+    func server() async throws {
+        let folder = try fixture("valkey-file-old-redis-on-path")
+        #expect(try await scan([folder, "--server", "redis-7.2"]).findings(of: "config/refused-by-server").count == 2)
+        #expect(try await scan([folder, "--server", "valkey-8"]).serious.isEmpty)
+    }
+
+    @Test("a file that is named is examined as what it is")
+    func named() async throws {
+        func errors(_ name: String) async throws -> Set<String> {
+            try await scan(["--conf", try fixture(name)]).serious
+        }
+        #expect(try await errors("nodes-conf-without-vars/nodes.conf").isEmpty)
+        #expect(try await errors("aof-line-ends-changed/appendonly.aof") == ["persistence/aof-corrupt"])
+        let folder = try TemporaryFolder("deployment")
+        defer { folder.remove() }
+        try folder.write("REDIS0009cut", to: "copy")
+        try folder.write("user app on nopas\n", to: "users")
+        let loose = try await scan(["--conf", folder.file("copy"), folder.file("users")])
+        #expect(loose.serious == ["persistence/rdb-corrupt", "config/bad-acl-file"])
+        #expect(try await errors("kubernetes-init-container/store.yaml").contains("config/refused-by-server"))
+    }
+
+    @Test(
+        "fix edits neither YAML, nor templates, nor spare files",
+        arguments: ["script-with-loop", "kubernetes-init-container", "unpacked-server-beside-nodes"]
+    )
+    func leftAlone(_ name: String) async throws {
+        let folder = try TemporaryFolder("deployment")
+        defer { folder.remove() }
+        let run = try await folder.run(["fix", try fixture(name)])
+        #expect(
+            run.exit == (name == "unpacked-server-beside-nodes" ? 0 : 1) && !run.output.contains("--apply"),
+            "\(run.text)"
+        )
+    }
+
+    @Test("nothing in a script is run, and scripts and YAML that never end are bounded")
+    func hostile() async throws {
+        let folder = try TemporaryFolder("deployment")
+        defer { folder.remove() }
+        let trace = folder.file("trace")
+        let aliases = (1...40).map { "a\($0): &a\($0) [*a\($0 - 1), *a\($0 - 1)]" }.joined(separator: "\n")
+        let files = [
+            "run.sh": "touch \(trace); echo x > \(trace); redis-server --port $(mkdir \(trace); date)",
+            "calls.sh": "f() { f; f; }; f; redis-server",
+            "grows.sh": "x=redis; while true; do x=$x$x; done",
+            "nested.sh": "redis-server " + String(repeating: "$(\"${a:-", count: 5000),
+            "aliases.yaml": "image: redis\na0: &a0 x\n\(aliases)",
+            "nested.yaml": "image: redis\na: " + String(repeating: "[", count: 100_000),
+        ]
+        for (name, text) in files {
+            try folder.write(text, to: name)
+            let run = try await folder.run(["scan", "--conf", folder.file(name)])
+            #expect(run.exit == (name == "run.sh" ? 0 : 66), "\(name): \(run.text)")
+        }
+        #expect(!FileManager.default.fileExists(atPath: trace))
+    }
+}

@@ -1,0 +1,71 @@
+import CommandSupport
+import Foundation
+import TestSupport
+import Testing
+
+/// What the program says about itself.
+@Suite struct HelpTests {
+    private static let commands = [
+        "", "scan", "pcap", "fix", "diff", "explain", "lab", "lab up", "lab break", "lab heal", "rules", "rules list",
+        "why", "watch", "history", "upgrade", "manual", "lab status", "lab list", "lab write", "lab verify", "lab down",
+        "rules show", "rules check", "rules test", "rules new", "rules docs", "rules mutate", "facts", "query",
+        "keys",
+    ]
+
+    @Test("help begins with examples, fits 80 columns, and is the same however it is asked for", arguments: commands)
+    func help(command: String) async throws {
+        let words = command.split(separator: " ").map(String.init)
+        let page = try await run(words + ["--help"])
+        #expect(page.exit == 0 && page.errors.isEmpty, "\(page.text)")
+        #expect(page.output.contains("Usage  rcdoctor \(command)"), "\(page.output)")
+        for line in page.output.split(separator: "\n") { #expect(line.count <= 80, "\(line)") }
+        #expect(try await run(["help"] + words).output == page.output)
+        let example = page.output.range(of: "\n  rcdoctor ")
+        let options = page.output.range(of: "\nOptions\n")
+        if let example, let options { #expect(example.lowerBound < options.lowerBound) }
+    }
+
+    @Test("without arguments it says where to begin")
+    func alone() async throws {
+        let run = try await run([])
+        #expect(run.exit == 0 && run.output.contains("rcdoctor scan 10.0.0.11:7000"), "\(run.text)")
+        #expect(run.output.contains("rcdoctor --help"))
+    }
+
+    @Test("explain shows an example, and the query only with -v")
+    func explain() async throws {
+        let short = try await run(["explain", "operations/toolchain"])
+        #expect(short.exit == 0 && short.output.contains("redis-trib.rb needs Ruby"), "\(short.text)")
+        #expect(!short.output.contains("SELECT") && !short.output.contains("MACHINE"))
+        #expect(try await run(["explain", "toolchain", "-v"]).output.contains("SELECT"))
+        let chinese = try await run(["explain", "replication/masterauth-missing", "--lang", "zh"])
+        #expect(chinese.output.contains("示例") && chinese.output.contains("没有设置 masterauth"), "\(chinese.text)")
+    }
+
+    @Test("every rule has an example that it finds something in")
+    func examples() async throws {
+        let list = try await run(["rules", "list"])
+        let ids = list.output.split(separator: "\n").compactMap { $0.split(separator: " ").first.map(String.init) }
+        #expect(ids.count > 250)
+        // Some of each area: a program is started for each.
+        for id in ids.enumerated().filter({ $0.offset % 25 == 0 }).map(\.element) {
+            let page = try await run(["explain", id])
+            #expect(page.output.contains("\nExample\n"), "\(id): \(page.text)")
+        }
+    }
+
+    @Test("facts begins with an index; a table has its columns")
+    func facts() async throws {
+        let index = try await run(["facts"]).output
+        #expect(index.split(separator: "\n").count < 300 && index.contains("\n  replica_link "), "\(index)")
+        #expect(!index.contains("master_port"))
+        #expect(try await run(["facts", "replica_link"]).output.contains("down_seconds"))
+        #expect(try await run(["facts", "--all"]).output.contains("down_seconds"))
+    }
+
+    private func run(_ arguments: [String]) async throws -> ProgramRun {
+        let folder = try TemporaryFolder("help")
+        defer { folder.remove() }
+        return try await folder.run(arguments)
+    }
+}

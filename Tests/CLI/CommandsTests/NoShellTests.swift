@@ -1,0 +1,47 @@
+import ClusterModel
+import CommandSupport
+import Foundation
+import TestSupport
+import Testing
+
+/// What must not stand in the sources, whoever adds to them.
+@Suite struct NoShellTests {
+    /// Where a shell is meant: the practice cluster, whose servers are limited by a shell that then becomes the server; the
+    /// scripts that are sent to other machines, the same each time; and the operator's own command for `watch --on-change`.
+    ///
+    /// One file names shells only to recognize them in the scripts that it reads.
+    private static let places = [
+        "Lab/", "Collect/MachineAccess/MachineAccess.swift", "Repair/RepairExecution/Machines/ShellCommand.swift",
+        "Core/Platform/Processes/ShellScript.swift", "Present/Watch/ChangeHook.swift",
+        "Collect/Deployments/Shell/ShellPrograms.swift",
+    ]
+
+    @Test("no shell, and no program by way of one, in anything that examines or repairs")
+    func noShell() async throws {
+        // A case of an enumeration may have the name of a function.
+        let forbidden =
+            #"/bin/(ba|da|z)?sh\b|"(ba|da|z)?sh"|\bShellScript\.|\b((?<!\.|func )system|popen|wordexp|execlp?|execvp?e?)\s*\("#
+        let sources = try ProjectFolder.url().appending(path: "Sources").path + "/"
+        let search = try await ProgramRun.start(
+            "grep",
+            ["-rnP", "--include=*.swift", "--include=*.[ch]", forbidden, sources]
+        ).end()
+        #expect(search.exit == 0, "the search finds the places where a shell is meant: \(search.errors)")
+        for line in search.output.split(separator: "\n") {
+            #expect(Self.places.contains { line.hasPrefix(sources + $0) }, "\(line)")
+        }
+    }
+
+    @Test("a password among the arguments is warned about, and shown nowhere")
+    func warning() async throws {
+        let folder = try TemporaryFolder("warning")
+        defer { folder.remove() }
+        for words in [["-a", "hunter2"], ["--pass", "hunter2"], ["-u", "redis://:hunter2@127.0.0.1:1"]] {
+            let run = try await folder.run(["scan"] + (words[0] == "-u" ? [] : ["127.0.0.1:1"]) + words)
+            #expect(run.errors.contains("can be seen by others") && run.errors.contains("REDISCLI_AUTH"), "\(run.text)")
+            #expect(!run.text.contains("hunter2"))
+        }
+        let quiet = try await folder.run(["scan", "127.0.0.1:1", "-a", "hunter2", "--no-auth-warning"])
+        #expect(!quiet.errors.contains("can be seen by others"))
+    }
+}

@@ -1,0 +1,96 @@
+import CommandSupport
+import Foundation
+import TestSupport
+import Testing
+
+/// What only a running cluster would show is found in its files: who could log in where, who knows whom, who owns which slot.
+@Suite struct OfflineClusterTests {
+    /// Three masters with a replica each, stopped one after the other, with these lines added to the files of some.
+    private func scan(_ lines: [Int: String] = [:], _ change: (FileClusterFolder) throws -> Void = { _ in })
+        async throws
+        -> ScanReport
+    {
+        try await FileClusterFolder.with { cluster in
+            for port in 9001...9006 {
+                try cluster.write(port, Self.nodesConf(of: port), to: "nodes.conf")
+                try cluster.append(port, "appendonly no\nbind 127.0.0.1\nrequirepass One-1\nmasterauth One-1")
+                if let line = lines[port] { try cluster.append(port, line) }
+            }
+            try change(cluster)
+            return try await cluster.scan().report
+        }
+    }
+
+    private static func id(_ port: Int) -> String { String(repeating: "\(port % 10)", count: 40) }
+
+    private static func nodesConf(of owner: Int) -> String {
+        let roles = [9001: "0-5460", 9002: "5461-10922", 9003: "10923-16383"]
+        let lines = (9001...9006).map { port in
+            let role = roles[port] == nil ? "slave \(id(port - 3))" : "master -"
+            // Who was stopped first counts as failed for the others.
+            let flags = port == owner ? "myself," : ""
+            let state = port < owner ? ",fail" : ""
+            let parts = role.split(separator: " ")
+            return
+                "\(id(port)) 127.0.0.1:\(port)@\(port + 10_000) \(flags)\(parts[0])\(state) \(parts[1]) 0 0 \(port - 9000) "
+                + "\(port < owner ? "disconnected" : "connected") \(roles[port] ?? "")"
+        }
+        return lines.joined(separator: "\n") + "\nvars currentEpoch 4 lastVoteEpoch 0\n"
+    }
+
+    @Test("files that were left one after the other are healthy")
+    func healthy() async throws {
+        let report = try await scan()
+        #expect(report.findings.isEmpty, "\(report.findings)")
+        #expect(report.cluster.state == "unknown" && report.cluster.nodes == 0)
+    }
+
+    @Test("a wrong password, a user without permissions, writes that wait for more replicas than there are")
+    func replication() async throws {
+        let wrong = try await scan([9004: "masterauth Other-2"])
+        #expect(
+            wrong.findings(of: "replication/masterauth-wrong").map(\.nodes) == [["127.0.0.1:9004", "127.0.0.1:9001"]]
+        )
+        let poor = try await scan([9001: "user default on >One-1 ~* &* +@all -@dangerous"])
+        #expect(poor.findings.first?.rule == "replication/replication-user-noperm", "\(poor.findings)")
+        let waiting = try await scan([9001: "min-replicas-to-write 2"])
+        #expect(waiting.subjects(of: "replication/min-replicas-blocks-writes") == ["127.0.0.1:9001"])
+    }
+
+    @Test("a key of another certificate, and a misspelt ACL category")
+    func refusedFiles() async throws {
+        let tls = try await TestCertificates(hosts: "IP:127.0.0.1", days: 90)
+        defer { tls.folder.remove() }
+        let certificate = "tls-auth-clients no\ntls-cert-file \(tls.certificate)\ntls-key-file "
+        let report = try await scan([
+            9001: "tls-port 9011\n" + certificate + tls.key,
+            9002: "tls-port 9012\n" + certificate + tls.folder.file("ca.key"),
+            9003: "aclfile users.acl",
+        ]) {
+            // The certificates are elsewhere on this machine, so the file must be known to belong here.
+            try $0.append(9002, "dir \($0.path)/9002")
+            try $0.write(
+                9003,
+                "user default on >One-1 ~* &* +@all\nuser app on >x ~* +@reads +@json\n",
+                to: "users.acl"
+            )
+        }
+        #expect(report.subjects(of: "config/refused-by-server") == ["127.0.0.1:9002"], "\(report.findings)")
+        #expect(report.subjects(of: "config/bad-acl-file") == ["127.0.0.1:9003"])
+    }
+
+    @Test("one id twice, a lost nodes.conf, slots that nobody owns")
+    func identity() async throws {
+        let cloned = try await scan { try $0.write(9002, Self.nodesConf(of: 9003), to: "nodes.conf") }
+        #expect(cloned.findings.first?.rule == "topology/cloned-node", "\(cloned.findings)")
+        let lost = try await scan { try FileManager.default.removeItem(atPath: $0.file(9002, "nodes.conf")) }
+        #expect(lost.findings.first?.rule == "topology/node-identity-lost", "\(lost.findings)")
+        let gap = try await scan { cluster in
+            for port in 9001...9006 {
+                let text = Self.nodesConf(of: port).replacing(" 5461-10922", with: " 5461-10000")
+                try cluster.write(port, text, to: "nodes.conf")
+            }
+        }
+        #expect(gap.findings(of: "slots/slot-uncovered").count == 1, "\(gap.findings)")
+    }
+}

@@ -1,0 +1,27 @@
+import CommandSupport
+import TestSupport
+import Testing
+
+@Suite struct ParameterTests {
+    @Test("a setting changes a parameter in the rule and in its cases, and explain says where each applies")
+    func parameters() async throws {
+        let folder = try TemporaryFolder("settings")
+        defer { folder.remove() }
+        try folder.write("parameters: { network/way-slow: { milliseconds: 777 } }", to: "settings.yaml")
+        let run = try await folder.run(["explain", "way-slow", "-v", "--config", folder.file("settings.yaml")])
+        #expect(
+            run.output.ranges(of: "milliseconds = 777 ms").count == 2 && run.output.contains("'capture')"),
+            "\(run.text)"
+        )
+    }
+
+    @Test("a parameter of the rule that only a case uses is rejected")
+    func misplacedParameter() async throws {
+        let folder = try TemporaryFolder("rules")
+        defer { folder.remove() }
+        let rule = try ProjectFolder.text("rules/network/way-slow.yaml")
+        try folder.write(rule.replacing("l.ms > :milliseconds", with: "l.ms > 50"), to: "way-slow.yaml")
+        let run = try await folder.run(["rules", "check", "--nodes", "0", folder.file("way-slow.yaml")])
+        #expect(run.exit == 1 && run.text.contains("declare it in the case 'capture'"), "\(run.text)")
+    }
+}

@@ -1,0 +1,34 @@
+import CommandSupport
+import Foundation
+import TestSupport
+import Testing
+
+@Suite struct SavedScanTests {
+    @Test(
+        "of a module only the path is reported and saved",
+        arguments: [
+            "loadmodule /opt/search.so PASSWORD hunter2", #"LoadModule "/opt/search.so PASSWORD hunter2""#,
+        ]
+    )
+    func moduleArguments(line: String) async throws {
+        try await FileClusterFolder.with { cluster in
+            try cluster.append(9001, line)
+            let file = cluster.folder.file("scan.rcd")
+            let scan = try await cluster.doctor("scan", cluster.path, "--format", "json", "--save", file)
+            #expect(try Data(contentsOf: URL(filePath: file)).range(of: Data("hunter2".utf8)) == nil)
+            #expect(!scan.text.contains("hunter2"))
+            let query = try await cluster.doctor("query", "SELECT DISTINCT value FROM config WHERE name = 'loadmodule'")
+            #expect(query.output == "value\n/opt/search.so\n")
+        }
+    }
+
+    @Test("a query prints all its rows, also more than a rule may return")
+    func manyRows() async throws {
+        try await FileClusterFolder.with { cluster in
+            _ = try await cluster.scan()
+            let sql = "WITH RECURSIVE t(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM t WHERE n < 10001) SELECT n FROM t"
+            #expect(try await cluster.doctor("query", sql).output.hasSuffix("\n10000\n10001\n"))
+        }
+    }
+
+}

@@ -1,0 +1,101 @@
+import ClusterModel
+import Foundation
+import TestSupport
+import Testing
+
+@testable import MachineAccess
+@testable import Platform
+
+/// What a shell tells of files is what we would have read ourselves.
+@Suite struct FileTreeTests {
+    /// Asks a shell until nothing is open, as a look at a machine does.
+    private func seen<Answer: Sendable>(_ scan: (FileTree) throws -> Answer) async throws -> (Answer, Answer) {
+        let remote = RemoteFiles("m")
+        let session = try ShellSession(["sh"], within: .seconds(10), silence: .seconds(10))
+        defer { session.close() }
+        var isFirst = true
+        while true {
+            let answer = Result { try scan(FileTree(remote)) }
+            let queries = remote.takeOpen()
+            guard !queries.isEmpty else { return (try answer.get(), try scan(FileTree())) }
+            let (answers, trouble) = await session.ask(queries, isFirst: isFirst)
+            isFirst = false
+            if let trouble { throw trouble }
+            remote.learn(queries, answers)
+        }
+    }
+
+    @Test("bytes, ends, sizes, permissions, links and folders")
+    func reading() async throws {
+        let folder = try TemporaryFolder("tree")
+        defer { folder.remove() }
+        let name = folder.file("a file with 'quotes' $(and) `more`.conf")
+        let bytes = Data((0..<100_000).map { UInt8(truncatingIfNeeded: $0 * 7) } + Array("\nrcdoctor- 0\n".utf8))
+        try bytes.write(to: URL(fileURLWithPath: name))
+        try FileManager.default.createSymbolicLink(atPath: folder.file("link"), withDestinationPath: "nowhere")
+        let (there, here) = try await seen { files in
+            try [
+                "\(files.read(name) == Array(bytes))", "\(files.read(name, .end(10)))",
+                "\(files.read(name, .start(3)))",
+                "\(files.status(name))", "\(files.link(folder.file("link")) ?? "")",
+                "\(files.entries(in: folder.path).sorted { $0.name < $1.name })",
+                "\(files.entries(in: "/proc/self").count > 5)",
+                "\(files.matches(folder.path + "/*.c?nf"))", "\(files.space("/")?.total ?? 0)",
+                files.line("/proc/sys/kernel/hostname") ?? "", "\(files.fields("/proc/meminfo")["MemTotal"] ?? 0)",
+            ]
+        }
+        #expect(there == here)
+        #expect(there[0] == "true")
+    }
+
+    @Test("what can't be read says why, and a pipe keeps nobody waiting")
+    func troubles() async throws {
+        let folder = try TemporaryFolder("tree")
+        defer { folder.remove() }
+        mkfifo(folder.file("pipe"), 0o600)
+        let (there, here) = try await seen { files in
+            ["nothing", "pipe", "nothing/below"].map { name in
+                do throws(FileTrouble) {
+                    return "\(try files.read(folder.file(name)).count)"
+                } catch {
+                    return "\(error.isMissing) \(error.isDenied)"
+                }
+            }
+        }
+        #expect(there == here)
+        #expect(there == ["true false", "false false", "true false"])
+    }
+
+    @Test("a program that leads nowhere is named with its own words, and one that is silent costs its time once")
+    func refusals() async throws {
+        for (command, words) in [
+            (["sh", "-c", "echo Permission denied >&2; exit 255"], "Permission denied"),
+            (["sleep", "30"], "it did not answer in time"), (["no-such-program"], "can't be started"),
+        ] {
+            let clock = ContinuousClock.now
+            var said = ""
+            do {
+                let session = try ShellSession(command, within: .seconds(10), silence: .milliseconds(300))
+                defer { session.close() }
+                said = await session.ask([ShellQuery.clock], isFirst: true).trouble.map { "\($0)" } ?? "nothing"
+            } catch {
+                said = "\(error)"
+            }
+            #expect(said.contains(words), "\(command): \(said)")
+            #expect(ContinuousClock.now - clock < .seconds(9))
+        }
+    }
+
+    @Test("addresses from nodes are names, or are refused")
+    func addresses() throws {
+        let access = MachineAccess(.ssh(user: "ops", config: nil), usesSudo: true)
+        let command = try access.command(for: .init(host: "10.0.0.1", port: 7000), Routes())
+        #expect(command.suffix(5) == ["--", "10.0.0.1", "sudo", "-n", "sh"])
+        for host in ["-oProxyCommand=x", "a;b", "a b", "$(x)", ""] {
+            #expect(throws: ShellTrouble.self) { try access.command(for: .init(host: host, port: 1), Routes()) }
+        }
+        let via = MachineAccess(.command(["docker", "exec", "-i", "redis-{port}"]))
+        let words = try via.command(for: .init(host: "h", port: 7001), Routes())
+        #expect(words == ["docker", "exec", "-i", "redis-7001", "sh"])
+    }
+}

@@ -1,0 +1,76 @@
+import ClusterModel
+import Facts
+import Testing
+
+@testable import Nodes
+
+@Suite struct CountersTests {
+    private let start = ContinuousClock.now
+
+    private func counters(_ text: String, after time: Duration = .zero, own: Int = 0) -> Counters {
+        let info = InfoText(text)
+        return Counters(
+            info,
+            commandStats: info.entries.filter { $0.field.hasPrefix("cmd") },
+            at: start + time,
+            own: own
+        )
+    }
+
+    private func rates(_ earlier: String, _ later: String, _ window: Duration = .milliseconds(500), own: Int = 0)
+        -> [String]
+    {
+        counters(later, after: window).rates(since: counters(earlier, own: own), node: "h:1")
+            .map { "\($0.name) +\(Int($0.difference)) \(Int($0.perSecond))/s" }
+    }
+
+    @Test("counters and errors by their difference")
+    func differences() {
+        #expect(
+            rates(
+                "run_id:a\nevicted_keys:10\nused_memory:5\nerrorstat_MOVED:count=7\n",
+                "run_id:a\nevicted_keys:30\nused_memory:9\nerrorstat_MOVED:count=8\nerrorstat_ASK:count=2\n"
+            ) == ["errorstat_ASK +2 4/s", "errorstat_MOVED +1 2/s", "evicted_keys +20 40/s"]
+        )
+    }
+
+    @Test("the scan's own commands are not counted as load")
+    func own() {
+        let name = "total_commands_processed"
+        #expect(rates("\(name):0\n", "\(name):5500\n", own: 5461) == ["\(name) +39 78/s"])
+    }
+
+    @Test("failures of a command count only against earlier command statistics")
+    func failures() {
+        let later = "cmdstat_get:calls=9,rejected_calls=2,failed_calls=3\n"
+        #expect(
+            rates("cmdstat_set:calls=1,rejected_calls=0,failed_calls=0\n", later) == [
+                "cmdfailed_get +3 6/s", "cmdrejected_get +2 4/s",
+            ]
+        )
+        #expect(rates("evicted_keys:0\n", later).isEmpty)
+    }
+
+    @Test("errors, evictions and many connections are worth measuring, unlike the errors of earlier scans")
+    func trouble() {
+        for text in ["errorstat_OOM:count=10", "evicted_keys:1", "total_connections_received:900"] {
+            #expect(counters(text).showsTrouble, "\(text)")
+        }
+        #expect(
+            !counters("errorstat_ERR:count=40\ncmdstat_cluster|nodes:rejected_calls=0,failed_calls=40").showsTrouble
+        )
+    }
+
+    @Test("an extract without the run id is of the same run")
+    func extract() {
+        #expect(rates("run_id:a\nevicted_keys:1\n", "evicted_keys:2\n") == ["evicted_keys +1 2/s"])
+    }
+
+    @Test("nothing after a restart, a reset or within a moment")
+    func unknown() {
+        #expect(rates("run_id:a\nevicted_keys:1\n", "run_id:b\nevicted_keys:2\n").isEmpty)
+        #expect(rates("evicted_keys:5\n", "evicted_keys:2\n").isEmpty)
+        #expect(rates("evicted_keys:1\n", "evicted_keys:2\n", .milliseconds(1)).isEmpty)
+        #expect(rates("used_memory:1\n", "evicted_keys:2\n").isEmpty)
+    }
+}

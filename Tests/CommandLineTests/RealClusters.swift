@@ -1,2 +1,0 @@
-/// Everything that is proved on real servers with the built binary.
-enum RealClusters {}

@@ -1,0 +1,89 @@
+import Capture
+import Diagnosis
+import Examination
+import Facts
+import Foundation
+import RuleFormat
+import StockRules
+import TestSupport
+import Testing
+
+/// How a capture was made does not change what it shows.
+@Suite struct CaptureInvarianceTests {
+    private struct Result: Equatable {
+        let first: String?
+        /// Warnings and worse, with their nodes.
+        let findings: Set<String>
+        let counts: [Int]
+
+        init(_ paths: [String]) async throws {
+            let traffic = try CaptureRun(paths: paths).analyze()
+            var sources = Sources()
+            sources.traffic = traffic
+            let all = try await Examiner(rules: StockRules.all, toolVersion: "test").examine(sources).diagnosis.findings
+            first = all.first?.rule.id
+            findings = Set(all.filter { $0.severity >= .warning }.map { "\($0.rule.id) \($0.nodes)" })
+            let quality = traffic.quality
+            counts = [quality.connections, quality.commands, quality.replies, quality.busMessages]
+        }
+    }
+
+    /// RCDOCTOR_TEST_CAPTURES is `all`, or the name of one.
+    private static let captures = TrafficFixtureTests.expected.map(\.capture).filter {
+        ["all", $0].contains(ProcessInfo.processInfo.environment["RCDOCTOR_TEST_CAPTURES"])
+    }
+
+    private func path(_ capture: String) throws -> String {
+        try ProjectFolder.url().appending(path: "\(TrafficFixtureTests.folder)/\(capture).pcap.gz").path
+    }
+
+    private func compare(_ capture: String, _ transformations: [String]) async throws {
+        let folder = try TemporaryFolder("invariance")
+        defer { folder.remove() }
+        let original = try await Result([path(capture)])
+        for name in transformations {
+            let result = try await Result(CaptureTransformation.apply(name, to: path(capture), in: folder))
+            #expect(result == original, "\(capture), \(name)")
+        }
+    }
+
+    @Test(
+        "tunnels, duplicates, several hosts and joined files",
+        arguments: [
+            ("wrong-password", ["vxlan-8472-ipv6", "gre", "erspan", "nested", "nat"]),
+            ("node-failed", ["vxlan-vni-by-sender", "hosts-5s", "cat", "ring"]),
+            ("retransmissions", ["any-with-vxlan", "interfaces", "merged"]),
+            ("epoch-collision", ["vxlan-vni-by-sender"]),
+            ("connect-unanswered", ["any", "appended"]),
+        ]
+    )
+    func some(_ capture: String, _ transformations: [String]) async throws {
+        try await compare(capture, transformations)
+    }
+
+    @Test(
+        "every transformation of every capture",
+        .onlyWith("RCDOCTOR_TEST_CAPTURES", make: "captures"),
+        .scheduled,
+        arguments: captures
+    )
+    func all(_ capture: String) async throws { try await compare(capture, CaptureTransformation.names()) }
+
+    @Test(
+        "the formats of editcap",
+        .onlyWith("RCDOCTOR_TEST_CAPTURES", make: "captures"),
+        .scheduled,
+        .requires(.editcap),
+        arguments: captures
+    )
+    func converted(_ capture: String) async throws {
+        let folder = try TemporaryFolder("invariance")
+        defer { folder.remove() }
+        let original = try await Result([path(capture)])
+        for format in ["pcapng", "nsecpcap", "modpcap"] {
+            let file = folder.file(format)
+            try await SpawnedProcess.run(Requirement.editcap.path, ["-F", format, path(capture), file], in: folder)
+            #expect(try await Result([file]) == original, "\(capture), \(format)")
+        }
+    }
+}

@@ -1,0 +1,71 @@
+import Diagnosis
+import Examination
+import Facts
+import Localization
+import RuleFormat
+import Rules
+import StockRules
+import Testing
+
+@testable import Reports
+
+/// What the terminal shows for the facts of real faults.
+@Suite struct RecordedReportTests {
+    private static let chinese = Dictionary(
+        uniqueKeysWithValues: StockRules.all.compactMap { rule in
+            texts[rule.id].map { (rule.id, rule.translated(by: $0, into: .chinese)) }
+        }
+    )
+    private static let texts = StockTexts.all(in: .chinese)
+
+    @Test(
+        "the report fits 80 columns, commands aside, and its first sentence fits the rest",
+        arguments: RecordedCase.names
+    )
+    func report(_ name: String) async throws {
+        let examination = try await #require(RecordedCase.all[name]).value.examination
+        let outcomes = examination.diagnosis.outcomes.filter { !$0.rows.isEmpty }.map {
+            RuleOutcome(rule: Self.chinese[$0.rule.id] ?? $0.rule, status: $0.status)
+        }
+        let english = try report(examination.diagnosis, examination)
+        let text = expectFit(english, .english)
+        expectFit(try report(Diagnosis(outcomes: outcomes, store: examination.store), examination), .chinese)
+        for mistake in [" 1 time", " 0 s ago", " 1 keys", " 1 nodes", " 1 rules"] {
+            #expect(!text.contains(mistake), "\(text)")
+        }
+
+        let (headline, cluster) = (english.headline(.english), examination.diagnosis.cluster)
+        let isHarmless = headline.contains("ll slots are served") || headline.contains(" is up, ")
+        if cluster.slotsDown > 0 { #expect(!isHarmless && !text.contains("state: ok"), "\(text)") }
+        if examination.diagnosis.open.contains(where: { $0.clientEffect != .unproved }) {
+            #expect(!isHarmless, "\(headline)")
+        }
+        if name.hasPrefix("healthy-") { #expect(!headline.contains(": "), "\(headline)") }
+        if examination.kind == .files { #expect(headline.hasPrefix("No server was asked"), "\(headline)") }
+        if examination.kind == .capture { #expect(headline.contains("his capture"), "\(headline)") }
+    }
+
+    private func report(_ diagnosis: Diagnosis, _ examination: Examination) throws -> Report {
+        Report(
+            diagnosis: diagnosis,
+            source: ReportSource(kind: examination.kind.rawValue, targets: ["10.0.0.11:7000"], started: "", seconds: 1),
+            toolVersion: "1.0.0",
+            fixes: Dictionary(diagnosis.findings.map { ($0.id, FixSummary(adviceFor: $0)) }) { first, _ in first },
+            facts: examination.store,
+            capture: try CaptureOverview(examination.store)
+        )
+    }
+
+    @discardableResult
+    private func expectFit(_ report: Report, _ language: Language) -> String {
+        let style = TerminalStyle(color: false, unicode: true, width: 80, language: language)
+        let text = TerminalReport(report, style: style).text
+        let advice = report.fixes.values.compactMap(\.advice).flatMap { $0.split(separator: "\n") }
+        let commands = advice.filter { $0.hasPrefix("  ") } + ["ACL SETUSER NAME", "frame.number in"]
+        for line in text.split(separator: "\n") where TextWidth.of(line) > 80 {
+            let isOneWord = line.split(separator: " ").count == 1
+            #expect(isOneWord || commands.contains { line.contains($0) }, "\(line)")
+        }
+        return text
+    }
+}

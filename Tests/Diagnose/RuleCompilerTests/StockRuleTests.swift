@@ -1,0 +1,139 @@
+import Facts
+import Localization
+import RuleFormat
+import Rules
+import StockRules
+import TestSupport
+import Testing
+
+@testable import RuleCompiler
+
+/// What `rules check` does not say of the rules of this project; `RuleFolderTests` runs it.
+@Suite struct StockRuleTests {
+    /// Every rule file, by the id that its path gives it.
+    private static let ids = paths.filter { RuleFileKind($0) == .rule }.map { String($0.dropLast(5)) }
+
+    /// Files of their texts in other languages.
+    private static let texts = paths.filter { RuleFileKind($0) == .texts(.chinese) }
+
+    private static let paths = (try? ProjectFolder.files(below: "rules", ending: ".yaml")) ?? []
+
+    /// Read once: each test looks at all of them.
+    private static let files = Result {
+        let files = try ids.map {
+            try RuleReader.read(ProjectFolder.text("rules/\($0).yaml"), id: $0, file: "rules/\($0).yaml")
+        }
+        return Dictionary(uniqueKeysWithValues: zip(ids, files))
+    }
+
+    private func file(_ id: String) throws -> RuleFile { try #require(try Self.files.get()[id]) }
+
+    @Test("there are rules, each below an area")
+    func some() {
+        #expect(Self.ids.count == StockRules.all.count && Self.ids.count > 250)
+        #expect(Self.ids.allSatisfy { $0.split(separator: "/").count == 2 })
+    }
+
+    @Test("a rule says what happens, why, what it is mistaken for, and where to read more", arguments: ids)
+    func documented(id: String) throws {
+        let rule = try file(id).rule
+        #expect(!rule.title.isEmpty && rule.explain.count > 100)
+        #expect(
+            !rule.references.isEmpty && !rule.falsePositives.isEmpty
+                && (!rule.fixes.isEmpty || rule.cases.contains { $0.fixes != nil })
+        )
+        // The only form that `applies` knows.
+        #expect(rule.applies.wholeMatch(of: #/>=[0-9]+(\.[0-9]+){0,2}/#) != nil)
+    }
+
+    @Test("texts speak of every rule of their area, with the same placeholders", arguments: texts)
+    func translated(path: String) throws {
+        let area = String(path.prefix { $0 != "/" })
+        let rules = try Self.ids.filter { $0.hasPrefix(area + "/") }.map { try file($0).rule }
+        let named = Dictionary(rules.map { (String($0.id.dropFirst(area.count + 1)), $0) }) { $1 }
+        let texts = try TextsReader.read(ProjectFolder.text("rules/\(path)"), file: path)
+        #expect(TextsCheck.problems(texts, named).map(\.description) == [])
+        for (name, words) in texts.texts {
+            #expect(StockTexts.all(in: texts.language)["\(area)/\(name)"] == words)
+            #expect((words.title ?? "").unicodeScalars.contains { (0x4E00...0x9FFF).contains($0.value) }, "\(name)")
+        }
+    }
+
+    @Test("rules stay few and small, and causes are linked by what they break")
+    func size() throws {
+        let rules = try Self.files.get().values.map(\.rule)
+        #expect(rules.count <= 400)
+        #expect(rules.flatMap { $0.explains + $0.cases.flatMap { $0.explains ?? [] } }.count <= 600)
+        #expect(rules.flatMap(\.queries).filter { $0.sql.split(separator: "\n").count > 40 }.map(\.id) == [])
+    }
+
+    @Test("no line of a rule file is wider than 120 columns, commands aside", arguments: paths)
+    func width(path: String) throws {
+        let lines = try ProjectFolder.text("rules/\(path)").split(separator: "\n")
+        #expect(lines.filter { $0.count > 120 && !$0.contains("redis-cli ") } == [])
+    }
+
+    @Test("each function on the page of dependencies is broken by some fault, and shows in some finding")
+    func functions() {
+        let variants = StockRules.all.flatMap { rule in [rule] + rule.cases.map { rule.applying($0.name) } }
+        let dependencies = StockRules.dependencies
+        let symptoms = Set(variants.flatMap(\.symptomOf))
+        #expect(Set(variants.flatMap(\.breaks)) == Set(dependencies.needs.keys))
+        #expect(dependencies.needs.keys.filter { symptoms.isDisjoint(with: dependencies.failing(with: [$0])) } == [])
+    }
+
+    @Test("the rules in the binary are those of the files")
+    func embedded() throws {
+        let embedded = StockRules.all.map { rule in
+            var rule = rule
+            rule.reading = nil
+            for index in rule.cases.indices { rule.cases[index].reading = nil }
+            return rule
+        }
+        #expect(try embedded == Self.ids.map { try StockRules.dependencies.completing(file($0).rule) })
+    }
+
+    @Test("without the rows of one table that must have some, facts that make a rule fire do not")
+    func decisive() throws {
+        let bench = try TestBench()
+        for file in try Self.files.get().values.flatMap(\.queries) {
+            for table in RuleReading(file.rule).decisive {
+                for test in file.tests where !test.expect.isEmpty {
+                    let rows = try bench.with(test.given.filter { $0.table != table }) {
+                        try bench.rows(test, of: file.rule).filter { $0.queryName == file.rule.queryName }
+                    }
+                    #expect(rows.isEmpty, "\(file.rule.id) without \(table): \(test.name)")
+                }
+            }
+        }
+    }
+
+    @Test("a rule finds under pseudonyms what it finds under names")
+    func anonymous() throws {
+        let bench = try TestBench()
+        let collected = Set(FactCatalogue.collected.map(\.name))
+        for file in try Self.files.get().values {
+            let firing = file.tests.first { test in
+                !test.expect.isEmpty && test.parameters.isEmpty
+                    && test.given.allSatisfy { collected.contains($0.table) }
+            }
+            // This one is about nothing but the name of a file.
+            guard let firing, file.rule.id != "auth/save-path-hijacked" else { continue }
+            try bench.with(firing.given) {
+                let hidden = try bench.store.anonymized(Pseudonyms()).store
+                let before = try bench.rows(firing, of: file.rule)
+                let after = try RuleConnection(hidden).rows(of: file.rule, budget: .user)
+                #expect(!before.isEmpty && before.count == after.count, "\(file.rule.id): \(before) is now \(after)")
+            }
+        }
+    }
+
+    @Test("the tables that the binary knows a rule to need are those that SQLite says it reads")
+    func neededTables() throws {
+        let connection = try RuleConnection(FactStore())
+        for rule in StockRules.all.flatMap(\.queries) {
+            let statement = try connection.prepare(rule.statement)
+            #expect(rule.reading?.needed == RuleNeeds(rule, statement.reads).tables, "\(rule.id)")
+        }
+    }
+}

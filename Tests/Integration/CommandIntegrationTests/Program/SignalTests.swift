@@ -1,0 +1,126 @@
+import ClusterModel
+import Foundation
+import TestSupport
+import Testing
+
+/// SIGTERM from a supervisor, SIGHUP from a terminal that is gone, at any moment: an end, and nothing damaged.
+@Suite(.scheduled) struct SignalTests {
+    @Test(
+        "while a node keeps a scan waiting, each ends it at once with 130 and a report",
+        arguments: [SIGTERM, SIGHUP]
+    )
+    func scan(number: CInt) async throws {
+        try await ScriptedNode.with(.neverAnswer) { silent in
+            let port = try Ports.claim()
+            let healthy = try await ScriptedNode.start(port: port, ServerScript(port: port).behaviour)
+            try await with { folder in
+                let scan = try folder.startDoctor([
+                    "scan", "\(healthy.endpoint)", "\(silent.endpoint)", "--timeout", "60", "--format", "json",
+                    "--no-host",
+                ])
+                // Until the one was asked, and the other has been asked all that it will be.
+                var asked = -1
+                while silent.commands.isEmpty || asked != healthy.commands.count || asked == 0 {
+                    asked = healthy.commands.count
+                    try await Task.sleep(for: .milliseconds(700))
+                }
+                scan.process.signal(number)
+                let run = try await scan.end()
+                #expect(run.exit == 130 && run.seconds < 20, "\(run.text)")
+                let report = try ScanReport(run)
+                #expect(report.cluster.reachable == 1 && report.verdict != "healthy")
+            }
+            await healthy.stop()
+        }
+    }
+
+    @Test("before any node has answered the end is 130, too")
+    func early() async throws {
+        try await ScriptedNode.with(.neverAnswer) { silent in
+            try await with { folder in
+                let scan = try folder.startDoctor(["scan", "\(silent.endpoint)", "--timeout", "60"])
+                while silent.commands.isEmpty { try await Task.sleep(for: .milliseconds(20)) }
+                scan.process.signal(SIGINT)
+                let run = try await scan.end()
+                #expect(run.exit == 130, "\(run.text)")
+                #expect(run.errors.contains("interrupted before any node was examined"), "\(run.text)")
+            }
+        }
+    }
+
+    @Test("under nohup, SIGHUP is ignored")
+    func nohup() async throws {
+        try await ScriptedNode.with(.neverAnswer) { silent in
+            try await with { folder in
+                let scan = try ProgramRun.start(
+                    "/bin/sh",
+                    [
+                        "-c", "trap '' HUP; exec \"$0\" scan \"$1\" --timeout 2", try BuiltBinary.path(),
+                        "\(silent.endpoint)",
+                    ],
+                    environment: folder.environment
+                )
+                while silent.commands.isEmpty { try await Task.sleep(for: .milliseconds(20)) }
+                scan.process.signal(SIGHUP)
+                let run = try await scan.end()
+                #expect(run.exit == 1 && run.output.contains("topology/node-unresponsive"), "\(run.text)")
+            }
+        }
+    }
+
+    @Test("while captured traffic comes in, SIGTERM ends the reading with a report of what was read")
+    func capture() async throws {
+        try await with { folder in
+            let capture = try ProjectFolder.url().appending(path: "fixtures/samples/redis-7.0.15/bus.pcap").path
+            // More packets than the pipe and the check of the format take: signals are handled only after that check.
+            let feed = "cat \"$1\"; tail -c +25 \"$1\"; tail -c +25 \"$1\""
+            let pcap = try ProgramRun.start(
+                "bash",
+                [
+                    "-c", "exec \"$0\" pcap - --format json < <(\(feed); touch \"$2\"; exec sleep 60)",
+                    try BuiltBinary.path(), capture, folder.file("sent"),
+                ],
+                environment: folder.environment
+            )
+            while folder.read("sent") == nil { try await Task.sleep(for: .milliseconds(20)) }
+            pcap.process.signal(SIGTERM)
+            let run = try await pcap.end(within: .seconds(30))
+            #expect([66, 130].contains(run.exit), "\(run.exit) \(run.text.prefix(1000))")
+            #expect(run.output.hasPrefix("{"), "\(run.text.prefix(1000))")
+        }
+    }
+
+    @Test(
+        "at any moment of a scan that is saved, no snapshot is damaged and none is half written in the place of another"
+    )
+    func anyMoment() async throws {
+        try await with { folder in
+            try folder.write("port 7001\ncluster-enabled yes\n", to: "redis.conf")
+            let file = folder.file("kept.rcd")
+            let call = ["scan", folder.file("redis.conf"), "--save", file]
+            let whole = try await folder.doctor(call)
+            #expect(whole.exit == 0, "\(whole.text)")
+            for part in 1...8 {
+                let scan = try folder.startDoctor(call)
+                try await Task.sleep(for: .milliseconds(Int(whole.seconds * 1000) * part / 8))
+                scan.process.signal(SIGTERM)
+                let run = try await scan.end()
+                #expect([-Int(SIGTERM), 0, 130].contains(run.exit), "\(run.exit) \(run.text)")
+                let saved = try FileManager.default.subpathsOfDirectory(atPath: folder.path).filter {
+                    $0.hasSuffix(".rcd")
+                }
+                #expect(!saved.isEmpty)
+                let query = try await folder.doctor(["query", file, "SELECT count(*) FROM run"])
+                #expect(query.exit == 0, "\(query.text)")
+            }
+            let last = try await folder.doctor(["query", "SELECT targets FROM run"])
+            #expect(last.exit == 0 && last.output.contains("redis.conf"), "\(last.text)")
+        }
+    }
+
+    private func with(_ body: (TemporaryFolder) async throws -> Void) async throws {
+        let folder = try TemporaryFolder("signal")
+        defer { folder.remove() }
+        try await body(folder)
+    }
+}

@@ -1,0 +1,106 @@
+import Foundation
+import TestSupport
+import Testing
+
+extension RealClusters {
+    @Suite struct TutorialTests {
+        private struct Step {
+            var command: String
+            var output = ""
+
+            /// Whether it may be repeated while the cluster settles.
+            var isRepeatable: Bool {
+                ["rcdoctor scan", "cluster check", " keys ", " ping"].contains(where: command.contains)
+            }
+        }
+
+        /// The commands of a page's `console` blocks; a loop goes on to its `done`.
+        private static func steps(_ page: String) -> [Step] {
+            var steps: [Step] = []
+            for block in page.components(separatedBy: "```console\n").dropFirst() {
+                for line in block.split(separator: "\n").prefix(while: { $0 != "```" }) {
+                    if line.hasPrefix("$ ") {
+                        steps.append(Step(command: String(line.dropFirst(2))))
+                    } else if var last = steps.popLast() {
+                        let isOpen = last.command.hasPrefix("for ") && !last.command.hasSuffix("done")
+                        if isOpen { last.command += "\n" + line } else { last.output += line + "\n" }
+                        steps.append(last)
+                    }
+                }
+            }
+            return steps
+        }
+
+        /// The first piece between ellipses that the text lacks; other ports break lines elsewhere.
+        private static func missing(_ expected: String, in text: String) -> String? {
+            func letters(_ text: some StringProtocol) -> String {
+                String(text.filter { !$0.isWhitespace && $0 != "│" })
+            }
+            var rest = letters(text)[...]
+            for piece in expected.split(separator: "…").map(letters) where !piece.isEmpty {
+                guard let range = rest.range(of: piece) else { return piece }
+                rest = rest[range.upperBound...]
+            }
+            return nil
+        }
+
+        @Test("the tutorial runs as printed, and both READMEs quote its fault truly")
+        func tutorial() async throws {
+            let (home, folder) = (try TemporaryFolder("home"), try TemporaryFolder("tutorial"))
+            let ports = try Ports.claim(6)
+            defer {
+                // A server removes its pid file when it shuts down.
+                let running = ports.compactMap { folder.read("\($0)/redis.pid").flatMap { pid_t($0.dropLast()) } }
+                for process in running { kill(process, SIGKILL) }
+                home.remove()
+                folder.remove()
+            }
+            func read(_ path: String) throws -> String {
+                try ProjectFolder.text(path).replacing(/900([1-6])/) { "\(ports[(Int($0.1) ?? 1) - 1])" }
+            }
+            var environment = home.environment
+            let programs = URL(fileURLWithPath: try BuiltBinary.path()).deletingLastPathComponent().path
+            environment["PATH"] = "\(programs):\(environment["PATH"] ?? "")"
+            var prelude = "cd '\(folder.path)'\n"
+
+            func run(_ step: Step) async throws {
+                let deadline = ContinuousClock.now + .seconds(60)
+                while true {
+                    let run = try await ProgramRun.start(
+                        "bash",
+                        ["-c", prelude + step.command],
+                        environment: environment
+                    )
+                    .end()
+                    let piece = Self.missing(step.output, in: run.output)
+                    if piece == nil, run.exit == 0 || run.exit == 1 && step.command.hasPrefix("rcdoctor") { return }
+                    guard step.isRepeatable, ContinuousClock.now < deadline else {
+                        throw TestFailure("\(step.command)\nexits \(run.exit), lacks '\(piece ?? "")':\n\(run.text)")
+                    }
+                    try await Task.sleep(for: .milliseconds(500))
+                }
+            }
+
+            let steps = Self.steps(try read("docs/tutorial.md"))
+            #expect(steps.contains { $0.command == "rcdoctor fix" })
+            for step in steps {
+                if step.command.hasPrefix("export ") { prelude += step.command + "\n" }
+                if step.command == "rcdoctor fix" {
+                    for page in ["README.md", "README.zh-CN.md"] {
+                        let quoted = Self.steps(try read(page))
+                        #expect(quoted.count == 2, "\(page)")
+                        for step in quoted { try await run(step) }
+                    }
+                }
+                if step.command.contains("shutdown") {
+                    // Without earlier scans, only the neighbours show how a killed server was started.
+                    let fix = "rcdoctor fix 127.0.0.1:\(ports[0]) --apply --yes"
+                    try await run(Step(command: "kill -9 $(cat \(ports[4])/redis.pid)"))
+                    let restart = "XDG_STATE_HOME=$(mktemp -d -p .) \(fix); redis-cli -p \(ports[4]) ping"
+                    try await run(Step(command: restart, output: "PONG"))
+                }
+                try await run(step)
+            }
+        }
+    }
+}

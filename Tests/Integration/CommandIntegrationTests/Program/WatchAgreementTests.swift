@@ -1,0 +1,80 @@
+import Foundation
+import TestSupport
+import Testing
+
+extension RealClusters {
+    /// A watch that runs while a fault begins names the causes that a scan names.
+    @Suite struct WatchAgreementTests {
+        /// `make watched` goes through all faults of the lab.
+        private static let faults =
+            ProcessInfo.processInfo.environment["RCDOCTOR_TEST_FAULTS"]?.split(whereSeparator: \.isWhitespace)
+            .map(String.init) ?? []
+
+        /// A watch reads logs and files once a minute if nothing else changes.
+        private static let patience = Duration.seconds(100)
+
+        @Test("for the faults of the lab", .onlyWith("RCDOCTOR_TEST_FAULTS", make: "watched"), arguments: faults)
+        func lab(fault: String) async throws {
+            try await BrokenLab.with { lab in
+                let port = try Ports.claim()
+                let options = [lab.name(lab.ports[1]), "--timeout", "2", "--format", "json"]
+                let password = ["REDISCLI_AUTH": "tutorial"]
+                let watch = try lab.folder.startDoctor(
+                    ["watch", "--every", "3s", "--listen", "127.0.0.1:\(port)"] + options,
+                    environment: password
+                )
+                defer { watch.process.signal(SIGKILL) }
+                var deadline = ContinuousClock.now + Self.patience
+                while LoopbackHTTP.get("/healthz", port: port)?.status != 200, ContinuousClock.now < deadline {
+                    try await Task.sleep(for: .milliseconds(100))
+                }
+                // Like the watch, the scan has seen the cluster before.
+                _ = try await lab.folder.doctor(["scan"] + options, environment: password)
+                try await lab.inject(fault)
+
+                deadline = .now + Self.patience
+                var (scanned, watched): ([String], Set<String>) = ([], [])
+                repeat {
+                    scanned = try causes(await lab.folder.doctor(["scan"] + options, environment: password))
+                    for _ in 1...15 {
+                        watched = open(in: watch.output)
+                        if agree(scanned, watched) { break }
+                        try await Task.sleep(for: .milliseconds(200))
+                    }
+                } while !agree(scanned, watched) && ContinuousClock.now < deadline
+                // Some faults of the lab do not show in a scan of one node.
+                let isHidden = scanned.isEmpty && watched.isEmpty && Self.faults.count > 3
+                #expect(agree(scanned, watched) || isHidden, "scan: \(scanned), watch: \(watched)\n\(watch.output)")
+                print("watched \(fault): scan \(scanned), watch \(watched.sorted())")
+                watch.process.signal(SIGTERM)
+                _ = try await watch.end()
+                try await PrintedAdviceTests().followAdvice(in: lab, mustSucceed: false)
+            }
+        }
+
+        private func agree(_ scanned: [String], _ watched: Set<String>) -> Bool {
+            // If no node answers, a watch says so beside the reason, and looks at more former members than a scan does.
+            !scanned.isEmpty
+                && (watched.contains(Self.silence) ? watched.isSuperset(of: scanned) : watched == Set(scanned))
+        }
+
+        private static let silence = "watch/no-answer"
+
+        /// The rules of the problems of a scan.
+        private func causes(_ scan: ProgramRun) throws -> [String] {
+            [69, 77].contains(scan.exit) ? [Self.silence] : try ScanReport(scan).problems.map(\.rule)
+        }
+
+        /// The rules of the problems that a watch has reported, and neither closed nor explained by another since.
+        private func open(in output: String) -> Set<String> {
+            var open: [String: String] = [:]
+            for line in output.split(separator: "\n") {
+                guard let event = try? JSON(parsing: Data(line.utf8)), let id = event["finding"]?.string else {
+                    continue
+                }
+                open[id] = ["opened", "flapping"].contains(event["kind"]?.string) ? event["rule"]?.string : nil
+            }
+            return Set(open.values)
+        }
+    }
+}

@@ -1,0 +1,30 @@
+import Facts
+import Foundation
+import TestSupport
+import Testing
+
+@testable import Hosts
+@testable import Platform
+
+@Suite(.scheduled) struct PackageReaderTests {
+    @Test("each vulnerability of a changelog is listed once")
+    func changelog() {
+        let text = "* CVE-2026-81934: TLS.\n- Fixes CVE-2025-46817 / CVE-2025-49844 (CVE-2026-81934), no other CVE"
+        #expect(PackageReader.vulnerabilities(in: text) == ["CVE-2025-46817", "CVE-2025-49844", "CVE-2026-81934"])
+    }
+
+    @Test(
+        "the fixes of Debian's package count only for a process that runs its program",
+        .requires(.debianServer)
+    )
+    func installed() async throws {
+        let server = try await RealServer.start("/usr/bin/redis-server")
+        let program = FileTree().link("/proc/\(server.process.processID)/exe")
+        let fixes = PackageReader(files: FileTree()).fixes(of: [
+            HostProcessFact(node: "h:1", machine: "h", pid: Int(server.process.processID), executable: program),
+            HostProcessFact(node: "h:2", machine: "h", pid: Int(getpid()), executable: program),
+        ])
+        await server.stop()
+        #expect(Set(fixes.map(\.node)) == ["h:1"])
+    }
+}

@@ -1,0 +1,55 @@
+import Foundation
+import TestSupport
+import Testing
+
+extension RealClusters {
+    /// Repairs of a cluster whose nodes live on machines of their own.
+    @Suite struct FixMachinesTests {
+        @Test(
+            "no machine gets the 127.0.0.1 of another one, and a cluster that comes back on new addresses is joined again",
+            .tags(.long),
+            .requires(.root, .ip)
+        )
+        func addresses() async throws {
+            let doctor = try BuiltBinary.path()
+            try await TestMachines.with(6) { machines in
+                func nodes(_ host: String) async throws -> [Substring] {
+                    let run = try await machines.run(["redis-cli", "-h", host, "-p", "7000", "CLUSTER", "NODES"])
+                    return run.output.split(separator: "\n")
+                }
+                for machine in 1...6 { try await machines.restart(machine, bind: "10.78.0.\(machine) 127.0.0.1") }
+                let names = (1...6).map { "10.78.0.\($0):7000" }
+                let formed = try await machines.run([doctor, "fix"] + names + ["--apply", "--yes"])
+                #expect(formed.output.contains("16384/16384"), "\(formed.text)")
+                let key = try await machines.run([
+                    "redis-cli", "-c", "-h", "10.78.0.1", "-p", "7000", "SET", "key", "value",
+                ])
+                #expect(key.output.contains("OK"), "\(key.text)")
+
+                // A replica that listens on loopback alone, repaired from its own machine.
+                let line = try #require(try await nodes("10.78.0.1").first { $0.contains("slave") })
+                let number = try #require(line.firstMatch(of: /10\.78\.0\.(\d)/).flatMap { Int($0.1) })
+                try await machines.restart(number, bind: "127.0.0.1")
+                try await Task.sleep(for: .seconds(5))
+                let words = [doctor, "fix", "127.0.0.1:7000", "--apply", "--yes", "--timeout", "1"]
+                let fix = try await machines.run(words, on: number)
+                #expect(fix.text.contains("bind"), "\(fix.text)")
+                for machine in 1...6 where machine != number {
+                    #expect(try await nodes("10.78.0.\(machine)").allSatisfy { !$0.contains("127.0.0.1") })
+                }
+
+                for machine in 1...6 {
+                    try await machines.move(machine, to: "10.78.0.1\(machine)")
+                    try await machines.restart(machine, bind: "10.78.0.1\(machine) 127.0.0.1")
+                }
+                try await Task.sleep(for: .seconds(4))
+                let moved = (1...6).map { "10.78.0.1\($0):7000" }
+                let again = try await machines.run([doctor, "fix"] + moved + ["--apply", "--yes", "--timeout", "1"])
+                let views = try await nodes("10.78.0.11")
+                #expect(views.count == 6 && !views.contains { $0.contains("fail") }, "\(again.text)\n\(views)")
+                let value = try await machines.run(["redis-cli", "-c", "-h", "10.78.0.11", "-p", "7000", "GET", "key"])
+                #expect(value.output.contains("value"), "\(value.text)")
+            }
+        }
+    }
+}

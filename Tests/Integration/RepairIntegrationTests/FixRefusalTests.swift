@@ -1,0 +1,102 @@
+import ClusterModel
+import Foundation
+import RESP
+import TestSupport
+import Testing
+
+extension RealClusters {
+    /// Repairs whose first way is refused, and what becomes of the others.
+    @Suite struct FixRefusalTests {
+        @Test(
+            "a script that has written can't be killed: a replica takes over, and other faults are repaired as well"
+        )
+        func unkillableScript() async throws {
+            try await TestCluster.with(settings: ["lua-time-limit 200"]) { cluster in
+                let keys = try cluster.writeKeys(300)
+                let shards = try cluster.shards()
+                let (busy, replica) = (shards[0].master, shards[0].replicas[0])
+                let slots = try #require(try cluster.view(of: busy).myself?.slots)
+                try shards[1].replicas[0].order("CONFIG", "SET", "replica-read-only", "no")
+                let key = TestCluster.key(inSlot: try #require(slots.min()))
+                let script = "redis.call('SET', KEYS[1], 1) while true do end"
+                let client = try ProgramRun.start(
+                    "redis-cli",
+                    ["-p", "\(busy.port)", "EVAL", script, "1", key],
+                    environment: cluster.environment
+                )
+                try await cluster.wait("the script") { try busy.ask("PING").error?.code == "BUSY" }
+                let careful = try await cluster.doctor("fix", replica.name, "--apply", "--yes")
+                #expect(try cluster.linkStatus(of: replica) != nil, "still a replica: \(careful.text)")
+                let fix = try await cluster.doctor(
+                    "fix",
+                    replica.name,
+                    "--apply",
+                    "--allow",
+                    "destructive",
+                    "--confirm",
+                    replica.name
+                )
+                #expect(fix.output.contains("UNKILLABLE"), "\(fix.text)")
+                #expect(fix.output.contains("CLUSTER FAILOVER FORCE"), "\(fix.text)")
+                let owner = try cluster.view(of: shards[1].master).nodes.first { $0.slots == slots }
+                #expect(owner?.endpoint == replica.endpoint, "\(fix.text)")
+                let setting = try shards[1].replicas[0].ask("CONFIG", "GET", "replica-read-only")
+                #expect(setting["replica-read-only"]?.string == "yes", "\(fix.text)")
+                busy.killAtOnce()
+                client.process.signal(SIGTERM)
+                _ = try? await client.end(within: .seconds(5))
+                let held = keys.filter { slots.contains(HashSlot.of(key: $0)) }
+                #expect(try held.allSatisfy { try replica.ask("GET", $0).error == nil })
+            }
+        }
+
+        @Test(
+            "a file with another password than all nodes run with; a default user with another one than requirepass"
+        )
+        func oddFile() async throws {
+            let password = "s3cr3t-all"
+            let settings = ["requirepass \(password)", "masterauth \(password)"]
+            try await TestCluster.with(settings: settings, password: password, examinesHost: true) { cluster in
+                let shards = try cluster.shards(password: password)
+                let (odd, replica) = (shards[0].master, shards[0].replicas[0])
+                let file = try String(contentsOfFile: odd.configFile, encoding: .utf8)
+                let changed = file.replacing("requirepass \(password)", with: "requirepass of-last-year")
+                try changed.write(toFile: odd.configFile, atomically: true, encoding: .utf8)
+                let fix = try await cluster.apply(password: password)
+                #expect(fix.exit == 0, "\(fix.text)")
+                let kept = try String(contentsOfFile: odd.configFile, encoding: .utf8)
+                #expect(kept.contains(password) && !kept.contains("of-last-year"), "\(fix.text)")
+
+                // As after a start with an edited requirepass above an old line `user default`.
+                try odd.order("ACL", "SETUSER", "default", "resetpass", ">of-last-year", password: password)
+                try odd.ask("CLIENT", "KILL", "TYPE", "replica", password: "of-last-year")
+                try await cluster.wait("the link to break") {
+                    try cluster.linkStatus(of: replica, password) == "down"
+                }
+                // The one that is asked first has another password before the repair than after it.
+                try cluster.folder.write("\(password)\n", to: "usual")
+                let others = cluster.names.filter { $0 != odd.name }
+                let passwords = others.flatMap { ["--node-password", "\($0)=\(cluster.folder.file("usual"))"] }
+                let words = ["fix", odd.name, "--apply", "--yes"] + passwords
+                let again = try await cluster.doctor(words, password: "of-last-year")
+                #expect(again.exit == 0, "\(again.text)")
+                #expect(try odd.ask("PING", password: password).string == "PONG", "\(again.text)")
+                // The replica retries once a second, and the repair may end sooner.
+                try await cluster.wait("the link to come up") {
+                    try cluster.linkStatus(of: replica, password) == "up"
+                }
+            }
+        }
+
+        @Test("two clusters that do not know each other are not one sick cluster")
+        func twoClusters() async throws {
+            try await TestCluster.withShared { one in
+                try await TestCluster.with(3) { two in
+                    let scan = try await one.doctor("scan", one.names[0], two.names[0])
+                    #expect(scan.exit == 64, "\(scan.text)")
+                    #expect(scan.errors.contains("two clusters that do not know each other"), "\(scan.text)")
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,133 @@
+import ClusterModel
+import Foundation
+import RESP
+import TestSupport
+import Testing
+
+/// One run of `rcdoctor mcp`, which is given all its requests at once.
+private struct MCPSession {
+    static let meta = """
+        "_meta":{"io.modelcontextprotocol/protocolVersion":"2026-07-28","io.modelcontextprotocol/clientCapabilities":{}}
+        """
+
+    let run: ProgramRun
+    private let responses: [JSON]
+
+    init(_ arguments: [String], _ lines: [String], in folder: TemporaryFolder, password: String? = nil) async throws {
+        let input = folder.file("requests")
+        try lines.joined(separator: "\n").write(toFile: input, atomically: true, encoding: .utf8)
+        var environment = folder.environment
+        environment["REDISCLI_AUTH"] = password
+        let words = ["-c", "exec \"$@\" < \"$0\"", input, try BuiltBinary.path(), "mcp"] + arguments
+        run = try await ProgramRun.start("/bin/sh", words, environment: environment).end()
+        responses = try run.output.split(separator: "\n").map { try JSON(parsing: Data($0.utf8)) }
+    }
+
+    static func request(_ id: Int, _ method: String, _ parameters: String = meta) -> String {
+        #"{"jsonrpc":"2.0","id":\#(id),"method":"\#(method)","params":{\#(parameters)}}"#
+    }
+
+    static func call(_ id: Int, _ tool: String, _ arguments: [String: String] = [:]) throws -> String {
+        let text = String(decoding: try JSONEncoder().encode(arguments), as: UTF8.self)
+        return request(id, "tools/call", #""name":"\#(tool)","arguments":\#(text),\#(meta)"#)
+    }
+
+    subscript(id: Int?) -> JSON? { responses.first { $0["id"] == id.map { .number(Double($0)) } ?? .null } }
+
+    func text(_ id: Int) -> String { self[id]?["result"]?["content"]?[0]?["text"]?.string ?? "" }
+    func isError(_ id: Int) -> Bool { self[id]?["result"]?["isError"] == .bool(true) }
+    func code(_ id: Int?) -> Double? { self[id]?["error"]?["code"]?.number }
+}
+
+@Suite(.scheduled) struct MCPProtocolTests {
+    @Test("both revisions are served, and a bad request gets its error and ends nothing")
+    func revisions() async throws {
+        let folder = try TemporaryFolder("mcp")
+        defer { folder.remove() }
+        let lines = [
+            MCPSession.request(1, "server/discover"), MCPSession.request(2, "tools/list"), "{not json",
+            MCPSession.request(3, "tools/list", ""),
+            MCPSession.request(4, "tools/list", MCPSession.meta.replacing("2026", with: "2099")),
+            MCPSession.request(5, "prompts/list"), try MCPSession.call(6, "fix"),
+            MCPSession.request(7, "initialize", #""protocolVersion":"2025-06-18""#),
+            #"{"jsonrpc":"2.0","method":"notifications/initialized"}"#, MCPSession.request(8, "tools/list", ""),
+            try MCPSession.call(9, "facts"), try MCPSession.call(10, "scan"),
+            try MCPSession.call(11, "explain", ["rule": String(repeating: "x", count: 201)]),
+        ]
+        let session = try await MCPSession(["redis://:hidden@127.0.0.1:1"], lines, in: folder)
+        #expect(session.run.exit == 0 && !session.run.text.contains("hidden"), "\(session.run.text)")
+        #expect(session[1]?["result"]?["supportedVersions"] == .array([.string("2026-07-28")]))
+        let list = try #require(session[2]?["result"])
+        #expect(list["resultType"]?.string == "complete" && list["ttlMs"] != nil && list["cacheScope"] != nil)
+        #expect(list["tools"]?.array?.allSatisfy { $0["annotations"]?["readOnlyHint"] == .bool(true) } == true)
+        #expect([nil, 3, 4, 5, 6].map(session.code) == [-32700, -32602, -32022, -32601, -32602])
+        #expect(session[7]?["result"]?["protocolVersion"]?.string == "2025-06-18")
+        #expect(session[8]?["result"] == .object(["tools": list["tools"] ?? .null]))
+        #expect(session.text(9).contains("replica_link: ") && !session.text(9).contains("[Cut"))
+        #expect(session.isError(11) && session.text(11).contains("at most 200"))
+        #expect(session.isError(10) && session.text(10).contains("127.0.0.1:1"))
+    }
+}
+
+extension RealClusters {
+    /// `make clients` does the same with the official clients.
+    @Suite struct MCPTests {
+        @Test("the tools name the cause, change nothing, and reach nothing but their target")
+        func tools() async throws {
+            try await TestCluster.with(3, password: "s3cr3t-word") { cluster in
+                try cluster.members[0].order("CLUSTER", "DELSLOTS", "7")
+                let lines = try [
+                    MCPSession.call(1, "scan"), MCPSession.call(2, "repair_plan"),
+                    MCPSession.call(3, "why", ["message": "CLUSTERDOWN The cluster is down"]),
+                    MCPSession.call(4, "query", ["sql": "SELECT * FROM secret"]),
+                    MCPSession.call(5, "query", ["sql": "SELECT name FROM config"]),
+                    MCPSession.call(6, "query", ["sql": "SELECT printf('%.*c', 500, 'x') FROM info"]),
+                    MCPSession.call(7, "query", ["sql": "ATTACH 'requests' AS other"]),
+                    MCPSession.call(12, "query", ["sql": "SELECT group_concat(field || value) FROM info, node"]),
+                    MCPSession.call(8, "scan", ["target": "127.0.0.1:1"]),
+                    MCPSession.call(9, "why", ["message": cluster.folder.file("error.txt")]),
+                    MCPSession.call(10, "repair_plan", ["apply": "yes"]), MCPSession.call(11, "scan"),
+                    #"{"jsonrpc":"2.0","method":"notifications/cancelled","params":{"requestId":11}}"#,
+                ]
+                try "READONLY You can't write against a read only replica."
+                    .write(toFile: cluster.folder.file("error.txt"), atomically: true, encoding: .utf8)
+                let session = try await MCPSession(
+                    [cluster.names[0]],
+                    lines,
+                    in: cluster.folder,
+                    password: "s3cr3t-word"
+                )
+                #expect(session.run.exit == 0 && !session.run.text.contains("s3cr3t"), "\(session.run.text)")
+                #expect(session.text(1).contains("slots/") && session.text(3).contains("slot"), "\(session.run.text)")
+                #expect(session.text(2).contains("rcdoctor fix \(cluster.names[0]) --apply "), "\(session.text(2))")
+                #expect(session.text(4).contains("requirepass") && session.text(5).contains("first 100 rows"))
+                #expect(session.text(6).contains("[Cut: ") && session.text(6).count < 17_000)
+                #expect((1...12).filter(session.isError) == [7, 8, 9, 10, 12] && session[11] == nil)
+                #expect(try cluster.members[0].ask("CLUSTER", "INFO").string?.contains("assigned:16383") == true)
+                #expect(!FileManager.default.fileExists(atPath: cluster.folder.file(".local/state/rcdoctor")))
+            }
+        }
+
+        @Test("names of keys and clients are served only with --include-user-data")
+        func userData() async throws {
+            try await RealServer.with { server in
+                let folder = try TemporaryFolder("mcp")
+                defer { folder.remove() }
+                var client = try NodeClient(port: server.endpoint.port)
+                _ = try client.send([["CLIENT", "SETNAME", "customer-17"], ["SET", "customer-17", "x"]])
+                let (target, snapshot) = ("127.0.0.1:\(server.endpoint.port)", folder.file("names.rcd"))
+                _ = try await folder.doctor(["scan", target, "--no-host", "--include-user-data", "--save", snapshot])
+                let lines =
+                    try [target, snapshot].enumerated().map { id, name in
+                        try MCPSession.call(id, "query", ["sql": "SELECT name FROM client", "target": name])
+                    } + [MCPSession.call(2, "keys", ["target": target])]
+                let plain = try await MCPSession([target, snapshot], lines, in: folder)
+                #expect(!plain.run.text.contains("customer-17") && !plain.isError(0) && plain.isError(1))
+                let full = try await MCPSession([target, snapshot, "--include-user-data"], lines, in: folder)
+                #expect(plain.text(2).contains("string"), "\(plain.text(2))")
+                #expect((0...2).allSatisfy { full.text($0).contains("customer-17") }, "\(full.run.text)")
+                _ = try client.send([["PING"]])
+            }
+        }
+    }
+}

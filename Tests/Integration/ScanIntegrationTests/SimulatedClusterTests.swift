@@ -1,0 +1,109 @@
+import ClusterModel
+import Foundation
+import RESP
+import SimulatedNodes
+import TestSupport
+import Testing
+
+/// Clusters that are too large for real servers; 1000 nodes are scanned by `make test-full`.
+@Suite(.scheduled) struct SimulatedClusterTests {
+    @Test("a hundred nodes, with 64 files open at most: all answer, all is well, and memory stays small")
+    func hundred() async throws {
+        try await with(nodes: 100) { seed, folder in
+            let call = "ulimit -n 64; exec \"$0\" \"$@\""
+            let run = try ProgramRun.start(
+                "/bin/sh",
+                ["-c", call, try BuiltBinary.path(), "scan", seed, "--format", "json", "--no-host", "--timeout", "30"],
+                environment: folder.environment
+            )
+            var peak = 0
+            while run.process.isRunning {
+                peak = max(peak, run.process.peakKilobytes)
+                try await Task.sleep(for: .milliseconds(20))
+            }
+            let end = try await run.end()
+            let report = try ScanReport(end)
+            let failed = report.collection.filter { !["ok", "unsupported", "not_asked"].contains($0.status) }
+            #expect(end.exit == 0, "\(end.errors) \(failed) \(report.rules.broken)")
+            #expect(report.cluster.reachable == 100 && report.cluster.masters == 50 && report.cluster.replicas == 50)
+            #expect(report.findings.isEmpty, "\(report.findings.map(\.message))")
+            #expect((20_000...160_000).contains(peak), "peak \(peak) kB")
+        }
+    }
+
+    @Test("files that the parent left open count against the limit, and no node is blamed for it")
+    func inheritedFiles() async throws {
+        try await with(nodes: 50) { seed, folder in
+            func scan(limit: Int) async throws -> ProgramRun {
+                let call = "for n in {1..20}; do exec {file}</dev/null; done; ulimit -n \(limit); exec \"$0\" \"$@\""
+                return try await ProgramRun.start(
+                    "/bin/bash",
+                    ["-c", call, try BuiltBinary.path(), "scan", seed, "--no-host", "--timeout", "30"],
+                    environment: folder.environment
+                ).end()
+            }
+            let fits = try await scan(limit: 52)
+            #expect(fits.exit == 0, "\(fits.text)")
+            let tight = try await scan(limit: 38)
+            #expect(tight.exit == 64 && tight.errors.contains("Raise it: ulimit -n"), "\(tight.text)")
+        }
+    }
+
+    @Test("redis-cli finds the simulated cluster in order, so that it can be measured beside a scan")
+    func rival() async throws {
+        try await with(nodes: 100) { seed, _ in
+            let end = try await ProgramRun.start("/bin/sh", ["-c", "exec redis-cli --cluster check \(seed)"]).end()
+            #expect(end.exit == 0 && end.output.contains("All 16384 slots covered"), "\(end.output.suffix(500))")
+            #expect(end.output.contains("All nodes agree about slots configuration"))
+        }
+    }
+
+    @Test("no answer comes before the delay, and those of 64 connections are delayed together")
+    func delay() async throws {
+        let delay = 250
+        try await with(nodes: 6, delay: delay) { seed, _ in
+            let port = try #require(Endpoint(seed)?.port)
+            let started = ContinuousClock.now
+            let times = try await withThrowingTaskGroup(of: Duration.self) { group in
+                for _ in 0..<64 { group.addTask { try await Self.timeOfPing(port) } }
+                return try await group.reduce(into: []) { $0.append($1) }
+            }
+            let whole = ContinuousClock.now - started
+            #expect(times.count == 64)
+            #expect(times.allSatisfy { $0 >= .milliseconds(delay) }, "\(times)")
+            #expect(whole < .milliseconds(delay * 64 / 2), "\(whole)")
+        }
+    }
+
+    /// From a thread of its own, since the client blocks it.
+    private static func timeOfPing(_ port: Int) async throws -> Duration {
+        try await withCheckedThrowingContinuation { continuation in
+            Thread.detachNewThread {
+                continuation.resume(
+                    with: Result {
+                        var client = try NodeClient(port: port, address: 0x7F01_0001)
+                        let started = ContinuousClock.now
+                        let reply = try client.send([["PING"]]).first
+                        let time = ContinuousClock.now - started
+                        guard reply == .simpleString("PONG") else {
+                            throw TestFailure("PING: \(String(describing: reply))")
+                        }
+                        return time
+                    }
+                )
+            }
+        }
+    }
+
+    /// Runs the body with the first address of a simulated cluster.
+    private func with(
+        nodes: Int,
+        delay: Int = 0,
+        _ body: (String, TemporaryFolder) async throws -> Void
+    ) async throws {
+        let folder = try TemporaryFolder("simulated")
+        defer { folder.remove() }
+        try await SimulatedCluster(count: nodes, port: Ports.claim(), dissenters: 0).serve(delay: .milliseconds(delay))
+        { try await body($0, folder) }
+    }
+}

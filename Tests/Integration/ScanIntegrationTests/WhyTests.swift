@@ -1,0 +1,146 @@
+import Foundation
+import RESP
+import TestSupport
+import Testing
+
+extension RealClusters {
+    /// `rcdoctor why` on real servers; `make clients` does the same with real libraries, in many more states.
+    @Suite struct WhyTests {
+        private static let cannotStart = "Couldn't map cluster keyspace using any provided seed"
+
+        /// The status of each candidate, and the name of the first.
+        private func candidates(_ run: ProgramRun) throws -> (first: String?, status: [String: String]) {
+            let all = try #require(JSON(parsing: Data(run.output.utf8))["candidates"]?.array, "\(run.text)")
+            let pairs = all.map { ($0["cause"]?.string ?? "", $0["status"]?.string ?? "") }
+            return (pairs.first?.0, Dictionary(uniqueKeysWithValues: pairs))
+        }
+
+        @Test("one message has different causes; a healthy cluster confirms none, and its scan points here")
+        func oneMessage() async throws {
+            let user = "user app on >secret ~* +@read +@write +cluster|slots"
+            try await TestCluster.with(3, settings: [user]) { cluster in
+                let seed = cluster.names[0]
+                let healthy = try await cluster.doctor("why", Self.cannotStart, seed, "--format", "json")
+                let before = try candidates(healthy).status
+                #expect(healthy.exit == 2 && !before.values.contains("confirmed"), "\(healthy.text)")
+                #expect(before["seed-down"] == "ruled_out" && before["application-network"] == "open")
+                let scan = try await cluster.doctor("scan", seed, "--no-host")
+                #expect(scan.output.hasSuffix("rcdoctor why \"ITS MESSAGE\" HOST:PORT\n"), "\(scan.text)")
+
+                let rights = try await cluster.doctor("scan", seed, "--as-user", "app", "--library", "glide")
+                #expect(rights.exit == 1 && rights.output.contains("user app may not run PING"), "\(rights.text)")
+
+                // One refusal is far below the threshold of a scan.
+                try cluster.members[0].order("ACL", "SETUSER", "app", "-cluster|slots")
+                try cluster.members[0].askAll([["AUTH", "app", "secret"], ["CLUSTER", "SLOTS"]])
+                let denied = try await cluster.doctor("scan", Self.cannotStart, seed, "--format", "json")
+                #expect(try denied.exit == 1 && candidates(denied).first == "permission-missing", "\(denied.text)")
+
+                cluster.members[0].killAtOnce()
+                let dead = try await cluster.doctor("why", Self.cannotStart, seed, "--format", "json")
+                let after = try candidates(dead)
+                #expect(dead.exit == 1 && after.first == "seed-down", "\(dead.text)")
+                #expect(after.status["permission-missing"] == "open", "a node that is down proves nothing")
+            }
+        }
+
+        @Test("what concerns another user or slot confirms nothing")
+        func otherSubjects() async throws {
+            try await TestCluster.with(3, settings: ["user app on >secret ~* +@all"]) { cluster in
+                let (seed, last) = (cluster.names[0], cluster.members[2])
+                try last.order("ACL", "SETUSER", "app", "resetpass", ">other")
+                _ = try? last.ask("AUTH", "app", "secret")
+                let drift = try candidates(await cluster.doctor("why", "WRONGPASS", seed, "--format", "json")).status
+                #expect(drift["password-differs"] == "confirmed" && drift["wrong-password"] == "open")
+
+                _ = try? last.ask("AUTH", "nobody", "secret")
+                let two = try candidates(await cluster.doctor("why", "WRONGPASS", seed, "--format", "json")).status
+                #expect(!two.values.contains("confirmed"), "\(two)")
+
+                let id = try #require(try cluster.members[0].ask("CLUSTER", "MYID").string)
+                try last.order("CLUSTER", "SETSLOT", "16383", "MIGRATING", id)
+                for (slot, status) in [(16_383, "confirmed"), (1, "open")] {
+                    let run = try await cluster.doctor("why", "MOVED \(slot) \(seed)", seed, "--format", "json")
+                    #expect(try candidates(run).status["slot-open"] == status, "\(run.text)")
+                }
+            }
+        }
+
+        @Test("a password that is sent as user name is a cause of its own, also beside a drift of another user")
+        func passwordAsUser() async throws {
+            let password = "usual-pass"
+            let settings = ["requirepass \(password)", "masterauth \(password)"]
+            try await TestCluster.with(3, settings: settings, password: password) { cluster in
+                let last = cluster.members[2]
+                try last.order("ACL", "SETUSER", "stray", "on", ">other", password: password)
+                try last.askAll(Array(repeating: ["AUTH", password, ""], count: 20))
+                let run = try await cluster.doctor(
+                    "why",
+                    "WRONGPASS",
+                    last.name,
+                    "--format",
+                    "json",
+                    password: password
+                )
+                let found = try candidates(run)
+                #expect(found.first == "password-as-user" && found.status["user-missing"] == "open", "\(run.text)")
+                #expect(!run.text.contains(password))
+                let report = try await cluster.scan(password: password).report
+                #expect(report.subjects(of: "auth/acl-users-drift") == [last.name], "\(report.overview)")
+                #expect(report.findings(of: "auth/logins-refused").map(\.causedBy) == [nil], "\(report.overview)")
+            }
+        }
+
+        @Test("a node without an address is found by a scan, and by why in its snapshot")
+        func emptyHost() async throws {
+            try await TestCluster.with(1, formed: false) { cluster in
+                try cluster.members[0].askAll([["CLUSTER", "ADDSLOTS"] + (0..<16_384).map { String($0) }])
+                try await cluster.waitUntilSettled()
+                let file = cluster.folder.file("one.rcd")
+                let scan = try await cluster.doctor("scan", cluster.names[0], "--save", file)
+                #expect(scan.output.contains("network/own-address-unknown"), "\(scan.text)")
+                let why = try await cluster.doctor("why", "Can't communicate with any node in the cluster", file)
+                #expect(why.exit == 1 && why.output.contains("CONFIRMED The slot map has no host"), "\(why.text)")
+                #expect(why.output.contains("CONFIG SET cluster-announce-ip 127.0.0.1"))
+            }
+        }
+
+        @Test("the text is not stored or printed, and an address in it is not dialled")
+        func userData() async throws {
+            try await RealServer.with { server in
+                try await TestCluster.with(1, formed: false) { cluster in
+                    let bystander = cluster.members[0]
+                    try bystander.order("CONFIG", "RESETSTAT")
+                    let text = "order 4711: connecting to redis://shop:hunter2@\(bystander.name): Connection refused"
+                    let file = cluster.folder.file("why.rcd")
+                    for format in ["terminal", "json"] {
+                        let run = try await cluster.doctor(
+                            ["why", text, "\(server.endpoint)", "--no-host", "--format", format, "--save", file]
+                        )
+                        #expect(run.exit == 2 && run.output.contains(bystander.name), "\(run.text)")
+                        let saved = String(decoding: try Data(contentsOf: URL(filePath: file)), as: UTF8.self)
+                        for word in ["hunter2", "order 4711"] { #expect(!(run.text + saved).contains(word)) }
+                    }
+                    let stats = try bystander.ask("INFO", "stats").string ?? ""
+                    #expect(stats.contains("total_connections_received:1\r"), "\(stats)")
+
+                    let unknown = try await cluster.doctor("why", "hunter2 has left", "\(server.endpoint)")
+                    #expect(unknown.exit == 2 && unknown.errors.contains("A plain scan follows"), "\(unknown.text)")
+                    #expect(unknown.output.contains("1 of 1 node answered") && !unknown.text.contains("hunter2"))
+                }
+            }
+        }
+
+        @Test("without a target it lists the candidates with the options of the library, as explain does")
+        func offline() async throws {
+            let folder = try TemporaryFolder("why")
+            defer { folder.remove() }
+            let trace = try ProjectFolder.url().appending(path: "fixtures/messages/exception-wrapped.txt").path
+            let moved = try await folder.doctor(["why", trace])
+            #expect(moved.exit == 2 && moved.output.contains("lettuce: RedisClusterClient"), "\(moved.text)")
+            let word = try await folder.doctor(["explain", "masterauth", "--lang", "zh"])
+            #expect(word.exit == 0 && word.output.contains("从节点无法登录主节点"), "\(word.text)")
+            #expect(try await folder.doctor(["explain", "masterauth-mising"]).exit == 64)
+        }
+    }
+}

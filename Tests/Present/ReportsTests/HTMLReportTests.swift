@@ -1,0 +1,239 @@
+import Diagnosis
+import Facts
+import Foundation
+import Localization
+import RuleFormat
+import Rules
+import SampleCluster
+import Testing
+
+@testable import Reports
+
+@Suite struct HTMLReportTests {
+    private func page(_ store: FactStore) throws -> String {
+        var report = try SampleReport.report(store)
+        report.facts = store
+        return try HTMLReport(report).text
+    }
+
+    /// What stands in the page outside of its own script and style.
+    private func words(_ page: String) -> String {
+        page.replacing(/<(script|style) nonce[^>]*>[\s\S]*?<\/\1>/, with: "")
+    }
+
+    @Test("one file: nothing is fetched, nothing runs but what carries the page's own nonce")
+    func selfContained() throws {
+        let page = try page(try SampleReport.brokenStore())
+        let policy = try #require(page.firstMatch(of: /Content-Security-Policy" content="([^"]*)"/)).1
+        #expect(policy.contains("default-src 'none'"))
+        let nonce = try #require(policy.firstMatch(of: /script-src 'nonce-([0-9a-z]+)'/)).1
+        #expect(nonce.count >= 32)
+        #expect(page.ranges(of: "<script").count == 1 && page.contains("<script nonce=\"\(nonce)\">"))
+        #expect(!page.contains("http://") && !page.contains("https://") && !page.contains("unsafe-inline"))
+        #expect(words(page).firstMatch(of: /\s(on[a-z]+|style|src)=/) == nil, "no handlers, no inline styles")
+        #expect(try self.page(try SampleReport.brokenStore()).firstMatch(of: /nonce-([0-9a-z]+)/)?.1 != nonce)
+    }
+
+    @Test("the problem stands with its proof, what it means, what to do and what follows from it")
+    func problem() throws {
+        let page = try page(try SampleReport.brokenStore())
+        #expect(page.contains("<span class=\"verdict critical\">critical</span>"))
+        #expect(page.contains("127.0.0.1:9004 cannot sync: 127.0.0.1:9001 requires a password"))
+        #expect(page.contains("<td>master_link_status:down</td>"))
+        #expect(page.contains("CONFIG SET masterauth &lt;masterauth&gt;"))
+        #expect(page.contains("2 consequences"))
+        #expect(page.ranges(of: "<article").count == 1, "consequences are no problems of their own")
+        #expect(try self.page(try SampleReport.healthyStore()).contains("No problems found."))
+    }
+
+    @Test(
+        "what servers say is text, whatever it holds; long names are cut",
+        arguments: [
+            "<script>alert(1)</script>", "\" onmouseover=\"alert(1)", "</title><img src=x>", "\u{202E}live",
+            String(repeating: "long", count: 2500),
+        ]
+    )
+    func hostile(name: String) throws {
+        let store = try SampleReport.brokenStore()
+        let evil = "\(name):9001"
+        try store.add([NodeFact.sample(evil, state: "answered")])
+        try store.add([MemberFact.sample(evil)])
+        try store.add([SecretFact(node: evil, name: "masterauth", isSet: false)])
+        try store.add([ReplicaLinkFact(node: evil, master: evil, status: "down", neverConnected: true, syncing: false)])
+        let page = try page(store)
+        #expect(page.ranges(of: "<script").count == 1 && !page.contains("<img"))
+        let bare = words(page).replacing(/="[^"]*"/, with: "")
+        #expect(bare.firstMatch(of: /<[^>]*\sonmouseover/) == nil, "a name never leaves its attribute")
+        #expect(!page.contains("\u{202E}"))
+        #expect(page.utf8.count < 200_000)
+    }
+
+    @Test("shards, links, slots and views are drawn from the facts")
+    func picture() throws {
+        let store = try PictureSamples.cluster(shards: 3)
+        let picture = try #require(try ClusterPicture(store))
+        #expect(picture.shards.map(\.master.address) == ["h1:1", "h2:1", "h3:1"])
+        #expect(picture.shards[1].replicas.map(\.link) == ["down"])
+        #expect(picture.shards[2].replicas[0].health == .failed)
+        #expect(
+            picture.slots.map(\.kind) == [.owned(shard: 0), .gap, .owned(shard: 0), .owned(shard: 1), .owned(shard: 2)]
+        )
+        #expect(picture.slots[1].first == 7 && picture.slots[1].last == 7)
+        let views = try #require(picture.views)
+        #expect(views.subjects == ["h3:2"] && views.lines.map(\.cells) == [[.fail]], "equal views share one row")
+        let page = try page(store)
+        #expect(page.contains("class=\"link broken\"") && page.contains("7: no owner"))
+        #expect(page.contains("16383 of 16384 slots have one live owner"))
+    }
+
+    @Test("in Chinese no word of the page itself is left in English")
+    func chinese() throws {
+        let store = try PictureSamples.cluster(shards: 60)
+        try store.add([SecretFact(node: "h2:2", name: "masterauth", isSet: false)])
+        try store.add([CollectionFact(node: "h9:9", collector: .connect, status: .timedOut, detail: "")])
+        var report = try SampleReport.report(store)
+        report.facts = store
+        report.language = .chinese
+        let page = words(try HTMLReport(report).text)
+        for word in [
+            "Findings", "Topology", "Slots", "Rules", "Impact", "Evidence", "Search", "Expand all", "Copy", "Shard",
+            "What to do", "examined", "master on", "replica on", "Who sees",
+        ] {
+            #expect(!page.contains(word), "\(word)")
+        }
+        #expect(page.contains("<html lang=\"zh-CN\">") && page.contains("谁看见谁") && page.contains("个正常的分片"))
+        let markdown = MarkdownReport(report).text
+        #expect(!markdown.contains("Impact") && markdown.contains("未评估"))
+    }
+
+    @Test("of many shards those in trouble stand first, the others folded below")
+    func folded() throws {
+        let page = try page(try PictureSamples.cluster(shards: 60))
+        let fold = try #require(page.range(of: "<details class=\"healthy-shards\">"))
+        #expect(page.contains("58 healthy shards"))
+        let before = page[..<fold.lowerBound]
+        #expect(before.contains("h2:2") && before.contains("h3:2") && !before.contains("Shard 5 "))
+        #expect(!(try self.page(try PictureSamples.cluster(shards: 3))).contains("<details class=\"healthy-shards\""))
+    }
+
+    @Test("a thousand nodes: only members in doubt have a column, and the page stays small")
+    func large() throws {
+        let store = try PictureSamples.cluster(shards: 500)
+        let views = try #require(try ClusterPicture(store)?.views)
+        #expect(views.subjects == ["h3:2"] && views.leftOut == 999)
+        #expect(views.lines.count == 1 && views.lines[0].observers.count == 999)
+        #expect(try page(store).utf8.count < 1_500_000)
+    }
+
+    /// A cluster in which h1:2 has replaced the dead h1:1.
+    private func replaced(files: Bool, promoted: [String]) throws -> ClusterPicture {
+        let store = try FactStore()
+        func member(_ node: String, slots: String = "", of master: String? = nil) -> MemberFact {
+            var member = MemberFact.sample(node, isReplica: master != nil)
+            (member.slots, member.slotCount) = (slots, slots.isEmpty ? 0 : 100)
+            member.masterID = master.map { MemberFact.sample($0).id }
+            return member
+        }
+        let members = [
+            member("h1:1"), member("h1:2", slots: "0-99"), member("h2:1", slots: "100-199"), member("h2:2", of: "h2:1"),
+            member("h3:1", slots: "200-299"),
+        ]
+        try store.add(members)
+        try store.add(members.map { NodeFact.sample($0.node, state: $0.node == "h1:1" ? "refused" : "answered") })
+        try store.add(
+            promoted.map { InfoFact(node: $0, section: "replication", field: "master_replid2", value: "8d73") }
+        )
+        if files { try store.add([CopyFact(node: "h1:1", master: "h1:2", place: "none")]) }
+        return try #require(try ClusterPicture(store))
+    }
+
+    @Test("a dead master stays in its shard if its files or the only failover tell which that is; it is not guessed")
+    func formerMaster() throws {
+        for (files, promoted) in [(true, ["h1:2", "h3:1"]), (false, ["h1:2", "h2:1"])] {
+            let picture = try replaced(files: files, promoted: promoted)
+            #expect(picture.shards.map { $0.formerMasters.map(\.address) } == [["h1:1"], [], []])
+            #expect(picture.shards[0].isInferred == !files && picture.loose.isEmpty)
+        }
+        #expect(try replaced(files: false, promoted: ["h1:2", "h3:1"]).loose.map(\.address) == ["h1:1"])
+    }
+
+    @Test("only commands can be copied: not the prose, a remark or an alternative beside them")
+    func commands() {
+        let advice = """
+            Start it; the end of its log
+            says why it stopped:
+              redis-server redis.conf          or          systemctl start redis-server
+            Then:
+              redis-cli SET a 'two  blanks'
+              redis-cli SAVE
+              redis-cli CLUSTER FAILOVER FORCE     asks for the others' votes
+            """
+        #expect(
+            AdviceHTML.parts(advice) == [
+                .prose("Start it; the end of its log says why it stopped:"), .commands("redis-server redis.conf"),
+                .note("or"), .commands("systemctl start redis-server"), .prose("Then:"),
+                .commands("redis-cli SET a 'two  blanks'\nredis-cli SAVE"),
+                .commands("redis-cli CLUSTER FAILOVER FORCE"),
+                .note("asks for the others' votes"),
+            ]
+        )
+    }
+
+    @Test("ranges of slots that are malformed or out of bounds are skipped")
+    func ranges() {
+        #expect(SlotRanges.parse("0-5,7 9-x 20000 16383") == [0...5, 7...7, 16383...16383])
+    }
+}
+
+/// A cluster of shards with one replica each: slot 7 is nobody's, the second replica's link is down, the third replica dead.
+enum PictureSamples {
+    static func cluster(shards: Int, isHealthy: Bool = false) throws -> FactStore {
+        let store = try FactStore()
+        let width = 16384 / shards
+        var members: [MemberFact] = []
+        for shard in 0..<shards {
+            let last = shard == shards - 1 ? 16383 : (shard + 1) * width - 1
+            var master = MemberFact.sample("h\(shard + 1):1")
+            master.slots = "\(shard * width)-\(last)"
+            master.slotCount = last - shard * width + 1
+            var replica = MemberFact.sample("h\(shard + 1):2", isReplica: true)
+            replica.masterID = master.id
+            if shard == 2, !isHealthy { replica.failVotes = 5 }
+            members += [master, replica]
+        }
+        try store.add(members)
+        try store.add(members.map { NodeFact.sample($0.node, state: $0.failVotes > 0 ? "refused" : "answered") })
+        try store.add(members.filter { $0.failVotes == 0 }.map { ClusterInfoFact.sample($0.node) })
+        try store.add(
+            members.enumerated().map { number, member in
+                NodeViewFact(
+                    nodeView: number,
+                    subjectID: member.id,
+                    subject: member.node,
+                    role: member.role,
+                    health: member.failVotes > 0 ? "fail" : "ok",
+                    connected: true,
+                    masterID: member.masterID,
+                    configEpoch: 1,
+                    slots: member.slots,
+                    observers: 5,
+                    isConsensus: true,
+                    own: false
+                )
+            }
+        )
+        try store.add(
+            members.filter { $0.role == "replica" }.map {
+                ReplicaLinkFact(
+                    node: $0.node,
+                    master: "h:1",
+                    status: $0.node == "h2:2" && !isHealthy ? "down" : "up",
+                    neverConnected: false,
+                    syncing: false
+                )
+            }
+        )
+        if !isHealthy { try store.add([SlotGapFact(firstSlot: 7, lastSlot: 7, slots: "7", slotCount: 1)]) }
+        return store
+    }
+}

@@ -1,0 +1,146 @@
+import Diagnosis
+import Facts
+import Foundation
+import HTTP
+import History
+import Localization
+import Reports
+import RuleFormat
+import Rules
+import SampleCluster
+import TestSupport
+import Testing
+
+@testable import Watch
+
+/// The live page in a real browser.
+@Suite(.serialized, .requires(.chromium))
+struct LivePageTests {
+    private let evil = "<img src=x onerror=document.title='pwned'>\u{202E}:1"
+
+    /// A scan of two nodes, of which one is down.
+    private func round(_ words: String, at time: Date, _ language: Language) throws -> Watch.Round {
+        let store = try FactStore()
+        try store.add([NodeFact.sample("10.0.0.11:7000"), NodeFact.sample(evil, state: "refused")])
+        let rule = SampleRule.rule(
+            "topology/node-down",
+            severity: .critical,
+            sql: "SELECT node FROM node WHERE state = 'refused'",
+            key: ["node"],
+            message: "\(words): {node} is down"
+        )
+        var report = Report(
+            diagnosis: try Diagnosis(outcomes: RuleEngine(store: store).evaluate([rule]), store: store),
+            source: ReportSource(kind: "live", targets: ["one"], started: "", seconds: 0.1),
+            toolVersion: "0",
+            fixes: [:],
+            facts: store
+        )
+        report.language = language
+        let problem = Episode(
+            finding: words,
+            rule: rule.id,
+            severity: .critical,
+            title: "",
+            message: "\(words): \(evil)",
+            impact: "",
+            nodes: [evil],
+            opened: time
+        )
+        return Watch.Round(
+            number: 1,
+            time: time,
+            report: report,
+            events: [Event(time, .opened, problem)],
+            open: [problem],
+            ended: [],
+            numbers: ["10.0.0.11:7000", evil].map { NodeNumbers(node: $0, memory: 2_500_000, operations: 1500) },
+            notes: [],
+            pause: .seconds(10),
+            seconds: 0.1
+        )
+    }
+
+    private static let checks = #"""
+        check(document.querySelector('.message').textContent.startsWith('second: <img src=x'), 'not the last scan');
+        check(all('img').length === 0, 'a name has become markup');
+        check(all('#chart .bar-critical').length === 2, 'the timeline lacks a problem');
+        check(all('#events button').length === 2, 'the list lacks an event');
+        const unwatched = document.documentElement.lang === 'en' ? 'not watched' : '未监视';
+        check(all('#chart .gap').some(gap => gap.getBBox().width > 30), 'the time between two watches is not marked');
+        for (const list of ['#chart-keys', '#events']) {
+          check(document.querySelector(list).textContent.toLowerCase().includes(unwatched), list + ' does not name the gap');
+        }
+        const scales = all('#curves figure').map(chart => [...chart.querySelectorAll('.value')].map(e => e.textContent).join());
+        check(scales.join(' ') === '0 B,1.5 MB,3 MB 0/s,1k/s,2k/s 0 B,500 B,1 kB 0 ms,5 ms,10 ms', 'scales: ' + scales);
+        check(all('#curves figure').every(chart => chart.querySelectorAll('.tick').length > 1), 'a chart has no time axis');
+        check(all('.curve').length === 4, 'curves are missing');
+        for (const curve of all('.curve')) {
+          const key = all('#curve-keys li').find(key => key.textContent === curve.textContent);
+          check(getComputedStyle(key.firstChild).backgroundColor === getComputedStyle(curve).stroke, 'the legend is wrong');
+          check(!curve.getAttribute('d').includes('L'), 'a curve leads through the gap');
+        }
+        check(!document.getElementById('caution').hidden, 'a page without its watch looks current');
+        if (unwatched !== 'not watched') check(!/Timeline|Events|Memory|Findings/.test(document.body.innerText), 'English');
+        """#
+
+    @Test(
+        "it shows each scan as it comes, with scales, legends and gaps, and no name from a server does harm",
+        arguments: [(Browser.Appearance.phone, Language.english), (.dark, .chinese)]
+    )
+    func live(appearance: Browser.Appearance, language: Language) async throws {
+        let folder = try TemporaryFolder("live")
+        defer { folder.remove() }
+        let history = try HistoryFolder(URL(filePath: folder.path)).open(["a"])
+        let site = WatchSite(clusters: ["one"], token: nil, every: .seconds(10), language: language) { _ in
+            throw HistoryError("none")
+        }
+        let rounds = [try round("first", at: .now - 200, language), try round("second", at: .now - 20, language)]
+        for round in rounds {
+            var moment = History.Moment(round.time + 5, watchingSince: round.time)
+            moment.events = round.events
+            moment.episodes = round.open.map { episode in
+                var episode = episode
+                episode.closed = round.time + 4
+                return episode
+            }
+            moment.numbers = round.numbers
+            try history.record(moment)
+        }
+        let server = try await HTTPServer(host: "127.0.0.1", port: 0)
+        let work = Task {
+            await server.run { request in
+                if request.path == "/frame" { return Self.file("text/html", Browser.frame("/", appearance)) }
+                if request.path == "/checks" {
+                    return Self.file("text/javascript", Browser.script(Self.checks, after: 1500))
+                }
+                site.take(rounds[0], of: "one", history)
+                var response = await site.answer(request)
+                switch response.body {
+                case .stream(let pieces):
+                    // Two scans, and then the stream ends: the browser waits for that.
+                    site.take(rounds[1], of: "one", history)
+                    var data = Data()
+                    for await piece in pieces.prefix(2) { data += piece }
+                    response.body = .data(data)
+                case .data(let page) where request.path == "/":
+                    response.headers = response.headers.map {
+                        ($0.name, $0.value.replacing("; frame-ancestors 'none'", with: ""))
+                    }
+                    response.body = .data(page + Data("<script src=\"/checks\"></script>".utf8))
+                case .data: break
+                }
+                return response
+            }
+        }
+        defer { work.cancel() }
+        let result = try await Browser.inspect("http://127.0.0.1:\(server.port)/frame", appearance)
+        #expect(result.console == [])
+        #expect(result.findings == [])
+        #expect(result.title == language.either("critical: one", "有严重问题: one"))
+    }
+
+    private static func file(_ type: String, _ text: String) -> HTTPResponse {
+        HTTPResponse(type: "\(type); charset=utf-8", Data(text.utf8))
+    }
+}

@@ -1,0 +1,152 @@
+import ClusterModel
+import Derivations
+import RuleFormat
+import Testing
+
+@testable import RepairPlanning
+
+@Suite struct GateTests {
+    /// A replica `h:2` with 190 keys and a broken link, and its master `h:1`, which is empty or can't be examined.
+    private func gate(masterAnswers: Bool = true) -> Gate {
+        let common = "uptime_in_seconds:9\nrdb_last_load_keys_loaded:0\n"
+        let text = "role:slave\nmaster_link_status:down\nmaster_link_down_since_seconds:60\nmaster_replid:aa\n"
+        var replica = DataCopy(
+            node: "h:2",
+            info: InfoText(common + text + "master_repl_offset:5\n# Keyspace\ndb0:keys=190\n")
+        )
+        replica.master = "h:1"
+        let master = DataCopy(
+            node: "h:1",
+            info: InfoText(common + "role:master\nmaster_replid:bb\nmaster_repl_offset:0\n")
+        )
+        return Gate(copies: Copies([replica, masterAnswers ? master : DataCopy(node: "h:1")]))
+    }
+
+    private func plan(_ commands: [(node: String, words: String)], _ gate: Gate) -> RepairPlan {
+        var plan = RepairPlan()
+        plan.steps = commands.map { node, words in
+            let run = words.split(separator: " ").map { CommandWord.text(String($0)) }
+            return RepairStep(rule: "a/b", findings: [words], title: "", node: node, run: run, risk: .safe)
+        }
+        plan.pass(gate)
+        return plan
+    }
+
+    @Test(
+        "whatever may let the only copy sync is destructive, though its rule calls it safe",
+        arguments: [
+            ("h:2", "CONFIG SET masterauth x"), ("h:1", "CONFIG SET requirepass x"), ("h:1", "ACL SETUSER sync on"),
+            ("h:1", "CONFIG SET a-setting-of-the-future 1"), ("h:1", "A-COMMAND-OF-THE-FUTURE"), ("h:2", "FLUSHALL"),
+            ("h:2", "REPLICAOF elsewhere 6379"), ("h:2", "CLUSTER REPLICATE " + String(repeating: "a", count: 40)),
+            ("h:2", "SHUTDOWN NOSAVE"), ("h:26379", "SENTINEL SET main auth-pass x"),
+        ]
+    )
+    func destructive(node: String, words: String) {
+        let step = plan([(node, words)], gate()).steps[0]
+        #expect(step.risk == .destructive && step.copies?.contains("190 keys") == true)
+    }
+
+    @Test("a step is judged by what the steps before it leave")
+    func order() {
+        let steps = [
+            ("h:2", "CLUSTER FAILOVER FORCE"), ("h:2", "CONFIG SET masterauth x"), ("h:1", "CONFIG SET save 60"),
+        ]
+        #expect(plan(steps, gate()).steps.map(\.risk) == [.disruptive, .safe, .safe])
+    }
+
+    @Test(
+        "no failover, forced or merely allowed, from a master that can't be examined",
+        arguments: ["CLUSTER FAILOVER FORCE", "CONFIG SET cluster-replica-no-failover no"]
+    )
+    func unknownMaster(words: String) {
+        let step = plan([("h:2", words)], gate(masterAnswers: false)).steps[0]
+        #expect(step.risk == .destructive && step.copies?.contains("It can't be saved") == true)
+    }
+
+    @Test("advice that leaves the new master open is judged too, and a copy that can't be read is not overwritten")
+    func newMaster() {
+        var gate = gate()
+        #expect(gate.judgeNewMaster(of: "h:2").risk == .destructive && gate.judgeNewMaster(of: "h:2").refusal == nil)
+        let (own, master) = (String(repeating: "a", count: 40), String(repeating: "b", count: 40))
+        let view = ClusterNodes.parse("\(own) h:2@9 myself,slave \(master) 0 0 1 connected\n")
+        gate.nodes["h:2"] = NodeLimits(InfoText("role:slave\n"), view)
+        #expect(gate.judgeNewMaster(of: "h:2").refusal?.contains("BGSAVE") == true)
+        let plan = plan([("h:2", "CLUSTER REPLICATE " + String(repeating: "c", count: 40))], gate)
+        #expect(plan.steps.isEmpty && plan.advice.first?.text.contains("190 keys") == true)
+    }
+
+    @Test("advice that leaves the replica open names each one that must not be picked")
+    func anyReplica() {
+        var gate = gate()
+        #expect(gate.judgeNewMasterOfAnyReplica().mayLose)
+        #expect(gate.judgeNewMasterOfAnyReplica().warning.contains("h:2 (190 keys"))
+        let linked = InfoText("role:slave\nmaster_link_status:up\n# Keyspace\ndb0:keys=190\n")
+        gate.copies["h:2"] = DataCopy(node: "h:2", info: linked)
+        gate.copies["h:2"].master = "h:1"
+        #expect(!gate.judgeNewMasterOfAnyReplica().mayLose)
+    }
+
+    @Test("advice to start a master whose files are out of sight names the replica that would copy it")
+    func startOutOfSight() {
+        let verdict = gate(masterAnswers: false).judgeStart(of: "h:1")
+        #expect(verdict.mayLose && verdict.warning.contains("h:2 (190 keys"))
+        #expect(!gate(masterAnswers: false).judgeStart(of: "h:3").mayLose)
+    }
+
+    @Test("no slot leaves a shard whose replica has keys that its master lacks")
+    func slotOfOnlyCopy() throws {
+        var gate = gate()
+        gate.copies["h:3"] = DataCopy(node: "h:3")
+        let ids = try ["a", "b"].map { try #require(NodeID(String(repeating: $0, count: 40))) }
+        for (name, id, slots) in [("h:1", ids[0], "0-100"), ("h:3", ids[1], "101-16383")] {
+            let view = ClusterNodes.parse("\(id.text) \(name)@9 myself,master - 0 0 1 connected \(slots)\n")
+            gate.nodes[name] = NodeLimits(InfoText("role:master\n"), view)
+        }
+        #expect(gate.judge(.assignSlot(100, ids[1]), on: "h:3").endangered.map(\.node) == ["h:2"])
+        #expect(gate.judge(.assignSlot(101, ids[0]), on: "h:1").endangered.isEmpty)
+    }
+
+    @Test("redis-cli must not rebalance into a master that may evict", arguments: ["allkeys-lru", "noeviction"])
+    func rebalance(policy: String) {
+        var gate = gate()
+        let text = "role:master\nused_memory:9000000\nmaxmemory:12000000\nmaxmemory_policy:\(policy)\n"
+        for (name, letter, slots) in [("h:1", "a", "0-100"), ("h:3", "b", "101-16383")] {
+            let line = "\(String(repeating: letter, count: 40)) \(name)@9 myself,master - 0 0 1 connected \(slots)\n"
+            gate.nodes[name] = NodeLimits(InfoText(text + "# Keyspace\ndb0:keys=9\n"), ClusterNodes.parse(line))
+        }
+        #expect(gate.evictionByRebalancing?.hasPrefix("h:1 has no room") == (policy == "noeviction" ? nil : true))
+    }
+
+    @Test(
+        "no keys are moved by hand to a version that may delete them",
+        arguments: [("7.0.10", 9, false), ("7.0.15", 9, true), ("7.0.15", 0, false), ("7.2.4", 9, false)]
+    )
+    func moveByHand(version: String, keys: Int, mayLose: Bool) {
+        var gate = gate()
+        for (name, letter, slots, version, keys) in [
+            ("h:1", "a", "0-100", version, 0), ("h:3", "b", "101-16383", "7.2.11", keys),
+        ] {
+            let line = "\(String(repeating: letter, count: 40)) \(name)@9 myself,master - 0 0 1 connected \(slots)\n"
+            let info = InfoText("redis_version:\(version)\nrole:master\n# Keyspace\ndb0:keys=\(keys)\n")
+            gate.nodes[name] = NodeLimits(info, ClusterNodes.parse(line))
+        }
+        #expect(gate.lossByMoving()?.hasPrefix("h:1 runs Redis \(version)") == (mayLose ? true : nil))
+        #expect(gate.lossByMoving { $0.slots.contains(101) } == nil)
+    }
+
+    @Test("a limit and a policy that evict only together are refused")
+    func eviction() {
+        var gate = gate()
+        let info = InfoText(
+            "role:master\nused_memory:5000000\nmaxmemory:0\nmaxmemory_policy:noeviction\n# Keyspace\ndb0:keys=9\n"
+        )
+        gate.copies["h:3"] = DataCopy(node: "h:3", info: info)
+        gate.nodes["h:3"] = NodeLimits(info, nil)
+        let plan = plan(
+            [("h:3", "CONFIG SET maxmemory 4mb"), ("h:3", "CONFIG SET maxmemory-policy allkeys-lru")],
+            gate
+        )
+        #expect(plan.steps.map(\.setting) == ["maxmemory"])
+        #expect(plan.advice.first?.text.contains("would evict keys") == true)
+    }
+}

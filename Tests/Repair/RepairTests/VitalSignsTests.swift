@@ -1,0 +1,101 @@
+import ClusterModel
+import SampleCluster
+import Testing
+
+@testable import RepairExecution
+@testable import RepairPlanning
+
+@Suite struct VitalSignsTests {
+    /// Two masters with a replica each, all well.
+    private func healthy() throws -> VitalSigns {
+        var signs = VitalSigns()
+        let ids = try (9001...9004).map { try SampleCluster.id($0) }
+        for (index, id) in ids.enumerated() {
+            var node = VitalSigns.Node()
+            node.id = id
+            node.isMaster = index < 2
+            node.linkIsUp = index >= 2
+            node.keys = 1_000
+            signs.nodes["h:\(index + 1)"] = node
+            signs.known["h:\(index + 1)"] = Set(ids)
+            signs.served["h:\(index + 1)"] = .all
+        }
+        return signs
+    }
+
+    private func counters(_ text: String) -> KeyLosses { KeyLosses(InfoText(text)) }
+
+    @Test("a cluster that is as it was has not got worse, nor has one in which clients keep writing")
+    func same() throws {
+        let before = try healthy()
+        var after = before
+        #expect(after.worsening(since: before, except: []).isEmpty)
+        after.nodes["h:1"]?.keys = 5_000
+        #expect(after.worsening(since: before, except: []).isEmpty)
+    }
+
+    @Test(
+        "the DEL that MIGRATE sends to replicas excuses no loss, in a cluster or outside of one",
+        arguments: [true, false]
+    )
+    func replicaDeletions(isCluster: Bool) throws {
+        var before = try healthy()
+        if !isCluster {
+            before.known = [:]
+            for name in before.nodes.keys { before.nodes[name]?.id = nil }
+        }
+        var after = before
+        after.nodes["h:1"]?.keys = 600
+        after.nodes["h:3"]?.losses = counters("# Commandstats\ncmdstat_del:calls=1\n")
+        #expect(after.worsening(since: before, except: []) == ["400 of 2000 keys are gone"])
+    }
+
+    @Test("each sign that got worse is named, unless the step had to worsen it")
+    func worse() throws {
+        let before = try healthy()
+        var after = before
+        after.served["h:2"] = SlotSet(range: 0...16_000)
+        after.nodes["h:3"]?.linkIsUp = false
+        after.known["h:4"]?.remove(try SampleCluster.id(9001))
+        #expect(
+            after.worsening(since: before, except: []) == [
+                "clients of h:2 can no longer reach 383 slots (16001-16383)",
+                "h:3 has lost its link to its master", "h:4 no longer knows all members",
+            ]
+        )
+        #expect(after.worsening(since: before, except: [.slots, .links, .members]).isEmpty)
+        after.nodes["h:1"] = nil
+        #expect(after.worsening(since: before, except: [.slots, .links, .members, .keys]).count == 1)
+    }
+
+    @Test("keys that clients deleted, that expired or that were there twice are not lost; all others are")
+    func keys() throws {
+        var before = try healthy()
+        before.nodes["h:1"]?.losses = counters("expired_keys:5\r\nevicted_keys:0\r\n")
+        func lost(_ keys: Int, _ text: String, merged: Int = 0) -> Bool {
+            var after = before
+            after.nodes["h:1"]?.keys -= keys
+            after.nodes["h:1"]?.losses = counters(text)
+            return !after.worsening(since: before, except: [], merged: merged).isEmpty
+        }
+        #expect(lost(30, "expired_keys:5\r\n"))
+        #expect(!lost(30, "expired_keys:35\r\n") && lost(31, "expired_keys:35\r\n"))
+        #expect(!lost(30, "expired_keys:5\r\n", merged: 30))
+        #expect(!lost(30, "expired_keys:5\r\n# Commandstats\r\ncmdstat_del:calls=1,usec=1\r\n"))
+        #expect(lost(30, "expired_keys:5\r\n# Commandstats\r\ncmdstat_lpop:calls=2,usec=1\r\n"))
+        #expect(!lost(1_000, "expired_keys:5\r\n# Commandstats\r\ncmdstat_flushall:calls=1,usec=1\r\n"))
+        // Evictions that begin with a step are its doing.
+        #expect(lost(30, "expired_keys:5\r\nevicted_keys:30\r\n"))
+    }
+
+    @Test("a replica that took over has no link, and the old master has one instead")
+    func failover() throws {
+        let before = try healthy()
+        var after = before
+        after.nodes["h:3"]?.isMaster = true
+        after.nodes["h:3"]?.linkIsUp = false
+        after.nodes["h:1"]?.isMaster = false
+        after.nodes["h:1"]?.linkIsUp = true
+        #expect(after.worsening(since: before, except: []).isEmpty)
+    }
+}

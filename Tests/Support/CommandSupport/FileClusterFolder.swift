@@ -1,0 +1,62 @@
+import Foundation
+package import TestSupport
+
+/// The folders of a tutorial, with nothing running in them, and `rcdoctor scan` on them.
+package struct FileClusterFolder {
+    package let folder: TemporaryFolder
+
+    /// Six files as the tutorial has them.
+    package init(_ ports: ClosedRange<Int> = 9001...9006) throws {
+        folder = try TemporaryFolder("files")
+        for port in ports { try add(port) }
+    }
+
+    package static func with<Result>(_ body: (FileClusterFolder) async throws -> Result) async throws -> Result {
+        let cluster = try FileClusterFolder()
+        defer { cluster.folder.remove() }
+        return try await body(cluster)
+    }
+
+    package var path: String { folder.file("redis-cluster") }
+
+    package func file(_ port: Int, _ name: String = "redis.conf") -> String { "\(path)/\(port)/\(name)" }
+
+    package func add(_ port: Int) throws {
+        try FileManager.default.createDirectory(atPath: "\(path)/\(port)", withIntermediateDirectories: true)
+        try write(
+            port,
+            """
+            port \(port)
+            cluster-enabled yes
+            cluster-config-file nodes.conf
+            cluster-node-timeout 5000
+            appendonly yes
+
+            """
+        )
+    }
+
+    package func write(_ port: Int, _ text: String, to name: String = "redis.conf") throws {
+        try Data(text.utf8).write(to: URL(fileURLWithPath: file(port, name)))
+    }
+
+    package func append(_ port: Int, _ line: String) throws {
+        let old = String(decoding: FileManager.default.contents(atPath: file(port)) ?? Data(), as: UTF8.self)
+        try write(port, old + line + "\n")
+    }
+
+    /// The `nodes.conf` of a real server.
+    package func remember(_ port: Int, bytes: Int = .max, sample: String = "redis-7.2.6") throws {
+        let text = try ProjectFolder.text("fixtures/samples/\(sample)/nodes.conf")
+        try write(port, String(decoding: text.utf8.prefix(bytes), as: UTF8.self), to: "nodes.conf")
+    }
+
+    package func doctor(_ arguments: String...) async throws -> ProgramRun { try await doctor(arguments) }
+
+    package func doctor(_ arguments: [String]) async throws -> ProgramRun { try await folder.run(arguments) }
+
+    package func scan() async throws -> (run: ProgramRun, report: ScanReport) {
+        let run = try await doctor("scan", path, "--format", "json")
+        return (run, try ScanReport(run))
+    }
+}

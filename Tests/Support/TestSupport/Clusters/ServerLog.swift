@@ -1,0 +1,42 @@
+import Foundation
+import Synchronization
+import Testing
+
+/// The end of what a server logs; from a pipe, so that no scan of its machine finds a log file.
+final class ServerLog: Sendable {
+    private static let page = 4096
+    private let tail = Mutex<[UInt8]>([])
+
+    /// Reads the named pipe of a server that has opened it, until that server ends.
+    init(reading descriptor: CInt) {
+        _ = fcntl(descriptor, F_SETFL, 0)
+        Thread.detachNewThread {
+            defer { close(descriptor) }
+            var chunk = [UInt8](repeating: 0, count: Self.page)
+            while case let count = read(descriptor, &chunk, chunk.count), count != 0 {
+                self.tail.withLock { tail in
+                    tail += chunk[..<max(0, count)]
+                    if tail.count > 32 * Self.page { tail.removeFirst(16 * Self.page) }
+                }
+            }
+        }
+    }
+
+    var text: String { String(decoding: tail.withLock(\.self), as: UTF8.self) }
+
+    /// If the body throws or records an issue, saves the logs, given by port, and prints where they are.
+    static func keepingOnFailure(_ logs: () -> [Int: String], during body: () async throws -> Void) async throws {
+        let hasFailed = Atomic(false)
+        // No issue matches, so each still fails the test; this is only the way to see them.
+        await withKnownIssue(isIntermittent: true) {
+            do { try await body() } catch { Issue.record(error) }
+        } matching: { _ in
+            hasFailed.store(true, ordering: .relaxed)
+            return false
+        }
+        guard hasFailed.load(ordering: .relaxed) else { return }
+        let folder = try TemporaryFolder("logs")
+        for (port, text) in logs() { try folder.write(text, to: "\(port).log") }
+        print("server logs of \(Test.current?.name ?? "the test"): \(folder.path)")
+    }
+}

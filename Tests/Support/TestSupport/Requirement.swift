@@ -1,0 +1,99 @@
+import Foundation
+package import Testing
+
+/// Something that a test needs and a machine may lack: a tool, a server, a privilege.
+///
+/// `.ci/tools` and `.ci/servers` install them, and name those that they can't.
+package struct Requirement: Sendable {
+    package let name: String
+    /// Where it is on this machine; nil if it is missing.
+    private let place: String?
+
+    package static let chromium = program("chromium", "chromium-browser", "google-chrome")
+    package static let compiler = program("cc", "clang", "gcc")
+    package static let editcap = program("editcap")
+    package static let fish = program("fish")
+    package static let ip = program("ip")
+    package static let man = program("man")
+    package static let mandoc = program("mandoc")
+    package static let promtool = program("promtool")
+    package static let ss = program("ss")
+    package static let sshd = program("sshd")
+    package static let tshark = program("tshark")
+    package static let zsh = program("zsh")
+    package static let zstd = program("zstd")
+
+    package static let debianServer = Requirement(
+        name: "the changelog of the package redis-tools",
+        place: ["/usr/share/doc/redis-tools/changelog.Debian.gz"].first { access($0, R_OK) == 0 }
+    )
+
+    /// Root, and in a container the capability that namespaces and mounts take.
+    package static let root = Requirement(name: "root with CAP_SYS_ADMIN", place: isAdministrator ? "/" : nil)
+
+    package static func server(_ server: ServerProgram) -> Requirement {
+        Requirement(name: server.name, place: server.isHere ? server.path : nil)
+    }
+
+    /// The path of the program.
+    package var path: String {
+        get throws {
+            guard let place else {
+                throw TestFailure("\(name) is missing; `.ci/tools` or the test's own target installs it")
+            }
+            return place
+        }
+    }
+
+    fileprivate var isMet: Bool { place != nil }
+
+    /// - Parameter others: what other distributions call it.
+    private static func program(_ name: String, _ others: String...) -> Requirement {
+        let own = (try? ProjectFolder.url().appending(path: ".build/tools/bin").path).map { [$0] } ?? []
+        let path = (ProcessInfo.processInfo.environment["PATH"] ?? "").split(separator: ":").map(String.init)
+        let places = ([name] + others).flatMap { name in (own + path + ["/usr/sbin", "/sbin"]).map { "\($0)/\(name)" } }
+        return Requirement(name: name, place: places.first { access($0, X_OK) == 0 })
+    }
+
+    private static var isAdministrator: Bool {
+        let status = (try? String(contentsOfFile: "/proc/self/status", encoding: .utf8)) ?? ""
+        let mask = status.firstMatch(of: /CapEff:\s*([0-9a-f]+)/).flatMap { UInt64($0.1, radix: 16) } ?? 0
+        // CAP_SYS_ADMIN in linux/capability.h.
+        return geteuid() == 0 && mask & (1 << 21) != 0
+    }
+}
+
+extension Trait where Self == ConditionTrait {
+    /// Skips the test and names what is missing; with `CI=true` the test fails instead.
+    package static func requires(_ requirements: Requirement...) -> Self {
+        let missing = requirements.filter { !$0.isMet }
+        return .enabled("missing: \(missing.map(\.name).joined(separator: ", "))") {
+            if ProcessInfo.processInfo.environment["CI"] == "true" { _ = try missing.first?.path }
+            return missing.isEmpty
+        }
+    }
+
+    /// Left to `make variants`.
+    ///
+    /// - Parameter test: what covers the same behaviour in `make test`.
+    package static func variant(of test: String) -> Self {
+        .enabled(
+            if: ProcessInfo.processInfo.environment[Variants.variable] != nil,
+            "a variant of \(test), run by `make variants`"
+        )
+    }
+
+    /// Runs the test only if this variable is set, as by a target of `make test-full`.
+    package static func onlyWith(_ variable: String, make target: String) -> Self {
+        .enabled(if: ProcessInfo.processInfo.environment[variable] != nil, "run by `make \(target)`")
+    }
+}
+
+/// Further cases of behaviour that `make test` covers by one or two; `make variants` runs them all.
+package enum Variants {
+    fileprivate static let variable = "RCDOCTOR_TEST_VARIANTS"
+
+    package static func of<Case>(_ usual: [Case], more: [Case]) -> [Case] {
+        ProcessInfo.processInfo.environment[variable] == nil ? usual : usual + more
+    }
+}

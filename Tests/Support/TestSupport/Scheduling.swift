@@ -1,0 +1,85 @@
+import Foundation
+package import Testing
+
+/// For tests that talk to servers or start programs: each waits for a free CPU, and gets its own thread and ports.
+package struct Scheduling: SuiteTrait, TestTrait, TestScoping {
+    package var isRecursive: Bool { true }
+
+    package func provideScope(
+        for test: Test,
+        testCase: Test.Case?,
+        performing function: @Sendable () async throws -> Void
+    ) async throws {
+        await Scheduler.shared.enter(first: test.tags.contains(.long))
+        let started = ContinuousClock.now
+        defer {
+            // The time that swift-testing prints includes the wait.
+            print(
+                "ran for \(started.duration(to: .now).components.seconds) s: \(test.id.nameComponents.suffix(2).joined(separator: "/"))"
+            )
+            Task { await Scheduler.shared.leave() }
+        }
+        try await withTaskExecutorPreference(OwnThread()) { try await Ports.releasingClaims(after: function) }
+    }
+}
+
+extension Trait where Self == Scheduling {
+    package static var scheduled: Self { Scheduling() }
+}
+
+extension Tag {
+    /// It waits for half a minute or more, so it is started first.
+    @Tag package static var long: Self
+}
+
+/// ``NodeClient`` blocks while it waits for a reply, which must not hold up the shared threads of all tasks.
+private final class OwnThread: TaskExecutor {
+    private let queue = DispatchQueue(label: "test")
+
+    func enqueue(_ job: consuming ExecutorJob) {
+        let job = UnownedJob(job)
+        queue.async { job.runSynchronously(on: self.asUnownedTaskExecutor()) }
+    }
+}
+
+/// Starts tests for as long as the machine keeps up.
+///
+/// No fixed number fits: a test either waits for gossip or keeps a CPU busy. With too many of the second kind, scans run
+/// into their timeouts and report nodes that are well.
+private actor Scheduler {
+    static let shared = Scheduler()
+
+    private let limits = 6...24
+    private let maxLoad = 2 * Double(ProcessInfo.processInfo.activeProcessorCount) + 1
+    private var running = 0
+    private var waiting: [CheckedContinuation<Void, Never>] = []
+    /// Threads that want a CPU, averaged over about a second.
+    private var load = 0.0
+
+    func enter(first: Bool) async {
+        await withCheckedContinuation { continuation in
+            waiting.insert(continuation, at: first ? 0 : waiting.count)
+            if waiting.count == 1 { Task { await admitAll() } }
+        }
+    }
+
+    func leave() { running -= 1 }
+
+    private func admitAll() async {
+        while !waiting.isEmpty {
+            try? await Task.sleep(for: .milliseconds(50))
+            load += (Self.runnableThreads - load) / 10
+            guard running < (load < maxLoad ? limits.upperBound : limits.lowerBound) else { continue }
+            running += 1
+            // Its own load shows only later.
+            load += 1
+            waiting.removeFirst().resume()
+        }
+    }
+
+    /// The fourth field of proc_loadavg(5), without the thread that asks.
+    private static var runnableThreads: Double {
+        let fields = (try? String(contentsOfFile: "/proc/loadavg", encoding: .utf8))?.split { " /".contains($0) }
+        return (fields?.dropFirst(3).first.flatMap { Double($0) } ?? 1) - 1
+    }
+}

@@ -1,0 +1,33 @@
+// Preloaded by scripts/test: a server that connects to the same port again within 20 ms waits that long first.
+//
+// A replica without its master's password retries without a pause. Three of them take every CPU, and the scans of all
+// other tests run into their timeouts. Priorities don't help: the replicas must still answer their own scan.
+#define _GNU_SOURCE
+#include <errno.h>
+#include <netinet/in.h>
+#include <string.h>
+#include <sys/syscall.h>
+#include <time.h>
+#include <unistd.h>
+
+static int is_server;
+
+// Before the server overwrites its name with a title.
+__attribute__((constructor)) static void start(void) { is_server = strstr(program_invocation_short_name, "server") != NULL; }
+
+static long milliseconds(void) {
+    struct timespec now;
+    clock_gettime(CLOCK_MONOTONIC, &now);
+    return now.tv_sec * 1000 + now.tv_nsec / 1000000;
+}
+
+int connect(int socket, const struct sockaddr *address, socklen_t length) {
+    static struct sockaddr_in last;
+    static long last_time;
+    if (is_server && length == sizeof last) {
+        if (memcmp(address, &last, length) == 0 && milliseconds() - last_time < 20) usleep(20000);
+        memcpy(&last, address, length);
+        last_time = milliseconds();
+    }
+    return syscall(SYS_connect, socket, address, length);
+}
