@@ -143,11 +143,20 @@ package struct RuleBook {
                 rules[index].severity = severity
                 rules[index].hasFixedSeverity = true
             }
-            guard let values = settings.parameters[id] else { continue }
+            guard var values = settings.parameters[id] else { continue }
             let known = rules[index].allParameters.map(\.name)
             for name in values.keys.sorted() where !known.contains(name) {
                 let hint = didYouMean(name, among: known).map { " Did you mean '\($0)'?" } ?? ""
                 warnings.append("rcdoctor: the settings name '\(name)', which is not a parameter of \(id).\(hint)")
+            }
+            for parameter in rules[index].allParameters where Double(parameter.value.literal) != nil {
+                // SQLite would take "5s" for 5, and any other text for 0.
+                guard let value = values[parameter.name], Double(value.literal) == nil else { continue }
+                values[parameter.name] = nil
+                warnings.append(
+                    "rcdoctor: the settings give \(value.literal) for '\(parameter.name)' of \(id), so it keeps its "
+                        + "default. Write a plain number, such as \(parameter.value.literal)."
+                )
             }
             rules[index] = rules[index].setting(parameters: values)
         }

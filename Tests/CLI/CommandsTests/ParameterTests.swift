@@ -24,4 +24,16 @@ import Testing
         let run = try await folder.run(["rules", "check", "--nodes", "0", folder.file("way-slow.yaml")])
         #expect(run.exit == 1 && run.text.contains("declare it in the case 'capture'"), "\(run.text)")
     }
+
+    @Test("a text in place of a number is reported, and the default stays")
+    func notANumber() async throws {
+        let folder = try TemporaryFolder("settings")
+        defer { folder.remove() }
+        try folder.write("parameters: { clients/slow-commands: { milliseconds: 5s } }", to: "settings.yaml")
+        let run = try await folder.run(["explain", "slow-commands", "-v", "--config", folder.file("settings.yaml")])
+        #expect(
+            run.errors.contains("Write a plain number") && run.output.contains("milliseconds = 100 ms"),
+            "\(run.text)"
+        )
+    }
 }
