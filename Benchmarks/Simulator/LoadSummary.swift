@@ -1,4 +1,5 @@
 import RESP
+import SimulatedNodes
 import TestSupport
 
 /// What a scan asked of the nodes: in the middle, and of the one that was asked most.
@@ -33,7 +34,7 @@ struct LoadSummary {
     static func counts(port: Int) throws -> [Int] {
         // The first node's address, 127.1.0.1.
         var client = try NodeClient(port: port, address: 0x7F01_0001)
-        let reply = try client.send([NodeAnswers.loadQuery]).first
+        let reply = try client.send([SimulatedCluster.loadQuery]).first
         return reply?.array?.compactMap(\.integer).map(Int.init) ?? []
     }
 }

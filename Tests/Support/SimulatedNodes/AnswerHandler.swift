@@ -54,7 +54,7 @@ final class AnswerHandler: ChannelInboundHandler {
             while let command = try parser.nextValue() {
                 let words = command.array?.compactMap(\.string) ?? []
                 // The query of `measure`, which is not part of the load.
-                if words == NodeAnswers.loadQuery { isMeasured = false }
+                if words == SimulatedCluster.loadQuery { isMeasured = false }
                 commands += 1
                 answers.write(words, to: &replies)
             }

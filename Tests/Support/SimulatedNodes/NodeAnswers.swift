@@ -4,8 +4,6 @@ import NIOCore
 
 /// What one simulated node answers, as bytes of the wire.
 struct NodeAnswers: Sendable {
-    /// Asks for the load of all nodes, three integers each; no server has such a command.
-    static let loadQuery = ["SIMULATOR", "LOAD"]
 
     let shared: SharedAnswers
     let place: Int

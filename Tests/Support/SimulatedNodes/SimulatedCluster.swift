@@ -16,6 +16,9 @@ package struct SimulatedCluster: Sendable {
         var isMaster: Bool { master == nil }
     }
 
+    /// Asks for the load of all nodes, three integers each; no server has such a command.
+    package static let loadQuery = ["SIMULATOR", "LOAD"]
+
     let members: [Member]
     let masterCount: Int
     let dissenters: Int
