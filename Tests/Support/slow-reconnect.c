@@ -1,4 +1,4 @@
-// Preloaded by scripts/test: a server that connects to the same port again within 20 ms waits that long first.
+// Preloaded by scripts/test: a server that connects to the same port again within 20 ms then idles for that long.
 //
 // A replica without its master's password retries without a pause. Three of them take every CPU, and the scans of all
 // other tests run into their timeouts. Priorities don't help: the replicas must still answer their own scan.
@@ -6,11 +6,13 @@
 #include <errno.h>
 #include <netinet/in.h>
 #include <string.h>
+#include <sys/epoll.h>
 #include <sys/syscall.h>
 #include <time.h>
 #include <unistd.h>
 
 static int is_server;
+static _Thread_local int is_retrying;
 
 // Before the server overwrites its name with a title.
 __attribute__((constructor)) static void start(void) { is_server = strstr(program_invocation_short_name, "server") != NULL; }
@@ -25,9 +27,16 @@ int connect(int socket, const struct sockaddr *address, socklen_t length) {
     static struct sockaddr_in last;
     static long last_time;
     if (is_server && length == sizeof last) {
-        if (memcmp(address, &last, length) == 0 && milliseconds() - last_time < 20) usleep(20000);
+        if (memcmp(address, &last, length) == 0 && milliseconds() - last_time < 20) is_retrying = 1;
         memcpy(&last, address, length);
         last_time = milliseconds();
     }
     return syscall(SYS_connect, socket, address, length);
+}
+
+// Anywhere else the server would count the pause as work, and a scan would report that its main thread waits.
+int epoll_wait(int epoll, struct epoll_event *events, int count, int timeout) {
+    if (is_retrying) usleep(20000);
+    is_retrying = 0;
+    return epoll_pwait(epoll, events, count, timeout, NULL);
 }
