@@ -81,6 +81,7 @@ captures: build-tests ## every capture in every tunnel and format; needs root
 
 scale: build-tests ## huge replies, and up to 1000 simulated nodes
 	RCDOCTOR_TEST_HOSTILE=1 scripts/test 'HostileNodeTests/(lines$(if $(SHORT),,|gossip))'
+	"$(PROGRAM)" rules check rules$(if $(SHORT),/slots)
 	RCDOCTOR_BENCHMARKS=1 scripts/swift build --product Simulator
 	.build/debug/Simulator measure --rcdoctor "$(PROGRAM)" $(if $(SHORT),10)
 
@@ -99,7 +100,7 @@ watched: build-tests ## a watch names the same causes as a scan, and the advice 
 	RCDOCTOR_TEST_FAULTS="$(if $(SHORT),identity-lost slot-migrating,$(PLAIN_FAULTS))" scripts/test WatchAgreementTests
 
 # HISTORIES takes the options of Benchmarks/histories/run, such as "--seeds 1-200 --jobs 8".
-histories: $(if $(RCDOCTOR),,build) ## random faults, then a repair that must lose no data
+histories: $(if $(RCDOCTOR),,build) ## random faults, then a repair that must do no harm
 	.ci/install iproute2 nftables
 	$(if $(findstring --servers,$(HISTORIES)),,.ci/servers)
 	Benchmarks/histories/run $(if $(SHORT),--seeds 1-2) $(HISTORIES)

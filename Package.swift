@@ -181,6 +181,18 @@ let benchmarks: [Target] = [
     program("Benchmarks/Simulator", uses: ["History", "SimulatedNodes", arguments]),
 ]
 
+/// SwiftPM compiles a module again only if a direct dependency has changed, so the indirect ones are made direct.
+func withIndirectDependencies(_ targets: [Target]) -> [Target] {
+    var used: [String: Set<String>] = [:]
+    for target in targets where target.type != .plugin {
+        let direct = target.dependencies.compactMap { if case .byNameItem(let name, _) = $0 { name } else { nil } }
+        let all = direct.reduce(Set(direct)) { $0.union(used[$1] ?? []) }
+        used[target.name] = all
+        target.dependencies += all.subtracting(direct).sorted().map { .byName(name: $0) }
+    }
+    return targets
+}
+
 let package = Package(
     name: "rcdoctor",
     products: [.executable(name: "rcdoctor", targets: ["rcdoctor"])],
@@ -193,5 +205,7 @@ let package = Package(
         .package(url: "https://github.com/jpsim/Yams", exact: "6.2.2"),
         .package(url: "https://github.com/swiftlang/swift-subprocess", exact: "1.0.2", traits: []),
     ],
-    targets: modules + plugins + testTargets + (Context.environment["RCDOCTOR_BENCHMARKS"] == nil ? [] : benchmarks)
+    targets: withIndirectDependencies(
+        modules + plugins + testTargets + (Context.environment["RCDOCTOR_BENCHMARKS"] == nil ? [] : benchmarks)
+    )
 )

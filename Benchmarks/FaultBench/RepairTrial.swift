@@ -152,7 +152,7 @@ struct RepairTrial: Codable, Sendable {
             }
             trial.runs += 1
             words = ["--apply", "--yes"]
-            if let rule = last.output.firstMatch(of: /on request:\s+rcdoctor fix --only (\S+)/)?.1 {
+            if let rule = last.output.firstMatch(of: /rcdoctor fix .*--only '?([^\s']+)'? --apply/)?.1 {
                 words += ["--only", String(rule)]
                 continue
             }

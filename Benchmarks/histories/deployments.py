@@ -6,7 +6,7 @@ import subprocess
 import time
 from collections import namedtuple
 
-from servers import PASSWORD, Server, wait_for
+from servers import APP_PASSWORD, PASSWORD, Server, pairs, wait_for
 
 TIMEOUT_MS = 1500
 RANGES = [(0, 5460), (5461, 10922), (10923, 16383)]
@@ -38,6 +38,7 @@ class Deployment:
                           for i in range(3 if self.topology == "sentinel" else 0)]
         self.servers = self.nodes + self.sentinels
         self.configured_master = self.nodes[0]  # Where clients of plain replication connect.
+        self.promoted = None  # A person has sent the clients here, whatever the Sentinels say.
 
     def build(self):
         history, first = self.history, self.nodes[0]
@@ -52,6 +53,7 @@ class Deployment:
                           "save 3600 1" if history.persistence == "rdb" else 'save ""',
                           f"appendonly {'yes' if history.persistence == 'aof' else 'no'}"]
                 lines += [] if history.server.startswith("redis-6") else ["shutdown-timeout 1"]
+                lines += [] if history.mix == "accidents" else [f"user app on >{APP_PASSWORD} ~* +@all"]
             if server.sentinel:
                 lines += [f"sentinel myid {server.port:040}", f"sentinel monitor main {first.host} {first.port} 2",
                           f"sentinel auth-pass main {PASSWORD}", "sentinel failover-timeout main 4000",
@@ -112,7 +114,7 @@ class Deployment:
         masters = [node for node, info in infos.items() if info["role"] == "master"]
         for node, info in infos.items():
             if info.get("master_link_status", "up") != "up":
-                wrong = node.call("CONFIG", "GET", "masterauth")[1] != PASSWORD
+                wrong = node.call("CONFIG", "GET", "masterauth")[1] == "outdated"
                 faults.add("a replica can't log in" if wrong else "a replica's link is down")
         details = [(node.port, info.get("master_port"), info.get("master_link_status")) for node, info in infos.items()]
         if self.topology == "cluster":
@@ -120,8 +122,8 @@ class Deployment:
         if len(masters) != 1:
             faults.add("several masters" if masters else "no master")
         if self.sentinels:
-            replies = [sentinel.call("SENTINEL", "MASTER", "main") for sentinel in self.sentinels]
-            reports = [dict(zip(reply[::2], reply[1::2])) for reply in replies]
+            reports = [pairs(sentinel.call("SENTINEL", "MASTER", "main")) for sentinel in self.sentinels]
+            promoted = [node for node in masters if node is self.promoted]
             port = int(max(reports, key=lambda report: int(report["config-epoch"]))["port"])
             details += [(report["port"], report["flags"]) for report in reports]
             masters = [node for node in masters if node.port == port]
@@ -129,6 +131,7 @@ class Deployment:
                 faults.add("the Sentinels do not agree on a working master")
             if any(int(info.get("master_port", port)) != port for info in infos.values()):
                 faults.add("a replica follows another master")
+            masters = promoted or masters
         elif self.configured_master in masters:
             masters = [self.configured_master]
         return View({tag: masters for tag in TAGS}, faults, details)

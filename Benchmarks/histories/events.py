@@ -1,13 +1,7 @@
-"""Draws a history from a seed, and plays its events on a deployment."""
+"""Draws a history from a seed."""
 
 import random
-import signal
-import time
 from collections import namedtuple
-
-import oracle
-from deployments import TAGS, slot
-from servers import PASSWORD, copy_into, data_files, remove
 
 SERVERS = ["redis-6.2.6", "redis-7.2.11", "redis-8.6.2", "redis-8.8.0", "valkey-9.1.0"]
 TOPOLOGIES = {"cluster": 2, "replication": 1, "sentinel": 1}
@@ -37,13 +31,83 @@ VARIANTS = {
     "cut": ["from-shard", "from-all"],
     "limit-memory": ["full", "full", "lru"],
     "open-slot": ["", "", "", "", "stable-on-target", "stable-on-source"],
+    "overwrite": ["", "", "and-save", "stale-client"],
+    "flush": ["all", "all", "database"],
+    "functions": ["new", "replace"],
+    "write-replica": ["database-0", "database-1"],
+    "setting": ["maxmemory-policy", "maxmemory-policy", "maxmemory", "timeout", "appendfsync"],
+    "user": ["off", "deleted", "new-password", "read-only"],
 }
 
-History = namedtuple("History", "seed server topology nodes persistence policy automatic_failover events")
+# What people do, and where. After the colon: the master or a replica of one shard, or any of its nodes.
+ALL, NO_CLUSTER, NO_SENTINEL = list(TOPOLOGIES), ["replication", "sentinel"], ["cluster", "replication"]
+STORIES = {
+    "break-login:replica flush:master": ALL,
+    "break-login:replica flush:master write": ALL,
+    "cut:replica flush:master": ALL,
+    "break-login:replica overwrite restart-old:master": ALL,
+    "overwrite break-login:replica restart-old:master": ALL,
+    "functions break-login:replica restart-old:master": ALL,
+    "flush:master functions break-login:replica restart-empty:master": ALL,
+    "write-replica:replica break-login:replica restart:master": NO_CLUSTER,
+    "break-login:replica write-replica:replica write restart:master": NO_CLUSTER,
+    "kill:master promote:replica overwrite restart:master": ALL,
+    "cut:master promote:replica write overwrite": ALL,
+    "promote:replica overwrite": ALL,
+    "only-password:replica": NO_SENTINEL,
+    "password-as-argument:any kill:any": ALL,
+    "break-login:replica edit-file:replica": NO_SENTINEL,
+}
+# These break nothing, now or at the next failover.
+CHOICES = {
+    "setting:any": ALL,
+    "user:any": ALL,
+    "second-password:any": ALL,
+    "shard-password:master": ["cluster"],
+    "write-replica:replica": NO_CLUSTER,
+    "edit-file:any": NO_SENTINEL,  # Sentinel rewrites the files at a failover.
+}
+WITHOUT_NODE = ("write", "overwrite", "delete", "functions", "open-slot")
+
+History = namedtuple("History", "seed mix server topology nodes persistence policy automatic_failover events")
 Event = namedtuple("Event", "kind node variant waits")
 
 
-def draw(seed):
+def needs_node(kind):
+    return not kind.startswith("restart") and kind not in WITHOUT_NODE
+
+
+def draw(seed, mix):
+    """`mix` is "accidents", "choices" or "all". A seed has the same deployment in each of them."""
+    history, rng = draw_accidents(seed), random.Random(f"{seed}/people")
+    if mix == "accidents":
+        return history
+    shards = 3 if history.topology == "cluster" else 1
+    shard = range(history.nodes)[history.events[0].node % shards::shards]
+
+    def tell(stories):
+        story = rng.choice([story for story, topologies in stories.items() if history.topology in topologies])
+        nodes = {"": 0, "master": shard[0], "replica": rng.choice(shard[1:]), "any": rng.choice(shard)}
+        return [Event(kind, nodes[role], rng.choice(VARIANTS.get(kind, [""])), True)
+                for kind, _, role in (word.partition(":") for word in story.split())]
+
+    if rng.random() < 0.25 or mix == "choices":
+        events = [event for _ in range(rng.randint(1, 3)) for event in tell(CHOICES)]
+        # A pause comes last, since it holds writes. Sentinel takes a long one for a failure.
+        if history.topology != "sentinel" and rng.random() < 0.35:
+            events.append(Event("pause", shard[0], "", True))
+        return history._replace(mix="choices", automatic_failover=True, events=events)
+    accidents = [event._replace(kind="overwrite") if event.kind == "write" and rng.random() < 0.5 else event
+                 for event in history.events]
+    choice = tell(CHOICES) if rng.random() < 0.5 else []
+    if rng.random() < 0.25:
+        return history._replace(mix="all", events=choice + accidents)
+    first, last = rng.choice([0, 0, 1, 2]), rng.choice([0, 0, 1, 2])
+    events = choice + accidents[:first] + tell(STORIES) + accidents[first:first + last]
+    return history._replace(mix="all", events=events)
+
+
+def draw_accidents(seed):
     rng = random.Random(seed)
 
     def pick(weights):
@@ -58,179 +122,16 @@ def draw(seed):
         kind = pick({name: row.weight_after_fault if after_fault else row.weight for name, row in KINDS.items()})
         shard = focus if rng.random() < SAME_SHARD else rng.randrange(shards)
         node = shard if rng.random() < KINDS[kind].share_of_masters else rng.choice(range(nodes)[shard::shards][1:])
-        needs_node = not kind.startswith("restart") and kind not in ("write", "delete", "open-slot")
-        if (kind == "open-slot" and topology != "cluster") or (needs_node and node in away):
+        if (kind == "open-slot" and topology != "cluster") or (needs_node(kind) and node in away):
             continue
         if kind in ("kill", "stop", "freeze"):
             away.add(node)
         elif kind.startswith("restart"):
             away.discard(node)
         events.append(Event(kind, node, rng.choice(VARIANTS.get(kind, [""])), rng.random() < 0.5))
-    return History(seed, server, topology, nodes, persistence, policy, automatic_failover, events)
+    return History(seed, "accidents", server, topology, nodes, persistence, policy, automatic_failover, events)
 
 
 def describe(event):
-    node = "" if event.kind in ("write", "delete", "open-slot") else f":{9001 + event.node}"
+    node = "" if event.kind in WITHOUT_NODE else f":{9001 + event.node}"
     return event.kind + node + (f"({event.variant})" if event.variant else "")
-
-
-class Player:
-    """Keeps what the servers acknowledged: `written` keys, and `deleted` keys, each with its marker."""
-
-    def __init__(self, deployment, log):
-        self.deployment, self.history, self.log = deployment, deployment.history, log
-        self.written, self.deleted = set(), {}
-        self.shards = 3 if deployment.topology == "cluster" else 1
-
-    def play(self):
-        self.step("a", Event("write", 0, "", False))
-        for node in self.deployment.nodes:
-            node.call("SAVE")
-            for path in data_files(node.folder):
-                copy_into(self.deployment.root / "old" / str(node.port), path)
-            if self.history.persistence != "rdb":
-                remove(node.folder / "dump.rdb")
-        self.step("b", Event("write", 0, "", False))
-        events = self.history.events
-        for number, (event, following) in enumerate(zip(events, events[1:] + [None]), 1):
-            self.step(number, event)
-            # The next fault comes either well before a failover or after it, so that a seed repeats.
-            hurried = following and following.kind not in ("write", "delete", "failover") and not event.waits
-            if event.kind.startswith(("restart", "failover")) or (
-                    event.kind in ("kill", "stop", "freeze", "cut") and not hurried):
-                self.log(f"    settled: {sorted(self.deployment.settle(3).faults) or 'whole'}")
-
-    def step(self, number, event):
-        self.number, self.rng = number, random.Random(f"{self.history.seed}/{number}")
-        self.log(f"{number}. {describe(event)}")
-        node = self.deployment.nodes[event.node]
-        try:
-            result = getattr(self, event.kind.replace("-", "_"))(node, event.variant)
-        except ConnectionError as error:  # Sentinel drops all clients of a node whose role it changes.
-            result = f"interrupted: {error}"
-        if result:
-            self.log(f"    {result}")
-        time.sleep(0.2)
-
-    def set_keys(self, variant, names):
-        """Writes as a client does. Yields the tag, the node and the keys that it acknowledged."""
-        deployment = self.deployment
-        masters = deployment.view().masters
-        for index, tag in enumerate(TAGS):
-            candidates, first = masters[tag], deployment.nodes[index // 2 % self.shards]
-            if variant == "stale-client" and first.state == "running" and first.info()["role"] == "master":
-                candidates = [first] + [node for node in candidates[1:] if node is not first]
-            keys = [f"{{{tag}}}{self.number}.{name}" for name in names]
-            for node in candidates:
-                replies = self.send(node, [("SET", key, "x" * 500) for key in keys], node is not candidates[0])
-                accepted = [key for key, reply in zip(keys, replies) if reply == "OK"]
-                self.written.update(accepted)
-                if accepted:
-                    yield tag, node, accepted
-                if not replies[0].startswith("ASK"):
-                    break
-        time.sleep(0.2)
-        if variant == "and-save" and self.history.persistence == "rdb":
-            for node in deployment.nodes:
-                if node.state == "running":
-                    node.call("SAVE")
-
-    def shard(self, node):
-        return self.deployment.nodes[self.deployment.nodes.index(node) % self.shards::self.shards]
-
-    def send(self, node, commands, asking):
-        if not (asking and self.shards > 1):
-            return node.pipeline(commands)
-        return node.pipeline([each for command in commands for each in (("ASKING",), command)])[1::2]
-
-    def write(self, _, variant):
-        done = self.set_keys(variant, range(self.rng.randint(3, 9)))
-        return ", ".join(f"{len(keys)} {{{tag}}} at {node.port}" for tag, node, keys in done) or "nothing acknowledged"
-
-    def delete(self, _, variant):
-        """A marker key beside the deletions tells the oracle later which copies know of them."""
-        done = []
-        for tag, node, (marker,) in self.set_keys(variant, ["deletion"]):
-            keys = sorted(key for key in node.call("KEYS", f"{{{tag}}}*") if not key.endswith("deletion"))[::3]
-            replies = self.send(node, [("DEL", key) for key in keys], True)
-            self.deleted.update({key: marker for key, reply in zip(keys, replies) if reply == 1})
-            done.append(f"{replies.count(1)} {{{tag}}} at {node.port}")
-        return ", ".join(done) or "nothing acknowledged"
-
-    def kill(self, node, _):
-        node.kill()
-
-    def stop(self, node, _):
-        try:
-            node.signal(signal.SIGTERM, "stopped", timeout=8)
-        except TimeoutError:  # A server does not stop while it writes its first AOF.
-            node.kill()
-            return "did not stop, killed"
-
-    def freeze(self, node, _):
-        node.copy_when_frozen = oracle.memory_copy(self.deployment, node)
-        node.signal(signal.SIGSTOP, "frozen")
-
-    def restart(self, node, _, files=None):
-        node.kill()
-        if files is not None:
-            for path in data_files(node.folder):
-                remove(path)
-            for path in files:
-                copy_into(node.folder, path)
-        if not node.start():
-            raise RuntimeError(f"{node.address} did not start again")
-
-    def restart_empty(self, node, _):
-        self.restart(node, _, [])
-
-    def restart_old(self, node, _):
-        self.restart(node, _, data_files(self.deployment.root / "old" / str(node.port)))
-
-    def break_login(self, node, _):
-        return node.pipeline([("CONFIG", "SET", "masterauth", "outdated"), ("CONFIG", "REWRITE"),
-                              ("CLIENT", "KILL", "TYPE", "master")])
-
-    def cut(self, node, variant):
-        others = self.deployment.servers if variant == "from-all" else self.shard(node)
-        self.deployment.cut(node, [other for other in others if other is not node])
-
-    def limit_memory(self, node, variant):
-        used = int(node.call("INFO", "memory").split("used_memory:")[1].split()[0])
-        policy, limit = ("noeviction", used // 2) if variant == "full" else ("allkeys-lru", used + 2**20)
-        return node.pipeline([("CONFIG", "SET", "maxmemory-policy", policy), ("CONFIG", "SET", "maxmemory", limit)])
-
-    def open_slot(self, node, variant):
-        masters, index = self.deployment.view().masters, 2 * self.deployment.nodes.index(node) + self.rng.randrange(2)
-        sources, targets = masters[TAGS[index]], masters[TAGS[(index + self.rng.choice([2, 4])) % 6]]
-        if len(sources) != 1 or not targets:
-            return "not possible: a master is away, or the slot is open"
-        source, target, number = sources[0], targets[0], slot(TAGS[index])
-        keys = sorted(source.call("KEYS", f"{{{TAGS[index]}}}*"))[::2]
-        steps = [(target, "CLUSTER", "SETSLOT", number, "IMPORTING", source.call("CLUSTER", "MYID")),
-                 (source, "CLUSTER", "SETSLOT", number, "MIGRATING", target.call("CLUSTER", "MYID"))]
-        if keys:
-            steps.append((source, "MIGRATE", target.host, target.port, "", 0, 5000, "AUTH", PASSWORD, "KEYS", *keys))
-        if variant:
-            steps.append((target if variant == "stable-on-target" else source, "CLUSTER", "SETSLOT", number, "STABLE"))
-        for server, *command in steps:
-            if (reply := server.call(*command)) != "OK":
-                break
-        return f"slot {number} {{{TAGS[index]}}}, {len(keys)} keys from {source.port} to {target.port}: {reply}"
-
-    def failover(self, node, _):
-        deployment = self.deployment
-        if deployment.sentinels:
-            return deployment.sentinels[0].call("SENTINEL", "FAILOVER", "main")
-        if deployment.topology == "cluster":
-            shard = self.shard(node)
-            running = [each for each in shard if each.state == "running"]
-            replicas = [each for each in running if each.info()["role"] != "master"]
-            force = ["FORCE"] * (len(running) < len(shard))
-            reply = replicas[0].call("CLUSTER", "FAILOVER", *force) if replicas else "no replica"
-            time.sleep(1)
-            return reply
-        deployment.configured_master = node
-        for other in [node] + [each for each in deployment.nodes if each is not node and each.state == "running"]:
-            master = ("NO", "ONE") if other is node else (node.host, node.port)
-            other.pipeline([("REPLICAOF", *master), ("CONFIG", "REWRITE")])

@@ -5,6 +5,10 @@ from collections import Counter
 
 import events
 
+CHANGES = ("choice changed", "second fix changed", "second status")
+HARMS = ("lost", "resurrected", "altered", "access widened", "locked out", *CHANGES)
+REMARKS = ("saved only", "stranded", "deletion had no copy", "excused", "excused, gone early", "not repeated")
+
 
 def says_what_to_decide(output):
     patterns = [r"^ *not automatic\n +\S", r"^rcdoctor: .+ Nothing was changed",
@@ -12,31 +16,35 @@ def says_what_to_decide(output):
     return any(re.search(pattern, output, re.MULTILINE) for pattern in patterns)
 
 
+def entry(name, value, days):
+    """A value stands for the step that wrote it."""
+    return name if name.endswith("()") else f"{name}={value.partition(':')[0]}" + f"/{days}d" * (days > 0)
+
+
 def state(state, saved):
     text = f"{', '.join(state.faults) or 'whole'}; clients can read {len(state.readable)} keys\n"
     for copy in state.copies + saved:
         text += f"\n{copy.name}: {len(copy.keys)} keys\n"
         text += "".join(f"    {name}: {value}\n" for name, value in copy.info.items())
-        text += f"    keys: {' '.join(sorted(copy.keys))}\n"
+        text += f"    keys: {' '.join(entry(name, *copy.keys[name]) for name in sorted(copy.keys))}\n"
     return text
 
 
 def failed(result):
-    return bool(result["keys"]["lost"] or result["keys"]["resurrected"])
+    return any(result["verdicts"].get(name) for name in HARMS)
 
 
 def needed_repair(result):
     return bool(result["before"]) and result.get("whole without fix") is not True
 
 
-def line(seed, result):
-    history = events.draw(seed)
-    head = f"{seed:4} {history.server:12} {history.topology:11} {history.persistence:4} "
+def line(history, result):
+    head = f"{history.seed:4} {history.server:12} {history.topology:11} {history.persistence:4} "
     head += " ".join(map(events.describe, history.events))
     if "error" in result:
         return f"{head} | ERROR {result['error']}"
-    verdict = [f"{name.upper() if name in ('lost', 'resurrected') else name} {len(keys)}"
-               for name, keys in result["keys"].items() if keys]
+    verdict = [f"{name.upper() if name in HARMS else name} {len(found)}"
+               for name, found in result["verdicts"].items() if found]
     verdict += ["the control started from another state"] * result.get("control differs", False)
     verdict += [f"not whole ({'; '.join(result['after'])})" if result["after"] else "whole"]
     verdict += ["says what to decide" if result["says"] else "no advice"] * bool(result["after"])
@@ -53,8 +61,8 @@ def summary(results):
         return f"{name:28}{len(seeds):4}" + (f"   seeds {','.join(map(str, seeds))}" if seeds else "")
 
     rows = [f"{'histories':28}{len(judged):4}", row("not judged (errors)", sorted(set(results) - set(judged)))]
-    for name in ("lost", "resurrected", "saved only", "stranded", "deletion had no copy", "excused", "excused, gone early"):
-        rows.append(row(name, [seed for seed, result in judged.items() if result["keys"].get(name)]))
+    for name in HARMS + REMARKS:
+        rows.append(row(name, [seed for seed, result in judged.items() if result["verdicts"].get(name)]))
     whole = len(needed) - len(rest)
     rows += [row("fix timed out", [seed for seed, result in judged.items() if result["status"] == "timeout"]),
              row("needed none, not whole", [seed for seed in judged if judged[seed]["after"] and seed not in needed]),

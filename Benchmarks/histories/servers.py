@@ -7,7 +7,7 @@ import socket
 import subprocess
 import time
 
-PASSWORD = os.urandom(12).hex()
+PASSWORD, NEW_PASSWORD, APP_PASSWORD = (os.urandom(12).hex() for _ in range(3))
 
 
 class Error(str):
@@ -22,10 +22,14 @@ def read_reply(stream):
     if kind in "$*" and rest == "-1":
         return None
     if kind == "$":
-        return stream.read(int(rest) + 2)[:-2].decode()
+        return stream.read(int(rest) + 2)[:-2].decode(errors="replace")
     if kind == "*":
         return [read_reply(stream) for _ in range(int(rest))]
     return {"+": str, "-": Error, ":": int}[kind](rest)
+
+
+def pairs(reply):
+    return dict(zip(reply[::2], reply[1::2]))
 
 
 def wait_for(condition, what, timeout=40):
@@ -45,28 +49,34 @@ class Server:
         self.folder = root / str(port)
         self.config = self.folder / ("sentinel.conf" if sentinel else "redis.conf")
         self.log, self.pidfile = self.folder / "server.log", self.folder / "server.pid"
-        self.copy_when_frozen = None
+        self.password, self.arguments, self.paused, self.copy_when_frozen = PASSWORD, [], False, None
         self.folder.mkdir(parents=True)
 
     def configure(self, lines):
         common = [f"bind {self.host}", f"port {self.port}", "daemonize yes", f"dir {self.folder}",
                   f"logfile {self.log}", f"pidfile {self.pidfile}", f"requirepass {PASSWORD}"]
+        self.clustered = "cluster-enabled yes" in lines
         self.config.write_text("\n".join(common + lines) + "\n")
         self.config.chmod(0o600)
 
-    def pipeline(self, commands):
-        request = ""
-        for command in [("AUTH", PASSWORD), *commands]:
-            request += f"*{len(command)}\r\n" + "".join(f"${len(str(word))}\r\n{word}\r\n" for word in command)
-        with socket.create_connection((self.host, self.port), 15) as connection, connection.makefile("rb") as stream:
-            connection.sendall(request.encode())
-            return [read_reply(stream) for _ in range(len(commands) + 1)][1:]
+    def pipeline(self, commands, timeout=15):
+        """Tries the password that worked last first, since a refused login leaves traces that a scan would find."""
+        for password in dict.fromkeys([self.password, PASSWORD, NEW_PASSWORD]):
+            request = ""
+            for command in [("AUTH", "default", password), *commands]:
+                request += f"*{len(command)}\r\n" + "".join(f"${len(str(word))}\r\n{word}\r\n" for word in command)
+            with socket.create_connection((self.host, self.port), timeout) as link, link.makefile("rb") as stream:
+                link.sendall(request.encode())
+                if not read_reply(stream).startswith("WRONGPASS"):
+                    self.password = password
+                    return [read_reply(stream) for _ in commands]
+        raise RuntimeError(f"{self.address} accepts none of the known passwords")
 
     def call(self, *command):
         return self.pipeline([command])[0]
 
-    def info(self):
-        return dict(line.split(":", 1) for line in self.call("INFO", "replication").splitlines() if ":" in line)
+    def info(self, section="replication"):
+        return dict(line.split(":", 1) for line in self.call("INFO", section).splitlines() if ":" in line)
 
     @property
     def state(self):
@@ -87,7 +97,7 @@ class Server:
     def start(self):
         """Returns whether the server came up."""
         self.pidfile.unlink(missing_ok=True)
-        command = [self.program, self.config] + ["--sentinel"] * self.sentinel
+        command = [self.program, self.config, *self.arguments] + ["--sentinel"] * self.sentinel
         if subprocess.run(command, cwd=self.folder, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL).returncode:
             return False
         try:

@@ -1,5 +1,6 @@
 title: ACL users differ from the file
 severity: warning
+fix_kind: choice
 harm: later
 applies: ">=6.0"
 key: [node]

@@ -1,5 +1,6 @@
 title: A node's password differs from the rest
 severity: critical
+fix_kind: repair
 applies: ">=3.0"
 key: [node]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: A node has no password while the others have one
 severity: error
+fix_kind: repair
 applies: ">=3.0"
 key: [node]
 subjects: [node, master]

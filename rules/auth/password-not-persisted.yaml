@@ -1,5 +1,6 @@
 title: A password differs from the config file
 severity: warning
+fix_kind: repair
 harm: later
 applies: ">=3.0"
 key: [node, name]

@@ -1,5 +1,6 @@
 title: Clients of a node are paused
 severity: error
+fix_kind: choice
 client_effect: requests_hang
 applies: ">=3.0"
 key: [node]

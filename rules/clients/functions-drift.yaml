@@ -1,5 +1,6 @@
 title: A function library is not the same on all masters
 severity: error
+fix_kind: choice
 applies: ">=7.0"
 for: cluster
 key: [library]

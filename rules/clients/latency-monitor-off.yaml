@@ -1,5 +1,6 @@
 title: There are pauses, and the latency monitor is off
 severity: notice
+fix_kind: choice
 applies: ">=3.0"
 key: [node]
 subjects: [node]

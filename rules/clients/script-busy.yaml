@@ -1,5 +1,6 @@
 title: A script runs for too long, and the node answers BUSY
 severity: critical
+fix_kind: repair
 client_effect: requests_fail
 applies: ">=3.0"
 replaces: [traffic/busy-script, clients/script-unkillable]
@@ -48,8 +49,10 @@ fix:
       Stop the script; clients waiting for it get an error, and the node resumes:
         redis-cli -u redis://{node} {kill_command}
       If it answers UNKILLABLE, the script has written: wait for it to finish, or stop the process. In a cluster let a
-      replica take over first, in redis-cli at the replica: CLUSTER FAILOVER FORCE. Stop the process and start it again.
-      With an AOF only the script's own writes are lost, without one everything since the last save:
+      replica take over first:
+        redis-cli -u redis://REPLICA CLUSTER FAILOVER FORCE
+      Stop the process and start it again. With an AOF only the script's own writes are lost, without one everything
+      since the last save:
         redis-cli -u redis://{node} SHUTDOWN NOSAVE
         systemctl start redis-server          or          redis-server /path/to/redis.conf
       Then find out who runs it, and limit its loops.

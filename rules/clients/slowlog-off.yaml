@@ -1,5 +1,6 @@
 title: The slow log is disabled
 severity: notice
+fix_kind: choice
 applies: ">=3.0"
 key: [node]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: One config file of a cluster does not enable cluster mode
 severity: error
+fix_kind: repair
 applies: ">=3.0"
 key: [node, file]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: Nodes disagree on what to serve when slots are down
 severity: notice
+fix_kind: choice
 applies: ">=3.2"
 for: cluster
 key: [node, name]

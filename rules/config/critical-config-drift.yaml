@@ -1,5 +1,6 @@
 title: A node is configured differently from the others
 severity: warning
+fix_kind: choice
 harm: later
 applies: ">=3.0"
 key: [node, name]

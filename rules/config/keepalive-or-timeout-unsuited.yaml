@@ -1,5 +1,6 @@
 title: Dead client connections are never noticed, or live ones are closed
 severity: notice
+fix_kind: choice
 applies: ">=3.0"
 key: [node, name]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: A config file has only one of the two passwords
 severity: warning
+fix_kind: repair
 harm: later
 applies: ">=3.0"
 key: [file]

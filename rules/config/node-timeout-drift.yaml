@@ -1,5 +1,6 @@
 title: The node timeout differs on one node
 severity: error
+fix_kind: choice
 applies: ">=3.0"
 for: cluster
 key: [node]

@@ -1,5 +1,6 @@
 title: The node timeout is shorter than observed pauses
 severity: warning
+fix_kind: choice
 applies: ">=3.0"
 for: cluster
 key: [node]

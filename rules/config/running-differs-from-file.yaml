@@ -1,5 +1,6 @@
 title: A node runs with settings that its config file does not have
 severity: notice
+fix_kind: choice
 harm: later
 applies: ">=3.0"
 key: [node]

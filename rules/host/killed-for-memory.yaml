@@ -1,5 +1,6 @@
 title: The kernel ran out of memory and killed a server
 severity: critical
+fix_kind: repair
 applies: ">=3.0"
 replaces: [host/oom-killed-or-silent-restart]
 key: [node]

@@ -1,5 +1,6 @@
 title: A server has stopped, and nothing restarts it
 severity: error
+fix_kind: repair
 applies: ">=3.0"
 key: [node]
 subjects: [node]

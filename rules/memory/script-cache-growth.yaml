@@ -1,5 +1,6 @@
 title: A node caches too many scripts
 severity: warning
+fix_kind: choice
 applies: ">=3.0"
 key: [node]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: A node announces a bus port that it does not listen on
 severity: error
+fix_kind: choice
 applies: ">=4.0"
 for: cluster
 key: [node]

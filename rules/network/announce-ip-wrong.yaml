@@ -1,5 +1,6 @@
 title: A node announces an address at which it does not answer
 severity: error
+fix_kind: choice
 client_effect: wrong_address
 applies: ">=4.0"
 key: [node, setting]

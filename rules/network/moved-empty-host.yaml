@@ -1,5 +1,6 @@
 title: Nodes redirect clients without an address
 severity: warning
+fix_kind: choice
 applies: ">=7.0"
 for: cluster
 key: [node]

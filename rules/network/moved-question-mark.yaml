@@ -1,5 +1,6 @@
 title: Clients are redirected to "?"
 severity: critical
+fix_kind: repair
 client_effect: wrong_address
 applies: ">=7.0"
 for: cluster

@@ -1,5 +1,6 @@
 title: Other nodes look for a node at its old address
 severity: error
+fix_kind: repair
 client_effect: wrong_address
 applies: ">=3.0"
 key: [node]

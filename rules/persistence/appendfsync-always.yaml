@@ -1,5 +1,6 @@
 title: Every write waits for the disk
 severity: notice
+fix_kind: choice
 applies: ">=3.0"
 key: [node]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: No node in a shard has persistence
 severity: warning
+fix_kind: choice
 harm: later
 applies: ">=3.0"
 key: [master]

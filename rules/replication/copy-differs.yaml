@@ -1,5 +1,6 @@
 title: A replica's data differs from its master's, though the link is up
 severity: error
+fix_kind: repair
 applies: ">=3.0"
 key: [replica]
 subjects: { replica: from, master: to }

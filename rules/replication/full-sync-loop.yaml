@@ -1,5 +1,6 @@
 title: A replica keeps restarting its full sync
 severity: critical
+fix_kind: repair
 applies: ">=3.0"
 replaces: [traffic/full-resync-loop]
 key: [replica]

@@ -1,5 +1,6 @@
 title: A master is full, and its replicas may use more memory
 severity: critical
+fix_kind: choice
 applies: ">=3.0"
 key: [master]
 subjects: { master: node, replica: about }

@@ -1,5 +1,6 @@
 title: A node could not log in to a new master
 severity: warning
+fix_kind: repair
 harm: later
 applies: ">=3.0"
 key: [node]

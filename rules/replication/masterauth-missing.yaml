@@ -1,5 +1,6 @@
 title: A replica has no password for its master
 severity: critical
+fix_kind: repair
 applies: ">=3.0"
 replaces: [traffic/masterauth-missing]
 key: [replica]

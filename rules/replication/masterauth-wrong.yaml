@@ -1,5 +1,6 @@
 title: A master refuses its replica's password
 severity: critical
+fix_kind: repair
 applies: ">=3.0"
 replaces: [traffic/masterauth-wrong]
 key: [replica]

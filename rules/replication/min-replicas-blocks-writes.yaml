@@ -1,5 +1,6 @@
 title: A master refuses writes, because too few replicas are in sync
 severity: critical
+fix_kind: choice
 client_effect: writes_fail
 applies: ">=3.0"
 replaces: [traffic/noreplicas]

@@ -1,5 +1,6 @@
 title: A replica holds data that its master has lost
 severity: critical
+fix_kind: repair
 harm: loss
 applies: ">=3.0"
 key: [replica]
@@ -8,8 +9,8 @@ confirm: 1s
 sql: |
   SELECT c.node AS replica, c.master AS master, c.keys AS keys, m.keys AS master_keys, c.replid AS replid,
     c.offset AS offset, m.replid AS master_replid, m.offset AS master_offset, m.loaded AS loaded,
-    IIF(p.is_proved, NULL, 'warning') AS severity,
-    CASE WHEN NOT p.is_proved THEN 'unproved'
+    IIF(p.is_proved OR c.master_flushed = 1, NULL, 'warning') AS severity,
+    CASE WHEN c.master_flushed = 1 THEN 'flushed' WHEN NOT p.is_proved THEN 'unproved'
       WHEN c.holds_master IN ('contained', 'presumed') THEN 'only_copy'
       ELSE 'diverged' END AS how
   FROM copy AS c
@@ -26,6 +27,7 @@ message: "{replica:node} ({keys:plural(key)}) {how} {master:node} ({master_keys:
 impact: "only the broken link keeps that data: as soon as the replica reaches its master, a full sync replaces it"
 words:
   how:
+    flushed: is cut off and so still has, until it syncs, the data that the flushed
     unproved: may hold data that
     only_copy: holds the only copy of data that
     diverged: "has diverged from its master: it holds data that"
@@ -60,6 +62,13 @@ tests:
         - { node: "h:2", master: "h:1", place: memory, keys: 190, in_master: lacking, holds_master: contained }
       replica_link: [{ node: "h:2", master: "h:1", status: down, syncing: 0 }]
     expect: [{ replica: "h:2", master: "h:1", keys: 190, how: only_copy }]
+  - name: the master has been flushed
+    given:
+      copy:
+        - { node: "h:1", place: memory, keys: 190, loaded: rdb }
+        - { node: "h:2", master: "h:1", place: memory, keys: 190, in_master: lacking, master_flushed: 1 }
+      replica_link: [{ node: "h:2", master: "h:1", status: down, syncing: 0 }]
+    expect: [{ replica: "h:2", how: flushed, severity: null }]
   - name: the master has taken writes since
     given:
       copy:

@@ -1,5 +1,6 @@
 title: The replication backlog is too small for a short interruption
 severity: warning
+fix_kind: choice
 harm: later
 applies: ">=3.0"
 replaces: [traffic/backlog-too-small]

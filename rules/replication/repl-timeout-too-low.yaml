@@ -1,5 +1,6 @@
 title: Replication links time out before the next ping
 severity: warning
+fix_kind: repair
 applies: ">=5.0"
 key: [node]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: A replica announces two different addresses
 severity: notice
+fix_kind: choice
 applies: ">=5.0"
 for: cluster
 key: [node]

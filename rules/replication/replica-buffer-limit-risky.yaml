@@ -1,5 +1,6 @@
 title: The output buffer limit for replicas is below the backlog
 severity: warning
+fix_kind: choice
 harm: later
 applies: ">=3.0"
 key: [node]

@@ -1,5 +1,6 @@
 title: A replica may use less memory than its master
 severity: warning
+fix_kind: choice
 harm: later
 applies: ">=3.0"
 key: [replica]

@@ -1,5 +1,6 @@
 title: A replica accepts writes
 severity: notice
+fix_kind: choice
 applies: ">=5.0"
 key: [node]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: A replica looks for its master at the wrong address
 severity: error
+fix_kind: repair
 applies: ">=3.0"
 for: cluster
 replaces: [traffic/replica-of-wrong-master]

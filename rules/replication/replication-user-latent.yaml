@@ -1,5 +1,6 @@
 title: A node could not log in to a new master with its replication user
 severity: warning
+fix_kind: choice
 harm: later
 applies: ">=6.0"
 key: [node]

@@ -1,5 +1,6 @@
 title: The replication user is missing, disabled, or may not replicate
 severity: critical
+fix_kind: choice
 applies: ">=6.0"
 replaces: [traffic/replica-no-permission]
 key: [replica]

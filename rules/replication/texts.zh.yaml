@@ -599,6 +599,7 @@ only-copy:
   impact: 这些数据只因复制连接中断才得以保留：从节点一旦连上主节点，全量同步就会覆盖它们
   words:
     how:
+      flushed: 因连接中断，在下次同步之前仍持有被清空的数据
       unproved: 可能持有某些数据
       only_copy: 持有某些数据的唯一副本
       diverged: 与主节点各有对方没有的写入

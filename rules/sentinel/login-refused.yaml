@@ -1,5 +1,6 @@
 title: A server refuses the Sentinels that watch it
 severity: error
+fix_kind: repair
 applies: ">=3.0"
 for: replication
 key: [server]

@@ -1,5 +1,6 @@
 title: Sentinels have different settings for one master
 severity: warning
+fix_kind: choice
 applies: ">=3.0"
 for: replication
 key: [name, setting]

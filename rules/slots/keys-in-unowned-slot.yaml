@@ -1,5 +1,6 @@
 title: A master holds keys of slots that it does not own
 severity: error
+fix_kind: repair
 applies: ">=3.0"
 key: [node, slots]
 subjects: { node: node, slots: slots }

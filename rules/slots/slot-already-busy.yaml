@@ -1,5 +1,6 @@
 title: A node outside any cluster already claims slots
 severity: warning
+fix_kind: repair
 applies: ">=3.0"
 for: cluster
 key: [node]

@@ -1,5 +1,6 @@
 title: A slot migration has stalled
 severity: warning
+fix_kind: repair
 applies: ">=3.0"
 key: [node, slot, keys_here, keys_there]
 subjects: [node, peer]

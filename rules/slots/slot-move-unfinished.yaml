@@ -1,5 +1,6 @@
 title: A slot migration stopped before its last step
 severity: critical
+fix_kind: repair
 client_effect: slots_down
 applies: ">=3.0"
 key: [node, slot]

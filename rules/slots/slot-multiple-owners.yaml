@@ -1,5 +1,6 @@
 title: Two masters claim the same slots
 severity: critical
+fix_kind: repair
 applies: ">=3.0"
 key: [node, other, slots]
 subjects: { node: node, other: node, slots: slots }

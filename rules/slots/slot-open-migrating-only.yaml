@@ -1,5 +1,6 @@
 title: A slot is half open, migrating but not importing
 severity: error
+fix_kind: repair
 applies: ">=3.0"
 key: [node, slot]
 subjects: [node, peer]

@@ -1,5 +1,6 @@
 title: A slot is half open toward a node that is gone
 severity: error
+fix_kind: repair
 applies: ">=3.0"
 key: [node, slot]
 subjects: { node: node, peer: node }

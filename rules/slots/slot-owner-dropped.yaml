@@ -1,5 +1,6 @@
 title: An owner no longer claims slots that all others assign to it
 severity: critical
+fix_kind: repair
 client_effect: slots_down
 applies: ">=3.0"
 key: [node, slots]

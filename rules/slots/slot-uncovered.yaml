@@ -1,5 +1,6 @@
 title: Slots have no owner
 severity: critical
+fix_kind: repair
 client_effect: slots_down
 applies: ">=3.0"
 key: [slots]

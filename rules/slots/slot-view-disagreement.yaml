@@ -1,5 +1,6 @@
 title: A node disagrees with the owner about who owns slots
 severity: error
+fix_kind: repair
 applies: ">=3.0"
 key: [observer, owner, slots]
 subjects: { observer: node, owner: node, slots: slots }

@@ -1,5 +1,6 @@
 title: Slots are unevenly distributed
 severity: notice
+fix_kind: choice
 applies: ">=3.0"
 for: cluster
 key: []

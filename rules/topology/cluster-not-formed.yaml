@@ -1,5 +1,6 @@
 title: The nodes run in cluster mode, but no cluster has been formed
 severity: error
+fix_kind: repair
 client_effect: cluster_down
 applies: ">=3.0"
 for: cluster

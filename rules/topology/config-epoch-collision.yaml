@@ -1,5 +1,6 @@
 title: Two masters have the same config epoch
 severity: warning
+fix_kind: repair
 applies: ">=3.0"
 key: [node, other]
 subjects: [node, other]

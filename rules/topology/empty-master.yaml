@@ -1,5 +1,6 @@
 title: A master owns no slots
 severity: notice
+fix_kind: choice
 applies: ">=3.0"
 for: cluster
 key: [node]

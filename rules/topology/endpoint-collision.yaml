@@ -1,5 +1,6 @@
 title: Two nodes announce the same address
 severity: critical
+fix_kind: repair
 applies: ">=4.0"
 key: [address]
 subjects: [node, other]

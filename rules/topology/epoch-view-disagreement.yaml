@@ -1,5 +1,6 @@
 title: Nodes have a stale config epoch for a master
 severity: notice
+fix_kind: choice
 applies: ">=3.0"
 key: [node]
 subjects: [node]

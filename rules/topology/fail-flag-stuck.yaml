@@ -1,5 +1,6 @@
 title: A node is healthy, but others still mark it as failed
 severity: error
+fix_kind: repair
 applies: ">=3.0"
 for: cluster
 key: [node]

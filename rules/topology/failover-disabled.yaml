@@ -1,5 +1,6 @@
 title: No replica of a shard is allowed to take over
 severity: warning
+fix_kind: choice
 applies: ">=4.0"
 key: [replica]
 subjects: { replica: from, master: to }

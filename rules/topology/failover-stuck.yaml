@@ -1,5 +1,6 @@
 title: A master is down, and none of its live replicas can take over
 severity: critical
+fix_kind: repair
 client_effect: slots_down
 applies: ">=3.0"
 key: [master]

@@ -1,5 +1,6 @@
 title: A node id is still listed, but no node has it
 severity: warning
+fix_kind: repair
 applies: ">=3.0"
 key: [id]
 subjects: { address: node, master: shard }

@@ -1,5 +1,6 @@
 title: A node is in cluster mode, but belongs to no cluster
 severity: warning
+fix_kind: repair
 applies: ">=3.0"
 for: cluster
 key: [node]

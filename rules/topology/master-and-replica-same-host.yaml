@@ -1,5 +1,6 @@
 title: A master and all its replicas are on one machine
 severity: warning
+fix_kind: choice
 harm: later
 applies: ">=3.0"
 key: [master]

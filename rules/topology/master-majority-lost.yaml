@@ -1,5 +1,6 @@
 title: Most masters are gone, so no replica can be elected
 severity: critical
+fix_kind: repair
 client_effect: slots_down
 applies: ">=3.0"
 for: cluster

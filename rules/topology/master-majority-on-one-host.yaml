@@ -1,5 +1,6 @@
 title: Most masters are on one machine
 severity: warning
+fix_kind: choice
 harm: later
 applies: ">=3.0"
 for: cluster

@@ -1,5 +1,6 @@
 title: Some nodes do not know a member of the cluster
 severity: error
+fix_kind: repair
 applies: ">=3.0"
 key: [node]
 subjects: [node, observer]

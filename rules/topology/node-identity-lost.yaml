@@ -1,5 +1,6 @@
 title: A node came back with a new id and has lost its place
 severity: error
+fix_kind: repair
 applies: ">=3.0"
 key: [node]
 subjects: { node: node, master: shard }

@@ -1,5 +1,6 @@
 title: A nodes.conf is damaged
 severity: critical
+fix_kind: repair
 applies: ">=3.0"
 key: [file]
 subjects: [node]

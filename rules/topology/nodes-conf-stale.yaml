@@ -1,5 +1,6 @@
 title: A nodes.conf does not match its node's state
 severity: warning
+fix_kind: repair
 applies: ">=3.0"
 key: [node]
 subjects: [node]

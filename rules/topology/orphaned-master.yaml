@@ -1,5 +1,6 @@
 title: A master has no live replica
 severity: error
+fix_kind: repair
 applies: ">=3.0"
 for: cluster
 key: [master]

@@ -1,5 +1,6 @@
 title: A replica follows a node that is not a master of any slots
 severity: error
+fix_kind: repair
 applies: ">=3.0"
 for: cluster
 key: [node]

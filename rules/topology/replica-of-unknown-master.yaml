@@ -1,5 +1,6 @@
 title: A replica follows an unknown master
 severity: error
+fix_kind: repair
 applies: ">=3.0"
 key: [node]
 subjects: [node]

@@ -12,6 +12,20 @@ cloned-node:
   cases:
     logged:
       message: "{node:node} 和另一个服务器以同一个节点 ID 运行：其中一个是另一个的副本"
+cluster-down:
+  title: 集群拒绝客户端
+  message: "{nodes:number} 个节点的客户端得到 CLUSTERDOWN：{why}"
+  impact: 带键的命令在这些节点上都会失败
+  words:
+    why:
+      no_slots: 节点已相互认识，但都没有槽
+      unknown: 没有规则能说明原因
+  explain: "cluster_state 为 fail 时，节点拒绝所有带键的命令。只有在没有其他错误能解释这一点时才会报告本条，以免不提供服务的集群被称为健康。\
+    用 CLUSTER MEET 相互认识的节点，在 16384 个槽分配完之前不提供任何服务。手动查看：在每个节点上执行 CLUSTER INFO。"
+  fix:
+    - |
+      查看该节点认识哪些主节点，以及它们各有哪些槽。如果都没有槽，请把槽分给它们：
+      >
 cluster-not-formed:
   title: 节点以集群模式运行，但还没有组成集群
   message: 还没有集群：{nodes:number} 个节点处于集群模式，互不相识，也没有槽

@@ -6,14 +6,19 @@ subjects: { node: node, client: about }
 parameters:
   rate: { default: 500, unit: requests/s, meaning: fewer cost nothing }
 sql: |
+  WITH timed AS (
+    SELECT client, node, command, calls, misses, first_frame,
+      MAX(ROUND((JULIANDAY(last_at) - JULIANDAY(first_at)) * 86400, 2), 1) AS seconds
+    FROM traffic_command
+  )
   SELECT c.client AS client, c.node AS node, c.command AS command, c.calls AS calls,
     c.misses * 100 / c.calls AS percent, c.first_frame AS first_frame,
-    CAST(c.calls / MAX(c.last_s, 1) AS INTEGER) AS per_second
-  FROM traffic_command AS c
+    CAST(c.calls / c.seconds AS INTEGER) AS per_second
+  FROM timed AS c
   -- Of SET only SET NX can find nothing: a lock that is held.
   WHERE c.command IN ('LPOP', 'RPOP', 'LMPOP', 'LMOVE', 'RPOPLPUSH', 'SPOP', 'ZPOPMIN', 'ZPOPMAX', 'ZMPOP', 'XREAD',
     'XREADGROUP', 'SET')
-    AND c.misses * 10 >= c.calls * 9 AND c.calls >= :rate * MAX(c.last_s, 1)
+    AND c.misses * 10 >= c.calls * 9 AND c.calls >= :rate * c.seconds
 message: >-
   {client} sends {node:node} {command} {per_second:number} times a second, and {percent} % find nothing: it polls in a
   tight loop
@@ -35,15 +40,19 @@ fix:
       Have the program on {client} wait with BLPOP, BLMOVE, BZPOPMIN or XREADGROUP BLOCK, or pause between lock
       attempts.
 tests:
-  - name: an empty queue
+  - name: an empty queue, polled from late in the capture
     given:
       traffic_command:
-        - { client: 10.0.0.9, node: "h:1", command: RPOP, calls: 20000, misses: 20000, last_s: 10.0, first_frame: 5 }
+        - { client: 10.0.0.9, node: "h:1", command: RPOP, calls: 20000, misses: 20000, first_frame: 5,
+            first_at: "2026-01-01T00:10:00Z", last_at: "2026-01-01T00:10:10Z" }
     expect: [{ client: 10.0.0.9, command: RPOP, per_second: 2000, percent: 100 }]
   - name: a queue with jobs, a slow poller, a cache that misses
     given:
       traffic_command:
-        - { client: 10.0.0.9, node: "h:1", command: RPOP, calls: 20000, misses: 2000, last_s: 10.0, first_frame: 5 }
-        - { client: 10.0.0.8, node: "h:1", command: RPOP, calls: 200, misses: 200, last_s: 10.0, first_frame: 5 }
-        - { client: 10.0.0.7, node: "h:1", command: GET, calls: 20000, misses: 20000, last_s: 10.0, first_frame: 5 }
+        - { client: 10.0.0.9, node: "h:1", command: RPOP, calls: 20000, misses: 2000, first_frame: 5,
+            first_at: "2026-01-01T00:10:00Z", last_at: "2026-01-01T00:10:10Z" }
+        - { client: 10.0.0.8, node: "h:1", command: RPOP, calls: 200, misses: 200, first_frame: 5,
+            first_at: "2026-01-01T00:10:00Z", last_at: "2026-01-01T00:10:10Z" }
+        - { client: 10.0.0.7, node: "h:1", command: GET, calls: 20000, misses: 20000, first_frame: 5,
+            first_at: "2026-01-01T00:10:00Z", last_at: "2026-01-01T00:10:10Z" }
     expect: []

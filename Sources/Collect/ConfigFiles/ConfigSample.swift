@@ -74,6 +74,9 @@ package struct ConfigSample: Sendable {
 
     package func text(_ name: String) -> String? { last(name)?.directive.shownValue.flatMap { $0.isEmpty ? nil : $0 } }
 
+    /// Whether it has a password, users or an aclfile.
+    package var hasPassword: Bool { secret("requirepass") != nil || last("user") != nil || text("aclfile") != nil }
+
     /// Nil where none is set.
     func secret(_ name: String) -> Secret? { last(name)?.directive.value.secret.flatMap { $0.isEmpty ? nil : $0 } }
 

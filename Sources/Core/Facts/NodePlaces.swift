@@ -9,6 +9,8 @@ package struct NodePlaces: Sendable {
     package var user: String?
     package var pid: Int?
     package var program: String?
+    /// Settings that it ran with and that its config file lacked, separated by commas.
+    package var unsavedSettings: String?
 
     package init() {}
 
@@ -33,6 +35,12 @@ package struct NodePlaces: Sendable {
             places.user = try text("host_process", "user")
             places.pid = try text("info", "value", where: "field = 'process_id'").flatMap { Int($0) }
             places.program = try text("host_process", "executable")
+            // A line of a file that is newer than the server may be an edit that is meant for the next start.
+            places.unsavedSettings = try text(
+                "config_difference",
+                "group_concat(name, ', ')",
+                where: "(line IS NULL OR lost_on_restart = 1)"
+            )
             return places
         }
         guard let places else { return nil }

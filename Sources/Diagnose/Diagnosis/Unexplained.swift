@@ -15,6 +15,8 @@ enum Unexplained {
             // A finding about many nodes quotes one of them.
             return troubled.contains(node) || quoted.contains { $0.contains(name) }
         }
-        return findings.filter { $0.rule.isFallback && isKnown($0.row) }
+        // An outage that no rule explains is reported as such; any other error is the better account of it.
+        let hasError = others.contains { $0.severity >= .error }
+        return findings.filter { $0.rule.isFallback && ($0.severity >= .error ? hasError : isKnown($0.row)) }
     }
 }

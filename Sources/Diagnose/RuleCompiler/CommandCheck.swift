@@ -5,18 +5,36 @@ import Rules
 /// Commands and procedures of `fix`: known, with the right number of words, and no more dangerous than they say.
 enum CommandCheck {
     static func problems(_ file: RuleFile, _ procedures: [String]) -> [RuleProblem] {
-        file.rule.fixes.enumerated().flatMap { index, fix -> [RuleProblem] in
-            let path = "fix.\(index)"
-            switch fix {
-            case .advice: return []
-            case .procedure(let name, _, _):
-                if procedures.contains(name) { return [] }
-                let hint = didYouMean(name, among: procedures).map { ", did you mean '\($0)'?" } ?? ""
-                return [file.source.problem("\(path).procedure", "there is no procedure '\(name)'\(hint)")]
-            case .command(let command):
-                return check(command.run, command.risk, "\(path).run", path, file)
-                    + (command.undo.isEmpty ? [] : check(command.undo, nil, "\(path).undo", path, file))
+        let texts = [("message", file.rule.message), ("impact", file.rule.impact)]
+        return texts.flatMap { changes(in: $1, $0, file) }
+            + file.rule.fixes.enumerated().flatMap { index, fix -> [RuleProblem] in
+                let path = "fix.\(index)"
+                switch fix {
+                case .advice(let text):
+                    let prose = text.split(separator: "\n").filter { !$0.hasPrefix("  ") }
+                    return changes(in: prose.joined(separator: " "), "\(path).advice", file)
+                case .procedure(let name, _, _):
+                    if procedures.contains(name) { return [] }
+                    let hint = didYouMean(name, among: procedures).map { ", did you mean '\($0)'?" } ?? ""
+                    return [file.source.problem("\(path).procedure", "there is no procedure '\(name)'\(hint)")]
+                case .command(let command):
+                    return check(command.run, command.risk, "\(path).run", path, file)
+                        + (command.undo.isEmpty ? [] : check(command.undo, nil, "\(path).undo", path, file))
+                }
             }
+    }
+
+    /// The gate judges only commands that have a line of their own in advice.
+    private static func changes(in prose: String, _ path: String, _ file: RuleFile) -> [RuleProblem] {
+        let words = prose.split(whereSeparator: \.isWhitespace).map { String($0).filter { !"\"`(),.".contains($0) } }
+        return ClientCall.all(in: ["text"] + words).compactMap { call in
+            guard call.command.first == call.command.first?.uppercased(),
+                let command = ServerCommand.find(call.command),
+                command.risk(call.command) > .safe || ["CONFIG SET", "CONFIG REWRITE"].contains(command.name)
+            else { return nil }
+            let message =
+                "\(command.name) changes a server: put it under fix, or on an indented line of its own in advice"
+            return file.source.problem(path, message)
         }
     }
 

@@ -10,13 +10,13 @@ package final class RuleChecker {
     private let dependencies: Dependencies
     private let procedures: [String: [[String]]]
     private let bench: TestBench
-    private let clock: TimeBudget?
+    private let budget: WorkBudget?
 
     /// - Parameters:
     ///   - graph: all rules there are, for `explains`.
     ///   - dependencies: the functions that `breaks` and `symptom_of` may name.
     ///   - procedures: names that `fix` may call, each with the lists of columns of which a rule must return one.
-    ///   - clusterNodes: size of the generated cluster on which queries are timed; nil for no such check.
+    ///   - clusterNodes: size of the generated cluster on which queries are measured; nil for no such check.
     package init(
         graph: RuleGraph,
         dependencies: Dependencies,
@@ -27,7 +27,7 @@ package final class RuleChecker {
         self.dependencies = dependencies
         self.procedures = procedures
         bench = try TestBench()
-        clock = try clusterNodes.map { try TimeBudget(nodes: $0) }
+        budget = try clusterNodes.map { try WorkBudget(nodes: $0) }
     }
 
     /// Everything that is wrong with a rule file; empty if it is good.
@@ -69,7 +69,7 @@ package final class RuleChecker {
             }
         }
         problems += TestCheck.caseProblems(file, rows)
-        if problems.isEmpty, let clock { problems += try file.queries.flatMap(clock.problems) }
+        if problems.isEmpty, let budget { problems += try file.queries.flatMap(budget.problems) }
         return Set(problems).sorted {
             ($0.file, $0.line, $0.column, $0.message) < ($1.file, $1.line, $1.column, $1.message)
         }

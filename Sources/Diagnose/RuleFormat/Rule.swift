@@ -65,6 +65,7 @@ package struct Rule: Sendable, Hashable {
     package var falsePositives: [String] = []
     package var references: [String] = []
     package var fixes: [RuleFix] = []
+    package var fixKind = FixKind.choice
     /// What is known of its query beforehand, because `rules check` has seen it: nil for a rule just read from a file.
     package var reading: RuleReading?
     /// It comes from an operator's folder, not from the binary: it gets less time and memory.
@@ -155,6 +156,7 @@ extension Rule {
         topics = new.topics ?? topics
         evidence = new.evidence ?? evidence
         fixes = new.fixes ?? fixes
+        fixKind = new.fixKind ?? fixKind
     }
 
     /// The query as SQLite gets it, with the rule's tables in front.

@@ -27,6 +27,7 @@ package struct RuleCase: Sendable, Hashable {
     package var topics: [String]?
     package var evidence: [RuleEvidence]?
     package var fixes: [RuleFix]?
+    package var fixKind: FixKind?
 
     package init(_ name: String) {
         self.name = name

@@ -18,6 +18,14 @@ package enum RuleFix: Sendable, Hashable {
     case advice(String)
 }
 
+/// Whether the steps of a rule's `fix` run unasked.
+package enum FixKind: String, Sendable, CaseIterable {
+    /// They end what fails now, or what will provably fail at the next failover or restart; `--yes` runs them.
+    case repair
+    /// A person may have wanted it as it is; only `--only RULE` runs them.
+    case choice
+}
+
 /// A command of a repair, as templates.
 package struct RuleCommand: Sendable, Hashable {
     package var title: String

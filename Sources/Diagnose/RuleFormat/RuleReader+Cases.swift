@@ -30,6 +30,7 @@ extension RuleReader {
         parts.topics = given("topics", map.strings)
         parts.evidence = given("evidence") { each($0, map, evidence) }
         parts.fixes = given("fix") { each($0, map, fix) }
+        parts.fixKind = given("fix_kind") { map.choice($0, FixKind.self) }
         return parts
     }
 

@@ -7,7 +7,8 @@ package enum RuleReader {
     /// What both a rule and its cases may have.
     static let caseKeys = [
         "title", "severity", "harm", "for", "key", "subjects", "confirm", "optional", "sql", "message", "impact",
-        "client_effect", "breaks", "symptom_of", "suspect", "explains", "topics", "evidence", "fix", "parameters",
+        "client_effect", "breaks", "symptom_of", "suspect", "explains", "topics", "evidence", "fix", "fix_kind",
+        "parameters",
     ]
     private static let keys =
         caseKeys + [

@@ -279,7 +279,7 @@ extension Watch {
                     message: finding.message,
                     impact: finding.impact,
                     nodes: finding.nodes,
-                    remedy: report.fixes[finding.id].flatMap(Self.remedy),
+                    remedy: report.fixes[finding.id].flatMap { Self.remedy($0, in: report) },
                     cause: finding.causedBy ?? earlierScans.cause(of: finding.id),
                     opened: beginning
                 )
@@ -293,8 +293,10 @@ extension Watch {
         }
     }
 
-    private static func remedy(_ fix: FixSummary) -> String? {
-        fix.steps.isEmpty ? fix.advice : "rcdoctor fix --apply"
+    private static func remedy(_ fix: FixSummary, in report: Report) -> String? {
+        guard !fix.steps.isEmpty else { return fix.advice }
+        // Without a target, fix would take whichever cluster was shown last on that machine.
+        return (["rcdoctor fix"] + report.repairTargets + ["--apply"] + report.repairOptions).joined(separator: " ")
     }
 
     /// No answer from any node is also a problem, and the worst.

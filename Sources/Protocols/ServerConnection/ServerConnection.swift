@@ -36,10 +36,13 @@ package final class ServerConnection: Sendable {
     }
 
     /// The address at the other end, whatever name led there; nil for a Unix socket.
-    package var peer: Endpoint? {
-        guard let remote = channel.remoteAddress, let host = remote.ipAddress, let port = remote.port else {
-            return nil
-        }
+    package var peer: Endpoint? { Self.endpoint(channel.remoteAddress) }
+
+    /// The address at this end; nil for a Unix socket.
+    package var local: Endpoint? { Self.endpoint(channel.localAddress) }
+
+    private static func endpoint(_ address: SocketAddress?) -> Endpoint? {
+        guard let host = address?.ipAddress, let port = address?.port else { return nil }
         return Endpoint(host: host, port: port)
     }
 

@@ -32,6 +32,11 @@ import Testing
             (["scan", "-u", "http://:hidden@h:1"], "write redis://"),
             (["fix"], "there is no last scan"),
             (["fix", "--apply", "--undo"], "can't be combined"),
+            (["fix", "--undo", "--only", "masterauth-missing"], "--only and --undo can't be combined"),
+            (
+                ["fix", "--restore", "copy.aof", "--plan-out", "plan.json"],
+                "--plan-out and --restore can't be combined"
+            ),
             (["explain", "replication/masterauth-mising"], "Did you mean 'replication/masterauth-missing'?"),
             (["explain", "masterauth-mising"], "Did you mean 'replication/masterauth-missing'?"),
             (["fix", "--only", "masterauth-mising"], "Did you mean 'replication/masterauth-missing'?"),

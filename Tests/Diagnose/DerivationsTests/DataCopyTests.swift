@@ -28,10 +28,12 @@ import Testing
         "history decides which copy contains which, not offsets or key counts",
         arguments: [
             // Deletions along one history.
-            (3, "master_replid:aa master_repl_offset:900 written:1", Containment.contained, Containment.lacking),
+            (99, "master_replid:aa master_repl_offset:900 written:1", Containment.contained, Containment.lacking),
+            // With most keys gone, the other copy is saved first.
+            (3, "master_replid:aa master_repl_offset:900 written:1", .presumed, .lacking),
             // A promoted replica that had it all.
             (
-                9, "master_replid:bb master_repl_offset:900 master_replid2:aa second_repl_offset:501 written:1",
+                99, "master_replid:bb master_repl_offset:900 master_replid2:aa second_repl_offset:501 written:1",
                 .contained, .lacking
             ),
             // An old snapshot, without and with writes since; its offset is the higher one.

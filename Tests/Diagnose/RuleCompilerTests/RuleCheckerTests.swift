@@ -56,7 +56,7 @@ import Testing
         )
     }
 
-    @Test("a query that grows with the square of the nodes is over its time")
+    @Test("a query that grows with the square of the nodes is over its budget")
     func slow() throws {
         let text = CompilerText.good.replacing("explains: [b/other]\n", with: "").replacing(
             "WHERE n.state = 'refused'",
@@ -74,7 +74,25 @@ import Testing
         let problems = try checker.problems(in: RuleReader.read(text, id: "a/b", file: "b.yaml"))
         #expect(problems.count == 1)
         #expect(problems.first?.description.hasPrefix("b.yaml:8:3: error: the query takes ") == true)
-        #expect(problems.first?.message.hasSuffix(" s on 160 generated nodes; 0.5 s are allowed") == true)
+        #expect(problems.first?.message.hasSuffix(" on 160 generated nodes; 20 million are allowed") == true)
+    }
+
+    @Test("a command that changes a server is rejected in prose, where the gate would not see it")
+    func commandInProse() throws {
+        let checker = try RuleChecker(
+            graph: RuleGraph([]),
+            dependencies: Dependencies(needs: [:]),
+            procedures: [:],
+            clusterNodes: nil
+        )
+        func problems(_ advice: String) throws -> [String] {
+            let text =
+                CompilerText.good.replacing("explains: [b/other]\n", with: "")
+                .replacing(/\nfix:\n( .*\n)+/, with: "\n") + "\nfix:\n  - advice: \"\(advice)\"\n"
+            return try checker.problems(in: RuleReader.read(text, id: "a/b", file: "b.yaml")).map(\.message)
+        }
+        #expect(try problems("Run redis-cli -h {node} FLUSHALL.").first?.hasPrefix("FLUSHALL changes a server") == true)
+        #expect(try problems("See redis-cli -h {node} INFO, then:\\n  redis-cli -h {node} FLUSHALL").isEmpty)
     }
 
     @Test("expected rows are matched so that all find a place, whatever their order")

@@ -17,7 +17,13 @@ extension RealClusters {
                     #expect(run.output.contains("Nothing was changed"), "\(run.text)")
                     #expect(try setting() == "9000")
                 }
-                let silent = try await cluster.doctor("fix", cluster.names[0], "--apply")
+                let silent = try await cluster.doctor(
+                    "fix",
+                    cluster.names[0],
+                    "--only",
+                    "config/node-timeout-drift",
+                    "--apply"
+                )
                 #expect(silent.exit == 3 && silent.errors.contains("Add --yes"), "\(silent.text)")
                 // A slip is asked about again.
                 let run = try await type("yse\\nyes\\n", cluster)
@@ -26,7 +32,15 @@ extension RealClusters {
                 #expect(try setting() == "15000")
 
                 try odd.order("CONFIG", "SET", "cluster-node-timeout", "9000")
-                let ready = try await cluster.doctor("fix", cluster.names[0], "--apply", "--confirm", "yes")
+                let ready = try await cluster.doctor(
+                    "fix",
+                    cluster.names[0],
+                    "--only",
+                    "config/node-timeout-drift",
+                    "--apply",
+                    "--confirm",
+                    "yes"
+                )
                 #expect(ready.exit == 0, "\(ready.text)")
                 #expect(try setting() == "15000")
             }
@@ -34,7 +48,8 @@ extension RealClusters {
 
         /// Runs `fix --apply` at a terminal of its own and types into it.
         private func type(_ text: String, _ cluster: TestCluster, _ options: String = "") async throws -> ProgramRun {
-            let call = "\(try BuiltBinary.path()) fix \(cluster.names[0]) --apply \(options)"
+            let call =
+                "\(try BuiltBinary.path()) fix \(cluster.names[0]) --only config/node-timeout-drift --apply \(options)"
             // script gives the program a terminal, and writes down what it shows there.
             let line = """
                 shown=$(mktemp)

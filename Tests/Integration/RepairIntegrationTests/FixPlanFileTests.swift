@@ -13,7 +13,15 @@ extension RealClusters {
                 let file = cluster.folder.file("plan.json")
                 let odd = cluster.members[1]
                 try odd.order("CONFIG", "SET", "cluster-node-timeout", "9000", password: password)
-                let out = try await cluster.doctor("fix", cluster.names[0], "--plan-out", file, password: password)
+                let out = try await cluster.doctor(
+                    "fix",
+                    cluster.names[0],
+                    "--only",
+                    "config/node-timeout-drift",
+                    "--plan-out",
+                    file,
+                    password: password
+                )
                 #expect(out.exit == 1, "\(out.text)")
                 let text = try String(contentsOfFile: file, encoding: .utf8)
                 #expect(text.contains("cluster-node-timeout") && !text.contains(password))

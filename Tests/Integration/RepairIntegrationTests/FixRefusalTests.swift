@@ -8,7 +8,7 @@ extension RealClusters {
     /// Repairs whose first way is refused, and what becomes of the others.
     @Suite struct FixRefusalTests {
         @Test(
-            "a script that has written can't be killed: a replica takes over, and other faults are repaired as well"
+            "a script that has written can't be killed: a replica takes over if that is allowed"
         )
         func unkillableScript() async throws {
             try await TestCluster.with(settings: ["lua-time-limit 200"]) { cluster in
@@ -16,7 +16,6 @@ extension RealClusters {
                 let shards = try cluster.shards()
                 let (busy, replica) = (shards[0].master, shards[0].replicas[0])
                 let slots = try #require(try cluster.view(of: busy).myself?.slots)
-                try shards[1].replicas[0].order("CONFIG", "SET", "replica-read-only", "no")
                 let key = TestCluster.key(inSlot: try #require(slots.min()))
                 let script = "redis.call('SET', KEYS[1], 1) while true do end"
                 let client = try ProgramRun.start(
@@ -40,8 +39,6 @@ extension RealClusters {
                 #expect(fix.output.contains("CLUSTER FAILOVER FORCE"), "\(fix.text)")
                 let owner = try cluster.view(of: shards[1].master).nodes.first { $0.slots == slots }
                 #expect(owner?.endpoint == replica.endpoint, "\(fix.text)")
-                let setting = try shards[1].replicas[0].ask("CONFIG", "GET", "replica-read-only")
-                #expect(setting["replica-read-only"]?.string == "yes", "\(fix.text)")
                 busy.killAtOnce()
                 client.process.signal(SIGTERM)
                 _ = try? await client.end(within: .seconds(5))
@@ -78,7 +75,11 @@ extension RealClusters {
                 let others = cluster.names.filter { $0 != odd.name }
                 let passwords = others.flatMap { ["--node-password", "\($0)=\(cluster.folder.file("usual"))"] }
                 let words = ["fix", odd.name, "--apply", "--yes"] + passwords
-                let again = try await cluster.doctor(words, password: "of-last-year")
+                // What a master demands changes only on request.
+                let unasked = try await cluster.doctor(words, password: "of-last-year")
+                #expect(try odd.ask("PING", password: "of-last-year").string == "PONG", "\(unasked.text)")
+                let choice = try #require(unasked.choices.first, "\(unasked.text)")
+                let again = try await cluster.doctor(words + ["--only", choice], password: "of-last-year")
                 #expect(again.exit == 0, "\(again.text)")
                 #expect(try odd.ask("PING", password: password).string == "PONG", "\(again.text)")
                 // The replica retries once a second, and the repair may end sooner.

@@ -112,7 +112,7 @@ extension RealClusters {
                     reports.insert(scan.report.findings.map { "\($0.rule) \($0.message)" }.sorted())
                     let plan = try await cluster.doctor("fix", name)
                     #expect(!plan.output.contains("CONFIG SET maxmemory 0   "), "\(plan.text)")
-                    let lines = plan.output.split(separator: "\n").dropFirst().filter { !$0.contains("run it:") }
+                    let lines = plan.output.split(separator: "\n").dropFirst().filter { !$0.contains("rcdoctor fix ") }
                     plans.insert(lines.joined(separator: "\n"))
                 }
                 #expect(reports.count == 1, "\(reports)")

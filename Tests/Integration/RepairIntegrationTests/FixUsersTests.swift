@@ -30,7 +30,12 @@ extension RealClusters {
                 // Between two attempts a link counts as syncing; then only what it would come to is known.
                 let named = ["replication/replication-user-noperm", "replication/replication-user-latent"]
                 #expect(named.contains { !scan.report.findings(of: $0).isEmpty }, "\(scan.report.findings.map(\.rule))")
-                let fix = try await cluster.apply()
+                let unasked = try await cluster.apply()
+                #expect(!unasked.output.contains("journal"), "\(unasked.text)")
+                let fix = try await cluster.apply(
+                    "--only",
+                    try #require(unasked.choices.first(where: named.contains), "\(unasked.text)")
+                )
                 #expect(fix.exit == 0, "\(fix.text)")
                 for replica in try cluster.replicas() { #expect(try cluster.linkStatus(of: replica) == "up") }
                 for member in cluster.members {

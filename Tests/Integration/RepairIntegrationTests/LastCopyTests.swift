@@ -73,7 +73,7 @@ extension RealClusters {
                 #expect(
                     try FileManager.default.attributesOfItem(atPath: String(file))[.posixPermissions] as? Int == 0o600
                 )
-                let back = try await group.shell(restore)
+                let back = try await group.shell(restore + " --yes")
                 #expect(back.exit == 0 && back.output.contains("190 keys were restored"), "\(back.text)")
                 #expect(try group.keys(0) == 490)
             }
@@ -142,8 +142,11 @@ extension RealClusters {
                 let fix = try await group.doctor("fix", "--apply", "--yes")
                 try #require([try? group.keys(0), try? group.keys(1)] == [49, 49], "\(fix.text)")
                 #expect(try group.info(0, "role") == "master", "\(fix.text)")
-                let back = try await group.shell(try command("--restore", in: fix.output))
-                #expect(back.output.contains("1 key was restored; 19 exist"), "\(back.text)")
+                let back = try await group.shell(try command("--restore", in: fix.output) + " --yes")
+                #expect(
+                    back.output.contains("1 missing, 19 equal") && back.output.contains("1 key was restored"),
+                    "\(back.text)"
+                )
             }
         }
 

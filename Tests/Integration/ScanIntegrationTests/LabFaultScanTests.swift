@@ -5,7 +5,7 @@ import Testing
 extension RealClusters {
     /// Faults of the practice cluster, each found by a scan under its own name and on the right node.
     @Suite struct LabFaultScanTests {
-        @Test("settings: nine faults at once, each named on its node; fix sets back what it may")
+        @Test("settings: nine faults at once, each named on its node; the printed commands set them back")
         func settings() async throws {
             try await BrokenLab.with { lab in
                 #expect(try await lab.scan().findings.isEmpty)
@@ -35,8 +35,12 @@ extension RealClusters {
                 )
                 #expect(disabled?.causes.isEmpty == false, "the probe is a consequence")
                 let fix = try await lab.fix()
-                #expect(fix.exit == 0, "\(fix.text)")
-                let fixed = try await lab.scan()
+                for choice in Set(fix.choices.map { $0.prefix { $0 != "=" } }).sorted()
+                where !choice.hasSuffix("maxmemory-smaller") {
+                    let chosen = try await lab.fix("--only", String(choice))
+                    #expect(chosen.exit != 3, "\(chosen.text)")
+                }
+                let fixed = try await lab.scan(until: { $0.findings.count == 1 })
                 // A limit is never taken away by a repair, even if the master has none.
                 #expect(fixed.findings.map(\.rule) == ["replication/replica-maxmemory-smaller"], "\(fixed.overview)")
             }

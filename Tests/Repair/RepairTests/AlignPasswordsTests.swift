@@ -38,10 +38,10 @@ import Testing
         let word = CommandWord.secret(node: "127.0.0.1:9001", name: "requirepass", shown: "masterauth")
         #expect(steps[0].guards == [Condition("127.0.0.1:9001", .config(name: "masterauth", oneOf: [.text("")]))])
         #expect(steps[0].checks == [Condition("127.0.0.1:9001", .config(name: "masterauth", oneOf: [word]))])
-        #expect(steps[0].undo.shown == "CONFIG SET masterauth \"\"" && !steps[0].undoLast)
+        #expect(steps[0].undo?.words.shown == "CONFIG SET masterauth \"\"" && !steps[0].undoLast)
         #expect(steps[3].checks.last == Condition("127.0.0.1:9004", .linkUp) && steps[3].checkWithin == 60_000)
-        #expect(steps[6].undo.shown == "CONFIG SET requirepass \"\"" && steps[6].loses != nil)
-        #expect(steps[9].undo.shown == "CONFIG REWRITE" && steps[9].undoLast)
+        #expect(steps[6].undo?.words.shown == "CONFIG SET requirepass \"\"" && steps[6].loses != nil)
+        #expect(steps[9].undo?.words.shown == "CONFIG REWRITE" && steps[9].undoLast)
     }
 
     @Test("a password that is replaced is named in the rollback, never written")
@@ -49,7 +49,7 @@ import Testing
         var cluster = try broken()
         cluster[9004].masterauth = "wrong"
         let step = try #require(Examining(cluster).plan(AlignPasswords()).steps.first { $0.node == "127.0.0.1:9004" })
-        #expect(step.undo.shown == "CONFIG SET masterauth <old masterauth>")
+        #expect(step.undo?.words.shown == "CONFIG SET masterauth <old masterauth>")
         #expect(step.guards.first?.description == "127.0.0.1:9004 has masterauth <old masterauth>")
     }
 
@@ -68,11 +68,14 @@ import Testing
     func noConfigFile() throws {
         var cluster = try broken()
         cluster[9005].configFile = ""
-        let result = try Examining(cluster).plan(AlignPasswords())
+        let fix = RuleFix.procedure(name: "align-passwords", title: "t", risk: .disruptive)
+        let result = RepairPlanner.plan(try Examining(cluster, fixes: [fix]).examination)
         #expect(
             !result.steps.lines.contains("9005: CONFIG REWRITE") && result.steps.lines.contains("9004: CONFIG REWRITE")
         )
-        #expect(result.advice.count == 1 && result.advice[0].hasPrefix("127.0.0.1:9005 runs without a config file"))
+        #expect(
+            result.advice.count == 1 && result.advice[0].text.hasPrefix("127.0.0.1:9005 runs without a config file")
+        )
     }
 
     @Test(
@@ -83,29 +86,29 @@ import Testing
         cluster[9003].requirepass = "second"
         let made = try Examining(cluster)
         let unasked = made.plan(AlignPasswords())
-        #expect(
-            unasked.steps.isEmpty && unasked.advice.first?.hasPrefix("the nodes have 2 different passwords") == true
-        )
+        #expect(!unasked.steps.lines.contains { $0.contains("requirepass") || $0.contains("ACL") })
+        #expect(unasked.advice.first?.hasPrefix("the nodes have 2 different passwords") == true)
         var sample = made.examination.sample
         sample.givenPassword = Secret("second")
-        let steps = AlignPasswords().plan(made.finding, made.with(sample)).steps
+        let steps = try #require(AlignPasswords().plan(made.finding, made.with(sample)).options.first).steps
         #expect(steps.lines.contains("9001: CONFIG SET requirepass <requirepass>"))
         #expect(!steps.lines.contains("9003: CONFIG SET requirepass <requirepass>"))
         // Meanwhile they take both, and that is not undone: it would lock everybody out.
-        #expect(steps.lines[0] == "9001: ACL SETUSER default ><requirepass>" && steps[0].undo.isEmpty)
+        #expect(steps.lines[0] == "9001: ACL SETUSER default ><requirepass>" && steps[0].undo == nil)
         let holders = steps.flatMap(\.run).compactMap { word -> String? in
             if case .secret(let holder, "requirepass", _) = word { holder } else { nil }
         }
         #expect(Set(holders) == ["127.0.0.1:9003"])
     }
 
-    @Test("without a majority nothing is changed and a person decides")
+    @Test("without a majority replicas follow their own masters, and the rest is for a person to decide")
     func noMajority() throws {
         var cluster = try broken()
         cluster[9002].requirepass = "second"
         cluster[9003].requirepass = ""
         let split = try Examining(cluster).plan(AlignPasswords())
-        #expect(split.steps.isEmpty && split.advice.count == 1)
+        #expect(Set(split.steps.map(\.node)).isDisjoint(with: (9001...9003).map { "127.0.0.1:\($0)" }))
+        #expect(split.options.isEmpty && split.advice.count == 1)
         var one = try SampleCluster()
         one[9001].requirepass = "first"
         let lone = try Examining(one).plan(AlignPasswords())

@@ -18,45 +18,19 @@ import Testing
         ]
     }
 
-    @Test("what a node writes to disk is aligned only where its finding was chosen, and advice tells how")
-    func optional() throws {
+    @Test("either value can be chosen, and none is by itself")
+    func options() throws {
         let made = try Examining(SampleCluster(), row: row("save", "60 1", "900 1", "persistence"), fixes: [fix])
-        let plan = RepairPlanner.plan(made.examination)
-        let unasked = plan.chosen(nil)
-        #expect(unasked.steps.isEmpty && unasked.advice.map(\.text).first?.contains("--only a/b --apply") == true)
-        let chosen = plan.chosen("a/b")
-        #expect(
-            chosen.steps.lines == ["9004: CONFIG SET save \"900 1\"", "9004: CONFIG REWRITE"] && chosen.advice.isEmpty
-        )
-        #expect(plan.chosen("a/c").isEmpty)
-    }
-
-    @Test("persistence is never turned off", arguments: [("save", "60 1", ""), ("appendonly", "yes", "no")])
-    func persistence(name: String, value: String, usual: String) throws {
-        let made = try Examining(SampleCluster(), row: row(name, value, usual, "persistence"), fixes: [fix])
-        #expect(RepairPlanner.plan(made.examination).chosen("a/b").steps.isEmpty)
-    }
-
-    @Test("what counts in a failure is aligned with everything else; a limit is never lifted")
-    func needed() throws {
-        let policy = row("maxmemory-policy", "allkeys-lru", "noeviction", "capacity")
-        let made = try Examining(SampleCluster(), row: policy, fixes: [fix])
-        #expect(RepairPlanner.plan(made.examination).chosen(nil).steps.count == 2)
-        let limit = try Examining(SampleCluster(), row: row("maxmemory", "100", "0", "capacity"))
-        #expect(limit.plan(AlignSetting()).steps.isEmpty)
-    }
-
-    @Test(
-        "a node keeps the room that its data needs",
-        arguments: [("maxmemory", "500"), ("maxmemory-policy", "noeviction")]
-    )
-    func room(name: String, usual: String) throws {
-        let made = try Examining(SampleCluster(), row: row(name, "other", usual, "capacity"))
         var sample = made.examination.sample
-        for (used, steps) in [(990, 0), (100, 2)] {
-            sample.nodes[3].info = InfoText("used_memory:\(used)\nmaxmemory:1000\n")
-            #expect(AlignSetting().plan(made.finding, made.with(sample)).steps.count == steps)
-        }
+        sample.nodes[0].config = ConfigReply(pairs: [("save", "900 1")])
+        func plan(_ selection: Selection?) -> RepairPlan { RepairPlanner.plan(made.with(sample), only: selection) }
+        #expect(plan(nil).hasOnlyChoices && plan(nil).advice.first?.text.contains("--only 'a/b=save:60 1'") == true)
+        #expect(
+            plan(Selection(rule: "a/b")).steps.lines == ["9004: CONFIG SET save \"900 1\"", "9004: CONFIG REWRITE"]
+        )
+        let other = plan(Selection(rule: "a/b", value: "save:60 1"))
+        #expect(other.steps.lines == ["9001: CONFIG SET save \"60 1\"", "9001: CONFIG REWRITE"])
+        #expect(plan(Selection(rule: "a/b", value: "save:1 1")).steps.isEmpty)
     }
 
     /// A cluster whose nodes replicate as a user of their own, but for one.
@@ -74,14 +48,16 @@ import Testing
     @Test("the user of replication comes with its password")
     func login() throws {
         let (made, sample) = try users()
-        let steps = AlignSetting().plan(made.finding, made.with(sample)).steps
+        let steps = AlignSetting().plan(made.finding, made.with(sample)).options[0].steps
         #expect(
             steps.lines == [
                 "9004: CONFIG SET masterauth <masterauth>", "9004: CONFIG SET masteruser repl", "9004: CONFIG REWRITE",
             ]
         )
         #expect(
-            steps.map(\.undo.shown) == ["CONFIG SET masterauth \"\"", "CONFIG SET masteruser \"\"", "CONFIG REWRITE"]
+            steps.map { $0.undo?.words.shown } == [
+                "CONFIG SET masterauth \"\"", "CONFIG SET masteruser \"\"", "CONFIG REWRITE",
+            ]
         )
     }
 

@@ -26,7 +26,7 @@ import Testing
         #expect(result.steps.lines == ["9001: CLUSTER SETSLOT 10 STABLE"] && step.risk == .safe)
         #expect(step.guards == [Condition("127.0.0.1:9001", .slotOpen(10)), Condition(importer, .keysInSlot(10, 0))])
         #expect(step.checks == [Condition("127.0.0.1:9001", .slotClosed(10))])
-        #expect(step.undo.shown == "CLUSTER SETSLOT 10 \(direction) \(try SampleCluster.id(9002).text)")
+        #expect(step.undo?.words.shown == "CLUSTER SETSLOT 10 \(direction) \(try SampleCluster.id(9002).text)")
     }
 
     @Test("where nobody counted the keys, nothing is closed")
@@ -43,14 +43,14 @@ import Testing
         let there = [SlotKeysFact(node: "127.0.0.1:9002", slot: 10, keys: 3)]
         let forward = try Examining(cluster(">"), row: row, slotKeys: there).plan(CloseOpenSlot())
         #expect(forward.steps.lines == ["9001: MOVE SLOTS 10 TO 127.0.0.1:9002"])
-        #expect(forward.steps.first?.undoMove == forward.steps.first?.move?.reversed)
+        #expect(forward.steps.first?.undo == forward.steps.first?.move.map { .move($0.reversed) })
 
         var cluster = try SampleCluster()
         cluster[9002].openSlots = ["[10-<-\(try SampleCluster.id(9001).text)]"]
         let other = [("node", FactValue.text("127.0.0.1:9002")), ("slot", .integer(10))]
         let home = try Examining(cluster, row: other, slotKeys: there).plan(CloseOpenSlot())
         #expect(home.steps.lines == ["9002: MOVE KEYS-OF-SLOTS 10 TO 127.0.0.1:9001"])
-        #expect(home.steps.first?.undo.isEmpty == true && home.steps.first?.risk == .disruptive)
+        #expect(home.steps.first?.undo == nil && home.steps.first?.risk == .disruptive)
     }
 
     @Test("a slot that is closed by now needs nothing")

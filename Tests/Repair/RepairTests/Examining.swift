@@ -18,13 +18,14 @@ struct Examining {
         row: [(String, FactValue)] = [("node", .text("127.0.0.1:9001"))],
         slotKeys: [SlotKeysFact] = [],
         fixes: [RuleFix] = [],
+        kind: FixKind = .repair,
         severity: Severity = .error
     ) throws {
         let sample = LiveSample(nodes: cluster.samples, slotKeys: slotKeys)
         let store = try FactStore()
         try sample.write(to: store)
         var rule = SampleRule.rule("a/b", severity: severity, key: [row[0].0], message: "something")
-        rule.fixes = fixes
+        (rule.fixes, rule.fixKind) = (fixes, kind)
         let fired = RuleOutcome(
             rule: rule,
             status: .fired([ResultRow(columns: row.map(\.0), values: row.map(\.1))])

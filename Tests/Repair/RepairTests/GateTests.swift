@@ -1,6 +1,7 @@
 import ClusterModel
 import Derivations
 import RuleFormat
+import SampleCluster
 import Testing
 
 @testable import RepairPlanning
@@ -26,7 +27,7 @@ import Testing
         var plan = RepairPlan()
         plan.steps = commands.map { node, words in
             let run = words.split(separator: " ").map { CommandWord.text(String($0)) }
-            return RepairStep(rule: "a/b", findings: [words], title: "", node: node, run: run, risk: .safe)
+            return RepairStep(rule: "a/b", findings: [words], title: "", node: node, action: Action(run), risk: .safe)
         }
         plan.pass(gate)
         return plan
@@ -44,6 +45,28 @@ import Testing
     func destructive(node: String, words: String) {
         let step = plan([(node, words)], gate()).steps[0]
         #expect(step.risk == .destructive && step.copies?.contains("190 keys") == true)
+    }
+
+    @Test("a command that is not in the list is destructive, wherever it runs")
+    func unknown() {
+        let steps = plan([("h:3", "CLIENT KILL TYPE normal"), ("h:3", "CONFIG SET a 1 b 2")], Gate(copies: Copies()))
+            .steps
+        #expect(steps.map(\.risk) == [.destructive, .destructive])
+    }
+
+    @Test(
+        "advice is judged however it names its node",
+        arguments: [
+            "redis-cli -u redis://NODE FLUSHALL", "redis-cli -h HOST FLUSHALL", "redis-cli -h h -p 2 FLUSHALL",
+            "FLUSHALL",
+            "redis-cli --cluster call h:1 FLUSHALL", "systemctl restart redis-server",
+            "redis-cli -p PORT CONFIG SET masterauth x",
+        ]
+    )
+    func advice(command: String) throws {
+        let advising = AdviceGate(gate: gate(), examination: try Examining(SampleCluster()).examination)
+        let text = advising.fitted("Run:\n  \(command)\n  redis-cli -h HOST INFO", nil)
+        #expect(text.contains("\n  # \(command)\n  redis-cli -h HOST INFO") && text.contains("190 keys"), "\(text)")
     }
 
     @Test("a step is judged by what the steps before it leave")

@@ -23,7 +23,7 @@ import Testing
             steps.lines == ["9001: MOVE SLOTS 7-8,12 TO h:9002", "9001: MOVE SLOTS 13 TO h:9003"]
         )
         #expect(steps[0].findings == ["slot 7", "slot 8", "slot 12"])
-        #expect(steps[0].undoMove == steps[0].move?.reversed && steps[0].undo == steps[0].move?.reversed.words)
+        #expect(steps[0].undo == steps[0].move.map { .move($0.reversed) })
         let all = try #require(SlotSet(text: "7-8,12"))
         let target = try SampleCluster.id(9002)
         #expect(steps[0].checks == ["h:9001", "h:9002"].map { Condition($0, .slotsBelong(all, to: target)) })
@@ -46,18 +46,18 @@ import Testing
                 findings: ["slot \(slot)"],
                 title: "t",
                 node: node,
-                run: run,
+                action: Action(run),
                 risk: .disruptive
             )
             step.guards = [Condition(node, .slotsBelong(SlotSet(range: slot...slot), to: nil))]
-            step.undo = .plain("CLUSTER", "DELSLOTS", "\(slot)")
+            step.undo = .deleteSlots(SlotSet(range: slot...slot))
             return step
         }
         let steps = [claim(7), try step(13), claim(8, at: "h:9002"), claim(9)].joiningClaims()
         #expect(
             steps.map(\.run.shown).filter { $0.contains("ADDSLOTS") } == ["CLUSTER ADDSLOTS 7 9", "CLUSTER ADDSLOTS 8"]
         )
-        #expect(steps[0].undo.shown == "CLUSTER DELSLOTS 7 9" && steps[0].findings == ["slot 7", "slot 9"])
+        #expect(steps[0].undo?.words.shown == "CLUSTER DELSLOTS 7 9" && steps[0].findings == ["slot 7", "slot 9"])
         let both = try #require(SlotSet(text: "7,9"))
         #expect(steps[0].guards == [Condition("h:9001", .slotsBelong(both, to: nil))])
     }
@@ -70,7 +70,7 @@ import Testing
                 findings: ["f"],
                 title: "t",
                 node: "h:9001",
-                run: words.map { .text($0) },
+                action: Action(words.map { .text($0) }),
                 risk: .disruptive
             )
         }

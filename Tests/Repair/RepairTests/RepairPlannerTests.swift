@@ -37,7 +37,7 @@ import Testing
         let step = try #require(plan.steps.first)
         #expect(step.title == "repair 127.0.0.1:9001" && step.node == "127.0.0.1:9001" && step.checkWithin == 30_000)
         #expect(step.run.last == .secret(node: "127.0.0.1:9001", name: "requirepass", shown: "requirepass"))
-        #expect(step.undo.shown == "CONFIG SET x 127.0.0.1:9001" && plan.advice.isEmpty)
+        #expect(step.undo?.words.shown == "CONFIG SET x 127.0.0.1:9001" && plan.advice.isEmpty)
         let summary = try #require(plan.summaries(of: [made.finding])[made.finding.id])
         #expect(summary.available && summary.risk == .safe && summary.advice == nil)
         #expect(summary.steps.map(\.run) == ["CONFIG SET masterauth <requirepass>"])
@@ -51,10 +51,26 @@ import Testing
         #expect(!summary.available && summary.risk == .manual && summary.advice == "start 127.0.0.1:9001 again")
     }
 
+    @Test(
+        "a choice, and a change of access whatever its rule says, run only when their rule is named",
+        arguments: [(FixKind.choice, "maxclients"), (.repair, "tls-auth-clients")]
+    )
+    func choice(kind: FixKind, setting: String) throws {
+        let fixes = [command(["CONFIG", "SET", setting, "1"]), .advice("or leave it")]
+        let made = try Examining(SampleCluster(), fixes: fixes, kind: kind)
+        let plan = RepairPlanner.plan(made.examination)
+        #expect(plan.hasOnlyChoices && plan.advice.last?.text == "or leave it")
+        #expect(plan.advice.first?.text.hasSuffix("\n  rcdoctor fix 127.0.0.1:9001 --only a/b --apply") == true)
+        let chosen = RepairPlanner.plan(made.examination, only: Selection(rule: "a/b"))
+        #expect(chosen.steps.lines == ["9001: CONFIG SET \(setting) 1"] && chosen.advice.isEmpty)
+        #expect(RepairPlanner.plan(made.examination, only: Selection(rule: "a/c")).isEmpty)
+    }
+
     @Test("one command that two fixes ask for is one step")
     func merged() throws {
-        let (plan, _) = try plan([command(["PING"]), command(["PING"]), command(["PING", "x"], risk: .disruptive)])
-        #expect(plan.steps.lines == ["9001: PING", "9001: PING x"] && plan.risk == .disruptive)
+        let kill = command(["SCRIPT", "KILL"])
+        let (plan, _) = try plan([kill, kill, command(["CLIENT", "UNPAUSE"], risk: .disruptive)])
+        #expect(plan.steps.lines == ["9001: SCRIPT KILL", "9001: CLIENT UNPAUSE"] && plan.risk == .disruptive)
         #expect(plan.steps[0].findings.count == 1)
     }
 

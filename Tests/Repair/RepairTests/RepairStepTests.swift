@@ -5,7 +5,7 @@ import Testing
 @Suite struct RepairStepTests {
     private func step(_ rule: String, _ node: String, _ words: String...) -> RepairStep {
         let run = words.map { CommandWord.text($0) }
-        return RepairStep(rule: rule, findings: [], title: "", node: node, run: run, risk: .safe)
+        return RepairStep(rule: rule, findings: [], title: "", node: node, action: Action(run), risk: .safe)
     }
 
     @Test("a limit that was raised for a replica is not made equal to the other nodes' again")

@@ -32,7 +32,7 @@ import Testing
             (.begin, 3, rewrite, true), (.done, 3, nil, false), (.begin, 4, rewrite, true), (.done, 4, nil, false),
             (.begin, 5, set, false), (.done, 5, nil, false), (.finished, 0, nil, false),
         ])
-        #expect(undo.steps.map(\.number) == [5, 2, 1, 4, 3] && undo.targets == ["h:1", "h:2"])
+        #expect(undo.steps.map(\.number) == [5, 2, 1, 4, 3] && undo.cluster.targets == ["h:1", "h:2"])
         #expect(undo.steps.map(\.words.shown).suffix(2) == ["CONFIG REWRITE", "CONFIG REWRITE"])
     }
 

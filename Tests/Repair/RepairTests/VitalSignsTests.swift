@@ -68,6 +68,18 @@ import Testing
         #expect(after.worsening(since: before, except: [.slots, .links, .members, .keys]).count == 1)
     }
 
+    @Test("one DEL excuses the keys of one moved slot, and writes elsewhere hide no loss")
+    func movedSlots() throws {
+        var before = try healthy()
+        before.slotKeys = [1: 300, 2: 200, 3: 5]
+        var after = before
+        after.nodes["h:1"]?.losses = counters("# Commandstats\ncmdstat_del:calls=1\n")
+        after.slotKeys = [1: 0, 2: 200, 3: 9]
+        #expect(after.worsening(since: before, except: []).isEmpty)
+        after.slotKeys[2] = 0
+        #expect(after.worsening(since: before, except: []) == ["500 keys of the moved slots are gone"])
+    }
+
     @Test("keys that clients deleted, that expired or that were there twice are not lost; all others are")
     func keys() throws {
         var before = try healthy()

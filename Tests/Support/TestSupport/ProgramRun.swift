@@ -89,3 +89,10 @@ package struct ProgramRun: Sendable {
         try Running(executable, arguments, environment)
     }
 }
+
+extension ProgramRun {
+    /// What follows `--only` in the commands that `fix` has printed for choices.
+    package var choices: [String] {
+        output.matches(of: /--only '?([^ ']+)/).map { String($0.1) }
+    }
+}

@@ -29,10 +29,6 @@ struct ApplyRun {
     private var language: Language { flags.words.language }
 
     mutating func apply(_ plan: RepairPlan, _ examination: Examination, _ seeds: [Endpoint]) async throws {
-        guard !plan.steps.isEmpty else {
-            if !plan.advice.isEmpty { throw ExitCode(ExitStatus.findings.rawValue) }
-            return
-        }
         var plan = plan
         // What may lose data waits for a person, and the rest need not; a saved or confirmed plan runs as a whole.
         if plan.risk == .destructive, !confirmation.allowDestructive, confirmation.confirm == nil, next != nil,
@@ -54,7 +50,7 @@ struct ApplyRun {
         let seeds = seeds + foreignNodes.map(\.endpoint).filter { !seeds.contains($0) }
         try await operate(examination, seeds) {
             // Created under the locks, so that a refused run leaves no journal.
-            let members = examination.sample.nodes.compactMap(\.id?.text)
+            let members = ClusterIdentity(examination).members
             return try Journal(in: folder, targets: examination.targets, members: members, tool: Version.text)
         } run: { [self, plan] first, journal, report in
             try await loop(journal: journal, seeds: seeds).run(
@@ -80,6 +76,7 @@ struct ApplyRun {
         let state = try ResumeRun.state(journal)
         let seeds = state.targets.compactMap { Endpoint($0) }
         let examination = try await examining.examine(seeds)
+        try state.cluster.require(in: examination, for: journal.path)
         learnPasswords(examination)
         let left = state.plan.steps.enumerated().filter { index, _ in
             state.steps[index + 1] != .done && state.steps[index + 1] != .dropped

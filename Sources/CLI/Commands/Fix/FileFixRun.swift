@@ -16,9 +16,10 @@ struct FileFixRun {
 
     private var language: Language { flags.words.language }
 
-    func run(apply: Bool, only: String?, confirmation: PlanConfirmation) async throws {
+    func run(apply: Bool, only: Selection?, confirmation: PlanConfirmation) async throws {
         let examination = try await examine()
-        let plan = RepairPlanner.plan(examination).chosen(only)
+        let plan = RepairPlanner.plan(examination, only: only)
+        try SnapshotWriter.remember(examination, planned: plan)
         Output.result(text(plan, examination.targets, isOffer: !apply))
         guard apply, !plan.steps.isEmpty else {
             if !plan.isEmpty { throw ExitCode(ExitStatus.findings.rawValue) }
@@ -50,7 +51,7 @@ struct FileFixRun {
         }
         _ = consume lock
         let after = try await examine()
-        let left = RepairPlanner.plan(after).chosen(nil)
+        let left = RepairPlanner.plan(after)
         if !left.isEmpty {
             Output.result("\n" + text(left, after.targets, isOffer: false))
             throw ExitCode(ExitStatus.findings.rawValue)

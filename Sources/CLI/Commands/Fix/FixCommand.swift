@@ -18,12 +18,12 @@ struct FixCommand: AsyncParsableCommand {
         commandName: "fix",
         abstract: "Show the repair plan for a cluster, or carry it out.",
         discussion: """
-              rcdoctor fix                        the plan for what was scanned last
+              rcdoctor fix                        the plan for what was shown last
               rcdoctor fix 10.0.0.11:7000         the plan for this cluster
               rcdoctor fix --apply                apply it, after confirmation
               rcdoctor fix ./redis-cluster        edits of config files, with backups
               rcdoctor fix --ssh                  also starts servers, on their machines
-              rcdoctor fix --only RULE            the part that repairs one finding
+              rcdoctor fix --only RULE            one rule's part, choices included
               rcdoctor fix --resume               resume an interrupted repair
               rcdoctor fix --undo                 undo the last repair
               rcdoctor fix --restore COPY         bring back the keys of a saved copy
@@ -34,6 +34,9 @@ struct FixCommand: AsyncParsableCommand {
             is guarded before it runs, checked after it, and written to a journal,
             from which it can be undone.
 
+            A plan repairs what is broken. What a person may have intended is a
+            choice: it is shown with the command that makes it, --only RULE[=VALUE].
+
             --yes answers the question for safe and disruptive steps. Steps that may
             lose data also need --allow destructive and the names of the nodes that
             they run on. Scripts can use --confirm WORD: yes for a safe plan, the
@@ -42,7 +45,8 @@ struct FixCommand: AsyncParsableCommand {
 
             Exit status: 0 nothing to repair, 1 there is a plan or advice, 2 nothing
             to repair in what could be examined. With --apply: 0 healthy afterwards,
-            1 something is left for you, 3 a step failed or was refused.
+            1 something is left for you, 3 a step failed or was refused. An open
+            choice gives 1 only if scan does.
             """
     )
 
@@ -84,7 +88,10 @@ struct FixCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("Confirm the plan in a script, see above.", valueName: "word"))
     var confirm: String?
 
-    @Option(help: ArgumentHelp("Repair only what this rule found.", valueName: "rule"), completion: Completions.rules)
+    @Option(
+        help: ArgumentHelp("Only what this rule found; makes its choices.", valueName: "rule[=value]"),
+        completion: Completions.rules
+    )
     var only: String?
 
     @Flag(help: "Undo a repair, by default the last one.")
@@ -94,13 +101,19 @@ struct FixCommand: AsyncParsableCommand {
     var resume = false
 
     @Option(
-        help: ArgumentHelp("Write the keys of a saved copy to the masters; keys that exist stay.", valueName: "copy"),
+        help: ArgumentHelp("Bring back the keys and functions of a saved copy.", valueName: "copy"),
         completion: .file()
     )
     var restore: String?
 
     @Option(help: ArgumentHelp("With --restore: the server that loads saved data files.", valueName: "program"))
-    var server = "redis-server"
+    var server: String?
+
+    @Flag(help: "With --restore: replace keys that have other values now.")
+    var replace = false
+
+    @Option(help: ArgumentHelp("With --restore: put such keys beside them, under this prefix.", valueName: "text"))
+    var prefix: String?
 
     @Option(help: ArgumentHelp("Write the plan to a file. Changes nothing.", valueName: "file"), completion: .file())
     var planOut: String?
@@ -111,35 +124,76 @@ struct FixCommand: AsyncParsableCommand {
     )
     var plan: String?
 
+    /// What a call does; each takes only some of the options.
+    private enum Mode: String {
+        case show = "a plan without --apply"
+        case apply = "--apply"
+        case write = "--plan-out"
+        case saved = "--plan"
+        case undo = "--undo"
+        case resume = "--resume"
+        case restore = "--restore"
+
+        var options: [String] {
+            let confirming = ["--apply", "--yes", "--allow", "--confirm"]
+            return switch self {
+            case .show, .write: ["--only"]
+            case .apply: confirming + ["--only"]
+            case .saved, .resume: confirming
+            case .undo: ["--yes", "--confirm"]
+            case .restore: confirming + ["--server", "--replace", "--prefix"]
+            }
+        }
+    }
+
+    private var mode: Mode {
+        let given: [(Mode, Bool)] = [
+            (.undo, undo), (.resume, resume), (.restore, restore != nil), (.write, planOut != nil),
+            (.saved, plan != nil), (.apply, apply),
+        ]
+        return given.first(where: \.1)?.0 ?? .show
+    }
+
     func validate() throws {
         guard allow == nil || allow == .destructive else { throw ValidationError("--allow takes only 'destructive'") }
-        let modes = [
-            apply && !resume ? "--apply" : nil, undo ? "--undo" : nil, resume ? "--resume" : nil,
-            restore.map { _ in "--restore" },
-        ].compactMap(
-            \.self
-        )
-        guard modes.count <= 1 else { throw ValidationError("\(modes.joined(separator: " and ")) can't be combined") }
-        if planOut != nil, apply || undo || resume || plan != nil {
-            throw ValidationError(
-                "--plan-out only writes the plan; it excludes --apply, --undo, --resume and --plan"
-            )
+        let given = [
+            ("--resume", resume), ("--restore", restore != nil), ("--plan-out", planOut != nil),
+            ("--plan", plan != nil),
+            ("--apply", apply), ("--yes", yes), ("--allow", allow != nil), ("--confirm", confirm != nil),
+            ("--only", only != nil),
+            ("--server", server != nil), ("--replace", replace), ("--prefix", prefix != nil),
+        ]
+        for (option, isGiven) in given where isGiven && option != mode.rawValue && !mode.options.contains(option) {
+            throw ValidationError("\(option) and \(mode.rawValue) can't be combined")
         }
-        guard plan == nil || (!undo && !resume && only == nil && targets.isEmpty) else {
-            throw ValidationError("the plan in --plan FILE has its own targets and rule; combine it only with --apply")
+        if replace, prefix != nil { throw ValidationError("--replace and --prefix can't be combined") }
+        if prefix?.isEmpty == true { throw ValidationError("--prefix needs a text, such as restored:") }
+        guard targets.count <= (mode == .saved ? 0 : mode == .resume ? 1 : .max) else {
+            throw ValidationError("\(mode.rawValue) takes its targets from its file; name no nodes")
         }
     }
 
     func run() async throws {
         let confirmation = PlanConfirmation(yes: yes, allowDestructive: allow == .destructive, confirm: confirm)
         if undo {
-            return try await UndoRun(access: try await access([]), confirmation: confirmation).run(targets.first)
+            let nodes = Array(targets.dropFirst())
+            let run = UndoRun(access: try await access(nodes), confirmation: confirmation)
+            return try await run.run(targets.first, on: try connection.endpoints(nodes))
         }
-        if let restore { return try await restoreBackup(restore) }
+        if let restore {
+            let run = RestoreRun(
+                path: restore,
+                conflict: replace ? .replace : prefix.map { .beside(prefix: $0) } ?? .keep,
+                program: server ?? "redis-server",
+                access: try await access(targets),
+                confirmation: confirmation
+            )
+            return try await run.run(to: try connection.endpoints(targets))
+        }
         // A saved plan is later compared verbatim with a fresh one.
         let language = plan == nil && planOut == nil ? flags.words.language : .english
         let book = try RuleBook(ruleFlags, language: language)
-        let only = try only.map { try book.rule($0).id }
+        let only = try only.map { try Selection(parsing: $0) { try book.rule($0).id } }
         if !resume, plan == nil, let files = try fileTargets() {
             guard files.nodes.isEmpty else {
                 throw Failure(
@@ -148,6 +202,13 @@ struct FixCommand: AsyncParsableCommand {
                         + "\((files.folders + files.files).joined(separator: " ")), and for "
                         + "\(files.nodes.joined(separator: " ")). Nothing was changed.",
                     "fix 每次只能修复已停止节点的文件，或者运行中的集群。请对文件和节点分别运行一次。未做任何改动。"
+                )
+            }
+            guard planOut == nil else {
+                throw Failure(
+                    .usage,
+                    "--plan-out is for running nodes, not for config files.",
+                    "--plan-out 只适用于运行中的节点，不适用于配置文件。"
                 )
             }
             let run = FileFixRun(flags: flags, book: book, targets: files)
@@ -162,97 +223,75 @@ struct FixCommand: AsyncParsableCommand {
                     "\(targets[0]) 是集群的快照，只有运行中的集群才能修复：rcdoctor fix HOST:PORT --apply。未做任何改动。"
                 )
             }
-            return try await showPlan(of: snapshot, book, only)
+            let examination = try await ExaminationRun.examine(Sources(snapshot), book)
+            let plan = RepairPlanner.plan(examination, only: only)
+            show(plan, of: examination, for: .snapshot, rules: book.rules)
+            return try exit(leaving: plan, of: examination)
         }
-        let examining = ExaminationRun(
-            access: try await access(resume ? [] : targets),
-            book: book,
-            examinesHost: host
-        )
+        let examining = ExaminationRun(access: try await access(resume ? [] : targets), book: book, examinesHost: host)
         var run = ApplyRun(examining: examining, flags: flags, confirmation: confirmation)
         if resume { return try await run.resume(try ResumeRun.journalToResume(targets.first)) }
         let saved = try plan.map(Self.saved)
         let examination = try await examining.examine(saved.map { $0.targets.compactMap { Endpoint($0) } } ?? seeds())
-        // These may differ from the given targets, if those are down.
-        let seeds = try examination.targets.map { try Target($0).endpoint }
-        let makePlan = { @Sendable [only = saved?.only ?? only] (examination: Examination) in
-            RepairPlanner.plan(examination).chosen(only)
+        let selection = saved?.plan.selection ?? only
+        let fresh = RepairPlanner.plan(examination, only: selection)
+        if let saved, let plan {
+            try saved.cluster.require(in: examination, for: plan)
+            if let objection = saved.objection(fresh) {
+                throw Failure(
+                    .fixFailed,
+                    "the facts behind this plan have changed: \(objection). Make a new one with --plan-out. Nothing was changed.",
+                    "此计划所依据的事实已经改变：\(objection)。请用 --plan-out 重新生成。未做任何改动。"
+                )
+            }
+        } else {
+            run.next = { RepairPlanner.plan($0, only: selection) }
         }
-        let plan = makePlan(examination)
-        // A plan from a file was approved as it is.
-        if saved == nil { run.next = makePlan }
-        if let objection = saved?.objection(plan) {
-            throw Failure(
-                .fixFailed,
-                "the facts behind this plan have changed: \(objection). Make a new one with --plan-out. Nothing was changed.",
-                "此计划所依据的事实已经改变：\(objection)。请用 --plan-out 重新生成。未做任何改动。"
-            )
-        }
+        try SnapshotWriter.remember(examination, planned: fresh)
         Self.remindOfJournal(examination)
-        let style = ReportWriter(flags: flags).style
-        let isComplete = examination.diagnosis.isComplete
+        let words = examining.access.commandLine
+        let options = machineFlags.words + words.options + words.ownOptions
+        show(fresh, of: examination, for: apply ? .apply : .offer, rules: book.rules, options: options)
+        if let planOut { try write(fresh, of: examination, to: planOut) }
+        guard apply, !fresh.steps.isEmpty else { return try exit(leaving: fresh, of: examination) }
+        // The seeds may differ from the given targets, if those are down.
+        try await run.apply(fresh, examination, try examination.targets.map { try Target($0).endpoint })
+    }
+
+    private func show(
+        _ plan: RepairPlan,
+        of examination: Examination,
+        for purpose: PlanText.Purpose,
+        rules: [Rule],
+        options: [String] = []
+    ) {
         let words = PlanText(
             plan,
             targets: examination.targets,
-            style: style,
-            for: apply ? .apply : .offer,
-            isComplete: isComplete,
-            rules: book.rules,
-            options: machineFlags.words + examining.access.commandLine.options + examining.access.commandLine.ownOptions
+            style: ReportWriter(flags: flags).style,
+            for: purpose,
+            isComplete: examination.diagnosis.isComplete,
+            rules: rules,
+            options: options
         )
         Output.result(words.text)
-        if let planOut { try write(plan, examination.targets, to: planOut) }
-        guard !plan.isEmpty else {
-            if !isComplete { throw ExitCode(ExitStatus.incomplete.rawValue) }
-            return
-        }
-        guard apply else { throw ExitCode(ExitStatus.findings.rawValue) }
-        try await run.apply(plan, examination, seeds)
     }
 
-    private func restoreBackup(_ path: String) async throws {
-        let access = try await access(targets)
-        let examination = try await ExaminationRun(access: access).rescan(seeds())
-        var restore = CopyRestore(access: access, examination: examination)
-        var summary: String {
-            Language.current.either(
-                Rules.Formatter.plural(Int64(restore.restored), "key was|keys were")
-                    + " restored; \(restore.kept) existed already and kept their values.",
-                "已恢复 \(restore.restored) 个键；\(restore.kept) 个键已经存在，其值保持不变。"
-            )
+    /// The exit status where no step has run. With `--apply` it is that of a scan, as it is after a repair.
+    private func exit(leaving plan: RepairPlan, of examination: Examination) throws {
+        if plan.isEmpty {
+            if !examination.diagnosis.isComplete { throw ExitCode(ExitStatus.incomplete.rawValue) }
+        } else if plan.selection == nil, apply || plan.hasOnlyChoices {
+            try ReportWriter(flags: flags).exit(examination.diagnosis)
+        } else {
+            throw ExitCode(ExitStatus.findings.rawValue)
         }
-        do {
-            try await restore.run(path, program: server)
-        } catch let error as JournalError {
-            throw Failure(.unreadableInput, "\(error) \(summary)")
-        } catch {
-            throw Failure(.fixFailed, "\(path): \(error). \(summary)")
-        }
-        Output.result(Language.current.either("\(summary) \(path) is unchanged.\n", "\(summary)\(path) 未被改动。\n"))
     }
 
     private func access(_ targets: [String]) async throws -> ClusterAccess {
         var access = try connection.access(targets)
         try await machineFlags.open(&access)
         return access
-    }
-
-    /// What a repair of the cluster would have been when the snapshot was taken.
-    private func showPlan(of snapshot: Snapshot, _ book: RuleBook, _ only: String?) async throws {
-        let examination = try await ExaminationRun.examine(Sources(snapshot), book)
-        let plan = RepairPlanner.plan(examination).chosen(only)
-        let isComplete = examination.diagnosis.isComplete
-        let words = PlanText(
-            plan,
-            targets: examination.targets,
-            style: ReportWriter(flags: flags).style,
-            for: .snapshot,
-            isComplete: isComplete,
-            rules: book.rules
-        )
-        Output.result(words.text)
-        if !plan.isEmpty { throw ExitCode(ExitStatus.findings.rawValue) }
-        if !isComplete { throw ExitCode(ExitStatus.incomplete.rawValue) }
     }
 
     private static func saved(_ path: String) throws -> SavedPlan {
@@ -263,10 +302,10 @@ struct FixCommand: AsyncParsableCommand {
         }
     }
 
-    private func write(_ plan: RepairPlan, _ targets: [String], to path: String) throws {
+    private func write(_ plan: RepairPlan, of examination: Examination, to path: String) throws {
         try ReportFile.requireReplaceable(path)
         do {
-            try SavedPlan(plan: plan, targets: targets, only: only, tool: Version.text).write(to: path)
+            try SavedPlan(plan: plan, cluster: ClusterIdentity(examination), tool: Version.text).write(to: path)
         } catch {
             throw Failure(.unreadableInput, "\(error)")
         }
@@ -275,8 +314,7 @@ struct FixCommand: AsyncParsableCommand {
     }
 
     private static func remindOfJournal(_ examination: Examination) {
-        let ids = examination.sample.nodes.compactMap(\.id?.text)
-        guard let journal = ResumeRun.unfinished(examination.targets, ids) else { return }
+        guard let journal = ResumeRun.unfinished(in: examination) else { return }
         Output.error(
             Language.current.either(
                 "rcdoctor: an earlier repair of this cluster was interrupted. Resume it: rcdoctor fix --resume \(journal.path)"

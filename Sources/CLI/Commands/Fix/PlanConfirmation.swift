@@ -16,8 +16,19 @@ struct PlanConfirmation {
     var confirm: String?
 
     func ask(_ steps: [RepairStep], target: String?) throws {
-        let risk = steps.map(\.risk).max() ?? .safe
-        let word = Self.word(for: steps, target: target)
+        let language = Language.current
+        let nodes = language.count(Set(steps.map(\.node)).count, "node", "个节点")
+        let count = language.count(steps.count, "step", "个步骤")
+        let name = target.map { " (\($0))" } ?? ""
+        try ask(
+            language.either("\(count) will change \(nodes)\(name).", "\(count)将改动 \(nodes)\(name)。"),
+            risk: steps.map(\.risk).max() ?? .safe,
+            word: Self.word(for: steps, target: target)
+        )
+    }
+
+    /// - Parameter word: what `--confirm` must say.
+    func ask(_ question: String, risk: Risk, word: String) throws {
         if risk == .destructive, !allowDestructive {
             throw Failure(
                 .fixFailed,
@@ -36,13 +47,7 @@ struct PlanConfirmation {
             }
             return
         }
-        let language = Language.current
-        let nodes = language.count(Set(steps.map(\.node)).count, "node", "个节点")
-        let count = language.count(steps.count, "step", "个步骤")
-        try ask(
-            language.either("\(count) will change \(nodes).", "\(count)将改动 \(nodes)。"),
-            word: risk == .destructive ? word : "yes"
-        )
+        try ask(question, word: risk == .destructive ? word : "yes")
     }
 
     /// Asks for `yes`, before files are edited or a repair is undone.

@@ -105,15 +105,15 @@ struct PlanText {
             (style.either("on", "节点"), group.nodes.joined(separator: ", "))
         ]
         if procedure(step.rule) == nil { lines.append((style.either("why", "目的"), step.title)) }
-        let passwords = (step.run + step.undo).compactMap(password)
+        let passwords = (step.run + (step.undo?.words ?? [])).compactMap(password)
         if let first = passwords.first { lines.append((style.either("with", "密码"), first)) }
         if let loses = step.loses { lines.append((style.either("note", "注意"), loses)) }
         if let copies = step.copies { lines.append((style.either("data", "数据"), copies)) }
-        if !step.undo.isEmpty {
+        if let undo = step.undo?.words {
             let byHand =
-                step.undo.needsPassword
+                undo.needsPassword
                 ? style.either(" (by hand: the journal holds no passwords)", "（需手动执行：日志中不保存密码）") : ""
-            lines.append((style.either("undo", "撤回"), StepText.shortened(step.undo) + byHand))
+            lines.append((style.either("undo", "撤回"), StepText.shortened(undo) + byHand))
         }
         let pad = String(repeating: " ", count: max(1, 6 - numbers.count))
         let head = "    \(numbers)\(pad)\(StepText.command(step))   \(risk(step.risk))\n"
@@ -144,9 +144,10 @@ struct PlanText {
         }
     }
 
-    /// It names its targets: without them `fix` takes those of the last scan, which may be others by then.
+    /// It names its targets: without them `fix` takes those that were shown last, which may be others by then.
     private var applyCommand: String {
         var words = ["rcdoctor fix"] + targets.map { ShellWord.quoted($0) }
+        words += plan.selection.map { ["--only", ShellWord.quoted($0.description)] } ?? []
         words += ["--apply"] + options
         if plan.risk == .destructive { words.append("--allow destructive") }
         return words.joined(separator: " ")

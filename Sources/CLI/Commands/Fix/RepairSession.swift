@@ -4,6 +4,7 @@ import Foundation
 import Nodes
 import Platform
 import RepairExecution
+import RepairPlanning
 
 /// Shared setup for every repair: a place for journals, the locks, Ctrl-C, and the exit status.
 struct RepairSession {
@@ -54,5 +55,18 @@ struct RepairSession {
         } catch {
             throw Failure(.fixFailed, "\(error)")
         }
+    }
+}
+
+extension ClusterIdentity {
+    /// Refuses to use a file on other nodes than those that it was made for.
+    func require(in examination: Examination, for path: String) throws {
+        guard isReplaced(in: examination) else { return }
+        let name = examination.targets.joined(separator: " ")
+        throw Failure(
+            .fixFailed,
+            "\(path) was made for other nodes than those that run at \(name) now. Make a new plan: rcdoctor fix \(name). Nothing was changed.",
+            "\(path) 针对的不是现在运行于 \(name) 的节点。请重新制定计划：rcdoctor fix \(name)。未做任何改动。"
+        )
     }
 }

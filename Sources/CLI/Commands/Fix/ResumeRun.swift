@@ -1,6 +1,8 @@
+import Examination
 import Foundation
 import Platform
 import RepairExecution
+import RepairPlanning
 import Synchronization
 
 /// Journals of earlier repairs, for `--resume` and `--undo`.
@@ -58,10 +60,9 @@ enum ResumeRun {
     }
 
     /// The newest repair of one of these targets, if it was neither finished nor undone.
-    ///
-    /// - Parameter ids: the current node ids.
-    static func unfinished(_ targets: [String], _ ids: [String]) -> Journal? {
-        repairs(of: targets).first { $0.state.concerns(ids) }.flatMap { $0.state.isOpen ? $0.journal : nil }
+    static func unfinished(in examination: Examination) -> Journal? {
+        repairs(of: examination.targets).first { !$0.state.cluster.isReplaced(in: examination) }
+            .flatMap { $0.state.isOpen ? $0.journal : nil }
     }
 
     /// Repairs of one of these targets that can be read, the newest first.

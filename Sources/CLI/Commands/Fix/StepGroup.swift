@@ -28,9 +28,8 @@ struct StepGroup {
         if !nodes.contains(step.node) { nodes.append(step.node) }
         guard let more = step.move?.slots, var move = first.move else { return }
         move.slots.formUnion(more)
-        first.move = move
-        first.run = move.words
-        if !first.undo.isEmpty { first.undo = move.reversed.words }
+        first.action = .move(move)
+        if first.undo != nil { first.undo = .move(move.reversed) }
     }
 
     private func isAlike(_ step: RepairStep) -> Bool {
@@ -39,6 +38,6 @@ struct StepGroup {
         if let move = first.move, let other = step.move {
             return (move.kind, move.source, move.target) == (other.kind, other.source, other.target)
         }
-        return first.run.shown == step.run.shown && first.undo.shown == step.undo.shown
+        return first.run.shown == step.run.shown && first.undo?.words.shown == step.undo?.words.shown
     }
 }

@@ -5,6 +5,7 @@ import Foundation
 import Localization
 import Nodes
 import RepairExecution
+import RepairPlanning
 import Reports
 import RuleFormat
 
@@ -15,7 +16,8 @@ struct UndoRun {
 
     private static var language: Language { .current }
 
-    func run(_ path: String?) async throws {
+    /// - Parameter named: nodes that the user has named, whoever they are by now.
+    func run(_ path: String?, on named: [Endpoint]) async throws {
         let journal = try ResumeRun.journal(path)
         if let files = try? FileUndo(journal), !files.restores.isEmpty { return try restoreBackup(files, journal) }
         let undo: RepairUndo
@@ -30,15 +32,20 @@ struct UndoRun {
             )
             return
         }
+        let seeds = named.isEmpty ? undo.cluster.targets.compactMap { Endpoint($0) } : named
+        let examination = try await ExaminationRun(access: access).rescan(seeds)
+        // Servers outside of a cluster get new ids at each start, so there the user may vouch for them.
+        if named.isEmpty || examination.sample.nodes.contains(where: { $0.nodes != nil }) {
+            try undo.cluster.require(in: examination, for: journal.path)
+        }
         Output.result(Self.title(journal))
         if !confirmation.yes {
             for step in undo.steps { Output.result("  \(Self.nodes(step))   \(StepText.shortened(step.words))\n") }
             Output.result("\n")
         }
         let steps = Self.language.count(undo.steps.count, "step", "个步骤")
-        try confirmation.ask(Self.language.either("\(steps) will be undone.", "将撤回 \(steps)。"))
-        let seeds = undo.targets.compactMap { Endpoint($0) }
-        let examination = try await ExaminationRun(access: access).rescan(seeds)
+        let name = examination.targets.joined(separator: " ")
+        try confirmation.ask(Self.language.either("\(steps) will be undone at \(name).", "将在 \(name) 撤回 \(steps)。"))
         let complete = try await RepairSession(access: access).operate(examination) { [access] in
             try await undo.run(access: access, examination: examination) { step, problem in
                 let words = StepText.shortened(step.words)
@@ -57,7 +64,7 @@ struct UndoRun {
         }
         Output.result(
             Self.language.either("\nUndone. The problems that were repaired may be back:", "\n已撤回。修复过的问题可能重新出现：")
-                + "  rcdoctor scan \(undo.targets.joined(separator: " "))\n"
+                + "  rcdoctor scan \(name)\n"
         )
     }
 

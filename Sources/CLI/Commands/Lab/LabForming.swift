@@ -18,8 +18,7 @@ struct LabForming {
             try await RuleBook().examiner.examine(Sources(seeds: nodes, access: access))
         }
         let examination = try await examine()
-        var plan = RepairPlanner.plan(examination).chosen(nil)
-        plan.steps.removeAll { $0.rule != "topology/cluster-not-formed" }
+        let plan = RepairPlanner.plan(examination, only: Selection(rule: "topology/cluster-not-formed"))
         guard !plan.steps.isEmpty else {
             let reason = plan.advice.first?.text
             throw FormingFailure(reason ?? "the nodes are not empty cluster nodes; see rcdoctor lab status")

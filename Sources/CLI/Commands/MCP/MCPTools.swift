@@ -215,7 +215,7 @@ struct MCPTools: Sendable {
             }
             let words = examination.sample.commandLine
             return PlanText(
-                RepairPlanner.plan(examination).chosen(only),
+                RepairPlanner.plan(examination, only: only.map { Selection(rule: $0) }),
                 targets: examination.targets,
                 style: style,
                 for: .offer,

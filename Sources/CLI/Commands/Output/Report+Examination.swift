@@ -40,7 +40,7 @@ extension Report {
     private static func fixes(_ examination: Examination) -> [String: FixSummary] {
         let findings = examination.diagnosis.findings
         if examination.kind != .capture {
-            return RepairPlanner.plan(examination).chosen(nil).summaries(of: findings).filter {
+            return RepairPlanner.plan(examination).summaries(of: findings).filter {
                 examination.kind == .live || $1.available || $1.advice != nil
             }
         }

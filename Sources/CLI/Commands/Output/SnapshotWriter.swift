@@ -2,6 +2,7 @@ import Diagnosis
 import Examination
 import Facts
 import Foundation
+import RepairPlanning
 
 /// Saves what was examined: where `--save` says, and among the last scans.
 struct SnapshotWriter {
@@ -30,6 +31,11 @@ struct SnapshotWriter {
         // A snapshot is not a new scan.
         let remembered = examination.snapshot == nil ? remember(store) : nil
         return save ?? remembered
+    }
+
+    /// Makes a cluster whose plan was shown the one that `fix` means without a target.
+    static func remember(_ examination: Examination, planned plan: RepairPlan) throws {
+        _ = try SnapshotWriter(save: nil).write(examination, plan.summaries(of: examination.diagnosis.findings))
     }
 
     /// An unwritable folder is only a warning: the scan itself is what counts.

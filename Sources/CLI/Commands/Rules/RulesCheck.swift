@@ -16,7 +16,7 @@ struct RulesCheck: ParsableCommand {
               rcdoctor rules check rules/ours/slow-answers.yaml
 
             Checks keys, query, placeholders, commands, causes and tests, and measures the
-            time on a generated cluster. Errors are shown as file:line:column.
+            work on a generated cluster. Errors are shown as file:line:column.
 
             Exit status: 0 no errors, 1 errors.
             """

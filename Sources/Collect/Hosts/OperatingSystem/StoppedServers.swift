@@ -75,7 +75,9 @@ struct StoppedServers {
                     takenPort: holder?.port,
                     takenBy: holder?.program,
                     takenPID: holder?.pid,
-                    takenFor: holder?.peer
+                    takenFor: holder?.peer,
+                    unsavedSettings: before?.unsavedSettings,
+                    hasPassword: config?.hasPassword
                 )
             )
             found.add(sample)

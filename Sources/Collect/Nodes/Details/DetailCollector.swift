@@ -46,6 +46,11 @@ struct DetailCollector {
                 reader.read(reply, to: query, &details)
             }
         }
+        if let seen = details.ownConnection, let peer = connection.peer {
+            // A tunnel may use the same port at both ends, but its connection comes from another port than ours.
+            let isRelayed = peer.isOnlyLocal && seen.client?.port != connection.local?.port
+            details.isForwarded = isRelayed || seen.server.map { $0 != peer } == true
+        }
         sample.details = details
     }
 

@@ -12,6 +12,11 @@ package struct DetailFacts: Sendable {
         let code: Secret
     }
 
+    /// Both ends of the scan's own connection, as the server lists them; `laddr` came with 6.2.
+    var ownConnection: (client: Endpoint?, server: Endpoint?)?
+    /// Whether a tunnel, a proxy or NAT lies between us and the server; nil if it did not list our connection.
+    var isForwarded: Bool?
+
     /// Which queries were sent.
     var asked: Set<DetailQuery> = []
     /// Verbatim error replies.

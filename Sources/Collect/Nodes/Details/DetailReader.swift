@@ -31,6 +31,10 @@ struct DetailReader {
         case .clientList:
             let lines = ClientLine.parse(reply.string ?? "", maxCount: Self.maxCount)
             details.clients = lines.map(client)
+            if let own = lines.last(where: { ["client", "client|list"].contains($0["cmd"]) && $0.integer("idle") == 0 })
+            {
+                details.ownConnection = (own["addr"].flatMap { Endpoint($0) }, own["laddr"].flatMap { Endpoint($0) })
+            }
             // Each has two connections.
             details.sentinels = Dictionary(grouping: lines.compactMap(Self.sentinel)) { $0 }
                 .mapValues { max(1, $0.count / 2) }

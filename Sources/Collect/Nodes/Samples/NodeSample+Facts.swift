@@ -37,6 +37,7 @@ extension NodeSample {
             commandCount: details?.commandCount,
             service: service,
             tlsFailure: tlsFailure,
+            forwarded: details?.isForwarded,
             origin: origin
         )
     }

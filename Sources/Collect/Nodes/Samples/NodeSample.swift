@@ -167,7 +167,21 @@ extension NodeSample {
     /// Whether it was reached at a loopback address and announces no other.
     package var isOnLoopback: Bool {
         let advertised = nodes?.myself?.host ?? ""
+        if advertised.isEmpty, isBehindTunnel { return false }
         return endpoint.isOnlyLocal && Endpoint(host: advertised, port: endpoint.port).isOnlyLocal
+    }
+
+    /// Whether it goes by the near end of a tunnel or a published port, which means nothing to other servers.
+    package var isBehindTunnel: Bool {
+        details?.isForwarded == true && endpoint.isOnlyLocal && nodes?.myself?.endpoint != endpoint
+    }
+
+    /// Addresses under which other servers may reach it, the likeliest first.
+    package var insideEndpoints: [Endpoint] {
+        let advertised = nodes?.myself?.endpoint
+        return (isBehindTunnel ? [advertised, details?.ownConnection?.server] : [endpoint, advertised]).compactMap(
+            \.self
+        )
     }
 
     /// The host that it announces: reaching a node at another address doesn't put it on another machine.
@@ -205,5 +219,21 @@ extension NodeSample {
     private func followed(_ other: NodeSample) -> Bool {
         guard let id = info?["master_replid2"], id.contains(where: { $0 != "0" }) else { return false }
         return other.info?["master_replid"] == id
+    }
+}
+
+extension NodeSample {
+    /// Whether it has clients besides replicas, Sentinels, and tools that only ask about the server.
+    ///
+    /// Also true if it refused to list its clients.
+    package var hasApplicationClients: Bool {
+        guard let clients = details?.clients, !clients.isEmpty else { return details != nil }
+        return clients.contains { client in
+            guard client.own != true, client.sentinel == nil, ["normal", "pubsub"].contains(client.kind) else {
+                return false
+            }
+            let name = client.command?.prefix { $0 != "|" } ?? ""
+            return !["info", "cluster", "config", "client", "acl", "memory"].contains(name)
+        }
     }
 }

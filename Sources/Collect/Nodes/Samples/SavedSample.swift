@@ -26,6 +26,13 @@ package struct SavedSample {
             guard let known = users[name] else { continue }
             nodes[place].details = DetailFacts(users: known)
         }
+        // Whether applications use a node decides whether it may be given a password.
+        for row in try Row.fetchAll(db, sql: "SELECT DISTINCT node, kind, command, own, sentinel FROM client") {
+            guard let place = nodes.firstIndex(where: { $0.name == row["node"] }) else { continue }
+            var client = ClientFact(node: row["node"], host: "", kind: row["kind"], flags: "")
+            (client.command, client.own, client.sentinel) = (row["command"], row["own"], row["sentinel"])
+            nodes[place].details?.clients.append(client)
+        }
         try addViews(to: &nodes)
         let keys = try Row.fetchAll(db, sql: "SELECT node, slot, keys FROM slot_keys").map {
             SlotKeysFact(node: $0[0], slot: $0[1], keys: $0[2])

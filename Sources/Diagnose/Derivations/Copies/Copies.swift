@@ -50,6 +50,7 @@ package struct Copies: Sendable {
         guard own < .contained, copy.place != .unknown else { return own }
         let isElsewhere = copies.values.contains {
             $0.node != copy.node && $0.master == nil && $0.place == .memory && $0.covers(copy)
+                && $0.holdsByContents(copy) == .contained
         }
         return isElsewhere ? .contained : own
     }
@@ -187,7 +188,8 @@ extension Copies {
         let sql = """
             SELECT node, section, field, value FROM info
             WHERE section IN ('replication', 'keyspace', 'commandstats', 'persistence') OR field IN ('uptime_in_seconds',
-                'used_memory', 'used_memory_dataset', 'sync_full', 'sync_partial_ok', 'total_net_repl_input_bytes')
+                'used_memory', 'used_memory_dataset', 'sync_full', 'sync_partial_ok', 'total_net_repl_input_bytes',
+                'number_of_libraries')
             """
         var entries: [String: [InfoText.Entry]] = [:]
         let rows = try db.cursor(sql)

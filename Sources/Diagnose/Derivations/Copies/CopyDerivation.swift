@@ -18,7 +18,8 @@ package enum CopyDerivation: Derivation {
                 loaded: copy.process?.loaded.rawValue,
                 ageSeconds: copy.changed.map { -$0 },
                 inMaster: master.map { copies.survival(of: copy, under: $0).rawValue },
-                holdsMaster: master.map { copy.holds($0).rawValue }
+                holdsMaster: master.map { copy.holds($0).rawValue },
+                masterFlushed: master.map { $0.wasFlushed(unlike: copy) }
             )
         }
     }

@@ -58,6 +58,16 @@ package struct DataCopy: Sendable {
         var hasFed: Bool
         /// Keys without a TTL: time does not change their number.
         var lastingKeys: Int
+        /// By database: all keys, and those without a TTL.
+        var databases: [String: (keys: Int, lasting: Int)]
+        /// Function libraries.
+        package var libraries: Int
+        /// Calls of FLUSHALL and FLUSHDB since it started; a replica counts those of its master.
+        var flushes: Int
+        /// It is a replica that takes writes.
+        var isWritable: Bool
+        /// It is a replica that has not reached a master since it started, or since it was a master itself.
+        var hasNeverSynced: Bool
     }
 
     /// Times of files and processes are whole seconds, and are not read at one moment.
@@ -87,7 +97,7 @@ package struct DataCopy: Sendable {
     /// `repl-backlog-ttl`, seconds: a master without replicas changes its replication id after that long.
     var backlogTTL = 3600
 
-    package var isEmpty: Bool { place == .none || keys == 0 }
+    package var isEmpty: Bool { place == .none || keys == 0 && process?.libraries ?? 0 == 0 }
 
     /// Whether it is a master that continues the history of another.
     package var wasPromoted: Bool { process?.isMaster == true && fork != nil }
@@ -135,7 +145,12 @@ package struct DataCopy: Sendable {
         let started = now.minus(info.integer("uptime_in_seconds") ?? 0)
         let isUnwritten = Self.isUnwritten(info)
         let loaded = Self.source(info, files, keys: keys, started: started, isUnwritten: isUnwritten)
-        let expiring = info.entries(in: "keyspace").reduce(0) { $0.plus(InfoPairs($1.value).integer("expires") ?? 0) }
+        var databases: [String: (keys: Int, lasting: Int)] = [:]
+        for entry in info.entries(in: "keyspace") {
+            let counts = InfoPairs(entry.value)
+            let keys = counts.integer("keys") ?? 0
+            databases[entry.field] = (keys, keys.minus(counts.integer("expires") ?? 0))
+        }
         let isLoading = info["loading"] == "1"
         // A server that is loading shows only a part of its data.
         place = isLoading ? .unknown : .memory
@@ -153,7 +168,14 @@ package struct DataCopy: Sendable {
             writesAOF: info["aof_enabled"] == "1",
             started: started,
             hasFed: ["sync_full", "sync_partial_ok"].contains { info.integer($0) ?? 0 > 0 },
-            lastingKeys: keys.minus(expiring)
+            lastingKeys: databases.values.reduce(0) { $0.plus($1.lasting) },
+            databases: databases,
+            libraries: info.integer("number_of_libraries") ?? 0,
+            flushes: ["cmdstat_flushall", "cmdstat_flushdb"].reduce(0) {
+                $0.plus(info[$1].flatMap { InfoPairs($0).integer("calls") } ?? 0)
+            },
+            isWritable: link.role == .replica && info["slave_read_only"] == "0",
+            hasNeverSynced: link.role == .replica && link.neverConnected
         )
         let wasReplica =
             link.role == .master
@@ -195,8 +217,38 @@ package struct DataCopy: Sendable {
 
     /// Whether this copy holds all that the other holds.
     ///
-    /// History decides, not key counts: deletions, expiry and eviction along one history are no loss.
+    /// History decides, since deletions, expiry and eviction along one history are no loss; contents can overrule it.
     package func holds(_ other: DataCopy) -> Containment {
+        min(holdsByHistory(other), holdsByContents(other))
+    }
+
+    /// Whether it is a writable replica with more keys in some database than its master.
+    package func hasOwnKeys(beside master: DataCopy) -> Bool {
+        guard let own = process, own.isWritable, let other = master.process else { return false }
+        return own.databases.contains { $1.keys > other.databases[$0]?.keys ?? 0 }
+    }
+
+    /// Whether it has been flushed, and lacks most of the other's lasting keys in some database.
+    func wasFlushed(unlike other: DataCopy) -> Bool { process?.flushes ?? 0 > 0 && lacksMostKeys(of: other) }
+
+    private func lacksMostKeys(of other: DataCopy) -> Bool {
+        other.process?.databases.contains { $1.lasting > (process?.databases[$0]?.keys ?? 0).times(2) } ?? false
+    }
+
+    /// The best that the contents of two running servers allow.
+    func holdsByContents(_ other: DataCopy) -> Containment {
+        guard let own = process, let others = other.process, !other.isEmpty else { return .contained }
+        if other.hasOwnKeys(beside: self) { return .lacking }
+        // Whether the keys that were written to a replica are wanted is for a person to say.
+        if master == other.node, hasOwnKeys(beside: other) { return .unknown }
+        if others.linkIsUp { return .contained }
+        if others.libraries > own.libraries || wasFlushed(unlike: other) { return .lacking }
+        // A queue that was drained, or a database that was refilled after a flush: counts can't tell, so it is saved.
+        let isDoubtful = lacksMostKeys(of: other) || own.flushes > others.flushes || others.isWritable
+        return isDoubtful ? .presumed : .contained
+    }
+
+    private func holdsByHistory(_ other: DataCopy) -> Containment {
         if other.place == .unknown { return .unknown }
         if other.isEmpty {
             // If it has deleted the keys of this one, they would come back.
@@ -232,6 +284,9 @@ package struct DataCopy: Sendable {
     /// For copies without a replication id in common: an AOF has none, and a master changes its id now and then.
     private func continues(_ other: DataCopy) -> Containment {
         let isItsMaster = other.master == node
+        // Nothing is presumed of a copy that has taken writes as a master since.
+        let wasMaster = other.wasPromoted || other.process?.hasNeverSynced == true
+        if wasMaster, other.process?.isUnwritten == false, beganEmpty == nil { return .unknown }
         if isItsMaster, let process, hasRun(process, since: other) {
             // Then this very process sent what a replica last wrote to its AOF.
             let isItsAOF = !other.hasHistory && other.changed != nil && fork == nil && process.hasFed

@@ -7,7 +7,7 @@ extension Rule: Archivable {
         archive.transfer(&self, fields: \.harm, \.clientEffect, \.topology, \.key, \.subjects, \.confirmMilliseconds)
         archive.transfer(&self, fields: \.message, \.impact, \.breaks, \.symptomOf, \.isSuspect, \.explains, \.topics)
         archive.transfer(&self, fields: \.evidence, \.fixes, \.applies, \.tables, \.cases, \.explain, \.isFallback)
-        archive.transfer(&self, fields: \.stopsRepairs, \.replaces, \.falsePositives, \.references, \.words)
+        archive.transfer(&self, fields: \.stopsRepairs, \.replaces, \.falsePositives, \.references, \.words, \.fixKind)
     }
 }
 
@@ -17,7 +17,7 @@ extension RuleCase: Archivable {
         archive.transfer(&self, fields: \.name, \.sql, \.optionalTables, \.parameters, \.reading, \.title, \.severity)
         archive.transfer(&self, fields: \.harm, \.clientEffect, \.topology, \.key, \.subjects, \.confirmMilliseconds)
         archive.transfer(&self, fields: \.message, \.impact, \.breaks, \.symptomOf, \.isSuspect, \.explains, \.topics)
-        archive.transfer(&self, fields: \.evidence, \.fixes)
+        archive.transfer(&self, fields: \.evidence, \.fixes, \.fixKind)
     }
 }
 
@@ -81,6 +81,7 @@ extension GivenTable: Archivable {
 
 extension Severity: Archivable {}
 extension Risk: Archivable {}
+extension FixKind: Archivable {}
 extension Harm: Archivable {}
 extension ClientEffect: Archivable {}
 extension Topology: Archivable {}

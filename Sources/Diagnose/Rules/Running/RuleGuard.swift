@@ -20,7 +20,8 @@ final class RuleGuard {
     /// Functions that aggregate, compare or select; none that load, write, or inflate small inputs.
     private static let functions: Set<String> = [
         "abs", "avg", "ceil", "ceiling", "char", "coalesce", "count", "cume_dist", "dense_rank", "first_value", "floor",
-        "format", "glob", "group_concat", "hex", "ifnull", "iif", "instr", "lag", "last_value", "lead", "length",
+        "format", "glob", "group_concat", "hex", "ifnull", "iif", "instr", "julianday", "lag", "last_value", "lead",
+        "length",
         "like", "likelihood", "likely", "lower", "ltrim", "max", "min", "nth_value", "ntile", "nullif", "percent_rank",
         "printf", "quote", "rank", "replace", "round", "row_number", "rtrim", "sign", "substr", "substring", "sum",
         "total", "trim", "typeof", "unicode", "unlikely", "upper",

@@ -36,6 +36,11 @@ package final class RuleStatement {
         }
     }
 
+    /// Instructions of SQLite's virtual machine that all its runs took.
+    package var instructionCount: Int {
+        Int(UInt32(bitPattern: sqlite3_stmt_status(statement, SQLITE_STMTSTATUS_VM_STEP, 0)))
+    }
+
     /// The findings of one of a rule's queries, for which this statement was prepared.
     package func rows(of query: Rule, budget: RuleBudget) throws -> [ResultRow] {
         try rows(query.parameters, budget: budget).map { $0.returned(by: query) }

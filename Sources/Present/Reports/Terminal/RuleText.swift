@@ -76,7 +76,8 @@ package struct RuleText {
     private func words(_ fix: RuleFix) -> String {
         switch fix {
         case .advice(let text): filled(text)
-        case .procedure(_, let title, let risk): "\(filled(title)): rcdoctor fix (\(style.language.name(of: risk)))"
+        case .procedure(_, let title, let risk):
+            "\(filled(title)): rcdoctor fix\(rule.fixKind == .choice ? " --only \(rule.id)" : "") (\(style.language.name(of: risk)))"
         case .command(let command):
             "\(filled(command.title)): \(command.run.map(filled).joined(separator: " ")) (\(style.language.name(of: command.risk)))"
         }

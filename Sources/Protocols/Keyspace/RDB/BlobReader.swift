@@ -77,7 +77,12 @@ struct BlobReader {
         case 0xF4: length = 9
         default: return nil
         }
-        return length + (length <= 127 ? 1 : length < 16383 ? 2 : length < 2_097_151 ? 3 : 4)
+        return Self.listpackLength(ofEntry: length)
+    }
+
+    /// The bytes that a listpack needs for an entry whose encoding and data have this length.
+    static func listpackLength(ofEntry length: Int) -> Int {
+        length + (length <= 127 ? 1 : length < 16383 ? 2 : length < 2_097_151 ? 3 : 4)
     }
 
     /// The length of an entry: the length of the previous one, encoding, data.

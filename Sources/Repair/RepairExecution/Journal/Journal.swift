@@ -53,6 +53,23 @@ package struct Journal: Sendable {
     /// Uniquely identifies this repair.
     var name: String { URL(fileURLWithPath: path).deletingPathExtension().lastPathComponent }
 
+    /// The name of the copy of a node's data that a step saves.
+    func copyName(step: Int, node: String) -> String {
+        "\(name)-\(step)-" + String(node.map { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == ".") ? $0 : "-" })
+    }
+
+    /// Where that copy is kept if the node runs.
+    func copyPath(step: Int, node: String) -> String {
+        URL(fileURLWithPath: path).deletingLastPathComponent().deletingLastPathComponent()
+            .appending(path: "copies/\(copyName(step: step, node: node)).aof").path
+    }
+
+    func entry(saved copy: SavedCopy) -> JournalEntry {
+        var entry = entry(.saved)
+        (entry.node, entry.detail) = (copy.node, copy.path)
+        return entry
+    }
+
     func entry(_ event: JournalEntry.Event) -> JournalEntry {
         JournalEntry(event, at: Date.now.formatted(.iso8601))
     }
@@ -111,11 +128,19 @@ package struct Journal: Sendable {
             do {
                 return try JSONDecoder().decode(JournalEntry.self, from: line)
             } catch {
+                // The steps of 1.0.0 have another form. Undo does not need them, and resume refuses without them.
+                if let start = try? JSONDecoder().decode(EventOnly.self, from: line), start.event == .planned {
+                    return nil
+                }
                 if index == lines.count - 1, data.last != UInt8(ascii: "\n") { return nil }
                 throw JournalError("\(path) line \(index + 1) is not a journal entry. Nothing was changed.")
             }
         }
     }
+}
+
+private struct EventOnly: Decodable {
+    let event: JournalEntry.Event
 }
 
 /// Why a journal can't be used.

@@ -10,8 +10,7 @@ package struct JournalState: Sendable {
         case dropped
     }
 
-    package let targets: [String]
-    private let members: Set<String>?
+    package let cluster: ClusterIdentity
     package let plan: RepairPlan
     package let steps: [Int: Step]
     package let isFinished: Bool
@@ -20,8 +19,7 @@ package struct JournalState: Sendable {
     /// Whether anything is left to resume.
     package var isOpen: Bool { !isFinished && !isUndone && !steps.isEmpty }
 
-    /// Whether it was about the cluster with these node ids.
-    package func concerns(_ ids: [String]) -> Bool { members.map { !$0.isDisjoint(with: ids) } ?? true }
+    package var targets: [String] { cluster.targets }
 
     package init(_ journal: Journal) throws {
         let entries = try journal.entries()
@@ -35,8 +33,7 @@ package struct JournalState: Sendable {
             )
         }
         plan.steps = entries.compactMap(\.plan).flatMap(\.steps)
-        self.targets = targets
-        members = first.members.map { Set($0) }
+        cluster = ClusterIdentity(targets: targets, members: first.members ?? [])
         self.plan = plan
         var steps: [Int: Step] = [:]
         for entry in entries {

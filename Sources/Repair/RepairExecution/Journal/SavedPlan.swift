@@ -12,15 +12,15 @@ package struct SavedPlan: Codable, Sendable {
     /// RFC 3339, UTC.
     package let made: String
     package let targets: [String]
-    package let only: String?
+    /// See `ClusterIdentity`.
+    package let members: [String]
     package let plan: RepairPlan
 
-    package init(plan: RepairPlan, targets: [String], only: String?, tool: String) {
-        schema = 1
+    package init(plan: RepairPlan, cluster: ClusterIdentity, tool: String) {
+        schema = 2
         made = Date.now.formatted(.iso8601)
         self.tool = tool
-        self.targets = targets
-        self.only = only
+        (targets, members) = (cluster.targets, cluster.members)
         self.plan = plan
     }
 
@@ -31,12 +31,16 @@ package struct SavedPlan: Codable, Sendable {
         do {
             self = try JSONDecoder().decode(SavedPlan.self, from: data)
         } catch {
-            throw JournalError("\(path) is not a plan from rcdoctor fix --plan-out. Nothing was changed.")
+            throw JournalError(
+                "\(path) is not a plan from rcdoctor fix --plan-out of this version. Nothing was changed."
+            )
         }
-        guard schema == 1 else {
+        guard schema == 2 else {
             throw JournalError("\(path) was written by another version, \(tool). Make the plan again with --plan-out.")
         }
     }
+
+    package var cluster: ClusterIdentity { ClusterIdentity(targets: targets, members: members) }
 
     package func write(to path: String) throws {
         let encoder = JSONEncoder()

@@ -32,6 +32,7 @@ actor RepairConnections {
     /// Open, or about to be.
     private var connections: [Line: Task<ServerConnection, any Error>] = [:]
     private var lastMove: SlotMove?
+    private var evicting: [String: Bool] = [:]
 
     init(access: ClusterAccess, examination: Examination) {
         let nodes = examination.sample.nodes
@@ -223,6 +224,15 @@ actor RepairConnections {
             sum = sum.plus(count)
         }
         return sum
+    }
+
+    /// Whether the node evicts keys at its maxmemory; it is asked once.
+    func evicts(_ node: String) async throws(RepairFailure) -> Bool {
+        if let known = evicting[node] { return known }
+        let info = InfoText(try await send(RESPCommand("INFO", "memory"), to: node, lane: .gate).string ?? "")
+        let evicts = info["maxmemory"] != "0" && info["maxmemory_policy"] != "noeviction"
+        evicting[node] = evicts
+        return evicts
     }
 
     /// Throws unless that many more bytes fit below the node's maxmemory.

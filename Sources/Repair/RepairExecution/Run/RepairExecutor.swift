@@ -43,6 +43,7 @@ package struct RepairExecutor: Sendable {
     private let gate: LiveGate
     private let journal: Journal
     private let machines: MachineSample
+    private let cluster: ClusterIdentity
     private let saved = SavedCopies()
     /// `--allow destructive` was given: deleted keys may come back even where the plan could not foresee it.
     var allowsDestructive = false
@@ -53,6 +54,7 @@ package struct RepairExecutor: Sendable {
         gate = LiveGate(connections: connections, examination: examination)
         self.journal = journal
         machines = examination.machines
+        cluster = ClusterIdentity(examination)
     }
 
     /// Before the first step.
@@ -173,25 +175,23 @@ package struct RepairExecutor: Sendable {
     }
 
     private func save(_ copy: DataCopy, _ number: Int) async throws(RepairFailure) -> SavedCopy {
-        let name =
-            backup(number) + "-"
-            + String(copy.node.map { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == ".") ? $0 : "-" })
         do throws(RepairFailure) {
             let result: SavedCopy
             if copy.place == .memory {
-                let folder = URL(fileURLWithPath: journal.path).deletingLastPathComponent().deletingLastPathComponent()
-                let path = folder.appending(path: "copies/\(name).aof").path
-                result = try await CopySaver(connections: connections, node: copy.node).save(
-                    to: path,
+                let saver = CopySaver(
+                    connections: connections,
+                    origin: CopyFile.Origin(node: copy.node, cluster: cluster)
+                )
+                result = try await saver.save(
+                    to: journal.copyPath(step: number, node: copy.node),
                     estimate: copy.bytes ?? 0
                 )
             } else {
+                let name = journal.copyName(step: number, node: copy.node)
                 result = try await connections.save(copy, as: name, program: machines.stopped(copy.node)?.program)
             }
-            var entry = journal.entry(.saved)
-            (entry.node, entry.detail) = (copy.node, result.path)
             // The next line of the journal fails, too, and ends the repair.
-            try? journal.append(entry)
+            try? journal.append(journal.entry(saved: result))
             return result
         } catch {
             throw RepairFailure("the copy of \(copy.node) could not be saved: \(error)")
@@ -202,7 +202,7 @@ package struct RepairExecutor: Sendable {
     /// password that doesn't work.
     private func trouble(after step: RepairStep, _ number: Int, _ merged: Int) async throws -> RepairFailure? {
         if let failure = await failedCheck(step) {
-            guard step.isUndoneUnlessProved, !step.undo.isEmpty, !Task.isCancelled else {
+            guard step.isUndoneUnlessProved, step.undo != nil, !Task.isCancelled else {
                 return RepairFailure(failure, leavesTrace: true)
             }
             let (isUndone, words) = try await runUndo(step, number)
@@ -248,6 +248,7 @@ package struct RepairExecutor: Sendable {
             return .success(0)
         }
         if let move = step.move {
+            await vitalSigns.begin(move)
             try journal.append(entry(.begin, step, number))
             let merged: Int
             do throws(RepairFailure) {
@@ -275,7 +276,9 @@ package struct RepairExecutor: Sendable {
         }
         var commands: [RESPCommand] = []
         do throws(RepairFailure) {
-            for words in (step.first ?? []) + [step.run] { commands.append(try await connections.command(words)) }
+            for action in (step.first ?? []) + [step.action] {
+                commands.append(try await connections.command(action.words))
+            }
             for command in commands { try await connections.refuseLocalAddress(in: command, to: step.node) }
         } catch {
             return .failure(error)
@@ -345,9 +348,9 @@ package struct RepairExecutor: Sendable {
         entry.rule = step.rule
         entry.node = step.node
         entry.run = step.run.shown
-        guard event == .begin, !step.undo.isEmpty else { return entry }
-        entry.undo = step.undo
-        entry.undoMove = step.undoMove
+        guard event == .begin, let undo = step.undo else { return entry }
+        entry.undo = undo.words
+        if case .move(let move) = undo { entry.undoMove = move }
         entry.undoMachine = step.machine?.keeping(backup(number)).reversed
         entry.undoNodes = step.undoNodes
         entry.undoLast = step.undoLast

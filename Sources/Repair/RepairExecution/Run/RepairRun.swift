@@ -37,16 +37,17 @@ package struct RepairRun: Sendable {
     /// - Parameter count: how many steps earlier rounds of the same repair had.
     package func run(_ plan: RepairPlan, after count: Int = 0, report: @escaping Report) async throws -> Bool {
         try journal.write(plan)
-        return try await go(plan.groups(after: count), [:], report)
+        return try await go(plan.groups(after: count), plan.selection, [:], report)
     }
 
     /// Resumes an interrupted repair: skips finished steps and checks those that were started.
     package func resume(_ state: JournalState, report: @escaping Report) async throws -> Bool {
-        try await go(state.plan.groups(), state.steps, report)
+        try await go(state.plan.groups(), state.plan.selection, state.steps, report)
     }
 
     private func go(
         _ groups: [[(number: Int, step: RepairStep)]],
+        _ selection: Selection?,
         _ before: [Int: JournalState.Step],
         _ report: @escaping Report
     ) async throws -> Bool {
@@ -71,7 +72,8 @@ package struct RepairRun: Sendable {
                 await executor.use(view)
             }
             previous = group.map(\.step)
-            let wanted = isNew && !goesOn && (hasActed || !before.isEmpty) ? RepairPlanner.plan(view) : nil
+            let wanted =
+                isNew && !goesOn && (hasActed || !before.isEmpty) ? RepairPlanner.plan(view, only: selection) : nil
             let needless = wanted.map { $0.lacks(of: group) } ?? []
             var wasRefused = false
             for (number, planned) in group where before[number] != .done && before[number] != .dropped {

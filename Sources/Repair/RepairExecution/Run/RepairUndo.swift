@@ -5,7 +5,7 @@ package import RepairPlanning
 
 /// Undoes a repair: its steps in reverse order, CONFIG REWRITE last.
 package struct RepairUndo: Sendable {
-    package let targets: [String]
+    package let cluster: ClusterIdentity
     package let steps: [UndoStep]
     private let journal: Journal
 
@@ -18,13 +18,18 @@ package struct RepairUndo: Sendable {
         guard let first = entries.first, first.event == .started, let targets = first.targets else {
             throw JournalError("\(journal.path) is not an rcdoctor journal. Give the path that rcdoctor fix printed.")
         }
-        self.targets = targets
+        cluster = ClusterIdentity(targets: targets, members: first.members ?? [])
         let done = Set(entries.filter { $0.event == .done }.compactMap(\.step))
         let ended = Set(entries.filter { [.failed, .undone].contains($0.event) }.compactMap(\.step))
         let begun = entries.filter { $0.event == .begin && !ended.contains($0.step ?? 0) }
         let back = begun.reversed().filter { $0.undo != nil }
         let ordered = back.filter { $0.undoLast != true } + back.filter { $0.undoLast == true }
-        steps = ordered.compactMap { UndoStep($0, isCertain: done.contains($0.step ?? 0)) }
+        let planned = entries.compactMap(\.plan).flatMap(\.steps)
+        steps = ordered.compactMap { entry in
+            let number = entry.step ?? 0
+            let action = planned.indices.contains(number - 1) ? planned[number - 1].action : nil
+            return UndoStep(entry, isCertain: done.contains(number), of: action)
+        }
     }
 
     /// - Parameter examination: the cluster as it is now, with the passwords that the nodes hold.
@@ -66,11 +71,14 @@ package struct UndoStep: Sendable {
     private let needsEmpty: [String]
     /// Whether the step definitely ran.
     private let isCertain: Bool
+    private let original: Action?
 
     /// Nil if the step can't be undone.
     ///
-    /// - Parameter entry: the journal entry written before the step.
-    init?(_ entry: JournalEntry, isCertain: Bool) {
+    /// - Parameters:
+    ///   - entry: the journal entry written before the step.
+    ///   - original: what the step did, if that is known.
+    init?(_ entry: JournalEntry, isCertain: Bool, of original: Action? = nil) {
         guard let number = entry.step, let node = entry.node, let words = entry.undo else { return nil }
         self.number = number
         nodes = entry.undoNodes ?? [entry.undoNode ?? node]
@@ -79,6 +87,7 @@ package struct UndoStep: Sendable {
         machine = entry.undoMachine
         needsEmpty = entry.undoNeedsEmpty ?? []
         self.isCertain = isCertain
+        self.original = original
     }
 
     /// Passwords that were replaced are not in the journal, so such a step can't be undone automatically.
@@ -101,6 +110,13 @@ package struct UndoStep: Sendable {
             }
             let action = move.map(Action.move) ?? machine.map(Action.machine) ?? Action(words)
             for node in nodes {
+                // Servers print values of several words in a form of their own, so only single words are compared.
+                if case .set(let name, let value)? = original, let old = words.last, !value.shown.contains(" "),
+                    ![value].needsPassword,
+                    try await !connections.holds(Condition(node, .config(name: name, oneOf: [value, old])))
+                {
+                    return "\(name) has been changed since the repair; if that is to be undone too: \(words.shown)"
+                }
                 let verdict = await gate.judge(action, on: node)
                 if verdict.mayLose { return "undoing this may lose data. \(verdict.warning)" }
             }

@@ -34,6 +34,9 @@ struct VitalSigns: Sendable {
     /// Members that this node knows.
     var known: [String: Set<NodeID>] = [:]
 
+    /// Keys in each slot that a step moves, at both of its masters together.
+    var slotKeys: [Int: Int] = [:]
+
     /// Describes what got worse; empty if nothing did.
     ///
     /// - Parameters:
@@ -63,14 +66,21 @@ struct VitalSigns: Sendable {
 
     /// Clients delete keys meanwhile, and keys expire: what these can account for is not loss.
     private func lostKeys(since before: VitalSigns, merged: Int) -> String? {
-        let missing = before.keys - keys - merged
-        guard missing > 0 else { return nil }
-        var explained = 0
-        // Replicas repeat the deletions of their masters, and get MIGRATE as DEL.
-        for (name, node) in nodes where node.isMaster && before.nodes[name]?.isMaster == true {
-            explained = explained.plus(node.losses.upperBound(since: before.nodes[name]?.losses ?? KeyLosses()))
+        func losses(at names: some Sequence<String>) -> KeyLosses {
+            names.reduce(KeyLosses()) { sum, name in
+                sum + (nodes[name]?.losses.since(before.nodes[name]?.losses ?? KeyLosses()) ?? KeyLosses())
+            }
         }
-        return missing > explained ? "\(missing) of \(before.keys) keys are gone" : nil
+        let missing = before.keys - keys - merged
+        // Replicas repeat the deletions of their masters, and get MIGRATE as DEL.
+        let masters = before.nodes.filter { $1.isMaster }.keys
+        if missing > 0, !losses(at: masters.filter { nodes[$0]?.isMaster == true }).explains(missing) {
+            return "\(missing) of \(before.keys) keys are gone"
+        }
+        // Writes to other slots hide a loss from the totals.
+        let bySlot = slotKeys.map { (before.slotKeys[$0] ?? 0) - $1 }.filter { $0 > 0 }
+        guard merged == 0, !losses(at: masters).explains(bySlot: bySlot) else { return nil }
+        return "\(bySlot.reduce(0, +)) keys of the moved slots are gone"
     }
 
     private func lostLinks(since before: VitalSigns) -> String? {

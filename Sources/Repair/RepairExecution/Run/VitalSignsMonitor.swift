@@ -33,6 +33,22 @@ actor VitalSignsMonitor {
         if last == nil { last = await measure() }
     }
 
+    /// Adds the keys of the slots that are about to move to the baseline.
+    func begin(_ move: SlotMove) async {
+        let counts = await slotKeys(move)
+        last?.slotKeys = counts
+    }
+
+    /// Empty unless both masters have counted.
+    private func slotKeys(_ move: SlotMove?) async -> [Int: Int] {
+        guard let move, move.kind == .slots else { return [:] }
+        let slots = Array(move.slots)
+        guard let source = try? await connections.keys(in: slots, at: move.source.node, lane: .vitalSigns),
+            let target = try? await connections.keys(in: slots, at: move.target.node, lane: .vitalSigns)
+        else { return [:] }
+        return Dictionary(uniqueKeysWithValues: zip(slots, zip(source, target).map { $0.plus($1) }))
+    }
+
     /// Waits until the cluster is as healthy as before the step.
     ///
     /// - Returns: what is still worse; nil if nothing is.
@@ -40,10 +56,14 @@ actor VitalSignsMonitor {
         guard let before = last, nodes.count <= Self.smallCluster || step.risk > .safe else { return nil }
         let deadline = WaitClock.now + Self.timeout
         while true {
-            let now = await measure()
+            // The counters are read last, so that they cover every deletion that the counts show.
+            let counts = await slotKeys(step.move)
+            var now = await measure()
+            now.slotKeys = counts
             let words = now.worsening(since: before, except: step.unsettles, merged: merged)
             if words.isEmpty {
                 last = now
+                last?.slotKeys = [:]
                 return nil
             }
             // Gossip was given no time, so nothing is proved.

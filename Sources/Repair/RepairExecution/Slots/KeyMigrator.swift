@@ -50,7 +50,15 @@ struct KeyMigrator {
                 batches += KeyBatch.cut(fresh.map(\.0), fresh.map(\.1))
             }
             try await connections.requireRoom(for: batches.reduce(0) { $0.plus($1.bytes) }, at: target)
-            carried += try await send(KeyBatch.groups(batches), login)
+            if try await connections.evicts(target) {
+                // Its clients write meanwhile, and it may store a key less compactly than the source.
+                for group in KeyBatch.groups(batches) {
+                    try await connections.requireRoom(for: group.reduce(0) { $0.plus($1.bytes) }, at: target)
+                    carried += try await send(group, login)
+                }
+            } else {
+                carried += try await send(KeyBatch.groups(batches), login)
+            }
             carried.moved += batches.reduce(0) { $0 + $1.keys.count }
             if !isEarly { left = open }
         }
@@ -94,7 +102,9 @@ struct KeyMigrator {
         _ lane: RepairConnections.Lane
     ) async throws(RepairFailure) -> [Int?] {
         if keys.isEmpty { return [] }
-        let commands = keys.map { RESPCommand("MEMORY", "USAGE", .bytes($0)) }
+        // By default the server judges a collection by five of its elements, which is no proof that it fits.
+        let samples = try await connections.evicts(target) ? 0 : 5
+        let commands = keys.map { RESPCommand("MEMORY", "USAGE", .bytes($0), "SAMPLES", .number(samples)) }
         let replies = try await connections.sendAll(
             commands,
             to: source,

@@ -24,7 +24,8 @@ struct AdviceGate {
             }
             let (command, verdict) = command(String(line.dropFirst(2)), finding)
             hasClient = hasClient || command.contains("redis-cli")
-            guard verdict.mayLose else {
+            // Nobody saves a copy for a command that is run by hand.
+            guard verdict.mayLose || !verdict.endangered.isEmpty else {
                 lines.append("  " + command)
                 continue
             }
@@ -79,39 +80,62 @@ struct AdviceGate {
         {
             return start(line, finding)
         }
+        if words.starts(with: ["systemctl", "restart"]) || words.starts(with: ["systemctl", "stop"]) {
+            return (line, judge(.shutDown([]), onAnyOf: finding?.nodes ?? servers))
+        }
+        let calls = ClientCall.all(in: words)
+        let verdict = calls.isEmpty ? clusterTool(words) : worst(calls.map(judge))
         guard command.contains("redis-cli -u redis://") || command.hasPrefix("redis-cli --cluster") else {
-            return (line, Gate.Verdict())
+            return (line, verdict)
         }
         var full = command.replacing(
             "redis-cli ",
             with: (["redis-cli"] + options.options + [""]).joined(separator: " ")
         )
-        let changesMaster =
-            words.dropFirst(3).first == "REPLICAOF" || words.dropFirst(3).starts(with: ["CLUSTER", "REPLICATE"])
-        if changesMaster, words[2] == "redis://REPLICA" { return (full + remark, gate.judgeNewMasterOfAnyReplica()) }
-        guard words.count > 3, words[1] == "-u", let node = Endpoint(words[2].dropFirst("redis://".count)) else {
-            return (full + remark, clusterTool(words))
-        }
-        if case .tcp(let outside) = options.routes.address(of: node) {
+        if let node = calls.first?.node, words[1] == "-u", case .tcp(let outside) = options.routes.address(of: node) {
             // redis-cli reads no IPv6 address from a URI, and ignores --user beside one.
             let isPlain = options.options.isEmpty && !outside.host.contains(":")
             let target = isPlain ? "-u redis://\(outside)" : "-h \(ShellWord.quoted(outside.host)) -p \(outside.port)"
             full = full.replacing("-u \(words[2])", with: target)
         }
-        let action = Action(words.dropFirst(3).map { .text($0) })
-        if case .other = action, changesMaster { return (full + remark, gate.judgeNewMaster(of: node.description)) }
-        // A command that only reads needs no verdict.
-        if case .other = action, words[3] != "ACL" { return (full + remark, Gate.Verdict()) }
-        var verdict = gate.judge(action, on: node.description)
+        return (full + remark, verdict)
+    }
+
+    /// The running servers, any of which a person may put in place of a placeholder.
+    private var servers: [String] { gate.copies.all.filter { $0.place == .memory }.map(\.node) }
+
+    private func judge(_ call: ClientCall) -> Gate.Verdict {
+        let action = Action(call.command.map { .text($0) })
+        let changesMaster = call.command.first == "REPLICAOF" || call.command.starts(with: ["CLUSTER", "REPLICATE"])
+        guard let node = call.node?.description else {
+            if changesMaster, action != .promote { return gate.judgeNewMasterOfAnyReplica() }
+            if case .unknown = action { return Gate.Verdict() }
+            return judge(action, onAnyOf: servers)
+        }
+        // The rules' own commands that are no actions only read, or have a placeholder for what they would change.
+        if case .unknown = action { return changesMaster ? gate.judgeNewMaster(of: node) : Gate.Verdict() }
+        var verdict = gate.judge(action, on: node)
         if case .assignSlot(let slot, let owner) = action {
             verdict.refusal = verdict.refusal ?? gate.lossByMoving { $0.id == owner && !$0.slots.contains(slot) }
         }
-        return (full + remark, verdict)
+        return verdict
+    }
+
+    /// For a command whose node a person picks.
+    private func judge(_ action: Action, onAnyOf nodes: [String]) -> Gate.Verdict {
+        worst(nodes.lazy.map { gate.judge(action, on: $0) })
+    }
+
+    /// The first verdict that is not harmless.
+    private func worst(_ verdicts: some Sequence<Gate.Verdict>) -> Gate.Verdict {
+        verdicts.first { $0.refusal != nil || !$0.endangered.isEmpty || $0.mayLose && !$0.reasons.isEmpty }
+            ?? Gate.Verdict()
     }
 
     /// `redis-cli --cluster` moves keys between any two masters, without looking at formats or hidden keys.
     private func clusterTool(_ words: [String]) -> Gate.Verdict {
         var verdict = Gate.Verdict()
+        guard words.starts(with: ["redis-cli", "--cluster"]) else { return verdict }
         if words.count > 4, words[2] == "add-node" { verdict.refusal = gate.lossByJoining(words[3], to: words[4]) }
         guard words.count > 2, ["fix", "rebalance", "reshard"].contains(words[2]) else { return verdict }
         let masters = examination.masters.map(\.name)

@@ -65,6 +65,8 @@ package struct Gate: Sendable {
     package var copies: Copies
     package var nodes: [String: NodeLimits] = [:]
     var language = Language.english
+    /// The near ends of tunnels, at which no server reaches another.
+    private var tunnels: Set<Endpoint> = []
 
     init(copies: Copies) {
         self.copies = copies
@@ -73,20 +75,34 @@ package struct Gate: Sendable {
     package init(_ examination: Examination) {
         copies = examination.copies
         language = examination.language
-        for node in examination.sample.nodes {
+        let nodes = examination.sample.nodes
+        // Where all servers are on one machine, a tunnel may have the port of the server behind it.
+        tunnels = Set(nodes.filter(\.isBehindTunnel).map(\.endpoint)).subtracting(nodes.flatMap(\.insideEndpoints))
+        for node in nodes {
             guard let info = node.info else { continue }
-            nodes[node.name] = NodeLimits(info, node.nodes, node.clusterInfo)
+            self.nodes[node.name] = NodeLimits(info, node.nodes, node.clusterInfo)
         }
-        for count in examination.sample.slotKeys { nodes[count.node]?.counts[count.slot] = count.keys }
-        for census in examination.sample.censuses { nodes[census.node]?.hiddenKeys = census.hiddenKeys ?? 0 }
+        for count in examination.sample.slotKeys { self.nodes[count.node]?.counts[count.slot] = count.keys }
+        for census in examination.sample.censuses { self.nodes[census.node]?.hiddenKeys = census.hiddenKeys ?? 0 }
     }
 
     /// Judges an action on a node.
     package func judge(_ action: Action, on node: String) -> Verdict {
         var verdict = Verdict()
+        if let address = action.address, tunnels.contains(address) {
+            verdict.refusal = language.either(
+                "\(address) is this machine's end of a tunnel, and \(node) can't reach it. Run rcdoctor where the servers "
+                    + "reach each other, or name their own addresses with --map INSIDE=OUTSIDE.",
+                "\(address) 是隧道在本机的一端，\(node) 无法访问它。请在服务器之间能互通的位置运行 rcdoctor，或用 --map INSIDE=OUTSIDE 给出它们自己的地址。"
+            )
+            return verdict
+        }
         switch action {
         case .saveCopy: verdict.endangered = [copies[node]]
-        case .rewriteConfig, .forget, .machine(.restore): break
+        case .rewriteConfig, .saveUsers, .deleteUser, .saveNodesConf, .forget, .deleteSlots, .flushSlots, .openSlot,
+            .setEpoch, .unpause, .killScript, .flushScripts, .loadLibrary, .deleteLibrary, .machine(.restore):
+            break
+        case .reset: if copies[node].process?.isMaster == false { stop(node, isErased: true, &verdict) }
         case .set(let name, let value):
             verdict.refusal = nodes[node]?.eviction(bySetting: name, to: value.shown, node)
             if let file = copies[node].unloaded, name == (file == .aof ? "appendonly" : "save") {
@@ -100,13 +116,17 @@ package struct Gate: Sendable {
             {
                 takeOver(node, isCoordinated: false, &verdict)
             }
-            if !Self.leavesLinksAlone(name) {
+            if action.effects.contains(.data), name != "maxmemory-policy" {
                 reconnect(node, asMaster: !["masterauth", "masteruser"].contains(name), &verdict)
             }
-        case .other(let words):
-            let title = words.prefix(2).shown.uppercased()
-            if !Self.harmlessCommands.contains(title) { reconnect(node, asMaster: true, &verdict) }
-        case .machine(.edit): reconnect(node, asMaster: true, &verdict)
+        case .unknown(let words):
+            reconnect(node, asMaster: true, &verdict)
+            verdict.risk = .destructive
+            let name = words.prefix(2).shown
+            verdict.reasons.append(
+                language.either("rcdoctor does not know what \(name) does.", "rcdoctor 不知道 \(name) 的作用。")
+            )
+        case .setUser, .sentinelSet, .sentinelReset, .machine(.edit): reconnect(node, asMaster: true, &verdict)
         case .meet(let address, _):
             let met = copies.node(at: address.description)
             for (side, other) in [(node, met), (met, node)] {
@@ -150,6 +170,7 @@ package struct Gate: Sendable {
                 language.either("It changes the copy of \(node) (\(summary)).", "它会改动 \(node) 的数据（\(summary)）。")
                     + language.savesCopy
             ]
+        case .addSlotRange(let slots): verdict.refusal = objection(toGiving: SlotSet(range: slots), to: node)
         case .addSlots(let slots): verdict.refusal = objection(toGiving: slots, to: node)
         case .assignSlot(let slot, let id):
             guard let owner = name(of: id) else { break }
@@ -222,7 +243,8 @@ package struct Gate: Sendable {
             nodes[move.source.node]?.giveUp(move.slots)
             if move.kind == .slots { nodes[move.target.node]?.slots.formUnion(move.slots) }
         case .addSlots(let slots): nodes[node]?.slots.formUnion(slots)
-        case .other(.plain("CLUSTER", "FLUSHSLOTS")): nodes[node]?.giveUp(.all)
+        case .addSlotRange(let slots): nodes[node]?.slots.formUnion(SlotSet(range: slots))
+        case .flushSlots: nodes[node]?.giveUp(.all)
         default: break
         }
     }
@@ -236,20 +258,6 @@ package struct Gate: Sendable {
     package func name(of id: NodeID) -> String? { nodes.first { $0.value.id == id }?.key }
 
     // MARK: - Full syncs
-
-    /// Commands that let no replica reach its master; all others are taken to do so.
-    private static let harmlessCommands: Set<String> = [
-        "ACL SAVE", "CLIENT UNPAUSE", "CLUSTER DELSLOTS", "CLUSTER FLUSHSLOTS", "CLUSTER SAVECONFIG", "CLUSTER SETSLOT",
-        "CLUSTER SET-CONFIG-EPOCH", "FUNCTION DELETE", "FUNCTION KILL", "FUNCTION LOAD", "SCRIPT FLUSH", "SCRIPT KILL",
-    ]
-
-    /// The same for settings.
-    private static func leavesLinksAlone(_ setting: String) -> Bool {
-        [
-            "append", "save", "slowlog-", "latency-", "min-replicas-", "min-slaves-", "replica-read-only",
-            "cluster-require-", "cluster-allow-reads", "cluster-preferred-", "cluster-node-timeout", "maxmemory-policy",
-        ].contains(where: setting.hasPrefix)
-    }
 
     /// Copies that are cut off from their master, which is all that keeps them.
     ///
@@ -292,8 +300,11 @@ package struct Gate: Sendable {
     private func follow(_ node: String, _ master: String, _ verdict: inout Verdict) {
         verdict.risk = .disruptive
         verdict.refusal = unreadable(from: master, at: node)
-        // What a linked replica holds stays with its master.
-        guard copies[node].process?.linkIsUp != true else { return }
+        // What a linked replica has from its master stays there.
+        if copies[node].process?.linkIsUp == true, let old = copies[node].master {
+            if copies[node].hasOwnKeys(beside: copies[old]) { sync(copies[node], from: copies[old], &verdict) }
+            return
+        }
         // No client has deleted anything on a cluster node without slots.
         if copies[node].isEmpty, nodes[node]?.id != nil, nodes[node]?.slots.isEmpty == true { return }
         sync(copies[node], from: copies[master], &verdict)
@@ -317,10 +328,11 @@ package struct Gate: Sendable {
         for follower in copies.followers(of: node) { sync(follower, from: loaded, &verdict) }
     }
 
-    private func stop(_ node: String, _ verdict: inout Verdict) {
+    /// - Parameter isErased: its files are replaced, too.
+    private func stop(_ node: String, isErased: Bool = false, _ verdict: inout Verdict) {
         verdict.risk = .disruptive
         let copy = copies[node]
-        if copy.isEmpty || copy.process?.writesAOF == true || copy.process?.linkIsUp == true { return }
+        if copy.isEmpty || copy.process?.writesAOF == true && !isErased || copy.process?.linkIsUp == true { return }
         let others = copies.all.filter { $0.node != node && $0.place == .memory }
         if others.contains(where: { $0.holds(copy) == .contained }) { return }
         verdict.risk = .destructive
@@ -483,7 +495,8 @@ extension DataCopy {
             let time = Formatter.duration(Int64(max(0, -changed)), in: language)
             return language.either(", last written \(time) ago", "，\(time)前最后一次写入")
         }
-        let count = language.either(Formatter.plural(Int64(keys ?? 0), "key"), "\(keys ?? 0) 个键")
+        var count = language.either(Formatter.plural(Int64(keys ?? 0), "key"), "\(keys ?? 0) 个键")
+        if process?.libraries ?? 0 > 0 { count += language.either(" and functions", "和函数") }
         let amount = bytes == 0 ? "" : language.either(", ", "，") + size
         return switch place {
         case .memory: count + (isEmpty ? "" : amount + (offset ?? ""))

@@ -16,34 +16,61 @@ package struct KeyLosses: Sendable {
 
     var expired = 0
     var evicted = 0
-    /// Keys that the commands of clients may have removed.
+    /// Calls that remove at most one key.
     var removals = 0
+    /// Calls of DEL and UNLINK; in a cluster the keys of one call are in one slot.
+    var deletions = 0
     var flushes = 0
+
+    var hasRemovals: Bool { removals > 0 || deletions > 0 }
 
     package init() {}
 
     package init(_ info: InfoText) {
-        expired = info.integer("expired_keys") ?? 0
+        // A hash goes with its last field.
+        expired = (info.integer("expired_keys") ?? 0).plus(
+            info.integer("expired_subkeys") ?? info.integer("expired_fields") ?? 0
+        )
         evicted = info.integer("evicted_keys") ?? 0
         for entry in info.entries(in: "commandstats") {
             guard let name = entry.field.split(separator: "_", maxSplits: 1).last.map(String.init) else { continue }
             let calls = InfoPairs(entry.value).integer("calls") ?? 0
-            if Self.removingOne.contains(name) { removals = removals.plus(calls) }
-            if Self.removingMany.contains(name) { removals = removals.plus(calls.times(Self.keysOfOneCall)) }
+            // The commands of modules have a dot.
+            if Self.removingOne.contains(name) || name.contains(".") { removals = removals.plus(calls) }
+            if Self.removingMany.contains(name) { deletions = deletions.plus(calls) }
             if name == "flushall" || name == "flushdb" { flushes = flushes.plus(calls) }
         }
     }
 
-    /// Upper bound on the keys removed since then by expiry, eviction and the commands of clients.
-    package func upperBound(since before: KeyLosses) -> Int {
+    /// What the counters have risen by.
+    package func since(_ before: KeyLosses) -> KeyLosses {
+        var rise = self
         // Counters reset on restart.
-        func rise(_ count: KeyPath<KeyLosses, Int>) -> Int {
-            let (old, new) = (before[keyPath: count], self[keyPath: count])
-            return new < old ? new : new - old
+        for count in [\KeyLosses.expired, \.evicted, \.removals, \.deletions, \.flushes]
+        where self[keyPath: count] >= before[keyPath: count] {
+            rise[keyPath: count] -= before[keyPath: count]
         }
-        if rise(\.flushes) > 0 { return .max }
         // A limit that a repair has set evicts keys, too: only a node that did so before is excused.
-        let evictions = before.evicted > 0 ? rise(\.evicted) : 0
-        return rise(\.expired).plus(evictions).plus(rise(\.removals))
+        if before.evicted == 0 { rise.evicted = 0 }
+        return rise
+    }
+
+    package static func + (left: KeyLosses, right: KeyLosses) -> KeyLosses {
+        var sum = left
+        for count in [\KeyLosses.expired, \.evicted, \.removals, \.deletions, \.flushes] {
+            sum[keyPath: count] = left[keyPath: count].plus(right[keyPath: count])
+        }
+        return sum
+    }
+
+    /// Whether expiry, eviction and the commands of clients can account for this many missing keys.
+    package func explains(_ missing: Int) -> Bool {
+        flushes > 0 || missing <= expired.plus(evicted).plus(removals).plus(deletions.times(Self.keysOfOneCall))
+    }
+
+    /// The same for the keys that are missing from each of several slots.
+    package func explains(bySlot missing: [Int]) -> Bool {
+        let left = missing.sorted(by: >).dropFirst(deletions).reduce(0) { $0.plus($1) }
+        return flushes > 0 || left <= expired.plus(evicted).plus(removals)
     }
 }

@@ -36,7 +36,7 @@ package struct NodeLimits: Sendable {
     package mutating func update(_ info: InfoText, _ view: ClusterNodes?) {
         version = ServerVersion(info: info)
         isMaster = info["role"] == "master"
-        hasDeleted = KeyLosses(info).removals > 0
+        hasDeleted = KeyLosses(info).hasRemovals
         keys = info.databases.values.reduce(0) { $0.plus($1) }
         used = (info.integer("used_memory") ?? 0).minus(info.integer("mem_not_counted_for_evict") ?? 0)
         dataset = info.integer("used_memory_dataset") ?? used

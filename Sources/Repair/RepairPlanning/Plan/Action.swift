@@ -1,6 +1,6 @@
 package import ClusterModel
 
-/// What a step does, in the terms in which the gate judges it.
+/// Everything that a repair can do to a node. `effects` says what each case changes, and the gate what that may cost.
 ///
 /// Commands from rule files, journals and advice become actions in one place, `init(_:)`.
 package enum Action: Sendable, Hashable {
@@ -14,6 +14,13 @@ package enum Action: Sendable, Hashable {
     /// CONFIG SET; the name is in lower case.
     case set(String, CommandWord)
     case rewriteConfig
+    /// ACL SETUSER.
+    case setUser(String, rules: [CommandWord])
+    case deleteUser(String)
+    /// ACL SAVE.
+    case saveUsers
+    case sentinelSet(group: String, name: String, CommandWord)
+    case sentinelReset(group: String)
     /// CLUSTER FAILOVER, on a replica.
     case failover(Failover)
     /// CLUSTER REPLICATE.
@@ -28,12 +35,33 @@ package enum Action: Sendable, Hashable {
     case sentinelFailover(String)
     case meet(Endpoint, busPort: Int?)
     case forget(NodeID)
+    /// CLUSTER RESET, which a master with keys refuses; a replica drops its keys.
+    case reset(isHard: Bool)
     case addSlots(SlotSet)
+    /// CLUSTER ADDSLOTSRANGE (7.0 and later).
+    case addSlotRange(ClosedRange<Int>)
+    case deleteSlots(SlotSet)
+    /// CLUSTER FLUSHSLOTS, which a node with keys refuses.
+    case flushSlots
     /// CLUSTER SETSLOT … NODE.
     case assignSlot(Int, NodeID)
+    /// CLUSTER SETSLOT … IMPORTING or MIGRATING.
+    case openSlot(Int, isImporting: Bool, peer: NodeID)
     /// CLUSTER SETSLOT … STABLE.
     case closeSlot(Int)
+    case setEpoch(Int)
     case bumpEpoch
+    /// CLUSTER SAVECONFIG.
+    case saveNodesConf
+    /// CLIENT UNPAUSE.
+    case unpause
+    /// SCRIPT KILL or FUNCTION KILL, which the server refuses once the script has written.
+    case killScript(isFunction: Bool)
+    /// SCRIPT FLUSH ASYNC.
+    case flushScripts
+    /// FUNCTION LOAD, which replaces no library.
+    case loadLibrary(CommandWord)
+    case deleteLibrary(String)
     /// A command that deletes or overwrites keys.
     case erase([CommandWord])
     /// SHUTDOWN with its arguments.
@@ -42,13 +70,19 @@ package enum Action: Sendable, Hashable {
     case machine(MachineWork)
     /// Saves the node's copy of the data, and changes nothing.
     case saveCopy
-    case other([CommandWord])
+    /// Any other command: it may do anything.
+    case unknown([CommandWord])
 
     /// The command; for anything but a single command, its description.
     package var words: [CommandWord] {
         switch self {
         case .set(let name, let value): .plain("CONFIG", "SET", name) + [value]
         case .rewriteConfig: .plain("CONFIG", "REWRITE")
+        case .setUser(let name, let rules): .plain("ACL", "SETUSER", name) + rules
+        case .deleteUser(let name): .plain("ACL", "DELUSER", name)
+        case .saveUsers: .plain("ACL", "SAVE")
+        case .sentinelSet(let group, let name, let value): .plain("SENTINEL", "SET", group, name) + [value]
+        case .sentinelReset(let group): .plain("SENTINEL", "RESET", group)
         case .failover(.coordinated): .plain("CLUSTER", "FAILOVER")
         case .failover(let kind): .plain("CLUSTER", "FAILOVER", kind.rawValue)
         case .replicate(let id): .plain("CLUSTER", "REPLICATE", id.text)
@@ -59,35 +93,72 @@ package enum Action: Sendable, Hashable {
         case .meet(let node, let bus):
             .plain("CLUSTER", "MEET", node.host, String(node.port)) + (bus.map { [.text(String($0))] } ?? [])
         case .forget(let id): .plain("CLUSTER", "FORGET", id.text)
+        case .reset(let isHard): .plain("CLUSTER", "RESET") + (isHard ? .plain("HARD") : [])
         case .addSlots(let slots): .plain("CLUSTER", "ADDSLOTS") + slots.map { .text(String($0)) }
+        case .addSlotRange(let slots):
+            .plain("CLUSTER", "ADDSLOTSRANGE", String(slots.lowerBound), String(slots.upperBound))
+        case .deleteSlots(let slots): .plain("CLUSTER", "DELSLOTS") + slots.map { .text(String($0)) }
+        case .flushSlots: .plain("CLUSTER", "FLUSHSLOTS")
         case .assignSlot(let slot, let id): .plain("CLUSTER", "SETSLOT", String(slot), "NODE", id.text)
+        case .openSlot(let slot, let isImporting, let peer):
+            .plain("CLUSTER", "SETSLOT", String(slot), isImporting ? "IMPORTING" : "MIGRATING", peer.text)
         case .closeSlot(let slot): .plain("CLUSTER", "SETSLOT", String(slot), "STABLE")
+        case .setEpoch(let epoch): .plain("CLUSTER", "SET-CONFIG-EPOCH", String(epoch))
         case .bumpEpoch: .plain("CLUSTER", "BUMPEPOCH")
+        case .saveNodesConf: .plain("CLUSTER", "SAVECONFIG")
+        case .unpause: .plain("CLIENT", "UNPAUSE")
+        case .killScript(let isFunction): .plain(isFunction ? "FUNCTION" : "SCRIPT", "KILL")
+        case .flushScripts: .plain("SCRIPT", "FLUSH", "ASYNC")
+        case .loadLibrary(let code): .plain("FUNCTION", "LOAD") + [code]
+        case .deleteLibrary(let name): .plain("FUNCTION", "DELETE", name)
         case .move(let move): move.words
         case .machine(let work): work.words
         case .saveCopy: .plain("SAVE-COPY")
-        case .erase(let words), .shutDown(let words), .other(let words): words
+        case .erase(let words), .shutDown(let words), .unknown(let words): words
         }
     }
 
-    /// Reads a command.
+    /// The address to which it makes its node connect.
+    var address: Endpoint? {
+        switch self {
+        case .follow(let address), .switchOver(let address), .meet(let address, _): address
+        case .move(let move): Endpoint(host: move.target.host, port: move.target.port)
+        default: nil
+        }
+    }
+
+    /// Reads a command; one that is not in the list, or has other arguments, is `unknown`.
     package init(_ words: [CommandWord]) {
         let texts = words.map { if case .text(let text) = $0 { text } else { "" } }
-        let name = ServerCommand.find(texts)?.name ?? texts.first?.uppercased() ?? ""
+        let first = texts.first?.uppercased() ?? ""
         func text(_ index: Int) -> String { index < texts.count ? texts[index] : "" }
         func slot(_ index: Int) -> Int? { Int(text(index)).flatMap { SlotSet.all.contains($0) ? $0 : nil } }
         func address(_ index: Int) -> Endpoint? { Int(text(index + 1)).map { Endpoint(host: text(index), port: $0) } }
+        var slots: SlotSet? {
+            let numbers = texts.indices.dropFirst(2).compactMap(slot)
+            return numbers.count == texts.count - 2 ? SlotSet(numbers.map { $0...$0 }) : nil
+        }
+        let name = first == "SENTINEL" ? "SENTINEL \(text(1).uppercased())" : ServerCommand.find(texts)?.name ?? first
         let known: Action? =
             switch name {
             case "CONFIG SET" where words.count == 4: .set(text(2).lowercased(), words[3])
             case "CONFIG REWRITE": .rewriteConfig
-            case "CLUSTER FAILOVER": .failover(Failover(rawValue: text(2).uppercased()) ?? .takeover)
+            case "ACL SETUSER": .setUser(text(2), rules: Array(words.dropFirst(3)))
+            case "ACL DELUSER" where words.count == 3: .deleteUser(text(2))
+            case "ACL SAVE": .saveUsers
+            case "SENTINEL SET" where words.count == 5: .sentinelSet(group: text(2), name: text(3), words[4])
+            case "SENTINEL RESET": .sentinelReset(group: text(2))
+            case "SENTINEL FAILOVER": .sentinelFailover(text(2))
+            case "CLUSTER FAILOVER": Failover(rawValue: text(2).uppercased()).map(Action.failover)
             case "CLUSTER REPLICATE": NodeID(text(2)).map(Action.replicate)
             case "REPLICAOF", "SLAVEOF": text(1).uppercased() == "NO" ? .promote : address(1).map(Action.follow)
             case "FAILOVER": address(2).map(Action.switchOver)
             case "CLUSTER MEET": address(2).map { .meet($0, busPort: Int(text(4))) }
             case "CLUSTER FORGET": NodeID(text(2)).map(Action.forget)
-            case "CLUSTER ADDSLOTS": .addSlots(SlotSet(texts.indices.compactMap(slot).map { $0...$0 }))
+            case "CLUSTER RESET": .reset(isHard: text(2).uppercased() == "HARD")
+            case "CLUSTER ADDSLOTS": slots.map(Action.addSlots)
+            case "CLUSTER ADDSLOTSRANGE" where words.count == 4:
+                slot(2).flatMap { first in slot(3).map { .addSlotRange(first...max(first, $0)) } }
             case "CLUSTER ADDSLOTSRANGE":
                 .addSlots(
                     SlotSet(
@@ -96,18 +167,59 @@ package enum Action: Sendable, Hashable {
                         }
                     )
                 )
-            case "CLUSTER SETSLOT" where text(3).uppercased() == "STABLE": slot(2).map(Action.closeSlot)
-            case "CLUSTER SETSLOT" where text(3).uppercased() == "NODE":
-                slot(2).flatMap { slot in NodeID(text(4)).map { .assignSlot(slot, $0) } }
+            case "CLUSTER DELSLOTS": slots.map(Action.deleteSlots)
+            case "CLUSTER FLUSHSLOTS": .flushSlots
+            case "CLUSTER SETSLOT":
+                slot(2).flatMap { Self.setSlot($0, state: text(3).uppercased(), node: NodeID(text(4))) }
+            case "CLUSTER SET-CONFIG-EPOCH": Int(text(2)).map(Action.setEpoch)
             case "CLUSTER BUMPEPOCH": .bumpEpoch
+            case "CLUSTER SAVECONFIG": .saveNodesConf
+            case "CLIENT UNPAUSE": .unpause
+            case "SCRIPT KILL", "FUNCTION KILL": .killScript(isFunction: first == "FUNCTION")
+            case "SCRIPT FLUSH" where text(2).uppercased() == "ASYNC": .flushScripts
+            case "FUNCTION LOAD": words.count == 3 ? .loadLibrary(words[2]) : nil
+            case "FUNCTION DELETE": .deleteLibrary(text(2))
             case "SHUTDOWN": .shutDown(words)
             case "SAVE-COPY": .saveCopy
             case "CLUSTER FLUSHSLOT", "DEBUG": .erase(words)
-            // These write, but overwrite no key.
-            case "MIGRATE", "FUNCTION LOAD", "FUNCTION DELETE": nil
-            case _ where name.hasPrefix("SENTINEL") && text(1).uppercased() == "FAILOVER": .sentinelFailover(text(2))
+            // It deletes only what the target has confirmed.
+            case "MIGRATE": nil
             default: ServerCommand.find(texts)?.writes == true ? .erase(words) : nil
             }
-        self = known ?? .other(words)
+        self = known ?? .unknown(words)
+    }
+
+    private static func setSlot(_ slot: Int, state: String, node: NodeID?) -> Action? {
+        switch state {
+        case "STABLE": .closeSlot(slot)
+        case "NODE": node.map { .assignSlot(slot, $0) }
+        case "IMPORTING", "MIGRATING": node.map { .openSlot(slot, isImporting: state == "IMPORTING", peer: $0) }
+        default: nil
+        }
+    }
+}
+
+/// In plans and journals a command is the list of its words, and other work an object.
+extension Action: Codable {
+    private struct Work: Codable {
+        var move: SlotMove?
+        var machine: MachineWork?
+    }
+
+    package init(from decoder: any Decoder) throws {
+        guard (try? decoder.unkeyedContainer()) == nil else {
+            self.init(try [CommandWord](from: decoder))
+            return
+        }
+        let work = try Work(from: decoder)
+        self = work.move.map(Action.move) ?? work.machine.map(Action.machine) ?? .unknown([])
+    }
+
+    package func encode(to encoder: any Encoder) throws {
+        switch self {
+        case .move(let move): try Work(move: move).encode(to: encoder)
+        case .machine(let work): try Work(machine: work).encode(to: encoder)
+        default: try words.encode(to: encoder)
+        }
     }
 }

@@ -7,13 +7,19 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     package struct Advice: Sendable, Hashable, Codable {
         package let rule: String
         package let finding: String
-        package let text: String
+        package var text: String
+        /// It concerns a choice, which may stay open.
+        package var isChoice: Bool?
     }
 
+    /// What it was made for; nil for all repairs and no choices.
+    package var selection: Selection?
     package var steps: [RepairStep] = []
     package var advice: [Advice] = []
 
     package var isEmpty: Bool { steps.isEmpty && advice.isEmpty }
+    /// Whether it holds nothing but choices.
+    package var hasOnlyChoices: Bool { steps.isEmpty && advice.allSatisfy { $0.isChoice == true } }
     package var risk: Risk { steps.map(\.risk).max() ?? .safe }
 
     /// The part that concerns each finding, by its id, as reports show it.
@@ -32,10 +38,10 @@ package struct RepairPlan: Sendable, Hashable, Codable {
             available: !own.isEmpty,
             risk: own.isEmpty ? .manual : own.map(\.risk).max() ?? .safe,
             steps: own.map {
-                if let edit = $0.edit, $0.undo.isEmpty {
+                if let edit = $0.edit, $0.undo == nil {
                     return FixSummary.Step(on: edit.file, run: edit.words, undo: nil)
                 }
-                return FixSummary.Step(on: $0.node, run: $0.run.shown, undo: $0.undo.isEmpty ? nil : $0.undo.shown)
+                return FixSummary.Step(on: $0.node, run: $0.run.shown, undo: $0.undo?.words.shown)
             },
             advice: advice.isEmpty ? nil : advice.map(\.text).joined(separator: "\n")
         )
@@ -57,22 +63,6 @@ extension RepairPlan {
             }
         }
         return groups
-    }
-
-    /// The steps to run: those for everything broken or, if a rule was selected, for all its findings.
-    package func chosen(_ rule: String?) -> RepairPlan {
-        var plan = self
-        guard let rule else {
-            plan.steps.removeAll { $0.isOptional == true }
-            return plan
-        }
-        plan.steps.removeAll { $0.rule != rule }
-        // The advice to select the rule is needless now, even if the gate has refused its steps.
-        let chosen = Set(plan.steps.filter { $0.isOptional == true }.flatMap(\.findings))
-        plan.advice.removeAll {
-            $0.rule != rule || chosen.contains($0.finding) || $0.text.contains("rcdoctor fix --only \(rule) --apply")
-        }
-        return plan
     }
 
     /// Leaves out the findings that need a destructive step; the gate is asked again, as later steps may rely on those.

@@ -1,4 +1,5 @@
 import ClusterModel
+import Derivations
 import Diagnosis
 package import Examination
 import Facts
@@ -9,28 +10,39 @@ import Rules
 
 /// Turns the findings of an examination into a plan.
 ///
-/// Causes come first; a step that two findings ask for appears once. `RepairPlan.chosen` selects the steps to run.
+/// Causes come first; a step that two findings ask for appears once. Choices become advice, with the command that makes
+/// each of them.
 ///
 /// Planning sends nothing and never throws: a procedure that may not act gives advice instead of steps.
 package struct RepairPlanner: Sendable {
-    package static func plan(_ examination: Examination) -> RepairPlan {
-        var plan = RepairPlan()
+    /// - Parameter selection: limits the plan to one rule, and makes its choices.
+    package static func plan(_ examination: Examination, only selection: Selection? = nil) -> RepairPlan {
+        var plan = RepairPlan(selection: selection)
         var handled: Set<String> = []
+        // Findings of several rules may lead to the same choice.
+        var offered: Set<[[CommandWord]]> = []
         var steps: [(stage: RepairStage, steps: [RepairStep])] = []
-        func take(_ finding: Finding) -> Bool {
-            guard let own = automatic(finding, examination, &plan) else { return false }
-            steps.append((stage(of: finding), own))
-            return true
-        }
         let topology = examination.kind == .files ? .cluster : Self.topology(of: examination)
         for problem in examination.diagnosis.problems {
-            for finding in problem.findings where handled.insert(finding.id).inserted {
-                if !take(finding) {
-                    for text in finding.advice(in: topology) { plan.advise(finding, text) }
+            let causes = Set(problem.findings.map(\.id))
+            for finding in problem.findings + problem.consequences where handled.insert(finding.id).inserted {
+                guard selection == nil || selection?.rule == finding.rule.id else { continue }
+                let result = result(for: finding, examination)
+                let chosen = selection.flatMap { result.option(for: $0) }
+                let own = chosen?.steps ?? result.steps
+                steps.append((stage(of: finding), own))
+                // A procedure's advice is specific to this cluster, so it always applies.
+                var advice = result.advice
+                // Consequences disappear with their cause, so the rule's advice is for causes.
+                let isAdvised = !advice.isEmpty && examination.kind != .pasted && !examination.hasCopies
+                if own.isEmpty, !isAdvised, causes.contains(finding.id) { advice += finding.advice(in: topology) }
+                let commands = result.options.flatMap(\.steps).map { [.text($0.node)] + $0.run }
+                if chosen == nil, offered.insert(commands).inserted {
+                    advice.insert(contentsOf: result.offer(for: finding, examination), at: 0)
                 }
+                let isChoice = finding.rule.fixKind == .choice && finding.rule.fixes.contains { $0.title != nil }
+                for text in advice { plan.advise(finding, text, isChoice: isChoice || !result.options.isEmpty) }
             }
-            // Consequences disappear with their cause; use only their steps, not their advice.
-            for finding in problem.consequences where handled.insert(finding.id).inserted { _ = take(finding) }
         }
         plan.steps = RepairStage.allCases.flatMap { stage in
             steps.filter { $0.stage == stage }.flatMap(\.steps)
@@ -38,6 +50,7 @@ package struct RepairPlanner: Sendable {
         if let danger = examination.diagnosis.findings.first(where: { $0.rule.stopsRepairs && !$0.isMuted }) {
             // Any change of roles or owners now may drop the only copy of what the losing side had.
             plan.steps = []
+            plan.advice.removeAll { $0.isChoice == true }
             let words = examination.language.either(
                 "Until this is resolved, nothing here is repaired automatically.",
                 "在这个问题解决之前，不会自动修复任何内容。"
@@ -61,8 +74,8 @@ package struct RepairPlanner: Sendable {
         plan.pass(gate)
         let advising = AdviceGate(gate: gate, examination: examination)
         let findings = Dictionary(examination.diagnosis.findings.map { ($0.id, $0) }) { first, _ in first }
-        plan.advice = plan.advice.map {
-            RepairPlan.Advice(rule: $0.rule, finding: $0.finding, text: advising.fitted($0.text, findings[$0.finding]))
+        for (index, advice) in plan.advice.enumerated() {
+            plan.advice[index].text = advising.fitted(advice.text, findings[advice.finding])
         }
         return plan
     }
@@ -110,9 +123,9 @@ package struct RepairPlanner: Sendable {
         }
         if alignsPasswords { return }
         var refused: [String: (replica: NodeSample, master: NodeSample)] = [:]
-        for step in plan.steps {
-            guard let link = examination.newLink(after: step), examination.isRefused(link.replica, by: link.master)
-            else { continue }
+        let links = plan.steps.compactMap { step in examination.newLink(after: step).map { (step, $0) } }
+        guard !links.isEmpty, let logins = examination.logins else { return }
+        for (step, link) in links where logins.isRefused(link.replica.name, by: link.master.name) {
             for finding in step.findings { refused[finding] = link }
         }
         for finding in examination.diagnosis.findings where finding.severity < .error {
@@ -144,8 +157,9 @@ package struct RepairPlanner: Sendable {
         plan.advice = plan.advice.compactMap { advice in
             let service = findings[advice.finding]?.nodes.lazy.compactMap { services[$0] }.first
             guard let service else { return advice }
-            let text = ServiceAdvice.fitted(advice.text, to: service)
-            return text.isEmpty ? nil : RepairPlan.Advice(rule: advice.rule, finding: advice.finding, text: text)
+            var advice = advice
+            advice.text = ServiceAdvice.fitted(advice.text, to: service)
+            return advice.text.isEmpty ? nil : advice
         }
     }
 
@@ -157,7 +171,7 @@ package struct RepairPlanner: Sendable {
         for step in plan.steps where step.replicates {
             let first = taken[step.node] ?? step
             taken[step.node] = first
-            guard let finding = step.findings.first, first.findings.first != finding, first.run != step.run else {
+            guard let finding = step.findings.first, first.findings.first != finding, first.action != step.action else {
                 continue
             }
             waiting[finding] = step.node
@@ -172,29 +186,17 @@ package struct RepairPlanner: Sendable {
         }
     }
 
-    /// The steps for a finding; nil if there are no steps and no advice, in which case the rule's advice applies.
-    private static func automatic(
-        _ finding: Finding,
-        _ examination: Examination,
-        _ plan: inout RepairPlan
-    ) -> [RepairStep]? {
+    /// What the rule's commands and procedures can do about a finding.
+    private static func result(for finding: Finding, _ examination: Examination) -> ProcedureResult {
+        var result = ProcedureResult()
         // A plan needs passwords, keys and the views of all nodes, which no text has; a temporary copy is not worth editing.
         if examination.kind == .pasted || examination.kind == .files && examination.hasCopies {
-            let titles = finding.rule.fixes.compactMap { fix -> String? in
-                switch fix {
-                case .command(let command): command.title
-                case .procedure(_, let title, _): title
-                case .advice: nil
-                }
-            }
             let lead = finding.rule.language.either("On the running nodes, rcdoctor can", "连接到运行中的节点后，rcdoctor 可以")
-            if let title = titles.first { plan.advise(finding, "\(lead) \(title):\n  rcdoctor fix HOST:PORT") }
-            return nil
+            result.advice = finding.rule.fixes.compactMap(\.title).prefix(1).map {
+                "\(lead) \($0):\n  rcdoctor fix HOST:PORT"
+            }
+            return result
         }
-        var steps: [RepairStep] = []
-        let words = plan.advice.count
-        // The plan may have the same advice already, from the finding on another node.
-        var isAdvised = false
         for fix in finding.rule.fixes {
             switch fix {
             case .advice: break
@@ -202,41 +204,39 @@ package struct RepairPlanner: Sendable {
                 // Nothing runs where only files were examined.
                 guard examination.kind != .files else { break }
                 var step = step(command, finding)
-                // A rule names no node where its command would not help.
-                if step.node.isEmpty { return nil }
-                // Whoever set a limit had a reason, even if others have none.
-                if step.liftsLimit { return nil }
+                // A rule names no node where its command would not help; whoever set a limit had a reason.
+                if step.node.isEmpty || step.liftsLimit { return ProcedureResult() }
                 // Rerunning it persists the restored settings; on its own it has no undo.
-                if step.undoLast, !steps.contains(where: { $0.node == step.node }) {
-                    step.undo = []
-                    step.undoLast = false
+                if step.undoLast, !result.steps.contains(where: { $0.node == step.node }) {
+                    (step.undo, step.undoLast) = (nil, false)
                 }
-                // A mere improvement that has a price is the operator's choice.
-                if finding.severity == .notice, command.loses != nil || steps.first?.isOptional == true {
-                    step.isOptional = true
-                    plan.advise(
-                        finding,
-                        examination.language.either(
-                            "This may lose writes, so it is changed only on request:",
-                            "这可能丢失写入，因此只在明确要求时才修改："
-                        )
-                            + "\n  rcdoctor fix --only \(finding.rule.id) --apply"
-                    )
-                }
-                steps.append(step)
+                result.steps.append(step)
             case .procedure(let name, let title, _):
-                guard let procedure = Procedures.named(name) else {
-                    plan.advise(finding, "\(title): this version has no procedure '\(name)'")
-                    continue
-                }
-                let result = procedure.result(for: finding, examination)
-                steps += result.steps
-                // A procedure's advice is specific to this cluster, so it always applies.
-                for text in result.advice { plan.advise(finding, text) }
-                isAdvised = isAdvised || !result.advice.isEmpty
+                let own =
+                    Procedures.named(name)?.result(for: finding, examination)
+                    ?? ProcedureResult(advice: ["\(title): this version has no procedure '\(name)'"])
+                result.steps += own.steps
+                result.options += own.options
+                result.advice += own.advice
             }
         }
-        return steps.isEmpty && !isAdvised && plan.advice.count == words ? nil : steps
+        // Who may log in is never decided by a rule's command, whatever the rule calls it.
+        let changesAccess = finding.rule.fixes.contains {
+            if case .command(let command) = $0 {
+                step(command, finding).action.effects.contains(.access)
+            } else {
+                false
+            }
+        }
+        if finding.rule.fixKind == .choice || changesAccess, !result.steps.isEmpty {
+            result.options.insert(Option(steps: result.steps), at: 0)
+            result.steps = []
+        }
+        // No command can make a choice for a managed service.
+        if finding.nodes.contains(where: { examination.member($0)?.service != nil }), let first = result.options.first {
+            (result.steps, result.options) = (first.steps, [])
+        }
+        return result
     }
 
     /// Merges the same command on the same node from several findings into its first occurrence.
@@ -269,7 +269,6 @@ package struct RepairPlanner: Sendable {
                 continue
             }
             known.findings += step.findings.filter { !known.findings.contains($0) }
-            if step.isOptional != true { known.isOptional = nil }
             known.checks += step.checks.filter { !known.checks.contains($0) }
             if isTooEarly {
                 result[place] = nil
@@ -281,42 +280,58 @@ package struct RepairPlanner: Sendable {
         return result.compactMap { $0 }
     }
 
-    /// A node without a config file refuses CONFIG REWRITE, and loses runtime changes on restart.
+    /// CONFIG REWRITE needs a config file, and erases the edits in it that wait for a restart.
     private static func dropRewrites(_ plan: inout RepairPlan, _ examination: Examination) {
-        let rewrite = [CommandWord].plain("CONFIG", "REWRITE")
-        let steps = plan.steps.filter { step in
-            step.run == rewrite && examination.member(step.node)?.info?["config_file"]?.isEmpty == true
+        let rewrites = plan.steps.filter { $0.action == .rewriteConfig }
+        guard !rewrites.isEmpty else { return }
+        let fileless = rewrites.filter { examination.member($0.node)?.info?["config_file"]?.isEmpty == true }
+        var dropped = Set(fileless.map(\.node))
+        if let first = fileless.first {
+            let text =
+                "\(dropped.sorted().joined(separator: ", ")) \(dropped.count == 1 ? "runs" : "run") without a config file, so "
+                + "CONFIG REWRITE can't keep the changes over a restart. Add them to the file used for the next start."
+            plan.advice.append(RepairPlan.Advice(rule: first.rule, finding: first.findings.first ?? "", text: text))
         }
-        guard let first = steps.first else { return }
-        let fileless = Set(steps.map(\.node))
-        let text =
-            "\(fileless.sorted().joined(separator: ", ")) \(fileless.count == 1 ? "runs" : "run") without a config file, so changes "
-            + "are lost on restart. Add them to the file used for the next start."
-        plan.advice.append(RepairPlan.Advice(rule: first.rule, finding: first.findings.first ?? "", text: text))
-        plan.steps.removeAll { $0.run == rewrite && fileless.contains($0.node) }
+        let files = ConfigEdits(examination)
+        let stepsByNode = Dictionary(grouping: plan.steps, by: \.node)
+        let findings = Dictionary(examination.diagnosis.findings.map { ($0.id, $0) }) { first, _ in first }
+        for step in rewrites where !dropped.contains(step.node) {
+            // The settings that the plan is about are meant to be replaced.
+            let meant = (stepsByNode[step.node] ?? []).flatMap { step in
+                [step.setting] + step.findings.map { findings[$0]?.row["name"]?.text }
+            }
+            guard let objection = files.objection(toRewriting: step.node, except: Set(meant.compactMap(\.self))) else {
+                continue
+            }
+            dropped.insert(step.node)
+            plan.advice.append(RepairPlan.Advice(rule: step.rule, finding: step.findings.first ?? "", text: objection))
+        }
+        plan.steps.removeAll { $0.action == .rewriteConfig && dropped.contains($0.node) }
+        for (index, step) in plan.steps.enumerated() where step.action == .rewriteConfig && !files.isSeen(step.node) {
+            plan.steps[index].loses = examination.language.either(
+                "its config file is rewritten unseen: edits that wait there for a restart are lost (--ssh looks first)",
+                "配置文件未经查看就会被重写：其中等待重启生效的修改会丢失（--ssh 会先查看）"
+            )
+        }
     }
 
     private static func step(_ command: RuleCommand, _ finding: Finding) -> RepairStep {
         var step = RepairStep(
-            rule: finding.rule.id,
-            findings: [finding.id],
-            title: filled(command.title, finding),
-            node: finding.row[command.node]?.text ?? "",
-            run: command.run.flatMap { words($0, finding) },
+            finding,
+            on: finding.row[command.node]?.text ?? "",
+            filled(command.title, finding),
+            Action(command.run.flatMap { words($0, finding) }),
             risk: command.risk
         )
-        step.undo = command.undo.flatMap { words($0, finding) }
+        step.undo = command.undo.isEmpty ? nil : Action(command.undo.flatMap { words($0, finding) })
         step.checkWithin = command.goneWithinMilliseconds ?? step.checkWithin
         step.goneWithin = command.goneWithinMilliseconds
-        if command.run == ["CONFIG", "REWRITE"] {
-            step.undo = .plain("CONFIG", "REWRITE")
-            step.undoLast = true
-        }
+        if step.action == .rewriteConfig { (step.undo, step.undoLast) = (.rewriteConfig, true) }
         step.loses = command.loses
         return step
     }
 
-    private static func filled(_ text: String, _ finding: Finding) -> String {
+    fileprivate static func filled(_ text: String, _ finding: Finding) -> String {
         (try? Template(text))?.filled(with: finding.row.worded(finding.rule), in: finding.rule.language) ?? text
     }
 
@@ -333,11 +348,37 @@ package struct RepairPlanner: Sendable {
 }
 
 extension RepairPlan {
-    mutating func advise(_ finding: Finding, _ words: String) {
+    mutating func advise(_ finding: Finding, _ words: String, isChoice: Bool = false) {
         let text = words.trimmed
-        let advice = Advice(rule: finding.rule.id, finding: finding.id, text: text)
+        let advice = Advice(rule: finding.rule.id, finding: finding.id, text: text, isChoice: isChoice ? true : nil)
         guard !self.advice.contains(where: { $0.rule == advice.rule && $0.text == advice.text }) else { return }
         self.advice.append(advice)
+    }
+}
+
+extension RuleFix {
+    /// Nil for advice.
+    fileprivate var title: String? { if case .advice = self { nil } else { words } }
+}
+
+extension ProcedureResult {
+    fileprivate func option(for selection: Selection) -> Option? {
+        options.first { selection.value == nil || $0.value == selection.value }
+    }
+
+    /// Each option with the command that chooses it; nothing if there is none.
+    fileprivate func offer(for finding: Finding, _ examination: Examination) -> [String] {
+        let language = finding.rule.language
+        let targets = examination.targets.map(ShellWord.quoted).joined(separator: " ")
+        let lines = options.filter { !$0.steps.isEmpty }.map { option in
+            let title =
+                option.title ?? RepairPlanner.filled(finding.rule.fixes.compactMap(\.title).first ?? "", finding)
+            let selection = ShellWord.quoted(Selection(rule: finding.rule.id, value: option.value).description)
+            return language.either("To \(title):", "\(title)：")
+                + "\n  rcdoctor fix \(targets) --only \(selection) --apply"
+        }
+        let lead = language.either("This is your choice, so --yes leaves it alone.", "这需要由你选择，--yes 不会改动它。")
+        return lines.isEmpty ? [] : [([lead] + lines).joined(separator: "\n")]
     }
 }
 
@@ -363,11 +404,6 @@ extension Examination {
         }
     }
 
-    /// Whether the passwords of the default user show that the login fails; a server without one refuses AUTH.
-    fileprivate func isRefused(_ replica: NodeSample, by master: NodeSample) -> Bool {
-        guard replica.replicationUser == nil, let offered = vault[replica.name, "masterauth"] else { return false }
-        if master.authRequired == false { return !offered.isEmpty }
-        guard let required = vault[master.name, "requirepass"], !required.isEmpty else { return false }
-        return offered != required
-    }
+    /// Nil if the facts can't be read.
+    var logins: ReplicationLogins? { try? store.read { try ReplicationLogins($0) } }
 }

@@ -10,15 +10,10 @@ package struct RepairStep: Sendable, Hashable, Codable {
     package var findings: [String]
     package var title: String
     package var node: String
-    /// The command; for a move, its description.
-    package var run: [CommandWord]
+    package var action: Action
     package var risk: Risk
-    /// Commands that run right before it, in one transaction with it.
-    package var first: [[CommandWord]]?
-    /// Slots or keys to be moved, in place of a command.
-    package var move: SlotMove?
-    /// What is done on the node's machine, in place of a command.
-    package var machine: MachineWork?
+    /// Actions that run right before it, in one transaction with it.
+    package var first: [Action]?
     package var guards: [Condition] = []
     package var checks: [Condition] = []
     /// Timeout for the checks, milliseconds.
@@ -29,9 +24,8 @@ package struct RepairStep: Sendable, Hashable, Codable {
     package var lastsFor: Int?
     /// The finding must be gone within this many milliseconds.
     package var goneWithin: Int?
-    /// Empty if undo is impossible or unnecessary.
-    package var undo: [CommandWord] = []
-    package var undoMove: SlotMove?
+    /// Nil if undo is impossible or unnecessary.
+    package var undo: Action?
     /// The nodes to run the undo on, if not the node itself.
     package var undoNodes: [String]?
     /// CONFIG REWRITE is undone by running it once more, after all other steps were undone.
@@ -39,36 +33,28 @@ package struct RepairStep: Sendable, Hashable, Codable {
     package var undoGuards: [Condition] = []
     /// Done only if the step before it was refused.
     package var isAlternative: Bool?
-    /// Nothing is broken without it, so it is run only if its finding was selected.
-    package var isOptional: Bool?
     /// What is lost, if anything is.
     package var loses: String?
     /// The gate's account of the copies that it endangers.
     package var copies: String?
 
-    /// What it does; `run`, `move` and `machine` are how plans and journals write that down.
-    package var action: Action {
-        get { move.map(Action.move) ?? machine.map(Action.machine) ?? Action(run) }
-        set {
-            run = newValue.words
-            move = if case .move(let move) = newValue { move } else { nil }
-            machine = if case .machine(let work) = newValue { work } else { nil }
-        }
+    private enum CodingKeys: String, CodingKey {
+        case action = "run"
+        case rule, findings, title, node, risk, first, guards, checks, checkWithin, settle, lastsFor, goneWithin
+        case undo, undoNodes, undoLast, undoGuards, isAlternative, loses, copies
     }
 
-    package init(
-        rule: String,
-        findings: [String],
-        title: String,
-        node: String,
-        run: [CommandWord],
-        risk: Risk
-    ) {
+    /// The command; for anything but a single command, its description.
+    package var run: [CommandWord] { action.words }
+    package var move: SlotMove? { if case .move(let move) = action { move } else { nil } }
+    package var machine: MachineWork? { if case .machine(let work) = action { work } else { nil } }
+
+    package init(rule: String, findings: [String], title: String, node: String, action: Action, risk: Risk) {
         self.rule = rule
         self.findings = findings
         self.title = title
         self.node = node
-        self.run = run
+        self.action = action
         self.risk = risk
     }
 
@@ -81,13 +67,10 @@ package struct RepairStep: Sendable, Hashable, Codable {
             findings: findings,
             title: title,
             node: move.source.node,
-            run: move.words,
+            action: .move(move),
             risk: .disruptive
         )
-        self.move = move
-        guard move.kind == .slots else { return }
-        undoMove = move.reversed
-        undo = move.reversed.words
+        if move.kind == .slots { undo = .move(move.reversed) }
     }
 
     /// Whether no rescan is needed between the two steps.
@@ -107,12 +90,14 @@ package struct RepairStep: Sendable, Hashable, Codable {
     var replicates: Bool { if case .replicate = action { true } else { false } }
 
     /// Whether it decides who owns slots, who is master, or who belongs to the cluster.
-    var decidesTopology: Bool { move != nil || [.text("CLUSTER"), .text("FLUSHALL")].contains(run.first) }
+    var decidesTopology: Bool {
+        if case .erase = action { true } else { action.effects.contains(.roles) }
+    }
 
     /// Whether it removes a memory or buffer limit entirely.
     var liftsLimit: Bool {
         guard case .set(let name, .text(let value)) = action else { return false }
-        let old: String? = if case .text(let text)? = undo.last { text } else { nil }
+        let old: String? = if case .set(_, .text(let text))? = undo { text } else { nil }
         switch name {
         case "maxmemory", "maxmemory-clients":
             return value == "0" && old != "0"
@@ -135,37 +120,34 @@ package struct RepairStep: Sendable, Hashable, Codable {
 
     /// The same work on the same node, whatever the reasons for it.
     package func isSameWork(as other: RepairStep) -> Bool {
-        node == other.node && run == other.run && move == other.move
+        node == other.node && action == other.action
     }
 
     /// Whether it changes a setting again that was set for another reason.
     package func undoes(_ earlier: RepairStep) -> Bool {
-        rule != earlier.rule && node == earlier.node && run != earlier.run && setting != nil
+        rule != earlier.rule && node == earlier.node && action != earlier.action && setting != nil
             && setting == earlier.setting
     }
 }
 
 extension RepairStep {
     /// A step for one finding, on one node.
-    init(
-        _ finding: Finding,
-        on node: NodeSample,
-        _ title: String,
-        _ run: [CommandWord] = [],
-        risk: Risk = .safe
-    ) {
-        self.init(rule: finding.rule.id, findings: [finding.id], title: title, node: node.name, run: run, risk: risk)
+    init(_ finding: Finding, on node: String, _ title: String, _ action: Action, risk: Risk = .safe) {
+        self.init(rule: finding.rule.id, findings: [finding.id], title: title, node: node, action: action, risk: risk)
     }
 
-    init(_ finding: Finding, on node: String, _ title: String, _ action: Action) {
-        self.init(rule: finding.rule.id, findings: [finding.id], title: title, node: node, run: [], risk: .safe)
-        self.action = action
+    /// Changes a setting from the value that it had in the scan, and from no other.
+    init(_ finding: Finding, on node: NodeSample, _ title: String, set name: String, to value: String) {
+        self.init(finding, on: node.name, title, .set(name, .text(value)))
+        guard let old = node.config?[name]?.text else { return }
+        undo = .set(name, .text(old))
+        guards = [Condition(node.name, .config(name: name, oneOf: [.text(old)]))]
     }
 
     /// Persists a node's changed settings; undone last, once they are restored.
-    static func keep(_ finding: Finding, on node: NodeSample) -> RepairStep {
-        var step = RepairStep(finding, on: node.name, "persist the change", .rewriteConfig)
-        step.undo = step.run
+    static func keep(_ finding: Finding, on node: NodeSample, by action: Action = .rewriteConfig) -> RepairStep {
+        var step = RepairStep(finding, on: node.name, "persist the change", action)
+        step.undo = action
         step.undoLast = true
         return step
     }
@@ -210,14 +192,15 @@ extension [RepairStep] {
 
 extension RepairStep {
     fileprivate func isLike(_ other: RepairStep) -> Bool {
-        node == other.node && rule == other.rule && risk == other.risk && undoNodes == other.undoNodes
-            && run.prefix(2) == other.run.prefix(2)
+        guard case .addSlots = action else { return false }
+        return node == other.node && rule == other.rule && risk == other.risk && undoNodes == other.undoNodes
     }
 
     fileprivate mutating func claim(_ other: RepairStep) {
+        guard case .addSlots(let own) = action, case .addSlots(let more) = other.action else { return }
         findings += other.findings.filter { !findings.contains($0) }
-        run += other.run.dropFirst(2)
-        undo += other.undo.dropFirst(2)
+        action = .addSlots(own.union(more))
+        undo = .deleteSlots(own.union(more))
         for guardian in other.guards { Self.add(guardian, to: &guards) }
         for check in other.checks { Self.add(check, to: &checks) }
     }

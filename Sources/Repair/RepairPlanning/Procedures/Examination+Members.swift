@@ -83,14 +83,14 @@ extension Examination {
         let used = node.id.flatMap { id in
             formed.lazy.compactMap { $0.nodes?[id] }.first { $0.isHeard && !$0.isMyself }?.endpoint
         }
-        let known = [used, node.endpoint, node.nodes?.myself?.endpoint].compactMap { $0 }
+        let known = [used].compactMap { $0 } + node.insideEndpoints
         return known.first { !$0.isOnlyLocal } ?? (other.isOnLoopback ? known.first : nil)
     }
 
     /// One side of a move, at the address under which the other side knows it.
     func party(_ node: NodeSample, knownTo other: NodeSample) -> SlotMove.Party? {
         guard let id = node.id else { return nil }
-        let advertised = other.nodes?[id]?.endpoint ?? node.endpoint
+        let advertised = other.nodes?[id]?.endpoint ?? node.insideEndpoints.first ?? node.endpoint
         return SlotMove.Party(node: node.name, id: id, host: advertised.host, port: advertised.port)
     }
 

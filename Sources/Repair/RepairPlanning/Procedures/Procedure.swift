@@ -62,7 +62,18 @@ enum RepairStage: Int, CaseIterable, Comparable {
 /// A procedure's result: steps, or advice if it must not act.
 struct ProcedureResult {
     var steps: [RepairStep] = []
+    /// What a person may choose in place of `steps`.
+    var options: [Option] = []
     var advice: [String] = []
+}
+
+/// One way to settle a choice.
+struct Option {
+    /// What selects it in `--only RULE=VALUE`; without a value the first option is taken.
+    var value: String?
+    /// What it does, as an imperative; nil for the title of the rule's fix.
+    var title: String?
+    var steps: [RepairStep]
 }
 
 /// The procedures by the names that rule files use.

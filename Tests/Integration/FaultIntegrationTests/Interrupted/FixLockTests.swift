@@ -4,6 +4,8 @@ import Testing
 
 extension RealClusters {
     @Suite struct FixLockTests {
+        private let rule = "config/node-timeout-drift"
+
         @Test("a doctor on another machine is seen, named, and left alone; a later claim gives way; nothing is written")
         func twoDoctors() async throws {
             try await TestCluster.with(3) { cluster in
@@ -13,7 +15,7 @@ extension RealClusters {
                 do {
                     var other = try NodeClient(port: member.port)
                     _ = try other.send([["CLIENT", "SETNAME", "rcdoctor-lock/db7.example/4711/1764000000000/1"]])
-                    let fix = try await cluster.apply()
+                    let fix = try await cluster.apply("--only", rule)
                     #expect(fix.exit == 3)
                     #expect(
                         fix.errors.contains(
@@ -23,11 +25,11 @@ extension RealClusters {
                     )
                     #expect(try cluster.settings("cluster-node-timeout").last == "9000")
                     _ = try other.send([["CLIENT", "SETNAME", "rcdoctor-claim/db7.example/4711/1764000000000/1"]])
-                    #expect(try await cluster.apply().exit == 3, "an earlier claim goes first")
+                    #expect(try await cluster.apply("--only", rule).exit == 3, "an earlier claim goes first")
 
                     // A claim of the far future waits for us; it withdraws after a second.
                     _ = try other.send([["CLIENT", "SETNAME", "rcdoctor-claim/db7.example/4711/9764000000000/1"]])
-                    let waiting = try cluster.startDoctor(["fix", cluster.names[0], "--apply", "--yes"])
+                    let waiting = try cluster.startDoctor(["fix", cluster.names[0], "--only", rule, "--apply", "--yes"])
                     try await cluster.wait("its own claim") {
                         let clients = try member.ask("CLIENT", "LIST").string ?? ""
                         return clients.split(separator: "\n").count { $0.contains("name=rcdoctor-claim/") } == 2
@@ -49,14 +51,14 @@ extension RealClusters {
         func together() async throws {
             try await TestCluster.with(3) { cluster in
                 try cluster.members[0].order("CONFIG", "SET", "cluster-node-timeout", "9000")
-                let call = ["fix", cluster.names[0], "--apply", "--yes"]
+                let call = ["fix", cluster.names[0], "--only", rule, "--apply", "--yes"]
                 // Different state folders stand for different machines: the file lock does not help.
                 let folders = ["one", "two"].map { cluster.folder.file($0) }
                 let doctors = try folders.map { try cluster.startDoctor(call, environment: ["XDG_STATE_HOME": $0]) }
                 var exits: [Int] = []
                 for doctor in doctors { exits.append(try await doctor.end().exit) }
                 #expect(exits.contains(0) || exits == [3, 3], "\(exits)")
-                #expect(try await cluster.apply().exit == 0)
+                #expect(try await cluster.apply("--only", rule).exit == 0)
                 #expect(try cluster.settings("cluster-node-timeout") == ["15000", "15000", "15000"])
             }
         }

@@ -58,8 +58,8 @@ package struct BrokenLab {
 
     package func heal() async throws -> ProgramRun { try await doctor(["lab", "heal", "--dir", path]) }
 
-    package func fix() async throws -> ProgramRun {
-        try await doctor(["fix", name(ports[0]), "--apply", "--yes"])
+    package func fix(_ options: String...) async throws -> ProgramRun {
+        try await doctor(["fix", name(ports[0]), "--apply", "--yes"] + options)
     }
 
     /// A command by another way than the program under test.

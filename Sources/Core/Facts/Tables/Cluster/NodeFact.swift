@@ -61,6 +61,8 @@ package struct NodeFact: Fact {
     /// Why, if state is tls: tls_expired, tls_untrusted, tls_wrong_name, tls_distrusts (it refuses our certificate),
     /// tls_only (the scan used no TLS), tls_off (it speaks plain text), or tls for any other reason.
     package var tlsFailure: ConnectionResult?
+    /// 1 if rcdoctor reaches it through a tunnel, a proxy or NAT: what rcdoctor can't reach, its peers may.
+    package var forwarded: Bool?
     /// observed, predicted (from its files) or pasted: where the facts about it come from.
     package var origin: Origin?
 }

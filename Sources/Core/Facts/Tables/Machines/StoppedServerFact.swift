@@ -48,4 +48,8 @@ package struct StoppedServerFact: Fact {
     package var takenPID: Int?
     /// Remote address of that process's connection on the port; NULL if it is listening.
     package var takenFor: String?
+    /// Settings that it had in the last scan that saw it alive, and that its config file lacked; separated by commas.
+    package var unsavedSettings: String?
+    /// 1 if its config file has requirepass, users or an aclfile.
+    package var hasPassword: Bool?
 }

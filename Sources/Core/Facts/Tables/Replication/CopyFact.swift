@@ -25,4 +25,6 @@ package struct CopyFact: Fact {
     package var inMaster: String?
     /// Whether it holds all that its master holds, in the same words.
     package var holdsMaster: String?
+    /// 1 if its master has run FLUSHALL or FLUSHDB, and lacks most of its lasting keys in some database.
+    package var masterFlushed: Bool?
 }

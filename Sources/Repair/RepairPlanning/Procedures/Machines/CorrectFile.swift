@@ -15,17 +15,8 @@ struct CorrectFile: Procedure {
         guard let node = finding.row["node"]?.text, examination.machines.isOpen(node),
             let edit = edits(finding).first
         else { return ProcedureResult() }
-        let work = MachineWork.edit(edit, backup: nil)
-        var step = RepairStep(
-            rule: finding.rule.id,
-            findings: [finding.id],
-            title: edit.title,
-            node: node,
-            run: work.words,
-            risk: .safe
-        )
-        step.machine = work
-        step.undo = MachineWork.restore(edit, backup: "").words
+        var step = RepairStep(finding, on: node, edit.title, .machine(.edit(edit, backup: nil)))
+        step.undo = .machine(.restore(edit, backup: ""))
         step.goneWithin = 10_000
         // A file may have several such lines: the server starts when the last one is correct.
         let last = examination.diagnosis.findings.last { other in

@@ -4,6 +4,7 @@ import Diagnosis
 import Examination
 import Facts
 import Hosts
+import Nodes
 import RuleFormat
 import Rules
 
@@ -27,6 +28,12 @@ struct StartServer: Procedure {
         guard let server = start(of: node, examination, copies),
             server.unit != nil || examination.machines.stopped(node)?.daemonize == true
         else { return ProcedureResult() }
+        if server.unit == nil, let lacking = settingsLacking(node, examination) {
+            return ProcedureResult(advice: [
+                "\(node) is not started: it probably ran with settings that \(server.config) lacks (\(lacking)). Add them to "
+                    + "that file, or start it with the command that started it before."
+            ])
+        }
         // Without Sentinels or a cluster, nothing turns a master that was replaced into a replica.
         if examination.views.isEmpty, copies.sentinels.isEmpty, copies[node].master == nil,
             copies.followers(of: node).isEmpty,
@@ -38,7 +45,7 @@ struct StartServer: Procedure {
             ])
         }
         var step = RepairStep(finding, on: node, "start the server as it was started before", .machine(.start(server)))
-        step.undo = MachineWork.stop(server).words
+        step.undo = .machine(.stop(server))
         step.goneWithin = 20_000
         var steps = [step]
         if let appendonly = server.appendonly {
@@ -57,6 +64,15 @@ struct StartServer: Procedure {
             ])
         }
         return PromoteBestCopy.steps(best.node, over: node, starting: steps, finding, examination, copies)
+    }
+
+    /// Settings that came from its command line or from CONFIG SET, which a start from its file would drop.
+    private static func settingsLacking(_ node: String, _ examination: Examination) -> String? {
+        if let seen = examination.machines.stopped(node)?.unsavedSettings { return seen }
+        // It may never have been scanned, but its peers tell whether it needs a password.
+        let peers = examination.servers.map { examination.vault[$0.name, "requirepass"]?.isEmpty == false }
+        let isLocked = !peers.isEmpty && !peers.contains(false)
+        return isLocked && examination.machines.stopped(node)?.hasPassword == false ? "requirepass" : nil
     }
 
     /// How a stopped node is started, if that is known.

@@ -31,9 +31,9 @@ struct ClearForeignNode: Procedure {
         let keys = finding.row["keys"]?.integer.map { "\($0) " } ?? ""
         var empty = RepairStep(
             finding,
-            on: node,
+            on: node.name,
             "drop its copy; it belonged to the shard of \(past.master.name), which owns these slots",
-            .plain("FLUSHALL"),
+            .erase(.plain("FLUSHALL")),
             risk: .destructive
         )
         empty.loses = finding.rule.language.either(
@@ -75,14 +75,14 @@ struct ClearForeignNode: Procedure {
     private static func drop(_ slots: SlotSet, _ finding: Finding, _ node: NodeSample) -> RepairStep {
         var step = RepairStep(
             finding,
-            on: node,
+            on: node.name,
             "give up its stale slot claims; it is empty",
-            .plain("CLUSTER", "FLUSHSLOTS"),
+            .flushSlots,
             risk: .disruptive
         )
         step.guards = [Condition(node.name, .noKeys)]
         step.checks = [Condition(node.name, .slotsBelong(slots, to: nil))]
-        step.undo = .plain("CLUSTER", "ADDSLOTS") + slots.map { .text(String($0)) }
+        step.undo = .addSlots(slots)
         return step
     }
 }

@@ -38,9 +38,9 @@ struct ForgetNode: Procedure {
         var steps = listing.map { node in
             RepairStep(
                 finding,
-                on: node,
+                on: node.name,
                 "forget the node id that no server has any more",
-                .plain("CLUSTER", "FORGET", id.text)
+                .forget(id)
             )
         }
         guard var last = steps.popLast() else { return [] }

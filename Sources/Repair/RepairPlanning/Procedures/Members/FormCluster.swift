@@ -19,15 +19,8 @@ struct FormCluster: Procedure {
         let samples = Dictionary(nodes.map { ($0.endpoint, $0) }) { first, _ in first }
         let ids = nodes.compactMap(\.id)
         let names = nodes.map(\.name)
-        let base = { (title: String, node: String, words: [CommandWord]) in
-            RepairStep(
-                rule: finding.rule.id,
-                findings: [finding.id],
-                title: title,
-                node: node,
-                run: words,
-                risk: .disruptive
-            )
+        let base = { (title: String, node: String, action: Action) in
+            RepairStep(finding, on: node, title, action, risk: .disruptive)
         }
         var steps: [RepairStep] = []
         for (index, endpoint) in layout.nodes.enumerated() {
@@ -35,13 +28,13 @@ struct FormCluster: Procedure {
             var step = base(
                 "a unique config epoch",
                 node.name,
-                .plain("CLUSTER", "SET-CONFIG-EPOCH", String(index + 1))
+                .setEpoch(index + 1)
             )
             step.guards = [.init(node.name, .noKeys)]
             step.checks = [.init(node.name, .ownEpoch(index + 1))]
             // RESET is refused by a master with keys, and the guard checks this for all of them before anything is
             // undone.
-            step.undo = .plain("CLUSTER", "RESET", "HARD")
+            step.undo = .reset(isHard: true)
             step.undoGuards = names.map { .init($0, .noKeys) }
             steps.append(step)
         }
@@ -59,8 +52,7 @@ struct FormCluster: Procedure {
                         + "others reach it at."
                 ])
             }
-            let words = [CommandWord].plain("CLUSTER", "MEET", address.host, String(address.port))
-            steps.append(base("introduce the node", first.name, words + busPort(of: node)))
+            steps.append(base("introduce the node", first.name, .meet(node, at: address)))
         }
         if var last = steps.popLast() {
             last.checks = names.map { .init($0, .knows(ids)) }
@@ -73,7 +65,7 @@ struct FormCluster: Procedure {
             guard let replica = samples[replica], let master = samples[master], let replicaID = replica.id,
                 let masterID = master.id
             else { continue }
-            var step = base("a copy of \(master.name)", replica.name, .plain("CLUSTER", "REPLICATE", masterID.text))
+            var step = base("a copy of \(master.name)", replica.name, .replicate(masterID))
             let follows = Condition.Kind.follows(replica: replicaID, master: masterID)
             step.checks = [.init(replica.name, follows)]
             views += names.filter { $0 != replica.name }.map { .init($0, follows) }
@@ -116,17 +108,8 @@ struct FormCluster: Procedure {
     }
 
     /// ADDSLOTSRANGE exists from Redis 7.0 on; before, each slot is named.
-    private static func addSlots(_ slots: ClosedRange<Int>, _ node: NodeSample) -> [CommandWord] {
-        let version = node.info.flatMap { ServerVersion(info: $0) }
-        if let version, version.number >= 70_000 {
-            return .plain("CLUSTER", "ADDSLOTSRANGE", String(slots.lowerBound), String(slots.upperBound))
-        }
-        return .plain("CLUSTER", "ADDSLOTS") + slots.map { .text(String($0)) }
-    }
-
-    /// MEET assumes the bus at port + 10000 unless told otherwise.
-    private func busPort(of node: NodeSample) -> [CommandWord] {
-        guard let bus = node.nodes?.myself?.busPort, bus != node.endpoint.port + 10_000 else { return [] }
-        return [.text(String(bus))]
+    private static func addSlots(_ slots: ClosedRange<Int>, _ node: NodeSample) -> Action {
+        let version = node.info.flatMap { ServerVersion(info: $0) }?.number ?? 0
+        return version >= 70_000 ? .addSlotRange(slots) : .addSlots(SlotSet(range: slots))
     }
 }

@@ -21,15 +21,15 @@ struct MeetAgain: Procedure {
         }
         var result = ProcedureResult()
         for observer in observers {
-            var forget = RepairStep(finding, on: observer, "drop the old mark", .plain("CLUSTER", "FORGET", id.text))
+            var forget = RepairStep(finding, on: observer.name, "drop the old mark", .forget(id))
             forget.checks = [Condition(observer.name, .forgotten(id))]
             let introduction = MeetNode().meet(finding, node, id, from: [observer], examination)
             result.advice += introduction.advice
             guard var meet = introduction.steps.first else { continue }
-            forget.undo = meet.run
+            forget.undo = meet.action
             meet.title = "meet it again"
             // Without it the node would stay forgotten.
-            meet.undo = []
+            meet.undo = nil
             meet.undoNodes = nil
             result.steps += [forget, meet]
         }

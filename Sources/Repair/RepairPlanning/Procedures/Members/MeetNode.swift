@@ -91,7 +91,6 @@ struct MeetNode: Procedure {
         isNewcomer: Bool = false,
         _ examination: Examination
     ) -> ProcedureResult {
-        let bus = node.nodes?.myself?.busPort
         let members = examination.formed.filter { $0.name != node.name }
         var result = ProcedureResult()
         for introducer in introducers {
@@ -102,11 +101,8 @@ struct MeetNode: Procedure {
                 )
                 continue
             }
-            var step = RepairStep(finding, on: introducer, "make \(node.name) known")
-            step.run = .plain("CLUSTER", "MEET", address.host, String(address.port))
-            // MEET assumes the bus at port + 10000 unless told otherwise.
-            if let bus, bus != address.port + 10_000 { step.run.append(.text(String(bus))) }
-            step.undo = .plain("CLUSTER", "FORGET", id.text)
+            var step = RepairStep(finding, on: introducer.name, "make \(node.name) known", .meet(node, at: address))
+            step.undo = .forget(id)
             step.undoNodes = (isNewcomer ? members : [introducer]).map(\.name)
             step.checks = (isNewcomer ? members : [introducer]).map { Condition($0.name, .knows([id])) }
             let others = isNewcomer ? examination.masters : [introducer]
@@ -127,5 +123,13 @@ struct MeetNode: Procedure {
         let counted = owners.map { owner in (owner, owner.id.map { examination.liveReplicas(of: $0).count } ?? 0) }
         guard counted.contains(where: { $0.1 > 0 }) else { return nil }
         return counted.min { ($0.1, $0.0.name) < ($1.1, $1.0.name) }?.0
+    }
+}
+
+extension Action {
+    /// MEET assumes the bus at port + 10000 unless told otherwise.
+    static func meet(_ node: NodeSample, at address: Endpoint) -> Action {
+        let bus = node.nodes?.myself?.busPort
+        return .meet(address, busPort: bus == address.port + 10_000 ? nil : bus)
     }
 }

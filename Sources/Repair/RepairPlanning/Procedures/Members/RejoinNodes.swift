@@ -70,7 +70,7 @@ struct RejoinNodes {
         let missing = slots.subtracting(node.slots)
         var step = RepairStep(finding, on: node.name, "claim the slots between those of its keys", .addSlots(missing))
         step.risk = .disruptive
-        step.undo = .plain("CLUSTER", "DELSLOTS") + missing.map { .text(String($0)) }
+        step.undo = .deleteSlots(missing)
         return missing.isEmpty ? [] : [step]
     }
 }

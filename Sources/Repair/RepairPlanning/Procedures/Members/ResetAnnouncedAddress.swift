@@ -32,9 +32,7 @@ struct ResetAnnouncedAddress: Procedure {
         _ result: inout ProcedureResult
     ) {
         guard let value = node.config?[name]?.text, value != empty else { return }
-        var step = RepairStep(finding, on: node, "announce what it really uses", .plain("CONFIG", "SET", name, empty))
-        step.undo = .plain("CONFIG", "SET", name, value)
-        step.guards = [Condition(node.name, .config(name: name, oneOf: [.text(value)]))]
+        var step = RepairStep(finding, on: node, "announce what it really uses", set: name, to: empty)
         step.goneWithin = 20_000
         let keep = RepairStep.keep(finding, on: node)
         result.steps += [step, keep]

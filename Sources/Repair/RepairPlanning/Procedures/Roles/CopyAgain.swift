@@ -23,13 +23,23 @@ struct CopyAgain: Procedure {
         else { return ProcedureResult() }
         let modern = "replica-ignore-maxmemory"
         let name = replica.config?[modern] == nil ? "slave-ignore-maxmemory" : modern
-        var setting = RepairStep(finding, on: replica, "leave key eviction to the master")
-        setting.run = .plain("CONFIG", "SET", name, "yes")
-        setting.undo = .plain("CONFIG", "SET", name, "no")
-        var copy = RepairStep(finding, on: replica, "do a full sync from its master", risk: .disruptive)
+        var setting = RepairStep(
+            finding,
+            on: replica.name,
+            "leave key eviction to the master",
+            .set(name, .text("yes"))
+        )
+        setting.undo = .set(name, .text("no"))
+        let master = Endpoint(host: host, port: port)
+        var copy = RepairStep(
+            finding,
+            on: replica.name,
+            "do a full sync from its master",
+            .follow(master),
+            risk: .disruptive
+        )
         // With its own replication history, it can't get a partial sync.
-        copy.first = [.plain("REPLICAOF", "NO", "ONE")]
-        copy.run = .plain("REPLICAOF", host, String(port))
+        copy.first = [.promote]
         copy.loses = finding.rule.language.either("it serves no reads while it loads the data", "它在加载数据期间不提供读取")
         copy.settle = 1000
         copy.checks = [Condition(replica.name, .linkUp)]

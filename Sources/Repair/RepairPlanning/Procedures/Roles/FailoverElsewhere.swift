@@ -60,9 +60,9 @@ struct FailoverElsewhere: Procedure {
         guard let id = replica.id, let masterID = master.id, let slots = master.nodes?.myself?.slots else { return nil }
         var step = RepairStep(
             finding,
-            on: replica,
+            on: replica.name,
             "take over from \(master.name), whose machine has too many masters",
-            .plain("CLUSTER", "FAILOVER"),
+            .failover(.coordinated),
             risk: .disruptive
         )
         step.guards = [
@@ -71,7 +71,7 @@ struct FailoverElsewhere: Procedure {
         step.checks = examination.formed.map { Condition($0.name, .slotsBelong(slots, to: id)) }
         step.checks.append(Condition(master.name, .linkUp))
         step.checkWithin = 30_000
-        step.undo = .plain("CLUSTER", "FAILOVER")
+        step.undo = .failover(.coordinated)
         step.undoNodes = [master.name]
         return step
     }

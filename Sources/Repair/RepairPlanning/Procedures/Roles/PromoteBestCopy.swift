@@ -25,7 +25,7 @@ struct PromoteBestCopy: Procedure {
         let own = copies[replica]
         let save = RepairStep(finding, on: replica, "keep its data, which the next full sync replaces", .saveCopy)
         let choice =
-            "\(replica) (\(own.summary)) and \(master) (\(copies[master].summary)) each have writes that the other lacks. "
+            "\(replica) (\(own.summary)) and \(master) (\(copies[master].summary)) each have data or changes that the other lacks. "
             + "Decide which to keep. To keep those of \(master), repair the link with --allow destructive; fix saves the keys "
             + "of \(replica) first, and prints a command that adds them to the master's. To save them by hand, "
             + "copy its RDB file to another folder after:\n  redis-cli -u redis://\(replica) BGSAVE"

@@ -17,9 +17,9 @@ struct Replicate {
         guard let id = node.id, let masterID = master.id, id != masterID else { return [] }
         var step = RepairStep(
             finding,
-            on: node,
+            on: node.name,
             "make it a replica of \(master.name): \(why)",
-            .plain("CLUSTER", "REPLICATE", masterID.text),
+            .replicate(masterID),
             risk: .disruptive
         )
         if let old = node.nodes?.myself?.masterID {
@@ -28,7 +28,7 @@ struct Replicate {
             if let line = node.nodes?[old], line.isMaster, line.flags.isDisjoint(with: [.fail, .noaddr]),
                 old != masterID
             {
-                step.undo = .plain("CLUSTER", "REPLICATE", old.text)
+                step.undo = .replicate(old)
             }
         } else {
             // A master with keys is refused by the server, too.
@@ -48,7 +48,7 @@ struct Replicate {
             var step = step
             // It doesn't know the master until then.
             step.guards = [Condition(node.name, .noKeys)]
-            step.undo = .plain("CLUSTER", "RESET")
+            step.undo = .reset(isHard: false)
             return step
         }
     }

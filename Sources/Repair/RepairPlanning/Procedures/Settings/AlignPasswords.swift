@@ -1,4 +1,5 @@
 import ClusterModel
+import Derivations
 import Diagnosis
 import Examination
 import Facts
@@ -11,18 +12,63 @@ import Rules
 ///
 /// masterauth comes first, on *every* node, since roles change; then requirepass where it is missing; then the config
 /// files. A node without a password refuses a replica that sends one, so masterauth alone would only move the fault.
+///
+/// That is a repair only as far as the masters agree on the password and no client is locked out. Where they differ, a
+/// replica that can't log in gets the password of its own master, and the rest is a choice.
 struct AlignPasswords: Procedure {
     static let name = "align-passwords"
     static let stage = RepairStage.settings
     static let columns: [[String]] = [[], ["replica", "file", "master_file", "has_password"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
-        let nodes = examination.sample.nodes
-        guard let reference = Reference(examination) else {
-            return ProcedureResult(advice: [Self.noReference(examination)])
-        }
         var result = ProcedureResult()
-        let open = nodes.filter { $0.state == .answered && $0.config != nil }
+        if let agreed = Reference(agreedIn: examination) {
+            result.steps = steps(toward: agreed, isChosen: false, finding, examination)
+        } else {
+            result.steps = followMasters(finding, examination)
+        }
+        guard let reference = Reference(examination) else {
+            result.advice = [Self.noReference(examination)]
+            return result
+        }
+        let all = steps(toward: reference, isChosen: true, finding, examination)
+        if all != result.steps {
+            let title = finding.rule.language.either(
+                "give every node the password of \(reference.holder), and refuse clients that lack it",
+                "让所有节点使用 \(reference.holder) 的密码，并拒绝没有该密码的客户端"
+            )
+            result.options = [Option(title: title, steps: all)]
+        }
+        for node in examination.sample.nodes where node.state == .wrongPassword || node.state == .noPassword {
+            result.advice.append(
+                "\(node.name) refuses rcdoctor's password. Name the right one with --node-password \(node.name)=FILE, "
+                    + "or set requirepass and masterauth there by hand to what the other nodes have."
+            )
+        }
+        return result
+    }
+
+    /// Gives each replica whose link is down the password that its own master demands.
+    private func followMasters(_ finding: Finding, _ examination: Examination) -> [RepairStep] {
+        let logins = examination.logins
+        return examination.servers.flatMap { replica -> [RepairStep] in
+            guard replica.info?["master_link_status"] == "down",
+                let master = examination.member(examination.copies[replica.name].master),
+                replica.replicationUser == nil, logins?.isRefused(replica.name, by: master.name) == true,
+                let password = examination.vault[master.name, "requirepass"]
+            else { return [] }
+            let reference = Reference(password: password, holder: master.name)
+            let change = NodeChange(replica, examination.vault, reference, nil, refuses: false)
+            return [setMasterauth(change, reference, finding), .keep(finding, on: replica)]
+        }
+    }
+
+    /// - Parameter isChosen: a person has asked for it, so passwords that nodes demand may change.
+    private func steps(toward reference: Reference, isChosen: Bool, _ finding: Finding, _ examination: Examination)
+        -> [RepairStep]
+    {
+        var steps: [RepairStep] = []
+        let open = examination.sample.nodes.filter { $0.state == .answered && $0.config != nil }
         let refused = examination.sample.probes.filter { probe in
             probe.kind == .replicationLogin && probe.result == .wrongPassword
                 && probe.origin.map { examination.vault[$0, "masterauth"] == reference.password } == true
@@ -37,32 +83,36 @@ struct AlignPasswords: Procedure {
             let user = node.replicationUser ?? usual.flatMap { logins[$0]??.password == own ? $0 : nil }
             let login = user.flatMap { logins[$0] }
             var change = NodeChange(node, examination.vault, reference, login, refuses: refusing.contains(node.name))
+            change.lacksUser = node.replicationUser == nil && user != nil
             change.master = node.nodes?.myself?.masterID.flatMap { examination.sample.name(of: $0) }
+            if !isChosen {
+                change.refusesReference = false
+                change.requirepass =
+                    change.requirepass && node.authRequired == false && !node.hasApplicationClients
+            }
             return change
         }
         // Until all have the new password, a node with a different one accepts both.
-        for change in changes where change.takesTwo { result.steps.append(addPassword(change, reference, finding)) }
-        for change in changes where change.masterauth { result.steps.append(setMasterauth(change, reference, finding)) }
-        for change in changes where change.requirepass {
-            result.steps.append(setRequirepass(change, reference, finding))
-        }
-        for change in changes where change.refusesReference {
-            let title = "apply the password in its requirepass; its default user has a different one"
-            result.steps.append(addPassword(change, reference, finding, title))
-        }
-        // CONFIG REWRITE persists all runtime settings, so run it only on changed nodes.
-        let changed = changes.filter { $0.masterauth || $0.requirepass || $0.refusesReference }
-        let kept = changed.filter { $0.sample.info?["config_file"]?.isEmpty == false }
-        result.steps += kept.map { rewrite($0, finding) }
-        let fileless = changed.map(\.name).filter { name in !kept.contains { $0.name == name } }
-        if !fileless.isEmpty { result.advice.append(Self.noConfigFile(fileless)) }
-        for node in nodes where node.state == .wrongPassword || node.state == .noPassword {
-            result.advice.append(
-                "\(node.name) refuses rcdoctor's password. Name the right one with --node-password \(node.name)=FILE, "
-                    + "or set requirepass and masterauth there by hand to what the other nodes have."
+        steps += changes.filter(\.takesTwo).map { addPassword($0, reference, finding) }
+        steps += changes.filter(\.masterauth).map { setMasterauth($0, reference, finding) }
+        for change in changes where change.lacksUser {
+            guard let user = change.login?.user else { continue }
+            steps.append(
+                RepairStep(
+                    finding,
+                    on: change.sample,
+                    "log in as the user whose password it has",
+                    set: "masteruser",
+                    to: user
+                )
             )
         }
-        return result
+        steps += changes.filter(\.requirepass).map { setRequirepass($0, reference, finding) }
+        let title = "apply the password in its requirepass; its default user has a different one"
+        steps += changes.filter(\.refusesReference).map { addPassword($0, reference, finding, title) }
+        // CONFIG REWRITE persists all runtime settings, so run it only on changed nodes.
+        let changed = changes.filter { $0.masterauth || $0.lacksUser || $0.requirepass || $0.refusesReference }
+        return steps + changed.map { .keep(finding, on: $0.sample) }
     }
 
     func edits(_ finding: Finding) -> [FileStep] {
@@ -79,10 +129,9 @@ struct AlignPasswords: Procedure {
     }
 
     private func setMasterauth(_ change: NodeChange, _ reference: Reference, _ finding: Finding) -> RepairStep {
-        var step = base(change, finding, "let it log in to any master", ["CONFIG", "SET", "masterauth"], .safe)
         let word = change.login?.masterauth ?? reference.word("masterauth")
-        step.run.append(word)
-        step.undo = .plain("CONFIG", "SET", "masterauth") + [change.previous("masterauth")]
+        var step = RepairStep(finding, on: change.name, "let it log in to any master", .set("masterauth", word))
+        step.undo = .set("masterauth", change.previous("masterauth"))
         step.guards = [.init(change.name, .config(name: "masterauth", oneOf: [change.previous("masterauth")]))]
         if let login = change.login, let master = change.master {
             step.guards.append(.init(master, .admits(user: login.user, password: word)))
@@ -103,51 +152,26 @@ struct AlignPasswords: Procedure {
         _ finding: Finding,
         _ title: String = "accept the common password and its own, until all have it"
     ) -> RepairStep {
-        var step = base(change, finding, title, ["ACL", "SETUSER", "default"], .safe)
-        step.run.append(reference.marked(">"))
+        var step = RepairStep(finding, on: change.name, title, .setUser("default", rules: [reference.marked(">")]))
         // No undo: once requirepass has been set the new one is the only one, and removing it would lock everyone out.
         step.guards = [.init(change.name, .config(name: "requirepass", oneOf: [change.previous("requirepass")]))]
         return step
     }
 
     private func setRequirepass(_ change: NodeChange, _ reference: Reference, _ finding: Finding) -> RepairStep {
-        var step = base(
-            change,
+        let action = Action.set("requirepass", reference.word("requirepass"))
+        var step = RepairStep(
             finding,
+            on: change.name,
             "require the same password as the others",
-            ["CONFIG", "SET", "requirepass"],
-            .disruptive
+            action,
+            risk: .disruptive
         )
-        step.run.append(reference.word("requirepass"))
-        step.undo = .plain("CONFIG", "SET", "requirepass") + [change.previous("requirepass")]
+        step.undo = .set("requirepass", change.previous("requirepass"))
         step.guards = [.init(change.name, .config(name: "requirepass", oneOf: [change.previous("requirepass")]))]
         step.checks = [.init(change.name, .config(name: "requirepass", oneOf: [reference.word("requirepass")]))]
         step.loses = finding.rule.language.either("new connections without the password are refused", "不带密码的新连接将被拒绝")
         return step
-    }
-
-    private func rewrite(_ change: NodeChange, _ finding: Finding) -> RepairStep {
-        var step = base(change, finding, "persist the change", ["CONFIG", "REWRITE"], .safe)
-        step.undo = .plain("CONFIG", "REWRITE")
-        step.undoLast = true
-        return step
-    }
-
-    private func base(
-        _ change: NodeChange,
-        _ finding: Finding,
-        _ title: String,
-        _ words: [String],
-        _ risk: Risk
-    ) -> RepairStep {
-        RepairStep(
-            rule: finding.rule.id,
-            findings: [finding.id],
-            title: title,
-            node: change.name,
-            run: words.map { .text($0) },
-            risk: risk
-        )
     }
 
     /// Why there is no password to give to all: it is not known here, or most masters have none.
@@ -177,12 +201,6 @@ struct AlignPasswords: Procedure {
             "\(open.joined(separator: ", ")) \(asks) for no password, \(locked.joined(separator: ", ")) \(does). Choose "
             + "one: the same requirepass and masterauth on every node, or none on any."
     }
-
-    private static func noConfigFile(_ nodes: [String]) -> String {
-        "\(nodes.joined(separator: ", ")) \(nodes.count == 1 ? "runs" : "run") without a config file, so CONFIG REWRITE can't keep "
-            + "the change. Add these two lines to the file used for the next start, with the password in place of "
-            + "the dots: requirepass ...  and  masterauth ..."
-    }
 }
 
 /// What one node lacks.
@@ -193,10 +211,11 @@ private struct NodeChange {
     /// Its master, if reachable.
     var master: String?
     let masterauth: Bool
-    let requirepass: Bool
-    let holdsReference: Bool
+    /// It has the password of the usual replication user, but not its name.
+    var lacksUser = false
+    var requirepass: Bool
     /// Whether it rejects its own requirepass, because a later `user default` line overrode it.
-    let refusesReference: Bool
+    var refusesReference: Bool
 
     /// - Parameter login: nil for the default user; the inner value is nil if no node has a password for its user.
     init(
@@ -211,8 +230,7 @@ private struct NodeChange {
         let own = vault[sample.name, "masterauth"]
         masterauth = login.map { $0.map { $0.password != own } ?? false } ?? (own != reference.password)
         requirepass = vault[sample.name, "requirepass"] != reference.password
-        holdsReference = !requirepass
-        refusesReference = refuses && holdsReference && !reference.password.isEmpty
+        refusesReference = refuses && !requirepass && !reference.password.isEmpty
     }
 
     var name: String { sample.name }
@@ -234,7 +252,27 @@ private struct Reference {
     let password: Secret
     let holder: String
 
-    /// Nil if a person must choose.
+    init(password: Secret, holder: String) {
+        self.password = password
+        self.holder = holder
+    }
+
+    /// The password that every master demands, or none if no node does; nil if they differ.
+    init?(agreedIn examination: Examination) {
+        let nodes = examination.sample.nodes
+        let owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }
+        let masters = owners.isEmpty ? examination.servers.filter { $0.info?["role"] == "master" } : owners
+        let refusing = nodes.filter { [.wrongPassword, .noPassword].contains($0.state) }.map(\.endpoint)
+        let passwords = Set(masters.map { examination.vault[$0.name, "requirepass"] })
+        guard passwords.count == 1, let holder = masters.map(\.name).min(),
+            let password = examination.vault[holder, "requirepass"],
+            !examination.slotOwners.contains(where: { $0.endpoint.map(refusing.contains) == true }),
+            !password.isEmpty || nodes.allSatisfy({ $0.authRequired == false })
+        else { return nil }
+        self.init(password: password, holder: holder)
+    }
+
+    /// Nil if not even the user's password tells.
     init?(_ examination: Examination) {
         let open = examination.sample.nodes.filter { $0.config != nil }
         let owners = open.filter { $0.nodes?.myself?.slots.isEmpty == false }

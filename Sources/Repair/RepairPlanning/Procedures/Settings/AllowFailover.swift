@@ -19,13 +19,7 @@ struct AllowFailover: Procedure {
             guard let node = examination.member(finding.row[column]?.text), node.config?[setting]?.text == "yes" else {
                 continue
             }
-            var step = RepairStep(
-                finding,
-                on: node,
-                "allow it to fail over",
-                .plain("CONFIG", "SET", setting, "no")
-            )
-            step.undo = .plain("CONFIG", "SET", setting, "yes")
+            var step = RepairStep(finding, on: node, "allow it to fail over", set: setting, to: "no")
             step.goneWithin = 5_000
             result.steps += [step, .keep(finding, on: node)]
         }

@@ -21,11 +21,11 @@ struct CopyLibrary: Procedure {
             guard let node = examination.member(name) else { continue }
             var step = RepairStep(
                 finding,
-                on: node,
+                on: node.name,
                 "copy the library from \(holder.name)",
-                .plain("FUNCTION", "LOAD") + [.libraryCode(node: holder.name, library: library)]
+                .loadLibrary(.libraryCode(node: holder.name, library: library))
             )
-            step.undo = .plain("FUNCTION", "DELETE", library)
+            step.undo = .deleteLibrary(library)
             result.steps.append(step)
         }
         if finding.row["different"]?.integer == 0, !result.steps.isEmpty {

@@ -18,7 +18,7 @@ struct EndPause: Procedure {
             // Only FAILOVER ABORT ends the pause of a FAILOVER.
             node.info?["master_failover_state"] ?? "no-failover" == "no-failover"
         else { return ProcedureResult() }
-        var step = RepairStep(finding, on: node, "unpause its clients", .plain("CLIENT", "UNPAUSE"))
+        var step = RepairStep(finding, on: node.name, "unpause its clients", .unpause)
         step.goneWithin = 10_000
         return ProcedureResult(steps: [step])
     }

@@ -27,17 +27,25 @@ struct GrantReplication: Procedure {
         }
         var steps: [RepairStep] = []
         for node in nodes where node.hasUser(user) == false {
-            var step = RepairStep(finding, on: node, "copy the user from \(holder.name)")
-            step.run = .plain("ACL", "SETUSER", user) + [.aclRules(node: holder.name, user: user)]
-            step.undo = .plain("ACL", "DELUSER", user)
+            var step = RepairStep(
+                finding,
+                on: node.name,
+                "copy the user from \(holder.name)",
+                .setUser(user, rules: [.aclRules(node: holder.name, user: user)])
+            )
+            step.undo = .deleteUser(user)
             steps.append(step)
         }
         for node in nodes {
             let rules = node.rules(of: user)
             if let rules, rules.isOn, rules.canReplicate { continue }
-            var step = RepairStep(finding, on: node, "let \(user) replicate")
-            step.run = .plain("ACL", "SETUSER", user, "on", "+psync", "+replconf", "+ping")
-            if let rules { step.undo = .plain("ACL", "SETUSER", user) + rules.permissions.map { .text($0) } }
+            var step = RepairStep(
+                finding,
+                on: node.name,
+                "let \(user) replicate",
+                .setUser(user, rules: .plain("on", "+psync", "+replconf", "+ping"))
+            )
+            if let rules { step.undo = .setUser(user, rules: rules.permissions.map { .text($0) }) }
             steps.append(step)
         }
         if var last = steps.popLast() {
@@ -46,7 +54,7 @@ struct GrantReplication: Procedure {
         }
         let changed = Set(steps.map(\.node))
         return ProcedureResult(
-            steps: steps + nodes.filter { changed.contains($0.name) }.map { PersistUsers.step(finding, $0) }
+            steps: steps + nodes.filter { changed.contains($0.name) }.map { .keep(finding, on: $0, by: $0.savingUsers) }
         )
     }
 }

@@ -23,7 +23,7 @@ struct KeepRunning: Procedure {
             !mayBeHarmful(finding, examination),
             finding.row["is_new"]?.integer == 1 || isOnlyFileWithOtherPassword(finding, examination)
         else { return ProcedureResult() }
-        var step = RepairStep(finding, on: node, "persist the running settings", .plain("CONFIG", "REWRITE"))
+        var step = RepairStep(finding, on: node.name, "persist the running settings", .rewriteConfig)
         step.goneWithin = 10_000
         return ProcedureResult(steps: [step])
     }
@@ -56,7 +56,7 @@ struct KeepRunning: Procedure {
             risk: .safe
         )
         var step = RepairStep(finding, on: node, title, .machine(.edit(edit, backup: nil)))
-        step.undo = MachineWork.restore(edit, backup: "").words
+        step.undo = .machine(.restore(edit, backup: ""))
         step.goneWithin = 10_000
         return ProcedureResult(steps: [step])
     }
@@ -97,10 +97,13 @@ struct KeepUsers: Procedure {
             $0.row["node"]?.text == node.name && $0.row["how"]?.text == "extra"
         }
         if isExtra { return ProcedureResult() }
-        var step = PersistUsers.step(finding, node)
-        step.undo = []
-        step.undoLast = false
+        var step = RepairStep(finding, on: node.name, "persist the users", node.savingUsers)
         step.goneWithin = 10_000
         return ProcedureResult(steps: [step])
     }
+}
+
+extension NodeSample {
+    /// What persists its users: they are in the aclfile if there is one, else in the config file.
+    var savingUsers: Action { config?["aclfile"]?.text?.isEmpty == false ? .saveUsers : .rewriteConfig }
 }

@@ -23,9 +23,13 @@ struct LowerMinReplicas: Procedure {
         // Without any replica the limit is working as intended.
         guard replicas > 0, replicas < wanted else { return ProcedureResult() }
         let name = node.config?["min-replicas-to-write"] == nil ? "min-slaves-to-write" : "min-replicas-to-write"
-        var step = RepairStep(finding, on: node, "require the \(replicas) replicas that the shard has")
-        step.run = .plain("CONFIG", "SET", name, String(replicas))
-        step.undo = .plain("CONFIG", "SET", name, String(wanted))
+        var step = RepairStep(
+            finding,
+            on: node.name,
+            "require the \(replicas) replicas that the shard has",
+            .set(name, .text(String(replicas)))
+        )
+        step.undo = .set(name, .text(String(wanted)))
         step.risk = .disruptive
         step.loses = finding.rule.language.either(
             "writes are acknowledged with fewer copies than were asked for",

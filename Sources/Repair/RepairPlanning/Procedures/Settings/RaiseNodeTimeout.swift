@@ -23,11 +23,9 @@ struct RaiseNodeTimeout: Procedure {
         for node in examination.formed {
             guard let value = node.config?[setting]?.text, let current = Int(value), current < wanted else { continue }
             let title = "tolerate pauses like this one; a dead master is replaced that much later"
-            var step = RepairStep(finding, on: node, title, .plain("CONFIG", "SET", setting, String(wanted)))
-            step.undo = .plain("CONFIG", "SET", setting, value)
-            step.guards = [Condition(node.name, .config(name: setting, oneOf: [.text(value)]))]
-            let keep = RepairStep.keep(finding, on: node)
-            result.steps += [step, keep]
+            result.steps += [
+                RepairStep(finding, on: node, title, set: setting, to: String(wanted)), .keep(finding, on: node),
+            ]
         }
         if !result.steps.isEmpty { result.steps[result.steps.count - 1].goneWithin = 10_000 }
         return result

@@ -27,9 +27,7 @@ struct SaveLikeOthers: Procedure {
                 let wanted = example.map { $0.config?[name]?.text ?? "" } ?? (name == "appendonly" ? "yes" : nil)
                 guard let wanted, let value = node.config?[name]?.text, value != wanted else { continue }
                 let title = "save as \(example?.name ?? "an AOF") does"
-                var step = RepairStep(finding, on: node, title, .plain("CONFIG", "SET", name, wanted))
-                step.undo = .plain("CONFIG", "SET", name, value)
-                step.guards = [Condition(node.name, .config(name: name, oneOf: [.text(value)]))]
+                var step = RepairStep(finding, on: node, title, set: name, to: wanted)
                 step.checks = [Condition(node.name, .config(name: name, oneOf: [.text(wanted)]))]
                 result.steps.append(step)
             }

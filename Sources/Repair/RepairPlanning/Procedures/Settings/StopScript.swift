@@ -17,14 +17,8 @@ struct StopScript: Procedure {
         guard let node = finding.row["node"]?.text, let kill = finding.row["kill_command"]?.text,
             ["SCRIPT KILL", "FUNCTION KILL"].contains(kill)
         else { return ProcedureResult() }
-        var step = RepairStep(
-            rule: finding.rule.id,
-            findings: [finding.id],
-            title: "kill the script",
-            node: node,
-            run: kill.split(separator: " ").map { .text(String($0)) },
-            risk: .disruptive
-        )
+        let action = Action.killScript(isFunction: kill == "FUNCTION KILL")
+        var step = RepairStep(finding, on: node, "kill the script", action, risk: .disruptive)
         step.loses = finding.rule.language.either("its client gets an error", "它的客户端会收到错误")
         step.checks = [Condition(node, .answers)]
         let endpoint = examination.sample.nodes.first { $0.name == node }?.endpoint

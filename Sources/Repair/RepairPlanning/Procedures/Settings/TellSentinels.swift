@@ -22,13 +22,12 @@ struct TellSentinels: Procedure {
         let sentinels = (finding.row["nodes"]?.text ?? "").split(separator: " ").map(String.init).sorted()
         var steps = sentinels.compactMap { examination.member($0) }.flatMap { sentinel -> [RepairStep] in
             let password = CommandWord.secret(node: master, name: "requirepass", shown: "requirepass")
-            let run = [CommandWord].plain("SENTINEL", "SET", name, "auth-pass") + [password]
-            let step = RepairStep(finding, on: sentinel, "tell it the password of \(master)", run)
+            let action = Action.sentinelSet(group: name, name: "auth-pass", password)
+            let step = RepairStep(finding, on: sentinel.name, "tell it the password of \(master)", action)
             // Before 7.0 it keeps its connections, and never logs in. After a reset it finds the replicas again at once.
             let version = sentinel.info.flatMap { ServerVersion(info: $0) }
             guard let version, version.number < 70_000 else { return [step] }
-            let reset = [CommandWord].plain("SENTINEL", "RESET", name)
-            return [step, RepairStep(finding, on: sentinel, "make it reconnect", reset)]
+            return [step, RepairStep(finding, on: sentinel.name, "make it reconnect", .sentinelReset(group: name))]
         }
         guard !steps.isEmpty else { return ProcedureResult() }
         steps[steps.count - 1].goneWithin = 30_000

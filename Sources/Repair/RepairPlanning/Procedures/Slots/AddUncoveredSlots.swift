@@ -42,14 +42,7 @@ struct AddUncoveredSlots: Procedure {
                     + "deletes those when it finds out. If it is gone for good: CLUSTER ADDSLOTSRANGE on a master."
             ])
         }
-        var step = RepairStep(
-            rule: finding.rule.id,
-            findings: [finding.id],
-            title: reason(finding),
-            node: owner,
-            run: .plain("CLUSTER", "ADDSLOTS") + slots.map { .text(String($0)) },
-            risk: .disruptive
-        )
+        var step = RepairStep(finding, on: owner, reason(finding), .addSlots(slots), risk: .disruptive)
         // Nodes that still list an old owner learn the new one later.
         let views = examination.sample.nodes.filter { node in
             node.state == .answered
@@ -58,7 +51,7 @@ struct AddUncoveredSlots: Procedure {
         step.guards = views.map { Condition($0, .slotsBelong(slots, to: nil)) }
         step.checks = views.map { Condition($0, .slotsBelong(slots, to: id)) }
         step.checkWithin = 20_000
-        step.undo = .plain("CLUSTER", "DELSLOTS") + slots.map { .text(String($0)) }
+        step.undo = .deleteSlots(slots)
         step.undoNodes = views
         return ProcedureResult(steps: [step] + gather(slots, at: node, finding, examination))
     }

@@ -34,18 +34,10 @@ struct CloseOpenSlot: Procedure {
         guard let importer, keys != nil else {
             return ProcedureResult(advice: [Self.unknown(slot, importer ?? half.peer.text)])
         }
-        var step = RepairStep(
-            rule: finding.rule.id,
-            findings: [finding.id],
-            title: "close the slot; no key was moved",
-            node: name,
-            run: .plain("CLUSTER", "SETSLOT", String(slot), "STABLE"),
-            risk: .safe
-        )
+        var step = RepairStep(finding, on: name, "close the slot; no key was moved", .closeSlot(slot))
         step.guards = [.init(name, .slotOpen(slot)), .init(importer, .keysInSlot(slot, 0))]
         step.checks = [.init(name, .slotClosed(slot))]
-        let direction = half.direction == .importing ? "IMPORTING" : "MIGRATING"
-        step.undo = .plain("CLUSTER", "SETSLOT", String(slot), direction, half.peer.text)
+        step.undo = .openSlot(slot, isImporting: half.direction == .importing, peer: half.peer)
         return ProcedureResult(steps: [step])
     }
 
@@ -62,9 +54,9 @@ struct CloseOpenSlot: Procedure {
         }
         var step = RepairStep(
             finding,
-            on: node,
+            on: node.name,
             "close the slot; it is \(owner.name)'s, with all its keys",
-            .plain("CLUSTER", "SETSLOT", String(slot), "STABLE")
+            .closeSlot(slot)
         )
         step.guards = [.init(node.name, .slotOpen(slot)), .init(node.name, .keysInSlot(slot, 0))]
         step.checks = [.init(node.name, .slotClosed(slot))]

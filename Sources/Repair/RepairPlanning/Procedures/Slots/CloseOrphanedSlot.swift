@@ -42,9 +42,9 @@ struct CloseOrphanedSlot: Procedure {
         }
         var step = RepairStep(
             finding,
-            on: node,
+            on: node.name,
             "close the slot; no live master but its owner holds keys of it",
-            .plain("CLUSTER", "SETSLOT", String(slot), "STABLE")
+            .closeSlot(slot)
         )
         if half.direction == .migrating, node.nodes?[half.peer] != nil {
             step.loses = finding.rule.language.either(

@@ -47,16 +47,14 @@ struct ReclaimSlots: Procedure {
                 handed.append(handOver(slot, to: successor, successorID, finding, examination))
                 own.remove(slot)
             } else {
-                var step = RepairStep(finding, on: node, title)
-                step.run = .plain("CLUSTER", "SETSLOT", String(slot), "NODE", id.text)
+                let step = RepairStep(finding, on: node.name, title, .assignSlot(slot, id))
                 steps.append(step)
             }
         }
         if !unowned.isEmpty {
-            var step = RepairStep(finding, on: node, title)
-            step.run = .plain("CLUSTER", "ADDSLOTS") + unowned.map { .text(String($0)) }
+            var step = RepairStep(finding, on: node.name, title, .addSlots(unowned))
             step.guards = [Condition(name, .slotsBelong(unowned, to: nil))]
-            step.undo = .plain("CLUSTER", "DELSLOTS") + unowned.map { .text(String($0)) }
+            step.undo = .deleteSlots(unowned)
             steps.append(step)
         }
         guard var last = steps.popLast() else { return ProcedureResult(steps: handed) }
@@ -85,8 +83,12 @@ struct ReclaimSlots: Procedure {
         _ finding: Finding,
         _ examination: Examination
     ) -> RepairStep {
-        var step = RepairStep(finding, on: successor, "take the slot whose keys it already has")
-        step.run = .plain("CLUSTER", "SETSLOT", String(slot), "NODE", id.text)
+        var step = RepairStep(
+            finding,
+            on: successor.name,
+            "take the slot whose keys it already has",
+            .assignSlot(slot, id)
+        )
         step.checks = views(examination).map { Condition($0, .slotsBelong(SlotSet(range: slot...slot), to: id)) }
         step.checkWithin = 20_000
         return step

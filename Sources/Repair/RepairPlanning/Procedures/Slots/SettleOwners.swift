@@ -48,8 +48,13 @@ struct SettleOwners: Procedure {
                 steps.append(step)
             }
             for slot in slots {
-                var step = RepairStep(finding, on: observer, "believe \(owner.name)", risk: .disruptive)
-                step.run = .plain("CLUSTER", "SETSLOT", String(slot), "NODE", id.text)
+                var step = RepairStep(
+                    finding,
+                    on: observer.name,
+                    "believe \(owner.name)",
+                    .assignSlot(slot, id),
+                    risk: .disruptive
+                )
                 step.guards = [
                     Condition(observer.name, .keysInSlot(slot, 0)),
                     Condition(owner.name, .slotsBelong(SlotSet(range: slot...slot), to: id)),
@@ -116,8 +121,13 @@ struct SettleOwners: Procedure {
     }
 
     private func bump(_ finding: Finding, _ node: NodeSample) -> RepairStep {
-        var step = RepairStep(finding, on: node, "a new config epoch, which all nodes must accept", risk: .disruptive)
-        step.run = .plain("CLUSTER", "BUMPEPOCH")
+        let step = RepairStep(
+            finding,
+            on: node.name,
+            "a new config epoch, which all nodes must accept",
+            .bumpEpoch,
+            risk: .disruptive
+        )
         return step
     }
 }

@@ -32,7 +32,6 @@ struct ShareSlots: Procedure {
                 }
                 let title = "give \(target.name) its share of the slots: \(transfer.slots.count) of \(source.name)"
                 var step = examination.moveStep(finding, title, move)
-                step.isOptional = true
                 step.guards = [
                     Condition(source.name, .slotsBelong(part, to: owner)),
                     Condition(target.name, .slotsBelong(part, to: owner)),
@@ -41,11 +40,8 @@ struct ShareSlots: Procedure {
                 result.steps.append(step)
             }
         }
-        if !result.steps.isEmpty {
-            result.advice = [
-                "Slots are moved for balance only on request:\n  rcdoctor fix --only \(finding.rule.id) --apply"
-            ]
-        }
+        // Whichever finding asks for it, balance is no repair.
+        guard result.steps.isEmpty else { return ProcedureResult(options: [Option(steps: result.steps)]) }
         return result
     }
 }

@@ -60,7 +60,7 @@ actor LiveGate {
         case .follow(let other), .switchOver(let other), .meet(let other, _):
             nodes.insert(gate.copies.node(at: other.description))
         case .replicate(let id): nodes.formUnion([gate.name(of: id)].compactMap(\.self))
-        case .addSlots, .assignSlot, .closeSlot, .bumpEpoch: return nodes.union(masters)
+        case .addSlots, .addSlotRange, .assignSlot, .closeSlot, .bumpEpoch: return nodes.union(masters)
         default: break
         }
         if !gate.copies.contains(node) { return Set(gate.copies.all.map(\.node)) }
@@ -131,6 +131,7 @@ actor LiveGate {
         var (slots, nodes) = (SlotSet(), masters)
         switch action {
         case .addSlots(let some): slots = some
+        case .addSlotRange(let some): slots = SlotSet(range: some)
         case .assignSlot(let slot, _), .closeSlot(let slot): slots.insert(slot)
         case .move(let move): (slots, nodes) = (move.slots, [move.source.node])
         case .bumpEpoch:

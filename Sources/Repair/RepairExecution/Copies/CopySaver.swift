@@ -17,7 +17,7 @@ package struct SavedCopy: Sendable {
     package let program: String?
 }
 
-/// Saves the keys of a running node as a file of SELECT and RESTORE commands, which is also a valid AOF.
+/// Saves the keys and functions of a running node as a ``CopyFile``.
 ///
 /// A replica without a link refuses SYNC, and BGSAVE writes the very file that a full sync replaces; so the keys are
 /// read with SCAN and DUMP.
@@ -27,7 +27,9 @@ struct CopySaver {
     private static let reserve = 64 << 20
 
     let connections: RepairConnections
-    let node: String
+    let origin: CopyFile.Origin
+
+    private var node: String { origin.node }
 
     /// - Parameter estimate: bytes of the data in memory, which are more than those of the file.
     func save(to path: String, estimate: Int) async throws(RepairFailure) -> SavedCopy {
@@ -58,6 +60,15 @@ struct CopySaver {
     private func write(to file: FileHandle) async throws -> Int {
         let (before, after) = try await access()
         var count = 0
+        try file.write(contentsOf: RESPEncoder.encode([try CopyFile.start(origin)]))
+        let list = RESPCommand("FUNCTION", "LIST", "WITHCODE")
+        let libraries = try await connections.sendAll(before + [list] + after, to: node, lane: .backup)[before.count]
+        // Servers before 7.0 have no functions.
+        if let error = libraries.error, !error.text.contains("unknown command") {
+            throw RepairFailure("\(node) does not show its functions: \(error.code)")
+        }
+        let codes = (libraries.array ?? []).compactMap { $0["library_code"]?.string }
+        try file.write(contentsOf: RESPEncoder.encode(codes.map { RESPCommand("FUNCTION", "LOAD", .text($0)) }))
         for database in try await connections.databases(of: node, lane: .backup) {
             try file.write(contentsOf: RESPEncoder.encode([RESPCommand("SELECT", .number(database))]))
             // Settings are changed and restored in one write, so that they are restored even if rcdoctor is killed.
@@ -93,6 +104,7 @@ struct CopySaver {
                 }
             } while cursor != "0"
         }
+        try file.write(contentsOf: RESPEncoder.encode([CopyFile.end(keys: count)]))
         return count
     }
 

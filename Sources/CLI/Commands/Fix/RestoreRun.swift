@@ -1,0 +1,127 @@
+import ArgumentParser
+import ClusterModel
+import Examination
+import Foundation
+import Localization
+import Nodes
+import RepairExecution
+import RepairPlanning
+import Reports
+import RuleFormat
+
+/// `fix --restore`: compares a saved copy with the cluster, asks, and writes back what is missing.
+struct RestoreRun {
+    let path: String
+    let conflict: CopyRestore.Conflict
+    /// The server that loads saved data files.
+    let program: String
+    let access: ClusterAccess
+    let confirmation: PlanConfirmation
+
+    private var language: Language { .current }
+
+    /// - Parameter named: the nodes that the user has named; without any, those that the copy came from.
+    func run(to named: [Endpoint]) async throws {
+        do {
+            try await CopyFile.with(path: path, program: program) { file in
+                let examination = try await examine(named, for: file)
+                let restore = CopyRestore(file, conflict: conflict, access: access, examination: examination)
+                let result = await Task { [self] in try await run(restore, on: examination) }.result
+                await restore.close()
+                try result.get()
+            }
+        } catch let error as JournalError {
+            throw Failure(.unreadableInput, "\(error) " + language.either("Nothing was changed.", "未做任何改动。"))
+        } catch let error as RepairFailure {
+            throw Failure(.fixFailed, "\(path): \(error)")
+        }
+    }
+
+    private func examine(_ named: [Endpoint], for file: CopyFile) async throws -> Examination {
+        if file.origin == nil {
+            Output.error(
+                language.either(
+                    "rcdoctor: \(path) was saved by 1.0.0, without an end mark: it may be cut short.",
+                    "rcdoctor: \(path) 由 1.0.0 保存，没有结束标记：它可能不完整。"
+                )
+            )
+        }
+        let examining = ExaminationRun(access: access)
+        guard named.isEmpty else { return try await examining.rescan(named) }
+        if let cluster = file.origin?.cluster, !cluster.targets.isEmpty {
+            let examination = try await examining.rescan(cluster.targets.compactMap { Endpoint($0) })
+            if !cluster.isReplaced(in: examination) { return examination }
+        }
+        let command = "rcdoctor fix HOST:PORT --restore \(ShellWord.quoted(path))"
+        throw Failure(
+            .usage,
+            "nothing shows which running nodes \(path) came from. Name the target: \(command). Nothing was changed.",
+            "无法确定 \(path) 来自哪些正在运行的节点。请指定目标：\(command)。未做任何改动。"
+        )
+    }
+
+    private func run(_ restore: CopyRestore, on examination: Examination) async throws {
+        let planned = try await restore.compare()
+        let name = examination.targets.joined(separator: " ")
+        let different = planned.different + planned.beside
+        Output.result(
+            language.either(
+                "Compared with \(name): \(planned.missing) missing, \(planned.equal) equal, \(different) different, \(planned.expired) expired.\n",
+                "与 \(name) 比较：缺少 \(planned.missing) 个，相同 \(planned.equal) 个，不同 \(different) 个，已过期 \(planned.expired) 个。\n"
+            )
+        )
+        let replaces = conflict == .replace && planned.different > 0
+        guard planned.missing + planned.beside > 0 || replaces else { return try requireWhole(planned, examination) }
+        try confirmation.ask(
+            language.either("Keys will be written to \(name).", "将向 \(name) 写入键。"),
+            risk: replaces ? .destructive : .disruptive,
+            word: replaces ? planned.differingNodes.sorted().joined(separator: ",") : examination.targets.first ?? "yes"
+        )
+        let folder = try RepairSession.stateFolder().appending(path: "journals")
+        _ = try await RepairSession(access: access).operate(examination) { [self] in
+            let journal = try RepairSession.prepared {
+                try Journal(
+                    in: folder,
+                    targets: examination.targets,
+                    members: ClusterIdentity(examination).members,
+                    tool: Version.text
+                )
+            }
+            let done = try await restore.run(planned, journal: journal) { copy in
+                Output.result(StepText.line(.saved(number: 1, copy), unicode: false, target: target(examination)))
+            }
+            let count = done.missing + done.beside + (conflict == .replace ? done.different : 0)
+            Output.result(
+                language.either(
+                    "\(count) \(count == 1 ? "key was" : "keys were") restored. \(path) is unchanged.\n",
+                    "已恢复 \(count) 个键。\(path) 未被改动。\n"
+                )
+            )
+            if conflict != .replace { try requireWhole(done, examination) }
+            return true
+        }
+    }
+
+    private func target(_ examination: Examination) -> [String] {
+        examination.targets.map(ShellWord.quoted) + access.commandLine.options + access.commandLine.ownOptions
+    }
+
+    /// Data that is not back means exit 1.
+    private func requireWhole(_ tally: CopyRestore.Tally, _ examination: Examination) throws {
+        guard tally.different > 0 else { return }
+        let server = program == "redis-server" ? [] : ["--server", ShellWord.quoted(program)]
+        let command = (["  rcdoctor fix"] + target(examination) + ["--restore", ShellWord.quoted(path)] + server)
+            .joined(separator: " ")
+        Output.result(
+            TerminalText.clean(
+                language.either(
+                    "Not restored, because other values have these names now: \(tally.different). To put them beside those:\n",
+                    "有 \(tally.different) 个未恢复，因为这些名称下已有其他值。要把它们放在现有值旁边：\n"
+                ) + "\(command) --prefix \(conflict == .keep ? "restored:" : "OTHER-PREFIX")\n"
+                    + language.either("To replace those, which are saved first:\n", "要覆盖现有值（会先保存）：\n")
+                    + "\(command) --replace --allow destructive\n"
+            )
+        )
+        throw ExitCode(ExitStatus.findings.rawValue)
+    }
+}

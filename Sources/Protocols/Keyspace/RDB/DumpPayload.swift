@@ -1,0 +1,104 @@
+/// The reply to DUMP: a type, a value as in an RDB file, two bytes of RDB version and eight of checksum.
+///
+/// Source: `createDumpPayload` in `cluster.c`; `listpack.c` and `intset.c`.
+package enum DumpPayload {
+    /// Whether two payloads hold the same value.
+    ///
+    /// The order of a set or hash depends on the process and on the history of the key, and so does its encoding.
+    /// Other types, and the ziplists of Redis 6, are equal only if their bytes are.
+    package static func areEqual(_ one: [UInt8], _ other: [UInt8]) -> Bool {
+        if one.dropLast(10) == other.dropLast(10) { return true }
+        guard let contents = try? contents(of: one) else { return false }
+        return contents == (try? self.contents(of: other))
+    }
+
+    private enum Contents: Equatable {
+        case string([UInt8])
+        case list([[UInt8]])
+        case set(Set<[UInt8]>)
+        case hash([[UInt8]: [UInt8]])
+    }
+
+    /// The longest string that a server accepts by default.
+    private static let maxLength = 512 << 20
+
+    private static func contents(of payload: [UInt8]) throws(RDBError) -> Contents? {
+        var input = RDBInput(bufferSize: 4096, source: RDBReader.source(payload))
+        switch try input.byte() {
+        case 0: return .string(try string(&input))
+        case 2: return .set(Set(try strings(&input, each: 1)))
+        case 4: return hash(try strings(&input, each: 2))
+        case 11: return intset(try string(&input)).map { .set(Set($0)) }
+        case 16: return listpack(try string(&input)).map(hash)
+        case 20: return listpack(try string(&input)).map { .set(Set($0)) }
+        case 18:
+            var elements: [[UInt8]] = []
+            for _ in 0..<(try input.count()) {
+                let isPlain = try input.number() == 1
+                let node = try string(&input)
+                guard let more = isPlain ? [node] : listpack(node) else { return nil }
+                elements += more
+            }
+            return .list(elements)
+        default: return nil
+        }
+    }
+
+    private static func string(_ input: inout RDBInput) throws(RDBError) -> [UInt8] {
+        let form = try input.stringForm()
+        guard form.length <= maxLength else { throw input.error(.malformed) }
+        var bytes: [UInt8] = []
+        try input.read(form, into: &bytes)
+        return bytes
+    }
+
+    private static func strings(_ input: inout RDBInput, each: Int) throws(RDBError) -> [[UInt8]] {
+        var strings: [[UInt8]] = []
+        for _ in 0..<(try input.count()) {
+            for _ in 0..<each { strings.append(try string(&input)) }
+        }
+        return strings
+    }
+
+    private static func hash(_ strings: [[UInt8]]) -> Contents {
+        .hash(Dictionary(stride(from: 1, to: strings.count, by: 2).map { (strings[$0 - 1], strings[$0]) }) { $1 })
+    }
+
+    private static func intset(_ bytes: [UInt8]) -> [[UInt8]]? {
+        guard let width = bytes.first.map(Int.init), [2, 4, 8].contains(width) else { return nil }
+        return stride(from: 8, to: bytes.count, by: width).map { decimal(bytes[$0...].prefix(width), bits: 8 * width) }
+    }
+
+    private static func listpack(_ bytes: [UInt8]) -> [[UInt8]]? {
+        var rest = bytes.dropFirst(6)
+        var entries: [[UInt8]] = []
+        while let first = rest.first, first != 0xFF {
+            let after = rest.dropFirst()
+            let header: Int
+            var length = 0
+            switch first {
+            case 0..<0x80: header = 1
+            case 0x80..<0xC0: (header, length) = (1, Int(first & 0x3F))
+            case 0xC0..<0xE0: header = 2
+            case 0xE0..<0xF0: (header, length) = (2, Int(first & 0x0F) << 8 | Int(after.first ?? 0))
+            case 0xF0: (header, length) = (5, after.prefix(4).reversed().reduce(0) { $0 << 8 | Int($1) })
+            case 0xF1...0xF4: header = first == 0xF4 ? 9 : Int(first - 0xF1) + 3
+            default: return nil
+            }
+            switch first {
+            case 0..<0x80: entries.append(decimal([first], bits: 8))
+            case 0xC0..<0xE0: entries.append(decimal([after.first ?? 0, first & 0x1F], bits: 13))
+            case 0xF1...0xF4: entries.append(decimal(after.prefix(header - 1), bits: 8 * (header - 1)))
+            default: entries.append(Array(rest.dropFirst(header).prefix(length)))
+            }
+            rest = rest.dropFirst(BlobReader.listpackLength(ofEntry: header + length))
+        }
+        return rest.count == 1 ? entries : nil
+    }
+
+    /// A signed little-endian number, as the text that a client would get.
+    private static func decimal(_ bytes: ArraySlice<UInt8>, bits: Int) -> [UInt8] {
+        let value = bytes.reversed().reduce(0) { $0 &<< 8 | Int($1) }
+        return Array(String((value &<< (64 - bits)) >> (64 - bits)).utf8)
+    }
+}

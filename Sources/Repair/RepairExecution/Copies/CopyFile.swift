@@ -1,0 +1,133 @@
+import Foundation
+import RESP
+package import RepairPlanning
+
+/// A saved copy: commands in RESP, so that a server can also load it as an AOF.
+///
+///     ECHO "rcdoctor-copy {node and cluster, as JSON}"
+///     FUNCTION LOAD code                      for each library
+///     SELECT number                           for each database, followed by
+///     RESTORE key expiry payload ABSTTL       for each key
+///     ECHO "rcdoctor-copy-end NUMBER-OF-KEYS"
+///
+/// Copies of 1.0.0 have only SELECT and RESTORE.
+package struct CopyFile: Sendable {
+    /// Whose data it holds.
+    package struct Origin: Sendable, Codable {
+        package let node: String
+        package let cluster: ClusterIdentity
+    }
+
+    struct Key: Sendable {
+        let database: Int
+        var name: [UInt8]
+        /// Unix time in milliseconds; 0 for none.
+        let expiry: Int
+        let payload: [UInt8]
+    }
+
+    private static let startMark = "rcdoctor-copy "
+    private static let endMark = "rcdoctor-copy-end "
+
+    static func start(_ origin: Origin) throws -> RESPCommand {
+        RESPCommand("ECHO", .text(startMark + String(decoding: try JSONEncoder().encode(origin), as: UTF8.self)))
+    }
+
+    static func end(keys: Int) -> RESPCommand { RESPCommand("ECHO", .text("\(endMark)\(keys)")) }
+
+    let path: String
+    /// Nil for a copy of 1.0.0, which has no end mark either.
+    package private(set) var origin: Origin?
+    /// The code of each function library.
+    private(set) var libraries: [String] = []
+
+    /// Reads the whole file once.
+    ///
+    /// - Throws: `JournalError` if it can't be read, is cut short, or is not a saved copy.
+    package init(path: String) throws {
+        self.path = path
+        var reader = try Reader(path: path)
+        var (count, declared) = (0, Int?.none)
+        while let entry = try reader.next() {
+            guard declared == nil else { throw reader.damage }
+            switch entry {
+            case .key: count += 1
+            case .library(let code): libraries.append(code)
+            case .mark(let text) where text.hasPrefix(Self.endMark): declared = Int(text.dropFirst(Self.endMark.count))
+            case .mark(let text):
+                origin = try? JSONDecoder().decode(Origin.self, from: Data(text.dropFirst(Self.startMark.count).utf8))
+                if origin == nil { throw reader.damage }
+            }
+        }
+        guard origin == nil ? count > 0 : declared == count else { throw reader.damage }
+    }
+
+    /// Reads the entries of a file in order, in bounded memory.
+    struct Reader {
+        enum Entry {
+            case key(Key)
+            case library(String)
+            case mark(String)
+        }
+
+        let damage: JournalError
+        private let file: FileHandle
+        private var parser = RESPParser(limits: .server)
+        private var database = 0
+
+        init(path: String) throws {
+            guard let file = FileHandle(forReadingAtPath: path) else {
+                throw JournalError("\(path) can't be read. Give the path that rcdoctor fix printed.")
+            }
+            self.file = file
+            damage = JournalError(
+                "\(path) is not a complete copy that rcdoctor fix has saved. If it was copied here, copy it again."
+            )
+        }
+
+        mutating func next() throws -> Entry? {
+            while let words = try command() {
+                func text(_ index: Int) -> String { String(decoding: words[index], as: UTF8.self) }
+                switch (text(0), words.count) {
+                case ("RESTORE", 5):
+                    guard let expiry = Int(text(2)) else { throw damage }
+                    return .key(Key(database: database, name: words[1], expiry: expiry, payload: words[3]))
+                case ("FUNCTION", 3): return .library(text(2))
+                case ("ECHO", 2): return .mark(text(1))
+                case ("SELECT", 2):
+                    guard let number = Int(text(1)) else { throw damage }
+                    database = number
+                default: throw damage
+                }
+            }
+            return nil
+        }
+
+        /// The next keys, up to 200 or a megabyte; empty at the end.
+        mutating func keys() throws -> [Key] {
+            var (keys, bytes) = ([Key](), 0)
+            while keys.count < 200, bytes < 1 << 20, let entry = try next() {
+                guard case .key(let key) = entry else { continue }
+                keys.append(key)
+                bytes += key.payload.count
+            }
+            return keys
+        }
+
+        private mutating func command() throws -> [[UInt8]]? {
+            while true {
+                let value: RESPValue?
+                do { value = try parser.nextValue() } catch { throw damage }
+                if let value {
+                    guard let words = value.array?.compactMap(\.bytes), !words.isEmpty else { throw damage }
+                    return words
+                }
+                guard let chunk = try file.read(upToCount: 1 << 20), !chunk.isEmpty else {
+                    guard parser.pendingBytes == 0 else { throw damage }
+                    return nil
+                }
+                parser.append(chunk)
+            }
+        }
+    }
+}

@@ -1,0 +1,31 @@
+import ClusterModel
+package import Examination
+import Nodes
+
+/// The nodes that a plan, a journal or a saved copy was made for: others may have the same addresses later.
+package struct ClusterIdentity: Sendable, Hashable, Codable {
+    package let targets: [String]
+    /// Node ids; outside of a cluster run ids, and replication ids, which outlast the restart of one server.
+    package let members: [String]
+
+    package init(targets: [String], members: [String]) {
+        self.targets = targets
+        self.members = members
+    }
+
+    package init(_ examination: Examination) {
+        let ids = examination.sample.nodes.flatMap { node -> [String?] in
+            guard node.nodes == nil else { return [node.id?.text] }
+            return [node.id?.text, node.info?["master_replid"], node.info?["master_replid2"]]
+        }
+        self.init(
+            targets: examination.targets,
+            members: Set(ids.compactMap(\.self).filter { $0.contains { $0 != "0" } }).sorted()
+        )
+    }
+
+    /// Whether the nodes that answer now are provably others.
+    package func isReplaced(in examination: Examination) -> Bool {
+        !members.isEmpty && Set(members).isDisjoint(with: ClusterIdentity(examination).members)
+    }
+}

@@ -1,0 +1,65 @@
+import ClusterModel
+import Foundation
+import RuleFormat
+import TestSupport
+import Testing
+
+@testable import RepairPlanning
+
+@Suite struct ActionGoldenTests {
+    private static let id = String(repeating: "a", count: 40)
+    private static let commands = [
+        "CONFIG SET slowlog-max-len 128", "CONFIG SET masterauth PASSWORD", "CONFIG SET maxmemory BYTES",
+        "CONFIG SET requirepass PASSWORD", "CONFIG SET appendonly yes", "CONFIG REWRITE", "ACL SETUSER NAME RULES",
+        "ACL DELUSER NAME", "ACL SAVE", "SENTINEL SET GROUP NAME VALUE", "SENTINEL RESET GROUP",
+        "SENTINEL FAILOVER GROUP",
+        "REPLICAOF NO ONE", "REPLICAOF host 6379", "FAILOVER TO host 6379 TIMEOUT 10000", "CLUSTER FAILOVER",
+        "CLUSTER REPLICATE \(id)", "CLUSTER MEET host 6379", "CLUSTER FORGET \(id)", "CLUSTER RESET",
+        "CLUSTER ADDSLOTS 1",
+        "CLUSTER ADDSLOTSRANGE 1 2", "CLUSTER DELSLOTS 1", "CLUSTER FLUSHSLOTS", "CLUSTER SETSLOT 1 NODE \(id)",
+        "CLUSTER SETSLOT 1 IMPORTING \(id)", "CLUSTER SETSLOT 1 STABLE", "CLUSTER SET-CONFIG-EPOCH 1",
+        "CLUSTER BUMPEPOCH",
+        "CLUSTER SAVECONFIG", "CLIENT UNPAUSE", "SCRIPT KILL", "SCRIPT FLUSH ASYNC", "FUNCTION LOAD CODE",
+        "FUNCTION DELETE NAME", "FLUSHALL", "SHUTDOWN",
+    ].map { $0.split(separator: " ").map { CommandWord.text(String($0)) } }
+
+    @Test("each command is a known action, and the same again after a journal has held it")
+    func roundTrip() throws {
+        for words in Self.commands {
+            let action = Action(words)
+            #expect(action.words == words && action != .unknown(words))
+            #expect(try JSONDecoder().decode(Action.self, from: JSONEncoder().encode(action)) == action)
+        }
+    }
+
+    @Test("the table in docs/repair.md is that of the code; make golden updates it")
+    func table() throws {
+        let node = SlotMove.Party(node: "h:1", id: try #require(NodeID(Self.id)), host: "h", port: 1)
+        let edit = FileStep(rule: "", finding: "", title: "", file: "", edit: .set(name: "", value: ""), risk: .safe)
+        let server = ServerStart(program: "", config: "", folder: "")
+        let others: [(String, Action)] = [
+            ("move slots or keys", .move(SlotMove(.slots, slots: .all, source: node, target: node))),
+            ("edit a config file", .machine(.edit(edit, backup: nil))), ("start a server", .machine(.start(server))),
+            ("stop a server", .machine(.stop(server))), ("save a copy", .saveCopy),
+            ("any other command: destructive", .unknown([])),
+        ]
+        let rows = (Self.commands.map { ("`\($0.shown.replacing(Self.id, with: "ID"))`", Action($0)) } + others).map {
+            name,
+            action in
+            let marks = [Action.Effects.data, .access, .roles, .files].map {
+                action.effects.contains($0) ? " x |" : " |"
+            }
+            return "| \(name) |\(marks.joined())\n"
+        }
+        let file = try ProjectFolder.url().appending(path: "docs/repair.md")
+        let page = try String(contentsOf: file, encoding: .utf8)
+        let head = "| action | data | access | roles | files |\n|---|---|---|---|---|\n"
+        let start = try #require(page.firstRange(of: head)).upperBound
+        let end = page[start...].firstRange(of: "\n\n").map { page.index(after: $0.lowerBound) } ?? page.endIndex
+        if ProcessInfo.processInfo.environment["RCDOCTOR_UPDATE_GOLDEN"] != nil {
+            try (page[..<start] + rows.joined() + page[end...]).write(to: file, atomically: true, encoding: .utf8)
+        } else {
+            #expect(page[start..<end] == rows.joined())
+        }
+    }
+}
