@@ -104,6 +104,7 @@ histories: $(if $(RCDOCTOR),,build) ## random faults, then a repair that must do
 	.ci/install iproute2 nftables
 	$(if $(findstring --servers,$(HISTORIES)),,.ci/servers)
 	Benchmarks/histories/run $(if $(SHORT),--seeds 1-2) $(HISTORIES)
+	$(if $(HISTORIES),,Benchmarks/histories/run --events lost $(if $(SHORT),--seeds 1-2))
 
 # The second server has several databases in cluster mode.
 chaos: export RCDOCTOR_TEST_CHAOS = $(if $(SHORT),1,10)
@@ -138,6 +139,7 @@ bench: ## a release build beside redis-cli, tcpdump and tshark
 	Benchmarks/scan-thousand-nodes
 	Benchmarks/read-capture
 	Benchmarks/move-slots
+	Benchmarks/repair-wide-damage
 	Benchmarks/list-keys
 
 baseline: ## a release build of 1.0.0, to compare with

@@ -99,9 +99,9 @@ let modules: [Target] = [
     module("Diagnose/Examination", uses: ["Hosts", "Pastes", "Capture", "Derivations", "Diagnosis"]),
     module("Diagnose/RuleLoading", uses: ["StockRules", "RuleCompiler", "Examination"]),
 
-    module("Repair/RepairPlanning", uses: ["Examination"]),
+    module("Repair/Upgrade", uses: ["ClusterModel"]),
+    module("Repair/RepairPlanning", uses: ["Examination", "Upgrade"]),
     module("Repair/RepairExecution", uses: ["RepairPlanning"]),
-    module("Repair/Upgrade", uses: ["Facts"]),
 
     module(
         "Present/Reports",
@@ -162,7 +162,6 @@ let testTargets: [Target] = [
     tests("Diagnose/RulesTests", uses: ["Rules", "SampleCluster"]),
     tests("Diagnose/SymptomsTests", uses: ["StockRules", "Symptoms", "TestSupport"]),
     tests("Repair/RepairTests", uses: ["RepairExecution", "TestSupport", "SampleCluster"]),
-    tests("Repair/UpgradeTests", uses: ["Upgrade"]),
     tests("Present/ReportsTests", uses: ["Reports", "TestSupport", "SampleCluster"]),
     tests("Present/WatchTests", uses: ["Watch", "TestSupport", "SampleCluster"]),
     tests("CLI/CommandsTests", uses: ["CommandSupport"]),

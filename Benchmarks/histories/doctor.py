@@ -43,7 +43,7 @@ def fix(deployment, program, seconds, path):
 def printed_commands(text):
     """Each line, once, that is a redis-cli command for a server or a loop of them, and whether it is ready to run."""
     lines = [line.split("   ")[0] for line in map(str.strip, re.sub(r" *\\\n *", " ", text).splitlines())]
-    return {line: set(re.findall(r"\b[A-Z][A-Z_]+\b|<[\w .-]+>|…", line)) <= KEYWORDS for line in lines
+    return {line: set(re.findall(r"\b[A-Z][A-Z0-9_]+\b|<[\w .-]+>|…", line)) <= KEYWORDS for line in lines
             if re.match(r"(for .+; do )?redis-cli .*(-u |-h |\d:\d)", line)}
 
 

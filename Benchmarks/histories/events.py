@@ -78,10 +78,13 @@ def needs_node(kind):
 
 
 def draw(seed, mix):
-    """`mix` is "accidents", "choices" or "all". A seed has the same deployment in each of them."""
+    """`mix` is "accidents", "choices", "lost" or "all". A seed has the same deployment in each of them."""
     history, rng = draw_accidents(seed), random.Random(f"{seed}/people")
     if mix == "accidents":
         return history
+    if mix == "lost":  # Only what leaves all servers running, and the copies unequal.
+        kept = [event for event in history.events if event.kind in ("write", "delete", "cut", "failover", "break-login")]
+        return history._replace(events=kept)
     shards = 3 if history.topology == "cluster" else 1
     shard = range(history.nodes)[history.events[0].node % shards::shards]
 

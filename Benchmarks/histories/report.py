@@ -6,7 +6,7 @@ from collections import Counter
 import events
 
 CHANGES = ("choice changed", "second fix changed", "second status")
-HARMS = ("lost", "resurrected", "altered", "access widened", "locked out", *CHANGES)
+HARMS = ("lost", "resurrected", "altered", "access widened", "locked out", "not served", "two masters", *CHANGES)
 REMARKS = ("saved only", "stranded", "deletion had no copy", "excused", "excused, gone early", "not repeated")
 
 

@@ -14,7 +14,9 @@ sql: |
         AND (m.flavour = 'redis' OR m.version_num < 90100 OR e.kind IS NOT NULL OR k.node IS NOT NULL) AS unreadable,
       CASE WHEN m.version_num / 100 > r.version_num / 100
         OR m.flavour <> r.flavour THEN NULLIF(a.replication_errors, 0) END AS rejected,
-      k.field_expires AS hashes
+      k.field_expires AS hashes,
+      -- Valkey 9 marks a slot migration in the stream. Older replicas reject the marks, and get all keys.
+      EXISTS (SELECT 1 FROM command_stat AS s WHERE s.node = l.master AND s.command = 'cluster|syncslots') AS marks
     FROM replica_link AS l
     JOIN node AS r ON r.node = l.node
     JOIN node AS m ON m.node = l.master
@@ -26,9 +28,10 @@ sql: |
     p.master_version AS master_version, p.replica_rdb AS replica_rdb, p.master_rdb AS master_rdb, p.text AS text,
     p.log AS log, p.rejected AS rejected, SUM(p.hashes) AS hashes,
     CASE WHEN p.status = 'down' THEN 'cannot_load'
+      WHEN p.rejected AND p.marks THEN 'marks'
       WHEN p.rejected THEN 'rejected'
       ELSE 'next_sync' END AS how,
-    CASE WHEN p.status = 'up' AND p.rejected IS NULL THEN 'warning' END AS severity
+    CASE WHEN p.status = 'up' AND (p.rejected IS NULL OR p.marks) THEN 'warning' END AS severity
   FROM pair AS p
   WHERE p.unreadable OR p.status = 'up' AND p.rejected
   GROUP BY p.replica
@@ -37,6 +40,7 @@ impact: "the replica can't keep a complete copy, and a failover to it loses what
 words:
   how:
     cannot_load: it cannot load the snapshot, and keeps requesting a full sync
+    marks: it has rejected commands, which may be only the markers of a slot migration
     rejected: it has rejected writes, and acknowledged them anyway
     next_sync: the link is up, but the next full sync will fail
 explain: |
@@ -155,3 +159,12 @@ tests:
         - { node: "h:9001", flavour: redis, version: 255.255.255, version_num: 2575755 }
         - { node: "h:9004", flavour: redis, version: 6.2.14, version_num: 60214, rdb_version: 9 }
     expect: []
+  - name: the markers of a slot migration
+    given:
+      replica_link: [{ node: "h:2", master: "h:1", status: up }]
+      node:
+        - { node: "h:1", flavour: valkey, version_num: 90100, rdb_version: 80 }
+        - { node: "h:2", flavour: redis, version_num: 70211, rdb_version: 11 }
+      activity: [{ node: "h:2", replication_errors: 2 }]
+      command_stat: [{ node: "h:1", command: "cluster|syncslots", calls: 4 }]
+    expect: [{ how: marks, severity: warning }]

@@ -372,6 +372,7 @@ replica-older-rdb-version:
   words:
     how:
       cannot_load: 它无法加载快照，并且一再请求全量同步
+      marks: 它拒绝过一些命令，但这些可能只是槽迁移的标记
       rejected: 它拒绝了一些写入，却仍然确认了它们
       next_sync: 链路正常，但下一次全量同步会失败
   explain: "全量同步传输的是 RDB，而 RDB 有版本号：Redis 4.0 为 8，5 和 6 为 9，7.0 为 10，7.2 和 Valkey 8 及以前为 11，7.4 到 8.4 为 12，8.6 为 13，\

@@ -6,11 +6,12 @@ key: [node, slot, keys_here, keys_there]
 subjects: [node, peer]
 confirm: 2s
 sql: |
-  SELECT o.node AS node, o.slot AS slot, o.peer AS peer, o.peer_id AS peer_id, o.keys_here AS keys_here,
+  SELECT o.node AS node, MIN(o.slot) AS slot, GROUP_CONCAT(o.slot) AS slots, COUNT(*) AS slot_count,
+    o.peer AS peer, o.peer_id AS peer_id, SUM(o.keys_here) AS keys_here,
     -- Redirected clients create keys at the target, whether or not anything moves.
-    IIF(a.calls > 0, NULL, o.keys_there) AS keys_there, o.keys_there AS target_keys,
+    IIF(a.calls > 0, NULL, SUM(o.keys_there)) AS keys_there, SUM(o.keys_there) AS target_keys,
     s.id AS node_id, p.host AS peer_host, p.port AS peer_port, IIF(t.difference > 0, 'error', NULL) AS severity,
-    IIF(c.node IS NULL, NULL, 'migrate_disabled') AS "case"
+    CASE WHEN c.node IS NOT NULL THEN 'migrate_disabled' WHEN COUNT(*) > 1 THEN 'many' END AS "case"
   FROM open_slot AS o
   JOIN node AS s ON s.node = o.node AND s.role = 'master'
   LEFT JOIN missing_command AS c ON c.node = o.node AND c.command = 'migrate'
@@ -19,6 +20,7 @@ sql: |
   LEFT JOIN node AS p ON p.node = o.peer
   -- The key counts are part of the key: a move that continues is another finding in the second scan.
   WHERE o.direction = 'migrating' AND o.partner_open = 1 AND o.keys_here IS NOT NULL AND o.keys_there IS NOT NULL
+  GROUP BY o.node, o.peer_id
 message: "slot {slot} is migrating from {node:node} to {peer:node}, but no keys are moving"
 impact: "clients pay a second round trip for its keys (ASK), and multi-key commands on it fail with TRYAGAIN"
 explain: |
@@ -30,7 +32,7 @@ symptom_of: [migration]
 explains: [clients/ask-tryagain-storm]
 evidence:
   - { source: "{node:node} CLUSTER NODES", text: "[{slot}->-{peer_id}]" }
-  - { source: "CLUSTER COUNTKEYSINSLOT {slot}", text: "{keys_here} on {node}, {target_keys} on {peer}" }
+  - { source: "CLUSTER COUNTKEYSINSLOT {slots:slots}", text: "{keys_here} on {node}, {target_keys} on {peer}" }
 falsepositives:
   - "A reshard is running: the numbers change between samples."
   - "A very big key is in transit, which takes seconds."
@@ -50,6 +52,9 @@ fix:
         redis-cli -u redis://{peer} CLUSTER SETSLOT {slot} STABLE
         redis-cli -u redis://{node} CLUSTER SETSLOT {slot} STABLE
 cases:
+  many:
+    message: >-
+      {slot_count:number} slots are migrating from {node:node} to {peer:node}, but no keys are moving: {slots:slots}
   migrate_disabled:
     message: >-
       slot {slot} is migrating from {node:node} to {peer:node}, but no keys are moving: MIGRATE is disabled there
@@ -104,3 +109,12 @@ tests:
         - { node: "h:1", kind: slots-open, slots: "5", text: x }
         - { node: "h:9", kind: other, slots: "5", text: x }
     expect: [{ case: reported, node: "h:1" }]
+  - name: several slots are one finding
+    given:
+      open_slot:
+        - { node: "h:1", slot: 42, direction: migrating, peer_id: bb, peer: "h:2", partner_open: 1, keys_here: 2,
+            keys_there: 1 }
+        - { node: "h:1", slot: 44, direction: migrating, peer_id: bb, peer: "h:2", partner_open: 1, keys_here: 2,
+            keys_there: 1 }
+      node: [{ node: "h:1", role: master }]
+    expect: [{ case: many, slot: 42, slots: "42,44", keys_here: 4 }]

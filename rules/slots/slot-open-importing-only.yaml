@@ -6,8 +6,10 @@ key: [node, slot]
 subjects: [node, peer]
 confirm: 2s
 sql: |
-  SELECT o.node AS node, o.slot AS slot, o.peer AS peer, o.peer_id AS peer_id, COALESCE(o.owner, o.peer) AS owner,
-    w.host AS owner_host, w.port AS owner_port, o.keys_here AS keys_here, o.keys_there AS keys_there
+  SELECT o.node AS node, MIN(o.slot) AS slot, GROUP_CONCAT(o.slot) AS slots, COUNT(*) AS slot_count,
+    o.peer AS peer, o.peer_id AS peer_id, COALESCE(o.owner, o.peer) AS owner,
+    w.host AS owner_host, w.port AS owner_port, SUM(o.keys_here) AS keys_here, SUM(o.keys_there) AS keys_there,
+    IIF(COUNT(*) > 1, 'many', NULL) AS "case"
   FROM open_slot AS o
   JOIN node AS n ON n.node = o.node AND n.role = 'master'
   LEFT JOIN node AS w ON w.node = COALESCE(o.owner, o.peer)
@@ -16,6 +18,7 @@ sql: |
     AND (SELECT COUNT(*) FROM (
       SELECT 1 FROM open_slot AS a WHERE a.node = o.node AND a.direction = 'importing' LIMIT 200
     )) < 200
+  GROUP BY o.node, o.peer_id, o.owner
 message: "slot {slot} on {node:node} is half open: importing from {peer:node}, which is not migrating it"
 impact: "keys of the slot on {node:node} are unreachable for clients; resharding stops at this slot"
 explain: |
@@ -30,7 +33,7 @@ explains: [clients/ask-tryagain-storm]
 evidence:
   - { source: "{node:node} CLUSTER NODES", text: "[{slot}-<-{peer_id}]" }
   - { source: "{peer:node} CLUSTER NODES", text: "nothing about slot {slot}" }
-  - { source: "CLUSTER COUNTKEYSINSLOT {slot}", text: "{keys_here} on {node}, {keys_there} on {peer}" }
+  - { source: "CLUSTER COUNTKEYSINSLOT {slots:slots}", text: "{keys_here} on {node}, {keys_there} on {peer}" }
 falsepositives:
   - "A reshard is running: both sides are open, or one of them for an instant at the start and the end."
   - "The other side could not be asked, so nobody knows whether it is open."
@@ -53,6 +56,11 @@ fix:
         redis-cli -u redis://{node} CLUSTER SETSLOT {slot} STABLE
       With a password, write AUTH PASSWORD before KEYS. BUSYKEY means that the owner has a key of that name too: compare
       both copies before one is overwritten with REPLACE.
+cases:
+  many:
+    message: >-
+      {slot_count:number} slots on {node:node} are half open, importing from {peer:node}, which is not migrating them:
+      {slots:slots}
 tests:
   - name: the importing half is left over
     given:
@@ -100,3 +108,10 @@ tests:
       open_slot: [{ node: "h:9004", slot: 42, direction: importing, peer_id: aa, peer: "h:9001", partner_open: 0 }]
       node: [{ node: "h:9004", role: replica }]
     expect: []
+  - name: several slots are one finding
+    given:
+      open_slot:
+        - { node: "h:1", slot: 42, direction: importing, peer_id: bb, peer: "h:2", partner_open: 0, keys_here: 2 }
+        - { node: "h:1", slot: 44, direction: importing, peer_id: bb, peer: "h:2", partner_open: 0, keys_here: 2 }
+      node: [{ node: "h:1", role: master }]
+    expect: [{ case: many, slot: 42, slots: "42,44", keys_here: 4 }]

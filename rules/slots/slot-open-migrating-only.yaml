@@ -6,11 +6,14 @@ key: [node, slot]
 subjects: [node, peer]
 confirm: 2s
 sql: |
-  SELECT o.node AS node, o.slot AS slot, o.peer AS peer, o.peer_id AS peer_id, n.id AS node_id,
-    o.keys_here AS keys_here, o.keys_there AS keys_there
+  SELECT o.node AS node, MIN(o.slot) AS slot, GROUP_CONCAT(o.slot) AS slots, COUNT(*) AS slot_count,
+    o.peer AS peer, o.peer_id AS peer_id, n.id AS node_id,
+    SUM(o.keys_here) AS keys_here, SUM(o.keys_there) AS keys_there,
+    IIF(COUNT(*) > 1, 'many', NULL) AS "case"
   FROM open_slot AS o
   JOIN node AS n ON n.node = o.node AND n.role = 'master'
   WHERE o.direction = 'migrating' AND o.partner_open = 0 AND o.peer IS NOT NULL
+  GROUP BY o.node, o.peer_id
 message: "slot {slot} on {node:node} is half open: migrating to {peer:node}, which is not importing it"
 impact: >-
   requests for keys missing here get ASK and then fail at {peer:node}; resharding and redis-cli --cluster fix stop at
@@ -25,7 +28,7 @@ explains: [clients/ask-tryagain-storm]
 evidence:
   - { source: "{node:node} CLUSTER NODES", text: "[{slot}->-{peer_id}]" }
   - { source: "{peer:node} CLUSTER NODES", text: "nothing about slot {slot}" }
-  - { source: "CLUSTER COUNTKEYSINSLOT {slot}", text: "{keys_here} on {node}, {keys_there} on {peer}" }
+  - { source: "CLUSTER COUNTKEYSINSLOT {slots:slots}", text: "{keys_here} on {node}, {keys_there} on {peer}" }
 falsepositives:
   - "A reshard is running: both sides are open, or one of them for an instant at the start and the end."
   - "The other side could not be asked, so nobody knows whether it is open."
@@ -47,6 +50,11 @@ fix:
       CLUSTER GETKEYSINSLOT {slot} 100 and MIGRATE for these keys until none is left, and then
         redis-cli -u redis://{peer} CLUSTER SETSLOT {slot} NODE {peer_id}
         redis-cli -u redis://{node} CLUSTER SETSLOT {slot} NODE {peer_id}
+cases:
+  many:
+    message: >-
+      {slot_count:number} slots on {node:node} are half open, migrating to {peer:node}, which is not importing them:
+      {slots:slots}
 tests:
   - name: somebody set one side only
     given:
@@ -61,7 +69,7 @@ tests:
         - { node: "h:9001", slot: 42, direction: migrating, peer_id: bb, peer: "h:9002", partner_open: 0 }
         - { node: "h:9001", slot: 43, direction: migrating, peer_id: bb, peer: "h:9002", partner_open: 0 }
       node: [{ node: "h:9001", id: aa, role: master }]
-    expect: [{ slot: 42, keys_there: null }, { slot: 43 }]
+    expect: [{ slots: "42,43", keys_there: null }]
   - name: a reshard is running, both sides are open
     given:
       open_slot:
@@ -89,3 +97,10 @@ tests:
       open_slot: [{ node: "h:9004", slot: 42, direction: migrating, peer_id: bb, peer: "h:9002", partner_open: 0 }]
       node: [{ node: "h:9004", role: replica }]
     expect: []
+  - name: several slots are one finding
+    given:
+      open_slot:
+        - { node: "h:1", slot: 42, direction: migrating, peer_id: bb, peer: "h:2", partner_open: 0, keys_here: 2 }
+        - { node: "h:1", slot: 44, direction: migrating, peer_id: bb, peer: "h:2", partner_open: 0, keys_here: 2 }
+      node: [{ node: "h:1", role: master }]
+    expect: [{ case: many, slot: 42, slots: "42,44", keys_here: 4 }]

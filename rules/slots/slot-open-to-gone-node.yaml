@@ -6,13 +6,16 @@ key: [node, slot]
 subjects: { node: node, peer: node }
 confirm: 2s
 sql: |
-  SELECT o.node AS node, o.slot AS slot, o.direction AS direction, o.peer_id AS peer_id, o.peer AS peer,
-    o.keys_here AS keys_here, o.owner AS owner, p.state AS peer_state
+  SELECT o.node AS node, MIN(o.slot) AS slot, GROUP_CONCAT(o.slot) AS slots, COUNT(*) AS slot_count,
+    o.direction AS direction, o.peer_id AS peer_id, o.peer AS peer,
+    SUM(o.keys_here) AS keys_here, o.owner AS owner, p.state AS peer_state,
+    IIF(COUNT(*) > 1, 'many', NULL) AS "case"
   FROM open_slot AS o
   JOIN node AS n ON n.node = o.node AND n.role = 'master'
   LEFT JOIN node AS p ON p.node = o.peer
   LEFT JOIN member AS m ON m.id = o.peer_id
   WHERE o.peer IS NULL OR p.state = 'refused' OR (m.answered = 0 AND m.fail_votes * 2 > m.observers)
+  GROUP BY o.node, o.peer_id, o.direction, o.owner
 message: "slot {slot} on {node:node} is {direction}, and the other side, {peer_id}, is gone"
 impact: "keys that had moved are unreachable, and resharding stops at this slot"
 explain: |
@@ -23,7 +26,7 @@ symptom_of: [migration]
 explains: [clients/ask-tryagain-storm]
 evidence:
   - { source: "{node:node} CLUSTER NODES", text: "{direction} {slot}, other side {peer_id} ({peer})" }
-  - { source: "CLUSTER COUNTKEYSINSLOT {slot}", text: "{keys_here} on {node}" }
+  - { source: "CLUSTER COUNTKEYSINSLOT {slots:slots}", text: "{keys_here} on {node}" }
 falsepositives:
   - "The other side is alive and refuses rcdoctor's password: then it is not gone."
   - "A failover of the other side is running."
@@ -36,6 +39,10 @@ fix:
       If the other node may come back with its data, start it and let the move finish.
       If no key had moved yet, or you accept losing its data, close the slot here (it belongs to {owner}):
         redis-cli -u redis://{node} CLUSTER SETSLOT {slot} STABLE
+cases:
+  many:
+    message: >-
+      {slot_count:number} slots on {node:node} are {direction}, and the other side, {peer_id}, is gone: {slots:slots}
 tests:
   - name: the target was removed
     given:
@@ -61,3 +68,10 @@ tests:
       node: [{ node: "h:9001", state: answered, role: master }, { node: "h:9002", role: master, state: answered }]
       member: [{ id: aa, node: "h:9001", answered: 1, fail_votes: 0, observers: 5 }]
     expect: []
+  - name: several slots are one finding
+    given:
+      open_slot:
+        - { node: "h:1", slot: 42, direction: migrating, peer_id: bb, keys_here: 2 }
+        - { node: "h:1", slot: 44, direction: migrating, peer_id: bb, keys_here: 2 }
+      node: [{ node: "h:1", role: master }]
+    expect: [{ case: many, slot: 42, slots: "42,44", keys_here: 4 }]

@@ -7,9 +7,12 @@ key: [slots]
 subjects: { owner: node, slots: slots }
 confirm: 2s
 sql: |
-  SELECT g.slots AS slots, g.slot_count AS slot_count, g.owner AS owner, g.owner_reason AS owner_reason, g.keys AS keys
+  SELECT GROUP_CONCAT(g.slots) AS slots, SUM(g.slot_count) AS slot_count, g.owner AS owner,
+    g.owner_reason AS owner_reason, SUM(g.keys) AS keys
   FROM slot_gap AS g
   WHERE EXISTS (SELECT 1 FROM member AS m WHERE m.slot_count > 0)
+  -- One row for all gaps, with the owner of the largest.
+  GROUP BY '' HAVING MAX(g.slot_count) > 0
 message: "{slot_count:plural(slot has|slots have)} no owner: {slots:slots}"
 impact: >-
   keys of these slots can be neither read nor written; unless cluster-require-full-coverage is no, the whole cluster
@@ -31,7 +34,7 @@ breaks: [service]
 explains: [slots/partial-coverage-served, slots/keys-in-unowned-slot, operations/manual-slot-edit-in-history]
 replaces: [traffic/slots-uncovered, traffic/slot-not-served]
 evidence:
-  - { source: "CLUSTER NODES of all nodes", text: "slots {slots}: in nobody's list" }
+  - { source: "CLUSTER NODES of all nodes", text: "slots {slots:slots}: in nobody's list" }
   - { source: "best evidence for an owner ({owner_reason})", text: "{owner}" }
 falsepositives:
   - "No node owns any slot: the cluster has not been formed yet."
@@ -147,13 +150,13 @@ tests:
       slot_gap: [{ slots: "42", slot_count: 1, owner: "h:9001", owner_reason: neighbours, keys: 3 }]
       member: [{ node: "h:9001", slot_count: 5460 }]
     expect: [{ slots: "42", slot_count: 1, owner: "h:9001", owner_reason: neighbours, keys: 3 }]
-  - name: two gaps, one without a trace of an owner
+  - name: two gaps are one finding
     given:
       slot_gap:
         - { slots: "42", slot_count: 1, owner: "h:9001", owner_reason: keys }
         - { slots: "100-199", slot_count: 100 }
       member: [{ node: "h:9001", slot_count: 16283 }]
-    expect: [{ slots: "42" }, { slots: "100-199", owner: null }]
+    expect: [{ slots: "42,100-199", slot_count: 101, owner: null }]
   - name: the cluster has not been formed
     given:
       slot_gap: [{ slots: "0-16383", slot_count: 16384 }]

@@ -171,6 +171,8 @@ slot-migration-interrupted:
       或者撤回；目标节点上有 {target_keys} 个键，要先迁回来：
       >
   cases:
+    many:
+      message: "{slot_count:number} 个槽正从 {node:node} 迁往 {peer:node}，但没有键在移动：{slots:slots}"
     migrate_disabled:
       message: "槽 {slot} 正从 {node:node} 迁往 {peer:node}，但没有键在移动：那里禁用了 MIGRATE（rename-command）"
     reported:
@@ -219,6 +221,9 @@ slot-open-importing-only:
       如果 {node} 持有该槽的键，关闭之前必须把它们交给属主 {owner}。列出它们，分批迁走直到没有剩余，再关闭：
       >
       有密码时，在 KEYS 之前写 AUTH PASSWORD。BUSYKEY 表示属主也有同名的键：用 REPLACE 覆盖之前先比较两份。
+  cases:
+    many:
+      message: "{node:node} 上有 {slot_count:number} 个槽半开，正从 {peer:node} 导入，而对方并没有迁出：{slots:slots}"
 slot-open-migrating-only:
   title: 一个槽半开：有节点在迁出，却没有节点在导入
   message: "{node:node} 上的槽 {slot} 半开：正迁往 {peer:node}，而对方并没有导入"
@@ -236,6 +241,9 @@ slot-open-migrating-only:
       第二条命令把剩下的键迁到 {peer} 并把槽交给它。手动做法是在 {node} 上执行 CLUSTER GETKEYSINSLOT {slot} 100，
       对这些键执行 MIGRATE，直到没有剩余，然后
       >
+  cases:
+    many:
+      message: "{node:node} 上有 {slot_count:number} 个槽半开，正迁往 {peer:node}，而对方并没有导入：{slots:slots}"
 slot-open-to-gone-node:
   title: 一个槽半开，另一侧的节点已不存在
   message: "{node:node} 上的槽 {slot} 处于 {direction}，而另一侧 {peer_id} 已不存在"
@@ -248,6 +256,9 @@ slot-open-to-gone-node:
       如果另一个节点可能带着数据回来，就启动它，让迁移完成。
       如果还没有键被迁走，或者放弃它的数据，就在这里关闭槽（它属于 {owner}）：
       >
+  cases:
+    many:
+      message: "{node:node} 上有 {slot_count:number} 个槽处于 {direction}，而另一侧 {peer_id} 已不存在：{slots:slots}"
 slot-owner-dropped:
   title: 属主不再声称拥有其他节点都认为属于它的槽
   message: "{node:node} 没有声称拥有 {slot_count:number} 个槽（{slots:slots}），而其他 {observers:number} 个节点都\

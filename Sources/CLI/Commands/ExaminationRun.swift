@@ -17,17 +17,22 @@ struct ExaminationRun {
     var access: ClusterAccess
     var book = RuleBook()
     var examinesHost = true
+    /// See `Examination.gone`.
+    var gone: Set<String>?
 
     /// Examines a running cluster.
     func examine(_ seeds: [Endpoint]) async throws -> Examination {
         var sources = sources(seeds)
         sources.measuresRates = true
-        return try await Self.examine(sources, book)
+        var examination = try await Self.examine(sources, book)
+        examination.gone = gone
+        return examination
     }
 
     /// Like `examine`, but during a repair, which handles interruptions itself.
     func rescan(_ seeds: [Endpoint]) async throws -> Examination {
-        let examination = try await book.examiner.examine(sources(seeds)) { Output.progress($0) }
+        var examination = try await book.examiner.examine(sources(seeds)) { Output.progress($0) }
+        examination.gone = gone
         try Self.requireAnswer(examination)
         return examination
     }

@@ -4,6 +4,7 @@ import Diagnosis
 import Examination
 import Foundation
 import Hosts
+import RepairPlanning
 import Reports
 import RuleFormat
 import RuleLoading
@@ -66,7 +67,7 @@ struct UpgradeCommand: AsyncParsableCommand {
         let examination = try await ExaminationRun.examine(sources, RuleBook(ruleFlags, language: words.language))
         var report = try Report(examination)
         report.language = words.language
-        let plan = try UpgradePlan(to: target, program: program, store: examination.store)
+        let plan = try UpgradePlanner.plan(to: target, program: program, examination)
         switch format {
         case .json: Output.result(try UpgradeJSON.data(report, plan))
         case .terminal:
@@ -74,7 +75,7 @@ struct UpgradeCommand: AsyncParsableCommand {
             style.language = words.language
             Output.result(UpgradeReport(report, plan, style: style, verbose: verbose).text)
         }
-        if examination.diagnosis.open.contains(where: { $0.severity >= .error }) {
+        if plan.isBlocked || examination.diagnosis.open.contains(where: { $0.severity >= .error }) {
             throw ExitCode(ExitStatus.findings.rawValue)
         }
     }

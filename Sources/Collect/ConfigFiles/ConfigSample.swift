@@ -74,8 +74,13 @@ package struct ConfigSample: Sendable {
 
     package func text(_ name: String) -> String? { last(name)?.directive.shownValue.flatMap { $0.isEmpty ? nil : $0 } }
 
-    /// Whether it has a password, users or an aclfile.
-    package var hasPassword: Bool { secret("requirepass") != nil || last("user") != nil || text("aclfile") != nil }
+    /// Whether its default user needs a password, or may need one by an aclfile.
+    package var hasPassword: Bool {
+        let users = lines.lines.filter { ConfigName.canonical($0.directive.name) == "user" }
+        let rules = users.compactMap { $0.directive.value.secret?.reveal().split(separator: " ") }
+        let isLocked = rules.contains { $0.first == "default" && !$0.contains("nopass") }
+        return secret("requirepass") != nil || isLocked || text("aclfile") != nil
+    }
 
     /// Nil where none is set.
     func secret(_ name: String) -> Secret? { last(name)?.directive.value.secret.flatMap { $0.isEmpty ? nil : $0 } }

@@ -31,6 +31,10 @@ package struct Examination: Sendable {
     package var hasCopies = false
     /// Index in the sample of each node that answered.
     package let places: [String: Int]
+    /// Keys of the slots that were counted, by node and slot.
+    package let slotKeys: [String: [Int: Int]]
+    /// Addresses of nodes that, as the operator says, will not come back with their data; nil if nothing was said.
+    package var gone: Set<String>?
     private let cache = Cache()
 
     private final class Cache: Sendable {
@@ -44,11 +48,14 @@ package struct Examination: Sendable {
 
     /// The copies of the data; if the store can't be read, none is known to contain another.
     package var copies: Copies {
-        cache.copies.withLock { known in
+        var copies = cache.copies.withLock { known in
             let copies = known ?? (try? store.read { try Copies($0) }) ?? Copies()
             known = copies
             return copies
         }
+        // Files that are in sight still count.
+        for node in gone ?? [] where copies[node].place == .unknown { copies[node].erase() }
+        return copies
     }
 
     package init(
@@ -70,6 +77,7 @@ package struct Examination: Sendable {
         self.targets = targets
         self.seconds = seconds
         self.snapshot = snapshot
+        slotKeys = sample.slotKeys.reduce(into: [:]) { $0[$1.node, default: [:]][$1.slot] = $1.keys }
         let answered = sample.nodes.indices.filter { sample.nodes[$0].state == .answered }
         places = Dictionary(answered.map { (sample.nodes[$0].name, $0) }) { first, _ in first }
     }

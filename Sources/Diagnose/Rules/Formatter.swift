@@ -1,3 +1,4 @@
+import ClusterModel
 package import Facts
 package import Localization
 import RuleFormat
@@ -74,6 +75,7 @@ package enum Formatter: Sendable, Hashable {
     }
 
     private static func slots(_ text: String, _ language: Language) -> String {
+        let text = SlotSet(text: text)?.description ?? text
         let ranges = text.split(separator: ",")
         guard ranges.count > 8 else { return text }
         let rest = ranges.count - 8

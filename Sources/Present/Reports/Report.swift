@@ -14,6 +14,8 @@ package struct Report: Sendable {
     package let toolVersion: String
     /// What can be done, by the id of the finding.
     package let fixes: [String: FixSummary]
+    /// What ends an outage that no repair does.
+    package var nextStep: NextStep?
     /// Where the snapshot was saved, if it was.
     package var snapshot: String?
     /// The facts, for the formats that draw.

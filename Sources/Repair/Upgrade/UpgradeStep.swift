@@ -25,6 +25,14 @@ package struct UpgradeStep: Sendable, Hashable {
     package let reason: Reason
     /// Commands for a shell, on the machine of the node.
     package let run: [String]
-    /// A command that ends when the next step may begin.
+    /// A command that ends when the next step may begin, or fails with a message at its deadline.
     package let wait: String
+
+    package init(kind: Kind, node: String, reason: Reason, run: [String], wait: String) {
+        self.kind = kind
+        self.node = node
+        self.reason = reason
+        self.run = run
+        self.wait = wait
+    }
 }

@@ -143,7 +143,7 @@ extension RealClusters {
                 ]
                 // Neither --yes nor leave is enough: the nodes must be named.
                 let unnamed = try await cluster.doctor(call)
-                #expect(unnamed.exit == 3 && unnamed.errors.contains("--confirm \(word)."), "\(unnamed.text)")
+                #expect(unnamed.exit == 3 && unnamed.errors.contains("--confirm \(word) "), "\(unnamed.text)")
                 let other = try await cluster.doctor(call + ["--confirm", start])
                 #expect(other.exit == 3 && other.errors.contains("is confirmed by \(word)"), "\(other.text)")
                 for replica in [shards[0].replicas[0], shards[1].replicas[0]] {

@@ -172,15 +172,15 @@ extension RealClusters {
             }
         }
 
-        @Test("a server whose password is not in its file is not started from that file")
-        func start() async throws {
+        @Test("a server whose password is not in its file is not started from that file", arguments: [true, false])
+        func start(wasScanned: Bool) async throws {
             try await DaemonGroup.with(pair) { group in
                 let file = "\(group.ports[0])/redis.conf"
                 try group.folder.write(
-                    (group.folder.read(file) ?? "").replacing(/requirepass .*\n/, with: ""),
+                    (group.folder.read(file) ?? "").replacing(/requirepass .*\n/, with: "user app on >other +ping\n"),
                     to: file
                 )
-                _ = try await group.doctor("scan")
+                if wasScanned { _ = try await group.doctor("scan") }
                 try await group.kill(0)
                 let fix = try await group.doctor("fix", "--apply", "--yes")
                 #expect(
@@ -284,7 +284,7 @@ extension RealClusters {
         }
 
         @Test(
-            "through tunnels, an announced address that we can't reach is no finding, and no server is sent to a tunnel"
+            "through tunnels, an announced address that we can't reach is not reported, and no server is sent to a tunnel"
         )
         func tunnels() async throws {
             let ports = try Ports.claim(6)

@@ -39,7 +39,7 @@ extension RealClusters {
                     ]
                 )
                 #expect(Set(upgrade.steps.filter { $0.action == "restart" }.map(\.node)) == Set(cluster.names))
-                #expect(upgrade.steps.allSatisfy { $0.wait.hasPrefix("until redis-cli -u redis://") })
+                #expect(upgrade.steps.allSatisfy { $0.wait.hasPrefix("timeout ") })
 
                 let scan = try await cluster.doctor(["scan", cluster.names[0], "-v"])
                 #expect(scan.text.contains("log events of the last few hours"), "\(scan.text)")

@@ -1,4 +1,5 @@
 import ClusterModel
+import Examination
 import Facts
 import RuleFormat
 import SampleCluster
@@ -7,9 +8,19 @@ import Testing
 @testable import RepairPlanning
 
 @Suite struct AddUncoveredSlotsTests {
-    private let row: [(String, FactValue)] = [
-        ("slots", .text("42-43")), ("owner", .text("127.0.0.1:9001")), ("owner_reason", .text("keys")),
-    ]
+    private func plan(
+        _ cluster: SampleCluster,
+        owners: [String?] = ["127.0.0.1:9001", "127.0.0.1:9001"],
+        slotKeys: [SlotKeysFact] = []
+    ) throws -> ProcedureResult {
+        let examining = try Examining(cluster, row: [("slots", .text("42-43"))], slotKeys: slotKeys)
+        try examining.examination.store.add(
+            zip(42..., owners).map {
+                SlotGapFact(firstSlot: $0, lastSlot: $0, slots: "\($0)", slotCount: 1, owner: $1, ownerReason: "keys")
+            }
+        )
+        return examining.plan(AddUncoveredSlots())
+    }
 
     private func cluster() throws -> SampleCluster {
         var cluster = try SampleCluster()
@@ -18,8 +29,8 @@ import Testing
     }
 
     @Test("the owner gets its slots back; every node must agree before and after")
-    func plan() throws {
-        let result = try Examining(cluster(), row: row).plan(AddUncoveredSlots())
+    func oneOwner() throws {
+        let result = try plan(cluster())
         let step = try #require(result.steps.first)
         #expect(result.steps.lines == ["9001: CLUSTER ADDSLOTS 42 43"] && result.advice.isEmpty)
         #expect(step.risk == .disruptive && step.title == "it holds keys in these slots")
@@ -34,7 +45,7 @@ import Testing
     func partialView() throws {
         var cluster = try cluster()
         cluster[9003].answers = false
-        let result = try Examining(cluster, row: row).plan(AddUncoveredSlots())
+        let result = try plan(cluster)
         #expect(result.steps.isEmpty)
         #expect(
             result.advice.first?.hasPrefix("slots 42-43: 127.0.0.1:9003 can't be queried and may own them.") == true
@@ -45,7 +56,7 @@ import Testing
     func silentReplica() throws {
         var cluster = try cluster()
         cluster[9006].answers = false
-        let result = try Examining(cluster, row: row).plan(AddUncoveredSlots())
+        let result = try plan(cluster)
         #expect(result.steps.count == 1 && result.steps[0].guards.count == 5)
     }
 
@@ -55,16 +66,22 @@ import Testing
             SlotKeysFact(node: "127.0.0.1:9002", slot: 43, keys: 1),
             SlotKeysFact(node: "127.0.0.1:9003", slot: 42, keys: 0),
         ]
-        let result = try Examining(cluster(), row: row, slotKeys: keys).plan(AddUncoveredSlots())
+        let result = try plan(cluster(), slotKeys: keys)
         #expect(
             result.steps.lines == ["9001: CLUSTER ADDSLOTS 42 43", "9002: MOVE KEYS-OF-SLOTS 43 TO 127.0.0.1:9001"]
         )
     }
 
+    @Test("all owners claim their slots before any waits for the others to hear of it")
+    func severalOwners() throws {
+        let result = try plan(cluster(), owners: ["127.0.0.1:9001", "127.0.0.1:9002"])
+        #expect(result.steps.lines == ["9001: CLUSTER ADDSLOTS 42", "9002: CLUSTER ADDSLOTS 43"])
+        #expect(result.steps.map(\.checks.count) == [1, 11])
+    }
+
     @Test("without an owner there is no step")
     func noOwner() throws {
-        let row: [(String, FactValue)] = [("slots", .text("42")), ("owner", .null)]
-        let result = try Examining(cluster(), row: row).plan(AddUncoveredSlots())
+        let result = try plan(cluster(), owners: [nil])
         #expect(result.steps.isEmpty && result.advice.isEmpty)
     }
 }

@@ -7,7 +7,7 @@ import Testing
 @testable import RepairPlanning
 
 @Suite struct CloseOpenSlotTests {
-    private let row: [(String, FactValue)] = [("node", .text("127.0.0.1:9001")), ("slot", .integer(10))]
+    private let row: [(String, FactValue)] = [("node", .text("127.0.0.1:9001")), ("slots", .text("10"))]
 
     private func cluster(_ mark: String) throws -> SampleCluster {
         var cluster = try SampleCluster()
@@ -24,8 +24,13 @@ import Testing
         let result = try Examining(cluster(mark), row: row, slotKeys: keys).plan(CloseOpenSlot())
         let step = try #require(result.steps.first)
         #expect(result.steps.lines == ["9001: CLUSTER SETSLOT 10 STABLE"] && step.risk == .safe)
-        #expect(step.guards == [Condition("127.0.0.1:9001", .slotOpen(10)), Condition(importer, .keysInSlot(10, 0))])
-        #expect(step.checks == [Condition("127.0.0.1:9001", .slotClosed(10))])
+        #expect(
+            step.guards == [
+                Condition("127.0.0.1:9001", .slotOpen(SlotSet(slots: [10]))),
+                Condition(importer, .keysInSlot(SlotSet(slots: [10]), 0)),
+            ]
+        )
+        #expect(step.checks == [Condition("127.0.0.1:9001", .slotClosed(SlotSet(slots: [10])))])
         #expect(step.undo?.words.shown == "CLUSTER SETSLOT 10 \(direction) \(try SampleCluster.id(9002).text)")
     }
 
@@ -47,7 +52,7 @@ import Testing
 
         var cluster = try SampleCluster()
         cluster[9002].openSlots = ["[10-<-\(try SampleCluster.id(9001).text)]"]
-        let other = [("node", FactValue.text("127.0.0.1:9002")), ("slot", .integer(10))]
+        let other = [("node", FactValue.text("127.0.0.1:9002")), ("slots", .text("10"))]
         let home = try Examining(cluster, row: other, slotKeys: there).plan(CloseOpenSlot())
         #expect(home.steps.lines == ["9002: MOVE KEYS-OF-SLOTS 10 TO 127.0.0.1:9001"])
         #expect(home.steps.first?.undo == nil && home.steps.first?.risk == .disruptive)

@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 import RuleFormat
 import SampleCluster
@@ -12,7 +13,7 @@ import Testing
         var cluster = try SampleCluster()
         cluster[port].openSlots = ["[10-\(mark)-\(gone)]"]
         let counted = keys.map { SlotKeysFact(node: "127.0.0.1:\($0)", slot: 10, keys: $1) }
-        let row: [(String, FactValue)] = [("node", .text("127.0.0.1:\(port)")), ("slot", .integer(10))]
+        let row: [(String, FactValue)] = [("node", .text("127.0.0.1:\(port)")), ("slots", .text("10"))]
         return try Examining(cluster, row: row, slotKeys: counted).plan(CloseOrphanedSlot()).steps
     }
 
@@ -31,6 +32,6 @@ import Testing
         #expect(migrating.lines == ["9001: CLUSTER SETSLOT 10 STABLE"] && migrating[0].guards.count == 3)
         let importing = try plan(9002, "<", keys: [9001: keys])
         #expect(importing.lines == ["9002: CLUSTER SETSLOT 10 STABLE"])
-        #expect(importing[0].guards.last == Condition("127.0.0.1:9002", .keysInSlot(10, 0)))
+        #expect(importing[0].guards.last == Condition("127.0.0.1:9002", .keysInSlot(SlotSet(slots: [10]), 0)))
     }
 }

@@ -56,7 +56,10 @@ import Testing
 
     @Test("keys are counted exactly")
     func keys() {
-        #expect(holds(.keysInSlot(5, 0), .integer(0)) && !holds(.keysInSlot(5, 0), .integer(1)))
+        #expect(
+            holds(.keysInSlot(SlotSet(slots: [5]), 0), .integer(0))
+                && !holds(.keysInSlot(SlotSet(slots: [5]), 0), .integer(1))
+        )
         #expect(holds(.noKeys, text("# Keyspace\r\n")))
         #expect(!holds(.noKeys, text("# Keyspace\r\ndb2:keys=7,expires=0,avg_ttl=0\r\n")))
     }
@@ -77,7 +80,10 @@ import Testing
             \(b) 127.0.0.1:9004@19004 slave \(a) 0 0 1 connected
             """
         )
-        #expect(holds(.slotOpen(5), view) && !holds(.slotClosed(5), view) && holds(.slotClosed(6), view))
+        #expect(
+            holds(.slotOpen(SlotSet(slots: [5])), view) && !holds(.slotClosed(SlotSet(slots: [5])), view)
+                && holds(.slotClosed(SlotSet(slots: [6])), view)
+        )
         let owned = SlotSet(range: 3...4)
         #expect(holds(.slotsBelong(owned, to: a), view) && !holds(.slotsBelong(owned, to: b), view))
         #expect(
@@ -95,8 +101,9 @@ import Testing
     func errors() throws {
         let id = try SampleCluster.id(9001)
         let kinds: [Condition.Kind] = [
-            .config(name: "masterauth", oneOf: [.text("")]), .linkUp, .keysInSlot(5, 0), .noKeys, .slotClosed(5),
-            .slotOpen(5),
+            .config(name: "masterauth", oneOf: [.text("")]), .linkUp, .keysInSlot(SlotSet(slots: [5]), 0), .noKeys,
+            .slotClosed(SlotSet(slots: [5])),
+            .slotOpen(SlotSet(slots: [5])),
             .slotsBelong(SlotSet(range: 1...2), to: id), .knows([id]), .follows(replica: id, master: id), .stateOK,
         ]
         for kind in kinds {

@@ -29,7 +29,9 @@ struct ApplyRun {
     private var language: Language { flags.words.language }
 
     mutating func apply(_ plan: RepairPlan, _ examination: Examination, _ seeds: [Endpoint]) async throws {
-        var plan = plan
+        var (plan, examination) = (plan, examination)
+        examining.gone = plan.gone.map { Set($0.addresses) }
+        examination.gone = examining.gone
         // What may lose data waits for a person, and the rest need not; a saved or confirmed plan runs as a whole.
         if plan.risk == .destructive, !confirmation.allowDestructive, confirmation.confirm == nil, next != nil,
             case let rest = plan.withoutDestructive(examination), !rest.steps.isEmpty
@@ -42,13 +44,19 @@ struct ApplyRun {
             )
             plan = rest
         }
+        // A refusal must not be a dead end.
+        if plan.risk == .destructive, !confirmation.allowDestructive, let next = plan.next {
+            Output.result(next.text(ReportWriter(flags: flags).style))
+        }
         try confirmation.ask(plan.steps, target: examination.targets.first)
         let folder = try RepairSession.stateFolder().appending(path: "journals")
         learnPasswords(examination)
         // Once the others forget an outsider's old id, no node may list it any more.
         let foreignNodes = examination.sample.nodes.filter { $0.state == .answered && $0.nodes?.nodes.count == 1 }
-        let seeds = seeds + foreignNodes.map(\.endpoint).filter { !seeds.contains($0) }
-        try await operate(examination, seeds) {
+        var known = seeds.filter { examining.gone?.contains($0.description) != true }
+        if known.isEmpty { known = examination.servers.prefix(1).map(\.endpoint) }
+        let seeds = known + foreignNodes.map(\.endpoint).filter { !known.contains($0) }
+        try await operate(examination, seeds) { [examination] in
             // Created under the locks, so that a refused run leaves no journal.
             let members = ClusterIdentity(examination).members
             return try Journal(in: folder, targets: examination.targets, members: members, tool: Version.text)
@@ -75,6 +83,7 @@ struct ApplyRun {
     mutating func resume(_ journal: Journal) async throws {
         let state = try ResumeRun.state(journal)
         let seeds = state.targets.compactMap { Endpoint($0) }
+        examining.gone = state.plan.gone.map { Set($0.addresses) }
         let examination = try await examining.examine(seeds)
         try state.cluster.require(in: examination, for: journal.path)
         learnPasswords(examination)

@@ -24,6 +24,7 @@ struct FixCommand: AsyncParsableCommand {
               rcdoctor fix ./redis-cluster        edits of config files, with backups
               rcdoctor fix --ssh                  also starts servers, on their machines
               rcdoctor fix --only RULE            one rule's part, choices included
+              rcdoctor fix --gone NODE,NODE       restore service without these nodes
               rcdoctor fix --resume               resume an interrupted repair
               rcdoctor fix --undo                 undo the last repair
               rcdoctor fix --restore COPY         bring back the keys of a saved copy
@@ -94,6 +95,11 @@ struct FixCommand: AsyncParsableCommand {
     )
     var only: String?
 
+    @Option(
+        help: ArgumentHelp("These nodes (addresses or ids) will not come back with their data.", valueName: "node,…")
+    )
+    var gone: String?
+
     @Flag(help: "Undo a repair, by default the last one.")
     var undo = false
 
@@ -137,8 +143,8 @@ struct FixCommand: AsyncParsableCommand {
         var options: [String] {
             let confirming = ["--apply", "--yes", "--allow", "--confirm"]
             return switch self {
-            case .show, .write: ["--only"]
-            case .apply: confirming + ["--only"]
+            case .show, .write: ["--only", "--gone"]
+            case .apply: confirming + ["--only", "--gone"]
             case .saved, .resume: confirming
             case .undo: ["--yes", "--confirm"]
             case .restore: confirming + ["--server", "--replace", "--prefix"]
@@ -154,17 +160,23 @@ struct FixCommand: AsyncParsableCommand {
         return given.first(where: \.1)?.0 ?? .show
     }
 
+    private var goneNodes: [String]? { gone?.split(separator: ",").map { $0.trimmingCharacters(in: .whitespaces) } }
+
     func validate() throws {
         guard allow == nil || allow == .destructive else { throw ValidationError("--allow takes only 'destructive'") }
         let given = [
             ("--resume", resume), ("--restore", restore != nil), ("--plan-out", planOut != nil),
             ("--plan", plan != nil),
             ("--apply", apply), ("--yes", yes), ("--allow", allow != nil), ("--confirm", confirm != nil),
-            ("--only", only != nil),
+            ("--only", only != nil), ("--gone", gone != nil),
             ("--server", server != nil), ("--replace", replace), ("--prefix", prefix != nil),
         ]
         for (option, isGiven) in given where isGiven && option != mode.rawValue && !mode.options.contains(option) {
             throw ValidationError("\(option) and \(mode.rawValue) can't be combined")
+        }
+        if gone != nil, only != nil { throw ValidationError("--gone and --only can't be combined") }
+        if goneNodes?.isEmpty == true {
+            throw ValidationError("--gone needs addresses or node ids, separated by commas")
         }
         if replace, prefix != nil { throw ValidationError("--replace and --prefix can't be combined") }
         if prefix?.isEmpty == true { throw ValidationError("--prefix needs a text, such as restored:") }
@@ -204,11 +216,11 @@ struct FixCommand: AsyncParsableCommand {
                     "fix 每次只能修复已停止节点的文件，或者运行中的集群。请对文件和节点分别运行一次。未做任何改动。"
                 )
             }
-            guard planOut == nil else {
+            guard planOut == nil, gone == nil else {
                 throw Failure(
                     .usage,
-                    "--plan-out is for running nodes, not for config files.",
-                    "--plan-out 只适用于运行中的节点，不适用于配置文件。"
+                    "--plan-out and --gone are for running nodes, not for config files.",
+                    "--plan-out 和 --gone 只适用于运行中的节点，不适用于配置文件。"
                 )
             }
             let run = FileFixRun(flags: flags, book: book, targets: files)
@@ -224,7 +236,7 @@ struct FixCommand: AsyncParsableCommand {
                 )
             }
             let examination = try await ExaminationRun.examine(Sources(snapshot), book)
-            let plan = RepairPlanner.plan(examination, only: only)
+            let plan = try Self.plan(examination, only: only, gone: goneNodes)
             show(plan, of: examination, for: .snapshot, rules: book.rules)
             return try exit(leaving: plan, of: examination)
         }
@@ -234,7 +246,7 @@ struct FixCommand: AsyncParsableCommand {
         let saved = try plan.map(Self.saved)
         let examination = try await examining.examine(saved.map { $0.targets.compactMap { Endpoint($0) } } ?? seeds())
         let selection = saved?.plan.selection ?? only
-        let fresh = RepairPlanner.plan(examination, only: selection)
+        let fresh = try Self.plan(examination, only: selection, gone: saved?.plan.gone?.names ?? goneNodes)
         if let saved, let plan {
             try saved.cluster.require(in: examination, for: plan)
             if let objection = saved.objection(fresh) {
@@ -258,6 +270,15 @@ struct FixCommand: AsyncParsableCommand {
         try await run.apply(fresh, examination, try examination.targets.map { try Target($0).endpoint })
     }
 
+    private static func plan(_ examination: Examination, only: Selection?, gone: [String]?) throws -> RepairPlan {
+        guard let gone else { return RepairPlanner.plan(examination, only: only) }
+        do {
+            return try Recovery.plan(gone: gone, examination)
+        } catch {
+            throw Failure(.fixFailed, "\(error) Nothing was changed.", "\(error)未做任何改动。")
+        }
+    }
+
     private func show(
         _ plan: RepairPlan,
         of examination: Examination,
@@ -277,7 +298,7 @@ struct FixCommand: AsyncParsableCommand {
         Output.result(words.text)
     }
 
-    /// The exit status where no step has run. With `--apply` it is that of a scan, as it is after a repair.
+    /// The exit status where no step has run; with `--apply` it is that of a scan, as it is after a repair.
     private func exit(leaving plan: RepairPlan, of examination: Examination) throws {
         if plan.isEmpty {
             if !examination.diagnosis.isComplete { throw ExitCode(ExitStatus.incomplete.rawValue) }

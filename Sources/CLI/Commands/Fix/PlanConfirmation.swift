@@ -57,7 +57,7 @@ struct PlanConfirmation {
     private func ask(_ question: String, word: String) throws {
         if word == "yes", yes || confirm == word { return }
         guard isatty(STDIN_FILENO) == 1 else {
-            let hint = word == "yes" ? "Add --yes." : "Look at the steps, then add --confirm \(word)."
+            let hint = word == "yes" ? "Add --yes." : "Add --confirm \(word) once you have read the steps."
             throw Failure(
                 .fixFailed,
                 "this needs confirmation, but there is no terminal. \(hint) Nothing was changed.",

@@ -1,4 +1,5 @@
 import ClusterModel
+import Diagnosis
 import Localization
 import RepairPlanning
 import Reports
@@ -69,7 +70,12 @@ struct PlanText {
             rule = group.first.rule
             text += block(group)
         }
-        return text + (plan.advice.isEmpty ? "" : "\n" + advice) + totals
+        return text + (plan.advice.isEmpty ? "" : "\n" + advice) + totals + next
+    }
+
+    /// A plan that is being applied is followed by a scan, which ends with it.
+    private var next: String {
+        purpose == .offer || purpose == .apply && plan.steps.isEmpty ? plan.next?.text(style) ?? "" : ""
     }
 
     /// What is left for a person.
@@ -148,6 +154,7 @@ struct PlanText {
     private var applyCommand: String {
         var words = ["rcdoctor fix"] + targets.map { ShellWord.quoted($0) }
         words += plan.selection.map { ["--only", ShellWord.quoted($0.description)] } ?? []
+        words += plan.gone.map { ["--gone", ShellWord.quoted($0.names.joined(separator: ","))] } ?? []
         words += ["--apply"] + options
         if plan.risk == .destructive { words.append("--allow destructive") }
         return words.joined(separator: " ")

@@ -15,7 +15,11 @@ enum StepText {
 
     /// ADDSLOTS of an old server names thousands of slots; nobody reads them.
     static func shortened(_ words: [CommandWord]) -> String {
-        guard words.count > 12 else { return words.shown }
+        guard words.count > 12 else {
+            return words.map { $0.shown.count > 60 ? SlotSet(text: $0.shown)?.shortened ?? $0.shown : $0.shown }.joined(
+                separator: " "
+            )
+        }
         return Array(words.prefix(6)).shown + " … (\(language.count(words.count - 2, "argument", "个参数")))"
     }
 

@@ -11,7 +11,13 @@ extension Report {
     /// The report of an examination, with what can be done about each finding.
     init(_ examination: Examination) throws {
         let snapshot = examination.snapshot
-        var fixes = snapshot?.fixes ?? Self.fixes(examination)
+        // A capture has nothing to repair; each of its findings carries its advice.
+        let plan = snapshot?.fixes == nil && examination.kind != .capture ? RepairPlanner.plan(examination) : nil
+        var fixes =
+            snapshot?.fixes
+            ?? (plan?.summaries(of: examination.diagnosis.findings) ?? [:]).filter {
+                examination.kind == .live || $1.available || $1.advice != nil
+            }
         // Findings that the original scan didn't check for get advice but no plan.
         for finding in examination.diagnosis.findings where fixes[finding.id] == nil {
             fixes[finding.id] = FixSummary(adviceFor: finding)
@@ -32,18 +38,8 @@ extension Report {
         // fix finds a live target by itself; a page or a folder may be read later or elsewhere.
         repairTargets = examination.targets.map(Shell.path)
         repairOptions = examination.sample.commandLine.options + examination.sample.commandLine.ownOptions
+        nextStep = snapshot == nil ? plan?.next : nil
         isOfFiles = examination.kind == .files
         hasMachines = !examination.machines.isEmpty
-    }
-
-    /// What a plan would do about a running cluster or its files; elsewhere each finding carries its advice.
-    private static func fixes(_ examination: Examination) -> [String: FixSummary] {
-        let findings = examination.diagnosis.findings
-        if examination.kind != .capture {
-            return RepairPlanner.plan(examination).summaries(of: findings).filter {
-                examination.kind == .live || $1.available || $1.advice != nil
-            }
-        }
-        return [:]
     }
 }

@@ -10,6 +10,9 @@ extension ServerVersion {
         return versions.last { $0.since <= number }?.rdb ?? versions[0].rdb
     }
 
+    /// Whether its release line is in these tables; a newer one is only assumed to behave like the newest.
+    package var isKnown: Bool { number < (flavour == .valkey ? 90_300 : 80_900) }
+
     /// Whether it loads such a file; nil if that is not known.
     package func reads(rdb: Int) -> Bool? {
         guard let rdbVersion else { return nil }

@@ -96,7 +96,9 @@ extension SlotSet {
 extension SlotSet: Codable {
     package init(from decoder: any Decoder) throws {
         let container = try decoder.singleValueContainer()
-        guard let slots = SlotSet(text: try container.decode(String.self)) else {
+        // Journals of 1.0.0 have a number where there was one slot.
+        let text = try (try? container.decode(Int.self)).map(String.init) ?? container.decode(String.self)
+        guard let slots = SlotSet(text: text) else {
             throw DecodingError.dataCorruptedError(in: container, debugDescription: "no set of slots")
         }
         self = slots
@@ -200,4 +202,8 @@ extension SlotSet: CustomStringConvertible {
         let number = text.reduce(0) { $0 * 10 + Int($1 - UInt8(ascii: "0")) }
         return slots.contains(number) ? number : nil
     }
+}
+
+extension SlotSet {
+    package init(slots: some Sequence<Int>) { self.init(slots.lazy.map { $0...$0 }) }
 }

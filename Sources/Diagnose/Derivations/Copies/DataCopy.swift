@@ -231,6 +231,9 @@ package struct DataCopy: Sendable {
     /// Whether it has been flushed, and lacks most of the other's lasting keys in some database.
     func wasFlushed(unlike other: DataCopy) -> Bool { process?.flushes ?? 0 > 0 && lacksMostKeys(of: other) }
 
+    /// Whether it has counted more flushes than the other, which may have missed one.
+    package func hasMoreFlushes(than other: DataCopy) -> Bool { process?.flushes ?? 0 > other.process?.flushes ?? .max }
+
     private func lacksMostKeys(of other: DataCopy) -> Bool {
         other.process?.databases.contains { $1.lasting > (process?.databases[$0]?.keys ?? 0).times(2) } ?? false
     }
@@ -244,7 +247,7 @@ package struct DataCopy: Sendable {
         if others.linkIsUp { return .contained }
         if others.libraries > own.libraries || wasFlushed(unlike: other) { return .lacking }
         // A queue that was drained, or a database that was refilled after a flush: counts can't tell, so it is saved.
-        let isDoubtful = lacksMostKeys(of: other) || own.flushes > others.flushes || others.isWritable
+        let isDoubtful = lacksMostKeys(of: other) || hasMoreFlushes(than: other) || others.isWritable
         return isDoubtful ? .presumed : .contained
     }
 
@@ -260,7 +263,9 @@ package struct DataCopy: Sendable {
         // A replica's answer may be later than its master's.
         if covers(other) || other.process?.linkIsUp == true && other.master == node { return .contained }
         if sharesHistory(with: other) { return .lacking }
-        return continues(other)
+        // Nothing is presumed of a copy that has taken writes as a master since.
+        let wasMaster = other.wasPromoted || other.process?.hasNeverSynced == true
+        return min(continues(other), wasMaster && other.process?.isUnwritten == false ? .unknown : .contained)
     }
 
     /// Whether the history of this copy passes through the other's data.
@@ -284,9 +289,6 @@ package struct DataCopy: Sendable {
     /// For copies without a replication id in common: an AOF has none, and a master changes its id now and then.
     private func continues(_ other: DataCopy) -> Containment {
         let isItsMaster = other.master == node
-        // Nothing is presumed of a copy that has taken writes as a master since.
-        let wasMaster = other.wasPromoted || other.process?.hasNeverSynced == true
-        if wasMaster, other.process?.isUnwritten == false, beganEmpty == nil { return .unknown }
         if isItsMaster, let process, hasRun(process, since: other) {
             // Then this very process sent what a replica last wrote to its AOF.
             let isItsAOF = !other.hasHistory && other.changed != nil && fork == nil && process.hasFed

@@ -40,6 +40,9 @@ package enum JSONReport {
         ]
         if !diagnosis.inputs.isEmpty { document["inputs"] = .array(diagnosis.inputs.map(input)) }
         if !diagnosis.missingOutputs.isEmpty { document["missing"] = .strings(diagnosis.missingOutputs) }
+        if let next = report.nextStep {
+            document["next"] = ["precondition": .string(next.precondition), "command": .string(next.command)]
+        }
         if !report.lately.isEmpty { document["lately"] = .array(report.lately.map(lately)) }
         if let capture = report.capture { document["capture"] = capture.json }
         return .object(document)

@@ -1,4 +1,4 @@
-import Diagnosis
+package import Diagnosis
 import Facts
 import RuleFormat
 import Rules
@@ -26,6 +26,7 @@ package struct TerminalReport {
         text += "\n" + TerminalTotals(report: report, style: style).text + known + lately
         if verbose { text += VerboseDetails(report: report, style: style).text } else { text += unjudged }
         return text + permissions + unseenMachines + next + why + leftOut + missing
+            + (report.nextStep?.text(style) ?? "")
     }
 
     /// How many nodes without an answer are named.
@@ -194,5 +195,13 @@ package struct TerminalReport {
         let list = facts.map { Formatter.plural(Int64($0.count), $0.what) }.joined(separator: ", ")
         let note = style.either("(--include-user-data keeps them)", "（--include-user-data 可保留）")
         return paragraph("\(style.either("left out:", "未写入：")) \(list) \(note)")
+    }
+}
+
+extension NextStep {
+    /// The command is never wrapped, so that it can be copied.
+    package func text(_ style: TerminalStyle) -> String {
+        "\n" + TerminalText.paragraph(precondition, indent: 2, width: style.width)
+            + "    \(TerminalText.clean(command))\n"
     }
 }

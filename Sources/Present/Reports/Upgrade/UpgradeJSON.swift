@@ -11,6 +11,8 @@ package enum UpgradeJSON {
             "from": .strings(plan.from.map(\.description)),
             "possible": .bool(plan.isPossible),
             "rollback": .string(plan.rollback.rawValue),
+            "notes": .strings(plan.notes),
+            "blocked": .bool(plan.isBlocked),
             "steps": .array(plan.steps.map(step)),
         ]
         return try JSONReport.data(.object(document))

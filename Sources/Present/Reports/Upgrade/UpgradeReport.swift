@@ -27,6 +27,7 @@ package struct UpgradeReport {
         var text = head + "  " + style.bold("\(old) \(style.arrow) \(plan.target)") + "\n"
         text += entry(style.either("first", "首先"), trouble)
         if report.diagnosis.cluster.service == nil { text += entry(style.either("rollback", "退路"), rollback) }
+        text += plan.notes.map { entry(style.either("note", "注意"), $0) }.joined()
         for problem in report.diagnosis.problems where Self.isAboutUpgrades(problem) {
             text += "\n" + ProblemBlock(problem, report.fixes, style, verbose: verbose).text
         }
@@ -89,8 +90,8 @@ package struct UpgradeReport {
         var text = line(
             style.either(
                 "\(Formatter.plural(Int64(restarts), "restart")), \(Formatter.plural(Int64(failovers), "failover")). "
-                    + "Install \(plan.target) first. The last command of each step waits until the next can begin.",
-                "\(restarts) 次重启，\(failovers) 次故障转移。先安装 \(plan.target)。每一步的最后一条命令结束后，才能开始下一步。"
+                    + "Install \(plan.target) first. Run each step on the machine of its node, and stop if a command fails.",
+                "\(restarts) 次重启，\(failovers) 次故障转移。先安装 \(plan.target)。每一步都在对应节点的机器上执行；任何命令失败都请停止。"
             ),
             indent: 2
         )
@@ -119,7 +120,7 @@ package struct UpgradeReport {
         case .takesOver(let master): style.either("takes over from \(master)", "接替 \(master)")
         case .replaced:
             style.either("one of its replicas takes over, and clients must follow", "由它的一个从节点接替，客户端必须跟着切换")
-        case .formerMaster: style.either("now a replica", "现在是从节点")
+        case .formerMaster: style.either("now a replica; it syncs in full", "现在是从节点；将进行全量同步")
         case .alone:
             style.either("no replica can take over: clients wait until it is back", "没有从节点能接替：恢复之前客户端只能等待")
         case .sentinel: "Sentinel"

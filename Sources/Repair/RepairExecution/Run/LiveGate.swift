@@ -13,7 +13,6 @@ actor LiveGate {
     private var gate: Gate
     /// When the nodes answered the scan; the times of copies count from there.
     private var scanned: ContinuousClock.Instant
-    private var lastCensus: ContinuousClock.Instant?
 
     init(connections: RepairConnections, examination: Examination) {
         self.connections = connections
@@ -44,7 +43,6 @@ actor LiveGate {
             }
             if !verdict.mayLose { break }
         }
-        if case .closeSlot = action {} else { lastCensus = nil }
         return verdict
     }
 
@@ -60,7 +58,7 @@ actor LiveGate {
         case .follow(let other), .switchOver(let other), .meet(let other, _):
             nodes.insert(gate.copies.node(at: other.description))
         case .replicate(let id): nodes.formUnion([gate.name(of: id)].compactMap(\.self))
-        case .addSlots, .addSlotRange, .assignSlot, .closeSlot, .bumpEpoch: return nodes.union(masters)
+        case .addSlots, .addSlotRange, .assignSlot, .closeSlots, .bumpEpoch: return nodes.union(masters)
         default: break
         }
         if !gate.copies.contains(node) { return Set(gate.copies.all.map(\.node)) }
@@ -88,7 +86,8 @@ actor LiveGate {
         let answers = await withTaskGroup(of: (String, [RESPValue]?).self) { group in
             for node in nodes where connections.endpoints[node] != nil {
                 // One that was silent during the scan costs its timeout once more at the next scan, not at each step.
-                let within: Duration = gate.copies[node].place == .unknown ? .milliseconds(300) : .seconds(5)
+                let within: Duration =
+                    [.unknown, .none].contains(gate.copies[node].place) ? .milliseconds(300) : .seconds(5)
                 group.addTask { [connections] in
                     (node, try? await connections.sendAll(queries, to: node, lane: .gate, within: within))
                 }
@@ -130,9 +129,9 @@ actor LiveGate {
     private func count(for action: Action, on node: String) async {
         var (slots, nodes) = (SlotSet(), masters)
         switch action {
-        case .addSlots(let some): slots = some
+        case .addSlots(let some), .closeSlots(let some): slots = some
         case .addSlotRange(let some): slots = SlotSet(range: some)
-        case .assignSlot(let slot, _), .closeSlot(let slot): slots.insert(slot)
+        case .assignSlot(let slot, _): slots.insert(slot)
         case .move(let move): (slots, nodes) = (move.slots, [move.source.node])
         case .bumpEpoch:
             let others = nodes.filter { $0 != node }.reduce(SlotSet()) { $0.union(gate.nodes[$1]?.slots ?? SlotSet()) }
@@ -140,9 +139,7 @@ actor LiveGate {
         default: return
         }
         guard !slots.isEmpty else { return }
-        // An interrupted reshard leaves dozens of slots to close, one right after the other.
-        var needsCensus = lastCensus.map { ContinuousClock.now - $0 > .seconds(2) } ?? true
-        if case .move(let move) = action, move.kind == .slots { needsCensus = false }
+        let needsCensus = if case .move(let move) = action { move.kind == .keys } else { true }
         for name in nodes where !gate.copies[name].isEmpty {
             guard let counts = try? await connections.keys(in: Array(slots), at: name, lane: .gate) else { continue }
             for (slot, keys) in zip(slots, counts) { gate.nodes[name]?.counts[slot] = keys }
@@ -151,7 +148,6 @@ actor LiveGate {
                 gate.nodes[name]?.hiddenKeys = hidden
             }
         }
-        if needsCensus { lastCensus = .now }
     }
 }
 

@@ -163,7 +163,7 @@ actor RepairConnections {
             let line = Line(node: condition.node, lane: .login, database: 0)
             if let opening = connections.removeValue(forKey: line) { try? await opening.value.close() }
         } else if case .keysInSlot(let slot, _) = condition.kind {
-            reply = .integer(Int64(try await keys(in: [slot], at: condition.node).reduce(0) { $0.plus($1) }))
+            reply = .integer(Int64(try await keys(in: Array(slot), at: condition.node).reduce(0) { $0.plus($1) }))
         } else {
             reply = try await send(condition.query, to: condition.node)
         }

@@ -77,13 +77,6 @@ package struct RepairExecutor: Sendable {
         try journal.append(entry(.dropped, step, number))
     }
 
-    func guardsHold(_ steps: [RepairStep]) async -> Bool {
-        for condition in steps.flatMap(\.guards) where (try? await connections.holds(condition)) != true {
-            return false
-        }
-        return true
-    }
-
     /// - Parameters:
     ///   - mayLose: it was confirmed as a destructive step.
     ///   - before: what the journal of an interrupted repair says about this step.
@@ -276,22 +269,31 @@ package struct RepairExecutor: Sendable {
         }
         var commands: [RESPCommand] = []
         do throws(RepairFailure) {
-            for action in (step.first ?? []) + [step.action] {
-                commands.append(try await connections.command(action.words))
+            for words in ((step.first ?? []) + [step.action]).flatMap(\.commands) {
+                commands.append(try await connections.command(words))
             }
             for command in commands { try await connections.refuseLocalAddress(in: command, to: step.node) }
         } catch {
             return .failure(error)
         }
         try journal.append(entry(.begin, step, number))
-        let reply: RESPValue
+        var reply: RESPValue
         do throws(RepairFailure) {
             reply = try await connections.sendAsOne(commands, to: step.node)
+            // A Sentinel promotes no replica whose last INFO is old, and asks for one only every ten seconds.
+            let deadline = ContinuousClock.now + .seconds(15)
+            while reply.error?.code == "NOGOODSLAVE", ContinuousClock.now < deadline, !Task.isCancelled {
+                await WaitClock.wait(for: .milliseconds(500))
+                reply = try await connections.sendAsOne(commands, to: step.node)
+            }
         } catch {
             // The command may have run anyway, so the journal keeps it as begun, for undo.
             return .failure(RepairFailure("\(error); whether it was carried out is not known", leavesTrace: true))
         }
-        if let error = reply.error {
+        // A node that has never heard of an id has nothing to forget; a failover that is running needs no order.
+        if let error = reply.error, error.code != "INPROG",
+            !(step.forgets && error.description.contains("Unknown node"))
+        {
             var entry = entry(.failed, step, number)
             entry.detail = error.description
             try journal.append(entry)

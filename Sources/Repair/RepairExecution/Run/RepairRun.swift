@@ -55,7 +55,6 @@ package struct RepairRun: Sendable {
         // Whether a step has run since the last scan.
         var isStale = false
         var hasActed = false
-        var previous: [RepairStep] = []
         var promises = Promises(groups.joined().map { $0 })
         // Findings whose repair has failed.
         var failed: Set<String> = []
@@ -65,15 +64,13 @@ package struct RepairRun: Sendable {
             let isNew = numbers.allSatisfy { before[$0] == nil }
             if numbers.allSatisfy({ before[$0] == .done || before[$0] == .dropped }) { continue }
             if group.allSatisfy({ failed.isSuperset(of: $0.step.findings) }) { continue }
-            let goesOn = hasActed && isNew ? await self.goesOn(group.map(\.step), after: previous) : false
-            if isStale, isNew, !goesOn {
+            if isStale, isNew {
                 guard let fresh = try await scan() else { return await stop() }
                 view = fresh
                 await executor.use(view)
             }
-            previous = group.map(\.step)
             let wanted =
-                isNew && !goesOn && (hasActed || !before.isEmpty) ? RepairPlanner.plan(view, only: selection) : nil
+                isNew && (hasActed || !before.isEmpty) ? RepairPlanner.plan(view, only: selection) : nil
             let needless = wanted.map { $0.lacks(of: group) } ?? []
             var wasRefused = false
             for (number, planned) in group where before[number] != .done && before[number] != .dropped {
@@ -136,15 +133,6 @@ package struct RepairRun: Sendable {
         if Task.isCancelled || !failed.isEmpty { return await stop() }
         try await executor.finish()
         return true
-    }
-
-    /// Whether these steps can run without a rescan first.
-    ///
-    /// An interrupted migration leaves dozens of open slots, each a finding; the guards are enough to close the next
-    /// one.
-    private func goesOn(_ steps: [RepairStep], after previous: [RepairStep]) async -> Bool {
-        let isAlike = steps.allSatisfy { $0.closesSlot && $0.rule == previous.first?.rule }
-        return isAlike && !Task.isCancelled ? await executor.guardsHold(steps) : false
     }
 
     /// Rescans until these findings are gone or their time is up.

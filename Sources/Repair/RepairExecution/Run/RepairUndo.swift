@@ -128,9 +128,10 @@ package struct UndoStep: Sendable {
                 for node in nodes { try await connections.carryOut(machine, at: node) }
                 return nil
             }
-            let command = try await connections.command(words)
+            var commands: [RESPCommand] = []
+            for words in action.commands { commands.append(try await connections.command(words)) }
             for node in nodes {
-                let reply = try await connections.send(command, to: node)
+                let reply = try await connections.sendAsOne(commands, to: node)
                 // A step that was begun and perhaps never carried out: a refusal then means that there is nothing to undo.
                 guard isCertain, let error = reply.error, !error.text.contains("Unknown node"),
                     !error.text.contains("already unassigned")

@@ -102,7 +102,7 @@ struct KeyMigrator {
         _ lane: RepairConnections.Lane
     ) async throws(RepairFailure) -> [Int?] {
         if keys.isEmpty { return [] }
-        // By default the server judges a collection by five of its elements, which is no proof that it fits.
+        // By default the server judges a collection by five of its elements, which does not prove that it fits.
         let samples = try await connections.evicts(target) ? 0 : 5
         let commands = keys.map { RESPCommand("MEMORY", "USAGE", .bytes($0), "SAMPLES", .number(samples)) }
         let replies = try await connections.sendAll(

@@ -43,6 +43,8 @@ package struct Gate: Sendable {
             let relation =
                 switch containment {
                 case .lacking: language.either("lacks some of its writes", "缺少它的部分写入")
+                case .presumed where other.hasMoreFlushes(than: copy):
+                    language.either("has been flushed at some time, and may lack its keys", "曾被清空过，可能缺少它的键")
                 case .presumed:
                     language.either(
                         "should have all of it, but no replication id proves that",
@@ -65,6 +67,8 @@ package struct Gate: Sendable {
     package var copies: Copies
     package var nodes: [String: NodeLimits] = [:]
     var language = Language.english
+    /// The operator has said which nodes are gone.
+    private var isRecovery = false
     /// The near ends of tunnels, at which no server reaches another.
     private var tunnels: Set<Endpoint> = []
 
@@ -75,6 +79,7 @@ package struct Gate: Sendable {
     package init(_ examination: Examination) {
         copies = examination.copies
         language = examination.language
+        isRecovery = examination.gone != nil
         let nodes = examination.sample.nodes
         // Where all servers are on one machine, a tunnel may have the port of the server behind it.
         tunnels = Set(nodes.filter(\.isBehindTunnel).map(\.endpoint)).subtracting(nodes.flatMap(\.insideEndpoints))
@@ -99,7 +104,7 @@ package struct Gate: Sendable {
         }
         switch action {
         case .saveCopy: verdict.endangered = [copies[node]]
-        case .rewriteConfig, .saveUsers, .deleteUser, .saveNodesConf, .forget, .deleteSlots, .flushSlots, .openSlot,
+        case .rewriteConfig, .saveUsers, .deleteUser, .saveNodesConf, .forget, .deleteSlots, .flushSlots, .openSlots,
             .setEpoch, .unpause, .killScript, .flushScripts, .loadLibrary, .deleteLibrary, .machine(.restore):
             break
         case .reset: if copies[node].process?.isMaster == false { stop(node, isErased: true, &verdict) }
@@ -138,7 +143,8 @@ package struct Gate: Sendable {
             outvote(node, &verdict)
             take(nodes[node]?.slots ?? SlotSet(), for: node, &verdict)
         case .failover(let kind):
-            verdict.risk = kind == .takeover ? .destructive : .disruptive
+            // Without a vote, two masters may serve the same slots, unless the old one is known to be gone.
+            verdict.risk = kind == .takeover && !isRecovery ? .destructive : .disruptive
             takeOver(node, isCoordinated: kind == .coordinated, &verdict)
         case .sentinelFailover(let name):
             verdict.risk = .disruptive
@@ -160,7 +166,9 @@ package struct Gate: Sendable {
         case .replicate(let id): follow(node, name(of: id) ?? id.short, &verdict)
         case .machine(.start(let server)): start(node, server, &verdict)
         case .machine(.stop): stop(node, &verdict)
-        case .shutDown: stop(node, &verdict)
+        case .shutDown(let words):
+            verdict.risk = .disruptive
+            if !words.contains(.text("SAVE")) { stop(node, &verdict) }
         case .erase:
             guard !copies[node].isEmpty else { break }
             verdict.risk = .destructive
@@ -176,7 +184,8 @@ package struct Gate: Sendable {
             guard let owner = name(of: id) else { break }
             verdict.refusal = objection(toGiving: SlotSet(range: slot...slot), to: owner)
             take(SlotSet(range: slot...slot), for: owner, &verdict)
-        case .closeSlot(let slot): verdict.refusal = objection(toClosing: slot, at: node)
+        case .closeSlots(let slots):
+            verdict.refusal = slots.lazy.compactMap { objection(toClosing: $0, at: node) }.first
         case .move(let move): judge(move, &verdict)
         }
         return refusingUnsaved(verdict)
@@ -236,7 +245,10 @@ package struct Gate: Sendable {
                 changeRoles(to: candidate)
             }
         case .promote: copies[node].master = nil
-        case .follow(let address): copies[node].master = copies.node(at: address.description)
+        case .follow(let address):
+            copies[node].master = copies.node(at: address.description)
+            // A recovery goes on only when the link is up.
+            if isRecovery { copies[node].process?.linkIsUp = true }
         case .replicate(let id): copies[node].master = name(of: id)
         case .erase: copies[node].erase()
         case .move(let move):
@@ -251,6 +263,9 @@ package struct Gate: Sendable {
 
     private mutating func changeRoles(to winner: String) {
         guard let old = copies[winner].master else { return }
+        // A master that hands over to a linked replica is linked to it in turn.
+        let isLinked = copies[winner].process?.linkIsUp == true
+        copies[old].process?.linkIsUp = isLinked
         for node in [old] + copies.followers(of: old).map(\.node) { copies[node].master = winner }
         copies[winner].master = nil
     }
@@ -423,10 +438,9 @@ package struct Gate: Sendable {
     }
 
     private func objection(toClosing slot: Int, at node: String) -> String? {
-        let slots = SlotSet(range: slot...slot)
         let isOwner = nodes[node]?.slots.contains(slot) == true
         for (name, other) in masters where !other.slots.contains(slot) && (isOwner || name == node) {
-            if other.hides(in: slots) { return Self.hidden(other, name) }
+            if other.hides(in: SlotSet(range: slot...slot)) { return Self.hidden(other, name) }
             if let keys = other.counts[slot], keys > 0 {
                 return "\(name) holds \(Self.keys(keys)) of slot \(slot); with the slot closed, no client reaches them."
             }

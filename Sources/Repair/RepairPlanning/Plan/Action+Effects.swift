@@ -25,9 +25,9 @@ extension Action {
         case .deleteUser: .access
         case .sentinelSet, .sentinelReset, .unpause, .erase, .shutDown, .deleteLibrary, .machine(.stop): .data
         case .failover, .replicate, .promote, .follow, .switchOver, .sentinelFailover, .meet, .reset, .addSlots,
-            .addSlotRange, .deleteSlots, .assignSlot, .closeSlot, .bumpEpoch, .move:
+            .addSlotRange, .deleteSlots, .assignSlot, .closeSlots, .bumpEpoch, .move:
             [.data, .roles]
-        case .forget, .flushSlots, .openSlot, .setEpoch: .roles
+        case .forget, .flushSlots, .openSlots, .setEpoch: .roles
         case .machine(.edit), .machine(.start): [.data, .files]
         case .killScript, .flushScripts, .loadLibrary, .saveCopy: []
         case .unknown: [.data, .access, .roles, .files]

@@ -1,7 +1,8 @@
 package import ClusterModel
 
-/// Everything that a repair can do to a node. `effects` says what each case changes, and the gate what that may cost.
+/// Everything that a repair can do to a node.
 ///
+/// `effects` says what each case changes, and the gate what that may cost.
 /// Commands from rule files, journals and advice become actions in one place, `init(_:)`.
 package enum Action: Sendable, Hashable {
     package enum Failover: String, Sendable {
@@ -45,10 +46,10 @@ package enum Action: Sendable, Hashable {
     case flushSlots
     /// CLUSTER SETSLOT … NODE.
     case assignSlot(Int, NodeID)
-    /// CLUSTER SETSLOT … IMPORTING or MIGRATING.
-    case openSlot(Int, isImporting: Bool, peer: NodeID)
-    /// CLUSTER SETSLOT … STABLE.
-    case closeSlot(Int)
+    /// CLUSTER SETSLOT … IMPORTING or MIGRATING, for each slot.
+    case openSlots(SlotSet, isImporting: Bool, peer: NodeID)
+    /// CLUSTER SETSLOT … STABLE, for each slot.
+    case closeSlots(SlotSet)
     case setEpoch(Int)
     case bumpEpoch
     /// CLUSTER SAVECONFIG.
@@ -100,9 +101,9 @@ package enum Action: Sendable, Hashable {
         case .deleteSlots(let slots): .plain("CLUSTER", "DELSLOTS") + slots.map { .text(String($0)) }
         case .flushSlots: .plain("CLUSTER", "FLUSHSLOTS")
         case .assignSlot(let slot, let id): .plain("CLUSTER", "SETSLOT", String(slot), "NODE", id.text)
-        case .openSlot(let slot, let isImporting, let peer):
-            .plain("CLUSTER", "SETSLOT", String(slot), isImporting ? "IMPORTING" : "MIGRATING", peer.text)
-        case .closeSlot(let slot): .plain("CLUSTER", "SETSLOT", String(slot), "STABLE")
+        case .openSlots(let slots, let isImporting, let peer):
+            .plain("CLUSTER", "SETSLOT", slots.description, isImporting ? "IMPORTING" : "MIGRATING", peer.text)
+        case .closeSlots(let slots): .plain("CLUSTER", "SETSLOT", slots.description, "STABLE")
         case .setEpoch(let epoch): .plain("CLUSTER", "SET-CONFIG-EPOCH", String(epoch))
         case .bumpEpoch: .plain("CLUSTER", "BUMPEPOCH")
         case .saveNodesConf: .plain("CLUSTER", "SAVECONFIG")
@@ -115,6 +116,16 @@ package enum Action: Sendable, Hashable {
         case .machine(let work): work.words
         case .saveCopy: .plain("SAVE-COPY")
         case .erase(let words), .shutDown(let words), .unknown(let words): words
+        }
+    }
+
+    /// What is sent, in one transaction: `words`, once for each slot where a server takes no ranges.
+    package var commands: [[CommandWord]] {
+        switch self {
+        case .openSlots(let slots, _, _), .closeSlots(let slots):
+            let words = words
+            return slots.map { words[..<2] + [.text(String($0))] + words[3...] }
+        default: return [words]
         }
     }
 
@@ -170,7 +181,7 @@ package enum Action: Sendable, Hashable {
             case "CLUSTER DELSLOTS": slots.map(Action.deleteSlots)
             case "CLUSTER FLUSHSLOTS": .flushSlots
             case "CLUSTER SETSLOT":
-                slot(2).flatMap { Self.setSlot($0, state: text(3).uppercased(), node: NodeID(text(4))) }
+                SlotSet(text: text(2)).flatMap { Self.setSlots($0, state: text(3).uppercased(), node: NodeID(text(4))) }
             case "CLUSTER SET-CONFIG-EPOCH": Int(text(2)).map(Action.setEpoch)
             case "CLUSTER BUMPEPOCH": .bumpEpoch
             case "CLUSTER SAVECONFIG": .saveNodesConf
@@ -189,11 +200,11 @@ package enum Action: Sendable, Hashable {
         self = known ?? .unknown(words)
     }
 
-    private static func setSlot(_ slot: Int, state: String, node: NodeID?) -> Action? {
+    private static func setSlots(_ slots: SlotSet, state: String, node: NodeID?) -> Action? {
         switch state {
-        case "STABLE": .closeSlot(slot)
-        case "NODE": node.map { .assignSlot(slot, $0) }
-        case "IMPORTING", "MIGRATING": node.map { .openSlot(slot, isImporting: state == "IMPORTING", peer: $0) }
+        case "STABLE": .closeSlots(slots)
+        case "NODE" where slots.count == 1: node.flatMap { node in slots.min().map { .assignSlot($0, node) } }
+        case "IMPORTING", "MIGRATING": node.map { .openSlots(slots, isImporting: state == "IMPORTING", peer: $0) }
         default: nil
         }
     }

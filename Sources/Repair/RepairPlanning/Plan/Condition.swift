@@ -17,14 +17,16 @@ package struct Condition: Sendable, Hashable, Codable {
         case leads
         /// The Sentinel has the master of this group at this port.
         case watches(group: String, port: Int)
-        /// Number of keys the node holds in a slot, in all databases.
-        case keysInSlot(Int, Int)
+        /// The Sentinel has replaced the master of this group that was at this address.
+        case replaced(group: String, master: String)
+        /// Number of keys the node holds in these slots, in all databases.
+        case keysInSlot(SlotSet, Int)
         /// The node holds no key in any database.
         case noKeys
-        /// The node's own line no longer shows this slot as open.
-        case slotClosed(Int)
-        /// The node's own line has this slot open in this direction.
-        case slotOpen(Int)
+        /// The node's own line no longer shows any of these slots as open.
+        case slotClosed(SlotSet)
+        /// The node's own line has all these slots open.
+        case slotOpen(SlotSet)
         /// In this node's view the slots belong to the node with this id; nil: to nobody.
         case slotsBelong(SlotSet, to: NodeID?)
         /// The node knows all these ids and hears from them.
@@ -63,12 +65,13 @@ extension Condition: CustomStringConvertible {
         case .syncEnded(let port): "\(node) has ended the sync of its replica at port \(port)"
         case .leads: "\(node) is a master"
         case .watches(let group, let port): "\(node) has the master of \(group) at port \(port)"
-        case .keysInSlot(let slot, let count): "\(node) holds \(count) keys of slot \(slot)"
+        case .replaced(let group, let master): "\(node) has replaced \(master) as the master of \(group)"
+        case .keysInSlot(let slot, let count): "\(node) holds \(count) keys of \(slot.named)"
         case .noKeys: "\(node) holds no keys"
-        case .slotClosed(let slot): "slot \(slot) is closed at \(node)"
-        case .slotOpen(let slot): "slot \(slot) is still open at \(node)"
-        case .slotsBelong(let slots, nil): "\(node) sees no owner of \(slots)"
-        case .slotsBelong(let slots, let id?): "\(node) gives \(slots) to \(id.short)"
+        case .slotClosed(let slot): "\(slot.named) \(slot.count == 1 ? "is" : "are") closed at \(node)"
+        case .slotOpen(let slot): "\(slot.named) \(slot.count == 1 ? "is" : "are") still open at \(node)"
+        case .slotsBelong(let slots, nil): "\(node) sees no owner of \(slots.shortened)"
+        case .slotsBelong(let slots, let id?): "\(node) gives \(slots.shortened) to \(id.short)"
         case .knows(let ids) where ids.count == 1: "\(node) hears from \(ids[0].short)"
         case .knows(let ids): "\(node) knows all \(ids.count) nodes"
         case .follows(let replica, let master): "\(node) sees \(replica.short) follow \(master.short)"
@@ -88,8 +91,9 @@ extension Condition {
         switch kind {
         case .config(let name, _): RESPCommand("CONFIG", "GET", .text(name))
         case .linkUp, .syncEnded, .leads: RESPCommand("INFO", "replication")
-        case .watches(let group, _): RESPCommand("SENTINEL", "GET-MASTER-ADDR-BY-NAME", .text(group))
-        case .keysInSlot(let slot, _): RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number(slot))
+        case .watches(let group, _), .replaced(let group, _):
+            RESPCommand("SENTINEL", "GET-MASTER-ADDR-BY-NAME", .text(group))
+        case .keysInSlot(let slot, _): RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number(slot.min() ?? 0))
         case .noKeys: RESPCommand("INFO", "keyspace")
         case .stateOK: RESPCommand("CLUSTER", "INFO")
         case .answers, .admits: RESPCommand("PING")
@@ -112,6 +116,9 @@ extension Condition {
             return replicas?.allSatisfy { $0.port != port || $0.state == "online" } ?? false
         case .leads: return reply.string.flatMap { ReplicationInfo(InfoText($0)) }?.role == .master
         case .watches(_, let port): return reply.array?.last?.string == String(port)
+        case .replaced(_, let master):
+            let address = reply.array?.compactMap(\.string) ?? []
+            return address.count == 2 && Endpoint(host: address[0], port: Int(address[1]) ?? 0).description != master
         case .keysInSlot(_, let count): return reply.integer == Int64(count)
         case .noKeys:
             guard let text = reply.string, text.contains("# Keyspace") else { return false }
@@ -127,8 +134,8 @@ extension Condition {
 
     private func holds(in view: ClusterNodes) -> Bool {
         switch kind {
-        case .slotClosed(let slot): view.myself?.openSlots.contains { $0.slot == slot } == false
-        case .slotOpen(let slot): view.myself?.openSlots.contains { $0.slot == slot } == true
+        case .slotClosed(let slots): view.myself?.openSlots.contains { slots.contains($0.slot) } == false
+        case .slotOpen(let slots): view.myself?.openSlots.count { slots.contains($0.slot) } == slots.count
         case .slotsBelong(let slots, let id):
             // A view without its own node is not a view, and proves nothing.
             view.myself != nil
@@ -145,4 +152,15 @@ extension Condition {
         default: false
         }
     }
+}
+
+extension SlotSet {
+    /// The ranges, or the first of them and the number of slots.
+    package var shortened: String {
+        let ranges = ranges
+        return ranges.count <= 6 ? description : "\(SlotSet(ranges.prefix(3))),… (\(count) slots)"
+    }
+
+    /// `slot 7`, `slots 7-9`.
+    var named: String { (count == 1 ? "slot " : "slots ") + shortened }
 }

@@ -12,6 +12,16 @@ package struct RepairPlan: Sendable, Hashable, Codable {
         package var isChoice: Bool?
     }
 
+    /// What the operator has said with `--gone`.
+    package struct Gone: Sendable, Hashable, Codable {
+        package let names: [String]
+        /// Those of their addresses at which nothing answers.
+        package let addresses: [String]
+    }
+
+    package var gone: Gone?
+    /// What ends an outage that its steps don't.
+    package var next: NextStep?
     /// What it was made for; nil for all repairs and no choices.
     package var selection: Selection?
     package var steps: [RepairStep] = []

@@ -61,13 +61,22 @@ package struct RepairPlanner: Sendable {
         leaveRoles(&plan, examination)
         shareReplicas(&plan, examination)
         leaveServices(&plan, examination)
-        plan.steps = merged(plan.steps).joiningClaims().joiningMoves()
+        plan.steps = merged(plan.steps)
+        plan.steps.removeAll { examination.gone?.contains($0.node) == true }
         dropRewrites(&plan, examination)
-        return gated(plan, examination)
+        plan = gated(plan, examination)
+        let mayRestore = plan.steps.contains { step in
+            switch step.action {
+            case .machine(.start), .failover, .promote, .sentinelFailover: step.risk < .destructive
+            default: false
+            }
+        }
+        if selection == nil, !mayRestore { plan.next = Recovery.nextStep(examination) }
+        return plan
     }
 
     /// No step and no advice leaves the planner any other way.
-    private static func gated(_ plan: RepairPlan, _ examination: Examination) -> RepairPlan {
+    static func gated(_ plan: RepairPlan, _ examination: Examination) -> RepairPlan {
         guard !plan.isEmpty else { return plan }
         var plan = plan
         let gate = Gate(examination)
@@ -212,12 +221,9 @@ package struct RepairPlanner: Sendable {
                 }
                 result.steps.append(step)
             case .procedure(let name, let title, _):
-                let own =
+                result +=
                     Procedures.named(name)?.result(for: finding, examination)
                     ?? ProcedureResult(advice: ["\(title): this version has no procedure '\(name)'"])
-                result.steps += own.steps
-                result.options += own.options
-                result.advice += own.advice
             }
         }
         // Who may log in is never decided by a rule's command, whatever the rule calls it.
@@ -281,7 +287,7 @@ package struct RepairPlanner: Sendable {
     }
 
     /// CONFIG REWRITE needs a config file, and erases the edits in it that wait for a restart.
-    private static func dropRewrites(_ plan: inout RepairPlan, _ examination: Examination) {
+    static func dropRewrites(_ plan: inout RepairPlan, _ examination: Examination) {
         let rewrites = plan.steps.filter { $0.action == .rewriteConfig }
         guard !rewrites.isEmpty else { return }
         let fileless = rewrites.filter { examination.member($0.node)?.info?["config_file"]?.isEmpty == true }
@@ -289,7 +295,7 @@ package struct RepairPlanner: Sendable {
         if let first = fileless.first {
             let text =
                 "\(dropped.sorted().joined(separator: ", ")) \(dropped.count == 1 ? "runs" : "run") without a config file, so "
-                + "CONFIG REWRITE can't keep the changes over a restart. Add them to the file used for the next start."
+                + "CONFIG REWRITE can't persist the changes. Add them to the file used for the next start."
             plan.advice.append(RepairPlan.Advice(rule: first.rule, finding: first.findings.first ?? "", text: text))
         }
         let files = ConfigEdits(examination)

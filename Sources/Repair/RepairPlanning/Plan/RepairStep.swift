@@ -113,10 +113,7 @@ package struct RepairStep: Sendable, Hashable, Codable {
         return Set(stride(from: 0, to: words.count - 1, by: 4).filter { words[$0 + 1] == "0" }.map { words[$0] })
     }
 
-    /// Closes an open slot, under guards.
-    package var closesSlot: Bool {
-        if case .closeSlot = action { !guards.isEmpty } else { false }
-    }
+    package var forgets: Bool { if case .forget = action { true } else { false } }
 
     /// The same work on the same node, whatever the reasons for it.
     package func isSameWork(as other: RepairStep) -> Bool {
@@ -154,85 +151,17 @@ extension RepairStep {
 }
 
 extension [RepairStep] {
-    /// Merges moves between the same two nodes into one step, even if they are for different findings and not adjacent.
+    /// The same steps as one batch: all run first, and their checks wait for gossip together.
     ///
-    /// An interrupted reshard leaves scattered slots, each a finding, and the cluster is rescanned after every finding.
-    func joiningMoves() -> [RepairStep] {
-        var result: [RepairStep] = []
-        for step in self {
-            let first = result.lastIndex { $0.move == nil }.map { $0 + 1 } ?? 0
-            let joined = result.indices[first...].lazy.compactMap { place in
-                result[place].joined(with: step).map { (place, $0) }
-            }.first
-            if let (place, joined) = joined {
-                result[place] = joined
-            } else {
-                result.append(step)
-            }
-        }
-        return result
-    }
-}
-
-extension [RepairStep] {
-    /// Merges a node's slot claims into one command, though each range is a separate finding: the cluster serves nobody
-    /// until the last of them has an owner.
-    func joiningClaims() -> [RepairStep] {
-        var result: [RepairStep] = []
-        for step in self {
-            if case .addSlots = step.action, let place = result.firstIndex(where: { $0.isLike(step) }) {
-                result[place].claim(step)
-            } else {
-                result.append(step)
-            }
-        }
-        return result
-    }
-}
-
-extension RepairStep {
-    fileprivate func isLike(_ other: RepairStep) -> Bool {
-        guard case .addSlots = action else { return false }
-        return node == other.node && rule == other.rule && risk == other.risk && undoNodes == other.undoNodes
-    }
-
-    fileprivate mutating func claim(_ other: RepairStep) {
-        guard case .addSlots(let own) = action, case .addSlots(let more) = other.action else { return }
-        findings += other.findings.filter { !findings.contains($0) }
-        action = .addSlots(own.union(more))
-        undo = .deleteSlots(own.union(more))
-        for guardian in other.guards { Self.add(guardian, to: &guards) }
-        for check in other.checks { Self.add(check, to: &checks) }
-    }
-}
-
-extension RepairStep {
-    /// nil if the two can't be merged.
-    fileprivate func joined(with other: RepairStep) -> RepairStep? {
-        guard var move, let more = other.move, rule == other.rule, title == other.title, risk == other.risk,
-            findings.first != other.findings.first, guards.isEmpty, other.guards.isEmpty,
-            (move.kind, move.source, move.target) == (more.kind, more.source, more.target), move.others == more.others,
-            move.slots.count + more.slots.count <= ShareSlots.stepSize
-        else { return nil }
-        move.slots.formUnion(more.slots)
-        var step = RepairStep(rule: rule, findings: findings + other.findings, title: title, move: move)
-        step.checks = checks
-        for check in other.checks { Self.add(check, to: &step.checks) }
-        step.checkWithin = Swift.max(checkWithin, other.checkWithin)
-        step.goneWithin = [goneWithin, other.goneWithin].compactMap { $0 }.max()
-        return step
-    }
-
-    /// Adds a condition; slots that a view must assign to the same owner are checked together.
-    private static func add(_ condition: Condition, to list: inout [Condition]) {
-        if case .slotsBelong(let more, let owner) = condition.kind {
-            for (index, own) in list.enumerated() where own.node == condition.node {
-                guard case .slotsBelong(var slots, owner) = own.kind else { continue }
-                slots.formUnion(more)
-                list[index].kind = .slotsBelong(slots, to: owner)
-                return
-            }
-        }
-        if !list.contains(condition) { list.append(condition) }
+    /// Each keeps the checks on its own node, by which a resumed repair tells whether it has run.
+    func checkedTogether() -> [RepairStep] {
+        guard var last else { return [] }
+        last.checks += dropLast().flatMap { step in step.checks.filter { $0.node != step.node } }
+        last.checkWithin = map(\.checkWithin).max() ?? last.checkWithin
+        return dropLast().map { step in
+            var step = step
+            step.checks.removeAll { [node = step.node] in $0.node != node }
+            return step
+        } + [last]
     }
 }

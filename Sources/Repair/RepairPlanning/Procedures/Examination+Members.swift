@@ -1,4 +1,5 @@
 import ClusterModel
+import Derivations
 import Diagnosis
 import Examination
 import Facts
@@ -80,8 +81,13 @@ extension Examination {
     ///
     /// Nil if every known address would point another machine to itself.
     func address(of node: NodeSample, for other: NodeSample) -> Endpoint? {
+        // A link to an address that the node has left may still count as connected.
+        let dead = Set(
+            sample.probes.filter { $0.kind == .announcedAddress && $0.node == node.name && !$0.ok }.map(\.target)
+        )
         let used = node.id.flatMap { id in
-            formed.lazy.compactMap { $0.nodes?[id] }.first { $0.isHeard && !$0.isMyself }?.endpoint
+            formed.lazy.compactMap { $0.nodes?[id] }.filter { $0.isHeard && !$0.isMyself }.compactMap(\.endpoint)
+                .first { $0 == node.nodes?.myself?.endpoint || !dead.contains($0.description) }
         }
         let known = [used].compactMap { $0 } + node.insideEndpoints
         return known.first { !$0.isOnlyLocal } ?? (other.isOnLoopback ? known.first : nil)
@@ -121,7 +127,7 @@ extension Examination {
 
     /// Keys that a node was found to hold in a slot; nil if nobody counted, or if it may hide some.
     func keys(in slot: Int, at node: String) -> Int? {
-        hidesKeys(node, of: slot) ? nil : sample.slotKeys.first { $0.node == node && $0.slot == slot }?.keys
+        hidesKeys(node, of: slot) ? nil : slotKeys[node]?[slot]
     }
 
     /// Whether a node has keys that no slot shows, and would not show those of this slot.
@@ -152,6 +158,30 @@ extension Examination {
     package var awaitsElection: Bool {
         !diagnosis.findings.contains { $0.rule.symptomOf.contains("election") }
             && slotOwners.contains { sample.name(of: $0.id) == nil && !liveReplicas(of: $0.id).isEmpty }
+    }
+
+    /// Whether most masters with slots have answered, and can vote.
+    var hasMajority: Bool {
+        let voters = slotOwners
+        return voters.count { sample.name(of: $0.id) != nil } * 2 > voters.count
+    }
+
+    /// The replica that holds all that the others hold, else the one that is furthest.
+    func bestCopy(of replicas: [NodeSample]) -> NodeSample? {
+        func offset(_ node: NodeSample) -> Int {
+            node.info?.integer("slave_repl_offset") ?? node.info?.integer("master_repl_offset") ?? 0
+        }
+        let copies = copies
+        let sorted = replicas.sorted { (offset($1), $0.name) < (offset($0), $1.name) }
+        // Offsets can be compared only within one history.
+        return sorted.first { one in
+            sorted.allSatisfy { $0.name == one.name || copies[one.name].holds(copies[$0.name]) >= .presumed }
+        } ?? sorted.first
+    }
+
+    /// Whether a replica is empty because it has never synced.
+    func hasNoCopy(_ replica: NodeSample) -> Bool {
+        copies[replica.name].isEmpty && replica.info.flatMap { ReplicationInfo($0) }?.neverConnected == true
     }
 
     /// A master's responding replicas.

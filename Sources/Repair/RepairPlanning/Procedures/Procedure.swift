@@ -1,3 +1,4 @@
+import ClusterModel
 import Diagnosis
 import Examination
 import Facts
@@ -65,6 +66,17 @@ struct ProcedureResult {
     /// What a person may choose in place of `steps`.
     var options: [Option] = []
     var advice: [String] = []
+
+    static func += (result: inout ProcedureResult, more: ProcedureResult) {
+        result.steps += more.steps
+        result.options += more.options
+        result.advice += more.advice
+    }
+}
+
+extension Finding {
+    /// The ranges in its column `slots`.
+    var slots: SlotSet { row["slots"]?.text.flatMap { SlotSet(text: $0) } ?? SlotSet() }
 }
 
 /// One way to settle a choice.

@@ -59,8 +59,8 @@ extension RealClusters {
 
         @Test("a plan says whose password it uses, in both languages; the page's command has the address")
         func plan() async throws {
-            try await TestCluster.with(3) { cluster in
-                for member in cluster.members { try member.order("CONFIG", "SET", "requirepass", "hunter2") }
+            try await TestCluster.with { cluster in
+                try await cluster.lockMasters("hunter2")
                 let target = cluster.names[0]
                 let password = ["REDISCLI_AUTH": "hunter2"]
                 let closed = try await cluster.doctor("scan", target)

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The rules of this project, checked as an operator checks others. `make scale` does it on 1000 nodes.
+/// The rules of this project, checked as an operator checks others; `make scale` does it on 1000 nodes.
 @Suite(.scheduled) struct RuleFolderTests {
     @Test("every rule passes its own tests and all checks")
     func checked() async throws {

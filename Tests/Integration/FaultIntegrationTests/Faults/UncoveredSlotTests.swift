@@ -22,14 +22,13 @@ extension RealClusters {
                 #expect(scan.report.cluster.state == "fail")
                 #expect(scan.report.cluster.slots_served == 16384 - 11)
                 let findings = scan.report.findings(of: "slots/slot-uncovered")
-                #expect(findings.map(\.nodes) == [[masters[1].name], [masters[1].name]])
+                #expect(findings.map(\.nodes) == [[masters[1].name]])
                 #expect(findings.allSatisfy { $0.severity == "critical" && $0.fix?.available == true })
                 let evidence = findings.flatMap(\.evidence).map(\.source)
-                #expect(evidence.contains { $0.contains("(keys)") })
                 #expect(evidence.contains { $0.contains("(neighbours)") })
 
                 let fix = try await cluster.apply()
-                #expect(fix.exit == 0, "\(fix.text)")
+                #expect(fix.exit == 0 && fix.output.contains("it holds keys in these slots"), "\(fix.text)")
                 let id = try cluster.id(of: masters[1])
                 for member in cluster.members {
                     let owner = try cluster.view(of: member).nodes.first { $0.slots.contains(border) }

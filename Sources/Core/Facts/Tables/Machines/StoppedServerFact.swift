@@ -50,6 +50,6 @@ package struct StoppedServerFact: Fact {
     package var takenFor: String?
     /// Settings that it had in the last scan that saw it alive, and that its config file lacked; separated by commas.
     package var unsavedSettings: String?
-    /// 1 if its config file has requirepass, users or an aclfile.
+    /// 1 if its config file gives the default user a password, or names an aclfile.
     package var hasPassword: Bool?
 }

@@ -29,11 +29,9 @@ struct MeetNode: Procedure {
         }
         let isForeignNode = (node.nodes?.nodes.count ?? 0) <= 1
         let others = examination.formed.filter { $0.id != id }
-        // Nodes that have only its old address are given the new one; the rest learn it by gossip.
-        let misled = others.filter { $0.nodes?[id]?.isHeard == false }.prefix(1)
-        let lacking = others.filter { $0.nodes?[id] == nil } + misled
         guard isForeignNode else {
-            var result = meet(finding, node, id, from: lacking, examination)
+            var result = meet(finding, node, id, from: others.filter { $0.nodes?[id] == nil }, examination)
+            result += readdress(node, id, among: others, finding, examination)
             // The remaining nodes learn of it by gossip.
             if !result.steps.isEmpty { result.steps[result.steps.count - 1].goneWithin = 30_000 }
             return result
@@ -67,6 +65,27 @@ struct MeetNode: Procedure {
             result.steps += Replicate(examination).newcomer(finding, node, former, why: "it was one before")
         } else if let master = master(for: finding, examination) {
             result.steps += Replicate(examination).newcomer(finding, node, master, why: "it has the fewest replicas")
+        }
+        return result
+    }
+
+    /// Gives its new address to the nodes that have only the old one.
+    ///
+    /// Gossip corrects an address only once the node counts as failing, which may start a failover, so in a small cluster
+    /// each is told. The steps don't wait: that the finding is gone is checked after the last of them.
+    private func readdress(
+        _ node: NodeSample,
+        _ id: NodeID,
+        among others: [NodeSample],
+        _ finding: Finding,
+        _ examination: Examination
+    ) -> ProcedureResult {
+        let misled = others.filter {
+            $0.nodes?[id].map { !$0.isHeard || $0.endpoint != node.nodes?.myself?.endpoint } ?? false
+        }
+        var result = meet(finding, node, id, from: Array(misled.prefix(others.count < 16 ? .max : 1)), examination)
+        for index in result.steps.indices {
+            (result.steps[index].checks, result.steps[index].lastsFor, result.steps[index].undo) = ([], nil, nil)
         }
         return result
     }

@@ -38,17 +38,10 @@ struct PromoteReplica: Procedure {
         _ finding: Finding,
         _ examination: Examination
     ) -> RepairStep? {
-        let copies = examination.copies
-        let replicas = examination.liveReplicas(of: line.id).sorted {
-            (offset(of: $1), $0.name) < (offset(of: $0), $1.name)
+        guard let best = examination.bestCopy(of: examination.liveReplicas(of: line.id)), let id = best.id else {
+            return nil
         }
-        // Offsets can be compared only within one history.
-        let complete = replicas.first { one in
-            replicas.allSatisfy { $0.name == one.name || copies[one.name].holds(copies[$0.name]) >= .presumed }
-        }
-        guard let best = complete ?? replicas.first, let id = best.id else { return nil }
-        let voters = examination.slotOwners
-        let hasMajority = voters.count { examination.sample.name(of: $0.id) != nil } * 2 > voters.count
+        let hasMajority = examination.hasMajority
         let master = line.endpoint?.description ?? line.id.short
         var step = RepairStep(
             finding,
@@ -66,9 +59,5 @@ struct PromoteReplica: Procedure {
         step.checks = examination.formed.map { Condition($0.name, .slotsBelong(line.slots, to: id)) }
         step.checkWithin = 30_000
         return step
-    }
-
-    private static func offset(of node: NodeSample) -> Int {
-        node.info?.integer("slave_repl_offset") ?? node.info?.integer("master_repl_offset") ?? 0
     }
 }

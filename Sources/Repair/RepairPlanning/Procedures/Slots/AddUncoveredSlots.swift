@@ -2,6 +2,7 @@ import ClusterModel
 import Diagnosis
 import Examination
 import Facts
+import GRDB
 import Nodes
 import RuleFormat
 import Rules
@@ -12,13 +13,42 @@ import Rules
 struct AddUncoveredSlots: Procedure {
     static let name = "add-uncovered-slots"
     static let stage = RepairStage.owners
-    static let columns: [[String]] = [["owner", "owner_reason", "slots"]]
+    static let columns: [[String]] = [["slots"]]
+
+    /// A row of `slot_gap` that names an owner.
+    private struct Gap {
+        let slots: ClosedRange<Int>
+        let owner: String
+        let reason: String
+    }
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
-        guard let owner = finding.row["owner"]?.text, let text = finding.row["slots"]?.text,
-            let slots = SlotSet(text: text),
-            let node = examination.sample.nodes.first(where: { $0.name == owner }), let id = node.id
-        else { return ProcedureResult() }
+        let sql = "SELECT first_slot, last_slot, owner, owner_reason FROM slot_gap WHERE owner IS NOT NULL"
+        let gaps = try? examination.store.read { db in
+            try Row.fetchAll(db, sql: sql).map { Gap(slots: $0[0]...$0[1], owner: $0[2], reason: $0[3]) }
+        }
+        let unseen = examination.unseenMasters
+        guard unseen.isEmpty else {
+            return ProcedureResult(advice: [
+                "slots \(finding.slots.shortened): \(unseen.joined(separator: ", ")) can't be queried and may own them. "
+                    + "Bring it back, or remove it from the cluster, then run rcdoctor fix again."
+            ])
+        }
+        var result = ProcedureResult()
+        for (owner, gaps) in Dictionary(grouping: gaps ?? [], by: \.owner).sorted(by: { $0.key < $1.key }) {
+            if let node = examination.member(owner) { result += give(gaps, to: node, finding, examination) }
+        }
+        // The cluster serves nobody until the last gap has an owner, so keys are moved after that.
+        let claims = result.steps.filter { $0.move == nil }.checkedTogether()
+        result.steps = claims + result.steps.filter { $0.move != nil }
+        return result
+    }
+
+    private func give(_ gaps: [Gap], to node: NodeSample, _ finding: Finding, _ examination: Examination)
+        -> ProcedureResult
+    {
+        guard let id = node.id else { return ProcedureResult() }
+        let owner = node.name
         // Nodes that know nobody would each claim a part, and never hear of each other.
         guard node.nodes?.nodes.count ?? 0 > 1 || examination.views.count == 1 else {
             return ProcedureResult(advice: [
@@ -26,23 +56,18 @@ struct AddUncoveredSlots: Procedure {
                     + "their nodes.conf, name all of them: rcdoctor fix HOST:PORT HOST:PORT …"
             ])
         }
-        let unseen = examination.unseenMasters
-        guard unseen.isEmpty else {
-            return ProcedureResult(advice: [
-                "slots \(text): \(unseen.joined(separator: ", ")) can't be queried and may own them. "
-                    + "Bring it back, or remove it from the cluster, then run rcdoctor fix again."
-            ])
-        }
         // This many slots are not lost by accident: their owner may still be running with the keys.
-        let isShare = slots.count * 2 * max(1, examination.masters.count) >= HashSlot.count
-        guard !isShare || ["keys", "hidden_keys"].contains(finding.row["owner_reason"]?.text) else {
-            return ProcedureResult(advice: [
-                "slots \(text): as many as a master has. If it still runs and the others have forgotten it, name it as well: "
-                    + "rcdoctor fix \(owner) HOST:PORT. Whoever gets its slots meanwhile gets them without their keys, and it "
-                    + "deletes those when it finds out. If it is gone for good: CLUSTER ADDSLOTSRANGE on a master."
-            ])
+        let masters = max(1, examination.masters.count)
+        let shares = gaps.filter { $0.slots.count * 2 * masters >= HashSlot.count && !$0.reason.hasSuffix("keys") }
+        let advice = shares.map { gap in
+            "slots \(SlotSet(range: gap.slots)): as many as a master has. If it still runs and the others have forgotten it, name it as well: "
+                + "rcdoctor fix \(owner) HOST:PORT. Whoever gets its slots meanwhile gets them without their keys, and it "
+                + "deletes those when it finds out. If it is gone for good: CLUSTER ADDSLOTSRANGE on a master."
         }
-        var step = RepairStep(finding, on: owner, reason(finding), .addSlots(slots), risk: .disruptive)
+        let slots = SlotSet(gaps.map(\.slots)).subtracting(SlotSet(shares.map(\.slots)))
+        if slots.isEmpty { return ProcedureResult(advice: advice) }
+        let reasons = Set(gaps.map { reason($0.reason) }).sorted().joined(separator: ", or ")
+        var step = RepairStep(finding, on: owner, reasons, .addSlots(slots), risk: .disruptive)
         // Nodes that still list an old owner learn the new one later.
         let views = examination.sample.nodes.filter { node in
             node.state == .answered
@@ -53,7 +78,7 @@ struct AddUncoveredSlots: Procedure {
         step.checkWithin = 20_000
         step.undo = .deleteSlots(slots)
         step.undoNodes = views
-        return ProcedureResult(steps: [step] + gather(slots, at: node, finding, examination))
+        return ProcedureResult(steps: [step] + gather(slots, at: node, finding, examination), advice: advice)
     }
 
     /// Keys of these slots at other masters are moved to the new owner.
@@ -78,8 +103,8 @@ struct AddUncoveredSlots: Procedure {
         return Set(holding.map(\.node)).sorted()
     }
 
-    private func reason(_ finding: Finding) -> String {
-        switch finding.row["owner_reason"]?.text {
+    private func reason(_ code: String) -> String {
+        switch code {
         case "keys": "it holds keys in these slots"
         case "hidden_keys": "it alone has keys that no slot shows"
         case "neighbours": "it owns the slots on both sides"

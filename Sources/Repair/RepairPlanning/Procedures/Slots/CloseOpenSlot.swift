@@ -6,65 +6,69 @@ import Nodes
 import RuleFormat
 import Rules
 
-/// Closes a slot that is open on one side only if no key has moved; otherwise finishes the migration.
+/// Closes slots that are open on one side only if no key has moved; otherwise finishes their migration.
 struct CloseOpenSlot: Procedure {
     static let name = "close-open-slot"
     static let stage = RepairStage.keys
-    static let columns: [[String]] = [["node", "slot"]]
+    /// All slots of a finding are open in one direction, towards one peer.
+    static let columns: [[String]] = [["node", "slots"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
-        guard let name = finding.row["node"]?.text, let slot = finding.row["slot"]?.integer.map(Int.init),
-            let node = examination.sample.nodes.first(where: { $0.name == name }),
-            let half = node.nodes?.myself?.openSlots.first(where: { $0.slot == slot })
+        let named = finding.slots
+        guard let node = examination.member(finding.row["node"]?.text), let own = node.nodes?.myself,
+            case let halves = own.openSlots.filter({ named.contains($0.slot) }), let half = halves.first
         else { return ProcedureResult() }
-        let owner = examination.masters.first { $0.nodes?.myself?.slots.contains(slot) == true }
-        if half.direction == .migrating, let owner, owner.name != name {
-            return leftOpen(finding, examination, node, slot, owner)
-        }
+        let isImporting = half.direction == .importing
         let peer = examination.master(of: half.peer)
-        let importer = half.direction == .importing ? name : peer?.name
-        let keys = importer.flatMap { examination.keys(in: slot, at: $0) }
-        // Keys that were moved already sit on the importing side; closing would make them unreachable.
-        if half.direction == .importing, keys ?? 0 > 0 {
-            return MigrateStrayKeys().plan(finding, examination)
+        let importer = isImporting ? node : peer
+        let others = examination.masters.filter { $0.name != node.name }
+        let foreign = others.reduce(SlotSet()) { $0.union($1.nodes?.myself?.slots ?? SlotSet()) }
+        var (stray, started, unmoved, left, unknown) = (SlotSet(), SlotSet(), SlotSet(), SlotSet(), SlotSet())
+        for slot in halves.map(\.slot) {
+            let keys = importer.flatMap { examination.keys(in: slot, at: $0.name) }
+            if !isImporting, foreign.contains(slot), !own.slots.contains(slot) {
+                // Another node owns the slot now; only the marker is left, possibly with some keys.
+                if examination.keys(in: slot, at: node.name) == 0 { left.insert(slot) } else { stray.insert(slot) }
+            } else if keys == 0 {
+                unmoved.insert(slot)
+            } else if keys != nil || !isImporting && peer.map({ examination.hidesKeys($0.name, of: slot) }) == true {
+                // Keys that were moved already sit on the importing side; closing would make them unreachable.
+                if isImporting { stray.insert(slot) } else { started.insert(slot) }
+            } else {
+                unknown.insert(slot)
+            }
         }
-        if half.direction == .migrating, let peer, keys ?? 0 > 0 || examination.hidesKeys(peer.name, of: slot) {
-            return FinishMove.steps(slot, from: node, to: peer, finding, examination)
+        var result = ProcedureResult()
+        if let importer, !unmoved.isEmpty {
+            var step = Self.close(unmoved, at: node, emptyAt: [importer], "no key was moved", finding)
+            step.undo = .openSlots(unmoved, isImporting: isImporting, peer: half.peer)
+            result.steps.append(step)
         }
-        guard let importer, keys != nil else {
-            return ProcedureResult(advice: [Self.unknown(slot, importer ?? half.peer.text)])
+        if !left.isEmpty {
+            result.steps.append(Self.close(left, at: node, emptyAt: [node], "its owner has all its keys", finding))
         }
-        var step = RepairStep(finding, on: name, "close the slot; no key was moved", .closeSlot(slot))
-        step.guards = [.init(name, .slotOpen(slot)), .init(importer, .keysInSlot(slot, 0))]
-        step.checks = [.init(name, .slotClosed(slot))]
-        step.undo = .openSlot(slot, isImporting: half.direction == .importing, peer: half.peer)
-        return ProcedureResult(steps: [step])
+        result += MigrateStrayKeys.steps(stray, at: node, finding, examination)
+        if let peer { result += FinishMove.steps(started, from: node, to: peer, finding, examination) }
+        if !unknown.isEmpty {
+            result.advice.append(
+                "\(unknown.named): \(importer?.name ?? half.peer.text) could not be asked whether it holds keys of it. Bring it "
+                    + "back, then run rcdoctor fix again: closing the slot would hide the keys that it holds."
+            )
+        }
+        return result
     }
 
-    /// Another node owns the slot now; only the marker is left, possibly with some keys.
-    private func leftOpen(
-        _ finding: Finding,
-        _ examination: Examination,
-        _ node: NodeSample,
-        _ slot: Int,
-        _ owner: NodeSample
-    ) -> ProcedureResult {
-        guard examination.keys(in: slot, at: node.name) == 0 else {
-            return MigrateStrayKeys().plan(finding, examination)
-        }
-        var step = RepairStep(
-            finding,
-            on: node.name,
-            "close the slot; it is \(owner.name)'s, with all its keys",
-            .closeSlot(slot)
-        )
-        step.guards = [.init(node.name, .slotOpen(slot)), .init(node.name, .keysInSlot(slot, 0))]
-        step.checks = [.init(node.name, .slotClosed(slot))]
-        return ProcedureResult(steps: [step])
-    }
-
-    private static func unknown(_ slot: Int, _ importer: String) -> String {
-        "slot \(slot): \(importer) could not be asked whether it holds keys of it. Bring it back, then run rcdoctor fix "
-            + "again: closing the slot would hide the keys that it holds."
+    /// - Parameter empty: nodes that must still hold no key of these slots.
+    static func close(
+        _ slots: SlotSet,
+        at node: NodeSample,
+        emptyAt empty: [NodeSample],
+        _ why: String,
+        _ finding: Finding
+    ) -> RepairStep {
+        var step = RepairStep(finding, on: node.name, "close the slot; \(why)", .closeSlots(slots))
+        step.guards = [Condition(node.name, .slotOpen(slots))] + empty.map { Condition($0.name, .keysInSlot(slots, 0)) }
+        step.checks = [Condition(node.name, .slotClosed(slots))]
+        return step
     }
 }

@@ -14,48 +14,56 @@ import Rules
 struct CloseOrphanedSlot: Procedure {
     static let name = "close-orphaned-slot"
     static let stage = RepairStage.keys
-    static let columns: [[String]] = [["node", "slot"]]
+    static let columns: [[String]] = [["node", "slots"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
-        guard let node = examination.member(finding.row["node"]?.text), node.nodes?.myself?.isMaster == true,
-            let slot = finding.row["slot"]?.integer.map(Int.init),
-            let half = node.nodes?.myself?.openSlots.first(where: { $0.slot == slot })
+        let named = finding.slots
+        guard let node = examination.member(finding.row["node"]?.text), let own = node.nodes?.myself, own.isMaster,
+            case let halves = own.openSlots.filter({ named.contains($0.slot) }), let half = halves.first
         else { return ProcedureResult() }
-        let covered = examination.masters.reduce(SlotSet()) { $0.union($1.nodes?.myself?.slots ?? SlotSet()) }
-        guard covered.count == HashSlot.count else {
+        let open = SlotSet(slots: halves.map(\.slot))
+        let masters = examination.masters
+        guard masters.reduce(SlotSet(), { $0.union($1.nodes?.myself?.slots ?? SlotSet()) }) == .all else {
             return ProcedureResult(advice: [
-                "slot \(slot): \(half.peer.short) is gone and nobody serves its slots. Start it again with its data; it may "
+                "\(open.named): \(half.peer.short) is gone and nobody serves its slots. Start it again with its data; it may "
                     + "hold keys of this slot."
             ])
         }
-        let owner = examination.masters.first { $0.nodes?.myself?.slots.contains(slot) == true }
-        let others = examination.masters.filter { $0.name != owner?.name }
-        // Opening the slot shows the keys that a server hides.
-        let holders = others.map {
-            ($0, examination.hidesKeys($0.name, of: slot) ? 1 : examination.keys(in: slot, at: $0.name) ?? 0)
-        }
-        .filter { $1 > 0 }
-        if let owner, let holder = holders.max(by: { ($0.1, $1.0.name) < ($1.1, $0.0.name) })?.0,
-            [owner.name, holder.name].contains(node.name)
-        {
-            return FinishMove.steps(slot, from: owner, to: holder, finding, examination)
-        }
-        var step = RepairStep(
-            finding,
-            on: node.name,
-            "close the slot; no live master but its owner holds keys of it",
-            .closeSlot(slot)
-        )
-        if half.direction == .migrating, node.nodes?[half.peer] != nil {
-            step.loses = finding.rule.language.either(
-                "keys that had moved to the lost node stay unreachable until it returns",
-                "已迁移到丢失节点上的键，在它回来之前无法访问"
+        var result = ProcedureResult()
+        for owner in masters {
+            var unmoved = open.intersection(owner.nodes?.myself?.slots ?? SlotSet())
+            let others = masters.filter { $0.name != owner.name }
+            let byHolder = Dictionary(grouping: unmoved) { Self.holder(of: $0, among: others, examination) }
+            for holder in others where [owner.name, holder.name].contains(node.name) {
+                let started = SlotSet(slots: byHolder[holder.name] ?? [])
+                result += FinishMove.steps(started, from: owner, to: holder, finding, examination)
+                unmoved = unmoved.subtracting(started)
+            }
+            if unmoved.isEmpty { continue }
+            let why = "no live master but its owner holds keys of it"
+            var step = CloseOpenSlot.close(
+                unmoved,
+                at: node,
+                emptyAt: owner.name == node.name ? others : [node],
+                why,
+                finding
             )
+            if half.direction == .migrating, node.nodes?[half.peer] != nil {
+                step.loses = finding.rule.language.either(
+                    "keys that had moved to the lost node stay unreachable until it returns",
+                    "已迁移到丢失节点上的键，在它回来之前无法访问"
+                )
+            }
+            result.steps.append(step)
         }
-        let holding = owner?.name == node.name ? others : [node]
-        step.guards =
-            [Condition(node.name, .slotOpen(slot))] + holding.map { Condition($0.name, .keysInSlot(slot, 0)) }
-        step.checks = [Condition(node.name, .slotClosed(slot))]
-        return ProcedureResult(steps: [step])
+        return result
+    }
+
+    /// The master with the most keys of a slot; opening the slot shows the keys that a server hides.
+    private static func holder(of slot: Int, among masters: [NodeSample], _ examination: Examination) -> String? {
+        masters.map {
+            ($0.name, examination.hidesKeys($0.name, of: slot) ? 1 : examination.keys(in: slot, at: $0.name) ?? 0)
+        }
+        .filter { $1 > 0 }.max { ($0.1, $1.0) < ($1.1, $0.0) }?.0
     }
 }

@@ -13,45 +13,50 @@ import Rules
 struct FinishMove: Procedure {
     static let name = "finish-move"
     static let stage = RepairStage.keys
-    static let columns: [[String]] = [["node", "peer", "slot"]]
+    static let columns: [[String]] = [["node", "peer", "slots"]]
 
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let source = examination.member(finding.row["node"]?.text),
-            let target = examination.member(finding.row["peer"]?.text),
-            let slot = finding.row["slot"]?.integer.map(Int.init)
+            let target = examination.member(finding.row["peer"]?.text)
         else { return ProcedureResult() }
-        return Self.steps(slot, from: source, to: target, finding, examination)
+        return Self.steps(finding.slots, from: source, to: target, finding, examination)
     }
 
     static func steps(
-        _ slot: Int,
+        _ slots: SlotSet,
         from source: NodeSample,
         to target: NodeSample,
         _ finding: Finding,
         _ examination: Examination
     ) -> ProcedureResult {
-        if let objection = examination.partialView { return ProcedureResult(advice: ["slot \(slot): \(objection)"]) }
-        guard source.nodes?.myself?.slots.contains(slot) == true, target.nodes?.myself?.isMaster == true,
-            let move = examination.move(.slots, SlotSet(range: slot...slot), from: source, to: target)
-        else {
-            return ProcedureResult(advice: [
-                "slot \(slot): \(source.name) does not own it, or \(target.name) is not a master, so there is no move to finish."
-            ])
-        }
-        // A target that can't take the keys, and has none yet, is left out of it.
-        if examination.keys(in: slot, at: target.name) == 0,
-            let refusal = Gate(examination).judge(.move(move), on: source.name).refusal
-        {
-            return ProcedureResult(
-                steps: [source, target].map { node in
-                    var step = RepairStep(finding, on: node.name, "call the move off: \(refusal)", .closeSlot(slot))
-                    step.checks = [Condition(node.name, .slotClosed(slot))]
-                    return step
-                }
+        if slots.isEmpty { return ProcedureResult() }
+        if let objection = examination.partialView { return ProcedureResult(advice: ["\(slots.named): \(objection)"]) }
+        let isMaster = target.nodes?.myself?.isMaster == true
+        let movable = isMaster ? slots.intersection(source.nodes?.myself?.slots ?? SlotSet()) : SlotSet()
+        var result = ProcedureResult()
+        if movable != slots {
+            result.advice.append(
+                "\(slots.subtracting(movable).named): \(source.name) does not own it, or \(target.name) is not a master, so "
+                    + "there is no move to finish."
             )
         }
-        return ProcedureResult(steps: [
+        guard !movable.isEmpty, let move = examination.move(.slots, movable, from: source, to: target) else {
+            return result
+        }
+        // A target that can't take the keys is left out of the slots of which it has none yet.
+        let unstarted = SlotSet(slots: movable.filter { examination.keys(in: $0, at: target.name) == 0 })
+        if !unstarted.isEmpty, let refusal = Gate(examination).judge(.move(move), on: source.name).refusal {
+            result.steps = [source, target].map { node in
+                var step = RepairStep(finding, on: node.name, "call the move off: \(refusal)", .closeSlots(unstarted))
+                step.checks = [Condition(node.name, .slotClosed(unstarted))]
+                return step
+            }
+            // The others come up again once these are closed.
+            return result
+        }
+        result.steps.append(
             examination.moveStep(finding, "finish the move: the keys that are left, then the slot", move)
-        ])
+        )
+        return result
     }
 }

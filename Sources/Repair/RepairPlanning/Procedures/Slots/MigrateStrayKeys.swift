@@ -18,6 +18,13 @@ struct MigrateStrayKeys: Procedure {
     func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
         guard let node = examination.member(finding.row["node"]?.text), let slots = slots(finding, node, examination)
         else { return ProcedureResult() }
+        return Self.steps(slots, at: node, finding, examination)
+    }
+
+    static func steps(_ slots: SlotSet, at node: NodeSample, _ finding: Finding, _ examination: Examination)
+        -> ProcedureResult
+    {
+        if slots.isEmpty { return ProcedureResult() }
         if let objection = examination.partialView { return ProcedureResult(advice: ["slots \(slots): \(objection)"]) }
         var result = ProcedureResult()
         var left = slots
@@ -37,7 +44,7 @@ struct MigrateStrayKeys: Procedure {
             )
             // Hidden keys are looked for in all slots; the rescan shows whether any are left.
             if shared.count <= ShareSlots.stepSize {
-                step.checks += shared.map { Condition(node.name, .keysInSlot($0, 0)) }
+                step.checks.append(Condition(node.name, .keysInSlot(shared, 0)))
             }
             result.steps.append(step)
         }
@@ -47,7 +54,6 @@ struct MigrateStrayKeys: Procedure {
 
     /// The slots with keys: named by the finding, or counted at this node where it names a wider range.
     private func slots(_ finding: Finding, _ node: NodeSample, _ examination: Examination) -> SlotSet? {
-        if let slot = finding.row["slot"]?.integer.map(Int.init) { return SlotSet(range: slot...slot) }
         guard let named = finding.row["slots"]?.text.flatMap({ SlotSet(text: $0) }) else { return nil }
         let own = node.nodes?.myself?.slots ?? SlotSet()
         let counted = examination.sample.slotKeys.filter { $0.node == node.name && $0.keys > 0 }.map(\.slot)

@@ -44,7 +44,7 @@ struct SettleOwners: Procedure {
             )
             if !held.isEmpty, let move = examination.move(.keys, held, from: observer, to: owner) {
                 var step = examination.moveStep(finding, "move its keys in these slots to \(owner.name)", move)
-                step.checks = held.map { Condition(observer.name, .keysInSlot($0, 0)) }
+                step.checks = [Condition(observer.name, .keysInSlot(SlotSet(slots: held), 0))]
                 steps.append(step)
             }
             for slot in slots {
@@ -56,7 +56,7 @@ struct SettleOwners: Procedure {
                     risk: .disruptive
                 )
                 step.guards = [
-                    Condition(observer.name, .keysInSlot(slot, 0)),
+                    Condition(observer.name, .keysInSlot(SlotSet(range: slot...slot), 0)),
                     Condition(owner.name, .slotsBelong(SlotSet(range: slot...slot), to: id)),
                 ]
                 steps.append(step)

@@ -40,7 +40,7 @@ struct ShareSlots: Procedure {
                 result.steps.append(step)
             }
         }
-        // Whichever finding asks for it, balance is no repair.
+        // Whichever finding asks for it, balance is not a repair.
         guard result.steps.isEmpty else { return ProcedureResult(options: [Option(steps: result.steps)]) }
         return result
     }

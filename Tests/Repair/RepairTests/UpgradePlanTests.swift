@@ -1,7 +1,13 @@
 import ClusterModel
+import Derivations
+import Diagnosis
 import Facts
+import Nodes
 import Testing
 import Upgrade
+
+@testable import Examination
+@testable import RepairPlanning
 
 @Suite struct UpgradePlanTests {
     private struct Server {
@@ -10,10 +16,18 @@ import Upgrade
         var version = (Flavour.valkey, 90_000)
         var slots = 0
         var cluster = true
+        var link = "up"
+        var settings: [String: String] = [:]
     }
 
-    private func plan(_ target: String, program: String? = nil, _ servers: [Server]) throws -> UpgradePlan {
+    private func plan(
+        _ target: String,
+        program: String? = nil,
+        _ servers: [Server],
+        adding: (FactStore) throws -> Void = { _ in }
+    ) throws -> UpgradePlan {
         let store = try FactStore()
+        try adding(store)
         try store.add(
             servers.map { server in
                 let (flavour, number) = server.version
@@ -56,10 +70,27 @@ import Upgrade
                 }
             }
         )
-        try store.add(
-            servers.map { ConfigFact(node: $0.node, name: "daemonize", value: "yes", origin: "live") }
+        for server in servers {
+            let settings = server.settings.merging(["daemonize": "yes", "dir": "/data", "dbfilename": "dump.rdb"]) {
+                own,
+                _ in own
+            }
+            try store.add(settings.map { ConfigFact(node: server.node, name: $0, value: $1, origin: "live") })
+            let info = server.master == nil ? ["role": "master"] : ["role": "slave", "master_link_status": server.link]
+            try store.add(
+                info.map { InfoFact(node: server.node, section: "replication", field: $0, value: $1) }
+                    + [InfoFact(node: server.node, section: "keyspace", field: "db0", value: "keys=5,expires=0")]
+            )
+        }
+        let examination = Examination(
+            store: store,
+            diagnosis: try Diagnosis(outcomes: [], store: store),
+            sample: LiveSample(),
+            started: "",
+            targets: [],
+            seconds: 0
         )
-        return try UpgradePlan(to: #require(UpgradeTarget(target)), program: program, store: store)
+        return try UpgradePlanner.plan(to: #require(UpgradeTarget(target)), program: program, examination)
     }
 
     private let cluster = [
@@ -78,11 +109,16 @@ import Upgrade
         )
         #expect(
             plan.steps[0].run == [
-                "redis-cli -u redis://h:3 SHUTDOWN", "/opt/new/valkey-server /etc/valkey/3.conf --daemonize yes",
+                "redis-cli -h h -p 3 SHUTDOWN", "/opt/new/valkey-server /etc/valkey/3.conf --daemonize yes",
             ]
         )
-        #expect(plan.steps[2].run == ["redis-cli -u redis://h:3 CLUSTER FAILOVER"])
-        #expect(plan.steps[2].wait.contains("redis://h:1 INFO replication | grep -q role:slave"))
+        #expect(plan.steps[2].run[0].contains("master_link_status:up && redis-cli -h h -p 3 CLUSTER FAILOVER"))
+        #expect(plan.steps[2].wait.contains("-p 1 INFO replication | grep -q role:slave"))
+        #expect(
+            plan.steps.map { $0.run.contains { $0.contains("mv /data/dump.rdb") } } == [
+                false, false, false, true, false, true,
+            ]
+        )
         #expect(plan.rollback == .sameOrder)
     }
 
@@ -107,9 +143,52 @@ import Upgrade
         ]
         let plan = try plan("redis-8.2", servers)
         #expect(order(plan) == ["restart h:2", "failover h:1", "restart h:1"])
-        #expect(plan.steps[1].run == ["redis-cli -u redis://h:1 FAILOVER"])
-        #expect(plan.steps[2].run[0] == "redis-cli -u redis://h:1 CONFIG REWRITE")
+        #expect(plan.steps[1].run.first == "redis-cli -h h -p 1 FAILOVER TO h 2 TIMEOUT 10000 | grep ^OK")
+        #expect(plan.steps[1].run.last == "redis-cli -h h -p 2 CONFIG REWRITE | grep ^OK")
+        #expect(plan.steps[2].run[0] == "redis-cli -h h -p 1 CONFIG REWRITE | grep ^OK")
         #expect(plan.rollback == .backupOnly)
+    }
+
+    @Test func `under systemd a lone server without persistence gets a save point before it is stopped`() throws {
+        let server = Server(node: "h:1", cluster: false, settings: ["save": "", "appendonly": "no"])
+        let plan = try plan("valkey-9.1", [server]) { store in
+            try store.add([
+                SupervisorFact(
+                    machine: "h",
+                    source: "/lib/systemd/system/valkey.service",
+                    config: "/etc/valkey/1.conf",
+                    type: "notify"
+                )
+            ])
+        }
+        #expect(
+            plan.steps[0].run.suffix(2) == [
+                "redis-cli -h h -p 1 CONFIG SET save '86400 1' | grep ^OK", "systemctl restart valkey.service",
+            ]
+        )
+        #expect(plan.notes.first?.hasPrefix("h:1 has no persistence") == true)
+    }
+
+    @Test func `the plan ends before the restart of a replica that may have the only copy`() throws {
+        var servers = cluster
+        servers[3].link = "down"
+        let plan = try plan("valkey-9.1", servers)
+        #expect(order(plan) == ["restart h:3"] && plan.isBlocked)
+        #expect(plan.notes.first?.hasPrefix("The plan ends before SHUTDOWN on h:4") == true)
+    }
+
+    @Test func `an old replica of a new master syncs in full after its upgrade`() throws {
+        var servers = cluster
+        servers[0].version = (.valkey, 90_102)
+        #expect(try plan("valkey-9.1", servers).steps.prefix(2).map(\.run.count) == [3, 2])
+    }
+
+    @Test func `moving slots and an unknown version are said`() throws {
+        let plan = try plan("valkey-12.0", cluster) {
+            try $0.add([OpenHalfFact(node: "h:1", slot: 7, direction: "migrating", peerID: "b")])
+        }
+        #expect(plan.isBlocked && plan.rollback == .backupOnly)
+        #expect(plan.notes.map { $0.prefix(22) } == ["rcdoctor does not know", "Slots are moving at h:"])
     }
 
     @Test func `the rollback back depends on what the old version reads`() throws {

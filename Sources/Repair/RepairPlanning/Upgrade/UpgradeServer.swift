@@ -17,17 +17,22 @@ struct UpgradeServer {
     /// Name of the systemd unit that starts it.
     let unit: String?
     let runsInBackground: Bool
+    /// `dir` and `dbfilename`; nil if it does not tell.
+    let rdbFile: String?
+    /// It has neither save points nor an AOF.
+    let isVolatile: Bool
 
     static func read(_ db: Database) throws -> [UpgradeServer] {
+        func setting(_ name: String) -> String {
+            "(SELECT c.value FROM config AS c WHERE c.name = '\(name)' AND c.node = n.node AND c.origin = 'live')"
+        }
         let sql = """
             SELECT n.node, n.role, m.master, n.flavour, n.version_num, coalesce(m.slot_count, 0) AS slots, n.cluster_enabled, n.auth_required,
                 coalesce(n.config_file, '') AS config_file, p.executable,
                 EXISTS (SELECT 1 FROM replica_link AS l WHERE l.node = n.node AND l.status = 'up') AS linked,
                 (SELECT min(s.source) FROM supervisor AS s WHERE s.config = n.config_file) AS unit,
-                EXISTS (
-                    SELECT 1 FROM config AS c
-                    WHERE c.name = 'daemonize' AND c.node = n.node AND c.origin = 'live' AND c.value = 'yes'
-                ) AS background
+                \(setting("daemonize")) = 'yes' AS background, \(setting("dir")) || '/' || \(setting("dbfilename")) AS rdb,
+                \(setting("save")) = '' AND \(setting("appendonly")) = 'no' AS volatile
             FROM node AS n LEFT JOIN member AS m ON m.node = n.node LEFT JOIN process AS p ON p.node = n.node
             WHERE n.state = 'answered' AND n.version_num IS NOT NULL AND n.role IS NOT NULL
             GROUP BY n.node ORDER BY n.rowid
@@ -52,26 +57,8 @@ struct UpgradeServer {
         // The name of an instance does not follow from the file of its template.
         unit = file.flatMap { $0.contains("@") ? nil : $0 }
         // A Sentinel reports none of its settings, and mostly has them in its file.
-        runsInBackground = row["background"] || role == "sentinel"
-    }
-}
-
-extension UpgradeServer {
-    /// A shell command that queries a server.
-    static func ask(_ node: String, _ command: String) -> String { "redis-cli -u redis://\(node) \(command)" }
-
-    /// - Parameter keepsData: it must reload its data, as no master will send it.
-    func restart(with program: String?, as flavour: Flavour, keepsData: Bool) -> [String] {
-        if let unit { return ["systemctl restart \(ShellWord.quoted(unit))"] }
-        // What REPLICAOF and FAILOVER change is in no file; a cluster has its nodes.conf.
-        let rewrite = inCluster || role == "sentinel" || configFile.isEmpty ? [] : [Self.ask(node, "CONFIG REWRITE")]
-        let stop = Self.ask(node, keepsData ? "SHUTDOWN SAVE" : "SHUTDOWN")
-        let same = version.flavour == flavour ? executable : nil
-        let server = ShellWord.quoted(program ?? same ?? "\(flavour.rawValue)-server")
-        guard !configFile.isEmpty else { return [stop, "# start \(server) with the arguments that it had before"] }
-        let start = "\(server) \(ShellWord.quoted(configFile))"
-        // A foreground server is restarted by its supervisor.
-        guard runsInBackground else { return rewrite + [stop, "# have its supervisor run \(start)"] }
-        return rewrite + [stop, start + (role == "sentinel" ? " --sentinel" : " --daemonize yes")]
+        runsInBackground = row["background"] as Bool? == true || role == "sentinel"
+        rdbFile = row["rdb"]
+        isVolatile = row["volatile"] as Bool? == true
     }
 }

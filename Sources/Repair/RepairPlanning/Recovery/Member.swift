@@ -1,0 +1,69 @@
+import ClusterModel
+import Examination
+import Localization
+import Nodes
+
+/// A server that the reachable ones know of, and whether anything shows that it runs.
+struct Member: Equatable {
+    /// Nil outside of a cluster.
+    var line: ClusterNode?
+    /// Nil if the cluster has dropped it.
+    var address: String?
+    /// Why it can't be gone, as a sentence.
+    var signOfLife: String?
+
+    var name: String { address ?? line?.id.text ?? "" }
+
+    func goes(by name: String) -> Bool { name == address || name.count >= 8 && line?.id.text.hasPrefix(name) == true }
+
+    static func all(in examination: Examination) -> [Member] {
+        let language = examination.language
+        let answers = language.either("it answers. Stop it first, or leave it out.", "它仍在应答。请先停止它，或不要指定它。")
+        func heard(by node: String?) -> String? {
+            node.map {
+                language.either(
+                    "\($0) still hears from it. If it has only just died, try again in a moment.",
+                    "\($0) 仍能收到它的消息。如果它刚刚停机，请稍后再试。"
+                )
+            }
+        }
+        // A frozen server accepts connections, and a port forward closes them: neither is a reply.
+        let silence: [NodeState] = [.refused, .timedOut, .unreachable, .unresolvable, .unresponsive, .closed]
+        let nodes = examination.sample.nodes
+        let formed = examination.formed
+        guard !formed.isEmpty else {
+            return nodes.map { node in
+                let sign =
+                    silence.contains(node.state) ? heard(by: nodes.first { $0.hears(node.endpoint) }?.name) : answers
+                return Member(address: node.name, signOfLife: sign)
+            }
+        }
+        let ids = Set(nodes.compactMap(\.id))
+        let refusing = Set(nodes.filter { $0.id == nil && !silence.contains($0.state) }.map(\.endpoint))
+        var seen: Set<NodeID> = []
+        // Members that only some nodes list are rare, and each view is as long as the cluster.
+        let lines = formed.prefix(16).flatMap { $0.nodes?.nodes ?? [] }
+        return lines.filter { !$0.flags.contains(.handshake) && seen.insert($0.id).inserted }.map { line in
+            let isAlive = ids.contains(line.id) || line.endpoint.map(refusing.contains) == true
+            let sign = isAlive ? answers : heard(by: formed.first { $0.nodes?[line.id]?.isHeard == true }?.name)
+            return Member(line: line, address: line.endpoint?.description, signOfLife: sign)
+        }.sorted { $0.name < $1.name }
+    }
+}
+
+extension NodeSample {
+    /// Whether it has lately had a message from a server outside of a cluster; a link to a dead machine stays up for a minute.
+    fileprivate func hears(_ other: Endpoint) -> Bool {
+        func isOther(_ address: Endpoint?) -> Bool { address?.advertised(by: endpoint) == other }
+        if let sentinel {
+            return sentinel.masters.flatMap { [$0.line] + $0.replicas + $0.sentinels }.contains {
+                isOther($0.endpoint) && !$0.has("s_down") && !$0.has("disconnected")
+            }
+        }
+        guard let link = info.flatMap({ ReplicationInfo($0) }) else { return false }
+        let master = link.masterHost.flatMap { host in link.masterPort.map { Endpoint(host: host, port: $0) } }
+        // A master pings every ten seconds, and a replica acknowledges every second.
+        return isOther(master) && link.linkStatus == .up && link.lastIOSeconds ?? 0 < 15
+            || link.replicas.contains { isOther(Endpoint(host: $0.ip, port: $0.port)) && $0.lag ?? 0 < 5 }
+    }
+}

@@ -1,0 +1,86 @@
+import ClusterModel
+import Foundation
+import RESP
+import TestSupport
+import Testing
+
+extension RealClusters {
+    /// `fix --gone`; `make histories` does the same at random.
+    @Suite struct OutageTests {
+        private func servers(_ count: Int) -> [String] { Array(repeating: "redis-server", count: count) }
+
+        /// The command with which a scan ends, once the others have noticed the loss.
+        private func printedCommand(_ group: DaemonGroup, from targets: [String]) async throws -> String {
+            let deadline = ContinuousClock.now + .seconds(60)
+            while true {
+                let scan = try await group.shell("rcdoctor scan --no-host " + targets.joined(separator: " "))
+                let last = String(scan.output.split(separator: "\n").last ?? "")
+                if last.contains("--gone") { return last + " --no-host" }
+                try #require(ContinuousClock.now < deadline, "\(scan.text)")
+            }
+        }
+
+        @Test(
+            "without a majority the replicas take over, a shard without a copy is given up on request, and one that returns gives way"
+        )
+        func cluster() async throws {
+            try await DaemonGroup.with(servers(6), cluster: true) { group in
+                let replica = try #require(
+                    try group.ports.indices.first { try group.info($0, "master_port") == "\(group.ports[1])" }
+                )
+                try group.write(50, "{b}", to: 0, replicas: 1)
+                for index in [0, 1, replica] { group.signal(index, SIGKILL) }
+                let command = try await printedCommand(group, from: [group.names[2]])
+                for (gone, words) in [
+                    (group.names[2], "it answers"), ("127.0.0.1:1", "is not a member"),
+                    (group.names[0], "can't be reached either"),
+                ] {
+                    let run = try await group.shell(
+                        "rcdoctor fix \(group.names[2]) --no-host --gone \(gone) --apply --yes"
+                    )
+                    #expect(run.exit == 3 && run.errors.contains(words), "\(run.text)")
+                }
+                let unasked = try await group.shell(command.replacing(" --allow destructive", with: "") + " --yes")
+                let word = try #require(unasked.errors.firstMatch(of: /--confirm (\S+)/), "\(unasked.text)").1
+                let fix = try await group.shell(command + " --yes --confirm \(word)")
+                #expect(fix.exit != 3 && fix.output.contains("state: ok"), "\(fix.text)")
+                let living = group.ports.indices.filter { ![0, 1, replica].contains($0) }
+                #expect(try living.contains { try group.ask($0, "GET", "{b}49").string != nil }, "\(fix.text)")
+                #expect(try group.ask(2, "CLUSTER", "NODES").string?.split(separator: "\n").count == 3, "\(fix.text)")
+
+                try await group.start(1)
+                try await group.wait("the old master to give way") {
+                    try group.ask(1, "SET", "{c}", "1").error?.code == "MOVED"
+                }
+            }
+        }
+
+        @Test("the best replica becomes the master, also if the last Sentinel has no majority", arguments: [0, 3])
+        func replication(sentinels count: Int) async throws {
+            try await DaemonGroup.with(servers(3)) { group in
+                try await SentinelGroup.with(count, program: "redis-server", watching: group) { sentinels in
+                    try group.write(10, "old", to: 0, replicas: 2)
+                    try await group.lockOut(1)
+                    try group.write(10, "new", to: 0, replicas: 1)
+                    sentinels.ports.indices.dropFirst().forEach(sentinels.kill)
+                    try await group.kill(0)
+                    let targets = group.names.dropFirst() + sentinels.ports.prefix(1).map { "127.0.0.1:\($0)" }
+                    let fix = try await group.shell(try await printedCommand(group, from: Array(targets)) + " --yes")
+                    #expect(
+                        try fix.exit != 3 && group.info(2, "role") == "master" && group.keys(1) == 20,
+                        "\(fix.text)"
+                    )
+                    #expect(
+                        group.folder.read("\(group.ports[1])/redis.conf")?.contains("127.0.0.1 \(group.ports[2])")
+                            == true
+                    )
+                    guard count > 0 else { return }
+                    #expect(
+                        try sentinels.ask(0, "GET-MASTER-ADDR-BY-NAME", "main").array?.last?.string
+                            == "\(group.ports[2])"
+                    )
+                }
+            }
+        }
+    }
+}
