@@ -4,7 +4,8 @@ fix_kind: repair
 applies: ">=3.0"
 key: [node]
 subjects: [node, observer]
-confirm: 2s
+# Gossip picks its nodes at random: after two seconds a new member is now and then still unknown to one.
+confirm: 5s
 sql: |
   SELECT u.id AS id, u.node AS node, COUNT(*) AS lacking, MIN(u.observer) AS observer, MAX(u.known_by) AS known_by,
     MAX(u.answered) AS answered, n.host AS host, n.port AS port,

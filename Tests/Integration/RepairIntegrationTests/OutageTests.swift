@@ -66,19 +66,16 @@ extension RealClusters {
                     try await group.kill(0)
                     let targets = group.names.dropFirst() + sentinels.ports.prefix(1).map { "127.0.0.1:\($0)" }
                     let fix = try await group.shell(try await printedCommand(group, from: Array(targets)) + " --yes")
-                    #expect(
-                        try fix.exit != 3 && group.info(2, "role") == "master" && group.keys(1) == 20,
-                        "\(fix.text)"
-                    )
-                    #expect(
-                        group.folder.read("\(group.ports[1])/redis.conf")?.contains("127.0.0.1 \(group.ports[2])")
-                            == true
-                    )
-                    guard count > 0 else { return }
-                    #expect(
-                        try sentinels.ask(0, "GET-MASTER-ADDR-BY-NAME", "main").array?.last?.string
-                            == "\(group.ports[2])"
-                    )
+                    // Once both have the best copy, a Sentinel picks either.
+                    let port =
+                        try count == 0
+                        ? "\(group.ports[2])" : sentinels.ask(0, "GET-MASTER-ADDR-BY-NAME", "main").array?.last?.string
+                    let (master, replica) = port == "\(group.ports[1])" ? (1, 2) : (2, 1)
+                    #expect(fix.exit != 3 && port == "\(group.ports[master])", "\(fix.text)")
+                    #expect(!fix.output.contains("replication/master-down"), "\(fix.text)")
+                    #expect(try group.info(master, "role") == "master" && group.keys(1) == 20 && group.keys(2) == 20)
+                    let file = try #require(group.folder.read("\(group.ports[replica])/redis.conf"))
+                    #expect(file.contains("127.0.0.1 \(group.ports[master])"))
                 }
             }
         }

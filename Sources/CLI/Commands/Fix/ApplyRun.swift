@@ -150,7 +150,9 @@ struct ApplyRun {
     }
 
     private func show(_ journal: Journal) {
-        Output.result(StepText.journal(journal.path, isOpen: (try? JournalState(journal))?.isOpen == true))
+        let state = try? JournalState(journal)
+        // The roles before a recovery were those of nodes that are gone.
+        Output.result(StepText.journal(journal.path, isOpen: state?.isOpen == true, canUndo: state?.plan.gone == nil))
     }
 
     /// What a person can do where a step has failed.
@@ -186,6 +188,8 @@ struct ApplyRun {
             )
             let lead = language.either("These steps may lose data, so they are yours to decide.", "以下步骤可能丢失数据，需要由你决定。")
             Output.result("\n\(lead)\n" + text.steps)
+            // The same command would now be refused, and has to end as this run does.
+            throw ExitCode(ExitStatus.fixFailed.rawValue)
         }
         try reports.exit(after.diagnosis)
     }

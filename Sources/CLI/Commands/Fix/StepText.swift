@@ -26,10 +26,10 @@ enum StepText {
     /// Where the journal is, and the commands that use it.
     ///
     /// - Parameter isOpen: steps are left.
-    static func journal(_ path: String, isOpen: Bool) -> String {
+    static func journal(_ path: String, isOpen: Bool, canUndo: Bool = true) -> String {
         "\n  \(language.either("journal", "日志   "))    \(path)\n"
             + (isOpen ? "  \(language.either("resume", "继续  "))     rcdoctor fix --resume \(path)\n" : "")
-            + "  \(language.either("undo", "撤回"))       rcdoctor fix --undo \(path)\n\n"
+            + (canUndo ? "  \(language.either("undo", "撤回"))       rcdoctor fix --undo \(path)\n\n" : "\n")
     }
 
     /// - Parameter target: the words that make rcdoctor connect to this cluster.

@@ -42,12 +42,16 @@ package struct RepairLoop: Sendable {
     ) async throws -> Bool {
         var (plan, view) = (plan, examination)
         var tried: [RepairStep] = []
-        // Numbers of the steps that were skipped although their findings are still there.
+        // Numbers of the steps that were skipped: a later round may need them after all.
         let skipped = Mutex<Set<Int>>([])
         var count = 0
         for number in 1...Self.maxRounds {
             let isComplete = try await round(from: view).run(plan, after: count) { event in
-                if case .replanned(let step, _) = event { skipped.withLock { _ = $0.insert(step) } }
+                switch event {
+                case .replanned(let number, let step), .dropped(let number, let step):
+                    if step.isAlternative != true { skipped.withLock { _ = $0.insert(number) } }
+                default: break
+                }
                 report(event)
             }
             guard isComplete else { return false }

@@ -19,6 +19,8 @@ package struct Condition: Sendable, Hashable, Codable {
         case watches(group: String, port: Int)
         /// The Sentinel has replaced the master of this group that was at this address.
         case replaced(group: String, master: String)
+        /// The same, and it has also pointed the replicas at the new master.
+        case failoverEnded(group: String, master: String)
         /// Number of keys the node holds in these slots, in all databases.
         case keysInSlot(SlotSet, Int)
         /// The node holds no key in any database.
@@ -66,6 +68,7 @@ extension Condition: CustomStringConvertible {
         case .leads: "\(node) is a master"
         case .watches(let group, let port): "\(node) has the master of \(group) at port \(port)"
         case .replaced(let group, let master): "\(node) has replaced \(master) as the master of \(group)"
+        case .failoverEnded(let group, _): "\(node) has ended the failover of \(group)"
         case .keysInSlot(let slot, let count): "\(node) holds \(count) keys of \(slot.named)"
         case .noKeys: "\(node) holds no keys"
         case .slotClosed(let slot): "\(slot.named) \(slot.count == 1 ? "is" : "are") closed at \(node)"
@@ -93,6 +96,7 @@ extension Condition {
         case .linkUp, .syncEnded, .leads: RESPCommand("INFO", "replication")
         case .watches(let group, _), .replaced(let group, _):
             RESPCommand("SENTINEL", "GET-MASTER-ADDR-BY-NAME", .text(group))
+        case .failoverEnded(let group, _): RESPCommand("SENTINEL", "MASTER", .text(group))
         case .keysInSlot(let slot, _): RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number(slot.min() ?? 0))
         case .noKeys: RESPCommand("INFO", "keyspace")
         case .stateOK: RESPCommand("CLUSTER", "INFO")
@@ -119,6 +123,11 @@ extension Condition {
         case .replaced(_, let master):
             let address = reply.array?.compactMap(\.string) ?? []
             return address.count == 2 && Endpoint(host: address[0], port: Int(address[1]) ?? 0).description != master
+        case .failoverEnded(_, let master):
+            guard let host = reply["ip"]?.string, let port = reply["port"]?.string.flatMap({ Int($0) }) else {
+                return false
+            }
+            return Endpoint(host: host, port: port).description != master
         case .keysInSlot(_, let count): return reply.integer == Int64(count)
         case .noKeys:
             guard let text = reply.string, text.contains("# Keyspace") else { return false }

@@ -13,6 +13,8 @@ package struct RepairStep: Sendable, Hashable, Codable {
     package var action: Action
     package var risk: Risk
     /// Actions that run right before it, in one transaction with it.
+    ///
+    /// The gate judges only `action`, so these must be ones whose effect on data it replaces.
     package var first: [Action]?
     package var guards: [Condition] = []
     package var checks: [Condition] = []

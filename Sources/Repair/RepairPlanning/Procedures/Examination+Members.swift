@@ -86,8 +86,12 @@ extension Examination {
             sample.probes.filter { $0.kind == .announcedAddress && $0.node == node.name && !$0.ok }.map(\.target)
         )
         let used = node.id.flatMap { id in
-            formed.lazy.compactMap { $0.nodes?[id] }.filter { $0.isHeard && !$0.isMyself }.compactMap(\.endpoint)
-                .first { $0 == node.nodes?.myself?.endpoint || !dead.contains($0.description) }
+            formed.lazy.compactMap { $0.nodes?[id] }.first { line in
+                guard line.isHeard, !line.isMyself, let address = line.endpoint else { return false }
+                // It may be on a network that only the nodes reach; then their pings are answered.
+                return !dead.contains(address.description)
+                    || line.pingSent == 0 && address == node.nodes?.myself?.endpoint
+            }?.endpoint
         }
         let known = [used].compactMap { $0 } + node.insideEndpoints
         return known.first { !$0.isOnlyLocal } ?? (other.isOnLoopback ? known.first : nil)

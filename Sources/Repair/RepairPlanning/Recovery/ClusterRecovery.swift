@@ -144,21 +144,18 @@ struct ClusterRecovery {
 
     private func share(_ master: ClusterNode, among owners: [NodeSample], _ members: [NodeSample]) -> [RepairStep] {
         let slots = Array(master.slots)
-        return owners.enumerated().compactMap { index, owner in
+        return owners.enumerated().flatMap { index, owner -> [RepairStep] in
             let part = SlotSet(
                 slots: slots[(slots.count * index / owners.count)..<(slots.count * (index + 1) / owners.count)]
             )
-            if part.isEmpty { return nil }
-            var step = Recovery.step(
-                on: owner.name,
-                "take slots \(part.shortened) of \(master.name), with a new config epoch",
-                .addSlots(part)
-            )
+            if part.isEmpty { return [] }
+            let bump = Recovery.step(on: owner.name, "a config epoch above those of the gone nodes", .bumpEpoch)
+            var step = Recovery.step(on: owner.name, "take slots \(part.shortened) of \(master.name)", .addSlots(part))
             let listed = part.intersection(owner.nodes?[master.id]?.slots ?? SlotSet())
-            step.first = [.bumpEpoch] + (listed.isEmpty ? [] : [.deleteSlots(listed)])
+            if !listed.isEmpty { step.first = [.deleteSlots(listed)] }
             step.checks = members.map { Condition($0.name, .slotsBelong(part, to: owner.id)) }
             giveUp(master, &step)
-            return step
+            return [bump, step]
         }
     }
 

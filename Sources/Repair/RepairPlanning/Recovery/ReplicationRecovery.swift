@@ -50,6 +50,12 @@ struct ReplicationRecovery {
                 plan.steps += sentinels.prefix(1).map { failover(by: $0, sentinels) }
                 if sentinels.isEmpty { plan.advice.append(Recovery.advice(redirect(from: master, to: best.name))) }
             }
+            // Only now: a Sentinel waits for each replica's link, which the steps above may have to repair.
+            if let last = plan.steps.indices.last {
+                plan.steps[last].checks += sentinels.map {
+                    Condition($0.node, .failoverEnded(group: $0.group, master: master))
+                }
+            }
         }
         if let sentinel = copies.sentinels.first {
             plan.advice.append(
@@ -99,7 +105,7 @@ struct ReplicationRecovery {
             var step = Recovery.step(on: node.name, "follow \(master.name)", .follow(address))
             // It may have been cut off by a wrong password, which must not stop the recovery.
             if node.replicationUser == nil, let password = examination.vault[master.name, "requirepass"],
-                examination.vault[node.name, "masterauth"] != password
+                examination.logins?.isRefused(node.name, by: master.name) == true
             {
                 let word: CommandWord =
                     password.isEmpty ? .text("") : .secret(node: master.name, name: "requirepass", shown: "masterauth")

@@ -80,8 +80,8 @@ struct MeetNode: Procedure {
         _ finding: Finding,
         _ examination: Examination
     ) -> ProcedureResult {
-        let misled = others.filter {
-            $0.nodes?[id].map { !$0.isHeard || $0.endpoint != node.nodes?.myself?.endpoint } ?? false
+        let misled = others.filter { other in
+            other.nodes?[id].map { !$0.isHeard || $0.endpoint != examination.address(of: node, for: other) } ?? false
         }
         var result = meet(finding, node, id, from: Array(misled.prefix(others.count < 16 ? .max : 1)), examination)
         for index in result.steps.indices {
