@@ -59,6 +59,7 @@ package struct RepairLoop: Sendable {
                 count += 1
                 if !skipped.withLock({ $0.contains(count) }) { tried.append(step) }
             }
+            if plan.steps.contains(where: \.introduces) { try await awaitService() }
             guard let replan, number < Self.maxRounds, !Task.isCancelled else { break }
             view = try await scanAfterElections()
             plan = replan(view)
@@ -87,6 +88,13 @@ package struct RepairLoop: Sendable {
             allowsDestructive: allowsDestructive,
             reexamine: reexamine
         )
+    }
+
+    private func awaitService() async throws {
+        let start = WaitClock.now
+        while let delay = try await reexamine().rejoinDelay, WaitClock.now < start + delay, !Task.isCancelled {
+            await WaitClock.wait(for: .milliseconds(500))
+        }
     }
 
     /// A repair may unblock an election, and what is left depends on who wins it.

@@ -116,6 +116,11 @@ struct VitalSigns: Sendable {
 extension RepairStep {
     /// Vital signs that it necessarily worsens for a while.
     var unsettles: Set<VitalSigns.Sign> {
+        // The first takeover gives the survivors the majority that marks the other gone masters as failed.
+        isRecovery ? ownUnsettled.union([.slots]) : ownUnsettled
+    }
+
+    private var ownUnsettled: Set<VitalSigns.Sign> {
         switch action {
         // Forgetting an id that owns slots leaves them without an owner.
         case .forget: risk > .safe ? [.members, .slots] : [.members]

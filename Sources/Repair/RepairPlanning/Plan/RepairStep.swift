@@ -89,6 +89,9 @@ package struct RepairStep: Sendable, Hashable, Codable {
     /// The name of the setting that it changes.
     var setting: String? { if case .set(let name, _) = action { name } else { nil } }
 
+    /// Whether it is part of the plan of `--gone`.
+    package var isRecovery: Bool { rule == Recovery.label }
+
     var replicates: Bool { if case .replicate = action { true } else { false } }
 
     /// Whether it decides who owns slots, who is master, or who belongs to the cluster.

@@ -164,6 +164,18 @@ extension Examination {
             && slotOwners.contains { sample.name(of: $0.id) == nil && !liveReplicas(of: $0.id).isEmpty }
     }
 
+    /// How long nodes may go on refusing clients although they hear all masters again; nil if none does.
+    ///
+    /// A master stays marked as failed for two node timeouts, and one that was in the minority waits five seconds more.
+    package var rejoinDelay: Duration? {
+        guard formed.contains(where: { $0.clusterInfo?.state == "fail" }),
+            slotOwners.reduce(0, { $0 + $1.slots.count }) == HashSlot.count,
+            slotOwners.allSatisfy({ owner in formed.allSatisfy { $0.nodes?[owner.id]?.linkConnected == true } }),
+            let timeout = formed.compactMap({ $0.config?["cluster-node-timeout"]?.text.flatMap { Int32($0) } }).max()
+        else { return nil }
+        return .milliseconds(timeout) * 2 + .seconds(6)
+    }
+
     /// Whether most masters with slots have answered, and can vote.
     var hasMajority: Bool {
         let voters = slotOwners
