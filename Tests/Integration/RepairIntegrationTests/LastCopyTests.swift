@@ -121,7 +121,7 @@ extension RealClusters {
                     try group.ask(1, "CLUSTER", "INFO").string?.contains("state:fail") == true
                 }
                 let fix = try await group.doctor("fix", "--apply", "--yes", "--timeout", "1")
-                #expect(fix.text.contains("can't be examined") && fix.exit == 1, "\(fix.text)")
+                #expect(fix.text.contains("can't be examined") && fix.exit == 3, "\(fix.text)")
                 #expect(try group.info(replica, "role") == "slave", "\(fix.text)")
                 group.signal(0, SIGCONT)
                 #expect(try group.keys(0) == 50)
