@@ -8,6 +8,7 @@ extension RealClusters {
         /// Examples that can't succeed on a lab alone, with what they must say in place of a complaint about usage.
         private static let refusals = [
             "rcdoctor fix --resume": "journal", "rcdoctor fix --undo": "journal",
+            "rcdoctor fix --gone NODE,NODE": "is not a member",
             "rcdoctor fix --restore COPY": "COPY can't be read", "rcdoctor history --diff 03:00..03:20": "history",
             // It needs root, and traffic on that port.
             "sudo rcdoctor pcap --interface eth0 --duration 30s --filter 'port 7000'": "lo",
@@ -49,7 +50,9 @@ extension RealClusters {
                     ("127.0.0.1:9001-9006", "\(node)-\(ports[0])"), ("127.0.0.1:9001", node), ("10.0.0.11:7000", node),
                     ("HOST:PORT", node), ("10.0.0.12:7000", node), ("localhost", "localhost \(ports[0])"),
                     ("-h 10.0.0.11 -p 7000", "-h 127.0.0.1 -p \(ports[0])"),
-                    (":9093", ":1"), ("kubectl logs redis-0", "cat redis.log"),
+                    // An earlier example has made a folder the last thing that was shown.
+("fix --plan-out", "fix \(node) --plan-out"), ("fix --gone", "fix \(node) --gone"),
+(":9093", ":1"), ("kubectl logs redis-0", "cat redis.log"),
                     ("kubectl logs shop-7d9", "echo NOAUTH"),
                     ("ssh node tcpdump -i any -U -w - 'port 7000'", "cat incident.pcap"), ("FILE", "incident.pcap"),
                     ("RULE", "masterauth-missing"), ("\"ERROR\"", "NOAUTH"), ("--apply", "--apply --yes"),
