@@ -85,7 +85,7 @@ let modules: [Target] = [
     module("Collect/Deployments", uses: ["Platform", "Keyspace", yams]),
     module("Collect/ConfigFiles", uses: ["Nodes", "Deployments"]),
     module("Collect/Hosts", uses: ["ConfigFiles"]),
-    module("Collect/PastedText", uses: ["ClusterModel"]),
+    module("Collect/PastedText", uses: ["ClusterModel", "RESP"]),
     module("Collect/Pastes", uses: ["ConfigFiles", "PastedText"]),
     module("Collect/Capture", uses: ["CPcap", "Platform", "Facts", "ClusterBus", "Replication"]),
 

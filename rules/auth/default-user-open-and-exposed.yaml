@@ -74,6 +74,15 @@ cases:
           If that address is not yours, a stranger has sent REPLICAOF, to load a module or to write files. Close the
           port to the outside, set a password, treat the machine or container as compromised, and restore the data from
           a backup.
+  in_files:
+    optional: [node]
+    sql: |
+      SELECT c.node AS node, c.published_at AS place
+      FROM container AS c
+      -- The servers of the largest deployment are judged as nodes.
+      WHERE c.admits_all = 1 AND c.published_at IS NOT NULL AND c.node NOT IN (SELECT n.node FROM node AS n)
+    evidence: [{ source: "{place}", text: "its port is published, with protected-mode no" }]
+    fix: [{ advice: "Give it a requirepass, or publish its port on 127.0.0.1 only." }]
 tests:
   - name: an open node on the network
     given:
@@ -160,3 +169,12 @@ tests:
         - { node: "h:1", kind: follows-internet, peer: "m:1", text: x }
         - { node: "h:9", kind: other, peer: "m:1", text: x }
     expect: [{ case: reported, node: "h:1" }]
+  - name: in another deployment
+    given:
+      container:
+        - { node: a, admits_all: 1, published_at: "c:1" }
+        - { node: b, admits_all: 0, published_at: "c:1" }
+        - { node: c, admits_all: 1 }
+        - { node: d, admits_all: 1, published_at: "c:1" }
+      node: [{ node: d }]
+    expect: [{ case: in_files, node: a }]

@@ -33,7 +33,8 @@ sql: |
   FROM refused AS f
   -- Errors and commands are not read at the same moment, so both must show it.
   WHERE MAX(f.wrong - f.handshakes / 2, MIN(f.without, f.rejected) - f.others) >= 3 + f.handshakes / 4
-message: "a client can't log in to {node:node}: {why}"
+message: "a client can't log in to {node:node}"
+cause: "{why}"
 impact: "its commands fail with NOAUTH; if the client is unknown, somebody may be guessing passwords"
 words:
   why:
@@ -220,7 +221,8 @@ cases:
     breaks: [sessions]
   replica:
     client_effect: none
-    message: "a replica can't log in to {node:node}: {why}"
+    message: "a replica can't log in to {node:node}"
+    cause: "{why}"
     impact: "a replica that is locked out copies nothing"
     evidence:
       - { node: node, info: errorstat_NOAUTH }

@@ -84,7 +84,8 @@ cases:
   only_here:
     message: "{node:node} requires a password, and other nodes do not"
   user_line:
-    message: "{node:node} has another password than the others: a user default line overrides its requirepass"
+    message: "{node:node} has another password than the others"
+    cause: "a user default line overrides its requirepass"
 tests:
   - name: one of three masters was changed, and answers because rcdoctor knows its password
     given:

@@ -90,6 +90,9 @@ default-user-open-and-exposed:
         - |
           如果那不是你的地址，说明有陌生人发送了 REPLICAOF，以便加载模块或写入文件。
           请对外关闭端口、设置密码，把这台机器或容器视为已被入侵，并从备份恢复数据。
+    in_files:
+      fix:
+        - 请为它设置 requirepass，或只在 127.0.0.1 上发布它的端口。
 known-cve-version:
   title: 服务器版本存在已知漏洞，用户可借此执行任意代码
   message: "{nodes:number} 个节点运行 {flavour} {version}，例如 {node:node}：攻击者可能使服务器崩溃或控制服务器（\
@@ -128,7 +131,8 @@ password-differs-between-nodes:
     only_here:
       message: "{node:node} 要求密码，而其他节点不要求"
     user_line:
-      message: "{node:node} 的密码与其他节点不同：user default 这一行覆盖了它的 requirepass"
+      message: "{node:node} 的密码与其他节点不同"
+      cause: "user default 这一行覆盖了它的 requirepass"
 password-not-on-every-node:
   title: 其他节点都有密码，而某个节点没有
   message: "{node:node} 不需要密码就放行所有人，与其他节点不同"
@@ -225,7 +229,8 @@ tls-mismatch:
           在所有节点上把 tls-cluster 设为相同的值。
 tls-refused:
   title: 与某个节点的 TLS 失败，与其他节点则正常
-  message: "无法与 {node:node} 建立连接：{how}"
+  message: "无法与 {node:node} 建立连接"
+  cause: "{how}"
   impact: 校验证书的客户端连不上；启用 tls-cluster 或 tls-replication 时，其他节点也连不上
   words:
     how:
@@ -262,6 +267,11 @@ save-path-hijacked:
     - |
       不要让该目录变为可写。对外关闭端口，恢复 dir 和 dbfilename，并更换所有密码。如果 {path} 存在，
       就把这台机器视为已被入侵。
+  cases:
+    reported:
+      message: "{node:node} 试图把 RDB 保存到会被系统执行的位置：有人想控制它的机器"
+      fix:
+        - 不要让该目录可写。请对不可信的主机关闭端口，恢复 dir 和 dbfilename，并更换所有密码。
 clients-fail-tls:
   title: 客户端的 TLS 握手不断失败
   message: "{node:node} 的客户端 TLS 握手失败：{why}"
@@ -321,7 +331,8 @@ clients-fail-tls:
           “unknown ca” 或 “bad certificate” 表示它不信任服务器。只打开端口的健康检查也会失败。
 logins-refused:
   title: 某个客户端或未列出的从节点不断登录失败
-  message: "一个客户端无法登录 {node:node}：{why}"
+  message: "一个客户端无法登录 {node:node}"
+  cause: "{why}"
   impact: 它的命令以 NOAUTH 失败；如果没有人认识这个客户端，可能是有人在猜密码
   words:
     why:
@@ -381,7 +392,8 @@ logins-refused:
           如果只有这个节点设置了密码，就在所有节点上设置（先设 masterauth，再设 requirepass）。
           然后把密码给 {client} 上的应用；在 URL 中写作 redis://:PASSWORD@HOST:PORT，redis-cli 用 REDISCLI_AUTH。
     replica:
-      message: "一个从节点无法登录 {node:node}：{why}"
+      message: "一个从节点无法登录 {node:node}"
+      cause: "{why}"
       impact: 无法登录的从节点复制不到任何数据
       fix:
         - |

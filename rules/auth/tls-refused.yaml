@@ -13,7 +13,8 @@ sql: |
     AND EXISTS (SELECT 1 FROM node AS n WHERE n.state = 'answered')
     -- That Sentinels don't speak TLS is a finding of its own.
     AND NOT EXISTS (SELECT 1 FROM broken_connection AS w WHERE w.purpose = 'watch' AND w.target = c.target)
-message: "no connection to {node:node}: {how}"
+message: "no connection to {node:node}"
+cause: "{how}"
 impact: >-
   clients that verify certificates can't connect; with tls-cluster or tls-replication neither can the other nodes
 words:

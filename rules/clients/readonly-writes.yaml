@@ -63,7 +63,8 @@ cases:
       -- What ended with a failover is over.
       WHERE e.error = 'READONLY' AND r.difference > 0
       GROUP BY e.node
-    message: "clients write to {node:node}, a replica of {master:node}, which has refused {count:plural(write)}: {how}"
+    message: "clients write to {node:node}, a replica of {master:node}, which has refused {count:plural(write)}"
+    cause: "{how}"
     evidence:
       - { source: "{promoted:node} log", text: "{text}, {age_seconds:duration} ago" }
       - { node: node, info: errorstat_READONLY }

@@ -41,10 +41,8 @@ sql: |
     CASE r.reason WHEN 'channel' THEN '"&CHANNEL"' WHEN 'key' THEN '"~KEY-PATTERN"'
       ELSE '"+' || r.command || '"' END AS grant
   FROM refused AS r
-message: >-
-  {node:node} refused user {user} {refusals:number} times, the last time {age_seconds:duration} ago: it lacks permission
-  for the
-  {what} it uses
+message: "{node:node} refused user {user} {refusals:number} times, the last time {age_seconds:duration} ago"
+cause: "it lacks permission for the {what} it uses"
 impact: "these requests fail (NOPERM); a cluster client that may not run CLUSTER SLOTS can't even start"
 words:
   what: { channels: channels, keys: keys, commands: commands }

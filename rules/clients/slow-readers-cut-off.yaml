@@ -31,9 +31,8 @@ sql: |
   FROM cut AS e
   -- There is none by default.
   LEFT JOIN output_limit AS l ON l.node = e.node AND l.kind = 'normal'
-message: >-
-  {node:node} has disconnected clients {times:plural(time)} within ten minutes: they read too slowly
-  (client-output-buffer-limit)
+message: "{node:node} has disconnected clients {times:plural(time)} within ten minutes"
+cause: "they read too slowly (client-output-buffer-limit)"
 impact: "these clients lose replies"
 words:
   who: { replica: replica, client: client }
@@ -60,9 +59,8 @@ fix:
         redis-cli -u redis://{node} CLIENT LIST TYPE normal
 cases:
   subscribers:
-    message: >-
-      {node:node} has disconnected subscribers {times:plural(time)} within ten minutes: they read too slowly
-      (client-output-buffer-limit)
+    message: "{node:node} has disconnected subscribers {times:plural(time)} within ten minutes"
+    cause: "they read too slowly (client-output-buffer-limit)"
     impact: "subscribers lose unread messages"
     fix:
       - advice: |
@@ -70,9 +68,8 @@ cases:
           PUBLISH. For short bursts raise the limit for subscribers:
             redis-cli -u redis://{node} CONFIG SET client-output-buffer-limit "pubsub 256mb 64mb 60"
   limited:
-    message: >-
-      {node:node} has disconnected clients {times:plural(time)} within ten minutes: it sets a limit for normal clients,
-      and their replies exceed it (client-output-buffer-limit)
+    message: "{node:node} has disconnected clients {times:plural(time)} within ten minutes"
+    cause: "it sets a limit for normal clients, and their replies exceed it (client-output-buffer-limit)"
     fix:
       - advice: |
           Ask for less at once (SCAN, LRANGE in chunks), or remove the limit. Normal clients wait for each reply, so

@@ -415,7 +415,8 @@ readonly-writes:
           让客户端把写入发给主节点，并在收到 READONLY 错误后刷新槽映射。查看谁连着：
           >
     replication:
-      message: "客户端向 {node:node} 写入，而它是 {master:node} 的从节点，已拒绝 {count:number} 次写入：{how}"
+      message: "客户端向 {node:node} 写入，而它是 {master:node} 的从节点，已拒绝 {count:number} 次写入"
+      cause: "{how}"
       fix:
         - |
           如果 {promoted} 应当成为主节点，就告诉 Sentinel：它们提升 replica-priority 最低（大于 0）的从节点。
@@ -434,7 +435,8 @@ readonly-writes:
           不要让客户端长期使用这个固定地址。有 Sentinel 监视这些服务器时，让客户端向 Sentinel 询问主节点（使用其库中的 Sentinel 类）；在集群中，使用集群客户端。
 rights-missing:
   title: 客户端的用户缺少它反复请求的权限
-  message: "{node:node} 拒绝了用户 {user} {refusals:number} 次，最近一次在 {age_seconds:duration} 前：它无权使用所用的{what}"
+  message: "{node:node} 拒绝了用户 {user} {refusals:number} 次，最近一次在 {age_seconds:duration} 前"
+  cause: "它无权使用所用的{what}"
   impact: 这些请求失败（NOPERM）；不能执行 CLUSTER SLOTS 的集群客户端甚至无法启动
   words:
     what: { channels: 频道, keys: 键, commands: 命令 }
@@ -523,7 +525,8 @@ slot-map-storm:
         - "在 {client} 上，让应用始终使用同一个集群客户端，只在应答为 MOVED 时获取槽映射。"
 slow-readers-cut-off:
   title: 客户端因读取太慢而被断开
-  message: "{node:node} 在十分钟内断开了 {times:number} 次客户端：它们读取太慢（client-output-buffer-limit）"
+  message: "{node:node} 在十分钟内断开了 {times:number} 次客户端"
+  cause: "它们读取太慢（client-output-buffer-limit）"
   impact: 这些客户端会丢失应答
   words:
     who: { replica: 从节点, client: 客户端 }
@@ -536,14 +539,16 @@ slow-readers-cut-off:
       >
   cases:
     subscribers:
-      message: "{node:node} 在十分钟内断开了 {times:number} 次订阅者：它们读取太慢（client-output-buffer-limit）"
+      message: "{node:node} 在十分钟内断开了 {times:number} 次订阅者"
+      cause: "它们读取太慢（client-output-buffer-limit）"
       impact: 订阅者会丢失尚未读取的消息
       fix:
         - |
           让客户端读得更快：两条消息之间不做耗时的工作，消息更少或更小，或者用 stream 代替 PUBLISH。对短暂的高峰，调高订阅者的上限：
           >
     limited:
-      message: "{node:node} 在十分钟内断开了 {times:number} 次客户端：它对普通客户端设了上限，而它们的应答更大（client-output-buffer-limit）"
+      message: "{node:node} 在十分钟内断开了 {times:number} 次客户端"
+      cause: "它对普通客户端设了上限，而它们的应答更大（client-output-buffer-limit）"
       fix:
         - |
           每次少要一些（SCAN、分段的 LRANGE），或者取消上限。普通客户端会等待每个应答，默认没有上限：

@@ -17,7 +17,8 @@ sql: |
       'stopped', 'aof-corrupt', 'rdb-corrupt', 'nodes-conf-corrupt', 'nodes-conf-in-use', 'port-in-use', 'crash')
   )
   GROUP BY s.node
-message: "the kernel of {machine} killed {node:node}: {why}"
+message: "the kernel of {machine} killed {node:node}"
+cause: "{why}"
 impact: "the node is down until it is started, and will be killed again if nothing else changes"
 words:
   why:

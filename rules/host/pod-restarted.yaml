@@ -5,10 +5,11 @@ key: [node]
 subjects: [node]
 sql: |
   SELECT p.node AS node, p.pod AS pod, p.namespace AS namespace, p.container AS container, p.restarts AS restarts,
-    p.reason AS reason, p.exit_code AS exit_code, COALESCE(p.age_seconds, 0) AS age_seconds
+    p.reason AS reason, p.exit_code AS exit_code, p.age_seconds AS age_seconds
   FROM pod AS p
   WHERE p.restarts > 0 AND p.reason <> 'Completed' AND COALESCE(p.age_seconds, 0) < 86400
-message: "the server in pod {pod} exited {age_seconds:duration} ago: {reason}"
+message: "the server in pod {pod} was restarted {restarts:plural(time)}"
+cause: "{reason}"
 impact: "its connections were interrupted, and only what it had written to its disk is left"
 explain: |
   Kubernetes restarts a container when it exits, and remembers only the last reason. OOMKilled: it used more memory than
@@ -18,6 +19,7 @@ explains: [host/killed-for-memory]
 evidence:
   - { source: "kubectl get pods", text: "{pod}: {restarts:plural(restart)}, last {reason}" }
   - { source: "kubectl get pods", text: "exit code {exit_code}" }
+  - { source: "kubectl get pods", text: "it last ended {age_seconds:duration} ago" }
 falsepositives:
   - "Somebody stopped the server on purpose, and it exited with a nonzero code."
 references:

@@ -28,7 +28,8 @@ sql: |
   LEFT JOIN wait AS k ON p.waits_in GLOB k.pattern AND n.state = 'unresponsive'
   -- A traced process stops at each system call, and still answers.
   WHERE p.stopped = 1 AND n.state IS NOT 'answered' OR p.frozen = 1 OR k.how IS NOT NULL
-message: "{node:node} is frozen: its process {pid} on {machine} was stopped {how}, and never resumed"
+message: "{node:node} is frozen"
+cause: "its process {pid} on {machine} was stopped {how}, and never resumed"
 impact: "clients hang on it; the others mark it as failed, and replace it if it is a master with an eligible replica"
 words:
   how:

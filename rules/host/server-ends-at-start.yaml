@@ -33,7 +33,7 @@ sql: |
     COALESCE('systemctl restart ' || s.unit, 'redis-server ' || COALESCE(s.config_file, 'FILE')) AS start,
     CASE WHEN s.taken_for IS NOT NULL THEN 'port_used_by_connection' WHEN s.taken_by IS NOT NULL THEN 'port_used'
       WHEN e.text LIKE '%assign requested address%' THEN 'address_missing'
-      WHEN e.text LIKE '%unix socket%' THEN 'unixsocket'
+      WHEN e.text LIKE '%unix socket%' THEN 'unixsocket' WHEN e.text LIKE '%Background Jobs%' THEN 'no_threads'
       WHEN e.kind IN ('rdb-corrupt', 'aof-corrupt') THEN 'file_permissions'
       WHEN e.ran AND e.kind IN ('nodes-conf-unwritable', 'disk-full', 'last-word') THEN 'while_running' END AS "case"
   FROM dead AS d
@@ -67,17 +67,16 @@ fix:
         {start}
 cases:
   port_used:
-    message: >-
-      {node:node} is not running on {machine}: another program uses its port: {program}, process {pid}, port {port}
+    message: "{node:node} is not running on {machine}"
+    cause: "another program uses its port: {program}, process {pid}, port {port}"
     fix:
       - advice: |
           Stop that program or give it another port, then start the server on {machine}:
             ps -fp {pid}
             {start}
   port_used_by_connection:
-    message: >-
-      {node:node} is not running on {machine}: an outgoing connection of another program uses its port: {program},
-      process {pid}, port {port}
+    message: "{node:node} is not running on {machine}"
+    cause: "an outgoing connection of another program uses its port: {program}, process {pid}, port {port}"
     fix:
       - advice: |
           On {machine}, keep the server's ports out of the range for outgoing connections (also in /etc/sysctl.d):
@@ -85,9 +84,8 @@ cases:
           Restart that program, then start the server:
             {start}
   address_missing:
-    message: >-
-      {node:node} is not running on {machine}: a bind address was missing from the machine at startup; its last message:
-      {text}
+    message: "{node:node} is not running on {machine}"
+    cause: "a bind address was missing from the machine at startup; its last message: {text}"
     fix:
       - advice: |
           To make the server wait for the address at the next boot, add After= and Wants=network-online.target to its
@@ -96,7 +94,8 @@ cases:
             ip -br address
             {start}
   unixsocket:
-    message: "{node:node} is not running on {machine}: it can't create its unixsocket; its last message: {text}"
+    message: "{node:node} is not running on {machine}"
+    cause: "it can't create its unixsocket; its last message: {text}"
     fix:
       - advice: |
           Folders in /run are lost at each boot; RuntimeDirectory= in its unit recreates one.
@@ -104,13 +103,14 @@ cases:
             grep unixsocket {config_file}
             {start}
   file_permissions:
-    message: >-
-      {node:node} is not running on {machine}: its data file has the wrong owner or mode; its last message: {text}
+    message: "{node:node} is not running on {machine}"
+    cause: "its data file has the wrong owner or mode; its last message: {text}"
   while_running:
     message: "{node:node} is not running on {machine}: it exited while running; its last message: {text}"
   reported:
     sql: |
-      SELECT r.node AS node, r.source AS source, r.text AS text
+      SELECT r.node AS node, r.source AS source, r.text AS text,
+        IIF(r.text LIKE '%Background Jobs%', 'no_threads', 'reported') AS "case"
       FROM reported_fault AS r WHERE r.kind = 'exits'
     message: "{node:node} exited by itself; its last message: {text}"
     evidence: [{ source: "{source}", text: "{text}" }]
@@ -118,6 +118,13 @@ cases:
       - advice: |
           Fix what the message names, and start the server again. If it is about a data file, keep a copy of that file:
           only a server of the version that wrote it, or a newer one, can read it.
+  no_threads:
+    message: "{node:node} exited by itself, since it could not start a thread"
+    evidence: [{ source: "{node:node} log", text: "{text}" }]
+    fix:
+      - advice: |
+          The seccomp profile of an old container runtime forbids the call with which newer images start threads:
+          upgrade the runtime, or use an Alpine image. Otherwise raise the limit of processes (pids_limit, ulimit -u).
 tests:
   - name: another process has its port
     given:
@@ -178,3 +185,11 @@ tests:
         - { node: "h:1", kind: exits, text: x }
         - { node: "h:9", kind: other, text: x }
     expect: [{ case: reported, node: "h:1" }]
+  - name: threads are forbidden
+    given: { reported_fault: [{ node: "h:1", kind: exits, text: "Fatal: Can't initialize Background Jobs." }] }
+    expect: [{ case: no_threads, node: "h:1" }]
+  - name: the same in the log of a stopped server
+    given:
+      log_event: [{ node: "h:1", kind: last-word, since_start: 1, text: "Fatal: Can't initialize Background Jobs." }]
+      stopped_server: [{ node: "h:1" }]
+    expect: [{ case: no_threads, node: "h:1" }]

@@ -25,7 +25,8 @@ sql: |
         AND o.text NOT LIKE 'Server initialized%' AND o.text NOT LIKE 'Configuration loaded%'
         AND o.text NOT LIKE '%just started'
     )
-message: "{node:node} is not running on {machine}: {what}"
+message: "{node:node} is not running on {machine}"
+cause: "{what}"
 impact: "its clients get no answer, and its data has one copy fewer"
 words:
   what:

@@ -108,7 +108,8 @@ too-many-nodes-per-host:
     - 把部分服务器移到其他机器，或者每个处理器最多放一个，并把它们的保存时间错开。
 killed-for-memory:
   title: 内核因内存不足杀死了服务器
-  message: "{machine} 的内核杀死了 {node:node}：{why}"
+  message: "{machine} 的内核杀死了 {node:node}"
+  cause: "{why}"
   impact: 在重新启动之前该节点不可用；如果没有其他改变，它还会再次被杀死
   words:
     why:
@@ -136,7 +137,8 @@ killed-for-memory:
           >
 server-not-started:
   title: 服务器停止后没有人再启动它
-  message: "{node:node} 没有在 {machine} 上运行：{what}"
+  message: "{node:node} 没有在 {machine} 上运行"
+  cause: "{what}"
   impact: 它的客户端得不到应答，数据少了一份副本
   words:
     what:
@@ -164,13 +166,15 @@ server-ends-at-start:
       >
   cases:
     port_used:
-      message: "{node:node} 没有在 {machine} 上运行：另一个程序占用了它的端口：{program}，进程 {pid}，端口 {port}"
+      message: "{node:node} 没有在 {machine} 上运行"
+      cause: "另一个程序占用了它的端口：{program}，进程 {pid}，端口 {port}"
       fix:
         - |
           结束那个程序，或让它改用其他端口，然后在 {machine} 上启动服务器：
           >
     port_used_by_connection:
-      message: "{node:node} 没有在 {machine} 上运行：另一个程序的对外连接占用了它的端口：{program}，进程 {pid}，端口 {port}"
+      message: "{node:node} 没有在 {machine} 上运行"
+      cause: "另一个程序的对外连接占用了它的端口：{program}，进程 {pid}，端口 {port}"
       fix:
         - |
           在 {machine} 上把服务器的端口从对外连接的端口范围中排除（也写入 /etc/sysctl.d）：
@@ -178,21 +182,24 @@ server-ends-at-start:
           重启那个程序，然后启动服务器：
           >
     address_missing:
-      message: "{node:node} 没有在 {machine} 上运行：启动时，bind 中的某个地址还不在这台机器上；最后的输出是：{text}"
+      message: "{node:node} 没有在 {machine} 上运行"
+      cause: "启动时，bind 中的某个地址还不在这台机器上；最后的输出是：{text}"
       fix:
         - |
           要让服务器下次开机时等待这个地址，在单元文件中加入 After= 和 Wants=network-online.target。
           确认 {machine} 现在有这个地址，然后启动服务器：
           >
     unixsocket:
-      message: "{node:node} 没有在 {machine} 上运行：它无法创建 unixsocket；最后的输出是：{text}"
+      message: "{node:node} 没有在 {machine} 上运行"
+      cause: "它无法创建 unixsocket；最后的输出是：{text}"
       fix:
         - |
           /run 中的目录每次开机后都会消失；在单元文件中设置 RuntimeDirectory= 会重新创建它。
           在 {machine} 上为服务器的用户创建 unixsocket 所在的目录，然后启动服务器：
           >
     file_permissions:
-      message: "{node:node} 没有在 {machine} 上运行：它的数据文件的属主或权限不对；最后的输出是：{text}"
+      message: "{node:node} 没有在 {machine} 上运行"
+      cause: "它的数据文件的属主或权限不对；最后的输出是：{text}"
     while_running:
       message: "{node:node} 没有在 {machine} 上运行：它在运行中退出了；最后的输出是：{text}"
     reported:
@@ -200,9 +207,14 @@ server-ends-at-start:
       fix:
         - |
           按消息所指的问题修正，然后重新启动。如果涉及数据文件，请保留副本：只有写出它的版本或更新的版本才能读取它。
+    no_threads:
+      message: "{node:node} 因无法创建线程而自行退出"
+      fix:
+        - 旧版容器运行时的 seccomp 配置禁止了新镜像创建线程所用的系统调用：请升级运行时，或改用 Alpine 镜像。否则请提高进程数限制（pids_limit、ulimit -u）。
 pod-restarted:
   title: Kubernetes 不得不重新启动服务器
-  message: "pod {pod} 的服务器在 {age_seconds:duration} 前结束：{reason}"
+  message: "Pod {pod} 中的服务器被重启了 {restarts:number} 次"
+  cause: "{reason}"
   impact: 它的客户端被断开，重启后只有写入磁盘的数据
   explain: "容器结束后 Kubernetes 会重新启动它，并且只记得最后一次的原因。OOMKilled：它用的内存超过了限制；保存时的复制也算在内。Error：服务器自己结束了，原因写在它的日志里。"
   fix:
@@ -249,7 +261,8 @@ server-crashed:
           否则请升级到最新的补丁版本；如果再次崩溃，请向上游报告。
 process-stopped:
   title: 服务器的进程被停住，没有人让它继续
-  message: "{node:node} 停住了：它在 {machine} 上的进程 {pid} {how}，之后没有人让它继续"
+  message: "{node:node} 停住了"
+  cause: "它在 {machine} 上的进程 {pid} {how}，之后没有人让它继续"
   impact: 客户端会一直等待；其他节点把它标记为失败，如果它是主节点并有合适的从节点，就会被取代
   words:
     how:

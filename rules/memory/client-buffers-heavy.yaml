@@ -4,6 +4,7 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 topics: [OOM, EXECABORT]
+optional: [client]
 sql: |
   WITH held AS (
     -- The other columns come from the client that holds most.
@@ -28,7 +29,8 @@ sql: |
   LEFT JOIN held AS h ON h.node = m.node
   WHERE buffer_bytes > IIF(m.limit_bytes BETWEEN 1 AND 134217728, 8388608, 33554432)
     AND (buffer_bytes * 4 > m.used_bytes OR m.limit_bytes > 0 AND buffer_bytes * 10 > m.limit_bytes)
-message: "{node:node} holds {buffer_bytes:bytes} in client buffers, of {used_bytes:bytes} in all: {how}"
+message: "{node:node} holds {buffer_bytes:bytes} in client buffers, of {used_bytes:bytes} in all"
+cause: "{how}"
 impact: "buffers count against maxmemory: keys are evicted or writes refused"
 words:
   how:

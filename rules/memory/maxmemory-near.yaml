@@ -7,7 +7,7 @@ sql: |
   SELECT m.node AS node, m.used_bytes AS used_bytes, m.limit_bytes AS limit_bytes, m.policy AS policy,
     (m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0)) * 100 / m.limit_bytes AS percent
   FROM memory AS m
-  JOIN node AS n ON n.node = m.node AND n.role = 'master'
+  JOIN node AS n ON n.node = m.node AND n.role IS NOT 'replica'
   LEFT JOIN (SELECT s.node AS node, SUM(s.keys) AS keys, SUM(s.expires) AS expires
     FROM keyspace AS s GROUP BY s.node) AS k ON k.node = m.node
   WHERE m.limit_bytes > 0 AND (m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0)) * 10 > m.limit_bytes * 9

@@ -1,6 +1,7 @@
 client-buffers-heavy:
   title: 客户端缓冲区占用了大量内存
-  message: "{node:node} 总共使用 {used_bytes:bytes}，其中客户端缓冲区占 {buffer_bytes:bytes}：{how}"
+  message: "{node:node} 总共使用 {used_bytes:bytes}，其中客户端缓冲区占 {buffer_bytes:bytes}"
+  cause: "{how}"
   impact: 缓冲区计入 maxmemory：键会被淘汰或写入被拒绝
   words:
     how:

@@ -41,7 +41,8 @@ sql: |
     OR t.tried * 2 > m.observers
     OR p.result IS NOT 'open' AND (m.fail_votes + m.pfail_votes) * 2 > m.observers
   )
-message: "{node:node} answers clients but not the other nodes: bus port {bus_port} is blocked"
+message: "{node:node} answers clients but not the other nodes"
+cause: "bus port {bus_port} is blocked"
 impact: "if both directions close, a healthy node is marked fail and replaced; new nodes can't join through it"
 words:
   itself:

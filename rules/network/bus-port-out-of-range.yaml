@@ -10,7 +10,8 @@ sql: |
   LEFT JOIN node AS n ON n.node = e.node
   WHERE e.kind = 'port-too-high' AND COALESCE(e.since_start, 1) = 1
     AND (COALESCE(n.state, '') <> 'answered' OR n.uptime_seconds = 0)
-message: "{node:node} did not start: its client port + 10000 is out of range"
+message: "{node:node} did not start"
+cause: "its client port + 10000 is out of range"
 impact: "the cluster has one node fewer than planned, and as a daemon the server only logged the error"
 explain: |
   The cluster bus listens on the client port + 10000, and the highest port is 65535. So without cluster-port (7.0+) a

@@ -22,9 +22,8 @@ sql: |
   LEFT JOIN log_event AS e ON e.node = l.node AND e.kind = 'accept-failed' AND e.age_seconds < 600
   GROUP BY l.node
   HAVING COUNT(*) * 2 > m.observers
-message: >-
-  {node:node} and {peers} of {observers:plural(other node)} can't communicate on the bus: its port {bus_port} is open,
-  but TLS fails
+message: "{node:node} and {peers} of {observers:plural(other node)} can't communicate on the bus"
+cause: "its port {bus_port} is open, but TLS fails"
 impact: "the node and the others consider each other down: a master is replaced, a replica gives no protection"
 explain: |
   With tls-cluster every bus connection is made with certificates of both sides. Here the port accepts connections and

@@ -7,7 +7,8 @@ sql: |
   WITH trouble AS (
     -- Nodes that lost contact more than once within ten minutes.
     SELECT e.node AS node FROM log_event AS e
-    WHERE e.kind IN ('cluster-fail', 'node-failing', 'master-link-lost', 'replica-link-lost', 'sync-timeout')
+    WHERE e.kind IN ('cluster-fail', 'node-failing', 'master-link-lost', 'replica-link-lost', 'sync-timeout',
+        'replica-timeout')
       AND e.recent_count >= 2 AND e.age_seconds < 600
     UNION
     SELECT m.node FROM log_event AS e JOIN member AS m ON m.id = e.subject_id

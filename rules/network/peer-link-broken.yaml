@@ -26,7 +26,8 @@ sql: |
   JOIN member AS m ON m.node = l.target
   -- A node that most others have lost, or that has lost most others, is a finding about that node.
   WHERE l.losers * 2 <= m.observers AND l.losses * 2 <= m.observers
-message: "{observer:node} can't reach the bus port of {node:node}, which looks healthy to most others: {how}"
+message: "{observer:node} can't reach the bus port of {node:node}, which looks healthy to most others"
+cause: "{how}"
 impact: "no slot is down yet; if more links break like this, healthy nodes are replaced, and votes get lost"
 words:
   how:

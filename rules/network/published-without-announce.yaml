@@ -24,6 +24,20 @@ fix:
   - advice: |
       Use the host's network, or publish the bus port as well and give each node what the outside sees:
         --cluster-announce-ip ADDRESS --cluster-announce-port PORT --cluster-announce-bus-port BUS-PORT
+cases:
+  sentinel:
+    title: Sentinels are published, and give out addresses of containers
+    sql: |
+      SELECT m.deployment AS deployment, MIN(m.node) AS node, m.published_at AS place, m.master AS master
+      FROM sentinel_monitor AS m WHERE m.published_at IS NOT NULL
+      GROUP BY m.deployment
+    message: "{place}: a Sentinel is published, and tells clients the address of the container {master:node}"
+    impact: "clients outside the containers' network get an address that they can't reach"
+    evidence: [{ source: "{place}", text: "the port of {node} is published" }]
+    fix:
+      - advice: |
+          If clients are outside, use the host's network. Or monitor the master at its published address, and set
+          replica-announce-ip and replica-announce-port on each server.
 tests:
   - name: published under another number
     given:
@@ -38,3 +52,6 @@ tests:
         - { node: "b:1", cluster_enabled: 1, announces: nothing }
         - { node: "c:1", cluster_enabled: 0, published_at: "c:9", announces: nothing }
     expect: []
+  - name: a Sentinel
+    given: { sentinel_monitor: [{ node: s, deployment: d, published_at: "c:1" }, { node: t, deployment: e }] }
+    expect: [{ case: sentinel, deployment: d }]

@@ -142,7 +142,8 @@ bus-link-buffer-overflow:
       >
 bus-port-blocked:
   title: 节点能应答客户端，但集群总线端口被阻断
-  message: "{node:node} 能应答客户端，却不能应答其他节点：总线端口 {bus_port} 被阻断"
+  message: "{node:node} 能应答客户端，却不能应答其他节点"
+  cause: "总线端口 {bus_port} 被阻断"
   impact: 如果两个方向都断了，健康的节点会被标记为 FAIL 并被取代；新节点无法通过它加入
   words:
     itself:
@@ -182,7 +183,8 @@ bus-port-blocked:
           请开放或发布该端口；只有所有节点共用一个网络栈时才能使用 127.0.0.1。
 bus-port-out-of-range:
   title: 服务器因总线端口超出范围而没有启动
-  message: "{node:node} 没有启动：它的客户端端口加 10000 不是合法端口"
+  message: "{node:node} 没有启动"
+  cause: "它的客户端端口加 10000 不是合法端口"
   impact: 集群比计划少一个节点；作为守护进程，服务器只把原因写进了日志
   explain: "集群总线监听客户端端口 + 10000，而端口号最大为 65535。所以没有 cluster-port（7.0 起）时，大于 55535 的\
     客户端端口无法使用：“port number too high. Cluster communication port is 10,000 port numbers higher”。\
@@ -206,8 +208,8 @@ bus-pubsub-flood:
       message: "总线上 {percent}% 的字节是 {node:node} 转发的发布消息：{count:number} 条，{bytes:bytes}"
 bus-tls-refused:
   title: 总线端口是开放的，但其他节点通过 TLS 得不到应答
-  message: "{node:node} 与其他 {observers:number} 个节点中的 {peers} 个在总线上无法沟通：端口 {bus_port} 开放，但 \
-    TLS 失败"
+  message: "{node:node} 与其他 {observers:number} 个节点中的 {peers} 个在总线上无法沟通"
+  cause: "端口 {bus_port} 开放，但 TLS 失败"
   impact: 该节点和其他节点互相认为对方已失效：主节点会被取代，从节点起不到保障作用
   explain: "启用 tls-cluster 后，建立每条总线连接都要使用双方的证书。这里端口能接受连接，ping 却得不到应答，而且只\
     有这一个节点如此：它不信任其他节点证书的签发机构，其他节点不信任它的签发机构，或者它的证书已经过期。在多数机器上更\
@@ -394,7 +396,8 @@ partition:
           查找 {node} 与 {other} 的机器之间断在哪里：用 nc -vz 测试总线端口，两个方向都要测；检查防火墙、路由、交换机。
 peer-link-broken:
   title: 某个节点连不到另一个正常节点的总线端口
-  message: "{observer:node} 连不到 {node:node} 的总线端口，而后者在多数节点看来正常：{how}"
+  message: "{observer:node} 连不到 {node:node} 的总线端口，而后者在多数节点看来正常"
+  cause: "{how}"
   impact: 还没有槽下线；如果更多链路这样断开，健康的节点会被取代，投票也会丢失
   words:
     how:
@@ -442,7 +445,8 @@ stale-ip-after-restart:
       给节点使用长期不变的地址，或者宣告主机名。
 unreachable-from-here:
   title: 节点在其他节点看来正常，但从这里无法到达
-  message: "{node:node} 在其他 {observers:number} 个节点看来正常，但从这里无法到达：{how}"
+  message: "{node:node} 在其他 {observers:number} 个节点看来正常，但从这里无法到达"
+  cause: "{how}"
   impact: 集群工作正常；与 rcdoctor 处于同一位置的客户端被重定向（MOVED）到那里时，连不上
   words:
     how:
@@ -604,6 +608,13 @@ published-without-announce:
     - |
       使用主机网络，或者同时发布集群总线端口，并把外部看到的地址告诉每个节点：
       >
+  cases:
+    sentinel:
+      title: Sentinel 的端口已发布，给出的却是容器的地址
+      message: "{place}：Sentinel 的端口已发布，而它告诉客户端的是容器 {master:node} 的地址"
+      impact: 容器网络之外的客户端会得到无法访问的地址
+      fix:
+        - 如果客户端在容器网络之外，请使用宿主机网络。或者按发布的地址监视主节点，并在每台服务器上设置 replica-announce-ip 和 replica-announce-port。
 bus-port-not-published:
   title: 节点通告了外部地址，但集群总线端口没有发布
   message: "{place}：{node:node} 发布了端口 {port}，却没有发布集群总线端口 {bus_port}"

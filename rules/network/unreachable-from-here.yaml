@@ -22,7 +22,8 @@ sql: |
   JOIN node AS s ON s.node = c.target
   LEFT JOIN probe AS b ON b.kind = 'bus-port' AND b.node = c.target
   WHERE c.origin = 'rcdoctor' AND c.purpose = 'client'
-message: "{node:node} looks healthy to {observers:plural(other node)}, but is unreachable from here: {how}"
+message: "{node:node} looks healthy to {observers:plural(other node)}, but is unreachable from here"
+cause: "{how}"
 impact: "the cluster works; clients located where rcdoctor runs that are redirected there (MOVED) can't connect"
 words:
   how:

@@ -2,7 +2,7 @@ title: A master has lost its data
 severity: error
 client_effect: keys_missing
 applies: ">=3.0"
-replaces: [persistence/restarted-empty]
+replaces: [persistence/restarted-empty, traffic/empty-copy]
 key: [node]
 subjects: [node]
 confirm: 2s
@@ -31,7 +31,9 @@ sql: |
   oldest AS (SELECT MAX(o.uptime_seconds) AS seconds FROM node AS o)
   SELECT e.node AS node, COALESCE(n.keys, 0) AS keys, e.expected AS expected, n.uptime_seconds AS uptime_seconds,
     COALESCE(c.calls, 0) AS flushes, IIF(c.calls > 0 AND p.aof_enabled = 1, e.node, NULL) AS logged_on,
-    CASE WHEN c.calls > 0 THEN 'flushed'
+    -- Where all masters were flushed as often, that is not what sets this one apart.
+    CASE WHEN c.calls > 0 AND (e.expected IS NULL OR EXISTS (SELECT 1 FROM owner AS w WHERE w.node NOT IN (
+        SELECT f.node FROM command_stat AS f WHERE f.command = c.command AND f.calls >= c.calls))) THEN 'flushed'
       WHEN p.loaded_keys > 0 AND p.aof_enabled = 0 AND n.uptime_seconds + 5 < o.seconds THEN 'old_rdb'
       WHEN g.count > 1 OR n.uptime_seconds + 5 < o.seconds
         THEN IIF(p.aof_enabled = 0 AND v.node IS NULL, 'no_persistence', 'no_files') END AS how
@@ -45,7 +47,8 @@ sql: |
   -- Otherwise its keys may have expired, or never been written.
   WHERE how IS NOT NULL
   GROUP BY e.node
-message: "{node:node} has lost its data, {keys:plural(key is|keys are)} left: {how}"
+message: "{node:node} has lost its data, {keys:plural(key is|keys are)} left"
+cause: "{how}"
 impact: "some of the keys are gone, and its replicas have copied that; clients see misses, not errors"
 words:
   how:
@@ -87,7 +90,9 @@ cases:
     confirm: 2s
     sql: |
       SELECT n.node AS node, COALESCE(n.keys, 0) AS keys, NULL AS expected, n.uptime_seconds AS uptime_seconds,
-        f.calls AS flushes, IIF(p.aof_enabled = 1, n.node, NULL) AS logged_on, 'flushed' AS how
+        f.calls AS flushes, IIF(p.aof_enabled = 1, n.node, NULL) AS logged_on, 'flushed' AS how,
+        -- The counter has no date: a server that has keys again may have been flushed months ago.
+        IIF(n.keys > 0 AND n.uptime_seconds > 3600, 'notice', NULL) AS severity
       FROM node AS n
       JOIN memory AS y ON y.node = n.node
         AND y.peak_bytes - y.used_bytes > 2 * COALESCE(y.dataset_bytes, y.used_bytes) + 524288
@@ -133,6 +138,28 @@ cases:
             redis-cli -u redis://{node} CONFIG REWRITE
           Or delay its automatic restart until a replica has taken over: RestartSec= in the systemd unit, well above
           down-after-milliseconds of the Sentinels.
+  timeline:
+    title: A replica synced an empty dataset
+    severity: critical
+    subjects: { replica: from, node: to }
+    breaks: [full_sync]
+    explains: [traffic/server-gone, traffic/cache-refilled, replication/master-restart-wipes-replicas,
+      persistence/no-persistence-in-shard]
+    sql: |
+      SELECT s.peer AS node, s.node AS replica, s.first_at AS at, s.first_frame AS frame, s.file AS file
+      FROM sequence AS s WHERE s.kind = 'empty-copy'
+    message: "{node:node} had a new history and no keys at {at:time}, and {replica:node} copied that"
+    impact: "what was there before is only in backups, and in RDB or AOF files that have not been overwritten yet"
+    evidence:
+      - { source: "{node:node} to {replica:node}", text: "+FULLRESYNC with an empty file: frame {frame}" }
+      - { source: "{file}", text: "a full sync from another history, keys loaded: 0" }
+    fix:
+      - advice: |
+          Stop writes, and back up the RDB and AOF files of both machines immediately. Then restore the newest file
+          that has the data on the master:
+            redis-cli -u redis://{node} INFO persistence
+            redis-cli -u redis://{node} CONFIG GET dir
+          A master without persistence must not be restarted automatically.
 tests:
   - name: little data, and buffers for replicas that stay
     given:
@@ -216,3 +243,32 @@ tests:
       config: [{ node: "h:1", name: save, value: "", origin: live }]
       replica_link: [{ node: "h:2", master: "h:1", status: up }]
     expect: []
+  - name: a log or a capture shows the empty copy, whatever was written since
+    given:
+      sequence: [{ kind: empty-copy, node: "b:1", peer: "a:1" }, { kind: sync-loop, node: "d:1", peer: "c:1" }]
+    expect: [{ case: timeline, node: "a:1", replica: "b:1" }]
+  - name: all masters were flushed, and only some were written to since
+    given:
+      shard: [{ master: a, slot_count: 10 }, { master: b, slot_count: 10 }, { master: c, slot_count: 10 }]
+      node:
+        - { node: a, state: answered, keys: 0 }
+        - { node: b, state: answered, keys: 900 }
+        - { node: c, state: answered, keys: 900 }
+      command_stat:
+        - { node: a, command: flushall, calls: 1 }
+        - { node: b, command: flushall, calls: 1 }
+        - { node: c, command: flushall, calls: 1 }
+    expect: []
+  - name: the others were flushed less often, or have only run other commands
+    given:
+      shard: [{ master: a, slot_count: 10 }, { master: b, slot_count: 10 }, { master: c, slot_count: 10 }]
+      node:
+        - { node: a, state: answered, keys: 0 }
+        - { node: b, state: answered, keys: 900 }
+        - { node: c, state: answered, keys: 900 }
+      command_stat:
+        - { node: a, command: flushall, calls: 2 }
+        - { node: b, command: flushall, calls: 1 }
+        - { node: b, command: get, calls: 9 }
+        - { node: c, command: flushall, calls: 2 }
+    expect: [{ node: a, how: flushed }]

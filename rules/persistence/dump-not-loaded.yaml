@@ -33,7 +33,8 @@ sql: |
       THEN p.aof_enabled = 0 AND (r.state = 'missing' OR r.age_seconds > d.age_seconds + 60)
     END
   GROUP BY n.node
-message: "{node:node} has not loaded {path} ({bytes:bytes}): {why}"
+message: "{node:node} has not loaded {path} ({bytes:bytes})"
+cause: "{why}"
 impact: "the data in that file is not served, and may be overwritten"
 words:
   why:

@@ -108,7 +108,8 @@ data-file-gone:
       然后查明是谁在那里删除文件。
 data-lost:
   title: 一个主节点丢失了数据
-  message: "{node:node} 丢失了数据，只剩 {keys:number} 个键：{how}"
+  message: "{node:node} 丢失了数据，只剩 {keys:number} 个键"
+  cause: "{how}"
   impact: 一部分键已经丢失，它的从节点也复制了这个状态；客户端只看到未命中，看不到错误
   words:
     how:
@@ -138,6 +139,15 @@ data-lost:
           然后让主节点保存数据，使重启后数据仍在：
           >
           或者推迟它的自动重启，直到从节点接管：systemd 单元中的 RestartSec= 要远大于 Sentinel 的 down-after-milliseconds。
+    timeline:
+      title: 从节点的数据被空数据取代
+      message: "{node:node} 在 {at:time} 有了新的复制历史且没有任何键，{replica:node} 复制了它"
+      impact: 原来的数据只存在于备份，以及尚未被覆盖的 RDB 或 AOF 文件中
+      fix:
+        - |
+          停止写入，立即把两台机器的 RDB 和 AOF 文件复制出来。然后在主节点上恢复最新的、仍有数据的文件：
+          >
+          没有持久化的主节点不能自动重启。
 disk-full:
   title: 磁盘已满，服务器无法保存
   message: "{folder} 所在的磁盘{what}{used_by}，{node:node} 无法保存"
@@ -354,7 +364,8 @@ saves-coincide:
       >
 dump-not-loaded:
   title: 服务器启动时没有读取旁边的数据
-  message: "{node:node} 没有加载 {path}（{bytes:bytes}）：{why}"
+  message: "{node:node} 没有加载 {path}（{bytes:bytes}）"
+  cause: "{why}"
   impact: 该文件中的数据没有提供服务，而且可能被覆盖
   words:
     why:

@@ -22,7 +22,8 @@ sql: |
     AND COALESCE(a.lag_seconds, 0) < 3
     -- Writes in transit make a small difference.
     AND ABS(COALESCE(r.keys, 0) - COALESCE(m.keys, 0)) > 100 + MAX(COALESCE(r.keys, 0), COALESCE(m.keys, 0)) / 10
-message: "{replica:node} has {keys:plural(key)}, its master {master:node} has {master_keys}, and the link is up: {how}"
+message: "{replica:node} has {keys:plural(key)}, its master {master:node} has {master_keys}, and the link is up"
+cause: "{how}"
 impact: "after a failover the replica's data wins: deleted keys reappear, or keys are missing"
 words:
   how:

@@ -1,12 +1,11 @@
 tests:
-  - name: in a capture, once each, partial ones, other masters
+  - name: the log of a running node, and a capture beside it
     given:
-      resync:
-        - { replica: d, replica_port: 7004, master: "a:7001", answer: full, frame: 9 }
-        - { replica: d, replica_port: 7005, master: "a:7001", answer: full, frame: 9 }
-        - { replica: d, replica_port: 7004, master: "b:7001", answer: full, frame: 9 }
-        - { replica: d, replica_port: 7004, master: "a:7001", answer: partial, frame: 9 }
-    expect: []
+      node: [{ node: "a:1", origin: observed }]
+      sequence:
+        - { kind: sync-loop, node: "d:1", peer: "a:1", file: /l }
+        - { kind: sync-loop, node: "e:1", peer: "a:1" }
+    expect: [{ case: timeline, replica: "e:1" }]
   - name: the limits are the master's, and the troubles of another shard and of last week don't count
     given:
       replica_link: [{ node: "h:2", master: "h:1", status: down }]

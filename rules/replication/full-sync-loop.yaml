@@ -44,8 +44,9 @@ words:
     repeats: and none lasts
     cut_off: and disconnects it midway because client-output-buffer-limit is too small for writes during the sync
   why:
-    unloadable: >-
-      , and drops each one: it can't load the file, because its version is older than the master or its disk is full
+    dropped: the replica drops each copy without acknowledging it, as when it can't load the file
+    timeout: each link is dropped for repl-timeout
+    buffer: the master drops it each time for its output buffer
 explain: |
   While a full sync runs, the master keeps all new writes for the replica in a buffer. If the buffer exceeds
   client-output-buffer-limit for replicas, the master disconnects the replica, and it starts over. With enough writes
@@ -90,32 +91,34 @@ fix:
         redis-cli -u redis://{master} CONFIG SET repl-backlog-size 256mb
       If that does not help, write less during one sync.
 cases:
-  capture:
+  timeline:
+    optional: [node]
     severity: error
+    explains: [replication/repl-backlog-too-small]
     sql: |
-      SELECT r.replica || COALESCE(':' || r.replica_port, '') AS replica, r.master AS master, COUNT(*) AS count,
-        MIN(r.frame) AS first_frame, MAX(r.frame) AS last_frame, SUM(r.closed_by_master = 1) AS by_master,
-        MAX(r.rdb_format) AS format,
-        CASE WHEN MAX(r.closed_by_master) = 0 AND SUM(r.acks) = 0 AND MAX(r.transfer_finished) = 1
-          THEN 'unloadable' ELSE '' END AS why,
-        CASE WHEN MAX(r.closed_by_master) IS NOT 0 OR SUM(r.acks) > 0 THEN r.master END AS tunable
-      FROM resync AS r
-      WHERE r.answer IN ('full', 'sync')
-      GROUP BY r.replica, r.replica_port, r.master
-      HAVING COUNT(*) >= 2
+      SELECT s.node AS replica, s.peer AS master, s.count AS count, s.first_at AS first_at, s.last_at AS last_at,
+        s.first_frame AS first_frame, s.last_frame AS last_frame, s.file AS file, COALESCE(s.reason, '') AS why,
+        IIF(s.reason IS NULL OR s.reason = 'buffer', s.peer, NULL) AS tunable,
+        IIF(s.reason = 'timeout', s.peer, NULL) AS impatient
+      FROM sequence AS s
+      -- Running nodes know better how their links are now.
+      WHERE s.kind = 'sync-loop'
+        AND (s.file IS NULL OR NOT EXISTS (SELECT 1 FROM node AS n WHERE n.origin = 'observed'))
     message: >-
-      {replica:node} started a full sync from {master:node} {count:plural(time)}{why}; frames {first_frame} to
-      {last_frame}
+      {replica:node} started a full sync from {master:node} {count:plural(time)} between {first_at:time} and
+      {last_at:time}
+    cause: "{why}"
     evidence:
-      - source: "{master:node} to {replica:node}"
-        text: "+FULLRESYNC: frames {first_frame} to {last_frame}, {by_master} of the links closed by the master"
-      - { source: "{master:node}", text: "RDB format {format}" }
+      - { source: "{master:node} to {replica:node}", text: "+FULLRESYNC: frames {first_frame} to {last_frame}" }
+      - { source: "{file}", text: "{count} full syncs, and no link that lasted" }
     fix:
       - advice: |
           The replica's log says why each sync ends. A replica must not be older than its master. Give the master more
           room for what replicas miss, and for the sync itself:
             redis-cli -u redis://{tunable} CONFIG SET repl-backlog-size 256mb
             redis-cli -u redis://{tunable} CONFIG SET client-output-buffer-limit "replica 512mb 128mb 120"
+          Let both wait for longer than the replica takes to load the data:
+            redis-cli -u redis://{impatient} CONFIG SET repl-timeout 300
   reported:
     title: A replica is disconnected for the size of its output buffer
     severity: error
@@ -171,13 +174,15 @@ tests:
       process: [{ node: "h:1", uptime_seconds: 60 }]
       log_event: [{ node: "h:2", kind: disk-full, age_seconds: 1 }]
     expect: [{ replica: "h:2", tunable: null }]
-  - name: in a capture, three times
+  - name: in a capture, and in a log that is all there is
     given:
-      resync:
-        - { replica: d, replica_port: 7004, master: "a:7001", answer: full, frame: 9, closed_by_master: 1 }
-        - { replica: d, replica_port: 7004, master: "a:7001", answer: sync, frame: 90 }
+      sequence:
+        - { kind: sync-loop, node: "d:1", peer: "a:1", count: 2, first_frame: 9, reason: dropped }
+        - { kind: sync-loop, node: "e:1", peer: "a:1", count: 3, file: /l, reason: timeout }
+        - { kind: empty-copy, node: "f:1", peer: "a:1" }
     expect:
-      - { case: capture, replica: "d:7004", master: "a:7001", count: 2, first_frame: 9, last_frame: 90, by_master: 1 }
+      - { case: timeline, replica: "d:1", master: "a:1", count: 2, first_frame: 9, tunable: null }
+      - { case: timeline, replica: "e:1", impatient: "a:1" }
   - name: stated in pasted text or a log (replica-buffer-overflow)
     given:
       reported_fault:

@@ -70,7 +70,8 @@ cases:
       WHERE r.answer = 'partial'
       GROUP BY r.replica, r.replica_port, r.master
       HAVING COUNT(*) >= 3
-    message: "{replica:node} resumed replication from {master:node} {count:plural(time)} and lost the link again: {why}"
+    message: "{replica:node} resumed replication from {master:node} {count:plural(time)} and lost the link again"
+    cause: "{why}"
     evidence:
       - source: "{master:node} to {replica:node}"
         text: >-

@@ -15,7 +15,8 @@ sql: |
   LEFT JOIN secret AS own ON own.origin = f.file AND own.name = 'requirepass'
   WHERE c.purpose = 'replication' AND c.result = 'no_password'
   GROUP BY c.origin
-message: "{replica:node} cannot sync: {master:node} requires a password and the replica has no masterauth"
+message: "{replica:node} cannot sync"
+cause: "{master:node} requires a password and the replica has no masterauth"
 impact: "it has stopped replicating from {master:node}; if that master fails, this replica may not take over"
 explain: |
   A replica fetches its data over an ordinary client connection to its master. requirepass is the password that a node

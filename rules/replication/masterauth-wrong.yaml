@@ -14,7 +14,8 @@ sql: |
   FROM broken_connection AS c
   LEFT JOIN config_drift AS d ON d.node = c.origin AND d.name = 'masteruser' AND d.value = ''
   WHERE c.purpose = 'replication' AND c.result IN ('wrong_password', 'no_password_wanted')
-message: "{replica:node} cannot sync: {master:node} {why}"
+message: "{replica:node} cannot sync"
+cause: "{master:node} {why}"
 impact: "it has stopped replicating from {master:node}; if that master fails, this replica may not take over"
 words:
   why:

@@ -35,7 +35,8 @@ sql: |
   FROM pair AS p
   WHERE p.unreadable OR p.status = 'up' AND p.rejected
   GROUP BY p.replica
-message: "{replica:node} ({replica_version}) cannot read all that {master:node} ({master_version}) sends: {how}"
+message: "{replica:node} ({replica_version}) cannot read all that {master:node} ({master_version}) sends"
+cause: "{how}"
 impact: "the replica can't keep a complete copy, and a failover to it loses what it lacks"
 words:
   how:

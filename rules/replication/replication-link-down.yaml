@@ -16,7 +16,8 @@ sql: |
     AND (c.since_seconds >= 10 OR c.since_seconds IS NULL
       -- With a known reason there is no need to wait as long.
       OR c.result NOT IN ('down', 'unresponsive') AND c.since_seconds >= 4)
-message: "{replica:node} is not connected to its master {master:node}: {how}"
+message: "{replica:node} is not connected to its master {master:node}"
+cause: "{how}"
 impact: >-
   its data goes stale; once it is older than cluster-node-timeout x cluster-replica-validity-factor allows, it may not
   take over

@@ -14,6 +14,8 @@ tables:
       - [disk-full, master, 2, master_disk]
       - [fork-failed, master, 3, fork]
       - [replica-buffer-overflow, master, 4, buffer]
+      - [replica-timeout, master, 5, timeout]
+      # Snapshots of 1.0.0.
       - [sync-timeout, master, 5, timeout]
       - [sync-timeout, replica, 5, timeout]
 sql: |
@@ -56,29 +58,32 @@ fix:
         CONFIG SET repl-timeout 120    on both
 cases:
   old_format:
-    message: >-
-      {replica:node} never finishes its sync with {master:node}: the master has data (expiring hash fields, for example)
-      that does not fit the format that this replica asks for
+    message: "{replica:node} never finishes its sync with {master:node}"
+    cause: >-
+      the master has data (expiring hash fields, for example) that does not fit the format that this replica asks for
     fix:
       - advice: |
           Upgrade Valkey 9.1.0, whose replicas ask for an old format with dual-channel replication, or set
           dual-channel-replication-enabled no on the replica. An older replica needs the version of its master.
   replica_disk:
-    message: "{replica:node} never finishes its sync with {master:node}: the replica's disk is full"
+    message: "{replica:node} never finishes its sync with {master:node}"
+    cause: "the replica's disk is full"
     fix: [{ advice: "Free space on the replica's disk." }]
   master_disk:
-    message: "{replica:node} never finishes its sync with {master:node}: the master's disk is full"
+    message: "{replica:node} never finishes its sync with {master:node}"
+    cause: "the master's disk is full"
     fix: [{ advice: "Free space on the master's disk, or set repl-diskless-sync yes." }]
   fork:
-    message: "{replica:node} never finishes its sync with {master:node}: the master cannot fork"
+    message: "{replica:node} never finishes its sync with {master:node}"
+    cause: "the master cannot fork"
     fix: [{ advice: "Set vm.overcommit_memory to 1 on the master's machine, or add memory." }]
   buffer:
-    message: >-
-      {replica:node} never finishes its sync with {master:node}: writes during the sync overflow the replica output
-      buffer
+    message: "{replica:node} never finishes its sync with {master:node}"
+    cause: "writes during the sync overflow the replica output buffer"
     fix: [{ advice: "Raise client-output-buffer-limit for replicas on the master, or write less during one sync." }]
   timeout:
-    message: "{replica:node} never finishes its sync with {master:node}: it takes longer than repl-timeout allows"
+    message: "{replica:node} never finishes its sync with {master:node}"
+    cause: "it takes longer than repl-timeout allows"
     fix: [{ advice: "Raise repl-timeout on both, and look for a slow disk or network." }]
   capture:
     title: A full sync to a replica was interrupted

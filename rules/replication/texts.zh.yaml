@@ -1,6 +1,7 @@
 copy-differs:
   title: 从节点的数据与主节点不同，而链路正常
-  message: "{replica:node} 有 {keys:number} 个键，它的主节点 {master:node} 有 {master_keys} 个，而链路正常：{how}"
+  message: "{replica:node} 有 {keys:number} 个键，它的主节点 {master:node} 有 {master_keys} 个，而链路正常"
+  cause: "{how}"
   impact: 故障转移之后以另一份数据为准：已删除的键会回来，或者有键缺失
   words:
     how:
@@ -36,7 +37,9 @@ full-sync-loop:
       repeats: 没有一次成功
       cut_off: 并中途断开它，因为 client-output-buffer-limit 容不下期间写入的内容
     why:
-      unloadable: ，每次都被它丢弃：它无法加载该文件，因为版本比主节点旧或磁盘已满
+      dropped: 从节点每次都未作确认就丢弃副本，无法加载该文件时就是这样
+      timeout: 连接每次都因 repl-timeout 被断开
+      buffer: 主节点每次都因输出缓冲区超限而断开它
   explain: "全量同步期间，主节点把新的写入都存放在该从节点的输出缓冲区里。一旦超过 client-output-buffer-limit 为从节点规定的上限，主节点就断开它，同步只能从头再来。写入量足够大时，这会没完没了。\
     复制积压缓冲区太小，同步完成之后也会出现同样的情况。repl-timeout 超时、从节点无法加载文件，或者主节点重启，也会让全量同步重来。手动查看：主节点 INFO stats 中的 sync_full 不断增加，\
     日志里有 “overcoming of output buffer limits”。"
@@ -49,11 +52,14 @@ full-sync-loop:
       >
       如果没有效果，就在一次同步的时间内减少写入。
   cases:
-    capture:
-      message: "{replica:node} 从 {master:node} 开始了 {count:number} 次全量同步{why}；第 {first_frame} 至 {last_frame} 帧"
+    timeline:
+      message: "{replica:node} 在 {first_at:time} 至 {last_at:time} 之间从 {master:node} 开始了 {count:number} 次全量同步"
+      cause: "{why}"
       fix:
         - |
           从节点的日志会说明每次同步为何结束。从节点的版本不能比主节点旧。让主节点为从节点错过的内容和全量同步本身留出更多余地：
+          >
+          让双方等待的时间超过从节点加载数据所需的时间：
           >
     reported:
       title: 从节点因输出缓冲区过大而被断开
@@ -80,7 +86,8 @@ link-flapping:
       >
   cases:
     capture:
-      message: "{replica:node} 接续 {master:node} 的复制流 {count:number} 次，又一再断开：{why}"
+      message: "{replica:node} 接续 {master:node} 的复制流 {count:number} 次，又一再断开"
+      cause: "{why}"
       fix:
         - |
           如果是从节点断开，就让它等待的时间长于主节点两次 ping 的间隔：
@@ -172,7 +179,8 @@ masterauth-latent:
       >
 masterauth-missing:
   title: 从节点没有主节点的密码
-  message: "{replica:node} 无法同步：{master:node} 要求密码，而从节点没有设置 masterauth"
+  message: "{replica:node} 无法同步"
+  cause: "{master:node} 要求密码，而从节点没有设置 masterauth"
   impact: 它的副本已不再跟随 {master:node}；如果该主节点失效，这个从节点可能无法接管，槽会下线
   explain: "从节点通过一条普通的客户端连接从主节点获取数据。requirepass 是节点要求别人提供的密码；masterauth 是节点自己连接主节点时发送的密码。只设置 requirepass，就会把从节点挡在门外。\
     已经建立的复制连接不会断开，所以一开始什么也不会发生：等到连接断开或从节点重启，问题才会暴露。在此期间 CLUSTER NODES 和 cluster_state 看起来一切正常，因为节点之间的集群总线不使用密码。\
@@ -192,7 +200,8 @@ masterauth-missing:
           >
 masterauth-wrong:
   title: 从节点的密码登录不了主节点
-  message: "{replica:node} 无法同步：{master:node} {why}"
+  message: "{replica:node} 无法同步"
+  cause: "{master:node} {why}"
   impact: 它的副本已不再跟随 {master:node}；如果该主节点失效，这个从节点可能无法接管，槽会下线
   words:
     why:
@@ -367,7 +376,8 @@ replica-maxmemory-smaller:
       >
 replica-older-rdb-version:
   title: 从节点读不了较新的主节点发来的数据
-  message: "{replica:node}（{replica_version}）无法完整读取 {master:node}（{master_version}）发来的数据：{how}"
+  message: "{replica:node}（{replica_version}）无法完整读取 {master:node}（{master_version}）发来的数据"
+  cause: "{how}"
   impact: 从节点无法保持完整的副本，故障转移到它会丢失它缺少的数据
   words:
     how:
@@ -446,7 +456,8 @@ replicas-share-address:
       >
 replication-link-down:
   title: 从节点失去了主节点
-  message: "{replica:node} 没有连上它的主节点 {master:node}：{how}"
+  message: "{replica:node} 没有连上它的主节点 {master:node}"
+  cause: "{how}"
   impact: 它的副本越来越旧；一旦超过 cluster-node-timeout × cluster-replica-validity-factor 所允许的时间，就不能接管
   words:
     how:
@@ -540,22 +551,28 @@ sync-breaks-off:
       >
   cases:
     old_format:
-      message: "{replica:node} 始终无法完成与 {master:node} 的同步：主节点有这个从节点所要求的格式无法容纳的数据（例如会过期的哈希字段）"
+      message: "{replica:node} 始终无法完成与 {master:node} 的同步"
+      cause: "主节点有这个从节点所要求的格式无法容纳的数据（例如会过期的哈希字段）"
       fix: ["升级 Valkey 9.1.0（它的从节点在双通道复制时会请求旧格式），或者在从节点上设置 dual-channel-replication-enabled no。较旧的从节点需要升级到主节点的版本。"]
     replica_disk:
-      message: "{replica:node} 始终无法完成与 {master:node} 的同步：从节点的磁盘已满"
+      message: "{replica:node} 始终无法完成与 {master:node} 的同步"
+      cause: "从节点的磁盘已满"
       fix: ["在从节点的磁盘上腾出空间。"]
     master_disk:
-      message: "{replica:node} 始终无法完成与 {master:node} 的同步：主节点的磁盘已满"
+      message: "{replica:node} 始终无法完成与 {master:node} 的同步"
+      cause: "主节点的磁盘已满"
       fix: ["在主节点的磁盘上腾出空间，或者设置 repl-diskless-sync yes。"]
     fork:
-      message: "{replica:node} 始终无法完成与 {master:node} 的同步：主节点无法 fork"
+      message: "{replica:node} 始终无法完成与 {master:node} 的同步"
+      cause: "主节点无法 fork"
       fix: ["在主节点的机器上把 vm.overcommit_memory 设为 1，或者增加内存。"]
     buffer:
-      message: "{replica:node} 始终无法完成与 {master:node} 的同步：期间写入的数据超过了从节点输出缓冲区的上限"
+      message: "{replica:node} 始终无法完成与 {master:node} 的同步"
+      cause: "期间写入的数据超过了从节点输出缓冲区的上限"
       fix: ["在主节点上调高从节点的 client-output-buffer-limit，或者在同步期间减少写入。"]
     timeout:
-      message: "{replica:node} 始终无法完成与 {master:node} 的同步：耗时超过了 repl-timeout"
+      message: "{replica:node} 始终无法完成与 {master:node} 的同步"
+      cause: "耗时超过了 repl-timeout"
       fix: ["在两端调高 repl-timeout，并检查磁盘或网络是否太慢。"]
     capture:
       title: 向从节点的全量同步被中断
@@ -585,6 +602,12 @@ two-masters:
         - |
           决定哪一个是主节点。把它的地址告诉所有客户端，保存只在另一个上有的数据，并把那一个变为从节点：
           >
+    reported:
+      title: 一台服务器在同组服务器之外自成主节点
+      message: "{other:node} 是没有从节点的主节点，而旁边的 {master:node} 有从节点"
+      impact: 如果它们本应是一组，连到它的客户端会看到不同的数据
+      fix:
+        - 总是以主节点身份启动的 Pod 在故障转移之后就会这样。先看 {other} 上有没有重要的键，再让它跟随 {master}，并让启动脚本去询问 Sentinel。
 failover-hangs:
   title: FAILOVER 在等待从节点，写入被暂停
   message: "{node:node} 上的 FAILOVER 命令迟迟不能完成（{state}）：目标节点落后或没有响应"

@@ -107,7 +107,9 @@ cases:
         f.replica || ':' || f.replica_port = p.other
           OR f.replica_port IS NULL AND RTRIM(p.other, '0123456789') = f.replica || ':'
       )
-      WHERE f.master IS NULL
+      -- NO ONE may be only a step on the way to another master.
+      WHERE f.master IS NULL AND NOT EXISTS (SELECT 1 FROM resync AS m
+        WHERE m.replica || ':' || m.replica_port = p.node AND m.frame > p.frame)
       GROUP BY p.node, p.other
     message: >-
       {node:node} became a master at {at:time}, and its former master {other:node} still accepts writes, too: their data
@@ -122,6 +124,19 @@ cases:
             redis-cli -u redis://{other} BGSAVE
             redis-cli -u redis://{other} CLIENT KILL TYPE normal
             REPLICAOF HOST PORT    on the one that is to follow
+  reported:
+    title: A server is a master of its own beside its siblings
+    severity: warning
+    sql: |
+      SELECT r.peer AS master, r.node AS other, r.source AS source, r.text AS text
+      FROM reported_fault AS r WHERE r.kind = 'lone-master'
+    message: "{other:node} is a master without replicas, beside {master:node}, which has some"
+    impact: "if they are meant to be one group, clients that reach it see other data"
+    evidence: [{ source: "{source}", text: "{text}" }]
+    fix:
+      - advice: |
+          A pod that always starts as the master does this after a failover. See whether {other} has keys that matter,
+          then let it follow {master}, and make its start script ask the Sentinels.
 tests:
   - name: promoted by hand
     given:
@@ -170,3 +185,20 @@ tests:
         - { client: g, node: "b:6379", command: SET, writes: 1, calls: 5, errors: 0, last_s: 20.0 }
         - { client: h, node: "a:6379", command: SET, writes: 1, calls: 5, errors: 0, last_s: 20.0 }
     expect: [{ case: capture, node: "b:6379", other: "a:6379", client: h }]
+  - name: pods of one set in pasted text
+    given: { reported_fault: [{ node: a0, peer: a1, kind: lone-master }, { node: a2, kind: other }] }
+    expect: [{ case: reported, master: a1, other: a0 }]
+  - name: in a capture, one replica moves on to another master, and one stays a master
+    given:
+      traffic_action:
+        - { node: "b:1", command: REPLICAOF, name: no one, seconds: 1, frame: 5 }
+        - { node: "c:1", command: REPLICAOF, name: no one, seconds: 1, frame: 5 }
+      resync:
+        - { replica: b, replica_port: 1, master: "a:1", frame: 1 }
+        - { replica: b, replica_port: 1, master: "z:1", frame: 9 }
+        - { replica: c, replica_port: 1, master: "a:1", frame: 1 }
+      traffic_command:
+        - { node: "a:1", client: x, writes: 1, calls: 1, errors: 0, last_s: 9 }
+        - { node: "b:1", client: x, writes: 1, calls: 1, errors: 0, last_s: 2 }
+        - { node: "c:1", client: x, writes: 1, calls: 1, errors: 0, last_s: 2 }
+    expect: [{ node: "c:1", other: "a:1" }]

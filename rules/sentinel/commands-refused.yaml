@@ -35,7 +35,8 @@ sql: |
   LEFT JOIN member AS b ON b.node = n.node
   WHERE l.node IS NOT NULL OR (g.node IS NOT NULL AND (v.node IS NOT NULL OR m.node IS NOT NULL OR r.node IS NOT NULL))
   GROUP BY n.node
-message: "{server:node} refuses commands that Sentinels need: their user {user} lacks {permissions}"
+message: "{server:node} refuses commands that Sentinels need"
+cause: "their user {user} lacks {permissions}"
 impact: "they can't promote a replica: every failover is aborted"
 explain: |
   To promote a replica, a Sentinel sends MULTI, SLAVEOF NO ONE, CONFIG REWRITE, CLIENT KILL and EXEC; if one of them is
@@ -60,7 +61,8 @@ cases:
   no_channels:
     impact: "they can't discover each other or agree on a failover"
   renamed:
-    message: "{server:node} refuses commands that Sentinels need: it has no {commands} (rename-command)"
+    message: "{server:node} refuses commands that Sentinels need"
+    cause: "it has no {commands} (rename-command)"
     evidence:
       - { source: "{server:node} COMMAND INFO {command}", text: "unknown" }
     fix:

@@ -14,6 +14,8 @@ sql: |
   LEFT JOIN sentinel_master AS m ON m.node = l.node
   -- Sentinels write down who is master and who follows whom.
   WHERE l.kind = 'config-rewrite-failed' AND l.since_start IS NOT 0
+    AND NOT EXISTS (SELECT 1 FROM log_event AS g
+      WHERE g.node = l.node AND g.kind = 'config-rewritten' AND g.last_at > l.last_at)
     AND (s.node IS NOT NULL OR EXISTS (SELECT 1 FROM sentinel_master AS w WHERE w.master = l.node)
       OR EXISTS (SELECT 1 FROM sentinel_replica AS r WHERE r.replica = l.node))
   GROUP BY l.node
@@ -53,6 +55,15 @@ cases:
       - advice: |
           The server's user must be able to write the file and its folder. In a container mount the folder, not the
           file, or copy the file to a volume at the start.
+  in_files:
+    severity: warning
+    subjects: [node]
+    sql: |
+      SELECT m.node AS node, m.source AS place FROM sentinel_monitor AS m WHERE m.file_mounted_alone = 1
+    message: "{node:node} won't be able to save its configuration file"
+    cause: "a file that is mounted alone can't be replaced"
+    evidence: [{ source: "{place}", text: "the volume is this file, not its folder" }]
+    fix: [{ advice: "Mount the folder, one for each Sentinel, or copy the file to a volume at the start." }]
 tests:
   - name: a folder of root
     given:
@@ -77,3 +88,16 @@ tests:
         - { node: "h:1", kind: config-rewrite-failed, text: x }
         - { node: "h:9", kind: other, text: x }
     expect: [{ case: reported, node: "h:1" }]
+  - name: it has saved the file since
+    given:
+      sentinel: [{ node: s }, { node: t }]
+      log_event:
+        - { node: s, kind: config-rewrite-failed, last_at: "2026-01-01T10:00:00" }
+        - { node: s, kind: config-rewritten, last_at: "2026-01-01T11:00:00" }
+        - { node: t, kind: config-rewritten, last_at: "2026-01-01T09:00:00" }
+        - { node: t, kind: config-rewrite-failed, last_at: "2026-01-01T10:00:00" }
+        - { node: t, kind: other, last_at: "2026-01-01T11:00:00" }
+    expect: [{ node: t }]
+  - name: in a compose file
+    given: { sentinel_monitor: [{ node: s, file_mounted_alone: 1 }, { node: t, file_mounted_alone: 0 }] }
+    expect: [{ case: in_files, node: s }]

@@ -43,9 +43,8 @@ sql: |
     AND (s.role = 'master'
       OR NOT EXISTS (SELECT 1 FROM refused AS m WHERE m.node = s.node AND m.name = s.name AND m.role = 'master'))
   GROUP BY s.server
-message: >-
-  {sentinels:plural(Sentinel)} can't log in to {server:node}, a {role}, for example {node:node}: the password is wrong,
-  or permissions are missing
+message: "{sentinels:plural(Sentinel)} can't log in to {server:node}, a {role}, for example {node:node}"
+cause: "the password is wrong, or permissions are missing"
 impact: "they consider a healthy server down: unnecessary failovers, or none when one is needed"
 words:
   role:
@@ -80,9 +79,8 @@ fix:
         redis-cli -u redis://{replica} CONFIG REWRITE
 cases:
   no_user:
-    message: >-
-      {sentinels:plural(Sentinel)} can't log in to {server:node}, a {role}, for example {node:node}: their user does not
-      exist there
+    message: "{sentinels:plural(Sentinel)} can't log in to {server:node}, a {role}, for example {node:node}"
+    cause: "their user does not exist there"
     evidence:
       - { source: "{server:node} ACL LOG and ACL LIST", text: "user {user} is refused, and not in the list" }
     fix:

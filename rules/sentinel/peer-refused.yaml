@@ -19,7 +19,8 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM sentinel AS s WHERE s.id = p.peer_id))
   WHERE p.down = 1
   GROUP BY p.peer
-message: "{observers:plural(other Sentinel)} can't talk to {node:node}: it {why}"
+message: "{observers:plural(other Sentinel)} can't talk to {node:node}"
+cause: "it {why}"
 impact: "they consider it down and don't count its vote: they may not agree on a failover"
 words:
   why:
@@ -43,6 +44,23 @@ fix:
       Give all Sentinels the same requirepass, or tell the others, such as {refused}, the password (Redis 6.2 and
       later):
         redis-cli -u redis://{refused} SENTINEL CONFIG SET sentinel-pass PASSWORD
+cases:
+  timeline:
+    optional: [sentinel]
+    title: A Sentinel gets no answer from the other Sentinels
+    subjects: []
+    explains: [sentinel/sentinel-down]
+    sql: |
+      SELECT s.node AS node, s.peer AS peer, s.count AS peers, s.file AS file
+      FROM sequence AS s
+      WHERE s.kind = 'peers-unanswered' AND NOT EXISTS (SELECT 1 FROM sentinel AS r WHERE r.node = s.node)
+    message: "{node:node} hears of {peers:plural(other Sentinel)}, such as {peer}, and none has ever answered it"
+    evidence: [{ source: "{file}", text: "each +sentinel is followed by +sdown after the same time" }]
+    fix:
+      - advice: |
+          They run, but their port is blocked, they announce a wrong address, or they require another password. Try
+          this from its machine:
+            redis-cli -u redis://{peer} PING
 tests:
   - name: the others reach it
     given:
@@ -71,3 +89,11 @@ tests:
       sentinel_master: [{ node: "s:1", name: m, master: "h:1" }]
       node: [{ node: "t:2", port: 2, state: timed_out }]
     expect: [{ node: "t:2", blocked: 2 }]
+  - name: in a log, unless that Sentinel is asked itself
+    given:
+      sequence:
+        - { kind: peers-unanswered, node: "s:1", peer: "s:2", count: 2 }
+        - { kind: peers-unanswered, node: "s:3" }
+        - { kind: tilt-loop, node: "s:4" }
+      sentinel: [{ node: "s:3" }]
+    expect: [{ case: timeline, node: "s:1" }]

@@ -29,7 +29,8 @@ sql: |
   WHERE m.down = 1
   GROUP BY m.node, m.name
   HAVING MIN(k.down) = 1 AND SUM(k.is_replica) BETWEEN 1 AND COUNT(*) - 1
-message: "{node:node} reaches none of the {others} servers and Sentinels of {name}: {how}"
+message: "{node:node} reaches none of the {others} servers and Sentinels of {name}"
+cause: "{how}"
 impact: "it has no way to find the master by itself, and clients that ask it get a dead address"
 words:
   how:

@@ -51,6 +51,19 @@ fix:
       there by hand: REPLICAOF NO ONE.
       Then make each Sentinel forget the wrong one:
         redis-cli -u redis://{reset_on} SENTINEL RESET {name}
+cases:
+  in_files:
+    sql: |
+      SELECT c.closed_address AS address, m.master AS master, c.source AS place, c.port AS port
+      FROM container AS c JOIN sentinel_monitor AS m ON m.deployment = c.deployment
+      WHERE c.closed_address IS NOT NULL
+      GROUP BY c.node
+    message: "{place}: a replica announces {address}, but its container listens on port {port}"
+    evidence: [{ source: "{place}", text: "replica-announce-ip and replica-announce-port: {address}" }]
+    fix:
+      - advice: |
+          A published port counts only outside the containers' network. Remove replica-announce-port, or announce the
+          address of the host with it.
 tests:
   - name: the configuration file of the master was copied, with its replica-announce-ip
     given:
@@ -111,3 +124,11 @@ tests:
       sentinel_master: [{ node: "s:1", name: main, master: "h:1" }, { node: "s:2", name: main, master: "a:1" }]
       sentinel_replica: [{ node: "s:1", name: main, replica: "g:2", down: 1 }]
     expect: []
+  - name: in a compose file
+    given:
+      container:
+        - { node: a, deployment: d, closed_address: "a:2" }
+        - { node: b, deployment: d }
+        - { node: c, deployment: e, closed_address: "c:2" }
+      sentinel_monitor: [{ deployment: d, master: m }]
+    expect: [{ case: in_files, address: "a:2" }]

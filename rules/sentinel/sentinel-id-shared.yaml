@@ -55,6 +55,13 @@ cases:
       HAVING COUNT(DISTINCT s.sentinel) >= 2
     evidence:
       - { source: "messages of the Sentinels", text: "{places} say that they are {id}: first in frame {frame}" }
+  timeline:
+    subjects: []
+    sql: |
+      SELECT s.peer AS id, s.count AS sentinels, s.node AS node, s.file AS file
+      FROM sequence AS s WHERE s.kind = 'shared-id'
+    message: "{sentinels:plural(Sentinel)} that run at the same time log the same id, and count as one"
+    evidence: [{ source: "{file}", text: "Sentinel ID is {id}" }]
 tests:
   - name: each has its own
     given: { sentinel: [{ node: "h:26379", id: cc }, { node: "h:26380", id: dd }] }
@@ -74,3 +81,6 @@ tests:
         - { sentinel: "f:26379", run_id: aa, twin: "e:26379", name: shop, master: "a:6379", first_frame: 5 }
         - { sentinel: "g:26379", run_id: aa, twin: "f:26379", name: shop, master: "a:6379", first_frame: 6 }
     expect: [{ case: capture, id: aa, sentinels: 3, master: "a:6379", frame: 4 }]
+  - name: in their logs
+    given: { sequence: [{ kind: shared-id, node: "s:1", peer: aa, count: 3 }, { kind: tilt-loop, node: "s:2" }] }
+    expect: [{ case: timeline, id: aa }]

@@ -14,7 +14,8 @@ sql: |
     SELECT 1 FROM sentinel_peer AS p WHERE p.node = a.node AND p.name = a.name AND (p.peer = b.node OR p.peer_id = s.id)
   )
   GROUP BY a.node, a.name, a.master
-message: "{node:node} watches {master:node} and does not know {other:node}, which also watches it: {why}"
+message: "{node:node} watches {master:node} and does not know {other:node}, which also watches it"
+cause: "{why}"
 impact: "they count votes separately: they may never agree on a failover, or perform it twice"
 words:
   why:

@@ -11,11 +11,12 @@ sql: |
     -- Sentinels that can't reach each other replace no master.
     CASE WHEN n.role = 'sentinel' THEN MIN(m.master) END AS watched,
     c.purpose AS purpose, c.layer AS layer, MAX(c.since_seconds) AS since_seconds, c.source AS source,
-    CASE WHEN n.state = 'tls' THEN 'tls'
+    CASE WHEN n.state = 'tls' THEN 'tls' WHEN t.node IS NOT NULL THEN 'tls_port'
       WHEN c.result = 'silent' AND n.host LIKE '127.%' THEN 'loopback'
       WHEN c.result = 'silent' THEN 'silent'
       WHEN c.result = 'protected' THEN 'protected' ELSE 'errors' END AS how,
-    CASE WHEN n.state = 'tls' THEN n.node END AS encrypted, CASE WHEN n.state <> 'tls' THEN n.node END AS plain,
+    CASE WHEN n.state = 'tls' OR t.node IS NOT NULL THEN n.node END AS encrypted,
+    CASE WHEN n.state <> 'tls' THEN n.node END AS plain,
     CASE WHEN c.result = 'silent' AND n.state <> 'tls' THEN MIN(c.origin) END AS blocked,
     CASE WHEN c.result = 'silent' AND n.state <> 'tls' THEN n.host END AS host, n.port AS port,
     CASE WHEN n.role = 'master' AND MAX(m.master = c.target) = 0 THEN c.target END AS deposed,
@@ -23,16 +24,20 @@ sql: |
   FROM broken_connection AS c
   JOIN node AS n ON n.node = c.target AND n.state IN ('answered', 'tls')
   LEFT JOIN sentinel_master AS m ON m.node = c.origin
+  LEFT JOIN config AS t ON t.name = 'tls-port' AND t.node = n.node AND t.origin = 'live' AND t.value + 0 = n.port
+    AND c.result = 'silent'
   -- Logins have a finding of their own.
   WHERE c.purpose = 'watch' AND c.layer <> 'login'
   GROUP BY c.target
-message: "{server:node} is up, but {sentinels:plural(Sentinel)} can't reach it: {how}{split}"
+message: "{server:node} is up, but {sentinels:plural(Sentinel)} can't reach it"
+cause: "{how}{split}"
 impact: "they consider it down: an unnecessary failover, or none when one is needed"
 words:
   how:
     tls: it speaks TLS only, and they do not
+    tls_port: they get no answer at this port, which takes TLS only
     loopback: they get no answer at this loopback address, which in a container is the Sentinel itself
-    silent: their packets get no answer
+    silent: "they get no answer"
     protected: it is in protected mode
     errors: it answers them with errors
   split:
@@ -92,3 +97,19 @@ tests:
       node: [{ node: "h:1", host: h, port: 1, state: answered }]
       broken_connection: [{ origin: "h:2", target: "h:1", purpose: replication, layer: data, result: down }]
     expect: []
+  - name: a port that takes TLS only may be the reason for the silence
+    given:
+      broken_connection:
+        - { origin: s, target: a, purpose: watch, layer: data, result: silent }
+        - { origin: s, target: b, purpose: watch, layer: data, result: silent }
+        - { origin: s, target: c, purpose: watch, layer: protocol, result: refused_step }
+      node: [{ node: a, port: 1, state: answered }, { node: b, port: 2, state: answered },
+        { node: c, port: 3, state: answered }]
+      config:
+        - { node: a, name: tls-port, value: "1", origin: live }
+        - { node: b, name: tls-port, value: "1", origin: live }
+        - { node: b, name: tls-port, value: "2", origin: /f }
+        - { node: b, name: port, value: "2", origin: live }
+        - { node: c, name: tls-port, value: "3", origin: live }
+        - { node: d, name: tls-port, value: "2", origin: live }
+    expect: [{ server: a, how: tls_port }, { server: b, how: silent }, { server: c, how: errors }]

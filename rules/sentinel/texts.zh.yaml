@@ -10,7 +10,8 @@ address-wrong:
       >
 commands-refused:
   title: 服务器拒绝 Sentinel 必须执行的操作
-  message: "{server:node} 拒绝 Sentinel 必须执行的操作：它们的用户 {user} 缺少 {permissions}"
+  message: "{server:node} 拒绝 Sentinel 必须执行的操作"
+  cause: "它们的用户 {user} 缺少 {permissions}"
   impact: 它们无法把从节点变成主节点：每次故障转移都会中止
   explain: "要提升从节点，Sentinel 会发送 MULTI、SLAVEOF NO ONE、CONFIG REWRITE、CLIENT KILL 和 EXEC；其中一个被拒绝，就什么也不会发生。\
     Sentinel 通过服务器的 __sentinel__:hello 频道找到彼此；从 Redis 7.0 起，新用户默认不能使用任何频道。手动查看：服务器上的 ACL GETUSER、\
@@ -23,7 +24,8 @@ commands-refused:
     no_channels:
       impact: 它们互不相识，无法就故障转移达成一致
     renamed:
-      message: "{server:node} 拒绝 Sentinel 必须执行的操作：它没有 {commands}（rename-command）"
+      message: "{server:node} 拒绝 Sentinel 必须执行的操作"
+      cause: "它没有 {commands}（rename-command）"
       fix:
         - |
           从 {server} 的配置文件中删除 rename-command 行并重启，从节点先行。如果 {server} 的主节点现在已宕机，只删除一个从节点的 replicaof 行，不要删除更多：它会作为主节点启动。
@@ -50,6 +52,11 @@ config-not-saved:
       fix:
         - |
           运行服务器的用户必须能写入该文件及其目录。在容器中请挂载目录而不是文件，或在启动时把文件复制到卷中。
+    in_files:
+      message: "{node:node} 将无法保存它的配置文件"
+      cause: 单独挂载的文件不能被替换
+      fix:
+        - 请挂载目录（每个 Sentinel 一个），或者在启动时把文件复制到卷上。
 down-after-too-short:
   title: Sentinel 把繁忙的主节点当作已宕机
   message: Sentinel 在 {down_after_ms:number} 毫秒后就认为 {name} 的主节点已宕机，而 {command} 会让 {server:node} 忙上 {pause_ms:number} 毫秒
@@ -118,7 +125,8 @@ failovers-often:
       >
 login-refused:
   title: 服务器拒绝监视它的 Sentinel 登录
-  message: "{sentinels:number} 个 Sentinel 无法登录 {server:node}（{role}），例如 {node:node}：密码错误，或者缺少权限"
+  message: "{sentinels:number} 个 Sentinel 无法登录 {server:node}（{role}），例如 {node:node}"
+  cause: "密码错误，或者缺少权限"
   impact: 它们会把正常的服务器当作已宕机：发起不必要的故障转移，而真正需要时却无法进行
   words:
     role:
@@ -143,7 +151,8 @@ login-refused:
           把 {server} 的 requirepass 写入每个 Sentinel 的文件：
           >
     no_user:
-      message: "{sentinels:number} 个 Sentinel 无法登录 {server:node}（{role}），例如 {node:node}：它们的用户在那里不存在"
+      message: "{sentinels:number} 个 Sentinel 无法登录 {server:node}（{role}），例如 {node:node}"
+      cause: "它们的用户在那里不存在"
       fix:
         - |
           在主节点和所有从节点上重新创建该用户，使用 Sentinel 所用的密码，并保存：
@@ -246,7 +255,8 @@ on-masters-machine:
       >
 peer-refused:
   title: 一个 Sentinel 拒绝其他 Sentinel 登录
-  message: 其他 {observers:number} 个 Sentinel 无法与 {node:node} 通信：它{why}
+  message: "其他 {observers:number} 个 Sentinel 无法与 {node:node} 通信"
+  cause: "它{why}"
   impact: 它们认为它已宕机，不计入它的投票：可能无法就故障转移达成一致
   words:
     why:
@@ -260,6 +270,14 @@ peer-refused:
       在所有 Sentinel 的机器之间放行端口 {blocked}，并检查这个 Sentinel 通告的地址。
       给所有 Sentinel 设置相同的 requirepass，或者把密码告诉其他 Sentinel，例如 {refused}（Redis 6.2 起）：
       >
+  cases:
+    timeline:
+      title: Sentinel 得不到其他 Sentinel 的应答
+      message: "{node:node} 得知了 {peers:number} 个其他 Sentinel（如 {peer}），但从未得到任何一个的应答"
+      fix:
+        - |
+          它们在运行，但端口被拦截、通告的地址有误，或者要求另一个密码。请在它的机器上试一试：
+          >
 quorum-too-high:
   words:
     seen: { all: "", some: "，除非还有这些文件之外的 Sentinel" }
@@ -315,7 +333,8 @@ quorum-unreachable:
           >
 reaches-nobody:
   title: 一个 Sentinel 连不上它所知道的任何服务器
-  message: "{node:node} 连不上 {name} 的 {others} 个服务器和 Sentinel 中的任何一个：{how}"
+  message: "{node:node} 连不上 {name} 的 {others} 个服务器和 Sentinel 中的任何一个"
+  cause: "{how}"
   impact: 它无法自己找到主节点，向它查询的客户端得到的是没有应答的地址
   words:
     how:
@@ -346,6 +365,11 @@ replica-address-wrong:
       如果主节点已宕机，先重新启动它：Sentinel 会从它那里得知新地址。或者在从节点上手动提升：REPLICAOF NO ONE。
       然后让每个 Sentinel 忘掉错误的地址：
       >
+  cases:
+    in_files:
+      message: "{place}：从节点通告的地址是 {address}，但它的容器监听的是端口 {port}"
+      fix:
+        - 发布的端口只在容器网络之外有效。请去掉 replica-announce-port，或者同时通告宿主机的地址。
 scripts-failing:
   title: Sentinel 的脚本执行失败，正在重试
   message: "{script} 在 {node:node} 上执行失败：{queued:number} 次调用在等待重试"
@@ -396,9 +420,13 @@ sentinel-id-shared:
   explain: "Sentinel 第一次启动时生成自己的 ID，并写入配置文件。复制这个文件或整台机器，ID 也会一起复制。ID 相同的 Sentinel 把对方当作自己，其他 Sentinel 则以为同一个 Sentinel \
     在来回移动。手动查看：在每个 Sentinel 上执行 SENTINEL MYID；服务器的 CLIENT LIST 中，每个 Sentinel 有一个名为 sentinel-ID-cmd 的连接。"
   fix: ["只保留一个不变，其余的逐个停止，从配置文件中删除 \"sentinel myid\" 一行，再启动：它会生成新的 ID。"]
+  cases:
+    timeline:
+      message: "{sentinels:number} 个同时运行的 Sentinel 在日志中给出相同的 ID，只被算作一个"
 sentinels-unaware:
   title: 监视同一个主节点的 Sentinel 互不相识
-  message: "{node:node} 监视 {master:node}，却不认识同样监视它的 {other:node}：{why}"
+  message: "{node:node} 监视 {master:node}，却不认识同样监视它的 {other:node}"
+  cause: "{why}"
   impact: 它们各自计票：可能永远无法就故障转移达成一致，也可能重复执行
   words:
     why:
@@ -412,13 +440,15 @@ sentinels-unaware:
       >
 server-out-of-reach:
   title: Sentinel 连不上正在运行的服务器
-  message: "{server:node} 正在运行，但 {sentinels:number} 个 Sentinel 连不上它：{how}{split}"
+  message: "{server:node} 正在运行，但 {sentinels:number} 个 Sentinel 连不上它"
+  cause: "{how}{split}"
   impact: 它们把它当作已宕机：发起不必要的故障转移，而真正需要时却无法进行
   words:
     how:
       tls: 它只使用 TLS，而它们不用
+      tls_port: 它们在这个只接受 TLS 的端口上得不到应答
       loopback: 它们在这个回环地址上得不到应答；在容器里，这个地址就是 Sentinel 自己
-      silent: 它们的数据包没有应答
+      silent: "它们得不到应答"
       protected: 它处于保护模式
       errors: 它对它们应答错误
     split:
@@ -459,6 +489,10 @@ tilt:
       fix:
         - |
           它的时钟发生了跳变，或被阻塞了两秒：原因可能是 CPU 不足、磁盘缓慢或域名解析缓慢。
+    timeline:
+      message: "{node:node} 在 {first_at:time} 至 {last_at:time} 之间 {count:number} 次进入 TILT 模式"
+      fix:
+        - 它一再停顿两秒以上，或者时钟发生跳变。请检查它的 CPU 限制、磁盘、域名解析耗时和机器的时钟。
 too-few-sentinels:
   title: Sentinel 太少，一个也不能缺
   message: 监视 {name} 的 Sentinel 有 {sentinels:number} 个；至少要有三个，才经得起一次故障

@@ -43,6 +43,18 @@ cases:
       - advice: |
           Its clock jumped, or it was blocked for two seconds: by a lack of CPU, a slow disk, or host names that resolve
           slowly.
+  timeline:
+    severity: warning
+    subjects: [node]
+    sql: |
+      SELECT s.node AS node, s.count AS count, s.first_at AS first_at, s.last_at AS last_at, s.file AS file
+      FROM sequence AS s WHERE s.kind = 'tilt-loop'
+    message: "{node:node} entered TILT mode {count:plural(time)} between {first_at:time} and {last_at:time}"
+    evidence: [{ source: "{file}", text: "+tilt #tilt mode entered" }]
+    fix:
+      - advice: |
+          It stalls for two seconds again and again, or its clock jumps. Check its CPU limit, its disk, how long host
+          names take to resolve, and the clock of its machine.
 tests:
   - name: it works
     given: { sentinel: [{ node: "s:1", tilt: 0 }] }
@@ -58,3 +70,6 @@ tests:
         - { node: "h:1", kind: tilt, text: x }
         - { node: "h:9", kind: other, text: x }
     expect: [{ case: reported, node: "h:1" }]
+  - name: again and again in a log
+    given: { sequence: [{ kind: tilt-loop, node: "s:1", count: 4 }, { kind: shared-id, node: "s:2" }] }
+    expect: [{ case: timeline, node: "s:1" }]

@@ -31,6 +31,9 @@ sql: |
       AND NOT EXISTS (
         SELECT 1 FROM slot_migration AS d
         WHERE d.result = 'done' AND d.slots = m.slots AND d.age_seconds <= m.age_seconds
+          -- The other end of a cancelled move sees only that its connection is closed.
+          OR d.name = m.name AND d.cause = 'cancelled' AND m.cause IN ('disconnected', 'other')
+            AND d.age_seconds >= m.age_seconds - 2
       )
   )
   SELECT m.source AS source, m.target AS target, m.slots AS slots, m.text AS text, m.reporter AS reporter,
@@ -41,7 +44,8 @@ sql: |
     MIN(m.age_seconds + IIF(m.cause IN ('disconnected', 'other'), 60, 0)) AS first
   FROM move AS m
   GROUP BY m.source, m.target
-message: "{source:node} could not move slots to {target:node} ({slots:slots}): {cause}"
+message: "{source:node} could not move slots to {target:node} ({slots:slots})"
+cause: "{cause}"
 impact: "the slots stay where they are, with all their keys; a reshard does not continue"
 words:
   cause:
@@ -56,7 +60,7 @@ words:
     stream: "the target received a malformed stream"
     ownership: "slots or roles changed meanwhile"
     disconnected: "the connection was lost"
-    other: "the connection was lost"
+    other: "the servers give no known reason"
   remedy:
     login: "Set the same masterauth (and masteruser) on all nodes: servers log in with it."
     version: >-
@@ -121,7 +125,7 @@ tests:
     given:
       slot_migration:
         - { node: "h:1", name: a, direction: export, slots: "5-9", peer_id: t, result: failed, cause: disconnected,
-            age_seconds: 5 }
+            age_seconds: 50 }
         - { node: "h:2", name: a, direction: import, slots: "5-9", peer_id: s, result: failed, cause: cancelled,
             age_seconds: 5 }
         - { node: "h:2", name: b, direction: import, slots: "10", peer_id: s, result: running, age_seconds: 1 }
@@ -161,3 +165,11 @@ tests:
         - { node: "h:1", name: c, direction: export, slots: "5-9", peer_id: t, result: done, age_seconds: 90 }
       member: [{ id: t, node: "h:2" }]
     expect: [{ source: "h:1", times: 1 }]
+  - name: the other end was told to cancel
+    given:
+      slot_migration:
+        - { node: a, name: j, direction: export, peer_id: y, cause: cancelled, age_seconds: 5 }
+        - { node: b, name: j, direction: import, peer_id: x, cause: disconnected, age_seconds: 5 }
+        - { node: c, name: k, direction: import, peer_id: z, cause: disconnected, age_seconds: 5 }
+        - { node: d, name: j, direction: import, peer_id: w, cause: memory, age_seconds: 5 }
+    expect: [{ target: c }, { target: d }]

@@ -13,8 +13,8 @@ sql: |
   JOIN node AS n ON n.node = o.node AND n.role = 'master'
   -- The source has let it go already, and the target was never told that it is its own.
   WHERE o.handed_over = 1 AND o.partner_open = 0 AND o.owner IS NULL
-message: >-
-  slot {slot} has no owner: its move from {peer:node} to {node:node} stopped before the target was told to own it
+message: "slot {slot} has no owner"
+cause: "its move from {peer:node} to {node:node} stopped before the target was told to own it"
 impact: >-
   clients are redirected in a loop between the two: {peer:node} redirects to {node:node}, which still considers the
   other the owner

@@ -12,8 +12,8 @@ sql: |
   JOIN node AS t ON t.node = o.node
   JOIN node AS s ON s.node = o.peer AND s.rdb_version > t.rdb_version
   GROUP BY o.node
-message: >-
-  {target:node} ({version}) can't read the keys of {source:node} ({source_version}): their RDB format is too new for it
+message: "{target:node} ({version}) can't read the keys of {source:node} ({source_version})"
+cause: "their RDB format is too new for it"
 impact: "slot {slot} stays open, and every attempt to move it fails"
 words:
   reason:

@@ -62,7 +62,8 @@ migrate-big-key-stall:
       更好的办法：在应用中拆分这个键。用 rcdoctor keys 可以找到这样的键。
 migration-failed:
   title: 服务器之间的槽迁移失败
-  message: "槽 {slots:slots} 无法从 {source:node} 迁移到 {target:node}：{cause}"
+  message: "槽 {slots:slots} 无法从 {source:node} 迁移到 {target:node}"
+  cause: "{cause}"
   impact: 这些槽和其中的所有键留在原处；重新分片无法继续
   words:
     cause:
@@ -77,7 +78,7 @@ migration-failed:
       stream: 它无法读取收到的数据
       ownership: 槽或角色在此期间发生了变化
       disconnected: 连接断开了
-      other: 连接断开了
+      other: "服务器没有给出已知的原因"
     remedy:
       login: 在所有节点上设置相同的 masterauth（和 masteruser）：服务器用它登录。
       version: 把源节点升级到 Redis 8.4 或更高版本，或者取消导入并使用 redis-cli --cluster reshard。密码没有问题。
@@ -149,7 +150,8 @@ slot-already-busy:
           >
 slot-move-unfinished:
   title: 槽的迁移在最后一步之前停止
-  message: "槽 {slot} 不属于任何节点：从 {peer:node} 到 {node:node} 的迁移在告诉目标节点它是所有者之前停止了"
+  message: "槽 {slot} 不属于任何节点"
+  cause: "从 {peer:node} 到 {node:node} 的迁移在告诉目标节点它是所有者之前停止了"
   impact: "客户端在两者之间来回转圈：{peer:node} 重定向到 {node:node}，后者仍把对方当作所有者"
   explain: "迁移一个槽的最后一步是 CLUSTER SETSLOT，带 NODE 和新所有者的 ID，先发给目标节点，再发给源节点。目标节点\
     以新的 epoch 接管该槽，其他节点由此得知。这里只有源节点收到了命令：它已放弃该槽，而没有节点声明拥有它。手动查看：目\
@@ -380,7 +382,8 @@ slots-unbalanced:
       >
 wrong-data-file:
   title: 主节点启动时用了另一个节点的数据
-  message: "{node:node} 的数据中有属于其他主节点的 {slots:number} 个槽中的键：{how}"
+  message: "{node:node} 的数据中有属于其他主节点的 {slots:number} 个槽中的键"
+  cause: "{how}"
   impact: 客户端在别处查找这些键而找不到，但没有键丢失
   words:
     how:
@@ -398,7 +401,8 @@ wrong-data-file:
       文件在 CONFIG GET dir 给出的目录中：dump.rdb 或 appendonlydir，而不是 nodes.conf。之后从节点会复制正确的数据。
 target-refuses-keys:
   title: 槽迁移的目标节点拒绝接收键
-  message: "{target:node}（{version}）无法读取 {source:node}（{source_version}）的键：RDB 格式对它来说太新"
+  message: "{target:node}（{version}）无法读取 {source:node}（{source_version}）的键"
+  cause: "RDB 格式对它来说太新"
   impact: "槽 {slot} 一直处于迁移状态，每次迁移都会失败"
   words:
     reason:

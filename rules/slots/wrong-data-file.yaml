@@ -26,7 +26,8 @@ sql: |
   SELECT e.node, NULL, e.count, 'deleted'
   FROM log_event AS e
   WHERE e.kind = 'keys-of-foreign-slot' AND e.since_start = 1 AND e.count >= 200 AND e.text LIKE '%deleting%'
-message: "the data of {node:node} had keys of {slots:plural(slot)} that belong to other masters: {how}"
+message: "the data of {node:node} had keys of {slots:plural(slot)} that belong to other masters"
+cause: "{how}"
 impact: "clients look for these keys elsewhere and don't find them, though none is lost"
 words:
   how:

@@ -10,7 +10,8 @@ sql: |
   FROM broken_connection AS c
   JOIN probe AS p ON p.node = c.target AND p.result = 'clone'
   WHERE c.result = 'clone'
-message: "{node:node} and {clone:node} have the same node id: one is a copy of the other"
+message: "{node:node} and {clone:node} have the same node id"
+cause: "one is a copy of the other"
 impact: "the cluster treats them as one node that keeps moving: clients are sent to either one, and their data diverges"
 explain: |
   A node is known by the id in its nodes.conf, not by its address. Copying a machine, an image or a data folder copies

@@ -52,8 +52,8 @@ fix:
 cases:
   alone:
     message: >-
-      no cluster yet: one node in cluster mode, without slots; if it belongs to a running cluster, it has lost its
-      nodes.conf: name another member, too
+      no cluster yet: one node in cluster mode, without slots; if it belongs to a running cluster, it was reset or has
+      lost its nodes.conf: name another member, too
 tests:
   - name: six fresh nodes
     given:

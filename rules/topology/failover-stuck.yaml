@@ -29,7 +29,8 @@ sql: |
   WHERE s.master_alive = 0 AND s.live_replicas > 0
   GROUP BY s.master
   HAVING SUM(t.eligible) = 0
-message: "{master:node} is down, and no replica of it can take over: {why}"
+message: "{master:node} is down, and no replica of it can take over"
+cause: "{why}"
 impact: "{slot_count:plural(slot)} ({slots:slots}) are down until someone intervenes"
 words:
   why:
@@ -104,8 +105,8 @@ cases:
         -- The rest of the cluster must have been heard long enough for its silence to mean something.
         AND (SELECT MAX(n.last_s) FROM bus_node AS n) - f.seconds >= :seconds
       GROUP BY f.subject
-    message: >-
-      {master:node} failed in frame {frame} and no replica asked to take over its {slot_count:plural(slot)}: {why}
+    message: "{master:node} failed in frame {frame} and no replica asked to take over its {slot_count:plural(slot)}"
+    cause: "{why}"
     evidence:
       - { source: "{master:node}, {at}",
           text: "FAIL: frame {frame}; {replicas:plural(replica)} of it heard after that" }

@@ -66,21 +66,28 @@ cases:
     parameters:
       seconds: { default: 3, unit: "s", meaning: "silence of a master from which it counts as gone" }
     sql: |
-      WITH ending AS (SELECT MAX(n.last_s) AS s FROM bus_node AS n),
+      WITH ending AS (
+        SELECT n.cluster AS cluster, MAX(n.last_s) AS s, COUNT(*) OVER () AS clusters
+        FROM bus_node AS n GROUP BY n.cluster
+      ),
       master AS (
-        SELECT b.node AS node, e.s - b.last_s >= :seconds AS gone, b.last_frame AS frame, b.last_at AS at
-        FROM bus_node AS b JOIN ending AS e
+        SELECT b.node AS node, e.s - b.last_s >= :seconds AS gone, b.last_frame AS frame, b.last_at AS at,
+          e.cluster AS cluster, IIF(e.clusters = 1, c.unheard, 0) AS unheard
+        FROM bus_node AS b JOIN ending AS e ON e.cluster IS b.cluster JOIN bus_coverage AS c
         WHERE b.slot_count > 0
           -- One that was replaced no longer counts.
-          AND NOT EXISTS (SELECT 1 FROM bus_node AS o WHERE o.slots = b.slots AND o.config_epoch > b.config_epoch)
+          AND NOT EXISTS (SELECT 1 FROM bus_node AS o
+            WHERE o.slots = b.slots AND o.config_epoch > b.config_epoch AND o.cluster IS b.cluster)
+          -- Those that are left say so.
+          AND EXISTS (SELECT 1 FROM bus_node AS n
+            WHERE n.cluster_down = 1 AND e.s - n.last_s < :seconds AND n.cluster IS b.cluster)
       )
-      SELECT SUM(m.gone) + c.unheard AS lost, COUNT(*) + c.unheard AS owners,
+      SELECT SUM(m.gone) + m.unheard AS lost, COUNT(*) + m.unheard AS owners,
         COALESCE(GROUP_CONCAT(CASE WHEN m.gone THEN m.node END, ', '), 'unheard') AS nodes,
         MIN(CASE WHEN m.gone THEN m.frame END) AS frame, MIN(CASE WHEN m.gone THEN m.at END) AS at
-      FROM master AS m JOIN bus_coverage AS c
-      -- Those that are left say so.
-      WHERE EXISTS (SELECT 1 FROM bus_node AS n JOIN ending AS e WHERE n.cluster_down = 1 AND e.s - n.last_s < :seconds)
-      HAVING (SUM(m.gone) + c.unheard) * 2 >= COUNT(*) + c.unheard AND SUM(m.gone) + c.unheard >= 2
+      FROM master AS m
+      GROUP BY m.cluster
+      HAVING (SUM(m.gone) + m.unheard) * 2 >= COUNT(*) + m.unheard AND SUM(m.gone) + m.unheard >= 2
     message: >-
       {lost} of {owners} masters are gone ({nodes}): without a majority no node is declared failed and no replica takes
       over
@@ -169,3 +176,24 @@ tests:
       bus_node: [{ node: "h3:7001", slot_count: 5000, last_s: 12.0, last_frame: 90, cluster_down: 0 }]
       bus_coverage: [{ masters: 1, unheard: 2 }]
     expect: []
+  - name: in a capture of two clusters, one of which is heard only at first
+    given:
+      bus_coverage: [{ unheard: 0 }]
+      bus_node:
+        - { node: a1, cluster: 1, slot_count: 1, slots: "1", last_s: 2 }
+        - { node: a2, cluster: 1, slot_count: 1, slots: "2", last_s: 2 }
+        - { node: a3, cluster: 1, slot_count: 1, slots: "3", last_s: 2 }
+        - { node: b1, cluster: 2, slot_count: 1, slots: "4", last_s: 20, cluster_down: 1 }
+    expect: []
+  - name: in a capture, a master of another cluster has replaced nobody, and only the own cluster's state counts
+    given:
+      bus_coverage: [{ unheard: 0 }]
+      bus_node:
+        - { node: a1, cluster: 1, slot_count: 1, slots: "1", config_epoch: 1, last_s: 2 }
+        - { node: a2, cluster: 1, slot_count: 1, slots: "2", config_epoch: 2, last_s: 2 }
+        - { node: a3, cluster: 1, slot_count: 1, slots: "3", config_epoch: 3, last_s: 20, cluster_down: 1 }
+        - { node: b1, cluster: 2, slot_count: 1, slots: "1", config_epoch: 9, last_s: 2 }
+        - { node: b2, cluster: 2, slot_count: 1, slots: "5", config_epoch: 9, last_s: 2 }
+        - { node: b3, cluster: 2, slot_count: 1, slots: "6", config_epoch: 9, last_s: 2 }
+        - { node: b4, cluster: 2, slot_count: 1, slots: "7", config_epoch: 9, last_s: 20 }
+    expect: [{ lost: 2, owners: 3 }]

@@ -31,7 +31,8 @@ sql: |
   JOIN node AS n ON n.node = l.node
     AND (n.state = 'answered' OR n.state IN ('unresponsive', 'timed_out', 'unreachable') AND l.times IS NOT NULL)
   GROUP BY l.node
-message: "the others keep losing {node:node} and finding it again: {how}"
+message: "the others keep losing {node:node} and finding it again"
+cause: "{how}"
 impact: "its clients wait for seconds each time, and each loss may end in a failover"
 words:
   how:

@@ -94,8 +94,8 @@ cases:
       -- The new one is empty: it knows no epoch.
       WHERE n.current_epoch = 0 AND o.current_epoch > 0
     message: >-
-      {node:node} has run under a new node id since {at:time}: it lost its nodes.conf, or another server got its
-      address; the cluster still waits for the old one
+      {node:node} has run under a new node id since {at:time}: it lost its nodes.conf or was reset, or another server
+      got its address; the cluster still waits for the old one
     impact: "the others don't know the new node, so its shard has one fewer copy"
     evidence:
       - { source: "the bus", text: "{node}: {old_id}, {role}, then {new_id}, frame {frame}" }
@@ -114,8 +114,8 @@ cases:
     title: A node lost its id, and its slots with it
     severity: critical
     message: >-
-      {node:node} lost its nodes.conf and came back empty under a new node id at {at:time}: its slots {slots} belong to
-      the old id, and nobody serves them
+      {node:node} came back empty under a new node id at {at:time}: its slots {slots} belong to the old id, and nobody
+      serves them
     impact: "requests for these slots fail, and with cluster-require-full-coverage (the default) all others, too"
     evidence:
       - { source: "the bus", text: "{node}: {old_id} with slots {slots}, then {new_id} without any, frame {frame}" }

@@ -17,7 +17,8 @@ sql: |
   LEFT JOIN bus_silence AS b ON b.node = n.node
   WHERE n.state = 'unresponsive'
   GROUP BY n.node
-message: "{node:node} accepts connections but does not respond: {why}"
+message: "{node:node} accepts connections but does not respond"
+cause: "{why}"
 impact: >-
   clients hang on it until their own timeout; the others mark it fail after cluster-node-timeout, and a master is
   replaced if it has an eligible replica

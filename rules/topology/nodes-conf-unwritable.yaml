@@ -14,7 +14,8 @@ sql: |
     -- A node that went on running for a day has written it since.
     AND (COALESCE(n.state, '') <> 'answered' OR n.uptime_seconds = 0 OR COALESCE(e.age_seconds, 0) < 86400)
   WHERE f.writable = 0 OR e.kind IS NOT NULL
-message: "{node:node} can't write {file}: {why}"
+message: "{node:node} can't write {file}"
+cause: "{why}"
 impact: "the server exits at the next change of a role, slot, address or epoch, even during a failover"
 words:
   why:

@@ -1,6 +1,7 @@
 cloned-node:
   title: 两个运行中的服务器有相同的节点 ID
-  message: "{node:node} 和 {clone:node} 以同一个节点 ID 运行：其中一个是另一个的副本"
+  message: "{node:node} 和 {clone:node} 以同一个节点 ID 运行"
+  cause: "其中一个是另一个的副本"
   impact: 集群把两者当成一个不断移动的节点：客户端时而被引到这个，时而被引到那个，数据逐渐不一致
   explain: "节点的身份是 nodes.conf 中的 ID，而不是地址。复制机器、镜像或数据目录时，ID 也会一起复制。于是两个服务器在总线上使用同一个身份，其他节点相信最后发言的那个。手动查看：\
     两边的 CLUSTER MYID 相同，而 INFO server 中的 run_id 不同。"
@@ -44,7 +45,7 @@ cluster-not-formed:
       有键的节点会被拒绝（"is not empty"）。如果没人需要它的键，先在它上面执行 FLUSHALL。
   cases:
     alone:
-      message: 还没有集群：只有一个节点处于集群模式，也没有槽；如果它属于一个正在运行的集群，那就是丢失了 nodes.conf：请同时写出另一个成员
+      message: "还没有集群：只有一个节点处于集群模式，也没有槽；如果它属于一个正在运行的集群，那就是被重置或丢失了 nodes.conf：请同时写出另一个成员"
 clusters-merged:
   title: 两个集群合并成了一个
   message: 两个集群被合并：{one:node} 和 {two:node} 等节点曾各自是相同槽的主节点
@@ -203,7 +204,8 @@ failover-disabled:
       >
 failover-stuck:
   title: 主节点下线，而它活着的从节点都不能接管
-  message: "{master:node} 已下线，它没有从节点能够接管：{why}"
+  message: "{master:node} 已下线，它没有从节点能够接管"
+  cause: "{why}"
   impact: "{slot_count:number} 个槽（{slots:slots}）会一直下线，直到有人处理"
   explain: "这个主节点的从节点都在线，但各有障碍，所以本该进行的选举没有发生：failover-disabled（设置了 cluster-replica-no-failover）、too-old（复制连接断开太久）、\
     no-data（从未同步过）、no-majority（剩下的主节点太少，无法投票）、failed-in-view（其他节点看不到它）。手动查看：从节点的日志会说明它为什么不发起选举。"
@@ -232,7 +234,8 @@ failover-stuck:
   cases:
     capture:
       title: 主节点失效，却没有从节点请求接管
-      message: "{master:node} 在第 {frame} 帧被判定故障，没有从节点请求接管它的 {slot_count:number} 个槽：{why}"
+      message: "{master:node} 在第 {frame} 帧被判定故障，没有从节点请求接管它的 {slot_count:number} 个槽"
+      cause: "{why}"
       fix:
         - |
           仅当 {master} 的数据文件是最新的才重启它：从节点会复制它加载的任何内容。否则先让某个从节点接管（写入可能丢失）：
@@ -507,7 +510,8 @@ no-replica-can-take-over:
     - 排除障碍：{obstacles}
 node-comes-and-goes:
   title: 一个节点反复丢失又出现
-  message: 其他节点不断丢失 {node:node}，又重新找到它：{how}
+  message: "其他节点不断丢失 {node:node}，又重新找到它"
+  cause: "{how}"
   impact: 每次它的客户端都要等几秒，而且每次丢失都可能导致故障转移
   explain: "进程停顿超过 cluster-node-timeout 的一半，就会失去总线连接；超过整个超时，就会被标记为失败。如果反复发生，就找出让它停下的原因：被暂停或迁移的虚拟机、被别人占满的处理器或磁盘、交换、\
     耗时的命令、备份脚本中的 kill -STOP。网络时断时续地丢包，或者节点超时相对于负载太短，也有同样的效果。手动查看：其他节点的 CLUSTER LINKS（create-time），\
@@ -592,7 +596,7 @@ node-identity-lost:
       它的配置文件 {config_file} 应写明绝对路径的 dir，这样无论从哪里启动都能找到 nodes.conf。
   cases:
     capture:
-      message: "{node:node} 从 {at:time} 起以新的节点 ID 运行：它丢失了 nodes.conf，或者它的地址被另一个服务器占用；集群仍在等待旧的 ID"
+      message: "{node:node} 从 {at:time} 起以新的节点 ID 运行：它被重置或丢失了 nodes.conf，或者它的地址被另一个服务器占用；集群仍在等待旧的 ID"
       impact: 其他节点不认识这个新节点，所以它的分片少一个副本
       fix:
         - |
@@ -602,7 +606,7 @@ node-identity-lost:
           >
     slots_lost:
       title: 节点丢失了它的 ID 和它的槽
-      message: "{node:node} 丢失了 nodes.conf，在 {at:time} 以新的节点 ID 空着回来：它的槽 {slots} 属于旧的 ID，没有节点提供它们"
+      message: "{node:node} 在 {at:time} 以新的节点 ID 空着回来：它的槽 {slots} 属于旧的 ID，没有节点提供它们"
       impact: 对这些槽的请求失败；在 cluster-require-full-coverage（默认开启）下，其他请求也全部失败
       fix:
         - |
@@ -623,7 +627,8 @@ node-slow:
       看看它自己在做什么：redis-cli -u redis://{node} SLOWLOG GET 10
 node-unresponsive:
   title: 节点接受连接，却没有任何应答
-  message: "{node:node} 接受连接，但不应答任何请求：{why}"
+  message: "{node:node} 接受连接，但不应答任何请求"
+  cause: "{why}"
   impact: 客户端会在它上面一直挂到自己超时；cluster-node-timeout 之后其他节点会把它标记为 FAIL，主节点如果有合适的从节点就会被取代
   explain: "操作系统会代替进程接受连接，所以即使进程完全停住，也能连上。服务器用一个线程执行所有命令：只要这个线程卡住，客户端和集群总线就都得不到应答。常见原因：进程被暂停（SIGSTOP、调试器、冻结的容器或虚拟机），\
     内存被换出，磁盘没有响应，或者一条命令执行了数分钟，例如 KEYS 或对巨大的键执行 DEL。耗时的脚本有所不同：过一段时间后，服务器会应答 BUSY。手动查看：redis-cli PING 能连上，但一直没有结果。\
@@ -715,7 +720,8 @@ nodes-conf-stale:
       如果报错，在重启节点之前先检查磁盘，以及谁能在 {file} 的目录中写入。
 nodes-conf-unwritable:
   title: 节点无法写入 nodes.conf
-  message: "{node:node} 无法写入 {file}：{why}"
+  message: "{node:node} 无法写入 {file}"
+  cause: "{why}"
   impact: 下一次角色、槽、地址或纪元发生变化时，服务器会退出，而且偏偏是在故障转移的时候
   explain: "集群节点用 nodes.conf 保存它对集群的了解，一旦写入失败就会退出：“Fatal: can't update cluster config file.”。7.0 起，它先在旁边写一个新文件，再改名替换，\
     所以需要目录的写权限；之前则需要文件本身的写权限。Valkey 9 可以设置为继续运行（cluster-config-save-behavior best-effort）。"

@@ -13,9 +13,8 @@ sql: |
   GROUP BY f.server
   -- Packet loss would hit the busy connections, too.
   HAVING late >= :minimum AND SUM(CASE WHEN f.replies >= 20 THEN f.retransmissions END) = 0
-message: >-
-  {late} of {connections} new connections to {node:node} wait a second or more, while established ones work: its accept
-  queue overflows
+message: "{late} of {connections} new connections to {node:node} wait a second or more, while established ones work"
+cause: "its accept queue overflows"
 impact: "clients time out when many connect at once"
 explain: |
   The kernel keeps new connections in a queue until the server accepts them. Its length is the smaller of tcp-backlog

@@ -121,7 +121,7 @@ words:
 explain: |
   The problem began after this command and matches its effect. Such commands come from a person, a script or a tool on
   that host: a wrong terminal, a wrong address, a value without its unit, a job that was meant for another server.
-explains: [slots/slot-multiple-owners, clients/readonly-writes, traffic/empty-copy,
+explains: [slots/slot-multiple-owners, clients/readonly-writes, persistence/data-lost,
   replication/replica-refuses-stale-reads, memory/oom-noeviction, replication/min-replicas-blocks-writes,
   persistence/rdb-save-failing, clients/maxclients-reached, auth/protected-mode-denied, replication/masterauth-wrong,
   replication/masterauth-missing, replication/replication-user-noperm, clients/rights-missing, traffic/server-stall,

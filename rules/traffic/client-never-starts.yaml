@@ -35,7 +35,8 @@ sql: |
           OR (SELECT TOTAL(p.short_lived) FROM traffic_peer AS p WHERE p.client = s.client) >= 10))
     -- Failed logins have their own rules.
     AND NOT EXISTS (SELECT 1 FROM traffic_login AS l WHERE l.client = s.client AND l.outcome <> 'late')
-message: "{client} connects and never sends a request for data: {why}"
+message: "{client} connects and never sends a request for data"
+cause: "{why}"
 impact: "this application does not work at all"
 words:
   why:

@@ -27,7 +27,8 @@ sql: |
   HAVING COUNT(*) >= 3 AND (MAX(f.first_frame) > MIN(f.last_frame) OR EXISTS (
     SELECT 1 FROM flow AS o WHERE o.server = f.server AND o.closed_by IS NULL AND o.unanswered = 0 AND o.replies > 0
       AND f.last_frame BETWEEN o.first_frame AND o.last_frame))
-message: "{node:node} closes {connections:plural(connection)} of {client} without a reply: {why}"
+message: "{node:node} closes {connections:plural(connection)} of {client} without a reply"
+cause: "{why}"
 impact: "these requests fail, and the client sees only a closed connection"
 words:
   why:

@@ -233,16 +233,6 @@ dead-peer:
     - |
       看看另一台机器是否还在运行；如果防火墙或 NAT 会忘记空闲连接，就更频繁地探测：
       >
-empty-copy:
-  title: 从节点的数据被空数据取代
-  message: "{master:node} 没有任何键，而 {replica:node} 在 {at:time} 复制了这个空数据集：两边的数据都没有了"
-  impact: 读取找不到任何数据；原来的数据只存在于备份，以及尚未被覆盖的 RDB 或 AOF 文件中
-  explain: 从节点原来跟随的主节点有数据。它现在请求的节点有另一段历史和空的数据集：主节点在没有 RDB 或 AOF 文件的情况下重启（没有启用持久化，文件在另一个目录，卷没有挂载），或者从节点被要求跟随错误的服务器。
-  fix:
-    - |
-      停止写入，立即把两台机器的 RDB 和 AOF 文件复制出来。然后在主节点上恢复最新的、仍有数据的文件：
-      >
-      没有持久化的主节点不能自动重启。
 failed-transactions:
   title: 客户端的许多事务没有结果
   message: "{client} 在 {node:node} 上的事务有 {percent}% 没有结果：{calls} 个中的 {count} 个，首次在第 {first_frame} 帧"
@@ -488,7 +478,8 @@ sync-waits:
       >
 closed-without-reply:
   title: 连接被关闭而没有得到应答
-  message: "{node:node} 没有应答就关闭了 {client} 的 {connections:number} 个连接：{why}"
+  message: "{node:node} 没有应答就关闭了 {client} 的 {connections:number} 个连接"
+  cause: "{why}"
   impact: 这些请求会失败，客户端只看到连接被关闭
   explain: 客户端超过某项缓冲区限制时，服务器不会返回错误，只会记录原因并关闭连接。重试同一请求的客户端会再次被断开。
   words:
@@ -571,7 +562,8 @@ failover-harmful:
       只让一个程序管理角色；主节点还活着且从节点已同步时，让 {client} 使用普通的 CLUSTER FAILOVER。
 accept-queue-full:
   title: 新连接卡住，而已建立的连接正常
-  message: "到 {node:node} 的 {connections} 个新连接中有 {late} 个等待了一秒以上，而已建立的连接正常：它的连接队列溢出"
+  message: "到 {node:node} 的 {connections} 个新连接中有 {late} 个等待了一秒以上，而已建立的连接正常"
+  cause: "它的连接队列溢出"
   impact: "大量客户端同时连接时会超时"
   explain: "内核把新连接放在队列中，直到服务器接受它们。队列长度取 tcp-backlog 和 net.core.somaxconn 中较小者。队列满时 SYN 被丢弃，客户端一秒后重发。"
   fix:
@@ -611,7 +603,8 @@ noisy-client:
       找到 {client} 上的这个任务。停止它，或减少连接数、缩短流水线并限速。
 client-never-starts:
   title: 客户端卡在最初的几个请求上
-  message: "{client} 建立连接，却从不发送数据请求：{why}"
+  message: "{client} 建立连接，却从不发送数据请求"
+  cause: "{why}"
   impact: 这个应用完全无法工作
   words:
     why:

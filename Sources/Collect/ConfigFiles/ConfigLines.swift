@@ -74,8 +74,9 @@ package struct ConfigLines: Sendable {
     private mutating func read(_ source: [SourceText], above: [String]) {
         for line in source.prefix(20_000) {
             guard let first = line.text.utf8.first(where: { $0 > 0x20 }), first != UInt8(ascii: "#") else { continue }
-            let config = ConfigFile(text: Self.withoutPlaceholders(line.text))
-            if !config.problems.isEmpty, line.text.isKnown {
+            let text = Self.withoutPlaceholders(line.text)
+            let config = ConfigFile(text: text)
+            if !config.problems.isEmpty, text.isKnown {
                 note((line.place.file, line.place.line), "unbalanced-quotes", "unbalanced quotes", missing: false)
             }
             for directive in config.directives {
@@ -88,7 +89,8 @@ package struct ConfigLines: Sendable {
     private static func withoutPlaceholders(_ line: String) -> String {
         var words = line.split(whereSeparator: \.isWhitespace).map(String.init)
         let positions = Placeholder.positions(in: words)
-        guard let first = positions.first else { return line }
+        // The server fills in the braces of this one itself.
+        guard let first = positions.first, words.first != "proc-title-template" else { return line }
         for index in positions { words[index] = .unknown }
         // These may hold blanks.
         return words[...(line.contains("{{") || line.contains("<%") ? first : words.count - 1)].joined(separator: " ")

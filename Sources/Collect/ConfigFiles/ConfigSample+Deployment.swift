@@ -94,6 +94,31 @@ extension ConfigSample {
         return (.refused, "\(line), and that container listens on port \(port)\(hint)")
     }
 
+    /// Up to 6.0 a server rewrites its file in place; later ones rename a new file over it.
+    var isFileMountedAlone: Bool {
+        guard let start, let path = start.config, let mount = start.files.mount(of: path) else { return false }
+        return mount.target == FilePath.normal(path) && !mount.isReadOnly && release?.version.number ?? .max >= 60_200
+    }
+
+    /// Where the port of this Sentinel is published, if it gives clients an address of the containers' network.
+    func publication(ofSentinelFor master: ConfigSample, at host: String) -> String? {
+        guard isComplete, hasOwnNetwork, master.hasOwnNetwork, master.goes(by: host),
+            !lines.lines.contains(where: { $0.directive.value.secret?.reveal().hasPrefix("announce-") == true })
+        else { return nil }
+        return container?.ports.first { $0.inside == port }?.place.description
+    }
+
+    private func goes(by name: String) -> Bool { ([host] + (container?.aliases ?? [])).contains(name) }
+
+    /// The address that it announces as a replica, if that is its own container and a port on which nothing listens.
+    private var closedReplicaAddress: String? {
+        guard isComplete, hasOwnNetwork, master != nil, container?.build == nil,
+            let announced = text("replica-announce-port").flatMap({ Int($0) }), announced != 0,
+            ![plainPort, tlsPort].contains(announced), let name = text("replica-announce-ip"), goes(by: name)
+        else { return nil }
+        return Endpoint(host: name, port: announced).description
+    }
+
     /// - Parameter servers: those of its deployment.
     package func containerFact(among servers: [ConfigSample]) -> ContainerFact? {
         guard let start, let container, container.isDescribed, let deployment, !isSentinel else { return nil }
@@ -137,7 +162,14 @@ extension ConfigSample {
             conflict: container.conflict?.reservation.value,
             conflictKind: container.conflict?.reservation.kind.rawValue,
             conflictAt: container.conflict?.reservation.place.description,
-            conflictWith: container.conflict?.service
+            conflictWith: container.conflict?.service,
+            closedAddress: closedReplicaAddress,
+            admitsAll: isComplete
+                ? text("protected-mode")?.lowercased() == "no"
+                    && ["requirepass", "aclfile", "user", "bind", "tls-port"].allSatisfy {
+                        last($0) == nil && !lines.unknown.contains($0)
+                    }
+                : nil
         )
     }
 

@@ -3,10 +3,12 @@ import Facts
 import Keyspace
 import Platform
 
-/// A node's persistence files: only headers and tails, never their contents.
+/// A node's persistence files: only headers and tails, unless a dump is examined on its own.
 package struct DataFileSample: Sendable {
     /// Far longer than most commands; a file that ends in a longer one is not checked.
     private static let tail = 256 << 10
+    /// Of a larger dump only the ends are checked; `keys` reads it, with progress.
+    private static let largestRead = 1 << 30
     private static let maxTemporary = 20
     private static let maxOthers = 5
     /// Backups are often restored without being unpacked.
@@ -41,6 +43,10 @@ package struct DataFileSample: Sendable {
         node = file
         self.files = files
         if isAOF { addCommands(file, "aof", isLast: true) } else { addRDB(file, "rdb") }
+        guard !isAOF, facts[0].state == "ok", facts[0].bytes ?? .max <= Self.largestRead,
+            let damage = DumpCollector.damage(of: file)
+        else { return }
+        (facts[0].state, facts[0].problem) = ("corrupt", damage)
     }
 
     /// Matches the temp files that a child process writes, and leaves behind if killed.
@@ -77,7 +83,7 @@ package struct DataFileSample: Sendable {
 
     private mutating func addRDB(_ path: String, _ kind: String) {
         var fact = fact(kind, path)
-        if let (head, tail) = inspect(&fact, head: RDBHeader.length, tail: 16) {
+        if let (head, tail) = inspect(&fact, head: RDBHeader.length, tail: 64) {
             if let header = RDBHeader(head) {
                 fact.rdbVersion = header.version
                 fact.serverVersion = header.serverVersion

@@ -34,6 +34,27 @@ package struct DumpCollector {
         return report
     }
 
+    /// Why a server would refuse an RDB file; nil if it is whole, or if rcdoctor can't tell.
+    static func damage(of path: String) -> String? {
+        let file = DumpFile(path) { _, _ in }
+        guard file.descriptor >= 0 else { return nil }
+        var isNewer = false
+        do throws(RDBError) {
+            var reader = try RDBReader(source: file.read)
+            isNewer = reader.header.isNewer
+            while try reader.next() != nil {}
+            return nil
+        } catch {
+            guard file.failure == 0, !Task.isCancelled else { return nil }
+            return switch error.reason {
+            case .checksum: "its checksum is wrong"
+            case .truncated: "it ends within a key"
+            case .malformed where !isNewer, .unknownType where !isNewer: "it is malformed at byte \(error.offset)"
+            default: nil
+            }
+        }
+    }
+
     private init(_ options: KeyOptions) {
         self.options = options
         report = KeyReport(isOfFiles: true, top: options.top)

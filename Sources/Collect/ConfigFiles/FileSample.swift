@@ -48,6 +48,7 @@ package struct FileSample: Sendable {
         try writer.add(nodesConfs.flatMap(\.members))
         try writer.add(logs.map(\.fact))
         try writer.add(logs.flatMap(\.events))
+        try writer.add(logs.flatMap(\.entries))
         for file in aclFiles { try writer.add(file.facts(&numbers, &wholes)) }
         try writer.add(dataFiles.flatMap(\.facts))
         try writer.add(runsFrom)

@@ -89,6 +89,24 @@ package struct LogSample: Sendable {
         }
     }
 
+    package var entries: [LogEntryFact] {
+        (summary?.timeline.entries ?? []).map { entry in
+            LogEntryFact(
+                node: node,
+                file: file,
+                at: entry.time.text,
+                seconds: entry.time.clock,
+                ageSeconds: age(entry.time),
+                role: "\(entry.role)",
+                kind: entry.kind.rawValue,
+                peer: entry.peer,
+                reason: entry.reason,
+                amount: entry.amount,
+                text: entry.text
+            )
+        }
+    }
+
     /// Nil for a log without a year; a log without a zone is assumed to use the machine's zone.
     private func age(_ time: LogTime) -> Int? {
         guard let clock else { return summary?.end.map { max(0, $0.clock - time.clock) } }

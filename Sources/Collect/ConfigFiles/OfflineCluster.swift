@@ -28,11 +28,12 @@ package struct OfflineCluster {
         var name: String { endpoint.description }
         var nodesFile: String { config.files.identity(FilePath.absolute(config.nodesFile, in: config.dataFolder)) }
         var own: ClusterNode? { view.first(where: \.isMyself) }
+        var hasUnknownRole: Bool { config.lines.unknown.contains("replicaof") }
         /// Whether all its users and passwords are known.
         var hasKnownLogins: Bool {
             config.isComplete
                 && ["requirepass", "masterauth"].allSatisfy { config.secret($0)?.reveal().isKnown != false }
-                && config.path(of: "aclfile").map(config.files.isFile) != false
+                && config.path(of: "aclfile").map { (try? config.files.read($0, .start(1))) != nil } != false
         }
         package func user(_ name: String) -> ACLRules? { users.first { $0.user == name } }
     }
@@ -73,7 +74,8 @@ package struct OfflineCluster {
             servers = Self.largestGroup(of: servers)
             for server in servers { add(server, nil, keys, master: Self.master(of: server, among: servers)) }
         }
-        countReplicas()
+        // A server whose role is chosen at its start may follow any of them.
+        if !servers.contains(where: \.hasUnknownRole) { countReplicas() }
         tryLogins(servers)
     }
 
@@ -138,7 +140,7 @@ package struct OfflineCluster {
             return chain.count < 16 ? chain[chain.count - 1] : chain.suffix(8).min() ?? server.name
         }
         // Replicas whose master is not known may follow any of them.
-        guard !servers.contains(where: { $0.config.lines.unknown.contains("replicaof") }) else { return servers }
+        guard !servers.contains(where: \.hasUnknownRole) else { return servers }
         let workloads = Dictionary(grouping: servers) { $0.config.container?.workload ?? $0.name }
         let groups = Dictionary(grouping: servers) { server in
             top(workloads[server.config.container?.workload ?? server.name]?.first ?? server)

@@ -152,10 +152,13 @@ extension SentinelMonitorFact {
                     source: monitor.place,
                     quorum: monitor.quorum,
                     sentinels: max(sentinels, monitor.peers.count + 1),
-                    // One service for all Sentinels is scaled on the command line.
-                    allKnown: sentinels > 1 && master?.container?.isDescribed == true && config.container != nil,
+                    // One service for all Sentinels is scaled on the command line, but not with a quorum of one.
+                    allKnown: (sentinels > 1 || monitor.quorum == 1) && master?.container?.isDescribed == true
+                        && config.container != nil,
                     login: master.flatMap { login(monitor, of: config, at: $0) },
-                    looksAtItself: isLoopback && master == nil && config.container?.isDescribed == true
+                    looksAtItself: isLoopback && master == nil && config.container?.isDescribed == true,
+                    fileMountedAlone: config.isFileMountedAlone,
+                    publishedAt: master.flatMap { config.publication(ofSentinelFor: $0, at: monitor.host) }
                 )
             }
         }

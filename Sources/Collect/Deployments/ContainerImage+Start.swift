@@ -61,6 +61,7 @@ extension ContainerImage {
         if name.hasSuffix("-sentinel") {
             let group = value("MASTER_SET")?.text ?? (flavour == "redis" ? "mymaster" : "myprimary")
             set("port", "SENTINEL_PORT_NUMBER", "26379")
+            set("sentinel resolve-hostnames", "SENTINEL_RESOLVE_HOSTNAMES", "yes")
             let quorum = value("SENTINEL_QUORUM")
             let monitor = "sentinel monitor \(group) \(address) \(quorum?.text ?? "2")"
             lines.append(SourceText(monitor, at: (quorum ?? master)?.place ?? place))

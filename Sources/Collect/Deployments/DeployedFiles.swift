@@ -2,7 +2,7 @@ package import Platform
 
 /// A folder or file that a container sees at a path.
 package struct Mount: Sendable {
-    let target: String
+    package let target: String
     /// A path of the examined files, or the name of a volume followed by a colon.
     let source: String
     /// Whether its contents outlive the container or pod.
@@ -75,8 +75,12 @@ package struct DeployedFiles: FileSource {
     }
 
     package func read(_ path: String, _ part: FilePart) throws(FileTrouble) -> [UInt8] {
-        if let lines = written[location(path)] { return lines.flatMap { Array($0.text.utf8) + [0x0A] } }
-        return try reaching(path) { real throws(FileTrouble) in try disk.read(real, part) }
+        guard let lines = written[location(path)] else {
+            return try reaching(path) { real throws(FileTrouble) in try disk.read(real, part) }
+        }
+        // Only readers of `lines` know what unknown text is.
+        guard lines.allSatisfy(\.text.isKnown) else { throw .outOfSight(path) }
+        return lines.flatMap { Array($0.text.utf8) + [0x0A] }
     }
 
     private func reaching<Value>(_ path: String, _ body: (String) throws(FileTrouble) -> Value) throws(FileTrouble)

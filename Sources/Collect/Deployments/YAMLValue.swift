@@ -115,7 +115,17 @@ extension YAMLValue {
     private static func isBounded(_ text: String) -> Bool {
         var (brackets, level, size) = (0, 0, 0)
         var anchors: [Substring: (start: Int, size: Int?)] = [:]
+        // Anchors of the form `key: &name`, which end with the block below their line.
+        var open: [(name: Substring, indent: Int)] = []
         for line in text.utf8.split(separator: 0x0A) {
+            let indent = line.prefix { $0 == 0x20 }.count
+            let isKey = level == 0 && line.dropFirst(indent).first.map { isAnchorCharacter($0) && $0 != 0x2D } == true
+            while isKey, let last = open.last, last.indent >= indent {
+                open.removeLast()
+                if let anchor = anchors[last.name], anchor.size == nil {
+                    anchors[last.name]?.size = size - anchor.start + 1
+                }
+            }
             guard line.prefix(while: { $0 == 0x20 || $0 == 0x2D || $0 == 0x3F || $0 == 0x3A }).count < 1000 else {
                 return false
             }
@@ -130,6 +140,9 @@ extension YAMLValue {
                     if name.isEmpty { continue }
                     if line[index] == UInt8(ascii: "&") {
                         anchors[name] = (anchors[name]?.start ?? size, nil)
+                        if isKey, level == 0, line[..<index].reversed().starts(with: " :".utf8) {
+                            open.append((name, indent))
+                        }
                     } else if let anchor = anchors[name] {
                         // An anchor ends before its first use.
                         let weight = anchor.size ?? size - anchor.start + 1

@@ -11,6 +11,11 @@ struct ListedValues {
 
     private static let maxCount = 200_000
 
+    private static let listCommands = [
+        "role", "cluster slots", "cluster shards", "cluster links", "sentinel", "slowlog get", "memory stats",
+        "latency latest", "acl log", "module list",
+    ]
+
     var isEmpty: Bool { values.isEmpty }
 
     /// The values in a line such as `2) 1) (integer) 5461` or `1# "ip" => "10.0.0.1"`; nil for any other line.
@@ -54,9 +59,9 @@ struct ListedValues {
     /// - Parameter command: of the prompt before it; empty if there is none.
     func takesRaw(_ line: PastedLine, after command: String) -> Bool {
         guard let first = values.first else {
-            let isList = ["role", "cluster slots", "cluster shards"].contains(command) || command.hasPrefix("sentinel")
+            let isList = Self.listCommands.contains(where: command.hasPrefix)
             let isStart =
-                ["name", "slots", "master", "slave", "0"].contains(line.text)
+                ["name", "slots", "master", "slave", "0", "peak.allocated"].contains(line.text)
                 || KnownDirectives.contains(String(line.text))
             return line.words.count == 1 && (isList || isStart)
         }
@@ -73,10 +78,12 @@ struct ListedValues {
 
     /// Nil if it is not the reply to a command that tells anything.
     func reply() -> (command: String, content: PastedReply.Content)? {
-        guard values.count >= 2 else { return nil }
+        guard values.count >= 2 else { return NestedReply.of(values).map { ($0, .detail($1)) } }
         if let role { return ("ROLE", .info(role)) }
         if values[0] == "name", values.contains("flags") { return ("SENTINEL", .sentinel(sentinel)) }
         if values.contains("nodes"), values.contains("health") { return ("CLUSTER SHARDS", .nodes(shards)) }
+        if let memory { return ("MEMORY STATS", .info(memory)) }
+        if let (command, reply) = NestedReply.of(values) { return (command, .detail(reply)) }
         if values[0].isNumber, values[1].isNumber {
             let list = slots
             return list.nodes.isEmpty ? nil : ("CLUSTER SLOTS", .nodes(list))
@@ -94,10 +101,29 @@ struct ListedValues {
             if values[3] != "sync" { fields.append(("master_link_status", values[3] == "connected" ? "up" : "down")) }
         } else if values[0] == "master", values[1].isNumber {
             fields.append(("master_repl_offset", values[1]))
+            if !isCut { fields.append(("connected_slaves", "\((values.count - 2) / 3)")) }
         } else {
             return nil
         }
         return fields.map { InfoText.Entry(section: "Replication", field: $0.0, value: $0.1) }
+    }
+
+    /// The fields of INFO that have the figures of MEMORY STATS.
+    private static let memoryFields = [
+        "peak.allocated": "used_memory_peak", "total.allocated": "used_memory",
+        "startup.allocated": "used_memory_startup",
+        "replication.backlog": "mem_replication_backlog", "clients.slaves": "mem_clients_slaves",
+        "clients.normal": "mem_clients_normal", "cluster.links": "mem_cluster_links", "aof.buffer": "mem_aof_buffer",
+        "overhead.total": "used_memory_overhead", "dataset.bytes": "used_memory_dataset",
+    ]
+
+    private var memory: [InfoText.Entry]? {
+        let entries = zip(values, values.dropFirst()).compactMap { name, value in
+            Self.memoryFields[name].flatMap {
+                value.isNumber ? InfoText.Entry(section: "Memory", field: $0, value: value) : nil
+            }
+        }
+        return entries.count >= 2 ? entries : nil
     }
 
     private var settings: [String] {

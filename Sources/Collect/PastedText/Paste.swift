@@ -1,4 +1,5 @@
 import ClusterModel
+import RESP
 
 /// The replies and logs in a text that somebody copied from terminals, tickets or log viewers.
 ///
@@ -8,6 +9,7 @@ package struct Paste: Sendable {
     package private(set) var replies: [PastedReply] = []
     package private(set) var logs: [PastedLog] = []
     package private(set) var check = ClusterCheck()
+    package private(set) var pods = PodDescription()
     /// Faults that stand in single lines, with the server that said so.
     package private(set) var faults: [(speaker: Speaker, fault: StatedFault)] = []
 
@@ -21,6 +23,8 @@ package struct Paste: Sendable {
     private var nodeStart: [Substring] = []
     private var info = InfoFields()
     private var list = ListedValues()
+    /// Lines of CLIENT LIST.
+    private var clients: [Substring] = []
     /// The log to which lines without a label belong, until something else comes between.
     private var currentLog: Int?
     private var labelledLogs: [String: Int] = [:]
@@ -41,7 +45,9 @@ package struct Paste: Sendable {
     }
 
     /// Whether nothing was recognized.
-    package var isEmpty: Bool { replies.isEmpty && logs.isEmpty && !check.isFound && faults.isEmpty }
+    package var isEmpty: Bool {
+        replies.isEmpty && logs.isEmpty && !check.isFound && faults.isEmpty && pods.containers.isEmpty
+    }
 
     private var speaker: Speaker {
         var speaker = prompt?.speaker ?? Speaker()
@@ -102,7 +108,14 @@ package struct Paste: Sendable {
             nodes.add(words)
         }
         if !found.isEmpty || !nodeStart.isEmpty || nodes.continues(with: line.words) { return true }
-        if check.take(line) { return true }
+        if check.take(line) || pods.take(line) { return true }
+        if ["id=", "addr="].contains(where: line.text.hasPrefix), line.text.contains(" flags="),
+            line.text.contains(" fd=")
+        {
+            if clients.isEmpty { endReply() }
+            clients.append(line.text)
+            return true
+        }
         if let values = ListedValues.numbered(line) ?? ListedValues.quoted(line) {
             if list.isEmpty { endReply() }
             list.add(values)
@@ -149,7 +162,8 @@ package struct Paste: Sendable {
         if !cluster.isEmpty { add("CLUSTER INFO", .clusterInfo(cluster)) }
         if !server.isEmpty { add("INFO", .info(server)) }
         if let reply = list.reply() { add(reply.command, reply.content) }
-        (nodes, info, list) = (NodeLines(), InfoFields(), ListedValues())
+        if !clients.isEmpty { add("CLIENT LIST", .detail(.bulk(Array(clients.joined(separator: "\n").utf8)))) }
+        (nodes, info, list, clients) = (NodeLines(), InfoFields(), ListedValues(), [])
     }
 
     private mutating func add(_ command: String, _ content: PastedReply.Content) {

@@ -30,9 +30,24 @@ package struct PastedLog: Sendable {
         errorLines = more.last?.contains("FATAL CONFIG FILE ERROR") == true ? 3 : 0
     }
 
-    /// Takes a line of a config file error or of a crash report; false if none is due.
+    /// Joins the rest of a line that was wrapped, if only the whole is a known message.
+    private mutating func unwrap(_ line: PastedLine) -> Bool {
+        guard let last = lines.last, last.utf8.count >= 72, !last.hasSuffix("."), let start = LogLine(last)?.message,
+            Self.lines(in: line) == nil
+        else { return false }
+        let (own, other) = (LogEventKind(message: start), LogEventKind(message: String(line.text)))
+        for rest in [" " + line.text, String(line.text)] {
+            guard let kind = LogEventKind(message: start + rest), kind != own, kind != other else { continue }
+            lines[lines.count - 1] += rest
+            return true
+        }
+        return false
+    }
+
+    /// Takes the rest of a wrapped line, or a line of a config file error or of a crash report; false if none is due.
     mutating func continues(with line: PastedLine) -> Bool {
         guard errorLines > 0 else {
+            if unwrap(line) { return true }
             guard line.text == "EIP:" || lines.last == "EIP:" else { return false }
             lines.append(String(line.text))
             return true

@@ -1,4 +1,5 @@
 package import ClusterModel
+package import RESP
 
 /// One reply of a server, found in pasted text.
 package struct PastedReply: Sendable {
@@ -12,6 +13,8 @@ package struct PastedReply: Sendable {
         case config([String])
         /// SENTINEL MASTERS, REPLICAS or SENTINELS: the fields of each server.
         case sentinel([[String: String]])
+        /// Any other reply that a scan asks for, in the shape in which the server sent it.
+        case detail(RESPValue)
     }
 
     package let speaker: Speaker
@@ -56,6 +59,7 @@ package struct StatedFault: Sendable, Hashable {
         case sentinelDown = "sentinel-down"
         case noQuorum = "no-quorum"
         case loneSentinel = "lone-sentinel"
+        case loneMaster = "lone-master"
         case noReplicas = "no-replicas"
         case tilt
         case followsReplica = "follows-replica"

@@ -40,7 +40,9 @@ struct Prompt {
     /// The output went through `grep` or the like.
     private(set) var isFiltered = false
 
-    private static let commands: Set<String> = ["cluster", "config", "sentinel", "role", "info"]
+    private static let commands: Set<String> = [
+        "cluster", "config", "sentinel", "role", "info", "slowlog", "memory", "latency", "acl", "module",
+    ]
 
     /// Nil if the line is not a command.
     ///

@@ -13,6 +13,7 @@ struct PasteSample: Sendable {
     private var servers: [PastedServer] = []
     private var logs: [LogSample] = []
     private var faults: [ReportedFaultFact] = []
+    private var pods: [PodFact] = []
     private var inputs: [InputFact] = []
     private let live: LiveSample
     private let nodesWithLogs: Set<String>
@@ -48,6 +49,17 @@ struct PasteSample: Sendable {
                 let known = servers.first { $0.speaker == speaker }?.name ?? speaker.endpoint
                 let node = known?.description ?? speaker.label ?? PastedServer.unnamed
                 faults.append(ReportedFaultFact(fault, of: node, source: name))
+            }
+            pods += paste.pods.containers.map { container in
+                PodFact(
+                    node: servers.first { $0.speaker.label == container.pod }?.name.description ?? container.pod,
+                    pod: container.pod,
+                    namespace: container.namespace,
+                    container: container.name,
+                    restarts: container.restarts,
+                    reason: container.reason,
+                    exitCode: container.exitCode
+                )
             }
             inputs.append(input(name, paste, logs: names))
         }
@@ -127,6 +139,7 @@ struct PasteSample: Sendable {
             parts = [Set(paste.replies.map(\.command)).sorted().joined(separator: ", ")]
         }
         if paste.check.isFound { parts.append("output of redis-cli --cluster") }
+        if !paste.pods.containers.isEmpty { parts.append("output of kubectl describe pod") }
         if parts.isEmpty, !paste.faults.isEmpty { parts.append("an error message") }
         if !parts.isEmpty, !live.nodes.isEmpty { parts.append("used only for nodes that did not answer") }
         let lines = paste.logs.reduce(0) { $0 + $1.count }
@@ -189,8 +202,10 @@ struct PasteSample: Sendable {
             try writer.add(inputs)
             try writer.add(logs.map(\.fact))
             try writer.add(logs.flatMap(\.events))
+            try writer.add(logs.flatMap(\.entries))
             try writer.add(logs.map(\.collection))
             try writer.add(faults)
+            try writer.add(pods)
             guard live.nodes.isEmpty, !inputs.isEmpty else { return }
             try writer.add(missing.map { MissingOutputFact(command: $0) })
             guard servers.isEmpty else { return }

@@ -14,7 +14,9 @@ extension PastedServer {
             (failures(in: list, but: heard) + openSlots(in: list, lines)).map { (command, $0) }
         }
         let others = all.contains { $0.view != nil } ? [] : slotFaults
-        return (stated + others + linkFaults + sentinelFaults(but: heard)).map { command, fault in
+        return (stated + others + linkFaults + roleFaults(among: all) + sentinelFaults(but: heard)).map {
+            command,
+            fault in
             ReportedFaultFact(fault, of: name.description, source: "\(name) \(command)")
         }
     }
@@ -71,6 +73,19 @@ extension PastedServer {
             faults.append((command, StatedFault(.slotsUnlisted, slots: missing, text: "no range holds \(missing)")))
         }
         return faults
+    }
+
+    /// Pods of one set have names that differ only in their number.
+    private func roleFaults(among all: [PastedServer]) -> [(String, StatedFault)] {
+        guard let label = speaker.label, info["role"] == "master", info["connected_slaves"] == "0",
+            all.allSatisfy({ $0.lists.isEmpty && $0.clusterInfo.entries.isEmpty && $0.info["cluster_enabled"] != "1" })
+        else { return [] }
+        let masters = all.filter { other in
+            other.speaker.label?.filter { !$0.isNumber } == label.filter { !$0.isNumber }
+                && other.info["role"] == "master" && other.info.integer("connected_slaves") ?? 0 > 0
+        }
+        guard masters.count == 1 else { return [] }
+        return [("ROLE", StatedFault(.loneMaster, peer: masters[0].name.description, text: "master, without replicas"))]
     }
 
     /// With the address of the master, INFO replication says this by itself.

@@ -2,6 +2,7 @@ import ClusterModel
 import Facts
 import Nodes
 import PastedText
+import RESP
 
 /// The pasted replies of one server.
 struct PastedServer: Sendable {
@@ -16,6 +17,8 @@ struct PastedServer: Sendable {
     private(set) var clusterInfo = InfoText([])
     private var config: [String] = []
     private var sentinel: [[String: String]] = []
+    /// By command.
+    private var details: [String: RESPValue] = [:]
 
     /// Stands for a host that the text does not give.
     static let unnamed = "unnamed-server"
@@ -66,6 +69,7 @@ struct PastedServer: Sendable {
         case .clusterInfo(let entries): clusterInfo = InfoText(entries)
         case .config(let pairs): config = pairs
         case .sentinel(let records): sentinel = records
+        case .detail(let reply): details[command] = reply
         }
     }
 
@@ -74,6 +78,7 @@ struct PastedServer: Sendable {
         if speaker == Speaker() { speaker = later.speaker }
         commands += later.commands.filter { !commands.contains($0) }
         lists.merge(later.lists) { $1 }
+        details.merge(later.details) { $1 }
         let repeated = Set(later.info.entries.filter { info[$0.field] != nil }.map(\.section))
         info = InfoText(info.entries.filter { !repeated.contains($0.section) } + later.info.entries)
         if !later.clusterInfo.entries.isEmpty { clusterInfo = later.clusterInfo }
@@ -142,8 +147,8 @@ struct PastedServer: Sendable {
                 observer: name.description
             )
         }
-        if !advertised.isEmpty {
-            node.details = DetailFacts()
+        if !advertised.isEmpty || !details.isEmpty {
+            node.details = DetailFacts(pasted: details, node: node.name)
             node.details?.advertisedEndpoints = advertised
         }
         return node

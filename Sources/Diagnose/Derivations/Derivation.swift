@@ -35,7 +35,8 @@ package enum Derivations {
         AddressClaimDerivation.self, SlotConflictDerivation.self, SlotDisownedDerivation.self,
         TakeoverLoginDerivation.self, ConfigDifferenceDerivation.self, ACLDifferenceDerivation.self,
         PlacementDerivation.self, ConnectionAttemptDerivation.self, BrokenConnectionDerivation.self,
-        AnomalyDerivation.self, UpgradeSettingDerivation.self, CopyDerivation.self,
+        AnomalyDerivation.self, UpgradeSettingDerivation.self, CopyDerivation.self, TimelineDerivation.self,
+        SequenceDerivation.self,
     ]
 
     /// Fills all derived tables of a store that holds what was collected.

@@ -100,6 +100,9 @@ extension Finding {
             if let node = row[subject.column]?.text, !nodes.contains(node) { nodes.append(node) }
         }
         let worded = row.worded(rule)
+        func filled(_ text: String) throws -> String {
+            try Template(text).filled(with: worded, in: rule.language).namingServers
+        }
         let impact = try Template(topology.fitting(rule.impact)).filled(with: worded, in: rule.language)
         let severity = rule.hasFixedSeverity ? nil : row["severity"]?.text.flatMap(Severity.init)
         self.init(
@@ -108,7 +111,8 @@ extension Finding {
             severity: severity ?? rule.severity,
             isLowered: (severity ?? rule.severity) < whole.applying(row.queryName).severity,
             isPredicted: quoter.isPredicted,
-            message: try Template(rule.message).filled(with: worded, in: rule.language).namingServers,
+            observation: try filled(rule.message),
+            cause: try rule.cause.map(filled).flatMap { $0.isEmpty ? nil : $0 },
             impact: impact,
             nodes: nodes,
             row: row,

@@ -1,5 +1,6 @@
 package import Facts
 import Foundation
+import Localization
 package import RuleFormat
 package import Rules
 
@@ -13,7 +14,10 @@ package struct Finding: Sendable {
     let isLowered: Bool
     /// Its nodes were not asked, but modelled from their files.
     let isPredicted: Bool
-    package let message: String
+    /// What the facts show.
+    package let observation: String
+    /// Why, where a fact tells this cause from the others that leave the same observation.
+    package let cause: String?
     package let impact: String
     /// The affected addresses, the main one first.
     package let nodes: [String]
@@ -27,6 +31,9 @@ package struct Finding: Sendable {
     package var causedBy: String?
     /// Ids of the findings that this one explains.
     package var causes: [String] = []
+
+    /// The observation and its cause, as one sentence.
+    package var message: String { cause.map { observation + rule.language.either(": ", "：") + $0 } ?? observation }
 
     package var isMuted: Bool { muted != nil }
 

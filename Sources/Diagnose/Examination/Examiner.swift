@@ -72,10 +72,13 @@ package struct Examiner: Sendable {
         let hasTraffic = try store.holdsTraffic()
         let hasCluster = try store.run()?.kind != Examination.Kind.capture.rawValue
         let hasPastes = try store.inputs().contains { ["paste", "log"].contains($0.kind) }
+        let hasSequences =
+            try hasTraffic || store.collection().contains { $0.collector == .serverLog && $0.status == .ok }
         return rules.compactMap { rule in
             rule.keepingQueries { query in
                 // Custom rules always run; they report missing data themselves.
                 guard let tables = query.reading?.needed else { return true }
+                if tables.contains(SequenceFact.table.name) { return hasSequences }
                 if query.readsTraffic { return hasTraffic }
                 if tables.contains(ReportedFaultFact.table.name) { return hasCluster && hasPastes }
                 return hasCluster

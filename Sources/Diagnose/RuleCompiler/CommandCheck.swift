@@ -5,7 +5,7 @@ import Rules
 /// Commands and procedures of `fix`: known, with the right number of words, and no more dangerous than they say.
 enum CommandCheck {
     static func problems(_ file: RuleFile, _ procedures: [String]) -> [RuleProblem] {
-        let texts = [("message", file.rule.message), ("impact", file.rule.impact)]
+        let texts = [("message", file.rule.message), ("cause", file.rule.cause ?? ""), ("impact", file.rule.impact)]
         return texts.flatMap { changes(in: $1, $0, file) }
             + file.rule.fixes.enumerated().flatMap { index, fix -> [RuleProblem] in
                 let path = "fix.\(index)"

@@ -42,6 +42,7 @@ struct TemplateCheck {
             )
         }
         template(rule.message, "message")
+        if let cause = rule.cause { template(cause, "cause") }
         template(rule.impact, "impact")
         for (index, topic) in rule.topics.enumerated() { template(topic, "topics.\(index)") }
         for (index, evidence) in rule.evidence.enumerated() {

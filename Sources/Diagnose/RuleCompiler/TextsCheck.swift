@@ -37,7 +37,7 @@ package struct TextsCheck {
             return report(name, "there is no rule '\(name)' in this area\(hint)")
         }
         var own = RuleCase(name)
-        (own.title, own.fixes) = (rule.title, rule.fixes)
+        (own.title, own.cause, own.fixes) = (rule.title, rule.cause, rule.fixes)
         (own.message, own.impact) = (rule.message.isEmpty ? nil : rule.message, rule.impact.isEmpty ? nil : rule.impact)
         compare(texts, own, name)
         for original in rule.cases {
@@ -57,6 +57,7 @@ package struct TextsCheck {
     private mutating func compare(_ texts: RuleTexts, _ original: RuleCase, _ name: String) {
         compare(texts.title, original.title, "\(name).title")
         compare(texts.message, original.message, "\(name).message")
+        compare(texts.cause, original.cause, "\(name).cause")
         compare(texts.impact, original.impact, "\(name).impact")
         let fixes = original.fixes ?? []
         guard texts.fixes.count == fixes.count else {

@@ -37,7 +37,10 @@ package struct Rule: Sendable, Hashable {
     package var cases: [RuleCase] = []
     /// The case whose query `sql` is; nil for the rule's own.
     package var queryName: String?
+    /// What was observed.
     package var message = ""
+    /// Why; nil if the rule does not tell, or if what it observes is the fault itself.
+    package var cause: String?
     package var impact = ""
     package var explain = ""
     /// The functions (see `Dependencies`) that fail because of this fault.
@@ -147,6 +150,8 @@ extension Rule {
         key = new.key ?? key
         subjects = new.subjects ?? subjects
         confirmMilliseconds = new.confirmMilliseconds ?? confirmMilliseconds
+        // A cause belongs to its observation.
+        cause = new.cause ?? (new.message == nil ? cause : nil)
         message = new.message ?? message
         impact = new.impact ?? impact
         breaks = new.breaks ?? breaks

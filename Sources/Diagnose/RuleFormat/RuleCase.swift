@@ -19,6 +19,7 @@ package struct RuleCase: Sendable, Hashable {
     package var subjects: [RuleSubject]?
     package var confirmMilliseconds: Int?
     package var message: String?
+    package var cause: String?
     package var impact: String?
     package var breaks: [String]?
     package var symptomOf: [String]?

@@ -22,6 +22,7 @@ extension RuleReader {
             given("subjects") { _ in subjects(map) } ?? (keyIsSubject ? parts.key?.map { RuleSubject($0) } : nil)
         parts.confirmMilliseconds = confirm(map)
         parts.message = map.optionalString("message")
+        parts.cause = map.optionalString("cause")
         parts.impact = map.optionalString("impact")
         parts.breaks = given("breaks", map.strings)
         parts.symptomOf = given("symptom_of", map.strings)

@@ -6,7 +6,8 @@ import Yams
 package enum RuleReader {
     /// What both a rule and its cases may have.
     static let caseKeys = [
-        "title", "severity", "harm", "for", "key", "subjects", "confirm", "optional", "sql", "message", "impact",
+        "title", "severity", "harm", "for", "key", "subjects", "confirm", "optional", "sql", "message", "cause",
+        "impact",
         "client_effect", "breaks", "symptom_of", "suspect", "explains", "topics", "evidence", "fix", "fix_kind",
         "parameters",
     ]

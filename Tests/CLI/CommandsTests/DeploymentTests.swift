@@ -24,6 +24,20 @@ import Testing
     /// By fixture: all rules with errors, and texts that findings must have.
     private static let cases: [(name: String, errors: Set<String>, texts: [String])] = [
         ("container-paths", [], []),
+        ("password-read-from-file-argument", [], []),
+        ("nodes-conf-edited-at-start", [], []),
+        ("role-chosen-at-start-by-lookup", [], []),
+        ("stock-title-line-with-appended-address", [], []),
+        ("master-found-in-a-loop", [], []),
+        ("bitnami-sentinel-host-name", [], []),
+        ("replica-announces-name-with-host-port", ["sentinel/replica-address-wrong"], ["announces copy:7402"]),
+        ("sentinel-file-mounted-alone", [], ["a file that is mounted alone"]),
+        ("sentinel-ports-published-no-announce", [], ["a Sentinel is published"]),
+        ("sentinel-alone", [], ["shop is watched by 1 Sentinel"]),
+        ("compose-with-many-aliases", [], ["cache:6379"]),
+        ("open-server-beside-larger-deployment", [], ["cache:6379 accepts commands from the network"]),
+        ("dump-one-letter-changed/dump.rdb", ["persistence/rdb-corrupt"], ["its checksum is wrong"]),
+        ("dump-with-transfer-mark/dump.rdb", [], []),
         ("unpacked-server-beside-nodes", [], []),
         ("include-from-working-folder", [], []),
         ("valkey-file-old-redis-on-path", [], []),
@@ -87,6 +101,23 @@ import Testing
         let messages = report.findings.map(\.message)
         #expect(report.serious == expected.errors, "\(messages)")
         for text in expected.texts { #expect(messages.contains { $0.contains(text) }, "\(text) in \(messages)") }
+    }
+
+    @Test("a password that a script reads from a file is set, and a local variable ends with its function")
+    func shell() async throws {
+        let read = try await scan([try fixture("password-read-from-file-argument")])
+        #expect(!read.findings.contains { $0.rule.hasPrefix("auth/") }, "\(read.findings)")
+        let folder = try TemporaryFolder("deployment")
+        defer { folder.remove() }
+        let script = """
+            #!/bin/sh
+            port=7001
+            other() { local port=7002; redis-server --port $port; }
+            other
+            redis-server --port $port
+            """
+        try folder.write(script, to: "start.sh")
+        #expect(try await scan([folder.file("start.sh")]).inputs?.first?.detail == "2 servers")
     }
 
     @Test("advice names what can be edited, and sends no setting to a server that was never asked")

@@ -40,19 +40,29 @@ struct RecordedCase {
         expected = head.map { $0 + "\n" }.joined()
         facts = String(decoding: Array(body.joined(separator: "\n".utf8)), as: UTF8.self)
 
+        let transient = body.filter { $0.starts(with: "transient ".utf8) }
+        self.transient = Set(transient.map { String(decoding: $0.dropFirst("transient ".count), as: UTF8.self) })
+        examination = try await Self.examine(facts, transient: self.transient) { _ in }
+    }
+
+    /// The diagnosis of its facts after a change.
+    func diagnosis(after change: @escaping @Sendable (Database) throws -> Void) async throws -> Diagnosis {
+        try await Self.examine(facts, transient: transient, change).diagnosis
+    }
+
+    private static func examine(
+        _ facts: String,
+        transient: Set<String>,
+        _ change: @escaping @Sendable (Database) throws -> Void
+    ) async throws -> Examination {
         let store = try FactStore()
-        var transient: Set<String> = []
         try await store.database.write { db in
-            for section in body.split(whereSeparator: \.isEmpty) {
-                try Self.insert(section.map { Array($0) }, into: db)
-            }
+            let lines = Array(facts.utf8).split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+            for section in lines.split(whereSeparator: \.isEmpty) { try insert(section.map { Array($0) }, into: db) }
+            try change(db)
         }
-        for line in body where line.starts(with: "transient ".utf8) {
-            transient.insert(String(decoding: line.dropFirst("transient ".count), as: UTF8.self))
-        }
-        self.transient = transient
         let sources = Sources(Snapshot(store: store, findings: [], rules: transient))
-        examination = try await Examiner(rules: StockRules.all, toolVersion: "test").examine(sources)
+        return try await Examiner(rules: StockRules.all, toolVersion: "test").examine(sources)
     }
 
     /// The verdict, and each finding with its key, indented below its cause.

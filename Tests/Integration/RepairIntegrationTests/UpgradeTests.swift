@@ -42,7 +42,7 @@ extension RealClusters {
                 #expect(upgrade.steps.allSatisfy { $0.wait.hasPrefix("timeout ") })
 
                 let scan = try await cluster.doctor(["scan", cluster.names[0], "-v"])
-                #expect(scan.text.contains("log events of the last few hours"), "\(scan.text)")
+                #expect(scan.text.contains("what the logs show"), "\(scan.text)")
             }
         }
     }

@@ -634,3 +634,12 @@ trib-outdated:
   fix:
     en: Use redis-cli --cluster, with the same subcommand; --replicas is --cluster-replicas there.
     zh: 改用 redis-cli --cluster，子命令相同；--replicas 对应 --cluster-replicas。
+
+cli-too-old:
+  title:
+    en: This redis-cli is too old
+    zh: 这个 redis-cli 太旧
+  suggested_by: [operations/toolchain]
+  check:
+    en: Run redis-cli --version. --cluster came with Redis 5; use one that is at least as new as the servers.
+    zh: 运行 redis-cli --version。--cluster 从 Redis 5 起才有；请使用不比服务器旧的版本。

@@ -279,3 +279,14 @@ subscriber-away:
       lost.
     zh: Pub/Sub 不保存消息。请在订阅者日志中查找重连记录；如果消息不能丢失，请改用流。
   options: [keepalive]
+
+typed-at-prompt:
+  title:
+    en: A shell command was typed at the prompt of redis-cli
+    zh: 在 redis-cli 的提示符下输入了 shell 命令
+  check:
+    en: The prompt of redis-cli ends with a port and >.
+    zh: redis-cli 的提示符以端口和 > 结尾。
+  fix:
+    en: Leave redis-cli with exit, and type the command again.
+    zh: 用 exit 退出 redis-cli，再重新输入该命令。

@@ -720,3 +720,24 @@ sentinel-trouble:
     zh: |
       名字必须与应用配置的一致，地址必须是应用能访问的。Sentinel 有自己的密码：
         redis-cli -u redis://{node} SENTINEL MASTERS
+
+sentinel-full:
+  title:
+    en: A Sentinel has reached maxclients, not a server
+    zh: 达到 maxclients 的是 Sentinel，而不是服务器
+  confirmed_by:
+    - sql: |
+        SELECT i.node, i.value FROM info AS i JOIN sentinel AS s ON s.node = i.node
+        WHERE i.field = 'rejected_connections' AND i.value <> '0'
+      source: "{node} INFO"
+      text: "rejected_connections:{value}"
+  ruled_out_by:
+    - sql: SELECT node FROM node WHERE cluster_enabled = 1 LIMIT 1
+      source: "{node} INFO"
+      text: "cluster_enabled:1"
+  check:
+    en: If the application asks Sentinels, look at connected_clients in INFO of each; clients often leave these open.
+    zh: 如果应用通过 Sentinel 查找主节点，请查看每个 Sentinel 的 INFO 中的 connected_clients；客户端常常不关闭这些连接。
+  fix:
+    en: Let the application close its connections to the Sentinels, or raise maxclients in their files.
+    zh: 让应用关闭与 Sentinel 的连接，或者在它们的配置文件中调高 maxclients。

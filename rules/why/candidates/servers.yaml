@@ -72,6 +72,8 @@ slow-command:
         WHERE kind = 'slow' AND age_seconds < 3600 AND duration_us >= 1000 * COALESCE(:timeout_ms, IIF(:symptom =
           'slow', 100, 1000))
         GROUP BY node, command
+        -- One call, minutes ago, does not explain what happens now.
+        HAVING MIN(age_seconds) < 300 OR COUNT(*) >= 3
         ORDER BY 3 DESC
       source: "{node} SLOWLOG"
       text: "{command}: {ms} ms, {ago:duration} ago"
@@ -593,7 +595,6 @@ restarted-empty:
     - replication/only-copy
     - topology/node-identity-lost
     - slots/wrong-data-file
-    - traffic/empty-copy
   suggested_by:
     - replication/master-restart-wipes-replicas
     - sql: |
@@ -651,3 +652,12 @@ keys-elsewhere:
     zh: |
       KEYS、SCAN 和 DBSIZE 只能看到被询问的节点，请逐个询问主节点：
         redis-cli -u redis://{node} INFO keyspace
+
+replica-names-other-master:
+  title:
+    en: The replica follows another master, or names its master by host name and the Sentinel by address
+    zh: 从节点跟随着另一个主节点，或者它用主机名指代主节点而 Sentinel 用的是地址
+  suggested_by: [sentinel/two-groups, sentinel/masters-differ]
+  check:
+    en: Compare master_host of the replica with the end of the line. Write it alike in replicaof and sentinel monitor.
+    zh: 比较 INFO replication 中的 master_host 与该行末尾的地址。replicaof 和 sentinel monitor 中的写法应当一致。

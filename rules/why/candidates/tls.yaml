@@ -217,3 +217,13 @@ certificate-untrusted:
     en: Give the application the CA certificate. The server must send its intermediate certificates, too.
     zh: 为应用配置 CA 证书。服务器还必须发送中间证书。
   options: [tls]
+
+server-without-tls:
+  title:
+    en: A replica, Sentinel or node connects without TLS (tls-replication, tls-cluster)
+    zh: 从节点、Sentinel 或其他节点没有使用 TLS 连接（tls-replication、tls-cluster）
+  confirmed_by: [auth/tls-mismatch]
+  suggested_by: [sentinel/server-out-of-reach]
+  check:
+    en: Replicas and Sentinels need tls-replication yes, cluster nodes also tls-cluster yes.
+    zh: 从节点和 Sentinel 需要 tls-replication yes，集群节点还需要 tls-cluster yes。

@@ -4,7 +4,7 @@ title:
 kind: server
 texts: [max number of clients]
 words: [maxclients, too many connections, 连接数]
-candidates: [max-clients, pool-exhausted, other-servers]
+candidates: [max-clients, sentinel-full, pool-exhausted, other-servers]
 settings: [maxclients, timeout]
 examples:
   - ERR max number of clients + cluster connections reached

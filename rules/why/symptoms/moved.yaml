@@ -8,6 +8,7 @@ texts:
   - "ASK {slot} {address}"
   - "REDIRECT {address}"
   - "Redirected to slot [{slot}] located at {address}"
+  - "signalled by the server: {slot}"
 words: [MOVED, ASK, 重定向]
 candidates:
   - redirect-not-followed

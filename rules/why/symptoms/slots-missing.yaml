@@ -5,11 +5,11 @@ kind: library
 candidates:
   - slots-uncovered
   - master-down
+  - stale-map
   - announced-address
   - no-address
   - views-disagree
   - not-a-cluster
-  - stale-map
   - two-clusters
   - application-network
 examples:

@@ -13,7 +13,7 @@ extension ShellSimulation {
     ]
     /// Programs that change no config file and print nothing that matters.
     private static let harmless: Set = [
-        "mkdir", "chmod", "chown", "sleep", "rm", "true", ":", "trap", "wait", "ulimit", "umask", "ls", "ln", "unset",
+        "mkdir", "chmod", "chown", "sleep", "rm", "true", ":", "trap", "wait", "ulimit", "umask", "ls", "ln",
     ]
 
     /// A command line that a shell reads.
@@ -46,6 +46,7 @@ extension ShellSimulation {
         case "cd", "pushd": state.folder = path(rest.last?.text ?? .unknown)
         case "shift": if state.arguments.count > 1 { state.arguments.remove(at: 1) }
         case "set": if rest.first?.text == "--" { state.arguments[1...] = rest.dropFirst().map(\.text)[...] }
+        case "unset": for word in rest { state.variables.values[word.text] = nil }
         case "let": for word in rest { _ = calculate(word.text, at: word.place) }
         case "read":
             for word in rest { state.variables.values[word.text] = SourceText(.unknown, at: word.place) }
@@ -101,10 +102,11 @@ extension ShellSimulation {
     }
 
     private mutating func call(_ body: ScriptNode, _ arguments: [String]) -> Status {
-        let outer = state.arguments
-        state.arguments = arguments
-        let status = run(body)
-        state.arguments = outer
+        let outer = (state.arguments, state.shadowed)
+        (state.arguments, state.shadowed) = (arguments, [:])
+        let status = rejoining([.returned]) { $0.run(body) }
+        for (name, value) in state.shadowed { state.variables.values[name] = value }
+        (state.arguments, state.shadowed) = outer
         if state.flow == .returned { state.flow = .running }
         return status
     }

@@ -16,6 +16,8 @@ struct ShellSimulation {
         var variables: Variables
         var lists: [String: [String]] = [:]
         var functions: [String: ScriptNode] = [:]
+        /// What the variables that the current function has made local were before.
+        var shadowed: [String: SourceText?] = [:]
         /// `$0`, `$1` and so on.
         var arguments: [String] = [""]
         var folder: String
@@ -36,6 +38,8 @@ struct ShellSimulation {
     var output: [SourceText] = []
     private var depth = 0
     private var openBranches = 0
+    /// Branches that may have left their loop or function while another went on.
+    private var leftEarly: [State] = []
 
     init(_ project: Project, files: DeployedFiles, folder: String, variables: Variables) {
         self.project = project
@@ -70,12 +74,15 @@ struct ShellSimulation {
             guard let holds = run(test) else { return either([body, other]) }
             return run(holds ? body : other)
         case .each(let name, let words, let body):
-            for item in words.flatMap({ fields($0) }).prefix(Self.longestLoop) {
-                state.variables.values[name] = item
-                guard iterate(body) else { break }
+            return rejoining([.broken, .continued]) { shell in
+                for item in words.flatMap({ shell.fields($0) }).prefix(Self.longestLoop) {
+                    shell.state.variables.values[name] = item
+                    guard shell.iterate(body) else { break }
+                }
+                return true
             }
-            return true
-        case .loop(let test, let runsOn, let body): return loop(test, runsOn, body)
+        case .loop(let test, let runsOn, let body):
+            return rejoining([.broken, .continued]) { $0.loop(test, runsOn, body) }
         case .choice(let word, let branches): return choose(word, branches)
         case .function(let name, let body):
             state.functions[name] = body
@@ -88,7 +95,14 @@ struct ShellSimulation {
     private mutating func command(_ words: [ScriptWord]) -> Status {
         var rest = words[...]
         let declares = ["export", "local", "declare", "readonly"].contains(rest.first?.literal ?? "")
+        // `$(< FILE)`
+        if words.isEmpty { output += input ?? [] }
         if declares {
+            for word in rest.dropFirst() where rest.first?.literal == "local" {
+                guard case .text(let text, false)? = word.parts.first else { continue }
+                let name = text.halves(at: "=")?.head ?? text
+                if !state.shadowed.keys.contains(name) { state.shadowed[name] = .some(state.variables.values[name]) }
+            }
             for word in rest { _ = assign(word) }
             return true
         }
@@ -212,6 +226,21 @@ struct ShellSimulation {
         return status
     }
 
+    /// Runs a loop or a function, after which the branches that left it in these ways may be the ones that were taken.
+    mutating func rejoining(_ flows: Set<State.Flow>, _ body: (inout ShellSimulation) -> Status) -> Status {
+        let outer = leftEarly
+        leftEarly = []
+        let status = body(&self)
+        let joining = leftEarly.filter { flows.contains($0.flow) }
+        leftEarly = outer + leftEarly.filter { !flows.contains($0.flow) }
+        if state.flow == .exited, let first = joining.first {
+            state = first
+            state.flow = .running
+        }
+        for other in joining { merge(other) }
+        return joining.isEmpty ? status : nil
+    }
+
     /// Follows branches of which one is taken, and keeps what those that continue agree on.
     private mutating func either(_ branches: [ScriptNode]) -> Status {
         let before = state
@@ -229,6 +258,7 @@ struct ShellSimulation {
         let running = ends.filter { $0.flow == .running }
         state = running.first ?? ends.first { $0.flow != .exited } ?? ends.first ?? before
         for other in running.dropFirst() { merge(other) }
+        if leftEarly.count < Self.longestLoop { leftEarly += ends.filter { ![.running, .exited].contains($0.flow) } }
         return nil
     }
 

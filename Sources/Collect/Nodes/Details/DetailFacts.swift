@@ -1,5 +1,6 @@
 package import ClusterModel
 package import Facts
+package import RESP
 
 /// A node's parsed replies to the second batch.
 ///
@@ -64,6 +65,21 @@ package struct DetailFacts: Sendable {
             $0.sentinel == nil && $0.subscriptions == 0 && ["publish", "subscribe"].contains($0.command)
         }
         return Set(foreignNodes.map(\.host))
+    }
+
+    /// - Parameter replies: by command, without arguments. Ages count from the newest entry.
+    package init(pasted replies: [String: RESPValue], node: String) {
+        let queries: [String: DetailQuery] = [
+            "ACL LIST": .aclList, "ACL LOG": .aclLog, "CLIENT LIST": .clientList, "SLOWLOG": .slowlog,
+            "LATENCY LATEST": .latencyLatest, "MODULE LIST": .moduleList, "CLUSTER LINKS": .busLinks,
+        ]
+        for (command, reply) in replies {
+            guard let query = queries[command] else { continue }
+            let newest = reply.array?.compactMap { $0.array?.dropFirst().first?.integer }.max()
+            let clock = [.slowlog, .latencyLatest].contains(query) ? newest.map { Int($0) } : nil
+            DetailReader(node: node, clockSeconds: clock, includesUserData: false).read(reply, to: query, &self)
+            asked.insert(query)
+        }
     }
 
     package init(users: [ACLRules] = []) { self.users = users }

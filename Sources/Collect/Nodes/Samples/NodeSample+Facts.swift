@@ -364,10 +364,12 @@ extension NodeSample {
     var pastedCollections: [CollectionFact] {
         let found: [CollectorName: Bool] = [
             .connect: true, .info: info != nil, .config: config != nil, .clusterNodes: nodes != nil,
-            .clusterInfo: clusterInfo != nil, .clusterSlots: details != nil, .sentinel: sentinel != nil,
+            .clusterInfo: clusterInfo != nil, .clusterSlots: details?.advertisedEndpoints.isEmpty == false,
+            .sentinel: sentinel != nil,
         ]
+        let read = (details?.asked ?? []).map(\.collector)
         return CollectorName.live.filter { $0 != .sentinel || sentinel != nil }.map {
-            CollectionFact(node: name, collector: $0, status: found[$0] == true ? .ok : .notAsked)
+            CollectionFact(node: name, collector: $0, status: found[$0] == true || read.contains($0) ? .ok : .notAsked)
         }
     }
 }

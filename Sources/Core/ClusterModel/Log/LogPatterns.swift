@@ -39,7 +39,8 @@ enum LogPatterns {
     }
 
     private static let partnerStarts = [
-        "Connecting to MASTER ", "Connecting to PRIMARY ", "Replica ", "Slave ", "Synchronization with replica ",
+        "Connecting to MASTER ", "Connecting to PRIMARY ", "Reconnecting to MASTER ", "Reconnecting to PRIMARY ",
+        "Replica ", "Slave ", "Synchronization with replica ",
         "Synchronization with slave ", "Connection with replica ", "Connection with slave ",
     ]
 
@@ -97,7 +98,7 @@ enum LogPatterns {
         (.shutdownRequested, ["user requested shutdown", "received sig", "received shutdown signal"]),
         (.noConfigFile, ["no config file specified"]),
         (.configFileError, ["*** fatal config file error"]),
-        (.configRewritten, ["config rewrite executed"]),
+        (.configRewritten, ["config rewrite executed", "sentinel new configuration saved"]),
         (
             .configRewriteFailed,
             ["config rewrite failed", "sentinel was not able to save the new configuration"]
@@ -166,9 +167,9 @@ enum LogPatterns {
             .syncTimeout,
             [
                 "master timeout: no data", "timeout connecting to the master", "timeout receiving bulk data",
-                "disconnecting timedout",
             ]
         ),
+        (.replicaTimeout, ["disconnecting timedout"]),
         (
             .syncFailed,
             [

@@ -18,6 +18,7 @@ package struct LogSummary: Sendable {
     private var warning: (message: String, line: Int, time: LogTime)?
     /// Servers that it followed, or that followed it.
     package private(set) var partners: Set<Endpoint> = []
+    package private(set) var timeline = LogTimeline()
     /// Whether unprefixed lines continue the previous message.
     private var continues = false
     /// Whether the previous line announced the place of a crash.
@@ -71,6 +72,7 @@ package struct LogSummary: Sendable {
             version = String(line.message.drop { $0 != "=" }.dropFirst().prefix { $0.isNumber || $0 == "." })
         }
         let kind = kind(of: line.message)
+        timeline.add(line, kind, number: number)
         // A banner follows the start, and some messages begin with a newline.
         continues = kind == .crash || line.message.isEmpty
         kinds[kind, default: LogEvent(kind)].add(line.message, number, line.level, line.time)

@@ -8,7 +8,7 @@ struct CellScrubber {
         "node", "host", "observer", "subject", "peer", "target", "endpoint", "hostname", "client_host", "address",
         "replica", "master", "machine", "targets", "nodes", "client", "server", "sender", "reporter", "other_node",
         "destination", "announced_ip", "server_host", "target_host", "other", "pod", "namespace", "sentinel", "twin",
-        "gateway", "addresses", "proxy_host", "workload",
+        "gateway", "addresses", "proxy_host", "workload", "closed_address",
     ]
     private static let ids: Set<String> = [
         "id", "subject_id", "peer_id", "master_id", "my_id", "shard_id", "answers_id", "new_id",

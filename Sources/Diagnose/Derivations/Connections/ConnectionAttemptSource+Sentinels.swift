@@ -16,15 +16,18 @@ extension ConnectionAttemptSource {
                 SELECT w.origin, w.target, 'watch' AS purpose, 0 AS age_seconds, 'data' AS layer,
                     CASE WHEN w.down = 0 THEN 'ok'
                         WHEN coalesce(w.ok_reply_age_ms - w.reply_age_ms, 0) <= 3000 THEN 'silent'
+                        -- A master that can't save answers PING with MISCONF.
+                        WHEN 'err' IN (d.save_status, d.aof_write_status) THEN 'refused_step'
                         WHEN n.auth_required = 1 THEN 'no_password'
                         WHEN n.state = 'busy' THEN 'busy'
-                        WHEN p.value = 'yes' THEN 'protected'
+                        WHEN p.value = 'yes' AND w.origin NOT LIKE '127.%' THEN 'protected'
                         ELSE 'refused_step' END AS result,
                     max(coalesce(w.down_ms, w.ok_reply_age_ms)) / 1000 AS since_seconds,
                     w.origin || ' SENTINEL MASTERS, REPLICAS and SENTINELS' AS source,
                     CASE w.down WHEN 1 THEN w.target || ' s_down' END AS text
                 FROM (\(watched)) AS w
                 LEFT JOIN node AS n ON n.node = w.target
+                LEFT JOIN persistence AS d ON d.node = w.target
                 LEFT JOIN config AS p ON p.node = w.target AND p.origin = 'live' AND p.name = 'protected-mode'
                 GROUP BY w.origin, w.target
                 """

@@ -184,7 +184,9 @@ extension ConnectionAttemptSource {
                     p.node || ' ROLE' AS source, p.result AS text
                 FROM probe AS p JOIN replica_link AS l ON l.node = p.node
                 LEFT JOIN probe AS t ON t.kind = 'replication-login' AND t.origin = p.node
+                LEFT JOIN takeover_login AS c ON c.node = p.node AND c.target = l.master AND c.result <> 'unknown'
                 WHERE p.kind = 'replication-state' AND coalesce(t.result, 'accepted') = 'accepted'
+                    AND coalesce(c.result, 'works') = 'works'
                 """
         ),
         // The latest error in its log.

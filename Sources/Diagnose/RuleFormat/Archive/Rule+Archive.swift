@@ -6,6 +6,7 @@ extension Rule: Archivable {
         archive.transfer(&self, fields: \.id, \.sql, \.optionalTables, \.parameters, \.reading, \.title, \.severity)
         archive.transfer(&self, fields: \.harm, \.clientEffect, \.topology, \.key, \.subjects, \.confirmMilliseconds)
         archive.transfer(&self, fields: \.message, \.impact, \.breaks, \.symptomOf, \.isSuspect, \.explains, \.topics)
+        archive.transfer(&self, fields: \.cause)
         archive.transfer(&self, fields: \.evidence, \.fixes, \.applies, \.tables, \.cases, \.explain, \.isFallback)
         archive.transfer(&self, fields: \.stopsRepairs, \.replaces, \.falsePositives, \.references, \.words, \.fixKind)
     }
@@ -17,14 +18,14 @@ extension RuleCase: Archivable {
         archive.transfer(&self, fields: \.name, \.sql, \.optionalTables, \.parameters, \.reading, \.title, \.severity)
         archive.transfer(&self, fields: \.harm, \.clientEffect, \.topology, \.key, \.subjects, \.confirmMilliseconds)
         archive.transfer(&self, fields: \.message, \.impact, \.breaks, \.symptomOf, \.isSuspect, \.explains, \.topics)
-        archive.transfer(&self, fields: \.evidence, \.fixes, \.fixKind)
+        archive.transfer(&self, fields: \.evidence, \.fixes, \.fixKind, \.cause)
     }
 }
 
 extension RuleTexts: Archivable {
     package static var blank: Self { RuleTexts() }
     package mutating func transfer(with archive: inout RuleArchive) {
-        archive.transfer(&self, fields: \.title, \.message, \.impact, \.explain, \.fixes, \.words, \.cases)
+        archive.transfer(&self, fields: \.title, \.message, \.cause, \.impact, \.explain, \.fixes, \.words, \.cases)
     }
 }
 

@@ -4,6 +4,7 @@ package import Localization
 package struct RuleTexts: Sendable, Hashable {
     package var title: String?
     package var message: String?
+    package var cause: String?
     package var impact: String?
     package var explain: String?
     /// A text for each item of `fix`, in their order: its title, or its advice.
@@ -34,6 +35,7 @@ extension Rule {
         rule.language = language
         rule.title = texts.title ?? title
         rule.message = texts.message ?? message
+        rule.cause = texts.cause ?? cause
         rule.impact = texts.impact ?? impact
         rule.explain = texts.explain ?? explain
         rule.words.merge(texts.words) { $0.merging($1) { $1 } }
@@ -42,6 +44,7 @@ extension Rule {
             guard let texts = texts.cases[original.name] else { continue }
             rule.cases[index].title = texts.title ?? original.title
             rule.cases[index].message = texts.message ?? original.message
+            rule.cases[index].cause = texts.cause ?? original.cause
             rule.cases[index].impact = texts.impact ?? original.impact
             rule.cases[index].fixes = original.fixes.map(texts.translate)
         }

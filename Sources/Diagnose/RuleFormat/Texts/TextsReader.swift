@@ -2,7 +2,7 @@ import Yams
 
 /// Reads a file of texts: a mapping of rule names to title, message, impact, explain and fix.
 package enum TextsReader {
-    private static let caseKeys = ["title", "message", "impact", "fix"]
+    private static let caseKeys = ["title", "message", "cause", "impact", "fix"]
     private static let keys = caseKeys + ["explain", "words", "cases"]
 
     /// - Parameter file: the file name used in messages; it determines the language.
@@ -34,6 +34,7 @@ package enum TextsReader {
             )
         }
         (result.title, result.message) = (map.optionalString("title"), map.optionalString("message"))
+        result.cause = map.optionalString("cause")
         (result.impact, result.explain) = (map.optionalString("impact"), map.optionalString("explain"))
         (result.fixes, result.words) = (map.strings("fix"), RuleReader.words(map))
         return result

@@ -90,6 +90,8 @@ package enum JSONReport {
             "severity": .string(finding.severity.rawValue),
             "title": .string(finding.rule.title),
             "message": .string(finding.message),
+            "observation": .string(finding.observation),
+            "cause": finding.cause.map { .string($0) } ?? .null,
             "impact": .string(finding.impact),
             "nodes": .strings(finding.nodes),
             "key": .facts(finding.key),

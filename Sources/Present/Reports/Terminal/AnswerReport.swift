@@ -5,7 +5,7 @@ import RuleFormat
 import Rules
 package import Symptoms
 
-/// The answer of `why` at a terminal: what is confirmed, what happened, what is ruled out, and what is open.
+/// The answer of `why` at a terminal: what is confirmed, what happened, what is open, and what is ruled out.
 package struct AnswerReport {
     private let answer: Answer
     /// Nil if nothing was examined.
@@ -13,7 +13,7 @@ package struct AnswerReport {
     private let style: TerminalStyle
     private let verbose: Bool
     /// Further open candidates are only named.
-    private static let maxOpen = 6
+    private static let maxOpen = 3
 
     package init(_ answer: Answer, _ report: Report?, style: TerminalStyle, verbose: Bool = false) {
         self.answer = answer
@@ -24,7 +24,7 @@ package struct AnswerReport {
 
     package var text: String {
         let head = report.map { TerminalHead(report: $0, style: style, verbose: verbose).title + "\n" } ?? ""
-        return head + understood + unseen + confirmed + events + ruledOut + open + "\n" + rest
+        return head + understood + unseen + confirmed + urgent + events + open + ruledOut + "\n" + rest
     }
 
     private var understood: String {
@@ -89,6 +89,15 @@ package struct AnswerReport {
         return text
     }
 
+    /// What the scan has proved outranks what the message only suggests.
+    private var urgent: String {
+        guard answer.causes(.confirmed).isEmpty, let problem = report?.diagnosis.problems.first,
+            problem.worst == .critical
+        else { return "" }
+        let block = ProblemBlock(problem, report?.fixes ?? [:], style, verbose: verbose).text
+        return section(style.either("The scan found this, which may be the cause", "扫描发现了以下问题，可能就是原因"), [block])
+    }
+
     private var events: String {
         let lines =
             answer.events.map { event in
@@ -102,9 +111,11 @@ package struct AnswerReport {
     }
 
     private var ruledOut: String {
-        let blocks = answer.causes(.ruledOut).map { cause in
+        let causes = answer.causes(.ruledOut)
+        guard verbose else { return list(style.either("ruled out", "已排除"), causes.map(\.name)) }
+        let blocks = causes.map { cause in
             TerminalText.entry(style.cross, cause.title, indent: 2, column: 2, width: style.width)
-                + evidence(Array(cause.evidence.prefix(verbose ? .max : 1)))
+                + evidence(cause.evidence)
         }
         return section(style.either("Ruled out, as seen from here and now", "已排除（以此时此地所见为准）"), blocks)
     }
@@ -140,8 +151,11 @@ package struct AnswerReport {
         }
         let confirmed = answer.causes(.confirmed)
         let related = confirmed.flatMap { problems(of: $0) }
-        let others = report.diagnosis.problems.filter { problem in !related.contains { $0.rule.id == problem.rule.id } }
-        var text = confirmed.isEmpty ? "  \(style.either("No cause is confirmed.", "没有已证实的原因。"))\n" : ""
+        let others = report.diagnosis.problems.dropFirst(urgent.isEmpty ? 0 : 1).filter { problem in
+            !related.contains { $0.rule.id == problem.rule.id }
+        }
+        var text =
+            confirmed.isEmpty && urgent.isEmpty ? "  \(style.either("No cause is confirmed.", "没有已证实的原因。"))\n" : ""
         if !others.isEmpty {
             let named = others.prefix(3).map { "\($0.rule.id) (\(style.language.name(of: $0.worst)))" }
             let more = others.count > 3 ? ", \(style.ellipsis)" : ""

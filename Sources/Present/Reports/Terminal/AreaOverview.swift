@@ -28,6 +28,9 @@ struct AreaOverview {
             }
         }
         let sizes = Dictionary(grouping: diagnosis.outcomes) { Self.area($0.rule.id) }.mapValues(\.count)
+        let cluster = diagnosis.cluster
+        // Their rules are clean where there is nothing for them to look at.
+        let absent = ["sentinel": cluster.sentinels == 0, "slots": cluster.topology != .cluster]
         areas = clean.sorted { $0.key < $1.key }.map { area, count in
             let mark =
                 switch (worst[area], count) {
@@ -35,6 +38,7 @@ struct AreaOverview {
                     style.painted("\(Self.glyph(severity, style)) \(fired[area]?.count ?? 0)", severity)
                 // No rule in the area could be evaluated.
                 case (nil, 0): "-"
+                case (nil, _) where absent[area] == true: "-"
                 // Most of it is about machines, of which only some were looked at, or none.
                 case (nil, _) where (partly[area]?.values.reduce(0, +) ?? 0) * 2 > sizes[area] ?? 0:
                     partly[area]?.max { $0.value < $1.value }.map { "\($0.key.seen)/\($0.key.all)" } ?? "-"

@@ -1,54 +1,58 @@
-import ClusterModel
 import Facts
 import GRDB
 
-/// The last few hours of all nodes' logs, in one timeline.
+/// What the logs of all nodes show of the last few hours, in order.
 ///
-/// Logs are aggregated by event kind, so each kind appears at its last occurrence, with a count. Events logged by
-/// several nodes in the same second are merged.
+/// An event that repeats stands where it first happened, with a count. What several nodes log in the same second is merged.
 struct LogStory {
     struct Event {
         /// The first node that says so.
         let node: String
         /// How many others say it in the same second.
         let others: Int
-        /// Clock time of the last one, as its server wrote it.
+        /// Clock time of the first one, as its server wrote it.
         let time: String
         let count: Int
         let text: String
     }
 
     private static let seconds = 6 * 3600
-    private static let maxCount = 40
 
     /// The oldest first.
     let events: [Event]
 
-    init(_ facts: FactStore) throws {
+    /// - Parameter limit: how many of the latest events are kept.
+    init(_ facts: FactStore, limit: Int = 40) throws {
         let sql = """
-            SELECT min(node) AS node, count(*) AS nodes, kind, min(last_at) AS last_at, max(count) AS count, min(text) AS text
-            FROM log_event
-            WHERE age_seconds <= \(Self.seconds) AND node IS NOT NULL
-                -- What a server says at every start, whatever happened.
-                AND kind NOT IN ('other', 'ready', 'no-config-file', 'known-identity', 'overcommit-warning', 'huge-pages-warning',
-                    'backlog-warning', 'clocksource-warning', 'kernel-bug-warning', 'file-limit')
-            GROUP BY kind, substr(last_at, 1, 19)
-            ORDER BY min(age_seconds), min(last_at) DESC, min(node) LIMIT \(Self.maxCount)
+            SELECT min(node) AS node, count(*) AS nodes, min(at) AS at, max(count) AS count, text
+            FROM (
+                SELECT node, kind, peer, min(at) AS at, text, count(*) AS count FROM timeline
+                WHERE age_seconds <= \(Self.seconds) AND kind <> 'sentinel-id' GROUP BY node, kind, peer
+            )
+            GROUP BY kind, peer, substr(at, 1, 19) ORDER BY min(at) DESC, min(node) LIMIT \(limit)
             """
         events = try facts.read { db in
             try Row.fetchAll(db, sql: sql).reversed().map { row in
-                let moment = (row["last_at"] as String?) ?? ""
-                let kind = LogEventKind(rawValue: row["kind"])
-                // These lines are banners.
-                let title = kind == .started || kind == .crash ? kind?.meaning : nil
-                return Event(
+                Event(
                     node: row["node"],
                     others: (row["nodes"] as Int) - 1,
-                    time: String(moment.drop { $0 != "T" }.dropFirst().prefix(8)),
+                    time: String((row["at"] as String).drop { $0 != "T" }.dropFirst().prefix(8)),
                     count: row["count"],
-                    text: title ?? (row["text"] as String)
+                    text: row["text"]
                 )
             }
         }
+    }
+
+    /// Nothing if there is no event.
+    func text(_ style: TerminalStyle) -> String {
+        guard !events.isEmpty else { return "" }
+        return "  \(style.either("what the logs show", "日志中的事件"))\n"
+            + events.map { event in
+                let times = event.count > 1 ? " (\(event.count)×)" : ""
+                let others = event.others > 0 ? style.language.andMoreLikeIt(event.others) : ""
+                let text = "\(event.node)  \(event.text)\(times)\(others)"
+                return TerminalText.entry(event.time, text, indent: 4, column: 10, width: style.width)
+            }.joined()
     }
 }

@@ -22,7 +22,7 @@ package struct TerminalReport {
         }
         // If nodes were scanned too, capture tables appear only in verbose mode.
         if let capture, report.isCapture || verbose { text += capture.tables }
-        text += silentNodes
+        text += story + silentNodes
         text += "\n" + TerminalTotals(report: report, style: style).text + known + lately
         if verbose { text += VerboseDetails(report: report, style: style).text } else { text += unjudged }
         return text + permissions + unseenMachines + next + why + leftOut + missing
@@ -34,6 +34,14 @@ package struct TerminalReport {
 
     private var capture: CaptureText? {
         report.capture.map { CaptureText(overview: $0, style: style, verbose: verbose) }
+    }
+
+    /// Where logs are all there is, their order is most of the answer.
+    private var story: String {
+        guard report.diagnosis.isOfPastedText, !verbose, let facts = report.facts,
+            let story = try? LogStory(facts, limit: 6), story.events.count > 1
+        else { return "" }
+        return "\n" + story.text(style)
     }
 
     private var notExamined: String { style.either("not examined", "未检查") }

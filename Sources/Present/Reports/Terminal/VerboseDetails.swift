@@ -14,17 +14,7 @@ struct VerboseDetails {
 
     var text: String { story + unevaluated + clean + slowest }
 
-    private var story: String {
-        guard let facts = report.facts, let events = try? LogStory(facts).events, !events.isEmpty else { return "" }
-        let title = style.either("log events of the last few hours", "各节点日志中最近几小时的事件")
-        return "  \(title)\n"
-            + events.map { event in
-                let times = event.count > 1 ? " (\(event.count)×)" : ""
-                let others = event.others > 0 ? style.language.andMoreLikeIt(event.others) : ""
-                let text = "\(event.node)  \(event.text)\(times)\(others)"
-                return TerminalText.entry(event.time, text, indent: 4, column: 10, width: style.width)
-            }.joined()
-    }
+    private var story: String { report.facts.flatMap { try? LogStory($0) }?.text(style) ?? "" }
 
     private var unevaluated: String {
         report.diagnosis.outcomes.map { outcome in

@@ -51,8 +51,8 @@ extension RealClusters {
                     ("HOST:PORT", node), ("10.0.0.12:7000", node), ("localhost", "localhost \(ports[0])"),
                     ("-h 10.0.0.11 -p 7000", "-h 127.0.0.1 -p \(ports[0])"),
                     // An earlier example has made a folder the last thing that was shown.
-("fix --plan-out", "fix \(node) --plan-out"), ("fix --gone", "fix \(node) --gone"),
-(":9093", ":1"), ("kubectl logs redis-0", "cat redis.log"),
+                    ("fix --plan-out", "fix \(node) --plan-out"), ("fix --gone", "fix \(node) --gone"),
+                    (":9093", ":1"), ("kubectl logs redis-0", "cat redis.log"),
                     ("kubectl logs shop-7d9", "echo NOAUTH"),
                     ("ssh node tcpdump -i any -U -w - 'port 7000'", "cat incident.pcap"), ("FILE", "incident.pcap"),
                     ("RULE", "masterauth-missing"), ("\"ERROR\"", "NOAUTH"), ("--apply", "--apply --yes"),

@@ -50,7 +50,9 @@ struct ChaosCase: Sendable, CustomTestStringConvertible {
         ChaosCase("share-slots", targets: { [$0.names[0], "--only", "slots/slots-unbalanced"] }) {
             try await $0.unbalance(byServers: true)
         },
-        ChaosCase("config drift", targets: { [$0.names[0], "--only", "config/node-timeout-drift"] }) { try $0.set("cluster-node-timeout", "9000", on: [$0.members[1]]) },
+        ChaosCase("config drift", targets: { [$0.names[0], "--only", "config/node-timeout-drift"] }) {
+            try $0.set("cluster-node-timeout", "9000", on: [$0.members[1]])
+        },
         ChaosCase("add-replica", members: 6, settings: ["cluster-allow-replica-migration no"]) {
             try await $0.orphan()
         },

@@ -4,7 +4,7 @@ package struct ReportedFaultFact: Fact {
     package var node: String
     /// A kind of log_event that no later line shows to be over; or exits, master-failed, replica-failed,
     /// node-suspected, node-unreachable, master-down and sentinel-down (says a Sentinel), no-quorum, lone-sentinel,
-    /// no-replicas, tilt, follows-replica, follows-internet, slots-open, slots-uncovered, slots-unlisted, slots-failed,
+    /// lone-master, no-replicas, tilt, follows-replica, follows-internet, slots-open, slots-uncovered, slots-unlisted, slots-failed,
     /// views-differ, not-empty, join-hangs.
     package var kind: String
     /// The other side: the master of a replica, the target of a slot, or the node that says so.

@@ -59,4 +59,8 @@ package struct ContainerFact: Fact {
     package var conflictAt: String?
     /// The other service.
     package var conflictWith: String?
+    /// What it announces as a replica, if that is its own name and a port on which it does not listen.
+    package var closedAddress: String?
+    /// 1 if protected mode is off, and it has no password, users, TLS or bind.
+    package var admitsAll: Bool?
 }

@@ -20,4 +20,8 @@ package struct SentinelMonitorFact: Fact {
     package var login: String?
     /// 1 if it looks for the master at a loopback address, in a container in which no such server runs.
     package var looksAtItself: Bool
+    /// 1 if its config file is a mount of its own, which can't be replaced by a new file.
+    package var fileMountedAlone: Bool?
+    /// File:line that publishes its port, if the master is a container that announces no other address.
+    package var publishedAt: String?
 }

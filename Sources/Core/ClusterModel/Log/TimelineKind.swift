@@ -1,0 +1,25 @@
+/// What can happen to a server, whether a log or a capture shows it.
+package enum TimelineKind: String, Sendable, CaseIterable {
+    case started, stopped, crashed
+    /// It was told to follow a master, or decided to.
+    case demoted
+    case promoted
+    /// A full sync began.
+    case fullSync = "full-sync"
+    /// A full or partial sync ended well.
+    case synced
+    case linkLost = "link-lost"
+    case loginRefused = "login-refused"
+    case saveFailed = "save-failed"
+    /// A cluster node or a Sentinel gave up on the peer.
+    case markedDown = "marked-down"
+    case markedUp = "marked-up"
+    case clusterDown = "cluster-down"
+    case clusterUp = "cluster-up"
+    case masterSwitched = "master-switched"
+    /// A Sentinel logged its own id.
+    case sentinelID = "sentinel-id"
+    /// A Sentinel heard of another one.
+    case sentinelFound = "sentinel-found"
+    case tilt
+}

@@ -1,0 +1,30 @@
+/// What logs and captures show to have happened, the oldest first.
+package struct TimelineFact: Fact {
+    static let filledBy: [CollectorName] = [.serverLog, .captureReplication]
+
+    /// Address of the server.
+    package var node: String
+    /// master, replica or sentinel: what it was then.
+    package var role: String
+    /// started, stopped, crashed, demoted, promoted, full-sync, synced, link-lost, login-refused, save-failed,
+    /// marked-down, marked-up, cluster-down, cluster-up, master-switched, sentinel-id, sentinel-found or tilt.
+    package var kind: String
+    /// Address or id of the other server.
+    package var peer: String?
+    /// Why a link was lost: timeout, buffer, or dropped (by a replica that had acknowledged nothing).
+    package var reason: String?
+    /// For a full sync from another history, the offset that the replica had; for its end, the keys loaded.
+    package var amount: Int?
+    /// Time, RFC 3339 as far as the source allows.
+    package var at: String
+    /// The same in seconds, on the clock of its log; NULL in a capture.
+    package var seconds: Int?
+    /// How long ago, or how long before the end of a log that was pasted; NULL in a capture.
+    package var ageSeconds: Int?
+    /// Path of the log; NULL in a capture.
+    package var file: String?
+    /// Frame of the capture.
+    package var frame: Int?
+    /// The log's message, secrets and key names removed.
+    package var text: String?
+}

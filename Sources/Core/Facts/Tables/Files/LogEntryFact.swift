@@ -1,0 +1,27 @@
+/// The latest events of each kind in a log, in order; rules read them in `timeline`.
+package struct LogEntryFact: Fact {
+    static let filledBy: [CollectorName] = [.serverLog]
+
+    /// Address of the node.
+    package var node: String
+    /// Path of the log.
+    package var file: String
+    /// Time, RFC 3339 as far as the log allows; the zone is the server's.
+    package var at: String
+    /// The same in seconds, on the log's own clock.
+    package var seconds: Int
+    /// How long ago, or how long before the end of a log that was pasted.
+    package var ageSeconds: Int?
+    /// master, replica or sentinel: what the node was then.
+    package var role: String
+    /// See timeline.
+    package var kind: String
+    /// Address or id of the other server.
+    package var peer: String?
+    /// See timeline.
+    package var reason: String?
+    /// See timeline.
+    package var amount: Int?
+    /// The message, secrets and key names removed.
+    package var text: String
+}

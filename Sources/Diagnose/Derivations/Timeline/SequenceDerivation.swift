@@ -1,0 +1,117 @@
+import ClusterModel
+package import Facts
+package import GRDB
+
+/// Finds in the timeline what only the order of events shows.
+package enum SequenceDerivation: Derivation {
+    /// A link that has lasted this long ends a sync loop, seconds.
+    private static let lasting = 120
+    /// An offset from which a replica has had more than pings for some hours.
+    private static let usedOffset = 10_000
+
+    package static func derive(from db: Database) throws -> [SequenceFact] {
+        let timeline = try TimelineDerivation.derive(from: db)
+        let nodes = Dictionary(grouping: timeline, by: \.node).sorted { $0.key < $1.key }.map(\.value)
+        return nodes.flatMap { syncLoops($0) + emptyCopies($0) + tilts($0) + unansweredPeers($0) } + sharedIDs(nodes)
+    }
+
+    private static func syncLoops(_ events: [TimelineFact]) -> [SequenceFact] {
+        let current = events.suffix { !$0.is(.started, .demoted, .promoted) }
+        let links = Dictionary(grouping: current.filter { $0.is(.fullSync, .synced, .linkLost) }, by: \.peer)
+        return links.sorted { $0.key ?? "" < $1.key ?? "" }.compactMap { peer, link in
+            let ends = link.dropFirst().map(\.ageSeconds) + [0]
+            let good = link.indices.last {
+                link[$0].is(.synced) && link[$0].ageSeconds ?? 0 >= (ends[$0] ?? 0) + lasting
+            }
+            let run = link.dropFirst(good.map { $0 + 1 } ?? 0)
+            let syncs = run.filter { $0.is(.fullSync) }
+            // A restart and a change of master take one each. A capture is too short for both, unless the last one works.
+            let least = run.last?.frame != nil && run.last?.is(.synced) == false ? 2 : 3
+            guard let peer, syncs.count >= least, var loop = SequenceFact("sync-loop", syncs) else { return nil }
+            let reasons = Set(run.filter { $0.is(.linkLost) }.suffix(2).map(\.reason))
+            loop.reason = reasons.count == 1 ? reasons.first ?? nil : nil
+            if syncs[0].role == "master" { (loop.node, loop.peer) = (peer, loop.node) }
+            return loop
+        }
+    }
+
+    /// A replica that was not moved has copied nothing from a master with another history.
+    private static func emptyCopies(_ events: [TimelineFact]) -> [SequenceFact] {
+        var isMoved = false
+        var sync: TimelineFact?
+        var found: [SequenceFact] = []
+        for event in events where event.role == "replica" {
+            if event.is(.demoted) { isMoved = true }
+            if event.is(.fullSync) { sync = !isMoved && event.amount ?? 0 > usedOffset ? event : nil }
+            guard event.is(.synced) else { continue }
+            if let sync, event.amount == 0, event.ageSeconds ?? 0 < 86_400,
+                let copy = SequenceFact("empty-copy", [sync])
+            {
+                found.append(copy)
+            }
+            (isMoved, sync) = (false, nil)
+        }
+        return found
+    }
+
+    private static func tilts(_ events: [TimelineFact]) -> [SequenceFact] {
+        let recent = events.filter { $0.is(.tilt) && $0.ageSeconds ?? .max < 3600 }
+        // While it lasts, each further stall is logged again.
+        guard let first = recent.first?.seconds, let last = recent.last?.seconds, last - first > 60, recent.count >= 3
+        else { return [] }
+        return SequenceFact("tilt-loop", recent).map { [$0] } ?? []
+    }
+
+    /// Hellos arrive through the servers, and PINGs go directly: peers that are each given up equally long after their
+    /// first hello have never answered.
+    private static func unansweredPeers(_ events: [TimelineFact]) -> [SequenceFact] {
+        let run = events.suffix { !$0.is(.sentinelID) }
+        let found = run.filter { $0.is(.sentinelFound) }
+        let delays = found.compactMap { hello -> Int? in
+            let later = run.filter { $0.peer == hello.peer && $0.is(.markedDown, .markedUp) }
+            guard later.count == 1, let down = later[0].seconds, let heard = hello.seconds else { return nil }
+            return down - heard
+        }
+        guard delays.count == found.count, found.count >= 2, let longest = delays.max(), longest <= 180,
+            delays.allSatisfy({ longest - $0 <= 1 })
+        else { return [] }
+        return SequenceFact("peers-unanswered", found).map { [$0] } ?? []
+    }
+
+    /// A Sentinel that has moved to another machine keeps its id, too, but does not run on both at once.
+    private static func sharedIDs(_ nodes: [[TimelineFact]]) -> [SequenceFact] {
+        let starts = nodes.compactMap { $0.last { $0.is(.sentinelID) && $0.peer != nil } }
+        return Dictionary(grouping: starts, by: \.peer).values.compactMap { starts in
+            guard let latest = starts.compactMap(\.seconds).max() else { return nil }
+            let running = starts.filter { ($0.seconds ?? 0) + ($0.ageSeconds ?? 0) > latest }
+            return Set(running.map(\.at)).count > 1 ? SequenceFact("shared-id", running) : nil
+        }.sorted { $0.node < $1.node }
+    }
+}
+
+extension TimelineFact {
+    fileprivate func `is`(_ kinds: TimelineKind...) -> Bool { kinds.contains { $0.rawValue == kind } }
+}
+
+extension [TimelineFact] {
+    fileprivate func suffix(while belongs: (Element) -> Bool) -> ArraySlice<Element> {
+        dropFirst(lastIndex { !belongs($0) }.map { $0 + 1 } ?? 0)
+    }
+}
+
+extension SequenceFact {
+    fileprivate init?(_ kind: String, _ events: [TimelineFact]) {
+        guard let first = events.first, let last = events.last else { return nil }
+        self.init(
+            kind: kind,
+            node: first.node,
+            peer: first.peer,
+            count: events.count,
+            firstAt: first.at,
+            lastAt: last.at,
+            file: first.file,
+            firstFrame: first.frame,
+            lastFrame: last.frame
+        )
+    }
+}

@@ -1,0 +1,73 @@
+import CommandSupport
+import Foundation
+import TestSupport
+import Testing
+
+/// Pasted replies other than INFO and CLUSTER NODES, and logs in which only the order of the lines shows the fault.
+@Suite struct PastedSequenceTests {
+    private func fixture(_ name: String) throws -> String { try ProjectFolder.text("fixtures/pastes/\(name).txt") }
+
+    private func scan(_ texts: [String]) async throws -> ScanReport {
+        let folder = try TemporaryFolder("pastes")
+        defer { folder.remove() }
+        for (index, text) in texts.enumerated() { try folder.write(text, to: "\(index).txt") }
+        let files = texts.indices.map { folder.file("\($0).txt") }
+        return try ScanReport(try await folder.run(["scan"] + files + ["--format", "json"]))
+    }
+
+    @Test(
+        "each gives its cause first",
+        arguments: [
+            ("slowlog-keys-without-prompt", "clients/slow-commands", "keys"),
+            ("client-list-monitor-backlog", "clients/monitor-attached", "10.77.0.9"),
+            ("memory-stats-client-buffers", "memory/client-buffers-heavy", "client buffers"),
+            ("describe-pod-oomkilled", "host/pod-restarted", "14 times: OOMKilled"),
+            ("role-former-master-alone", "replication/two-masters", "cache-0"),
+            ("log-saves-to-etc-crontab", "auth/save-path-hijacked", "execute"),
+            ("log-threads-not-permitted", "host/server-ends-at-start", "thread"),
+            ("log-output-buffer-line-wrapped", "replication/full-sync-loop", "output buffer"),
+            ("log-tilt-again-and-again", "sentinel/tilt", "4 times"),
+            ("log-master-drops-timedout-replica", "replication/full-sync-loop", "repl-timeout"),
+            ("log-replica-three-full-syncs", "replication/full-sync-loop", "3 times"),
+            ("log-replica-copies-empty-master", "persistence/data-lost", "no keys"),
+            ("log-sentinel-peers-down-after-hello", "sentinel/peer-refused", "none has ever answered"),
+        ]
+    )
+    func cause(_ name: String, rule: String, words: String) async throws {
+        let first = try #require(try await scan([try fixture(name)]).findings.first)
+        #expect(first.rule == rule && first.message.contains(words), "\(first)")
+    }
+
+    @Test("INFO memory alone shows a full server, though not whether it is a master")
+    func full() async throws {
+        #expect(try await scan([try fixture("info-memory-far-above-limit")]).serious == ["memory/maxmemory-near"])
+    }
+
+    @Test("Sentinels that log one id share it, but one log given twice does not")
+    func sharedID() async throws {
+        let logs = try [11, 12, 13].map { try fixture("log-sentinel-same-id-\($0)") }
+        #expect(try await scan(logs).serious.contains("sentinel/sentinel-id-shared"))
+        #expect(try await !scan([logs[0], logs[0]]).serious.contains("sentinel/sentinel-id-shared"))
+    }
+
+    @Test("a link that lasts ends a sync loop")
+    func ended() async throws {
+        let later = """
+            32125:S 27 Dec 2026 09:14:45.000 * MASTER <-> REPLICA sync: Finished with success
+            32125:S 27 Dec 2026 09:20:00.000 * Background saving started by pid 7
+            """
+        #expect(try await scan([try fixture("log-replica-three-full-syncs") + later]).serious.isEmpty)
+    }
+
+    @Test(
+        "without its head or its tail, a log shows no error that the whole log does not",
+        arguments: ["log-master-drops-timedout-replica", "log-replica-three-full-syncs"]
+    )
+    func cut(_ name: String) async throws {
+        let lines = try fixture(name).split(separator: "\n")
+        let whole = try await scan([lines.joined(separator: "\n")]).serious
+        for part in [lines.prefix(lines.count / 2), lines.suffix(lines.count / 2), lines.suffix(5)] {
+            #expect(try await scan([part.joined(separator: "\n")]).serious.isSubset(of: whole))
+        }
+    }
+}

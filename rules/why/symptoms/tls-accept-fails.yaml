@@ -1,0 +1,10 @@
+title:
+  en: A server logs that a client does not speak TLS
+  zh: 服务器日志显示有客户端没有使用 TLS
+kind: server
+texts:
+  - "accepting a client connection ... wrong version number"
+  - "accepting cluster node connection ... wrong version number"
+candidates: [server-without-tls, plain-to-tls]
+examples:
+  - "Error accepting a client connection: error:0A00010B:SSL routines::wrong version number"

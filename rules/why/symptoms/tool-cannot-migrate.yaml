@@ -1,0 +1,10 @@
+title:
+  en: redis-cli gets CROSSSLOT while it moves keys
+  zh: redis-cli 迁移键时收到 CROSSSLOT
+kind: server
+texts:
+  - "--cluster rebalance ... CROSSSLOT Keys in request don't hash to the same slot"
+  - "--cluster reshard ... CROSSSLOT Keys in request don't hash to the same slot"
+candidates: [cli-too-old, slot-open]
+examples:
+  - "redis-cli --cluster reshard 10.0.0.11:7000: CROSSSLOT Keys in request don't hash to the same slot"

@@ -1,0 +1,9 @@
+title:
+  en: redis-cli does not know --cluster
+  zh: redis-cli 不认识 --cluster
+kind: server
+texts:
+  - "bad number of args for: '--cluster'"
+candidates: [cli-too-old, tool-arguments]
+examples:
+  - "Unrecognized option or bad number of args for: '--cluster'"
