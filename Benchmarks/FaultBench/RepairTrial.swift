@@ -198,7 +198,7 @@ struct RepairTrial: Codable, Sendable {
     }
 
     private static func confirmation(_ errors: String) -> String? {
-        errors.firstMatch(of: #/[Aa]dd --confirm (\S+)\. /#).map { String($0.1) }
+        errors.firstMatch(of: #/Add --confirm (\S+) once /#).map { String($0.1) }
     }
 
     private static func tail(_ run: ProgramRun) -> String {
