@@ -5,6 +5,7 @@ applies: ">=3.0"
 for: cluster
 key: [node]
 subjects: [node]
+optional: [pod]
 sql: |
   SELECT n.node AS node, n.config_file AS file, e.text AS text, e.file AS log,
     IIF(n.config_file = '', NULL, 'rewrite_failed') AS "case"
@@ -13,6 +14,8 @@ sql: |
   LEFT JOIN log_event AS w
     ON w.node = e.node AND w.file = e.file AND w.kind = 'config-rewritten' AND w.last_at > e.last_at
   WHERE n.state = 'answered' AND n.cluster_enabled = 1
+    -- In a container, the arguments take the place of the file.
+    AND n.node NOT IN (SELECT p.node FROM pod AS p)
     AND (n.config_file = '' OR e.kind IS NOT NULL AND w.kind IS NULL)
 message: "{node:node} can't persist its settings: it was started without a config file"
 impact: "runtime changes and repairs, including passwords, are lost at its next restart"

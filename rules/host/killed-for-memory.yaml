@@ -21,6 +21,7 @@ message: "the kernel of {machine} killed {node:node}"
 cause: "{why}"
 impact: "the node is down until it is started, and will be killed again if nothing else changes"
 words:
+  bound: { limit: "its container reached its limit of {limit_bytes:bytes}", none: "" }
   why:
     cgroup: its unit or container (cgroup) reached its memory limit
     machine: the machine ran out of memory
@@ -83,6 +84,27 @@ cases:
             redis-cli -u redis://{node} CONFIG REWRITE
     breaks: []
     explains: [host/recent-restarts, host/restart-loop]
+  container:
+    title: A container ran out of memory, and its server was killed
+    sql: |
+      SELECT p.node AS node, p.pod AS pod, p.memory_limit AS limit_bytes, p.restarts AS restarts,
+        p.age_seconds AS age_seconds, IIF(p.memory_limit IS NULL, 'none', 'limit') AS bound,
+        IIF(p.state <> 'running' OR p.age_seconds < 600, NULL, 'warning') AS severity
+      FROM pod AS p
+      WHERE p.reason = 'OOMKilled' AND (p.state <> 'running' OR COALESCE(p.age_seconds, 0) < 86400)
+    message: "the server in {pod} was killed for lack of memory"
+    cause: "{bound}"
+    impact: "it loses what it has not saved, and will be killed again if nothing else changes"
+    evidence:
+      - { source: "the state of {pod}", text: "OOMKilled, {restarts:plural(restart)}" }
+      - { source: "the state of {pod}", text: "it last ended {age_seconds:duration} ago" }
+      - { node: node, config: maxmemory }
+    breaks: [startup, process]
+    explains: [topology/failover-stuck, topology/master-majority-lost, host/restart-loop, host/recent-restarts]
+    fix:
+      - advice: |
+          Raise the memory limit of the container, or set maxmemory to about 60 % of it: copies made during a save
+          count, too. A server that dies while it loads needs the higher limit first.
 tests:
   - name: killed and still down
     given:
@@ -142,3 +164,14 @@ tests:
         - { node: "h:9001", machine: m, started_seconds: 800000 }
         - { node: "h:9002", machine: m, started_seconds: 800000 }
     expect: []
+  - name: a container at its limit, one that was killed yesterday, and one that failed otherwise
+    given:
+      pod:
+        - { node: "a:6379", pod: a, namespace: n, container: c, restarts: 3, reason: OOMKilled, state: running,
+            age_seconds: 60, memory_limit: 1000000 }
+        - { node: "b:6379", pod: b, namespace: n, container: c, restarts: 3, reason: OOMKilled, state: running,
+            age_seconds: 90000 }
+        - { node: "c:6379", pod: c, namespace: n, container: c, restarts: 3, reason: Error, state: waiting }
+        - { node: "d:6379", pod: d, namespace: n, container: c, restarts: 0, reason: OOMKilled, state: exited,
+            age_seconds: 90000 }
+    expect: [{ pod: a, bound: limit, severity: null }, { pod: d, bound: none }]

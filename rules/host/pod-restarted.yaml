@@ -1,4 +1,4 @@
-title: Kubernetes had to restart a server
+title: The container of a server was restarted
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -7,19 +7,20 @@ sql: |
   SELECT p.node AS node, p.pod AS pod, p.namespace AS namespace, p.container AS container, p.restarts AS restarts,
     p.reason AS reason, p.exit_code AS exit_code, p.age_seconds AS age_seconds
   FROM pod AS p
-  WHERE p.restarts > 0 AND p.reason <> 'Completed' AND COALESCE(p.age_seconds, 0) < 86400
-message: "the server in pod {pod} was restarted {restarts:plural(time)}"
+  WHERE p.restarts > 0 AND p.reason NOT IN ('Completed', 'OOMKilled') AND COALESCE(p.age_seconds, 0) < 86400
+    AND COALESCE(p.state, 'running') = 'running'
+message: "the server in {pod} was restarted {restarts:plural(time)}"
 cause: "{reason}"
 impact: "its connections were interrupted, and only what it had written to its disk is left"
 explain: |
-  Kubernetes restarts a container when it exits, and remembers only the last reason. OOMKilled: it used more memory than
-  its limit; copies made during a save count, too. Error: the server exited by itself, and its log says why.
+  Kubernetes and Docker restart a container when it exits, and remember only the last reason. Error: the server exited
+  by itself or was killed, and the log of that run says more.
+symptom_of: [startup]
 breaks: [process]
-explains: [host/killed-for-memory]
 evidence:
-  - { source: "kubectl get pods", text: "{pod}: {restarts:plural(restart)}, last {reason}" }
-  - { source: "kubectl get pods", text: "exit code {exit_code}" }
-  - { source: "kubectl get pods", text: "it last ended {age_seconds:duration} ago" }
+  - { source: "the state of {pod}", text: "{pod}: {restarts:plural(restart)}, last {reason}" }
+  - { source: "the state of {pod}", text: "exit code {exit_code}" }
+  - { source: "the state of {pod}", text: "it last ended {age_seconds:duration} ago" }
 falsepositives:
   - "Somebody stopped the server on purpose, and it exited with a nonzero code."
 references:
@@ -28,20 +29,20 @@ fix:
   - advice: |
       Read its last output:
         kubectl logs -n {namespace} {pod} -c {container} --previous
-      If it was OOMKilled, lower maxmemory to about 60 % of the container limit, or raise the limit.
 tests:
-  - name: killed for its memory
+  - name: ended with an error
     given:
       pod:
-        - { node: "h:6379", pod: redis-2, namespace: n, container: redis, restarts: 3, reason: OOMKilled,
-            exit_code: 137, age_seconds: 60 }
-    expect: [{ node: "h:6379", reason: OOMKilled, restarts: 3 }]
+        - { node: "h:6379", pod: redis-2, namespace: n, container: redis, restarts: 3, reason: Error,
+            exit_code: 1, age_seconds: 60 }
+    expect: [{ node: "h:6379", reason: Error, restarts: 3 }]
   - name: long ago, in order, or never
     given:
       pod:
-        - { node: "h:6379", pod: redis-2, namespace: n, container: redis, restarts: 3, reason: OOMKilled,
+        - { node: "h:6379", pod: redis-2, namespace: n, container: redis, restarts: 3, reason: Error,
             age_seconds: 90000 }
         - { node: "i:6379", pod: redis-3, namespace: n, container: redis, restarts: 1, reason: Completed,
             age_seconds: 60 }
         - { node: "j:6379", pod: redis-4, namespace: n, container: redis, restarts: 0, reason: ContainerCreating }
+        - { node: "k:6379", pod: redis-5, namespace: n, container: redis, restarts: 2, reason: Error, state: waiting }
     expect: []

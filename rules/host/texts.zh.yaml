@@ -112,6 +112,7 @@ killed-for-memory:
   cause: "{why}"
   impact: 在重新启动之前该节点不可用；如果没有其他改变，它还会再次被杀死
   words:
+    bound: { limit: "它的容器达到了 {limit_bytes:bytes} 的限制", none: "" }
     why:
       cgroup: 它的 unit 或容器（cgroup）达到了内存上限
       machine: 机器内存不足
@@ -135,6 +136,13 @@ killed-for-memory:
         - |
           看看被杀死的是什么，然后把 maxmemory 降到内存的约 60%，或者增加内存：
           >
+    container:
+      title: 容器内存耗尽，服务器被杀死
+      message: "{pod} 中的服务器因内存不足被杀死"
+      cause: "{bound}"
+      impact: 没有保存的数据会丢失；如果不做改变，它还会被杀死
+      fix:
+        - 提高容器的内存限制，或者把 maxmemory 设为限制的 60% 左右：保存时的复制也算在内。如果服务器在加载时就被杀死，必须先提高限制。
 server-not-started:
   title: 服务器停止后没有人再启动它
   message: "{node:node} 没有在 {machine} 上运行"
@@ -212,16 +220,15 @@ server-ends-at-start:
       fix:
         - 旧版容器运行时的 seccomp 配置禁止了新镜像创建线程所用的系统调用：请升级运行时，或改用 Alpine 镜像。否则请提高进程数限制（pids_limit、ulimit -u）。
 pod-restarted:
-  title: Kubernetes 不得不重新启动服务器
-  message: "Pod {pod} 中的服务器被重启了 {restarts:number} 次"
+  title: 服务器的容器被重启过
+  message: "{pod} 中的服务器被重启了 {restarts:number} 次"
   cause: "{reason}"
   impact: 它的客户端被断开，重启后只有写入磁盘的数据
-  explain: "容器结束后 Kubernetes 会重新启动它，并且只记得最后一次的原因。OOMKilled：它用的内存超过了限制；保存时的复制也算在内。Error：服务器自己结束了，原因写在它的日志里。"
+  explain: "容器结束后，Kubernetes 和 Docker 会重新启动它，并且只记得最后一次的原因。Error：服务器自己结束或被杀死，那次运行的日志里有更多信息。"
   fix:
     - |
       查看它最后说了什么：
       >
-      如果原因是 OOMKilled，就把 maxmemory 降到容器限制的 60% 左右，或者提高限制。
 server-crashed:
   title: 服务器崩溃后又被启动
   message: "{node:node} {state}，共 {times:number} 次，最近一次在 {age_seconds:duration} 前：{text}"
@@ -480,3 +487,71 @@ system-refuses:
   fix:
     - |
       {remedy}
+container-down:
+  title: 服务器的容器没有运行
+  message: "{pod} 已停止：它以退出码 {exit_code} 结束，而且不会被再次启动"
+  impact: 它的客户端得不到应答，它的数据少了一个副本
+  explain: "Kubernetes 和 Docker 知道容器为什么没有运行：无法调度、缺少镜像或 Secret、卷无法挂载，或者服务器每次启动后很快就退出。最后一种情况的原因写在那次运行的日志里，rcdoctor 也会读取它。"
+  fix:
+    - |
+      先查看它最后的输出，再启动它：
+      >
+  cases:
+    keeps_ending:
+      title: 服务器的容器每次启动后都会退出
+      message: "{pod} 不断退出：已重启 {restarts:number} 次，最后的退出码是 {exit_code}"
+      fix:
+        - |
+          查看它最后的输出：
+          >
+    not_started:
+      title: 服务器的容器无法启动
+      message: "{pod} 无法启动（{waiting}）"
+      cause: "{detail}"
+      fix:
+        - |
+          补上消息中提到的东西；它的事件里有更多信息：
+          >
+    starting:
+      message: "{pod} 还没有启动"
+      fix:
+        - |
+          如果一直如此，它的事件会说明原因：
+          >
+    paused:
+      title: 服务器的容器被暂停
+      message: "{pod} 被暂停了"
+      fix:
+        - |
+          恢复它：
+          >
+probe-fails:
+  title: 探针失败导致服务器被杀死
+  message: "{pod} 因为 {probe} 探针失败而被杀死了 {kills:number} 次"
+  cause: "{why}"
+  impact: 它被反复重启，每次都会断开所有连接
+  words:
+    why:
+      loading: 探针没有等服务器加载完数据
+      password: 探针没有服务器的密码
+      other: ""
+  explain: "存活探针或启动探针失败时，Kubernetes 会重启容器；就绪探针失败时，会把 Pod 从 Service 中移除。加载大量数据的服务器会连续几分钟应答 LOADING；只接受 PONG 的探针会在它就绪之前把它杀死。"
+  fix:
+    - |
+      让存活探针接受 LOADING，或者添加一个足以等到加载完成的启动探针。通过 REDISCLI_AUTH 把密码交给探针。探针列在这里：
+      >
+  cases:
+    not_ready:
+      title: 服务器有应答，但它的探针失败
+      message: "{pod} 被视为未就绪，因为它的 {probe} 探针失败"
+      impact: Service 不会把客户端发给它，等待它的组件会一直等下去
+scaled-down:
+  title: StatefulSet 被缩容到小于集群的规模
+  message: "没有 Pod 拥有 {node:node} 的地址"
+  cause: "StatefulSet {workload} 只需要 {wanted:number} 个 Pod，而集群有 {members} 个成员"
+  impact: 只存在于被删除 Pod 上的数据无法访问；它们的卷还在
+  explain: "Kubernetes 会删除编号最大的 Pod，不管它们的角色是什么，也不会通知集群。它们的卷声明会保留，所以再次扩容后，同样的节点会带着数据回来。"
+  fix:
+    - |
+      把它们恢复。如果要缩小集群，请先迁走它们的槽，再让其他节点忘记它们。
+      >

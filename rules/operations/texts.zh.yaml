@@ -141,3 +141,20 @@ unexplained:
         - |
           延长抓包时间，或直接检查该节点：
           >
+limit-ahead:
+  title: 内存或连接即将达到上限
+  message: "{node:node} 将在 {seconds_left:duration}后达到 maxmemory：它每分钟增长 {per_minute:bytes}"
+  impact: 届时它会以 OOM 拒绝写入
+  explain: "监视会比较每个节点最近三分钟的内存和连接数。它会报告稳定的增长，以及照此速度距离上限的时间。逐渐放缓的增长，或者没有超过此前峰值的增长，不会被报告。"
+  fix:
+    - |
+      查看是哪些键或客户端占用了内存：
+      >
+  cases:
+    connections:
+      message: "{node:node} 将在 {seconds_left:duration}后达到 maxclients：每分钟增加 {per_minute:number} 个连接，多数来自 {client_host}"
+      impact: 届时它会拒绝新的客户端、从节点和运维人员
+      fix:
+        - |
+          查看是哪个客户端占用了它们：
+          >

@@ -3,7 +3,7 @@ severity: critical
 applies: ">=3.0"
 key: [node, path]
 subjects: [node]
-optional: [log_event, node]
+optional: [log_event, stopped_server, node]
 sql: |
   WITH running AS (SELECT n.node AS node FROM node AS n WHERE n.state = 'answered' AND n.uptime_seconds IS NOT 0),
   logged AS (SELECT e.* FROM log_event AS e WHERE e.kind = 'aof-corrupt' AND e.since_start = 1)
@@ -23,9 +23,10 @@ sql: |
       OR f.state = 'truncated' AND c.value = 'no' AND r.node IS NULL)
   GROUP BY f.node, f.path
   UNION ALL
-  SELECT e.node, COALESCE(f.path, e.file), 'not_loaded', e.text, e.file, COALESCE(f.path, 'FILE'), 'no_start', NULL
+  SELECT e.node, COALESCE(f.path, 'appendonly.aof'), 'not_loaded', e.text, e.file, COALESCE(f.path, 'FILE'), 'no_start', NULL
   FROM logged AS e
-  JOIN config_file AS k ON k.node = e.node
+  JOIN (SELECT c.node AS node FROM config_file AS c UNION SELECT s.node FROM stopped_server AS s) AS k
+    ON k.node = e.node
   LEFT JOIN data_file AS f ON f.node = e.node AND f.kind IN ('aof', 'aof-manifest')
   WHERE e.text NOT LIKE '%permission denied%' AND e.node NOT IN (SELECT r.node FROM running AS r)
     AND NOT EXISTS (

@@ -3,7 +3,7 @@ severity: critical
 applies: ">=3.0"
 key: [node, path]
 subjects: [node]
-optional: [log_event, node, config]
+optional: [log_event, stopped_server, node, config]
 sql: |
   WITH running AS (SELECT n.node AS node FROM node AS n WHERE n.state = 'answered' AND n.uptime_seconds IS NOT 0),
   logged AS (SELECT e.* FROM log_event AS e WHERE e.kind = 'rdb-corrupt' AND e.since_start = 1)
@@ -18,7 +18,8 @@ sql: |
   UNION ALL
   SELECT e.node, COALESCE(f.path, 'dump.rdb'), 'not_loaded', e.text, e.file, 'no_start'
   FROM logged AS e
-  JOIN config_file AS k ON k.node = e.node
+  JOIN (SELECT c.node AS node FROM config_file AS c UNION SELECT s.node FROM stopped_server AS s) AS k
+    ON k.node = e.node
   LEFT JOIN log_event AS v ON v.node = e.node AND v.file = e.file AND v.kind = 'rdb-version-too-new'
   LEFT JOIN data_file AS f ON f.node = e.node AND f.kind = 'rdb'
   WHERE e.text NOT LIKE '%permission denied%' AND v.kind IS NULL AND e.node NOT IN (SELECT r.node FROM running AS r)

@@ -13,6 +13,8 @@ sql: |
   JOIN member AS m ON m.node = s.node
   JOIN node AS g ON g.node = m.node AND g.state IN ('refused', 'timed_out', 'unreachable')
   WHERE n.known_nodes = 1 AND n.slots_owned = 0
+    -- Where its pod proves it, this is topology/node-identity-lost.
+    AND NOT EXISTS (SELECT 1 FROM ghost_member AS o WHERE o.new_id = n.id)
   GROUP BY n.node
 message: >-
   {gone:node} is gone, and {node:node} has started empty since then: it is probably the same server, without its

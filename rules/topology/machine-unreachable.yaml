@@ -3,7 +3,7 @@ severity: error
 client_effect: connections_fail
 applies: ">=3.0"
 key: [node]
-subjects: { node: node, successor: shard }
+subjects: { node: node, successor: shard, pod_node: node }
 sql: |
   SELECT c.target AS node, c.purpose AS purpose, c.layer AS layer, c.result AS result, c.source AS source, m.id AS id,
     m.role AS role, m.slot_count AS slot_count, m.fail_votes + m.pfail_votes AS votes, m.observers AS observers,
@@ -11,6 +11,11 @@ sql: |
     IIF(m.slot_count = 0, 'copy_lost', 'slots_down') AS effect,
     (SELECT MIN(a.node) FROM node AS a WHERE a.state = 'answered') AS living,
     IIF(c.target IN (SELECT p.node FROM host_process AS p), 'running', 'unknown') AS alive,
+    IIF(EXISTS (SELECT 1 FROM pod AS p WHERE p.platform IS NOT NULL)
+      AND c.target NOT IN (SELECT p.node FROM pod AS p WHERE p.state = 'running'), 'no_container', NULL) AS "case",
+    -- A pod that is replaced gets a new address, which the cluster learns only once its server is up.
+    (SELECT MIN(p.node) FROM pod AS p JOIN node AS o ON o.node = p.node AND o.state <> 'answered'
+      WHERE p.node NOT IN (SELECT k.node FROM member AS k)) AS pod_node,
     -- A former master was replaced, and now its successor lacks a replica.
     CASE WHEN m.role = 'master' AND m.slot_count = 0 THEN
       (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) END AS successor
@@ -20,6 +25,7 @@ sql: |
   LEFT JOIN probe AS b ON b.kind = 'bus-port' AND b.node = c.target
   WHERE c.origin = 'rcdoctor' AND c.purpose = 'client' AND c.result IN ('timed_out', 'unreachable')
     AND (m.fail_votes + m.pfail_votes) * 2 > m.observers
+    AND m.id NOT IN (SELECT g.id FROM ghost_member AS g WHERE g.new_id IS NOT NULL)
 message: >-
   the machine of {node:node} ({role}) can't be reached: no packet comes back, and {votes} of {observers:plural(node)}
   have lost it, too{alive}
@@ -100,6 +106,15 @@ cases:
     symptom_of: []
     breaks: [network, slot_owners]
     explains: [traffic/server-stall]
+  no_container:
+    title: No running container has the address of a member
+    message: "no running container has the address of {node:node} ({role}); {votes} of {observers:plural(node)} have lost it"
+    fix:
+      - advice: |
+          Start its container again, with its volume: the others learn a new address by themselves.
+            kubectl describe pod POD
+          If it is gone for good, with its data:
+            rcdoctor fix --gone {node}
 tests:
   - name: a master's machine is cut off
     given:
@@ -153,3 +168,13 @@ tests:
             last_frame: 90 }
         - { client_host: h4, server: "h8:7001", server_bytes: 9, one_sided: 0, last_frame: 45 }
     expect: []
+  - name: the address of a container that has stopped
+    given:
+      broken_connection: [{ origin: rcdoctor, target: "a:1", purpose: client, layer: packets, result: unreachable }]
+      member: [{ id: "1", node: "a:1", role: replica, slot_count: 0, observers: 2, fail_votes: 2, pfail_votes: 0 }]
+      node: [{ node: "a:1", state: unreachable }, { node: "b:1", state: answered }, { node: "c:1", state: refused }]
+      pod:
+        - { node: "c:1", pod: c, namespace: n, container: c, restarts: 0, platform: docker, state: waiting }
+        - { node: "a:1", pod: a, namespace: n, container: c, restarts: 0, platform: docker, state: exited }
+        - { node: "b:1", pod: b, namespace: n, container: c, restarts: 0, platform: docker, state: running }
+    expect: [{ node: "a:1", case: no_container, pod_node: "c:1" }]

@@ -364,6 +364,15 @@ machine-unreachable:
       fix:
         - |
           检查机器 {host}：它是否在线，从 {client} 能否 ping 通？然后检查途中的路由、交换机和防火墙。
+    no_container:
+      title: 没有正在运行的容器拥有某个成员的地址
+      message: "没有正在运行的容器拥有 {node:node}（{role}）的地址；{observers:number} 个节点中有 {votes} 个已与它失联"
+      fix:
+        - |
+          带着它的卷重新启动它的容器：其他节点会自己得知新地址。
+          >
+          如果它连同数据已永久丢失：
+          >
 manual-failover-timeout:
   title: 一次手动故障转移被放弃
   message: "{node:node} 参与的一次手动故障转移于 {last_at} 被放弃"

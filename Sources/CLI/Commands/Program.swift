@@ -9,6 +9,9 @@ package enum Program {
     /// False for a command that a test runs: it must leave signals and global options of libraries alone.
     @TaskLocal static var ownsProcess = true
 
+    /// Whether kubectl has started it, as `kubectl rcdoctor`.
+    static var isKubectlPlugin: Bool { CommandLine.arguments.first?.hasSuffix("kubectl-rcdoctor") == true }
+
     /// Sets up the process, runs its command line, and exits.
     package static func main() async -> Never {
         // Before any thread starts, or its heap grows with a system call for each page.

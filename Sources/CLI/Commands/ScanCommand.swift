@@ -21,6 +21,8 @@ struct ScanCommand: AsyncParsableCommand, SourceFlags {
               kubectl logs redis-0 | rcdoctor scan -        the same from standard input
               rcdoctor scan 10.0.0.11:7000 --pcap FILE      nodes and captured traffic
               rcdoctor scan 10.0.0.11:7000 --ssh            and each node's machine
+              rcdoctor scan --kubernetes -n cache           pods, with nothing but kubectl
+              rcdoctor scan --docker shop                   a Compose project
               rcdoctor scan 10.0.0.11:7000 --save night.rcd
               rcdoctor scan night.rcd                       the same again, offline
               rcdoctor scan 10.0.0.11:7000 --format json
@@ -35,6 +37,7 @@ struct ScanCommand: AsyncParsableCommand, SourceFlags {
 
     @OptionGroup(title: "Connection") var connection: ConnectionFlags
     @OptionGroup var local: LocalFlags
+    @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
     @OptionGroup(title: "Machines") var machineFlags: MachineFlags
     @OptionGroup(title: "Traffic") var trafficFlags: TrafficFlags
     @OptionGroup(title: "Snapshot") var privacy: PrivacyFlags

@@ -53,6 +53,7 @@ struct UpgradeCommand: AsyncParsableCommand {
 
     @OptionGroup var words: LanguageFlags
     @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
+    @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
     @OptionGroup(title: "Machines") var machineFlags: MachineFlags
 
     @Argument(help: ArgumentHelp("A node, or a snapshot.", valueName: "target"), completion: Completions.snapshot)
@@ -82,12 +83,13 @@ struct UpgradeCommand: AsyncParsableCommand {
 
     private func sources() async throws -> Sources {
         if let snapshot = try SavedScan.named(by: targets) { return Sources(snapshot) }
-        let seeds = try connection.endpoints(targets)
+        var access = try connection.access(targets)
+        let seeds = try await containerFlags.open(&access, named: try connection.endpoints(targets))
         guard !seeds.isEmpty else {
             throw Failure(.usage, "name a node or a snapshot: rcdoctor upgrade 127.0.0.1:9001 --to \(to)")
         }
-        var sources = Sources(seeds: seeds, access: try connection.access(targets))
-        try await machineFlags.open(&sources.access)
+        var sources = Sources(seeds: seeds, access: access)
+        try machineFlags.open(&sources.access)
         sources.known = ScanStore.known
         // The systemd units show how servers are started.
         sources.tools = ToolCollector()

@@ -23,10 +23,18 @@ package struct MachineCollector: Sendable {
     package func collect(_ nodes: [NodeSample]) async -> MachineSample {
         var sample = MachineSample()
         guard !nodes.isEmpty || given != nil else { return sample }
+        if let access, let containers = access.containers {
+            let running = nodes.filter { containers.container(of: $0)?.state == .running }
+            async let platform = ContainerCollector(containers: containers).collect(nodes)
+            await visit(running, of: nodes, access, &sample)
+            await sample.add(platform)
+            sample.files = await filesHere(nodes, sample)
+            return sample
+        }
         let here = FileTree(at: sample.taken)
         if examinesThisOne { sample.host = await HostCollector(files: here, known: known).collect(nodes) }
         let local = Set(sample.host.processes.map(\.node))
-        let own = sample.host.hosts.isEmpty ? [] : HostCollector.ownAddresses(here).map(String.init)
+        let own = sample.host.hosts.isEmpty ? [] : here.ownAddresses.map(String.init)
         let hosts = Set(nodes.filter { local.contains($0.name) }.map(\.endpoint.host) + own)
         let isNear = { (node: NodeSample) in
             local.contains(node.name) || node.endpoint.isOnlyLocal || hosts.contains(node.endpoint.host)
@@ -36,7 +44,6 @@ package struct MachineCollector: Sendable {
             sample.here = Set(near.map(\.name))
             sample.addStopped(near, here, known)
         }
-        if case .pods(let pods)? = access?.transport { sample.host.pods = pods.facts(of: nodes.map(\.endpoint)) }
         if let access { await visit(nodes.filter { !isNear($0) }, of: nodes, access, &sample) }
         sample.files = await filesHere(nodes, sample)
         return sample
@@ -70,25 +77,17 @@ package struct MachineCollector: Sendable {
         var visits: [[String]: MachineVisit] = [:]
         for node in nodes {
             do throws(ShellTrouble) {
-                let command = try access.command(for: node.endpoint, routes)
+                let command = try access.command(for: access.containers?.container(of: node)?.endpoint ?? node.endpoint, routes)
                 visits[command, default: MachineVisit(command, node.endpoint.host, cluster, access.timeout)].nodes
                     .append(node)
             } catch {
                 sample.host.refusals.append(.refused(node.name, error))
             }
         }
-        var waiting = visits.values.sorted { $0.name < $1.name }[...]
-        var results: [String: MachineSample] = [:]
-        await withTaskGroup(of: (String, MachineSample).self) { group in
-            for visit in waiting.prefix(MachineAccess.parallel) { group.addTask { await visit.run(known) } }
-            waiting = waiting.dropFirst(MachineAccess.parallel)
-            for await (name, result) in group {
-                results[name] = result
-                if let next = waiting.popFirst() { group.addTask { await next.run(known) } }
-            }
-        }
+        let results = await visits.values.sorted { $0.name < $1.name }
+            .limitedMap(MachineAccess.parallel) { await $0.run(known) }
         var names: Set<String> = Set(sample.host.hosts.map(\.machine))
-        for (address, result) in results.sorted(by: { $0.key < $1.key }) {
+        for (address, result) in results {
             var result = result
             // Clones of one image may all have the same name.
             for host in result.host.hosts where !names.insert(host.machine).inserted {
@@ -110,6 +109,10 @@ package struct MachineSample: Sendable {
     var visited: Set<String> = []
     /// Nodes whose machine is this one.
     package var here: Set<String> = []
+    /// The containers of nodes, by the names of the nodes.
+    package var containers: [String: ServerContainer] = [:]
+    /// All containers of the set when it was examined.
+    package var listed: [ServerContainer] = []
     /// Programs of this machine, if they were looked for.
     package var tools: ToolSample?
     /// The moment that the ages of data files refer to.
@@ -134,7 +137,7 @@ package struct MachineSample: Sendable {
     }
 
     /// Whether the files of a stopped server were found.
-    package var knowsStopped: Bool { host.stopped.contains { $0.configFile != nil || $0.logFile != nil } }
+    package var knowsStopped: Bool { !containers.isEmpty || host.stopped.contains { $0.configFile != nil || $0.logFile != nil } }
 
     /// Whether a node's machine is accessible.
     package func isOpen(_ node: String) -> Bool { visited.contains(node) || here.contains(node) }
@@ -176,6 +179,22 @@ package struct MachineSample: Sendable {
         settled.add(other.files)
         settled.add(other.settled)
         visited.formUnion(other.visited)
+    }
+
+    /// Adds what the platform says; a log file that was read in a container counts for more than its output.
+    mutating func add(_ platform: ContainerCollector.Sample) {
+        (containers, listed) = (platform.containers, platform.listed)
+        host.pods = platform.pods
+        // Many images have no shell, and many users may not start one; the servers are examined all the same.
+        settled.collections += host.refusals.map { refusal in
+            let reason = ContainerError(ofShell: refusal.detail ?? "")
+            return CollectionFact(node: refusal.node, collector: .configFile, status: .notAsked, detail: "files and limits: \(reason)")
+        }
+        host.refusals = []
+        host.stopped += platform.stopped.filter { new in !host.stopped.contains { $0.node == new.node } }
+        let logs = platform.logs.filter { !nodesWithLogs.contains($0.node) }
+        settled.logs += logs
+        settled.collections += logs.map(\.collection) + platform.refusals
     }
 
     /// Looks for the files of stopped nodes.

@@ -9,8 +9,8 @@ package struct MachineAccess: Sendable {
         case ssh(user: String?, config: String?)
         /// A program and its arguments, in which `{host}` and `{port}` stand for those of the node.
         case command([String])
-        /// With kubectl, into the pod that has the node's address.
-        case pods(Pods)
+        /// With kubectl or docker, into the container that has the node's address.
+        case containers(ContainerSet)
     }
 
     /// How many machines are examined in parallel.
@@ -29,10 +29,8 @@ package struct MachineAccess: Sendable {
         self.usesSudo = usesSudo
     }
 
-    /// Servers that the access method itself lists; nil if it lists none.
-    package var endpoints: [Endpoint]? {
-        guard case .pods(let pods) = transport else { return nil }
-        return pods.endpoints
+    package var containers: ContainerSet? {
+        if case .containers(let set) = transport { set } else { nil }
     }
 
     /// The program to start here, and the shell that it starts there.
@@ -56,7 +54,9 @@ package struct MachineAccess: Sendable {
             return words.map { word in
                 word.replacing("{host}", with: host).replacing("{port}", with: "\(node.port)")
             } + shell
-        case .pods(let pods): return try pods.command(for: host) + shell
+        case .containers(let set):
+            guard let container = set.container(at: node) else { throw ShellTrouble("no container has its address") }
+            return container.exec() + shell
         }
     }
 

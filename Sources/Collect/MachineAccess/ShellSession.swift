@@ -122,7 +122,7 @@ package struct ShellSession: Sendable {
         /// Prefers the local program's error output to our own message.
         private func trouble(_ words: String) -> ShellTrouble {
             let lines = String(decoding: complaints, as: UTF8.self).split(whereSeparator: \.isNewline)
-            return ShellTrouble(lines.last.map { String($0.prefix(200)) } ?? words)
+            return ShellTrouble(lines.last.map { String($0.prefix(400)) } ?? words)
         }
 
         private mutating func write() -> Bool {

@@ -40,7 +40,7 @@ package struct ClusterAccess: Sendable {
     package func password(for node: Endpoint) -> Secret? {
         if let password = nodePasswords[node] { return password }
         if case .tcp(let outside) = routes.address(of: node), let password = nodePasswords[outside] { return password }
-        return password
+        return password ?? containers?.password(for: node)
     }
 
     /// Connects to a node by the name that it has in the cluster.
@@ -48,13 +48,28 @@ package struct ClusterAccess: Sendable {
         to node: Endpoint,
         deadline: ContinuousClock.Instant
     ) async throws(ConnectionError) -> ServerConnection {
-        try await ServerConnection.connect(to: routes.address(of: node), options: options, deadline: deadline)
+        let address = routes.address(of: node)
+        var tunnel: Endpoint?
+        switch routes.leadsElsewhere(node) ? nil : await containers?.way(to: node) {
+        case .direct, nil: break
+        case .tunnel(let near): tunnel = near
+        case .refused: throw ConnectionError(.refused, address: address)
+        case .vanished: throw ConnectionError(.noTunnel("no container has this address."), address: address)
+        case .failed(let reason): throw ConnectionError(.noTunnel(reason), address: address)
+        }
+        return try await ServerConnection.connect(to: address, through: tunnel, options: options, deadline: deadline)
     }
+
+    /// The containers in which the nodes run, if Kubernetes or Docker is asked.
+    package var containers: ContainerSet? { machines?.containers }
+
+    /// Whether a node is reached through its platform, which says nothing about its network or its other ports.
+    func isTunnelled(_ node: Endpoint) -> Bool { !routes.leadsElsewhere(node) && containers?.isTunnelled(node) == true }
 
     /// All addresses of a user-supplied name; empty if the first that accepts must be used.
     func addresses(behind name: Endpoint) async -> [Endpoint] {
         // A certificate is checked against the name.
-        guard options.tls == nil, !routes.leadsElsewhere(name) else { return [] }
+        guard options.tls == nil, !routes.leadsElsewhere(name), containers?.container(at: name) == nil else { return [] }
         return await Sockets.addresses(of: name, family: options.addressFamily)
     }
 

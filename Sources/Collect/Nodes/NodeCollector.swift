@@ -148,7 +148,7 @@ struct NodeCollector {
         _ connection: ServerConnection,
         _ deadline: ContinuousClock.Instant
     ) async -> Endpoint {
-        let reached = endpoint.hostIsAddress ? endpoint : connection.peer ?? endpoint
+        let reached = endpoint.hostIsAddress || access.isTunnelled(endpoint) ? endpoint : connection.peer ?? endpoint
         guard let id = sample.id, let advertised = sample.nodes?.myself?.endpoint, advertised != reached,
             !access.routes.leadsElsewhere(endpoint)
         else { return reached }

@@ -211,7 +211,7 @@ extension FactStore {
     /// The names by which operators know these nodes, one sentence each: pods, and names that nodes announce.
     package func names(of nodes: Set<String>) throws -> [String] {
         let sql = """
-            SELECT node, 'the pod ' || pod || coalesce(' on ' || machine, '') FROM pod
+            SELECT node, iif(platform = 'docker', 'the container ', 'the pod ') || pod || coalesce(' on ' || machine, '') FROM pod
             UNION ALL
             SELECT node, value FROM config WHERE name = 'cluster-announce-human-nodename' AND value <> '' AND shadowed IS NULL
             ORDER BY 1

@@ -1,3 +1,4 @@
+import Facts
 import Diagnosis
 package import Foundation
 import Nodes
@@ -15,12 +16,14 @@ package final class EarlierScans: Sendable {
         var counters: [(time: Date, nodes: [String: Counters])] = []
         /// The cause of each finding of the last scan, should it persist.
         var causes: [String: String] = [:]
+        var trends: [String: NodeTrends] = [:]
     }
 
     /// The shortest window of a rate.
     private static let rateSeconds: TimeInterval = 2
 
     private let state = Mutex(State())
+    private let began = ContinuousClock.now
 
     package init() {}
 
@@ -36,6 +39,20 @@ package final class EarlierScans: Sendable {
     /// The latest baseline for rates that is old enough.
     func counters(before time: Date) -> [String: Counters]? {
         state.withLock { $0.counters.last { time.timeIntervalSince($0.time) >= Self.rateSeconds }?.nodes }
+    }
+
+    /// Records a scan's amounts, and returns those that grow steadily.
+    func growth(with sample: LiveSample) -> [GrowthFact] {
+        state.withLock { state in
+            let earlier = state.trends
+            state.trends = [:]
+            return sample.nodes.flatMap { node in
+                var trends = earlier[node.name] ?? NodeTrends()
+                trends.add(node, at: ((node.answeredAt ?? .now) - began) / .seconds(1))
+                state.trends[node.name] = trends
+                return trends.growth(on: node.name)
+            }
+        }
     }
 
     /// Records a scan, and returns its outcomes without the findings that have not lasted yet; nil if all of them stand.

@@ -25,6 +25,7 @@ package struct Examiner: Sendable {
         _ sources: Sources,
         note: @Sendable (String) -> Void = { _ in }
     ) async throws -> Examination {
+        let sources = await sources.refreshed()
         var scan = try await sources.scan(toolVersion, note)
         var outcomes = try await judge(scan.store, sources)
         var diagnosis = try diagnose(outcomes, scan.store)

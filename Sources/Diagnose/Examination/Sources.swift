@@ -1,3 +1,4 @@
+import MachineAccess
 package import Capture
 package import ClusterModel
 package import ConfigFiles
@@ -58,6 +59,18 @@ package struct Sources: Sendable {
 
     var isLive: Bool { !seeds.isEmpty }
 
+    /// With the containers as they are now.
+    func refreshed() async -> Sources {
+        guard let containers = access.containers, isLive else { return self }
+        await containers.refresh()
+        var sources = self
+        if !containers.seeds.isEmpty { sources.seeds = containers.seeds }
+        if surroundings?.machines.listed != containers.members { sources.surroundings = nil }
+        // Addresses that earlier scans have seen may belong to anybody by now.
+        (sources.known, sources.lostNodes) = (KnownServers(), LostNodes())
+        return sources
+    }
+
     /// Collects from all sources and stores the results.
     func scan(_ toolVersion: String, _ note: @Sendable (String) -> Void) async throws -> Scan {
         if let snapshot { return Scan(store: snapshot.store, sample: snapshot.sample) }
@@ -80,10 +93,11 @@ package struct Sources: Sendable {
             wider.lostNodes.advertised = machines.placesInLogs(missingFrom: sample.nodes)
             if !wider.lostNodes.advertised.isEmpty { return try await wider.scan(toolVersion, note) }
         }
-        if let client { sample.client = await client.run(sample.nodes, access) }
+        if let client { sample.client = await client.run(sample.nodes, access, note: note) }
         if isLive || files?.mayRunHere != false { machines.tools = tools?.collect() }
         sample.commandLine = access.commandLine
         if let earlier = earlierScans?.counters(before: started) { sample.setRates(since: earlier) }
+        sample.growth = earlierScans?.growth(with: sample) ?? []
         if kind == .files {
             let servers = machines.atRest
             try servers.writeNodes(to: store, &numbers)
@@ -191,7 +205,8 @@ package struct Sources: Sendable {
 
     /// The targets listed in reports.
     var targets: [String] {
-        if !seeds.isEmpty { return seeds.map(\.description) }
+        // Any container stands for its set.
+        if !seeds.isEmpty { return seeds.prefix(access.containers == nil ? .max : 1).map(\.description) }
         return inputs?.targets ?? files?.targets ?? captures
     }
 }

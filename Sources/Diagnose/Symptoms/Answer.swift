@@ -18,6 +18,8 @@ package struct Answer: Sendable {
         package let evidence: [Evidence]
         /// The findings that confirm it.
         package let findings: [Finding]
+        /// The answer in a sentence, for a cause that was measured.
+        package let summary: String?
         /// What decides it while it is open.
         package var check: String
         /// What to do if no finding says it.
@@ -46,6 +48,8 @@ package struct Answer: Sendable {
     package var events: [Event] = []
     /// The values of the settings that bear on the symptom, such as `cluster-node-timeout 5000`.
     package var settings: [String] = []
+    /// The measured nodes, the busiest first.
+    package var load: [NodeLoad] = []
     /// Queries that failed, each with the reason.
     package var failures: [String] = []
 

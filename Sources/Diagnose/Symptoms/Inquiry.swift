@@ -94,13 +94,20 @@ package struct Inquiry {
     }
 
     package mutating func answer() throws -> Answer {
-        let causes = complaint.symptom.candidates.compactMap { book.candidates[$0] }.map { judge($0) }
+        var checks: Set<String> = []
+        let causes = complaint.symptom.candidates.compactMap { book.candidates[$0] }.compactMap { candidate in
+            let cause = judge(candidate)
+            // One measurement decides all that it can show, so the first of these stands for them.
+            let isUnmeasured = candidate.summary != nil && cause.status == .open && cause.evidence.isEmpty
+            return isUnmeasured && !checks.insert(cause.check).inserted ? nil : cause
+        }
         let sorted = causes.enumerated().sorted {
             (Self.place($0.element), $0.offset) < (Self.place($1.element), $1.offset)
         }
         var answer = Answer(complaint: complaint, language: language, causes: sorted.map(\.element))
         answer.events = events()
         answer.settings = try settings()
+        answer.load = try store.map(NodeLoad.all) ?? []
         answer.failures = failures
         return answer
     }
@@ -195,6 +202,7 @@ package struct Inquiry {
             status: status,
             evidence: Array(support.evidence.prefix(Self.maxEvidence)),
             findings: support.findings,
+            summary: status == .confirmed && row != nil ? candidate.summary.map { fill($0.text(in: language), row) } : nil,
             check: fill(candidate.check.text(in: language), row),
             fix: support.findings.isEmpty ? candidate.fix.map { fill($0.text(in: language), row) } : nil,
             options: candidate.options.compactMap { complaint.library?.options[$0] }
@@ -205,12 +213,13 @@ package struct Inquiry {
     private func fill(_ text: String, _ row: ResultRow?) -> String {
         guard let template = try? Template(text) else { return text }
         let cells = template.columns.map { name -> FactValue in
+            if let phrase = SharePhrase(rawValue: name) { return .text(phrase.text(row, language)) }
             if let value = row?[name], !value.isNull { return value }
             if let value = values[name] ?? (name == "node" ? values["seed"] : nil) { return FactValue(value) }
             return .text(["node", "seed", "owner", "address"].contains(name) ? "HOST:PORT" : name.uppercased())
         }
         let filled = template.filled(with: ResultRow(columns: template.columns, values: cells), in: language)
-        return filled.hasSuffix("\n") ? String(filled.dropLast()) : filled
+        return String(filled.dropLast(filled.reversed().prefix(while: \.isNewline).count))
     }
 
     private mutating func events() -> [Answer.Event] {

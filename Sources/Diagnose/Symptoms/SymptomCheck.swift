@@ -72,6 +72,7 @@ package struct SymptomCheck {
         }
         problems += wording(candidate.check, "\(name).check", columns, source)
         problems += candidate.fix.map { wording($0, "\(name).fix", columns, source) } ?? []
+        problems += candidate.summary.map { wording($0, "\(name).summary", columns, source) } ?? []
         let options = Set(book.libraries.values.flatMap(\.options.keys))
         problems += names(candidate.options, "\(name).options", among: options, "option of a library", source)
         if !book.symptoms.values.contains(where: { $0.candidates.contains(name) }) {
@@ -132,7 +133,7 @@ package struct SymptomCheck {
     private func template(_ text: String, _ path: String, _ columns: [String]?, _ source: RuleSource) -> [RuleProblem] {
         guard let columns else { return [] }
         do throws(TemplateError) {
-            let known = Set(columns + Inquiry.parameters)
+            let known = Set(columns + Inquiry.parameters + SharePhrase.allCases.map(\.rawValue))
             return try Template(text).columns.flatMap { name($0, path, among: known, "column", source) }
         } catch {
             return [source.problem(path, offset: error.offset, in: text, error.description)]

@@ -1,3 +1,4 @@
+package import ClusterModel
 package import NIOCore
 import NIOPosix
 import NIOSSL
@@ -7,8 +8,11 @@ extension ServerConnection {
     ///
     /// Throws a ``ConnectionError`` that tells refused, timed out, unreachable, unresolvable and TLS faults apart. A
     /// frozen server still accepts: that shows only when ``send(_:deadline:permission:)`` gets no reply.
+    ///
+    /// - Parameter tunnel: is dialled in place of the address, which still counts for errors and certificates.
     package static func connect(
         to address: ServerAddress,
+        through tunnel: Endpoint? = nil,
         options: ConnectionOptions = ConnectionOptions(),
         deadline: ContinuousClock.Instant,
         group: any EventLoopGroup = EventLoops.shared
@@ -19,7 +23,7 @@ extension ServerConnection {
         if case .unixSocket = address { options.tls = nil }
         let loop = group.next()
         let chosen = options
-        let dialer = Dialer(address: address, family: options.addressFamily, deadline: deadline, loop: loop)
+        let dialer = Dialer(address: tunnel.map { .tcp($0) } ?? address, family: options.addressFamily, deadline: deadline, loop: loop)
         // On the loop from the first step, so that nothing happens on the channel between connecting and `prepare`.
         let connected = loop.flatSubmit {
             dialer.connect { install(on: $0, address: address, options: chosen) }

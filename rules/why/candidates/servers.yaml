@@ -52,12 +52,11 @@ node-pauses:
         redis-cli -u redis://{node} --latency-history -i 5
   fix:
     en: |
-      Raise the timeout of the client above {worst_ms} ms, and let it follow redirects when it retries. Then find the
-      pause: a slow command shows in SLOWLOG; forks, swapping and CPU limits show on the machine:
-        rcdoctor scan {node} --ssh
+      Find what makes it pause, and who; a timeout above {worst_ms} ms in the client only hides it:
+        rcdoctor why slow {node} --for 30s
     zh: |
-      把客户端超时调到 {worst_ms} 毫秒以上，并允许它在重试时跟随重定向。然后查找停顿的原因：慢命令见 SLOWLOG；fork、换页和 CPU 限额要在机器上查看：
-        rcdoctor scan {node} --ssh
+      查明是什么、是谁让它停顿；把客户端超时调到 {worst_ms} 毫秒以上只会掩盖问题：
+        rcdoctor why slow {node} --for 30s
   options: [timeout, redirects]
 
 slow-command:

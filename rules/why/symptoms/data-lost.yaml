@@ -2,6 +2,7 @@ title:
   en: Keys are gone
   zh: 键丢失了
 kind: complaint
+texts: [NoSuchJobError, "message in message cache for queue"]
 words:
   - data lost
   - data loss

@@ -3,7 +3,8 @@ title:
   zh: 内存已满
 kind: complaint
 words: [memory, OOMKilled, 内存]
-candidates: [memory-full, memory-wasted, evicted, machine-memory]
+measure: memory
+candidates: [buffers-take-memory, keys-take-memory, memory-full, memory-wasted, evicted, machine-memory]
 settings: [maxmemory, maxmemory-policy]
 examples:
   - memory full

@@ -3,9 +3,10 @@ title:
   zh: 服务器因内存不足拒绝写入（OOM）
 kind: server
 error: OOM
-texts: [OOM command not allowed, not allowed when used memory]
+texts: [OOM command not allowed, not allowed when used memory, "server:OutOfMemoryError"]
 words: [OOM, maxmemory]
-candidates: [memory-full, memory-wasted, other-servers]
+measure: memory
+candidates: [buffers-take-memory, keys-take-memory, memory-full, memory-wasted, other-servers]
 settings: [maxmemory, maxmemory-policy]
 examples:
   - OOM command not allowed when used memory > 'maxmemory'.

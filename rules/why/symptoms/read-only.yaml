@@ -8,6 +8,7 @@ texts:
   - against a read only slave
   - on readonly replica
   - force unblock from blocking operation
+  - ReadOnlyError
 words: [readonly, read only, 只读]
 candidates: [writes-to-replica, stale-map, recent-failover, other-servers]
 examples:

@@ -6,6 +6,16 @@ words: [latency, slowly, high cpu, hangs, 慢, 延迟高, 卡顿]
 candidates:
   - node-frozen
   - script-busy
+  - stalling-command
+  - expiry-stalls
+  - eviction-stalls
+  - fork-stalls
+  - fsync-stalls
+  - large-replies
+  - costly-command
+  - connection-flood
+  - waiting-stalls
+  - saturated
   - slow-command
   - node-pauses
   - overloaded
@@ -13,7 +23,7 @@ candidates:
   - machine-memory
   - client-busy
   - pool-exhausted
-ping: 4500ms
+measure: load
 examples:
   - redis is slow
   - 集群很慢

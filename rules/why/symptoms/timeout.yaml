@@ -18,6 +18,16 @@ candidates:
   - slots-uncovered
   - node-frozen
   - script-busy
+  - stalling-command
+  - expiry-stalls
+  - eviction-stalls
+  - fork-stalls
+  - fsync-stalls
+  - large-replies
+  - costly-command
+  - connection-flood
+  - waiting-stalls
+  - saturated
   - slow-command
   - node-pauses
   - announced-address
@@ -34,6 +44,6 @@ candidates:
   - idle-dropped
   - application-network
   - plain-to-tls
-ping: 4500ms
+measure: load
 examples:
   - "java.net.SocketTimeoutException: Read timed out"

@@ -1,3 +1,4 @@
+import MachineAccess
 import ArgumentParser
 import ClusterModel
 import Diagnosis
@@ -52,6 +53,7 @@ struct FixCommand: AsyncParsableCommand {
     )
 
     @OptionGroup(title: "Connection") var connection: ConnectionFlags
+    @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
     @OptionGroup(title: "Machines") var machineFlags: MachineFlags
     @OptionGroup(title: "Report") var flags: ReportFlags
     @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
@@ -244,7 +246,7 @@ struct FixCommand: AsyncParsableCommand {
         var run = ApplyRun(examining: examining, flags: flags, confirmation: confirmation)
         if resume { return try await run.resume(try ResumeRun.journalToResume(targets.first)) }
         let saved = try plan.map(Self.saved)
-        let examination = try await examining.examine(saved.map { $0.targets.compactMap { Endpoint($0) } } ?? seeds())
+        let examination = try await examining.examine(saved.map { $0.targets.compactMap { Endpoint($0) } } ?? seeds(examining.access))
         let selection = saved?.plan.selection ?? only
         let fresh = try Self.plan(examination, only: selection, gone: saved?.plan.gone?.names ?? goneNodes)
         if let saved, let plan {
@@ -262,7 +264,7 @@ struct FixCommand: AsyncParsableCommand {
         try SnapshotWriter.remember(examination, planned: fresh)
         Self.remindOfJournal(examination)
         let words = examining.access.commandLine
-        let options = machineFlags.words + words.options + words.ownOptions
+        let options = words.options + words.ownOptions
         show(fresh, of: examination, for: apply ? .apply : .offer, rules: book.rules, options: options)
         if let planOut { try write(fresh, of: examination, to: planOut) }
         guard apply, !fresh.steps.isEmpty else { return try exit(leaving: fresh, of: examination) }
@@ -311,7 +313,8 @@ struct FixCommand: AsyncParsableCommand {
 
     private func access(_ targets: [String]) async throws -> ClusterAccess {
         var access = try connection.access(targets)
-        try await machineFlags.open(&access)
+        _ = try await containerFlags.open(&access, named: try connection.endpoints(targets))
+        try machineFlags.open(&access)
         return access
     }
 
@@ -351,7 +354,7 @@ struct FixCommand: AsyncParsableCommand {
     /// Config files, if the targets or the last scan refer to them.
     private func fileTargets() throws -> FileTargets? {
         if let files = FileTargets(targets) { return files }
-        guard targets.isEmpty, try connection.endpoints([]).isEmpty, let last = try ScanStore.newest(), last.isOfFiles
+        guard targets.isEmpty, !containerFlags.isGiven, try connection.endpoints([]).isEmpty, let last = try ScanStore.newest(), last.isOfFiles
         else {
             return nil
         }
@@ -359,9 +362,10 @@ struct FixCommand: AsyncParsableCommand {
         return try FileTargets(last)
     }
 
-    private func seeds() throws -> [Endpoint] {
+    private func seeds(_ access: ClusterAccess) throws -> [Endpoint] {
         let given = try connection.endpoints(targets)
         if !given.isEmpty { return given }
+        if let containers = access.containers { return containers.seeds }
         let scan = try ScanStore.newest()
         if let scan, !scan.isLive {
             throw Failure(

@@ -31,6 +31,7 @@ struct KeysCommand: AsyncParsableCommand {
     )
 
     @OptionGroup(title: "Connection") var connection: ConnectionFlags
+    @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
 
     @Option(help: ArgumentHelp("Length of each list.", valueName: "n"))
     var top = KeyOptions().top
@@ -95,12 +96,13 @@ struct KeysCommand: AsyncParsableCommand {
     }
 
     private func read() async throws -> KeyReport {
-        let named = try targets.isEmpty ? connection.endpoints([]).map { $0.port == 0 ? $0.host : "\($0)" } : targets
+        let hasFiles = targets.contains(where: KeysRun.isFile)
+        var access = try hasFiles ? ClusterAccess() : connection.access(targets)
+        let nodes = hasFiles ? [] : try await containerFlags.open(&access, named: try connection.endpoints(targets))
+        let named = targets.isEmpty ? nodes.map { $0.port == 0 ? $0.host : "\($0)" } : targets
         guard !named.isEmpty else {
             throw Failure(.usage, "name a node or a file: rcdoctor keys 127.0.0.1:9001, or rcdoctor keys dump.rdb")
         }
-        let hasFiles = named.contains(where: KeysRun.isFile)
-        let access = try hasFiles ? ClusterAccess() : connection.access(targets)
         let line = ProgressLine()
         defer { line.end() }
         var options = KeyOptions()
@@ -110,7 +112,7 @@ struct KeysCommand: AsyncParsableCommand {
             let amount = text(Int64(done)) + (expected >= done ? " / " + text(Int64(expected)) : "")
             line.show(language.either("reading keys: \(amount)", "正在读取键：\(amount)"))
         }
-        let work = Task { [options] in try await KeysRun.report(named, access: access, options: options) }
+        let work = Task { [options, access] in try await KeysRun.report(named, access: access, options: options) }
         let interrupt = Interrupt { work.cancel() }
         defer { interrupt.end() }
         return try await work.value

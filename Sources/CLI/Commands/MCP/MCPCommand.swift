@@ -21,6 +21,7 @@ struct MCPCommand: AsyncParsableCommand, SourceFlags {
 
     @OptionGroup(title: "Connection") var connection: ConnectionFlags
     @OptionGroup var local: LocalFlags
+    @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
     @OptionGroup(title: "Machines") var machineFlags: MachineFlags
     @OptionGroup(title: "Traffic") var trafficFlags: TrafficFlags
     @OptionGroup(title: "Snapshot") var privacy: PrivacyFlags
@@ -31,9 +32,12 @@ struct MCPCommand: AsyncParsableCommand, SourceFlags {
         help: ArgumentHelp("What the assistant may examine, as for scan.", valueName: "target"),
         completion: .file()
     )
-    var targets: [String]
+    var targets: [String] = []
 
     func validate() throws {
+        guard targets.isEmpty == containerFlags.isGiven else {
+            throw ValidationError("name what the assistant may examine: either targets, or --kubernetes or --docker")
+        }
         guard !connection.askpass, !targets.contains("-") else {
             throw ValidationError("standard input carries the protocol, so neither --askpass nor - can be used")
         }
@@ -43,7 +47,7 @@ struct MCPCommand: AsyncParsableCommand, SourceFlags {
     }
 
     func run() async throws {
-        let tools = try MCPTools(MCPTargets(targets, self), ruleFlags, language: words.language)
+        let tools = try await MCPTools(MCPTargets(targets, self), ruleFlags, language: words.language)
         await MCPServer(
             tools: tools.all,
             instructions: tools.instructions,

@@ -1,3 +1,4 @@
+import MachineAccess
 import ClusterModel
 import Examination
 import Facts
@@ -14,7 +15,8 @@ final class MCPTargets: Sendable {
     struct Target: Sendable {
         /// What the assistant calls it; unlike a URI, it holds no password.
         let name: String
-        let argument: String
+        /// As for `scan`; empty for the containers of a platform.
+        let arguments: [String]
         /// Empty for a file or a folder.
         let seeds: [Endpoint]
     }
@@ -25,17 +27,20 @@ final class MCPTargets: Sendable {
     private let latest = Mutex<[String: Examination]>([:])
 
     /// Throws for a target or an option that can't work, so that the operator learns of it and not the assistant.
-    init(_ arguments: [String], _ flags: any SourceFlags) throws {
-        all = try arguments.map { argument in
+    init(_ arguments: [String], _ flags: any SourceFlags) async throws {
+        var access = flags.containerFlags.isGiven ? try flags.connection.access() : ClusterAccess()
+        let servers = try await flags.containerFlags.open(&access, named: [])
+        let platform = access.containers.map { [Target(name: $0.name ?? "containers", arguments: [], seeds: servers)] } ?? []
+        all = try platform + arguments.map { argument in
             guard flags.isPath(argument) else {
                 _ = try flags.connection.access([argument])
                 let seeds = try flags.connection.endpoints([argument])
-                return Target(name: seeds.map(\.description).joined(separator: " "), argument: argument, seeds: seeds)
+                return Target(name: seeds.map(\.description).joined(separator: " "), arguments: [argument], seeds: seeds)
             }
             guard FileManager.default.isReadableFile(atPath: argument) else {
                 throw Failure(.unreadableInput, "cannot read \(argument). Give the full path of a file or folder.")
             }
-            return Target(name: argument, argument: argument, seeds: [])
+            return Target(name: argument, arguments: [argument], seeds: [])
         }
         self.flags = flags
     }
@@ -51,7 +56,7 @@ final class MCPTargets: Sendable {
     ///
     /// - Parameter client: questions about an application; with them, a cluster that does not answer is a result.
     func examine(_ target: Target, _ book: RuleBook, client: ClientProbe? = nil) async throws -> Examination {
-        var sources = try await flags.sources([target.argument])
+        var sources = try await flags.sources(target.arguments)
         if flags.host != true {
             // These would read files of this machine, and try its ports and the addresses of earlier scans.
             (sources.examinesHost, sources.known, sources.lostNodes) = (false, KnownServers(), LostNodes())

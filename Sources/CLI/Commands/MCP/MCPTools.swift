@@ -61,7 +61,7 @@ struct MCPTools: Sendable {
     private var why: MCPTool {
         let message =
             "The error message or stack trace, verbatim. Or: slow, no failover, data lost, replica behind, memory full, "
-            + "missing messages."
+            + "too many connections, stuck jobs, missing messages."
         return MCPTool(
             name: "why",
             meaning: "Find the cause of an application's error. Each possible cause is confirmed, ruled out or open.",
@@ -160,12 +160,13 @@ struct MCPTools: Sendable {
             let target = targets[arguments]
             var options = KeyOptions()
             options.top = arguments["top"]?.integer ?? options.top
-            var access = ClusterAccess()
+            var (access, names) = (ClusterAccess(), target.arguments)
             if !target.seeds.isEmpty {
-                access = try targets.flags.connection.access([target.argument])
+                access = try targets.flags.connection.access(target.arguments)
+                if names.isEmpty { names = try await targets.flags.containerFlags.open(&access, named: []).map(\.description) }
                 options.sample = arguments["sample"]?.integer ?? Self.keySample
             }
-            let report = try await KeysRun.report([target.argument], access: access, options: options)
+            let report = try await KeysRun.report(names, access: access, options: options)
             return KeysText(targets.flags.privacy.includeUserData ? report : report.withoutNames, style: style).text
         }
     }

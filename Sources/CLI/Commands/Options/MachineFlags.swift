@@ -30,55 +30,31 @@ struct MachineFlags: ParsableArguments {
     @Flag(help: "Run as root, using passwordless sudo.")
     var sudo = false
 
-    @Flag(
-        help:
-            "The nodes are Kubernetes pods: inspect them with kubectl exec, and ask kubectl about their restarts."
-    )
-    var kubernetes = false
-
-    @Option(name: [.customShort("n"), .long], help: ArgumentHelp("Namespace of the pods.", valueName: "name"))
-    var namespace: String?
-
-    @Option(name: [.customShort("l"), .long], help: ArgumentHelp("Labels of the pods.", valueName: "selector"))
-    var selector: String?
-
     /// Adds machine access, if requested.
-    func open(_ access: inout ClusterAccess) async throws {
-        access.machines = try await transport()
+    func open(_ access: inout ClusterAccess) throws {
+        if let machines = try transport() {
+            guard access.containers == nil else {
+                throw Failure(.usage, "give only one of --kubernetes, --docker, --ssh and --via")
+            }
+            access.machines = machines
+            access.commandLine.ownOptions += words
+        }
         // A longer node timeout also applies to machines.
         if access.timeout > .seconds(5) { access.machines?.timeout = access.timeout }
     }
 
     /// The options as they were given, to be typed again.
-    var words: [String] {
+    private var words: [String] {
         var words = ssh ? ["--ssh"] : []
-        if kubernetes { words.append("--kubernetes") }
         for (name, value) in [
-            ("--ssh-user", sshUser), ("--ssh-config", sshConfig), ("--via", via), ("-n", namespace), ("-l", selector),
+            ("--ssh-user", sshUser), ("--ssh-config", sshConfig), ("--via", via),
         ] {
             if let value { words += [name, Shell.path(value)] }
         }
         return words + (sudo ? ["--sudo"] : [])
     }
 
-    private func transport() async throws -> MachineAccess? {
-        guard kubernetes else {
-            guard namespace == nil, selector == nil else {
-                throw Failure(.usage, "-n and -l select pods: add --kubernetes")
-            }
-            return try directTransport()
-        }
-        guard !ssh, sshUser == nil, sshConfig == nil, via == nil else {
-            throw Failure(.usage, "give only one of --kubernetes, --ssh and --via")
-        }
-        do {
-            return MachineAccess(.pods(try await Pods(namespace: namespace, selector: selector)), usesSudo: sudo)
-        } catch {
-            throw Failure(.unreachable, "\(error)")
-        }
-    }
-
-    private func directTransport() throws -> MachineAccess? {
+    private func transport() throws -> MachineAccess? {
         if let via {
             guard !ssh, sshUser == nil, sshConfig == nil else { throw Failure(.usage, "give --ssh or --via, not both") }
             guard let words = ArgumentSplitter.words(via), !words.isEmpty else {

@@ -50,6 +50,7 @@ struct LocalFlags: ParsableArguments {
 protocol SourceFlags: Sendable {
     var connection: ConnectionFlags { get }
     var local: LocalFlags { get }
+    var containerFlags: ContainerFlags { get }
     var machineFlags: MachineFlags { get }
     var trafficFlags: TrafficFlags { get }
     var privacy: PrivacyFlags { get }
@@ -66,15 +67,13 @@ extension SourceFlags {
             return Sources(try snapshot(inputs, isAlone: inputs.snapshots.count == targets.count))
         }
         var seeds = try connection.endpoints(nodes)
-        if inputs.targets.isEmpty, seeds.isEmpty {
-            var access = ClusterAccess()
-            try await machineFlags.open(&access)
-            seeds = access.machines?.endpoints ?? [Self.usual()]
-        }
+        if inputs.targets.isEmpty, seeds.isEmpty, !containerFlags.isGiven { seeds = [Self.usual()] }
         try trafficFlags.check()
-        var access = seeds.isEmpty ? ClusterAccess() : try connection.access(nodes)
+        var access = seeds.isEmpty && !containerFlags.isGiven ? ClusterAccess() : try connection.access(nodes)
         access.includesUserData = privacy.includeUserData
-        if !seeds.isEmpty { try await machineFlags.open(&access) }
+        seeds = try await containerFlags.open(&access, named: seeds)
+        if !seeds.isEmpty { try machineFlags.open(&access) }
+
         var sources = Sources()
         sources.files = files(&inputs)
         sources.tools = sources.files == nil ? nil : ToolCollector(folders: inputs.folders)

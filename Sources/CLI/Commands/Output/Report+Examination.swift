@@ -40,6 +40,6 @@ extension Report {
         repairOptions = examination.sample.commandLine.options + examination.sample.commandLine.ownOptions
         nextStep = snapshot == nil ? plan?.next : nil
         isOfFiles = examination.kind == .files
-        hasMachines = !examination.machines.isEmpty
+        hasMachines = !examination.machines.isEmpty || !examination.machines.containers.isEmpty
     }
 }

@@ -65,6 +65,7 @@ struct WatchCommand: AsyncParsableCommand {
 
     @OptionGroup(title: "Serving") var serving: ServingFlags
     @OptionGroup(title: "Connection") var connection: ConnectionFlags
+    @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
     @OptionGroup(title: "Machines") var machineFlags: MachineFlags
     @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
     @OptionGroup var words: LanguageFlags
@@ -83,7 +84,7 @@ struct WatchCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let clusters = try watched()
+        let clusters = try await watched()
         let book = try RuleBook(ruleFlags, language: words.language)
         let histories = try noHistory ? nil : HistoryCommand.folder(create: true)
         var style = TerminalStyle.detect(Output.streams.result)
@@ -93,11 +94,8 @@ struct WatchCommand: AsyncParsableCommand {
         let site = try site(clusters, book.examiner)
         let server = try await server()
         let hook = serving.onChange.map { ChangeHook($0, complain: Self.complain) }
-        var access = ClusterAccess()
-        try await machineFlags.open(&access)
-        let machines = access.machines
         let jobs = try clusters.enumerated().map { index, cluster in
-            let plan = try plan(cluster, machines, book, style, histories)
+            let plan = try plan(cluster, book, style, histories)
             let alerts = try serving.alertmanager.map {
                 try Alertmanager($0, cluster: cluster.name, complain: Self.complain)
             }
@@ -137,31 +135,30 @@ struct WatchCommand: AsyncParsableCommand {
         }
     }
 
-    private func watched() throws -> [WatchedCluster] {
-        let access = try connection.access(targets)
+    private func watched() async throws -> [WatchedCluster] {
+        var access = try connection.access(targets)
         if let clusters {
-            guard targets.isEmpty else { throw Failure(.usage, "give --clusters or nodes, not both") }
+            guard targets.isEmpty, !containerFlags.isGiven else { throw Failure(.usage, "give --clusters or nodes, not both") }
             return try WatchedCluster.read(clusters, access)
         }
-        let seeds = try connection.endpoints(targets)
+        let seeds = try await containerFlags.open(&access, named: try connection.endpoints(targets))
         guard !seeds.isEmpty else {
             throw Failure(.usage, "name a node of the cluster: rcdoctor watch 127.0.0.1:9001")
         }
-        return [WatchedCluster(name: seeds[0].description, seeds: seeds, access: access)]
+        return [WatchedCluster(name: access.containers?.name ?? seeds[0].description, seeds: seeds, access: access)]
     }
 
     private func plan(
         _ cluster: WatchedCluster,
-        _ machines: MachineAccess?,
         _ book: RuleBook,
         _ style: TerminalStyle,
         _ histories: HistoryFolder?
     ) throws -> Watch.Plan {
         var access = cluster.access
-        access.machines = machines
+        try machineFlags.open(&access)
         let every = Duration.milliseconds(Int(every.seconds * 1000))
         // A node that hangs must not hide what else happens until the next scan.
-        if connection.timeout == nil { access.timeout = min(access.timeout, max(.seconds(1), every)) }
+        if connection.timeout == nil, access.containers == nil { access.timeout = min(access.timeout, max(.seconds(1), every)) }
         let run = ExaminationRun(access: access, book: book, examinesHost: !noHost)
         var plan = Watch.Plan(
             sources: { run.sources(cluster.seeds) },

@@ -32,9 +32,12 @@ struct ClientFlags: ParsableArguments {
 }
 
 extension ClientProbe {
-    init(_ complaint: Complaint) {
+    /// - Parameter seconds: of the measurement, in place of the symptom's own.
+    init(_ complaint: Complaint, seconds: Double? = nil) {
         self.init(user: complaint.user, complaint.library)
-        pingTime = complaint.symptom.pingMilliseconds.map { .milliseconds($0) }
+        let subject = complaint.symptom.measures.flatMap { LoadProbe.Subject(rawValue: $0.rawValue) }
+        guard let usual = complaint.symptom.pingMilliseconds ?? (subject == nil ? nil : 5000) else { return }
+        load = LoadProbe(time: seconds.map { .seconds($0) } ?? .milliseconds(usual), subject: subject)
     }
 
     /// Without a library, it asks only for the command with which most libraries read the slot map.

@@ -11,6 +11,7 @@ struct WhyCommand: AsyncParsableCommand, SourceFlags {
               rcdoctor why "CLUSTERDOWN The cluster is down" 10.0.0.11:7000
               kubectl logs shop-7d9 | rcdoctor why - 10.0.0.11:7000
               rcdoctor why "NOPERM" 10.0.0.11:7000 --as-user shop --library redis-py
+              rcdoctor why slow 10.0.0.11:7000 --for 30s    measures, and says who does it
               rcdoctor why "no failover" night.rcd          any target of scan will do
               rcdoctor why "MOVED 4021 10.0.0.12:7000"      only lists the possible causes
 
@@ -18,7 +19,7 @@ struct WhyCommand: AsyncParsableCommand, SourceFlags {
             you can. The text is not stored, and no address in it is dialled.
 
             Without a message, say: slow, no failover, data lost, replica behind,
-            memory full, or missing messages.
+            memory full, too many connections, stuck jobs, or missing messages.
 
             Exit status: 1 a cause is confirmed, 2 none is.
             """
@@ -27,11 +28,15 @@ struct WhyCommand: AsyncParsableCommand, SourceFlags {
     @OptionGroup(title: "Application") var client: ClientFlags
     @OptionGroup(title: "Connection") var connection: ConnectionFlags
     @OptionGroup var local: LocalFlags
+    @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
     @OptionGroup(title: "Machines") var machineFlags: MachineFlags
     @OptionGroup(title: "Traffic") var trafficFlags: TrafficFlags
     @OptionGroup(title: "Snapshot") var privacy: PrivacyFlags
     @OptionGroup(title: "Report") var flags: ReportFlags
     @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
+
+    @Option(name: .customLong("for"), help: ArgumentHelp("How long to measure the load. Default: 5s.", valueName: "time"))
+    var window: TimeSpan?
 
     @Argument(
         help: ArgumentHelp("The error message or stack trace, a log file, or - for standard input.", valueName: "text")
@@ -48,7 +53,7 @@ struct WhyCommand: AsyncParsableCommand, SourceFlags {
         guard text != "-" || !targets.contains("-") else {
             throw Failure(.usage, "standard input can hold the error or a target, not both. Put one into a file.")
         }
-        try await WhyRun(self, client, flags, ruleFlags).answer(try message(), targets)
+        try await WhyRun(self, client, flags, ruleFlags).answer(try message(), targets, seconds: window?.seconds)
     }
 
     private func message() throws -> String {

@@ -44,7 +44,7 @@ struct WhyRun {
     }
 
     /// Always ends by throwing the exit status.
-    func answer(_ text: String, _ targets: [String]) async throws {
+    func answer(_ text: String, _ targets: [String], seconds: Double? = nil) async throws {
         guard [.terminal, .json].contains(flags.format) else {
             throw Failure(
                 .usage,
@@ -62,7 +62,7 @@ struct WhyRun {
         if hasSource(targets) {
             let rules = try RuleBook(ruleFlags, language: flags.words.language)
             var sources = try await source.sources(targets)
-            sources.client = ClientProbe(complaint)
+            sources.client = ClientProbe(complaint, seconds: seconds)
             let examination = try await ExaminationRun.examine(sources, rules, acceptsSilence: true)
             answer = try Self.answer(inquiry, from: examination)
             reports.result = { try printed(answer, $0) }
@@ -96,7 +96,7 @@ struct WhyRun {
     private func hasSource(_ targets: [String]) -> Bool {
         let connection = source.connection
         return !targets.isEmpty || !source.local.conf.isEmpty || !source.trafficFlags.files.isEmpty
-            || source.machineFlags.kubernetes || connection.port != nil
+            || source.containerFlags.isGiven || connection.port != nil
             || [connection.host, connection.socket, connection.uri].contains { $0 != nil }
     }
 

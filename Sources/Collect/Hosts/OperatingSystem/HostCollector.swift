@@ -72,7 +72,7 @@ package struct HostCollector: Sendable {
         func identity(_ process: LocalProcess) -> Int { process.sockets.min() ?? -process.pid }
         let claims = Dictionary(grouping: found, by: identity)
         guard claims.contains(where: { $0.value.count > 1 }) else { return found }
-        let own = Self.ownAddresses(files)
+        let own = files.ownAddresses
         return found.filter { process in
             guard claims[identity(process)]?.count != 1, let endpoint = Endpoint(process.node) else { return true }
             return endpoint.isOnlyLocal || own.contains(endpoint.host[...])
@@ -83,20 +83,8 @@ package struct HostCollector: Sendable {
     private func isMissingHere(_ nodes: [NodeSample]) -> Bool {
         let missing = nodes.filter { $0.state == .refused }
         guard !missing.isEmpty else { return false }
-        let own = Self.ownAddresses(files)
+        let own = files.ownAddresses
         return missing.contains { $0.endpoint.isOnlyLocal || own.contains($0.endpoint.host[...]) }
-    }
-
-    static func ownAddresses(_ files: FileTree) -> Set<Substring> {
-        // `|-- 10.0.0.2` and below it `/32 host LOCAL`.
-        var own: Set<Substring> = []
-        var address: Substring = ""
-        for line in (files.text("/proc/net/fib_trie") ?? "").split(separator: "\n") {
-            let words = line.split(separator: " ")
-            if words.first == "|--", words.count > 1 { address = words[1] }
-            if words.last == "LOCAL" { own.insert(address) }
-        }
-        return own
     }
 
     /// Finds the process of a node that reports no pid: by process title, or else by its last known pid.
@@ -108,7 +96,7 @@ package struct HostCollector: Sendable {
         }
         let endpoint = node.endpoint
         guard listeners.contains(where: { $0.port == endpoint.port }),
-            endpoint.isOnlyLocal || Self.ownAddresses(files).contains(endpoint.host[...])
+            endpoint.isOnlyLocal || files.ownAddresses.contains(endpoint.host[...])
         else { return known[node.name]?.pid }
         return LocalProcess.titled(endpoint, files) ?? known[node.name]?.pid
     }

@@ -112,7 +112,9 @@ private struct ControlGroup {
                 readSecond(files, "/sys/fs/cgroup" + parts[2])
             } else {
                 for name in parts[1].split(separator: ",") {
-                    readFirst(files, name, "/sys/fs/cgroup/\(name)\(parts[2])")
+                    // A container without a cgroup namespace has its own group mounted at the top.
+                    let (top, own) = ("/sys/fs/cgroup/\(name)", "/sys/fs/cgroup/\(name)\(parts[2])")
+                    readFirst(files, name, files.isRemote && !files.isFolder(own) ? top : own)
                 }
             }
         }

@@ -51,6 +51,10 @@ struct DetailCollector {
             let isRelayed = peer.isOnlyLocal && seen.client?.port != connection.local?.port
             details.isForwarded = isRelayed || seen.server.map { $0 != peer } == true
         }
+        if access.isTunnelled(sample.asked) {
+            // The platform says who has an address of its own network; for any other, a try from here proves nothing.
+            details.isForwarded = sample.nodes?.myself?.endpoint.map { !access.isTunnelled($0) } ?? false
+        }
         sample.details = details
     }
 

@@ -15,6 +15,7 @@ struct PathProbe {
     let access: ClusterAccess
 
     func run(_ nodes: [NodeSample]) async -> [ProbeFact] {
+        let nodes = nodes.filter { !access.isTunnelled($0.endpoint) }
         let times = nodes.compactMap(\.connectMilliseconds).sorted()
         let usual = times.isEmpty ? 0 : times[times.count / 2]
         let doubtful = nodes.filter { Self.isDoubtful($0, usual) }

@@ -21,6 +21,8 @@ package struct LiveSample: Sendable {
     package var rates: [RateFact] = []
     /// What the nodes said about one application.
     package var client = ClientProbe.Sample()
+    /// What has grown over the earlier scans of a watch.
+    package var growth: [GrowthFact] = []
     /// The password that was given for all nodes; memory only.
     package var givenPassword: Secret?
     package var commandLine = ConnectionWords()

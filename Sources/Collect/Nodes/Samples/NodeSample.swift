@@ -9,7 +9,7 @@ package struct NodeSample: Sendable {
     /// Where it was reached.
     package var endpoint: Endpoint
     /// Where it was looked for: a user-supplied name, or an address that another node gave.
-    let asked: Endpoint
+    package let asked: Endpoint
     package var seed: Bool
     package var state: NodeState
     package var detail: String?

@@ -51,7 +51,7 @@ package enum NodeState: String, Sendable {
             switch error.kind {
             case .refused: .refused
             case .connectTimedOut: .timedOut
-            case .hostUnreachable: .unreachable
+            case .hostUnreachable, .noTunnel: .unreachable
             case .unresolvable: .unresolvable
             case .tls: .tls
             case .closedByPeer: .closed

@@ -26,7 +26,7 @@ package enum AddressClaimDerivation: Derivation {
                 -- From outside of the cluster's network a failed try means nothing, unless the peers fail there, too.
                 AND (n.forwarded IS NOT 1 OR p.result IN ('same_node', 'clone') OR EXISTS (
                     SELECT 1 FROM node_view AS v
-                    WHERE v.subject_id = c.id AND v.subject = c.address AND (v.health <> 'ok' OR NOT v.connected)
+                    WHERE v.subject_id = c.id AND (v.health <> 'ok' OR NOT v.connected)
                 ))
             GROUP BY c.id, c.address ORDER BY n.node, c.address
             """

@@ -11,15 +11,16 @@ package enum ConfigDifferenceDerivation: Derivation {
         let nodes = try db.rows(
             """
             SELECT r.node, r.origin, n.flavour, n.version, n.uptime_seconds AS uptime, f.age_seconds AS age,
-                f.complete, f.file
+                f.complete, f.file, p.platform, p.arguments
             FROM runs_from AS r JOIN node AS n ON n.node = r.node
             JOIN config_file AS f ON f.file = r.origin AND f.node = r.node
+            LEFT JOIN pod AS p ON p.node = r.node
             WHERE r.origin IS NOT NULL ORDER BY r.node
             """
         ).compactMap(Subject.init)
         guard !nodes.isEmpty else { return [] }
         let settings = try settings(of: nodes, db)
-        return try nodes.enumerated().flatMap { try differences($1, settings[$0]) + secrets($1, db) }
+        return try nodes.enumerated().flatMap { try (differences($1, settings[$0]) + secrets($1, db)).filter($1.isFromFile) }
     }
 
     /// A running node and its file.
@@ -30,6 +31,13 @@ package enum ConfigDifferenceDerivation: Derivation {
         let isComplete: Bool
         /// Whether the file is older than the process, so its current contents were loaded.
         let wasReadAsIs: Bool?
+        /// Settings that the arguments of its container give; nil if a script starts it, which may give any.
+        let arguments: [Substring]?
+
+        /// Whether the next start takes this setting from the file, or else the file was edited.
+        func isFromFile(_ difference: ConfigDifferenceFact) -> Bool {
+            arguments.map { !$0.contains(difference.name[...]) } ?? (difference.line != nil && wasReadAsIs == nil)
+        }
 
         init?(_ row: Row) {
             guard let flavour = row.text("flavour").flatMap(Flavour.init(rawValue:)),
@@ -38,6 +46,7 @@ package enum ConfigDifferenceDerivation: Derivation {
             node = row["node"]
             origin = row["origin"]
             self.version = version
+            arguments = row.text("platform") == nil ? [] : row.text("arguments")?.split(separator: " ")
             isComplete = row["complete"] == 1
             let uptime: Int? = row["uptime"]
             let age: Int? = row["age"]

@@ -17,6 +17,10 @@ package struct Symptom: Sendable {
         case complaint, library, system, server
     }
 
+    package enum Measurement: String, CaseIterable, Sendable {
+        case load, memory, queues
+    }
+
     package let name: String
     package let title: Wording
     package let kind: Kind
@@ -36,6 +40,8 @@ package struct Symptom: Sendable {
     package let settings: [String]
     /// For how long the nodes are sent PINGs to find pauses, milliseconds.
     package let pingMilliseconds: Int?
+    /// What is measured meanwhile.
+    package let measures: Measurement?
     /// Whole messages that must be recognized as this symptom.
     package let examples: [String]
     package let source: RuleSource
@@ -67,6 +73,8 @@ package struct Candidate: Sendable {
     package let aboutRole: Role?
     /// What decides it while it is open.
     package let check: Wording
+    /// The whole answer in a sentence, from the row of the query that confirms it.
+    package let summary: Wording?
     /// What to do once it is confirmed without a finding.
     package let fix: Wording?
     /// Keys of `ClientLibrary.options` that bear on it.

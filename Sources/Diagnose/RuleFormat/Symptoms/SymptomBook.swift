@@ -57,7 +57,7 @@ package struct SymptomBook: Sendable {
 
     private static func symptom(_ name: String, _ node: Node, _ context: YAMLContext) -> Symptom? {
         let known = [
-            "title", "kind", "error", "texts", "words", "tells", "candidates", "proves", "settings", "ping", "examples",
+            "title", "kind", "error", "texts", "words", "tells", "candidates", "proves", "settings", "ping", "measure", "examples",
         ]
         guard let map = YAMLMapping(node, context, known: known) else { return nil }
         _ = map.required("candidates")
@@ -73,6 +73,7 @@ package struct SymptomBook: Sendable {
             proves: map.strings("proves"),
             settings: map.strings("settings"),
             pingMilliseconds: map.milliseconds("ping").map { min(max($0, 0), 60_000) },
+            measures: map.node("measure") == nil ? nil : map.choice("measure", Symptom.Measurement.self),
             examples: map.strings("examples"),
             source: context.source
         )
@@ -81,7 +82,7 @@ package struct SymptomBook: Sendable {
     private static func candidate(_ name: String, _ node: Node, _ context: YAMLContext) -> Candidate? {
         let known = [
             "title", "confirmed_by", "suggested_by", "ruled_out_by", "about_address", "about_role", "check", "fix",
-            "options",
+            "summary", "options",
         ]
         guard let map = YAMLMapping(node, context, path: name, known: known) else { return nil }
         return Candidate(
@@ -93,6 +94,7 @@ package struct SymptomBook: Sendable {
             isAboutAddress: map.flag("about_address") ?? false,
             aboutRole: map.node("about_role") == nil ? nil : map.choice("about_role", Candidate.Role.self),
             check: wording(map.required("check"), map.path("check"), context) ?? Wording(),
+            summary: wording(map.node("summary"), map.path("summary"), context),
             fix: wording(map.node("fix"), map.path("fix"), context),
             options: map.strings("options"),
             source: context.source

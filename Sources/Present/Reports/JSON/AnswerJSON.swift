@@ -39,6 +39,7 @@ extension JSONReport {
             "evidence": .array(cause.evidence.map { ["source": .string($0.source), "text": .string($0.text)] }),
             "findings": .strings(cause.findings.map(\.id)), "check": .string(cause.check),
             "fix": text(cause.status == .confirmed ? cause.fix : nil), "options": .strings(cause.options),
+            "summary": text(cause.summary),
         ]
     }
 

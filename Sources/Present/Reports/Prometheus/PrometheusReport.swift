@@ -1,3 +1,4 @@
+import Facts
 import Diagnosis
 import Foundation
 import RuleFormat
@@ -52,12 +53,23 @@ package struct PrometheusReport {
             Severity.allCases.map { ([("severity", $0.rawValue)], Double(diagnosis.count($0))) }
         )
         page.gauge("rcdoctor_finding", "Findings of a rule on a node.", findings)
+        if !secondsLeft.isEmpty {
+            page.gauge("rcdoctor_seconds_left", "Time until steadily growing memory or connections reach their limit.", secondsLeft)
+        }
         page.gauge("rcdoctor_rules", "Rules by outcome.", rules)
         page.gauge(
             "rcdoctor_rule_status",
             "1 for each rule's outcome.",
             diagnosis.outcomes.map { ([("rule", $0.rule.id), ("status", Self.status($0))], 1) }
         )
+    }
+
+    /// Of the findings that have such a column.
+    private var secondsLeft: [MetricPage.Sample] {
+        report.diagnosis.open.compactMap { finding in
+            guard let seconds = finding.row["seconds_left"]?.integer, let resource = finding.row["resource"]?.text else { return nil }
+            return ([("node", String((finding.nodes.first ?? "").prefix(Self.longestLabel))), ("resource", resource)], Double(seconds))
+        }
     }
 
     /// Caps label length, to protect the metrics store.

@@ -183,7 +183,6 @@ package struct TerminalReport {
             report.isOfFiles
             ? TerminalText.clean(report.repairCommand)
             : TerminalText.clean((["rcdoctor fix"] + report.repairOptions).joined(separator: " "))
-                + (report.hasMachines ? " --ssh" : "")
         let note = style.either("show the repair plan, changes nothing", "显示修复计划，不做任何改动")
         // The note is a comment, so that the line runs as it is printed.
         let line = "\(label)\(fix)        # \(note)"

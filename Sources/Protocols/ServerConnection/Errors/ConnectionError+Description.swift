@@ -35,6 +35,7 @@ extension ConnectionError: CustomStringConvertible {
             "could not be asked: this process can't open more files. Raise the limit with ulimit -n."
         case .cancelled: "was only partly queried: interrupted."
         case .alreadyClosed: "can no longer be queried: the connection was closed. Connect again."
+        case .noTunnel(let reason): "can't be reached: \(reason)"
         case .other(let text): "could not be asked: \(text)."
         }
     }

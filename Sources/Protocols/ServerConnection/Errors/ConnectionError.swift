@@ -8,6 +8,8 @@ package struct ConnectionError: Error, Sendable {
         /// No answer to the connection attempt: host down, packets dropped, or frozen with a full accept queue.
         case connectTimedOut
         case hostUnreachable
+        /// Kubernetes or Docker offers no way to it; with a sentence that says why.
+        case noTunnel(String)
         /// The name has no address (of the family asked for).
         case unresolvable(host: String)
         case tls(TLSFault)

@@ -17,13 +17,16 @@ struct AdviceGate {
     func fitted(_ advice: String, _ finding: Finding?) -> String {
         var lines = warnings(finding)
         var hasClient = false
+        let platform = ContainerAdvice(about: finding?.nodes ?? [], examination)
         for line in advice.split(separator: "\n", omittingEmptySubsequences: false).map(String.init) {
             guard line.hasPrefix("  ") else {
                 lines.append(line)
                 continue
             }
-            let (command, verdict) = command(String(line.dropFirst(2)), finding)
-            hasClient = hasClient || command.contains("redis-cli")
+            let (plain, verdict) = command(String(line.dropFirst(2)), finding)
+            let command = platform?.fitted(plain) ?? plain
+            if command != plain, lines.last == "  " + command { continue }
+            hasClient = hasClient || command.contains("redis-cli") && platform == nil
             // Nobody saves a copy for a command that is run by hand.
             guard verdict.mayLose || !verdict.endangered.isEmpty else {
                 lines.append("  " + command)
@@ -73,7 +76,8 @@ struct AdviceGate {
         let words = ArgumentSplitter.words(command) ?? []
         let options = examination.sample.commandLine
         if words.first == "rcdoctor", ["scan", "fix", "keys"].contains(words.dropFirst().first) {
-            return (([command] + options.options + options.ownOptions).joined(separator: " ") + remark, Gate.Verdict())
+            let own = options.ownOptions.filter { $0 != "--ssh" || !words.contains($0) }
+            return (([command] + options.options + own).joined(separator: " ") + remark, Gate.Verdict())
         }
         if words.first == "redis-server"
             || words.first == "systemctl" && !Set(words).isDisjoint(with: ["start", "--now"])

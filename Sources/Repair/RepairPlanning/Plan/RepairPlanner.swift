@@ -1,3 +1,4 @@
+import Hosts
 import ClusterModel
 import Derivations
 import Diagnosis
@@ -286,8 +287,23 @@ package struct RepairPlanner: Sendable {
         return result.compactMap { $0 }
     }
 
+    /// rcdoctor never writes to a platform: it skips a rewrite that can't last, and says what to change instead.
+    private static func patchContainers(_ plan: inout RepairPlan, _ examination: Examination) {
+        guard !examination.machines.containers.isEmpty else { return }
+        for (node, steps) in Dictionary(grouping: plan.steps, by: \.node).sorted(by: { $0.key < $1.key }) {
+            guard let origin = SettingOrigin(of: node, examination),
+                let rewrite = steps.last(where: { $0.action == .rewriteConfig })
+            else { continue }
+            if !origin.isRewritable { plan.steps.removeAll { $0.node == node && $0.action == .rewriteConfig } }
+            let settings = steps.compactMap { if case .set(let name, let value) = $0.action { (name: name, value: value) } else { nil } }
+            guard let text = origin.patch(settings), !plan.advice.contains(where: { $0.text == text }) else { continue }
+            plan.advice.append(RepairPlan.Advice(rule: rewrite.rule, finding: rewrite.findings.first ?? "", text: text))
+        }
+    }
+
     /// CONFIG REWRITE needs a config file, and erases the edits in it that wait for a restart.
     static func dropRewrites(_ plan: inout RepairPlan, _ examination: Examination) {
+        patchContainers(&plan, examination)
         let rewrites = plan.steps.filter { $0.action == .rewriteConfig }
         guard !rewrites.isEmpty else { return }
         let fileless = rewrites.filter { examination.member($0.node)?.info?["config_file"]?.isEmpty == true }

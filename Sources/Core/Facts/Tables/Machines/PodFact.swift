@@ -1,12 +1,12 @@
-/// The pod of a node, according to Kubernetes.
+/// The pod of a node according to Kubernetes, or its container according to Docker.
 package struct PodFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
-    /// Address of the node.
+    /// Address of the node; the name and port of a container that has none, and is no known member.
     package var node: String
-    /// Name of the pod.
+    /// Name of the pod or the Docker container.
     package var pod: String
-    /// Its namespace.
+    /// Its namespace or Compose project; empty for a container without a project.
     package var namespace: String
     /// Machine that it runs on.
     package var machine: String?
@@ -20,4 +20,36 @@ package struct PodFact: Fact {
     package var exitCode: Int?
     /// Seconds since then.
     package var ageSeconds: Int?
+    /// kubernetes or docker; NULL if the row is from pasted text, which may show only some of the pods.
+    package var platform: String?
+    /// running, paused, waiting (the platform keeps trying to start it) or exited.
+    package var state: String?
+    /// 1 if it is ready, or its health check passes.
+    package var ready: Bool?
+    /// Why it does not run: CrashLoopBackOff, ImagePullBackOff, Unschedulable, FailedMount and so on.
+    package var waiting: String?
+    /// The platform's explanation of that.
+    package var detail: String?
+    /// Memory limit of the container, bytes.
+    package var memoryLimit: Int?
+    /// CPU limit of the container, percent of one CPU.
+    package var processorLimit: Int?
+    /// The probe that has failed: liveness, startup, readiness, or health for Docker's check.
+    package var probe: String?
+    /// What that probe printed.
+    package var probeText: String?
+    /// Seconds since it last failed.
+    package var probeAgeSeconds: Int?
+    /// How often the container was killed for a failed probe, as far as events are kept.
+    package var probeKills: Int?
+    /// Name of its StatefulSet, Deployment or compose service.
+    package var workload: String?
+    /// Pods that the workload wants.
+    package var wantedPods: Int?
+    /// Pods of the workload that are ready.
+    package var readyPods: Int?
+    /// Pods beyond the wanted number that have left their volume claims.
+    package var spareClaims: Int?
+    /// Names of the settings in the server's arguments, separated by spaces; NULL if a script starts it.
+    package var arguments: String?
 }

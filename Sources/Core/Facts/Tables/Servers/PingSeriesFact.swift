@@ -16,4 +16,14 @@ package struct PingSeriesFact: Fact {
     package var pauses: Int
     /// Length of the series, milliseconds.
     package var windowMilliseconds: Int  // window_ms
+    /// How many replies took much longer than usual, and at least 20 ms.
+    package var stalls: Int?
+    /// Their median time, milliseconds.
+    package var stallMilliseconds: Int?  // stall_ms
+    /// Their total time, milliseconds.
+    package var stalledMilliseconds: Int?  // stalled_ms
+    /// How long the main thread worked meanwhile, milliseconds; NULL if the load was not measured.
+    package var busyMilliseconds: Int?  // busy_ms
+    /// Commands of other clients meanwhile.
+    package var commands: Int?
 }

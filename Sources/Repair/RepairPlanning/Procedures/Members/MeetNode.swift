@@ -80,8 +80,14 @@ struct MeetNode: Procedure {
         _ finding: Finding,
         _ examination: Examination
     ) -> ProcedureResult {
-        let misled = others.filter { other in
+        var misled = others.filter { other in
             other.nodes?[id].map { !$0.isHeard || $0.endpoint != examination.address(of: node, for: other) } ?? false
+        }
+        // A node learns its own address only from a MEET, and sends clients to the old one until then.
+        if misled.isEmpty, let other = others.first, let own = node.nodes?.myself?.endpoint,
+            own != examination.address(of: node, for: other)
+        {
+            misled = [other]
         }
         var result = meet(finding, node, id, from: Array(misled.prefix(others.count < 16 ? .max : 1)), examination)
         for index in result.steps.indices {

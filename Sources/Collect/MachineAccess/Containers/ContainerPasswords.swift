@@ -1,0 +1,74 @@
+import ClusterModel
+import Foundation
+
+/// Takes the password of a server from where its container gets it.
+actor ContainerPasswords {
+    struct Found: Sendable {
+        let password: Secret
+        /// Where it is from, such as "the Secret redis, key password".
+        let origin: String
+    }
+
+    /// The variables of Bitnami's images and of most charts.
+    private static let usualVariables = ["REDIS_PASSWORD", "VALKEY_PASSWORD", "REDISCLI_AUTH", "AUTH"]
+
+    private let kubernetes: Kubernetes?
+    private var sources: [ContainerStart.Source: Result<[String: Secret], ContainerError>] = [:]
+
+    init(_ kubernetes: Kubernetes?) { self.kubernetes = kubernetes }
+
+    /// Nil if nothing gives it one; throws if something does that can't be read.
+    func find(_ container: ServerContainer) async throws(ContainerError) -> Found? {
+        let start = container.start
+        if let name = start.variable(of: "requirepass") { return try await variable(name, container) }
+        if let text = start.literal(of: "requirepass") { return Found(password: Secret(text), origin: "its arguments") }
+        if let path = start.configFile, let file = try? await file(path, container),
+            let line = file.password.reveal().split(whereSeparator: \.isNewline).last(where: { $0.lowercased().hasPrefix("requirepass ") }),
+            let words = ArgumentSplitter.words(String(line)), words.count == 2
+        {
+            return Found(password: Secret(words[1]), origin: file.origin)
+        }
+        // A server that is started directly reads no variable.
+        guard start.settingNames == nil else { return nil }
+        for name in (container.isSentinel ? ["REDIS_SENTINEL_PASSWORD", "VALKEY_SENTINEL_PASSWORD"] : []) + Self.usualVariables {
+            if case .text(let path) = start.variables[name + "_FILE"], let found = try await file(path.reveal(), container) {
+                return Found(password: Secret(found.password.reveal().trimmingCharacters(in: .newlines)), origin: found.origin)
+            }
+            if let found = try await variable(name, container) { return found }
+        }
+        return nil
+    }
+
+    private func variable(_ name: String, _ container: ServerContainer) async throws(ContainerError) -> Found? {
+        switch container.start.variables[name] {
+        case .text(let value): return Found(password: value, origin: "its variable \(name)")
+        case .entry(let source, let key): return try await entry(key, of: source)
+        case nil:
+            for source in container.start.variableSources.reversed() {
+                if let found = try await entry(name, of: source) { return found }
+            }
+            return nil
+        }
+    }
+
+    private func file(_ path: String, _ container: ServerContainer) async throws(ContainerError) -> Found? {
+        if let mount = container.start.mount(of: path), let source = mount.source {
+            return try await entry(mount.key(of: path), of: source)
+        }
+        guard container.state == .running else { return nil }
+        let bytes = try await ContainerTool.output(of: container.exec() + ["cat", path])
+        return Found(password: Secret(String(decoding: bytes, as: UTF8.self)), origin: "its file \(path)")
+    }
+
+    private func entry(_ key: String, of source: ContainerStart.Source) async throws(ContainerError) -> Found? {
+        let origin = "the \(source.kind) \(source.name), key \(key)"
+        if sources[source] == nil {
+            do {
+                sources[source] = .success(try await kubernetes?.entries(of: source) ?? [:])
+            } catch {
+                sources[source] = .failure(ContainerError("the password is in \(origin): \(error) Or set REDISCLI_AUTH."))
+            }
+        }
+        return try sources[source]?.get()[key].map { Found(password: $0, origin: origin) }
+    }
+}

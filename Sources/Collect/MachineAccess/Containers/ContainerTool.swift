@@ -1,0 +1,88 @@
+import Foundation
+import Platform
+
+/// Why Kubernetes or Docker could not be asked; a sentence that says what is needed.
+package struct ContainerError: Error, CustomStringConvertible, Sendable {
+    package let description: String
+    /// The operator has to choose; nothing is broken.
+    package var isUsage = false
+
+    init(_ description: String, isUsage: Bool = false) {
+        self.description = description
+        self.isUsage = isUsage
+    }
+
+    /// Why no shell could be started in a container, from the last words of `kubectl exec` or `docker exec`.
+    package init(ofShell words: String) {
+        let isMissing = words.contains("executable file not found") || words.contains("failed to start exec")
+        self.init(isMissing ? "its image has no sh." : ContainerTool.sentence("exec", words))
+    }
+}
+
+/// Calls of kubectl and docker.
+enum ContainerTool {
+    /// Throws only if the program can't be started.
+    static func run(_ command: [String], joinsErrors: Bool = false) async throws(ContainerError) -> ToolOutput {
+        do {
+            return try await ToolOutput.of(command, within: .seconds(30), joinsErrors: joinsErrors)
+        } catch {
+            throw ContainerError("\(command[0]) can't be started (\(error)). Install it, or add its folder to PATH.")
+        }
+    }
+
+    /// The output of a call that succeeds.
+    static func output(of command: [String]) async throws(ContainerError) -> [UInt8] {
+        let result = try await run(command)
+        guard result.status == 0 else { throw error(command[0], result) }
+        return result.output
+    }
+
+    static func error(_ program: String, _ result: ToolOutput) -> ContainerError {
+        guard result.status != nil else {
+            return ContainerError("\(program) gave no answer within 30 s. Check its context and your network.")
+        }
+        return ContainerError(sentence(program, result.errors))
+    }
+
+    /// The last thing that a program has said, with what is needed.
+    static func sentence(_ program: String, _ errors: String) -> String {
+        let line = errors.split(whereSeparator: \.isNewline).last { !$0.hasPrefix("command terminated") } ?? "it failed"
+        if let denied = line.firstMatch(of: /cannot (\w+) resource "([\w\/]+)"/) {
+            let place = line.firstMatch(of: /in the namespace "([^"]+)"/).map { " in the namespace \($0.1)" } ?? ""
+            return "your Kubernetes user needs the permission to \(denied.1) \(denied.2)\(place)."
+        }
+        let advice =
+            if line.contains("context") {
+                " Choose one with --context; \(program == "docker" ? "docker context ls" : "kubectl config get-contexts") lists them."
+            } else if line.contains("docker.sock") && line.contains("permission denied") {
+                " Run rcdoctor as a member of the group docker."
+            } else { "" }
+        return "\(program): \(line.prefix(300).trimmingCharacters(in: ["."])).\(advice)"
+    }
+
+    static func decode<Value: Decodable>(_ type: Value.Type, _ bytes: [UInt8], from program: String, with decoder: JSONDecoder = JSONDecoder()) throws(ContainerError) -> Value {
+        do {
+            return try decoder.decode(type, from: Data(bytes))
+        } catch {
+            // The error of the decoder may quote a password.
+            throw ContainerError("\(program) printed JSON that rcdoctor can't read. Please report its version.")
+        }
+    }
+
+    /// RFC 3339 in UTC, with any number of decimals; nil for Go's zero time.
+    static func date(_ text: String?) -> Date? {
+        guard let text, !text.hasPrefix("0001") else { return nil }
+        return try? Date(text.prefix(19) + "Z", strategy: .iso8601)
+    }
+}
+
+/// The containers with servers at one moment.
+struct ContainerList: Sendable {
+    var containers: [ServerContainer] = []
+    /// The names of those that the operator has selected; nil without a selection.
+    var selected: Set<String>?
+    /// Of clients, too.
+    var hostNames: [String: String] = [:]
+    /// What could not be asked, as sentences.
+    var gaps: [String] = []
+}

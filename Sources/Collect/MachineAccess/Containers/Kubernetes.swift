@@ -1,0 +1,198 @@
+import Platform
+import ClusterModel
+import Foundation
+
+/// The servers in one namespace, asked with the operator's kubectl.
+struct Kubernetes: Sendable {
+    /// kubectl with the options for context and namespace.
+    let tool: [String]
+    let selector: String?
+
+    /// Each of these is optional but the pods: kubectl lists what it may, and names the rest.
+    private static let kinds = "pods,services,statefulsets,deployments,persistentvolumeclaims,events"
+    /// Labels that the parts of one installation share, the most telling first.
+    private static let setLabels = ["app.kubernetes.io/instance", "release", "app.kubernetes.io/part-of", "app"]
+
+    func list() async throws(ContainerError) -> ContainerList {
+        let result = try await ContainerTool.run(tool + ["get", Self.kinds, "-o", "json"])
+        let objects = result.output.isEmpty ? [] : try ContainerTool.decode(KubernetesObject.List.self, result.output, from: "kubectl").items
+        let errors = result.errors.split(whereSeparator: \.isNewline).filter { $0.hasPrefix("Error") }
+        if result.status != 0, !objects.contains(where: { $0.kind == "Pod" }) {
+            guard let line = errors.first else { throw ContainerTool.error("kubectl", result) }
+            throw ContainerError(ContainerTool.sentence("kubectl", String(line)))
+        }
+        var list = ContainerList(containers: containers(in: objects))
+        for pod in objects where pod.status?.phase == "Running" && pod.spec?.hostNetwork != true {
+            if let address = pod.status?.podIP { list.hostNames[address] = pod.metadata.name }
+        }
+        list.gaps = errors.map { ContainerTool.sentence("kubectl", String($0)) }
+        if let selector {
+            let names = try await ContainerTool.output(of: tool + ["get", "pods", "-l", selector, "-o", "name"])
+            let lines = String(decoding: names, as: UTF8.self).split(whereSeparator: \.isNewline)
+            list.selected = Set(lines.map { String($0.trimmingPrefix("pod/")) })
+        }
+        return list
+    }
+
+    func containers(in objects: [KubernetesObject]) -> [ServerContainer] {
+        let kinds = Dictionary(grouping: objects) { $0.kind ?? "" }
+        let pods = kinds["Pod"] ?? []
+        let events = Dictionary(grouping: kinds["Event"] ?? []) { $0.involvedObject?.uid ?? "" }
+        let services = (kinds["Service"] ?? []).map { service in
+            let selector = service.spec?.selector?.labels ?? [:]
+            let chosen = pods.filter { pod in !selector.isEmpty && selector.allSatisfy { pod.metadata.labels?[$0] == $1 } }
+            return (service: service, pods: chosen.map(\.metadata.name))
+        }
+        return pods.filter { $0.metadata.ownerReferences?.first?.kind != "Job" }.flatMap { pod in
+            (pod.spec?.containers ?? []).enumerated().compactMap { position, spec -> ServerContainer? in
+                let start = Self.start(of: spec, pod.spec?.volumes ?? [])
+                guard start.isServer(image: spec.image ?? "", name: spec.name) else { return nil }
+                var container = ServerContainer(
+                    platform: .kubernetes,
+                    name: pod.metadata.name,
+                    namespace: pod.metadata.namespace ?? "default",
+                    tool: tool,
+                    container: spec.name,
+                    position: position,
+                    start: start
+                )
+                container.isSentinel = start.isSentinel(names: [spec.name, spec.image ?? ""])
+                container.port = start.port(declared: spec.ports?.map(\.containerPort) ?? [], isSentinel: container.isSentinel)
+                container.machine = pod.spec?.nodeName
+                container.memoryLimit = spec.resources?.limits?["memory"].flatMap(Self.quantity).map { Int($0) }
+                container.processorLimit = spec.resources?.limits?["cpu"].flatMap(Self.quantity).map { Int(($0 * 100).rounded()) }
+                let own = services.filter { $0.pods == [pod.metadata.name] }.map(\.service)
+                container.serviceAddresses = own.compactMap(\.spec?.clusterIP).filter { $0 != "None" }
+                container.names = own.map(\.metadata.name) + [pod.spec?.hostname].compactMap(\.self)
+                Self.addWorkload(of: pod, kinds, to: &container)
+                Self.addStatus(pod.status, to: &container)
+                container.instance = "\(pod.metadata.uid ?? "") \(container.restarts)"
+                Self.addEvents(events[pod.metadata.uid ?? "none"] ?? [], to: &container)
+                return container
+            }
+        }
+    }
+
+    /// The entries of a ConfigMap or a Secret.
+    func entries(of source: ContainerStart.Source) async throws(ContainerError) -> [String: Secret] {
+        struct Object: Decodable { let data: [String: String]? }
+        let output = try await ContainerTool.output(of: tool + ["get", "\(source.kind)/\(source.name)", "-o", "json"])
+        return try ContainerTool.decode(Object.self, output, from: "kubectl").data?.compactMapValues { text in
+            source.kind == "Secret" ? Data(base64Encoded: text).map { Secret(String(decoding: $0, as: UTF8.self)) } : Secret(text)
+        } ?? [:]
+    }
+
+    private static func start(of spec: KubernetesObject.Container, _ volumes: [KubernetesObject.Volume]) -> ContainerStart {
+        func source(_ kind: String, _ name: String?) -> ContainerStart.Source? { name.map { .init(kind: kind, name: $0) } }
+        var start = ContainerStart(command: ((spec.command ?? []) + (spec.args ?? [])).map { Secret($0) })
+        start.argumentList = spec.args != nil ? "args" : spec.command != nil ? "command" : nil
+        for variable in spec.env ?? [] {
+            let (secret, map) = (variable.valueFrom?.secretKeyRef, variable.valueFrom?.configMapKeyRef)
+            if let source = source("Secret", secret?.name) ?? source("ConfigMap", map?.name), let key = (secret ?? map)?.key {
+                start.variables[variable.name] = .entry(source, key: key)
+            } else if let value = variable.value {
+                start.variables[variable.name] = .text(Secret(value))
+            }
+        }
+        start.variableSources = (spec.envFrom ?? []).compactMap {
+            source("Secret", $0.secretRef?.name) ?? source("ConfigMap", $0.configMapRef?.name)
+        }
+        start.mounts = (spec.volumeMounts ?? []).map { entry in
+            let volume = volumes.first { $0.name == entry.name }
+            var mount = ContainerStart.Mount(target: entry.mountPath.hasSuffix("/") ? String(entry.mountPath.dropLast()) : entry.mountPath)
+            mount.isLasting = (volume?.persistentVolumeClaim ?? volume?.hostPath) != nil && entry.readOnly != true
+            mount.source = source("Secret", volume?.secret?.secretName) ?? source("ConfigMap", volume?.configMap?.name)
+            for item in (volume?.secret ?? volume?.configMap)?.items ?? [] { mount.keys[item.path] = item.key }
+            if let file = entry.subPath, mount.source != nil { mount.keys = ["": mount.keys[file] ?? file] }
+            return mount
+        }
+        return start
+    }
+
+    private static func addWorkload(
+        of pod: KubernetesObject,
+        _ kinds: [String: [KubernetesObject]],
+        to container: inout ServerContainer
+    ) {
+        let labels = pod.metadata.labels ?? [:]
+        let label = setLabels.first { labels[$0] != nil } ?? labels.keys.sorted().first
+        container.selection = label.map { "-l \($0)=\(labels[$0] ?? "")" } ?? ""
+        guard let owner = pod.metadata.ownerReferences?.first, var kind = owner.kind, var name = owner.name else { return }
+        if kind == "ReplicaSet", let hash = labels["pod-template-hash"], name.hasSuffix("-" + hash) {
+            (kind, name) = ("Deployment", String(name.dropLast(hash.count + 1)))
+        }
+        var workload = ServerContainer.Workload(kind: kind, name: name)
+        let object = kinds[kind]?.first { $0.metadata.name == name }
+        let isBuiltIn = ["StatefulSet", "Deployment", "ReplicaSet", "DaemonSet"].contains(kind)
+        if let resource = isBuiltIn ? object?.metadata.ownerReferences?.first : owner {
+            workload.manager = "\(resource.kind ?? "") \(resource.name ?? "")"
+        } else if let release = object?.metadata.annotations?["meta.helm.sh/release-name"] {
+            workload.manager = "Helm release \(release)"
+        }
+        workload.wanted = object?.spec?.replicas
+        workload.ready = object.map { $0.status?.readyReplicas ?? 0 }
+        if kind == "StatefulSet", let wanted = workload.wanted, let claims = kinds["PersistentVolumeClaim"] {
+            // A claim is named TEMPLATE-STATEFULSET-ORDINAL, and outlives its pod.
+            let ordinals = claims.compactMap { claim in
+                claim.metadata.name.ranges(of: "-\(name)-").last.flatMap { Int(claim.metadata.name[$0.upperBound...]) }
+            }
+            workload.spareClaims = Set(ordinals.filter { $0 >= wanted }).count
+        }
+        container.workload = workload
+    }
+
+    private static func addStatus(_ pod: KubernetesObject.Status?, to container: inout ServerContainer) {
+        let status = pod?.containerStatuses?.first { $0.name == container.container }
+        let isOver = ["Failed", "Succeeded"].contains(pod?.phase)
+        // The address of a pod that has ended is free for others.
+        container.addresses = isOver ? [] : pod?.podIPs?.map(\.ip) ?? [pod?.podIP].compactMap(\.self)
+        container.state = isOver ? .exited : status?.state?.running != nil ? .running : .waiting
+        container.isReady = status?.ready
+        container.restarts = status?.restartCount ?? 0
+        if let end = status?.state?.terminated ?? status?.lastState?.terminated {
+            container.exit = .init(reason: end.reason, code: end.exitCode, time: ContainerTool.date(end.finishedAt))
+        }
+        guard container.state != .running else { return }
+        let unscheduled = pod?.conditions?.first { $0.type == "PodScheduled" && $0.status == "False" }
+        let waiting = status?.state?.waiting
+        (container.waitingReason, container.waitingDetail) =
+            (pod?.reason ?? unscheduled?.reason ?? waiting?.reason, pod?.message ?? unscheduled?.message ?? waiting?.message)
+        if let step = pod?.initContainerStatuses?.first(where: { $0.ready != true && $0.state?.running == nil }) {
+            let code = (step.state?.terminated ?? step.lastState?.terminated)?.exitCode
+            container.waitingReason = "Init:" + (code == nil ? step.state?.waiting?.reason ?? "Waiting" : "Error")
+            container.waitingDetail = "the init container \(step.name) " + (code.map { "exited with code \($0)" } ?? "has not run")
+        }
+    }
+
+    private static func addEvents(_ all: [KubernetesObject], to container: inout ServerContainer) {
+        func time(_ event: KubernetesObject) -> String { event.lastTimestamp ?? event.eventTime ?? "" }
+        let part = "{\(container.container)}"
+        let events = all.filter { $0.involvedObject?.fieldPath?.hasSuffix(part) != false }.sorted { time($0) < time($1) }
+        // A volume that can't be mounted shows only in events.
+        if container.state == .waiting, container.waitingDetail == nil, container.exit == nil,
+            let warning = events.last(where: { $0.type == "Warning" && $0.reason != "FailedScheduling" })
+        {
+            (container.waitingReason, container.waitingDetail) = (warning.reason, warning.message)
+        }
+        let kills = events.filter { $0.reason == "Killing" && $0.message?.contains(" probe") == true }
+        let fatal = kills.last?.message?.firstMatch(of: /failed (\w+) probe/).map { String($0.1) }
+        let failure = events.last { $0.reason == "Unhealthy" && $0.message?.lowercased().hasPrefix(fatal ?? "") == true }
+        guard let failure, let match = failure.message?.wholeMatch(of: /(?s)(\w+) probe \w+[^:]*: ?(.*)/) else { return }
+        container.probe = .init(
+            kind: match.1.lowercased(),
+            output: String(match.2),
+            time: ContainerTool.date(time(failure)),
+            kills: kills.reduce(0) { $0.plus($1.count ?? 1) }
+        )
+    }
+
+    /// A resource quantity such as `128Mi` or `100m`.
+    static func quantity(_ text: String) -> Double? {
+        let digits = text.prefix { $0.isNumber || $0 == "." }
+        let factors: [Substring: Double] = [
+            "": 1, "m": 1e-3, "k": 1e3, "M": 1e6, "G": 1e9, "T": 1e12, "Ki": 0x1p10, "Mi": 0x1p20, "Gi": 0x1p30, "Ti": 0x1p40,
+        ]
+        guard let number = Double(digits), let factor = factors[text.dropFirst(digits.count)] else { return nil }
+        return number * factor < 1e16 ? number * factor : nil
+    }
+}

@@ -1,0 +1,109 @@
+/// The fields that are read of pods, Services, workloads, claims and events, as `kubectl get -o json` prints them.
+///
+/// One type for all kinds, since one list holds them all. Source: the reference of the Kubernetes API, 1.34.
+struct KubernetesObject: Decodable {
+    struct List: Decodable {
+        let items: [KubernetesObject]
+    }
+
+    struct Metadata: Decodable {
+        let name: String
+        let namespace, uid: String?
+        let labels, annotations: [String: String]?
+        let ownerReferences: [Reference]?
+    }
+
+    struct Reference: Decodable {
+        let kind, name, key, uid, fieldPath: String?
+    }
+
+    struct Spec: Decodable {
+        let nodeName, hostname, subdomain, clusterIP: String?
+        let containers: [Container]?
+        let volumes: [Volume]?
+        let replicas: Int?
+        let hostNetwork: Bool?
+        let selector: Selector?
+    }
+
+    /// The labels that a Service selects; none for the selector of a workload, which has another form.
+    struct Selector: Decodable {
+        let labels: [String: String]
+
+        init(from decoder: any Decoder) { labels = (try? [String: String](from: decoder)) ?? [:] }
+    }
+
+    struct Container: Decodable {
+        struct Port: Decodable { let containerPort: Int }
+        struct Resources: Decodable { let limits: [String: String]? }
+        struct VariableSource: Decodable { let secretRef, configMapRef, secretKeyRef, configMapKeyRef: Reference? }
+
+        struct Variable: Decodable {
+            let name: String
+            let value: String?
+            let valueFrom: VariableSource?
+        }
+
+        struct Mount: Decodable {
+            let name, mountPath: String
+            let subPath: String?
+            let readOnly: Bool?
+        }
+
+        let name: String
+        let image: String?
+        let command, args: [String]?
+        let ports: [Port]?
+        let env: [Variable]?
+        let envFrom: [VariableSource]?
+        let resources: Resources?
+        let volumeMounts: [Mount]?
+    }
+
+    struct Volume: Decodable {
+        struct Item: Decodable { let key, path: String }
+
+        struct Source: Decodable {
+            let name, secretName: String?
+            let items: [Item]?
+        }
+
+        let name: String
+        let configMap, secret, persistentVolumeClaim, hostPath: Source?
+    }
+
+    struct Status: Decodable {
+        struct Address: Decodable { let ip: String }
+        struct Condition: Decodable { let type, status, reason, message: String? }
+
+        let phase, podIP, reason, message: String?
+        let podIPs: [Address]?
+        let conditions: [Condition]?
+        let containerStatuses, initContainerStatuses: [ContainerStatus]?
+        let readyReplicas: Int?
+    }
+
+    struct ContainerStatus: Decodable {
+        struct State: Decodable { let waiting, running, terminated: Detail? }
+
+        struct Detail: Decodable {
+            let reason, message, finishedAt: String?
+            let exitCode: Int?
+        }
+
+        let name: String
+        let restartCount: Int?
+        let ready: Bool?
+        let state, lastState: State?
+    }
+
+    let kind: String?
+    let metadata: Metadata
+    let spec: Spec?
+    let status: Status?
+
+    // Of an event.
+    let involvedObject: Reference?
+    let type, reason, message, lastTimestamp, eventTime: String?
+    let count: Int?
+}

@@ -1,0 +1,153 @@
+package import ClusterModel
+package import Facts
+import Foundation
+
+/// A container that runs a server or a Sentinel, as Kubernetes or Docker describes it.
+package struct ServerContainer: Sendable, Equatable {
+    package enum Platform: String, Sendable {
+        case kubernetes, docker
+    }
+
+    package enum State: String, Sendable {
+        case running, paused
+        /// The platform is going to start it, or keeps trying to.
+        case waiting
+        case exited
+    }
+
+    /// How its last run ended.
+    struct Exit: Equatable {
+        var reason: String?
+        var code: Int?
+        var time: Date?
+    }
+
+    /// The latest failure of a probe or a health check.
+    struct ProbeFailure: Equatable {
+        /// liveness, startup, readiness or health.
+        var kind: String
+        var output: String
+        var time: Date?
+        /// How often the container was killed for it.
+        var kills = 0
+    }
+
+    /// What creates the container anew: a StatefulSet, a Deployment, or a service of a compose file.
+    package struct Workload: Sendable, Equatable {
+        package var kind: String
+        package var name: String
+        /// The compose file.
+        package var file: String?
+        /// What would undo an edit by hand, such as "Helm release shop".
+        package var manager: String?
+        var wanted: Int?
+        var ready: Int?
+        /// Claims that are left of pods beyond the wanted number.
+        var spareClaims: Int?
+    }
+
+    package let platform: Platform
+    /// The pod, or the Docker container.
+    package let name: String
+    /// The namespace or the Compose project; empty if there is none.
+    package let namespace: String
+    /// `kubectl` or `docker`, with the options that select the context and the namespace.
+    package let tool: [String]
+    /// The container within its pod, and its position there; in Docker the name again.
+    package let container: String
+    package var position = 0
+    package var state = State.running
+    package var workload: Workload?
+    package var start = ContainerStart()
+
+    /// Changes with each start.
+    var instance = ""
+    /// The option that selects the containers that were deployed with it.
+    var selection = ""
+    var machine: String?
+    /// Its IP addresses; none before it has started, and in Docker none after it has ended.
+    var addresses: [String] = []
+    /// Addresses of Services that lead to it alone.
+    var serviceAddresses: [String] = []
+    /// The first labels of its DNS names.
+    var names: [String] = []
+    var port = 6379
+    var isSentinel = false
+    /// The port of the Docker host that leads to `port`.
+    var publishedPort: Int?
+    /// Whether this machine is on its network.
+    var hasRoute = false
+    var isReady: Bool?
+    /// Why it waits: a code of the platform, and its explanation.
+    var waitingReason: String?
+    var waitingDetail: String?
+    var restarts = 0
+    var exit: Exit?
+    var probe: ProbeFailure?
+    var memoryLimit: Int?
+    /// Percent of one CPU.
+    var processorLimit: Int?
+
+    /// Its address; its name and port while it has none.
+    package var endpoint: Endpoint { Endpoint(host: addresses.first ?? name, port: port) }
+    package var hasAddress: Bool { !addresses.isEmpty }
+    package var hasRun: Bool { state == .running || state == .paused || exit != nil }
+
+    /// Whether connections to this address, made by its neighbours, arrive in it.
+    func has(_ address: Endpoint) -> Bool {
+        if address.hostIsAddress {
+            return address.port == port && (addresses + serviceAddresses).contains(address.host)
+        }
+        return address.port == port && (address.host == name || names.contains { (address.host + ".").hasPrefix($0 + ".") })
+    }
+
+    // MARK: - Commands
+
+    /// Runs a program in it, which follows.
+    package func exec(withTerminal: Bool = false) -> [String] {
+        tool + ["exec", withTerminal ? "-it" : "-i", name] + (platform == .docker ? [] : ["-c", container, "--"])
+    }
+
+    /// Prints its log.
+    package var logs: [String] { tool + ["logs", name] + (platform == .docker ? [] : ["-c", container]) }
+
+    /// - Parameter secrets: removed from what the platform and the probes have printed.
+    package func fact(node: String, hiding secrets: [Secret]) -> PodFact {
+        func clean(_ text: String?) -> String? {
+            // A probe that times out is quoted with its arguments.
+            let plain = text?.replacing(/command ".*"/, with: "its command").split(whereSeparator: \.isWhitespace)
+                .joined(separator: " ")
+            return plain.map { text in
+                String(secrets.filter { !$0.isEmpty }.reduce(text) { $0.replacing($1.reveal(), with: "<password>") }.prefix(300))
+            }
+        }
+        func age(_ time: Date?) -> Int? { time.map { max(0, Int(-$0.timeIntervalSinceNow)) } }
+        return PodFact(
+            node: node,
+            pod: name,
+            namespace: namespace,
+            machine: machine,
+            container: container,
+            restarts: restarts,
+            reason: exit?.reason ?? waitingReason,
+            exitCode: exit?.code,
+            ageSeconds: age(exit?.time),
+            platform: platform.rawValue,
+            state: state.rawValue,
+            ready: isReady,
+            waiting: waitingReason,
+            detail: clean(waitingDetail),
+            memoryLimit: memoryLimit,
+            processorLimit: processorLimit,
+            probe: probe?.kind,
+            probeText: clean(probe?.output),
+            probeAgeSeconds: age(probe?.time),
+            probeKills: probe?.kills,
+            workload: workload?.name,
+            wantedPods: workload?.wanted,
+            readyPods: workload?.ready,
+            spareClaims: workload?.spareClaims,
+            arguments: start.settingNames?.joined(separator: " ")
+        )
+    }
+}

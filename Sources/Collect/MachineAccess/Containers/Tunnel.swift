@@ -1,0 +1,124 @@
+import ClusterModel
+import Foundation
+import Platform
+
+/// A loopback port that leads to the server of one container.
+///
+/// In Kubernetes it is `kubectl port-forward`, which needs nothing in the image but arrives from loopback. Where that
+/// fails, and in Docker, a shell in the container passes each connection on.
+actor Tunnel {
+    /// Connects its standard streams to `$1:$2`.
+    private static let relay = """
+        if command -v bash >/dev/null; then
+          exec bash -c 'exec 3<>"/dev/tcp/$0/$1" 4<&0 || exit; { cat <&4 >&3; kill $$; } >/dev/null 2>&1 & exec cat <&3' "$1" "$2"
+        fi
+        exec nc "$1" "$2"
+        """
+    /// How long a failure is remembered; the connections of one scan come within that.
+    private static let retryAfter: Duration = .seconds(1)
+
+    private let container: ServerContainer
+    private var forwarder: (program: BackgroundProgram, port: Int)?
+    /// The last output of the forwarder.
+    private var said = ""
+    /// The forwarder was refused, although the container runs.
+    private var wasRefused = false
+    private var listener: ProgramListener?
+    private var failure: (way: ContainerSet.Way, time: ContinuousClock.Instant)?
+    private var opening: Task<ContainerSet.Way, Never>?
+
+    init(_ container: ServerContainer) { self.container = container }
+
+    deinit {
+        forwarder?.program.stop()
+        listener?.stop()
+    }
+
+    /// Opens it if necessary.
+    func way() async -> ContainerSet.Way {
+        if let opening { return await opening.value }
+        if let port = forwardedPort() ?? listener?.port { return .tunnel(Endpoint(host: "127.0.0.1", port: port)) }
+        if let failure, failure.time + Self.retryAfter > .now { return failure.way }
+        let task = Task { await open() }
+        opening = task
+        let way = await task.value
+        opening = nil
+        if case .tunnel = way { failure = nil } else { failure = (way, .now) }
+        return way
+    }
+
+    /// kubectl ends at the first connection that the pod refuses (measured with 1.34).
+    private func forwardedPort() -> Int? {
+        guard let forwarder else { return nil }
+        let (text, hasEnded) = forwarder.program.read()
+        said = String((said + text).suffix(2000))
+        wasRefused = said.contains("connection refused")
+        guard hasEnded || wasRefused else { return forwarder.port }
+        forwarder.program.stop()
+        self.forwarder = nil
+        return nil
+    }
+
+    private func open() async -> ContainerSet.Way {
+        var reason: String?
+        if container.platform == .kubernetes, !wasRefused {
+            do {
+                return .tunnel(Endpoint(host: "127.0.0.1", port: try await forward()))
+            } catch {
+                reason = "\(error)"
+            }
+        }
+        defer { wasRefused = false }
+        do {
+            return try await openRelay()
+        } catch {
+            return wasRefused ? .refused : .failed(reason ?? "\(error)")
+        }
+    }
+
+    private func forward() async throws(ContainerError) -> Int {
+        let words = ["port-forward", "--address", "127.0.0.1", "pod/\(container.name)", ":\(container.port)"]
+        let program: BackgroundProgram
+        do {
+            program = try BackgroundProgram(container.tool + words)
+        } catch {
+            throw ContainerError("kubectl can't be started: \(error).")
+        }
+        said = ""
+        let deadline = ContinuousClock.now + .seconds(20)
+        while ContinuousClock.now < deadline {
+            let (text, hasEnded) = program.read()
+            said += text
+            if let port = said.firstMatch(of: /from 127\.0\.0\.1:(\d+)\s/).flatMap({ Int($0.1) }) {
+                forwarder = (program, port)
+                return port
+            }
+            if hasEnded { break }
+            try? await Task.sleep(for: .milliseconds(20))
+        }
+        program.stop()
+        throw ContainerError(said.isEmpty ? "kubectl port-forward gave no answer within 20 s." : ContainerTool.sentence("kubectl", said))
+    }
+
+    private func openRelay() async throws(ContainerError) -> ContainerSet.Way {
+        let target = [container.endpoint.host, "\(container.port)"]
+        let command = container.exec() + ["sh", "-c", Self.relay, "sh"] + target
+        // The server closes this connection, and a shell would end it at the end of its input.
+        let script = #"{ printf 'QUIT\r\n'; sleep 0.2; } | sh -c "$0" sh "$@""#
+        let trial = try await ContainerTool.run(container.exec() + ["sh", "-c", script, Self.relay] + target, joinsErrors: true)
+        let text = String(decoding: trial.output, as: UTF8.self)
+        if text.contains("Connection refused") { return .refused }
+        if text.contains("not found") {
+            throw ContainerError("its image has no sh with bash or nc to pass connections on. Publish its port.")
+        }
+        // The relay ends its reader with SIGTERM.
+        guard trial.status == 0 || trial.status == 143 else { throw ContainerError(ContainerTool.sentence(command[0], text)) }
+        do {
+            let listener = try ProgramListener(command)
+            self.listener = listener
+            return .tunnel(Endpoint(host: "127.0.0.1", port: listener.port))
+        } catch {
+            throw ContainerError("no loopback port could be opened for it: \(error).")
+        }
+    }
+}

@@ -1,0 +1,81 @@
+import ClusterModel
+
+/// What repeated CLIENT LISTs show of each client: a host with a name, a library and a user.
+struct ClientTally: Sendable {
+    struct Client: Hashable, Sendable {
+        var host: String
+        var name: String?
+        var library: String?
+        var user: String?
+    }
+
+    /// Amounts by client.
+    struct Amounts: Sendable {
+        private(set) var values: [Client: Int] = [:]
+        var total: Int { values.values.reduce(0) { $0.plus($1) } }
+
+        mutating func add(_ amount: Int, for client: Client) {
+            if amount > 0 { values[client] = (values[client] ?? 0).plus(amount) }
+        }
+
+        /// The client with at least this percentage of the total.
+        func leader(with percent: Int) -> (client: Client, amount: Int)? {
+            guard let top = values.max(by: { $0.value < $1.value }), top.value.times(100) >= total.times(percent) else { return nil }
+            return (top.key, top.value)
+        }
+    }
+
+    /// How often a client was seen to have just run a command.
+    private(set) var sightings: [String: Amounts] = [:]
+    /// Bytes sent, on servers that count them for each connection (Valkey 8.0, Redis 8.2).
+    private(set) var sent = Amounts()
+    /// Bytes seen waiting to be sent.
+    private(set) var unsent = Amounts()
+    /// Of the last list.
+    private(set) var connections = Amounts()
+    private(set) var buffers = Amounts()
+    /// Connections that were seen to be new, by host alone: the others are not set up yet.
+    private(set) var opened = Amounts()
+    private(set) var byAddress: [String: Client] = [:]
+    private var earlier: [Int: ClientLine] = [:]
+    private var isFirst = true
+
+    /// - Parameter own: the ids of our own connections.
+    mutating func add(_ lines: [ClientLine], own: Set<Int>) {
+        var current: [Int: ClientLine] = [:]
+        (connections, buffers) = (Amounts(), Amounts())
+        for line in lines where line.kind != .master && line.kind != .replica {
+            guard let id = line.integer("id"), !own.contains(id) else { continue }
+            let client = Client(line)
+            current[id] = line
+            if let address = line["addr"], byAddress.count < 100_000 { byAddress[address] = client }
+            connections.add(1, for: client)
+            buffers.add((line.integer("omem") ?? 0).plus(line.integer("qbuf") ?? 0), for: client)
+            unsent.add(line.integer("omem") ?? 0, for: client)
+            guard !isFirst else { continue }
+            if earlier[id] == nil { opened.add(1, for: Client(host: client.host)) }
+            sent.add((line.integer("tot-net-out") ?? 0).minus(earlier[id]?.integer("tot-net-out") ?? 0), for: client)
+            let isActive = line.integer("tot-cmds").map { $0 != earlier[id]?.integer("tot-cmds") } ?? (line.integer("idle") ?? 9 <= 1)
+            if isActive, let command = line["cmd"]?.lowercased() { sightings[command, default: Amounts()].add(1, for: client) }
+        }
+        (earlier, isFirst) = (current, false)
+    }
+
+    /// Who was seen to write.
+    var writers: Amounts {
+        sightings.filter { ServerCommand.find($0.key.split(separator: "|").map(String.init))?.writes == true }
+            .values.reduce(into: Amounts()) { all, one in for (client, count) in one.values { all.add(count, for: client) } }
+    }
+
+    /// What a client was mostly seen to run.
+    func command(of client: Client) -> String? {
+        sightings.compactMap { command, seen in seen.values[client].map { ($0, command) } }.max { $0 < $1 }?.1
+    }
+}
+
+extension ClientTally.Client {
+    fileprivate init(_ line: ClientLine) {
+        func text(_ field: String) -> String? { line[field].flatMap { $0.isEmpty ? nil : $0 } }
+        self.init(host: line.endpoint?.host ?? line["addr"] ?? "", name: text("name"), library: text("lib-name"), user: text("user"))
+    }
+}

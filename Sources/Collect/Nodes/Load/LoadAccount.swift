@@ -1,0 +1,151 @@
+import ClusterModel
+import Facts
+import Keyspace
+
+/// Divides a node's load into shares, and puts each down to a client where the evidence tells it from the others.
+struct LoadAccount {
+    private typealias Client = ClientTally.Client
+
+    let node: String
+    let window: LoadWindow
+    /// How many PINGs were sent meanwhile, and for how long these waited beyond the usual.
+    let pings: (count: Int, stalledMilliseconds: Int)
+    let hostNames: [String: String]
+    let includesUserData: Bool
+
+    /// Their time includes that of the commands which they run.
+    private static let containers: Set = ["eval", "evalsha", "eval_ro", "evalsha_ro", "fcall", "fcall_ro", "exec"]
+    private static let maxCommands = 5
+
+    var commandCount: Int { window.commands(pings: pings.count).reduce(0) { $0.plus($1.calls) } }
+
+    /// Connections that others opened; clients that come and go may be missed by every sample.
+    private var opened: Int { Int(window.rise("total_connections_received") ?? 0) }
+
+    /// The parts of the main thread's time, and how long it worked.
+    func time() -> (shares: [LoadShareFact], busyMilliseconds: Int) {
+        let commands = window.commands(pings: pings.count)
+        func sum(_ isContainer: Bool) -> Double { commands.filter { Self.containers.contains($0.name) == isContainer }.reduce(0) { $0 + $1.milliseconds } }
+        let own = commands.reduce(0) { $0 + $1.own }
+        // Before 6.2, only the whole process is counted.
+        func seconds(_ field: String) -> Double { window.rise(field + "_main_thread") ?? window.rise(field) ?? 0 }
+        let (system, processor) = (seconds("used_cpu_sys") * 1000, (seconds("used_cpu_sys") + seconds("used_cpu_user")) * 1000 - own)
+        let forks = window.rise("total_forks") ?? 0
+        var parts: [(part: String, milliseconds: Double, count: Double?)] = [
+            ("expiry", window.rise("expire_cycle_cpu_milliseconds") ?? 0, window.rise("expired_keys")),
+            ("fork", min(forks * Double(window.last.integer("latest_fork_usec") ?? 0) / 1000, Double(window.milliseconds)), forks),
+            ("fsync", (window.rise("eventloop_duration_aof_sum") ?? 0) / 1000, nil),
+        ]
+        var counted = parts.reduce(max(sum(true), sum(false))) { $0 + $1.milliseconds }
+        func add(_ part: String, atMost milliseconds: Double, count: Double? = nil) {
+            let share = max(0, min(milliseconds, processor - counted))
+            parts.append((part, share, count))
+            counted += share
+        }
+        // A server counts for how long it was above maxmemory, and it evicts meanwhile if it can.
+        if let evicted = window.rise("evicted_keys"), evicted > 0 {
+            add("eviction", atMost: window.rise("total_eviction_exceeded_time") ?? 0, count: evicted)
+        }
+        add("network", atMost: system)
+        add("rest", atMost: .infinity)
+        // What it neither computed nor counted, while its clients waited.
+        let loop = (window.rise("eventloop_duration_sum") ?? 0) / 1000 - own
+        let waiting = max(0, max(loop, Double(pings.stalledMilliseconds)) - counted)
+        parts.append(("waiting", waiting, nil))
+        let total = max(1, counted + waiting)
+        var shares = parts.filter { $0.milliseconds >= 1 }.map { part, milliseconds, count in
+            var fact = share("time", part, milliseconds, of: total)
+            fact.count = count.map { Int($0) }
+            return fact
+        }
+        for command in commands.prefix(Self.maxCommands) where command.milliseconds >= 1 {
+            var fact = share("time", "command", command.milliseconds, of: total)
+            (fact.command, fact.count) = (command.name.uppercased().replacing("|", with: " "), command.calls)
+            let logged = window.slow.filter { $0.command == command.name }
+            // A full log stands for more; a few entries may be ordinary calls that were interrupted.
+            if logged.count >= 100 || Double(logged.reduce(0) { $0.plus($1.amount) }) / 1000 >= command.milliseconds / 2 {
+                name(from: logged, in: &fact)
+            } else if opened < 10, let seen = window.clients.sightings[command.name]?.leader(with: 95), seen.amount >= 3 {
+                name(seen.client, "sampled", in: &fact)
+            }
+            shares.append(fact)
+        }
+        return (shares, Int(counted))
+    }
+
+    func traffic() -> [LoadShareFact] {
+        let clients = window.clients
+        let bytes = max(0, (window.rise("total_net_output_bytes") ?? 0) - (window.rise("total_net_repl_output_bytes") ?? 0) - Double(window.ownBytes))
+        var output = share("output", "clients", bytes, of: bytes)
+        if let top = clients.sent.leader(with: 60), Double(top.amount) >= bytes / 2 {
+            output = share("output", "clients", Double(top.amount), of: bytes)
+            name(top.client, "counted", in: &output)
+            output.command = clients.command(of: top.client)?.uppercased()
+        } else if let top = clients.unsent.leader(with: 95), top.amount > 1 << 20 {
+            name(top.client, "sampled", in: &output)
+            output.command = clients.command(of: top.client)?.uppercased()
+        }
+        if Double(window.largeReplies.reduce(0) { $0.plus($1.amount) }) >= bytes / 2 || window.largeReplies.count >= 100 {
+            name(from: window.largeReplies, in: &output)
+            output.command = window.largeReplies.first?.command.uppercased()
+        }
+        var new = share("opened", "clients", Double(opened), of: Double(opened))
+        if let top = clients.opened.leader(with: 80), top.amount >= 3 { name(top.client, "sampled", in: &new) }
+        var shares = [output, new]
+        if let top = clients.connections.leader(with: 0) {
+            shares.append(share("connections", "clients", Double(top.amount), of: Double(clients.connections.total)))
+            name(top.client, "counted", in: &shares[2])
+        }
+        return shares.filter { $0.amount > 0 }
+    }
+
+    func memory(_ keys: KeyShares?) -> [LoadShareFact] {
+        let used = Double(window.last.integer("used_memory") ?? 0)
+        let buffers = Double(window.clients.buffers.total)
+        var shares: [LoadShareFact] = []
+        if let top = window.clients.buffers.leader(with: 0) {
+            shares.append(share("memory", "buffers", Double(top.amount), of: used))
+            name(top.client, "counted", in: &shares[0])
+            shares[0].command = window.clients.command(of: top.client)?.uppercased()
+        }
+        guard let keys, keys.all.bytes > 0 else { return shares }
+        let data = max(0, used - buffers - Double(window.last.integer("used_memory_startup") ?? 0) - Double(window.last.integer("repl_backlog_histlen") ?? 0))
+        let weight = max(1, Double(window.last.databases.values.reduce(0) { $0.plus($1) }) / Double(keys.all.keys))
+        for (place, group) in keys.groups.enumerated() {
+            // A sample misses a few huge keys, so it is scaled by the number of keys and not up to the memory.
+            var fact = share("memory", "keys", min(data, Double(group.totals.bytes) * weight), of: used)
+            (fact.count, fact.expiringPercent) = (Int(Double(group.totals.keys) * weight), group.totals.expiring * 100 / group.totals.keys)
+            (fact.hasKeys, fact.keys) = (true, includesUserData ? group.pattern : nil)
+            // Nothing links a client to keys, so only a sole writer of growing data is named.
+            if place == 0, opened < 10, window.rise("used_memory") ?? 0 > used / 200, let writer = window.clients.writers.leader(with: 100) {
+                name(writer.client, "sampled", in: &fact)
+            }
+            shares.append(fact)
+        }
+        return shares
+    }
+
+    private func share(_ resource: String, _ part: String, _ amount: Double, of total: Double) -> LoadShareFact {
+        let percent = min(100, amount * 100 / max(1, total))
+        return LoadShareFact(node: node, resource: resource, part: part, amount: Int(min(amount, 1e18)), percent: Int(percent.rounded()))
+    }
+
+    private func name(from entries: [LoadWindow.Logged], in fact: inout LoadShareFact) {
+        var amounts = ClientTally.Amounts()
+        for entry in entries {
+            guard let address = entry.address, let host = Endpoint(address)?.host else { continue }
+            amounts.add(entry.amount, for: window.clients.byAddress[address] ?? Client(host: host, name: entry.name))
+        }
+        if let top = amounts.leader(with: 60) { name(top.client, "counted", in: &fact) }
+        let keys = entries.compactMap(\.key)
+        guard let first = keys.first else { return }
+        let prefix = keys.reduce(first[...]) { prefix, key in prefix.prefix(zip(prefix, key).prefix { $0 == $1 }.count) }
+        guard !prefix.isEmpty else { return }
+        (fact.hasKeys, fact.keys) = (true, includesUserData ? prefix + (keys.allSatisfy { $0 == first } ? "" : "*") : nil)
+    }
+
+    private func name(_ client: Client, _ basis: String, in fact: inout LoadShareFact) {
+        (fact.clientHost, fact.pod, fact.library, fact.user) = (client.host, hostNames[client.host], client.library, client.user)
+        (fact.clientName, fact.basis) = (includesUserData ? client.name : nil, basis)
+    }
+}

@@ -1,0 +1,156 @@
+import Platform
+import MachineAccess
+import ClusterModel
+import Facts
+import RESP
+import ServerConnection
+
+/// Measures nodes for some seconds: their stalls, where their load goes, and who causes it.
+package struct LoadProbe: Sendable {
+    /// What is measured besides stalls.
+    package enum Subject: String, Sendable, CaseIterable {
+        /// Time, bytes and connections.
+        case load
+        /// Also a sample of the keys.
+        case memory
+        /// Also lists and streams.
+        case queues
+    }
+
+    struct Sample: Sendable {
+        var pings: [PingSeriesFact] = []
+        var shares: [LoadShareFact] = []
+        var growth: [GrowthFact] = []
+        var queues: [QueueFact] = []
+    }
+
+    private typealias Span = Range<ContinuousClock.Instant>
+
+    /// What one node gave.
+    private struct Reading: Sendable {
+        let node: NodeSample
+        var waits: [Span] = []
+        var window: LoadWindow?
+        var keys: KeyShares?
+        var queues: [QueueFact] = []
+    }
+
+    package var time: Duration
+    /// Nil for stalls alone.
+    package let subject: Subject?
+
+    private static let interval: Duration = .milliseconds(10)
+    /// A reply that takes this long counts as a pause, and as a stall, milliseconds.
+    private static let (pause, stall) = (100.0, 20.0)
+
+    package init(time: Duration, subject: Subject?) {
+        self.time = time
+        self.subject = subject
+    }
+
+    /// Never throws: a node that does not answer has no rows.
+    func run(_ nodes: [NodeSample], _ access: ClusterAccess) async -> Sample {
+        let (masters, replicas) = (nodes.filter { $0.info?["role"] == "master" }, nodes.filter { $0.info?["role"] != "master" })
+        let chosen = Array((masters + replicas).prefix(max(1, access.parallel / 2)))
+        let watch = Task { await Self.ownStalls() }
+        let readings = await chosen.limitedMap(chosen.count) { await read($0, access) }
+        watch.cancel()
+        let ownStalls = await watch.value
+        var sample = Sample()
+        for reading in readings.sorted(by: { $0.node.name < $1.node.name }) {
+            sample.queues += reading.queues
+            guard var pings = series(reading, without: ownStalls) else { continue }
+            if let window = reading.window {
+                let account = LoadAccount(
+                    node: reading.node.name,
+                    window: window,
+                    pings: (pings.pings, pings.stalledMilliseconds ?? 0),
+                    hostNames: access.containers?.hostNames ?? [:],
+                    includesUserData: access.includesUserData
+                )
+                let time = account.time()
+                (pings.busyMilliseconds, pings.commands, pings.windowMilliseconds) = (time.busyMilliseconds, account.commandCount, window.milliseconds)
+                sample.shares += time.shares + account.traffic() + account.memory(reading.keys)
+                sample.growth += window.trends.growth(on: reading.node.name)
+            }
+            sample.pings.append(pings)
+        }
+        return sample
+    }
+
+    private func read(_ node: NodeSample, _ access: ClusterAccess) async -> Reading {
+        let pool = ConnectionPool(access)
+        let reading = await pool.with(node.endpoint, until: .now + access.timeout) { pinging in
+            guard subject != nil else { return Reading(node: node, waits: await Self.waits(on: pinging, until: .now + time, access.timeout)) }
+            return await pool.with(node.endpoint, until: .now + access.timeout) { await read(node, pinging, $0, access) } ?? Reading(node: node)
+        }
+        await pool.closeAll()
+        return reading ?? Reading(node: node)
+    }
+
+    /// Keys are read outside the window, so that they are no part of the load.
+    private func read(_ node: NodeSample, _ pinging: ServerConnection, _ asking: ServerConnection, _ access: ClusterAccess) async -> Reading {
+        var reading = Reading(node: node)
+        let isMaster = node.info?["role"] == "master"
+        let id = try? await pinging.send([RESPCommand("CLIENT", "ID")], deadline: .now + access.timeout).first?.integer
+        if subject != .load, node.info.flatMap({ ServerVersion(info: $0) })?.number ?? 0 >= 70_200 {
+            // Keeps the keys that are read from counting as used; without the permission they do.
+            _ = try? await asking.send([RESPCommand("CLIENT", "NO-TOUCH", "ON")], deadline: .now + access.timeout)
+        }
+        let search = subject == .queues && isMaster ? await QueueSearch(of: node, over: asking, until: .now + access.timeout) : nil
+        let end = ContinuousClock.now + time
+        async let waits = Self.waits(on: pinging, until: end, access.timeout)
+        reading.window = await LoadWindow.measure(node, over: asking, until: end, timeout: access.timeout, otherID: id.map { Int($0) })
+        reading.waits = await waits
+        reading.queues = await search?.facts(of: node.name, includesUserData: access.includesUserData, over: asking, until: .now + access.timeout) ?? []
+        if subject == .memory, isMaster { reading.keys = await KeyShares(of: node, over: asking, until: .now + access.timeout) }
+        return reading
+    }
+
+    private func series(_ reading: Reading, without ownStalls: [Span]) -> PingSeriesFact? {
+        func length(_ span: Span) -> Double { (span.upperBound - span.lowerBound).milliseconds }
+        let times = reading.waits.map { wait in ownStalls.reduce(length(wait)) { $0 - length($1.clamped(to: wait)) } }.sorted()
+        guard let worst = times.last else { return nil }
+        // Our own CLIENT LIST must not count; a server that is mostly stalled has no usual time in its median.
+        let listing = Double(reading.node.info?.integer("connected_clients") ?? 0) * 0.005
+        let stalls = times.filter { $0 >= times[0] * 2 + max(Self.stall, min(listing, 50)) }
+        return PingSeriesFact(
+            node: reading.node.name,
+            pings: times.count,
+            medianMilliseconds: times[times.count / 2],
+            worstMilliseconds: Int(worst),
+            pauses: times.count { $0 >= Self.pause },
+            windowMilliseconds: Int(time.milliseconds),
+            stalls: stalls.count,
+            stallMilliseconds: stalls.isEmpty ? nil : Int(stalls[stalls.count / 2]),
+            stalledMilliseconds: Int(stalls.reduce(0, +))
+        )
+    }
+
+    private static func waits(on connection: ServerConnection, until end: ContinuousClock.Instant, _ timeout: Duration) async -> [Span] {
+        var waits: [Span] = []
+        while ContinuousClock.now < end, !Task.isCancelled {
+            let sent = ContinuousClock.now
+            do throws(ConnectionError) {
+                _ = try await connection.send([RESPCommand("PING")], deadline: sent + timeout)
+                waits.append(sent..<ContinuousClock.now)
+            } catch {
+                return error.kind == .replyTimedOut ? waits + [sent..<ContinuousClock.now] : waits
+            }
+            try? await Task.sleep(for: interval)
+        }
+        return waits
+    }
+
+    /// When this process did not run, until it is cancelled: on a busy machine that looks like a stall of all nodes.
+    private static func ownStalls() async -> [Span] {
+        var stalls: [Span] = []
+        var last = ContinuousClock.now
+        while (try? await Task.sleep(for: interval)) != nil {
+            let now = ContinuousClock.now
+            if now - last > interval * 2 { stalls.append((last + interval)..<now) }
+            last = now
+        }
+        return stalls
+    }
+}

@@ -1,0 +1,75 @@
+import ClusterModel
+package import Facts
+
+/// Readings of one amount over time, and whether it grows steadily.
+struct Trend: Sendable {
+    private var readings: [(seconds: Double, amount: Int)] = []
+    /// The highest amount before the last fall.
+    private var peak = (seconds: 0.0, amount: 0)
+
+    /// The rate is that of the last minutes, and a peak counts for an hour.
+    private static let (span, memory) = (180.0, 3600.0)
+
+    /// - Parameter seconds: on any clock that does not go back.
+    mutating func add(_ amount: Int, at seconds: Double) {
+        if let top = readings.max(by: { $0.amount < $1.amount }), let first = readings.first,
+            top.amount.minus(amount) > max(top.amount.minus(first.amount) / 2, top.amount / 50)
+        {
+            if top.amount > peak.amount || seconds - peak.seconds > Self.memory { peak = top }
+            readings = []
+        }
+        readings.append((seconds, amount))
+        while readings.count > 6, seconds - readings[0].seconds > Self.span { readings.removeFirst() }
+    }
+
+    /// Nil unless each third of the readings shows much the same rise.
+    func growth(of resource: String, on node: String, maximum: Int?) -> GrowthFact? {
+        guard readings.count >= 4, let first = readings.first, let last = readings.last,
+            last.amount > peak.amount.plus(peak.amount / 10) || last.seconds - peak.seconds > Self.memory
+        else { return nil }
+        let marks = (0...3).map { readings[$0 * (readings.count - 1) / 3] }
+        let rates = zip(marks, marks.dropFirst()).map { Double($1.amount.minus($0.amount)) / max(0.001, $1.seconds - $0.seconds) }
+        guard let lowest = rates.min(), let highest = rates.max(), lowest > highest / 2, rates[2] > rates[0] * 0.75 else { return nil }
+        let seconds = max(0.001, last.seconds - first.seconds)
+        let rate = Double(last.amount.minus(first.amount)) / seconds
+        return GrowthFact(
+            node: node,
+            resource: resource,
+            amount: last.amount,
+            maximum: maximum,
+            perMinute: Int(min(rate * 60, 1e18)),
+            secondsLeft: maximum.map { Int(min(1e9, max(0, Double($0.minus(last.amount)) / rate))) },
+            seconds: Int(seconds.rounded())
+        )
+    }
+}
+
+/// The trends of one run of one server.
+package struct NodeTrends: Sendable {
+    private var run: String?
+    private var memory = Trend()
+    private var connections = Trend()
+    private var limits: (memory: Int?, connections: Int?)
+
+    package init() {}
+
+    /// Takes a node's INFO, at seconds of any clock that does not go back.
+    package mutating func add(_ node: NodeSample, at seconds: Double) {
+        if let info = node.info { add(info, config: node.config, at: seconds) }
+    }
+
+    mutating func add(_ info: InfoText, config: ConfigReply?, at seconds: Double) {
+        if info["run_id"] != run || info["loading"] == "1" { self = NodeTrends() }
+        run = info["run_id"]
+        // The buffers of replicas and of the AOF do not count against maxmemory.
+        if let used = info.integer("used_memory") { memory.add(used.minus(info.integer("mem_not_counted_for_evict") ?? 0), at: seconds) }
+        if let count = info.integer("connected_clients") { connections.add(count.plus(info.integer("cluster_connections") ?? 0), at: seconds) }
+        let clients = info.integer("maxclients") ?? config?["maxclients"]?.text.flatMap { Int($0) }
+        limits = (info.integer("maxmemory").flatMap { $0 > 0 ? $0 : nil }, clients)
+    }
+
+    package func growth(on node: String) -> [GrowthFact] {
+        [memory.growth(of: "memory", on: node, maximum: limits.memory), connections.growth(of: "connections", on: node, maximum: limits.connections)]
+            .compactMap(\.self)
+    }
+}

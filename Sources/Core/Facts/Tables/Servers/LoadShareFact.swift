@@ -1,0 +1,40 @@
+/// Where a node's time, memory, bytes and connections went during a measurement, and who is behind each share.
+///
+/// Only `rcdoctor why` measures. Its own commands and connections are left out.
+package struct LoadShareFact: Fact {
+    static let filledBy: [CollectorName] = [.info]
+
+    /// Address of the node.
+    package var node: String
+    /// time (of the main thread), memory, output (bytes sent), connections (open) or opened (new connections).
+    package var resource: String
+    /// Of time: command, expiry, eviction, fork, fsync, network, waiting or rest. Of memory: keys, buffers or rest.
+    /// Otherwise clients.
+    package var part: String
+    /// Name of the command, in capitals.
+    package var command: String?
+    /// Milliseconds, bytes or connections.
+    package var amount: Int
+    /// Its share of the node's total for this resource.
+    package var percent: Int
+    /// Calls of the command, or keys that expired, were evicted or were sampled.
+    package var count: Int?
+    /// Host of the client behind most of it; NULL if nothing tells it from the others.
+    package var clientHost: String?
+    /// Its pod or container.
+    package var pod: String?
+    /// Name that the client gave itself; only with --include-user-data.
+    package var clientName: UserText?
+    /// Its library.
+    package var library: String?
+    /// Its ACL user.
+    package var user: String?
+    /// How the client is known: counted (logs and counters of the server) or sampled (CLIENT LIST).
+    package var basis: String?
+    /// 1 if keys are known for it, whether or not they are shown.
+    package var hasKeys: Bool?
+    /// Their pattern; only with --include-user-data.
+    package var keys: UserText?
+    /// Percent of these keys that have a TTL.
+    package var expiringPercent: Int?
+}

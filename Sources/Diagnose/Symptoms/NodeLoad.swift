@@ -1,0 +1,43 @@
+import Facts
+import GRDB
+
+/// How busy and how quick a node was during a measurement.
+package struct NodeLoad: Sendable {
+    package let node: String
+    /// Share of the measurement in which its main thread worked.
+    package let busyPercent: Int
+    package let commandsPerSecond: Int
+    package let medianMilliseconds: Double
+    package let worstMilliseconds: Int
+    package let seconds: Int
+    /// Commands, in capitals, and other parts of its time, the largest first.
+    package let parts: [(name: String, percent: Int)]
+
+    /// Whether it can't be what makes clients wait.
+    package var isIdleAndQuick: Bool { busyPercent < 50 && worstMilliseconds < 20 }
+
+    static func all(_ store: FactStore) throws -> [NodeLoad] {
+        try store.read { db in
+            let sql = """
+                SELECT node, min(100, busy_ms * 100 / max(1, window_ms)), commands * 1000 / max(1, window_ms), median_ms,
+                    worst_ms, (window_ms + 500) / 1000
+                FROM ping_series WHERE busy_ms IS NOT NULL ORDER BY 2 DESC, node
+                """
+            let parts = """
+                SELECT coalesce(command, part), percent FROM load_share
+                WHERE node = ? AND resource = 'time' AND percent >= 2 ORDER BY amount DESC
+                """
+            return try Row.fetchAll(db, sql: sql).map { row in
+                NodeLoad(
+                    node: row[0],
+                    busyPercent: row[1],
+                    commandsPerSecond: row[2],
+                    medianMilliseconds: row[3],
+                    worstMilliseconds: row[4],
+                    seconds: row[5],
+                    parts: try Row.fetchAll(db, sql: parts, arguments: [row[0] as String]).map { ($0[0], $0[1]) }
+                )
+            }
+        }
+    }
+}

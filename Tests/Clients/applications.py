@@ -1,0 +1,178 @@
+"""Real applications slow a server down, fill it or leave jobs undone, and rcdoctor must say who does it.
+
+usage: Tests/Clients/run-applications [incidents] [cost] [watch] [--only PATTERN] [--show]
+
+incidents  the first three lines of `why` hold the cause, and never blame the busier client that is innocent
+cost       a measurement takes a server with 1,000 connections less than 2 % of its time
+watch      ten healthy set-ups get no warning in five minutes, and memory that fills is announced in time
+"""
+import argparse
+import contextlib
+import glob
+import json
+import os
+import re
+import signal
+import subprocess
+import sys
+import tempfile
+import threading
+import time
+
+import redis
+
+HERE = os.path.dirname(os.path.abspath(__file__))
+INNOCENT, GUILTY = "127.0.0.2", "127.0.0.3"
+TIMEOUT = "redis.exceptions.TimeoutError: Timeout reading from 127.0.0.1:{port}"
+OOM = "redis.exceptions.OutOfMemoryError: command not allowed when used memory > 'maxmemory'."
+NO_RESULT = "celery.exceptions.TimeoutError: The operation timed out."
+
+# name, server, settings, keys at first, guilty workloads, complaint, cause, whether the server can show the client
+INCIDENTS = [
+    ("keys", "redis-7.2", "", 1_000_000, "keys", TIMEOUT, r"stalls.*KEYS.*report", True),
+    ("delete-pattern", "redis-8.8", "", 500_000, "delete_pattern", "slow", r"SCAN", True),
+    ("large-values-valkey", "valkey-9.1", "", 0, "large_values", "slow", r"large replies.*catalogue", True),
+    ("large-values", "redis-7.2", "", 0, "large_values", "slow", r"large replies", False),
+    ("large-set", "valkey-9.1", "", 0, "large_set", "slow", r"stalls.*SINTERSTORE.*followers", True),
+    ("script", "redis-8.8", "", 0, "script", TIMEOUT, r"stalls.*EVAL", True),
+    ("expiry", "redis-7.2", "", 0, "expiry", TIMEOUT, r"keys expired", False),
+    ("eviction", "redis-7.2", "--maxmemory 120mb --maxmemory-policy allkeys-lru", 1_200_000, "eviction", "slow", "evicted", False),
+    ("fork", "valkey-9.1", "--rdb-key-save-delay 0", -1500, "saves", "slow", r"forked|BGSAVE", False),
+    ("fsync", "redis-8.8", "--appendonly yes --appendfsync always", 0, "writes", "slow", r"AOF", False),
+    ("no-cpu", "redis-7.2", "", 0, "", "slow", r"waiting for a CPU", False),
+    ("churn", "redis-7.2", "", 0, "churn", "slow", r"new connections a second", True),
+    ("leak", "redis-8.8", "--maxclients 1000", 0, "leak", "too many connections", r"980 connections", True),
+    ("fill", "valkey-9.1", "--maxmemory 40mb", 0, "fill", OOM, r"result:\*.*full in", False),
+    ("subscriber", "redis-7.2", "--client-output-buffer-limit pubsub 0 0 0", 0, "slow_subscriber", "memory full", r"buffers", True),
+    ("celery", "redis-7.2", "", 0, "celery_jobs", NO_RESULT, r"`mails`.*nobody consumes", False),
+    ("rq", "redis-8.8", "", 0, "rq_jobs rq_worker", "stuck jobs", r"rq:queue:reports.*nobody consumes", False),
+    ("dramatiq", "valkey-9.1", "", 0, "dramatiq_jobs", "stuck jobs", r"dramatiq:reports.*nobody consumes", False),
+]
+HEALTHY = [
+    ("innocent", ""), ("cache_fill", "--maxmemory 8mb --maxmemory-policy allkeys-lru"),
+    ("cache_fill", "--maxmemory 200mb --maxmemory-policy allkeys-lfu"), ("warm_up", "--maxmemory 30mb"),
+    ("sessions", "--maxmemory 30mb"), ("sawtooth", "--maxmemory 30mb"), ("stream", ""), ("rq_jobs rq_worker", ""),
+    ("dramatiq_jobs", ""), ("publisher subscriber", ""),
+]
+
+
+class Server(contextlib.ExitStack):
+    def __init__(self, port, version, settings):
+        super().__init__()
+        self.port = port
+        program, = glob.glob(f"{os.environ['SERVERS']}/{version}*/server")
+        folder = self.enter_context(tempfile.TemporaryDirectory())
+        self.process = self.start(program, "--port", str(port), "--bind", "127.0.0.1", "--dir", folder, "--save", "",
+                                  "--protected-mode", "no", "--enable-debug-command", "local", *settings.split())
+        self.client = redis.Redis(port=port, host="127.0.0.1", socket_timeout=120)
+        while subprocess.run([os.path.dirname(program) + "/bin/redis-cli", "-p", str(port), "ping"], capture_output=True).returncode:
+            time.sleep(0.1)
+
+    def start(self, *words, **options):
+        process = subprocess.Popen(words, stdout=subprocess.DEVNULL, start_new_session=True, **options)
+        self.callback(process.wait)
+        self.callback(os.killpg, process.pid, signal.SIGKILL)
+        return process
+
+    def load(self, names, source, **variables):
+        for name in names.split():
+            self.start(sys.executable, "-B", HERE + "/workloads.py", name,
+                       env={**os.environ, "PORT": str(self.port), "SOURCE": source, **variables})
+
+    def doctor(self, *words):
+        return subprocess.run([os.environ["RCDOCTOR"], *words, f"127.0.0.1:{self.port}", "--no-host"], text=True,
+                              capture_output=True).stdout
+
+
+def report(name, problem):
+    print(f"{'FAILED' if problem else 'ok':6} {name} {problem or ''}", flush=True)
+    return not problem
+
+
+def starve(server, end):
+    """As a CPU limit does."""
+    while not end.wait(0.1):
+        server.process.send_signal(signal.SIGSTOP)
+        time.sleep(0.08)
+        server.process.send_signal(signal.SIGCONT)
+
+
+def incident(name, version, settings, keys, workloads, complaint, cause, is_visible):
+    with Server(17400, version, settings) as server:
+        if keys:
+            server.client.execute_command("DEBUG", "POPULATE", *([keys] if keys > 0 else [-keys * 1000, "key", 1000]))
+        start = int(time.time()) + (7 if name == "expiry" else 4)
+        server.load("innocent" + " publisher" * (name == "subscriber"), INNOCENT)
+        server.load(workloads, GUILTY, START=str(start))
+        end = threading.Event()
+        if name == "no-cpu":
+            threading.Thread(target=starve, args=(server, end)).start()
+        time.sleep(start - time.time())
+        text = server.doctor("why", complaint.format(port=server.port), "--include-user-data")
+        end.set()
+    first = " ".join(text.splitlines()[:3])
+    if OPTIONS.show:
+        print(text)
+    if INNOCENT in first:
+        return report(name, "blames the innocent client: " + first)
+    if not re.search(cause, first):
+        return report(name, "misses the cause: " + first)
+    return report(name, "misses the client: " + first if is_visible and GUILTY not in first else None)
+
+
+def cost():
+    with Server(17400, "redis-7.2", "") as server:
+        server.load("leak", GUILTY, COUNT="1000")
+        time.sleep(3)
+        server.client.config_resetstat()
+        server.doctor("why", "slow")
+        percent = sum(entry["usec"] for entry in server.client.info("commandstats").values()) / 50_000
+    return report(f"cost: {percent:.2f} % of 5 s, the scan included", "too much" if percent >= 2 else None)
+
+
+def watch():
+    with contextlib.ExitStack() as stack:
+        servers = []
+        for number, (workloads, settings) in enumerate(HEALTHY + [("fill", "--maxmemory 70mb")]):
+            version = ["redis-7.2", "redis-8.8", "valkey-9.1"][number % 3]
+            servers.append(stack.enter_context(Server(17400 + number, version, settings)))
+            servers[-1].load(workloads, INNOCENT, QUEUES="default", RATE="100")
+        file = stack.enter_context(tempfile.NamedTemporaryFile("w", suffix=".yaml"))
+        json.dump({"clusters": [{"name": str(s.port), "nodes": [f"127.0.0.1:{s.port}"]} for s in servers]}, file)
+        file.flush()
+        command = [os.environ["RCDOCTOR"], "watch", "--clusters", file.name, "--no-host", "--no-history"]
+        used = servers[-1].client.info()["used_memory"]
+        output = subprocess.run(["timeout", "300", *command], text=True, capture_output=True).stdout
+        now, filling = time.time(), servers.pop()
+        memory = filling.client.info()
+        full = now + (memory["maxmemory"] - memory["used_memory"]) * 300 / (memory["used_memory"] - used)
+        events = [event for event in map(json.loads, output.splitlines()) if event.get("event") == "opened"]
+        # These are true of any server that is started like this.
+        known = "auth/|persistence/no-|memory/maxmemory-unset"
+        alarms = [event for event in events if event["severity"] not in ("notice", "info") and not re.match(known, event["rule"])]
+        false = [event["text"] for event in alarms if str(filling.port) not in event["text"]]
+        for server in servers:
+            for complaint in ("slow", "stuck jobs"):
+                answer = json.loads(server.doctor("why", complaint, "--for", "2s", "--format", "json"))
+                false += [f"{server.port} {cause['cause']}" for cause in answer["candidates"] if cause["status"] == "confirmed"
+                          and cause["cause"] != "evicted"]
+    results = [report("ten healthy set-ups", false)]
+    warning = next((event for event in alarms if event["rule"] == "operations/limit-ahead" and str(filling.port) in event["text"]), None)
+    if not warning:
+        return results + [report("memory that fills", "was not announced")]
+    left = full - time.mktime(time.strptime(warning["time"][:19], "%Y-%m-%dT%H:%M:%S")) + time.timezone
+    said = int(re.search(r"in (\d+) min", warning["text"]).group(1)) * 60
+    is_right = left >= 300 and abs(said - left) <= left / 4
+    return results + [report(f"memory that fills: {said} s announced, {left:.0f} s left", None if is_right else "wrong")]
+
+
+parser = argparse.ArgumentParser(usage=__doc__)
+parser.add_argument("parts", nargs="*", default=["incidents", "cost", "watch"])
+parser.add_argument("--only", default="")
+parser.add_argument("--show", action="store_true")
+OPTIONS = parser.parse_args()
+results = [incident(*entry) for entry in INCIDENTS if "incidents" in OPTIONS.parts and re.search(OPTIONS.only, entry[0])]
+results += [cost()] if "cost" in OPTIONS.parts else []
+results += watch() if "watch" in OPTIONS.parts else []
+print(f"{sum(results)} of {len(results)} pass")
+sys.exit(not results or not all(results))

@@ -1,0 +1,95 @@
+title: The container of a server does not run
+severity: error
+applies: ">=3.0"
+key: [node]
+subjects: [node]
+sql: |
+  SELECT p.node AS node, p.pod AS pod, p.state AS state, p.waiting AS waiting, p.detail AS detail,
+    p.restarts AS restarts, p.exit_code AS exit_code, p.age_seconds AS age_seconds,
+    CASE WHEN p.state = 'paused' THEN 'paused'
+      WHEN p.waiting <> 'CrashLoopBackOff' AND p.detail IS NOT NULL THEN 'not_started'
+      WHEN p.exit_code IS NULL THEN 'starting' WHEN p.state = 'waiting' THEN 'keeps_ending' END AS "case"
+  FROM pod AS p
+  -- A server that has come up since the containers were listed is fine.
+  LEFT JOIN node AS n ON n.node = p.node AND n.state = 'answered'
+  WHERE p.state <> 'running' AND n.node IS NULL
+message: "{pod} is stopped: it ended with exit code {exit_code}, and nothing starts it again"
+impact: "its clients get no answer, and its data has one copy fewer"
+explain: |
+  Kubernetes and Docker know why a container does not run: it can't be scheduled, its image or a Secret is missing, a
+  volume can't be mounted, or its server ends soon after each start. In the last case the reason is in the log of that
+  run, which rcdoctor reads, too.
+symptom_of: [startup, process]
+breaks: [process]
+explains: [topology/failover-stuck]
+evidence:
+  - { source: "the state of {pod}", text: "{state}, {restarts:plural(restart)}" }
+  - { source: "the state of {pod}", text: "{waiting}" }
+  - { source: "the state of {pod}", text: "it last ended {age_seconds:duration} ago, with exit code {exit_code}" }
+falsepositives:
+  - "Somebody has stopped it on purpose."
+references:
+  - "https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/"
+fix:
+  - advice: |
+      Read its last output, then start it:
+        kubectl logs {pod}
+        systemctl start redis-server
+cases:
+  keeps_ending:
+    title: The container of a server ends after each start
+    message: "{pod} keeps ending: {restarts:plural(restart)}, the last exit code is {exit_code}"
+    fix:
+      - advice: |
+          Read its last output:
+            kubectl logs {pod}
+  not_started:
+    title: The container of a server can't be started
+    message: "{pod} can't be started ({waiting})"
+    cause: "{detail}"
+    symptom_of: []
+    fix:
+      - advice: |
+          Provide what the message names; its events say more:
+            kubectl describe pod {pod}
+  starting:
+    severity: warning
+    message: "{pod} has not started yet"
+    fix:
+      - advice: |
+          If it stays so, its events say why:
+            kubectl describe pod {pod}
+  paused:
+    title: The container of a server is paused
+    message: "{pod} is paused"
+    symptom_of: []
+    breaks: [responses]
+    fix:
+      - advice: |
+          Resume it:
+            docker unpause {pod}
+tests:
+  - name: stopped, failing, without its image, new, and paused
+    given:
+      pod:
+        - { node: "a:6379", pod: a, namespace: n, container: c, restarts: 0, state: exited, exit_code: 0 }
+        - { node: "b:6379", pod: b, namespace: n, container: c, restarts: 4, state: waiting, exit_code: 1,
+            waiting: CrashLoopBackOff, detail: back-off 40s }
+        - { node: "c:6379", pod: c, namespace: n, container: c, restarts: 0, state: waiting, waiting: ErrImagePull,
+            detail: not found }
+        - { node: "d:6379", pod: d, namespace: n, container: c, restarts: 0, state: waiting, waiting: ContainerCreating }
+        - { node: "e:6379", pod: e, namespace: n, container: c, restarts: 0, state: paused }
+      node: [{ node: "b:6379", state: refused }, { node: "f:6379", state: answered }]
+    expect:
+      - { pod: a, case: null }
+      - { pod: b, case: keeps_ending }
+      - { pod: c, case: not_started }
+      - { pod: d, case: starting }
+      - { pod: e, case: paused }
+  - name: running, or just started
+    given:
+      pod:
+        - { node: "a:6379", pod: a, namespace: n, container: c, restarts: 2, state: running }
+        - { node: "b:6379", pod: b, namespace: n, container: c, restarts: 0, state: waiting }
+      node: [{ node: "b:6379", state: answered }]
+    expect: []

@@ -1,0 +1,74 @@
+title: A failing probe gets a server killed
+severity: error
+applies: ">=3.0"
+key: [node]
+subjects: [node]
+parameters:
+  within: { default: 600, unit: seconds, meaning: "a probe that last failed longer ago is taken to pass now" }
+sql: |
+  SELECT p.node AS node, p.pod AS pod, p.probe AS probe, p.probe_text AS text, p.probe_kills AS kills,
+    p.probe_age_seconds AS age_seconds,
+    CASE WHEN p.probe IN ('readiness', 'health') THEN 'not_ready' END AS "case",
+    CASE WHEN p.probe_text LIKE '%LOADING%' OR n.state = 'loading' THEN 'loading'
+      WHEN p.probe_text LIKE '%NOAUTH%' OR p.probe_text LIKE '%WRONGPASS%' THEN 'password' ELSE 'other' END AS why
+  FROM pod AS p
+  LEFT JOIN node AS n ON n.node = p.node
+  WHERE p.probe_age_seconds < :within
+    AND IIF(p.probe IN ('readiness', 'health'), p.ready = 0 AND n.state = 'answered', p.probe_kills > 0)
+message: "{pod} was killed {kills:plural(time)} because its {probe} probe fails"
+cause: "{why}"
+impact: "it is restarted again and again, and loses its connections each time"
+words:
+  why:
+    loading: "the probe does not wait until the server has loaded its data"
+    password: "the probe lacks the server's password"
+    other: ""
+explain: |
+  Kubernetes restarts a container whose liveness or startup probe fails, and takes a pod whose readiness probe fails out
+  of its Services. A server that loads a large data set answers LOADING for minutes; a probe that wants PONG then kills
+  it before it ever gets ready.
+breaks: [startup, process]
+explains: [host/restart-loop, persistence/loading-long, topology/failover-stuck]
+evidence:
+  - { source: "the {probe} probe of {pod}, {age_seconds:duration} ago", text: "{text}" }
+falsepositives:
+  - "The server did hang, and the probe has done its job."
+references:
+  - "https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/"
+fix:
+  - advice: |
+      Let the liveness probe accept LOADING, or add a startup probe that allows for the whole load. Give probes the
+      password in REDISCLI_AUTH. The probes are listed here:
+        kubectl describe pod {pod}
+cases:
+  not_ready:
+    title: A server answers, but its probe fails
+    severity: warning
+    message: "{pod} counts as not ready, because its {probe} probe fails"
+    impact: "Services send it no clients, and whatever waits for it keeps waiting"
+    symptom_of: [service, replication]
+    breaks: []
+    explains: []
+tests:
+  - name: killed while it loads, and a probe without the password
+    given:
+      pod:
+        - { node: "a:6379", pod: a, namespace: n, container: c, restarts: 3, probe: liveness, probe_kills: 3,
+            probe_age_seconds: 20, probe_text: "LOADING Redis is loading the dataset in memory" }
+        - { node: "b:6379", pod: b, namespace: n, container: c, restarts: 0, probe: readiness, probe_kills: 0, ready: 0,
+            probe_age_seconds: 5, probe_text: "NOAUTH Authentication required." }
+      node: [{ node: "b:6379", state: answered }]
+    expect: [{ pod: a, why: loading, case: null }, { pod: b, why: password, case: not_ready }]
+  - name: long ago, without a kill, ready since, or not answering
+    given:
+      pod:
+        - { node: "a:6379", pod: a, namespace: n, container: c, restarts: 3, probe: liveness, probe_kills: 3,
+            probe_age_seconds: 900 }
+        - { node: "b:6379", pod: b, namespace: n, container: c, restarts: 0, probe: liveness, probe_kills: 0,
+            probe_age_seconds: 5 }
+        - { node: "c:6379", pod: c, namespace: n, container: c, restarts: 0, probe: readiness, ready: 1,
+            probe_age_seconds: 5 }
+        - { node: "d:6379", pod: d, namespace: n, container: c, restarts: 0, probe: readiness, ready: 0,
+            probe_age_seconds: 5 }
+      node: [{ node: "c:6379", state: answered }, { node: "d:6379", state: refused }]
+    expect: []

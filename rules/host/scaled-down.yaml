@@ -1,0 +1,54 @@
+title: A StatefulSet was scaled down below the size of its cluster
+severity: error
+applies: ">=3.0"
+for: cluster
+key: [node]
+subjects: [node]
+sql: |
+  WITH workload AS (
+    SELECT p.workload AS name, MIN(p.namespace) AS namespace, MAX(p.wanted_pods) AS wanted, MAX(p.spare_claims) AS spare
+    FROM pod AS p GROUP BY p.workload
+  )
+  SELECT m.node AS node, w.name AS workload, w.namespace AS namespace, w.wanted AS wanted, w.spare AS spare,
+    w.wanted + w.spare AS former, (SELECT MAX(a.known_nodes) FROM node AS a) AS members
+  FROM member AS m
+  JOIN node AS n ON n.node = m.node AND n.state IN ('unreachable', 'timed_out')
+  JOIN workload AS w ON w.spare > 0
+  WHERE m.node NOT IN (SELECT p.node FROM pod AS p) AND members > (SELECT SUM(o.wanted) FROM workload AS o)
+  GROUP BY m.node
+message: "no pod has the address of {node:node}"
+cause: "the StatefulSet {workload} wants only {wanted:plural(pod)}, and the cluster has {members} members"
+impact: "what only the removed pods held is not served; their volumes are still there"
+explain: |
+  Kubernetes removes the pods with the highest numbers, whatever their roles are, and the cluster is not told. Their
+  volume claims stay, so the same nodes return with their data when the StatefulSet is scaled up again.
+breaks: [process]
+explains: [topology/failover-stuck, topology/master-majority-lost]
+evidence:
+  - { source: "the StatefulSet {workload}", text: "replicas: {wanted}; {spare:plural(claim)} of further pods" }
+falsepositives:
+  - "The pods were removed on purpose, and the cluster only has to forget them."
+references:
+  - "https://kubernetes.io/docs/tasks/run-application/scale-stateful-set/"
+fix:
+  - advice: |
+      Bring them back. To shrink the cluster, first move their slots away and make the others forget them.
+        kubectl -n {namespace} scale statefulset {workload} --replicas {former}
+tests:
+  - name: two pods wanted for three members
+    given:
+      pod: &pods
+        - { node: "a:6379", pod: r-0, namespace: n, container: c, restarts: 0, workload: r, wanted_pods: 2, spare_claims: 1 }
+        - { node: "b:6379", pod: r-1, namespace: n, container: c, restarts: 0, workload: r, wanted_pods: 2, spare_claims: 1 }
+      member: &members [{ id: "1", node: "a:6379" }, { id: "2", node: "b:6379" }, { id: "3", node: "c:6379" }]
+      node:
+        - { node: "a:6379", state: answered, known_nodes: 3 }
+        - { node: "b:6379", state: unreachable }
+        - { node: "c:6379", state: unreachable }
+    expect: [{ node: "c:6379", former: 3 }]
+  - name: a pod has only changed its address
+    given:
+      pod: *pods
+      member: *members
+      node: [{ node: "a:6379", state: answered, known_nodes: 2 }, { node: "c:6379", state: unreachable }]
+    expect: []

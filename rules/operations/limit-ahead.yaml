@@ -1,0 +1,75 @@
+title: Memory or connections will soon reach their limit
+severity: warning
+harm: later
+applies: ">=3.0"
+key: [node, resource]
+subjects: [node]
+parameters:
+  within: { default: 1800, unit: seconds, meaning: "a limit that is further away is not reported" }
+sql: |
+  SELECT g.node AS node, g.resource AS resource, g.amount AS amount, g.maximum AS maximum, g.per_minute AS per_minute,
+    g.seconds_left AS seconds_left, g.seconds AS seconds, NULLIF(g.resource, 'memory') AS "case",
+    (SELECT c.host FROM client AS c WHERE c.node = g.node GROUP BY c.host ORDER BY COUNT(*) DESC) AS client_host
+  FROM growth AS g
+  JOIN node AS n ON n.node = g.node
+  LEFT JOIN memory AS m ON m.node = g.node
+  WHERE g.seconds >= 60 AND g.seconds_left < :within
+    -- A cache that may evict its keys is meant to fill up, and a replica follows its master.
+    AND (g.resource = 'connections' OR n.role = 'master' AND m.policy NOT LIKE 'allkeys%' AND NOT (
+      m.policy LIKE 'volatile%' AND (SELECT SUM(k.expires) * 2 > SUM(k.keys) FROM keyspace AS k WHERE k.node = g.node)))
+message: "{node:node} will reach maxmemory in {seconds_left:duration}: it grows by {per_minute:bytes} a minute"
+impact: "then it refuses writes with OOM"
+explain: |
+  A watch compares the memory and the connections of each node over the last three minutes. It reports a steady rise,
+  with the time until the limit at that rate. A rise that slows down, or stays below an earlier peak, is left out.
+symptom_of: [memory]
+evidence:
+  - { source: "{node:node} INFO, over {seconds:duration}", text: "{amount:number} of {maximum:number}" }
+falsepositives:
+  - "An import that ends before the limit, or keys that will begin to expire."
+references:
+  - "https://redis.io/docs/latest/develop/reference/eviction/"
+fix:
+  - advice: |
+      See which keys or clients take the memory:
+        rcdoctor why memory {node}
+cases:
+  connections:
+    message: >-
+      {node:node} will reach maxclients in {seconds_left:duration}: it gains {per_minute:plural(connection)} a minute,
+      and most of its connections come from {client_host}
+    impact: "then it refuses new clients, replicas and operators"
+    symptom_of: [sessions]
+    fix:
+      - advice: |
+          See which client holds them:
+            rcdoctor why maxclients {node}
+tests:
+  - name: memory without eviction, and connections of a replica
+    given:
+      node: [{ node: "a:1", state: answered, role: master }, { node: "b:1", state: answered, role: replica }]
+      memory: [{ node: "a:1", policy: volatile-lru }]
+      keyspace: [{ node: "a:1", database: 0, keys: 100, expires: 1 }, { node: "b:1", database: 0, keys: 900, expires: 900 }]
+      client: [{ node: "b:1", host: app, kind: normal, flags: N }, { node: "a:1", host: x, kind: normal, flags: N }]
+      growth:
+        - { node: "a:1", resource: memory, amount: 1, per_minute: 1, seconds_left: 400, seconds: 90 }
+        - { node: "b:1", resource: connections, amount: 1, per_minute: 1, seconds_left: 400, seconds: 90 }
+    expect: [{ node: "a:1", case: null }, { node: "b:1", case: connections, client_host: app }]
+  - name: caches, a replica, a distant limit and a short look
+    given:
+      node:
+        - { node: "a:1", state: answered, role: master }
+        - { node: "b:1", state: answered, role: replica }
+        - { node: "c:1", state: answered, role: master }
+      memory:
+        - { node: "a:1", policy: allkeys-lru }
+        - { node: "b:1", policy: noeviction }
+        - { node: "c:1", policy: volatile-lru }
+      keyspace: [{ node: "c:1", database: 0, keys: 100, expires: 99 }]
+      growth:
+        - { node: "a:1", resource: memory, amount: 1, per_minute: 1, seconds_left: 400, seconds: 90 }
+        - { node: "b:1", resource: memory, amount: 1, per_minute: 1, seconds_left: 400, seconds: 90 }
+        - { node: "c:1", resource: memory, amount: 1, per_minute: 1, seconds_left: 400, seconds: 90 }
+        - { node: "a:1", resource: connections, amount: 1, per_minute: 1, seconds_left: 9000, seconds: 90 }
+        - { node: "b:1", resource: connections, amount: 1, per_minute: 1, seconds_left: 400, seconds: 5 }
+    expect: []

@@ -1,0 +1,425 @@
+# What a measurement shows. Each query orders its rows so that the first one is the answer.
+
+stalling-command:
+  title:
+    en: One command keeps all other clients waiting
+    zh: 一个命令让其他客户端都在等待
+  confirmed_by:
+    - sql: |
+        SELECT s.*, p.stalls AS stalls, p.stall_ms AS stall_ms, (p.window_ms + 500) / 1000 AS seconds
+        FROM load_share AS s
+        JOIN ping_series AS p ON p.node = s.node
+        WHERE s.part = 'command' AND s.amount >= s.count * 5 AND s.amount * 2 >= p.stalled_ms AND p.stalls > 0
+          AND (p.stalls >= 2 OR p.worst_ms >= COALESCE(:timeout_ms, 50))
+        ORDER BY s.amount DESC
+      source: "{node} INFO commandstats"
+      text: "{command}: {count:plural(call)}, {amount} ms"
+  summary:
+    en: >-
+      {node} stalls for {stall_ms} ms, {stalls:plural(time)} in {seconds} s: {command}{which_keys}{who}, {percent} % of
+      its busy time.
+    zh: "{node} 在 {seconds} 秒内停顿 {stalls} 次，每次 {stall_ms} 毫秒：{command}{which_keys}{who}，占繁忙时间的 {percent}%。"
+  check: &again
+    en: |
+      Measure for longer, while it happens:
+        rcdoctor why {symptom} {seed} --for 60s
+    zh: |
+      在问题发生时测量更长的时间：
+        rcdoctor why {symptom} {seed} --for 60s
+  fix:
+    en: |
+      Change the client that sends {command}: SCAN in place of KEYS, UNLINK in place of DEL, large collections in
+      parts, shorter scripts. A longer timeout in other clients only hides it.
+      {more}
+    zh: |
+      修改发送 {command} 的客户端：用 SCAN 代替 KEYS，用 UNLINK 代替 DEL，分批读取大集合，缩短脚本。加大其他客户端的超时只会掩盖问题。
+      {more}
+
+expiry-stalls:
+  title:
+    en: Many keys expire at once
+    zh: 大量键同时过期
+  confirmed_by:
+    - sql: |
+        SELECT s.node AS node, s.part AS part, s.amount AS amount, s.percent AS percent, p.stalls AS stalls,
+          p.worst_ms AS worst_ms, s.count AS count, (p.window_ms + 500) / 1000 AS seconds
+        FROM load_share AS s
+        JOIN ping_series AS p ON p.node = s.node
+        WHERE s.part = 'expiry' AND s.amount * 2 >= p.stalled_ms
+          AND ((p.stalls >= 2 OR p.worst_ms >= COALESCE(:timeout_ms, 50)) OR s.amount * 10 >= p.window_ms)
+        ORDER BY s.amount DESC
+      source: "{node} INFO, PING"
+      text: "{part}: {amount} ms; {stalls:plural(stall)}"
+  summary:
+    en: >-
+      {node} stalls for up to {worst_ms} ms: in {seconds} s {count:number} keys expired, {percent} % of its busy time.
+    zh: "{node} 最长停顿 {worst_ms} 毫秒：{seconds} 秒内{count:number} 个键过期，占繁忙时间的 {percent}%。"
+  check: *again
+  fix:
+    en: |
+      Add a random part to the TTLs that are set together. For large values, let another thread free them:
+        redis-cli -u redis://{node} CONFIG SET lazyfree-lazy-expire yes
+    zh: |
+      给同时设置的 TTL 加上随机部分。对于大的值，让其他线程来释放：
+        redis-cli -u redis://{node} CONFIG SET lazyfree-lazy-expire yes
+
+eviction-stalls:
+  title:
+    en: Evicting keys takes the time
+    zh: 淘汰键占用了时间
+  confirmed_by:
+    - sql: |
+        SELECT s.node AS node, s.part AS part, s.amount AS amount, s.percent AS percent, p.stalls AS stalls,
+          p.worst_ms AS worst_ms, s.count AS count, (p.window_ms + 500) / 1000 AS seconds
+        FROM load_share AS s
+        JOIN ping_series AS p ON p.node = s.node
+        WHERE s.part = 'eviction' AND s.amount * 2 >= p.stalled_ms
+          AND ((p.stalls >= 2 OR p.worst_ms >= COALESCE(:timeout_ms, 50)) OR s.amount * 5 >= p.window_ms)
+        ORDER BY s.amount DESC
+      source: "{node} INFO, PING"
+      text: "{part}: {amount} ms; {stalls:plural(stall)}"
+  summary:
+    en: >-
+      {node} stalls for up to {worst_ms} ms: in {seconds} s {count:number} keys were evicted, {percent} % of its busy
+      time.
+    zh: "{node} 最长停顿 {worst_ms} 毫秒：{seconds} 秒内{count:number} 个键被淘汰，占繁忙时间的 {percent}%。"
+  check: *again
+  fix:
+    en: |
+      Give it more memory, or find what fills it:
+        rcdoctor why memory {node}
+    zh: |
+      给它更多内存，或者查明是什么占满了内存：
+        rcdoctor why memory {node}
+
+fork-stalls:
+  title:
+    en: Forks for saves stall a node
+    zh: 保存时的 fork 让节点停顿
+  confirmed_by:
+    - sql: |
+        SELECT s.node AS node, s.part AS part, s.amount AS amount, s.percent AS percent, p.stalls AS stalls,
+          p.worst_ms AS worst_ms, s.count AS count, (p.window_ms + 500) / 1000 AS seconds
+        FROM load_share AS s
+        JOIN ping_series AS p ON p.node = s.node
+        WHERE s.part = 'fork' AND s.amount * 2 >= p.stalled_ms
+          AND (p.stalls >= 2 OR p.worst_ms >= COALESCE(:timeout_ms, 50))
+        ORDER BY s.amount DESC
+      source: "{node} INFO, PING"
+      text: "{part}: {amount} ms; {stalls:plural(stall)}"
+  summary:
+    en: >-
+      {node} stalls for up to {worst_ms} ms: in {seconds} s it forked {count:plural(time)} to save, {percent} % of its
+      busy time.
+    zh: "{node} 最长停顿 {worst_ms} 毫秒：{seconds} 秒内为了保存 fork 了 {count} 次，占繁忙时间的 {percent}%。"
+  check: *again
+  fix:
+    en: |
+      Save less often, or on a replica: look at save, at auto-aof-rewrite-min-size, and for who sends BGSAVE.
+    zh: |
+      减少保存次数，或者改在从节点上保存：检查 save、auto-aof-rewrite-min-size，以及是谁在发送 BGSAVE。
+
+fsync-stalls:
+  title:
+    en: Writing the AOF takes the time
+    zh: 写入 AOF 占用了时间
+  confirmed_by:
+    - sql: |
+        SELECT s.node AS node, s.part AS part, s.amount AS amount, s.percent AS percent, p.stalls AS stalls,
+          p.worst_ms AS worst_ms, s.count AS count, (p.window_ms + 500) / 1000 AS seconds
+        FROM load_share AS s
+        JOIN ping_series AS p ON p.node = s.node
+        WHERE s.part = 'fsync' AND s.amount * 2 >= p.stalled_ms
+          AND ((p.stalls >= 2 OR p.worst_ms >= COALESCE(:timeout_ms, 50)) OR s.amount * 4 >= p.window_ms)
+        ORDER BY s.amount DESC
+      source: "{node} INFO, PING"
+      text: "{part}: {amount} ms; {stalls:plural(stall)}"
+  summary:
+    en: >-
+      {node} stalls for up to {worst_ms} ms: in {seconds} s it waited {amount:number} ms for the AOF, {percent} % of its
+      busy time.
+    zh: "{node} 最长停顿 {worst_ms} 毫秒：{seconds} 秒内等待 AOF {amount:number} 毫秒，占繁忙时间的 {percent}%。"
+  check: *again
+  fix:
+    en: |
+      Use appendfsync everysec if a second of writes may be lost, or a faster disk that nothing else uses.
+    zh: |
+      如果可以接受丢失一秒的写入，请使用 appendfsync everysec；否则换一块不与其他程序共用的更快的磁盘。
+
+waiting-stalls:
+  title:
+    en: A node stalls without working
+    zh: 节点停顿，却没有在工作
+  confirmed_by:
+    - sql: |
+        SELECT s.node AS node, s.part AS part, s.amount AS amount, s.percent AS percent, p.stalls AS stalls,
+          p.worst_ms AS worst_ms, s.count AS count, (p.window_ms + 500) / 1000 AS seconds
+        FROM load_share AS s
+        JOIN ping_series AS p ON p.node = s.node
+        WHERE s.part = 'waiting' AND s.amount * 2 >= p.stalled_ms
+          AND s.percent >= 30 AND p.stalls >= 3 AND p.stalled_ms * 10 >= p.window_ms
+        ORDER BY s.amount DESC
+      source: "{node} INFO, PING"
+      text: "{part}: {amount} ms; {stalls:plural(stall)}"
+  summary:
+    en: >-
+      {node} stalls for up to {worst_ms} ms: in {seconds} s it was waiting for a CPU, for swap or for the network,
+      {percent} % of its busy time.
+    zh: "{node} 最长停顿 {worst_ms} 毫秒：{seconds} 秒内它在等待 CPU、换页或网络，占繁忙时间的 {percent}%。"
+  check: *again
+  fix:
+    en: |
+      No client causes this. CPU limits, swapping and other programs show on its machine:
+        rcdoctor scan {node} --ssh
+    zh: |
+      这不是客户端造成的。CPU 限额、换页和其他程序要在它的机器上查看：
+        rcdoctor scan {node} --ssh
+
+large-replies:
+  title:
+    en: A client reads very large values
+    zh: 某个客户端在读取非常大的值
+  confirmed_by:
+    - sql: |
+        SELECT s.*, s.amount * 1000 / p.window_ms AS rate, COALESCE(s.command, 'reads') AS what
+        FROM load_share AS s
+        JOIN ping_series AS p ON p.node = s.node
+        -- 20 MB a second, and over 10 kB for each command of all clients.
+        WHERE s.resource = 'output' AND s.amount / p.window_ms >= 20000 AND s.amount / MAX(p.commands, 1) >= 10000
+        ORDER BY s.amount DESC
+      source: "{node} INFO stats"
+      text: "{amount:bytes} sent"
+  summary:
+    en: >-
+      {node} sends {rate:bytes} a second in large replies: {what}{which_keys}{who}, {percent} % of its output.
+    zh: "{node} 每秒发出 {rate:bytes} 的大应答：{what}{which_keys}{who}，占输出的 {percent}%。"
+  check: *again
+  fix:
+    en: |
+      Split or compress these values, or cache them in that client. To find them:
+        rcdoctor keys {node}
+      {more}
+    zh: |
+      拆分或压缩这些值，或者在该客户端内缓存。查找它们：
+        rcdoctor keys {node}
+      {more}
+
+costly-command:
+  title:
+    en: A flood of one costly command takes the time
+    zh: 大量高开销的命令占用了时间
+  confirmed_by:
+    - sql: |
+        SELECT s.*, s.count * 1000 / p.window_ms AS rate, s.amount * 1000 / s.count AS microseconds
+        FROM load_share AS s
+        JOIN ping_series AS p ON p.node = s.node
+        -- An ordinary command takes a few microseconds.
+        WHERE s.part = 'command' AND s.amount * 5 >= p.window_ms AND s.amount * 1000 >= s.count * 50
+        ORDER BY s.amount DESC
+      source: "{node} INFO commandstats"
+      text: "{command}: {count:plural(call)}, {amount} ms"
+  summary:
+    en: >-
+      {node} spends {percent} % of its busy time on {command}{which_keys}{who}: {rate:plural(call)} a second,
+      {microseconds:number} µs each.
+    zh: "{node} 把 {percent}% 的繁忙时间花在 {command}{which_keys} 上{who}：每秒 {rate:number} 次，每次 {microseconds:number} 微秒。"
+  check: *again
+  fix:
+    en: |
+      Make that client send {command} less often, or on less data. Deleting by pattern reads all keys each time: keep
+      the names in a set, or put a version into them.
+      {more}
+    zh: |
+      让该客户端少发送 {command}，或者减少涉及的数据。按模式删除每次都会遍历所有键：请把键名记在一个集合里，或者在键名中加入版本号。
+      {more}
+
+connection-flood:
+  title:
+    en: A client opens a connection for each request
+    zh: 某个客户端为每个请求新建连接
+  confirmed_by:
+    - sql: |
+        SELECT s.*, s.amount * 1000 / p.window_ms AS rate
+        FROM load_share AS s
+        JOIN ping_series AS p ON p.node = s.node
+        WHERE s.resource = 'opened' AND rate >= 100
+        ORDER BY s.amount DESC
+      source: "{node} INFO stats"
+      text: "{amount:number} new connections"
+  summary:
+    en: >-
+      {node} accepts {rate:number} new connections a second{who}; each costs more than a command.
+    zh: "{node} 每秒接受 {rate:number} 个新连接{who}；建立连接比执行命令更费时。"
+  check: *again
+  fix:
+    en: |
+      Create that client once and reuse it, or give it a connection pool.
+      {more}
+    zh: |
+      只创建一次该客户端并重复使用，或者为它配置连接池。
+      {more}
+
+saturated:
+  title:
+    en: Ordinary commands take all the time of a node
+    zh: 普通命令占满了节点的时间
+  confirmed_by:
+    - sql: |
+        SELECT s.*, MIN(100, p.busy_ms * 100 / p.window_ms) AS busy, p.commands * 1000 / p.window_ms AS rate
+        FROM load_share AS s
+        JOIN ping_series AS p ON p.node = s.node
+        WHERE s.part = 'command' AND busy >= 80
+        ORDER BY s.amount DESC
+      source: "{node} INFO commandstats"
+      text: "{command}: {count:plural(call)}, {amount} ms"
+  summary:
+    en: >-
+      {node} is {busy} % busy with {rate:number} commands a second; most of their time goes to {command}{who}.
+    zh: "{node} 每秒处理 {rate:number} 个命令，繁忙程度 {busy}%；其中最耗时的是 {command}{who}。"
+  check: *again
+  fix:
+    en: |
+      Pipeline the commands, read from replicas, or spread the keys over more masters.
+      {more}
+    zh: |
+      使用管道、从从节点读取，或者把键分散到更多主节点。
+      {more}
+
+buffers-take-memory:
+  title:
+    en: A client does not read what is sent to it
+    zh: 某个客户端不读取发给它的数据
+  confirmed_by:
+    - sql: |
+        SELECT s.*, g.seconds_left AS seconds_left
+        FROM load_share AS s
+        JOIN memory AS m ON m.node = s.node
+        LEFT JOIN growth AS g ON g.node = s.node AND g.resource = 'memory'
+        WHERE s.part = 'buffers' AND s.percent >= 25 AND s.amount >= 4 << 20
+        ORDER BY s.amount DESC
+      source: "{node} CLIENT LIST"
+      text: "{amount:bytes} in its buffers"
+  summary:
+    en: >-
+      {node} holds {amount:bytes} in the buffers of one client{who}: {percent} % of its memory{time_left}.
+    zh: "{node} 为一个客户端的缓冲区占用了 {amount:bytes}{who}：占内存的 {percent}%{time_left}。"
+  check: *again
+  fix:
+    en: |
+      Make that client read faster, or subscribe to less. client-output-buffer-limit and maxmemory-clients disconnect
+      such clients.
+    zh: |
+      让该客户端读得更快，或者少订阅一些。client-output-buffer-limit 和 maxmemory-clients 可以断开这类客户端。
+
+keys-take-memory:
+  title:
+    en: One kind of key takes the memory
+    zh: 一类键占用了内存
+  confirmed_by:
+    - sql: |
+        SELECT s.*, g.seconds_left AS seconds_left
+        FROM load_share AS s
+        JOIN memory AS m ON m.node = s.node
+        LEFT JOIN growth AS g ON g.node = s.node AND g.resource = 'memory'
+        WHERE s.part = 'keys' AND s.percent >= 40
+          AND (m.limit_bytes > 0 AND m.used_bytes * 5 > m.limit_bytes * 4 OR g.per_minute * 20 > m.used_bytes)
+        ORDER BY m.used_bytes * 100 / MAX(m.limit_bytes, m.used_bytes) DESC, s.amount DESC
+      source: "{node} SCAN, a sample"
+      text: "about {count:plural(key)}, {amount:bytes}"
+  summary:
+    en: >-
+      {node} has {percent} % of its memory in about {count:plural(key)} of one pattern{which_keys}{who};
+      {expiring_percent} % of them have a TTL{time_left}.
+    zh: "{node} 的内存有 {percent}% 被约 {count:number} 个同一模式的键{which_keys}占用{who}；其中 {expiring_percent}% 有 TTL{time_left}。"
+  check: *again
+  fix:
+    en: |
+      Give these keys a TTL or a shorter one, trim them, or raise maxmemory. For exact figures:
+        rcdoctor keys {node}
+      {more}
+    zh: |
+      给这些键设置 TTL 或缩短 TTL、裁剪它们，或者提高 maxmemory。查看准确的数字：
+        rcdoctor keys {node}
+      {more}
+
+connections-held:
+  title:
+    en: One client holds most of the connections
+    zh: 某个客户端占用了大部分连接
+  confirmed_by:
+    - sql: |
+        SELECT s.*, l.limit_clients AS maximum, g.seconds_left AS seconds_left
+        FROM load_share AS s
+        JOIN client_load AS l ON l.node = s.node
+        LEFT JOIN growth AS g ON g.node = s.node AND g.resource = 'connections'
+        WHERE s.resource = 'connections' AND s.percent >= 50 AND (s.amount * 2 > l.limit_clients OR g.seconds_left < 3600)
+        ORDER BY s.amount DESC
+      source: "{node} CLIENT LIST"
+      text: "{amount:number} connections, {percent} % of all"
+  summary:
+    en: >-
+      {node} has {amount:number} connections of one client{who}, and allows {maximum:number} in all{time_left}.
+    zh: "{node} 有 {amount:number} 个连接属于同一个客户端{who}，总共允许 {maximum:number} 个{time_left}。"
+  check: *again
+  fix:
+    en: |
+      That client leaks connections, or its pool is too large: close them after use, and limit the pool.
+    zh: |
+      该客户端泄漏连接，或者连接池太大：用完后关闭连接，并限制连接池的大小。
+
+queue-unread:
+  title:
+    en: Nobody takes jobs from a queue
+    zh: 没有人从队列中取任务
+  confirmed_by:
+    - sql: |
+        SELECT q.*, 1 AS has_keys FROM queue AS q
+        WHERE q.consumed = 0 AND q.growth > 0
+        ORDER BY q.growth DESC
+      source: "{node}, database {database}"
+      text: "a {kind} of {length:number} entries"
+  suggested_by:
+    - clients/consumer-group-stuck
+    - sql: |
+        SELECT q.*, 1 AS has_keys FROM queue AS q WHERE q.consumed = 0 ORDER BY q.length DESC
+      source: "{node}, database {database}"
+      text: "nothing was taken from a {kind}{which_keys} of {length:number} entries in {seconds} s"
+  summary:
+    en: >-
+      {node} has a {kind}{which_keys} in database {database} that nobody consumes: {length:number} entries,
+      {growth:number} more in {seconds} s, and none taken.
+    zh: "{node} 的数据库 {database} 中有一个 {kind}{which_keys} 无人消费：{length:number} 项，{seconds} 秒内增加 {growth:number} 项，没有一项被取走。"
+  check: *again
+  fix:
+    en: |
+      Start a worker for it, or compare the queue name and the database of the workers with those of the producers.
+      If a job takes longer than {seconds} s, measure for longer with --for.
+      {more}
+    zh: |
+      为它启动一个 worker，或者比较 worker 与生产者的队列名和数据库。如果一个任务耗时超过 {seconds} 秒，请用 --for 延长测量。
+      {more}
+
+queue-grows:
+  title:
+    en: The workers are slower than the producers
+    zh: worker 比生产者慢
+  confirmed_by:
+    - sql: |
+        SELECT q.*, 1 AS has_keys FROM queue AS q
+        WHERE q.consumed = 1 AND q.kind = 'list' AND q.growth >= 10 AND q.length >= 100
+        ORDER BY q.growth DESC
+      source: "{node}, database {database}"
+      text: "a {kind} of {length:number} entries"
+  summary:
+    en: >-
+      {node} has a {kind}{which_keys} in database {database} that grows although it is consumed: {length:number}
+      entries, {growth:number} more in {seconds} s.
+    zh: "{node} 的数据库 {database} 中有一个 {kind}{which_keys} 虽然有人消费，却仍在增长：{length:number} 项，{seconds} 秒内增加 {growth:number} 项。"
+  check: *again
+  fix:
+    en: |
+      Add workers, or find what has made them slower.
+      {more}
+    zh: |
+      增加 worker，或者查明它们为什么变慢。
+      {more}

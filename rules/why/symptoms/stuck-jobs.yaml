@@ -1,0 +1,12 @@
+title:
+  en: Jobs are not done
+  zh: 任务没有被处理
+kind: library
+texts: [celery.exceptions.TimeoutError]
+words: [stuck, stuck jobs, jobs, queue, tasks, 队列, 任务]
+measure: queues
+candidates: [queue-unread, queue-grows, evicted, flushed, memory-full, other-servers]
+settings: [maxmemory-policy]
+examples:
+  - stuck jobs
+  - "celery.exceptions.TimeoutError: The operation timed out."
