@@ -3,7 +3,7 @@
 SWIFT_FOLDERS = Package.swift Plugins Sources Tests Benchmarks
 PROGRAM = $(CURDIR)/.build/debug/rcdoctor
 PREFIX = /usr/local
-SLOW = variants clients deployments captures scale faults repairs watched histories chaos machines fuzz sanitizers try-deb
+SLOW = variants clients applications containers deployments captures scale faults repairs watched histories chaos machines fuzz sanitizers try-deb
 
 .PHONY: build build-tests help demo check test test-rule cases golden format lint clean test-full $(SLOW) bench baseline \
 	reference share picture dist install release image
@@ -69,6 +69,16 @@ clients: build ## `why` with real client libraries, `mcp` with the official clie
 	Tests/Clients/run $(if $(SHORT),messages --only "wrong password")
 	Tests/Clients/run-mcp
 
+applications: build ## `why` and `watch` beside Celery, RQ, Dramatiq and Django; needs idle CPUs
+	.ci/servers
+	Tests/Clients/run-applications $(if $(SHORT),incidents --only celery)
+
+containers: build ## faults on a real Docker engine and a real kubelet; needs root and cgroup v1
+	.ci/install jq iproute2
+	.ci/servers
+	SERVER="$$(echo "$(CURDIR)"/.build/servers/redis-7.2*/bin/redis-server)" \
+		Tests/Containers/run $(if $(SHORT),--only no-masterauth)
+
 deployments: build ## config files, compose files and manifests beside the real tools
 	.ci/servers
 	scripts/compare-server-starts $(if $(SHORT),redis-server port)
@@ -117,7 +127,7 @@ chaos: build-tests ## rcdoctor is killed before and after every step of a repair
 
 machines: build-tests ## machines made of namespaces, over ssh; needs root
 	.ci/install iproute2 openssh-server openssh-client iptables nftables tcpdump
-	RCDOCTOR_TEST_MACHINES=1 scripts/test 'MachineScanTests$(if $(SHORT),/(takenPort|pods))'
+	RCDOCTOR_TEST_MACHINES=1 scripts/test 'MachineScanTests$(if $(SHORT),/takenPort)'
 
 fuzz: ## every parser under libFuzzer, for FUZZ_SECONDS each
 	scripts/fuzz $(or $(FUZZ_SECONDS),$(if $(SHORT),5,60))

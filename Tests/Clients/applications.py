@@ -146,7 +146,7 @@ def watch():
         now, filling = time.time(), servers.pop()
         memory = filling.client.info()
         full = now + (memory["maxmemory"] - memory["used_memory"]) * 300 / (memory["used_memory"] - used)
-        events = [event for event in map(json.loads, output.splitlines()) if event.get("event") == "opened"]
+        events = [event for event in map(json.loads, output.splitlines()) if event.get("kind") == "opened"]
         # These are true of any server that is started like this.
         known = "auth/|persistence/no-|memory/maxmemory-unset"
         alarms = [event for event in events if event["severity"] not in ("notice", "info") and not re.match(known, event["rule"])]

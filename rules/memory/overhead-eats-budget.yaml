@@ -23,7 +23,7 @@ sql: |
   SELECT m.node AS node, MAX(p.bytes) AS overhead_bytes, p.what AS what, m.limit_bytes AS limit_bytes,
     p.bytes * 100 / m.limit_bytes AS percent, m.dataset_bytes AS dataset_bytes,
     COALESCE(m.backlog_bytes, 0) AS backlog_bytes, COALESCE(m.clients_bytes, 0) AS clients_bytes,
-    COALESCE(m.bus_links_bytes, 0) AS links_bytes, COALESCE(n.keys, 0) AS keys
+    COALESCE(m.bus_links_bytes, 0) AS links_bytes, n.keys AS keys
   FROM memory AS m
   JOIN part AS p ON p.node = m.node
   LEFT JOIN node AS n ON n.node = m.node
@@ -51,7 +51,8 @@ evidence:
   - { node: node, info: used_memory_overhead }
   - { node: node, info: used_memory_dataset }
   - { source: "{node:node} INFO",
-      text: "{keys} keys, backlog {backlog_bytes:bytes}, clients {clients_bytes:bytes}, bus links {links_bytes:bytes}" }
+      text: "backlog {backlog_bytes:bytes}, clients {clients_bytes:bytes}, bus links {links_bytes:bytes}" }
+  - { source: "{node:node} INFO keyspace", text: "{keys:plural(key)}" }
 falsepositives:
   - "Nodes with less than 64 MB, where the backlog alone is a large part."
 references:

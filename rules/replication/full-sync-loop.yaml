@@ -43,7 +43,9 @@ words:
   how:
     repeats: and none lasts
     cut_off: and disconnects it midway because client-output-buffer-limit is too small for writes during the sync
+  last: { synced: "; the last one succeeded" }
   why:
+    synced: ""
     dropped: the replica drops each copy without acknowledging it, as when it can't load the file
     timeout: each link is dropped for repl-timeout
     buffer: the master drops it each time for its output buffer
@@ -98,7 +100,8 @@ cases:
     sql: |
       SELECT s.node AS replica, s.peer AS master, s.count AS count, s.first_at AS first_at, s.last_at AS last_at,
         s.first_frame AS first_frame, s.last_frame AS last_frame, s.file AS file, COALESCE(s.reason, '') AS why,
-        IIF(s.reason IS NULL OR s.reason = 'buffer', s.peer, NULL) AS tunable,
+        IIF(s.reason = 'synced', 'warning', NULL) AS severity, IIF(s.reason = 'synced', 'synced', '') AS last,
+        IIF(COALESCE(s.reason, 'synced') IN ('synced', 'buffer'), s.peer, NULL) AS tunable,
         IIF(s.reason = 'timeout', s.peer, NULL) AS impatient
       FROM sequence AS s
       -- Running nodes know better how their links are now.
@@ -106,11 +109,12 @@ cases:
         AND (s.file IS NULL OR NOT EXISTS (SELECT 1 FROM node AS n WHERE n.origin = 'observed'))
     message: >-
       {replica:node} started a full sync from {master:node} {count:plural(time)} between {first_at:time} and
-      {last_at:time}
+      {last_at:time}{last}
     cause: "{why}"
+    impact: "each round costs the master a fork, and the network the whole data set"
     evidence:
       - { source: "{master:node} to {replica:node}", text: "+FULLRESYNC: frames {first_frame} to {last_frame}" }
-      - { source: "{file}", text: "{count} full syncs, and no link that lasted" }
+      - { source: "{file}", text: "{count} full syncs, less than two minutes after the one before" }
     fix:
       - advice: |
           The replica's log says why each sync ends. A replica must not be older than its master. Give the master more

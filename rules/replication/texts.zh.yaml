@@ -36,7 +36,9 @@ full-sync-loop:
     how:
       repeats: 没有一次成功
       cut_off: 并中途断开它，因为 client-output-buffer-limit 容不下期间写入的内容
+    last: { synced: "；最后一次成功了" }
     why:
+      synced: ""
       dropped: 从节点每次都未作确认就丢弃副本，无法加载该文件时就是这样
       timeout: 连接每次都因 repl-timeout 被断开
       buffer: 主节点每次都因输出缓冲区超限而断开它
@@ -53,8 +55,9 @@ full-sync-loop:
       如果没有效果，就在一次同步的时间内减少写入。
   cases:
     timeline:
-      message: "{replica:node} 在 {first_at:time} 至 {last_at:time} 之间从 {master:node} 开始了 {count:number} 次全量同步"
+      message: "{replica:node} 在 {first_at:time} 至 {last_at:time} 之间从 {master:node} 开始了 {count:number} 次全量同步{last}"
       cause: "{why}"
+      impact: 每一轮都让主节点 fork 一次，并通过网络传输全部数据
       fix:
         - |
           从节点的日志会说明每次同步为何结束。从节点的版本不能比主节点旧。让主节点为从节点错过的内容和全量同步本身留出更多余地：

@@ -61,7 +61,9 @@ struct ExaminationRun {
         let work = Task {
             let first = try await examiner.examine(sources) { Output.progress($0) }
             // The node that is asked may be the one that is down.
-            let others = isDown(first) && sources.access.containers == nil ? ScanStore.neighbours(of: sources.seeds).prefix(maxNeighbours) : []
+            let others =
+                isDown(first) && sources.access.containers == nil
+                ? ScanStore.neighbours(of: sources.seeds).prefix(maxNeighbours) : []
             guard !others.isEmpty, !Task.isCancelled else { return first }
             Output.error(
                 "rcdoctor: \(reasons(first.sample.nodes))\n          "

@@ -22,8 +22,11 @@ struct ContainerCollector {
 
     func collect(_ nodes: [NodeSample]) async -> Sample {
         var sample = Sample(listed: containers.members)
-        let placed = nodes.compactMap { node in containers.container(of: node).map { (node: node.name, container: $0) } }
-        let unplaced = sample.listed.filter { container in !container.hasAddress && !placed.contains { $0.container == container } }
+        let placed = nodes.compactMap { node in containers.container(of: node).map { (node: node.name, container: $0) }
+        }
+        let unplaced = sample.listed.filter { container in
+            !container.hasAddress && !placed.contains { $0.container == container }
+        }
         let logs = await (placed.map(\.container) + unplaced).limitedMap(MachineAccess.parallel, Self.log)
         let missing = nodes.filter { $0.info == nil && containers.container(of: $0) == nil }.map(\.name)
         let guessed = zip(unplaced, logs.dropFirst(placed.count)).map { container, log in
@@ -32,7 +35,10 @@ struct ContainerCollector {
             return (node: name ?? container.endpoint.description, container: container)
         }
         let secrets = nodes.flatMap { node in
-            [containers.password(for: node.asked), node.config?["requirepass"]?.secret, node.config?["masterauth"]?.secret]
+            [
+                containers.password(for: node.asked), node.config?["requirepass"]?.secret,
+                node.config?["masterauth"]?.secret,
+            ]
         }
         let answering = Set(nodes.filter { $0.info != nil }.map(\.name))
         for ((node, container), log) in zip(placed + guessed, logs) where sample.containers[node] == nil {
@@ -40,9 +46,12 @@ struct ContainerCollector {
             sample.pods.append(container.fact(node: node, hiding: secrets.compactMap(\.self)))
             let source = "\(container.tool[0]) logs \(container.name)"
             switch log {
-            case .success(let (text, clock)): sample.logs.append(LogSample(node: node, source: source, text: text, clock: clock))
+            case .success(let (text, clock)):
+                sample.logs.append(LogSample(node: node, source: source, text: text, clock: clock))
             case .failure(let error):
-                sample.refusals.append(CollectionFact(node: node, collector: .serverLog, status: .notAsked, detail: "\(error)"))
+                sample.refusals.append(
+                    CollectionFact(node: node, collector: .serverLog, status: .notAsked, detail: "\(error)")
+                )
             case nil: break
             }
             if [.waiting, .exited].contains(container.state), !answering.contains(node) {
@@ -73,5 +82,7 @@ struct ContainerCollector {
 
 extension ContainerSet {
     /// By the address that was dialled, or else by the one that the node goes by.
-    func container(of node: NodeSample) -> ServerContainer? { container(at: node.asked) ?? container(at: node.endpoint) }
+    func container(of node: NodeSample) -> ServerContainer? {
+        container(at: node.asked) ?? container(at: node.endpoint)
+    }
 }

@@ -77,7 +77,10 @@ package struct MachineCollector: Sendable {
         var visits: [[String]: MachineVisit] = [:]
         for node in nodes {
             do throws(ShellTrouble) {
-                let command = try access.command(for: access.containers?.container(of: node)?.endpoint ?? node.endpoint, routes)
+                let command = try access.command(
+                    for: access.containers?.container(of: node)?.endpoint ?? node.endpoint,
+                    routes
+                )
                 visits[command, default: MachineVisit(command, node.endpoint.host, cluster, access.timeout)].nodes
                     .append(node)
             } catch {
@@ -137,7 +140,9 @@ package struct MachineSample: Sendable {
     }
 
     /// Whether the files of a stopped server were found.
-    package var knowsStopped: Bool { !containers.isEmpty || host.stopped.contains { $0.configFile != nil || $0.logFile != nil } }
+    package var knowsStopped: Bool {
+        !containers.isEmpty || host.stopped.contains { $0.configFile != nil || $0.logFile != nil }
+    }
 
     /// Whether a node's machine is accessible.
     package func isOpen(_ node: String) -> Bool { visited.contains(node) || here.contains(node) }
@@ -188,7 +193,12 @@ package struct MachineSample: Sendable {
         // Many images have no shell, and many users may not start one; the servers are examined all the same.
         settled.collections += host.refusals.map { refusal in
             let reason = ContainerError(ofShell: refusal.detail ?? "")
-            return CollectionFact(node: refusal.node, collector: .configFile, status: .notAsked, detail: "files and limits: \(reason)")
+            return CollectionFact(
+                node: refusal.node,
+                collector: .configFile,
+                status: .notAsked,
+                detail: "files and limits: \(reason)"
+            )
         }
         host.refusals = []
         host.stopped += platform.stopped.filter { new in !host.stopped.contains { $0.node == new.node } }

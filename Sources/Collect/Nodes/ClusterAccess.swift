@@ -69,7 +69,9 @@ package struct ClusterAccess: Sendable {
     /// All addresses of a user-supplied name; empty if the first that accepts must be used.
     func addresses(behind name: Endpoint) async -> [Endpoint] {
         // A certificate is checked against the name.
-        guard options.tls == nil, !routes.leadsElsewhere(name), containers?.container(at: name) == nil else { return [] }
+        guard options.tls == nil, !routes.leadsElsewhere(name), containers?.container(at: name) == nil else {
+            return []
+        }
         return await Sockets.addresses(of: name, family: options.addressFamily)
     }
 

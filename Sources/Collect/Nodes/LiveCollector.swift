@@ -215,7 +215,9 @@ package struct LiveCollector: Sendable {
 
     private func probeBus(_ node: NodeSample, _ target: Endpoint, _ visit: Visit) async -> DiscoveryEvent {
         // Where only the client port is forwarded, the bus port of the node is out of reach and yet may be open.
-        guard !access.routes.leadsElsewhere(node.endpoint) || access.routes.leadsElsewhere(target), !access.isTunnelled(node.endpoint) else {
+        guard !access.routes.leadsElsewhere(node.endpoint) || access.routes.leadsElsewhere(target),
+            !access.isTunnelled(node.endpoint)
+        else {
             return .probed(nil)
         }
         let hasWaited = await visit.pool.enter()

@@ -8,6 +8,10 @@ package struct PodDescription: Sendable {
         /// Why it last ended, else why it waits.
         package fileprivate(set) var reason: String?
         package fileprivate(set) var exitCode: Int?
+        /// running, waiting or terminated.
+        package fileprivate(set) var state: String?
+        /// As it is written, such as 128Mi.
+        package fileprivate(set) var memoryLimit: String?
     }
 
     package private(set) var containers: [Container] = []
@@ -34,6 +38,8 @@ package struct PodDescription: Sendable {
         } else if isInServer, let last = containers.indices.last {
             switch field {
             case "Reason": containers[last].reason = value
+            case "State": containers[last].state = value?.lowercased()
+            case "memory" where title == "Limits": containers[last].memoryLimit = value
             case "Exit Code": containers[last].exitCode = value.flatMap { Int($0) }
             case "Restart Count": (containers[last].restarts, isInServer) = (value.flatMap { Int($0) } ?? 0, false)
             default: return false

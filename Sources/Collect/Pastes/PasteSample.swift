@@ -1,6 +1,7 @@
 import ClusterModel
 import ConfigFiles
 import Facts
+import MachineAccess
 import Nodes
 import PastedText
 import Platform
@@ -58,7 +59,9 @@ struct PasteSample: Sendable {
                     container: container.name,
                     restarts: container.restarts,
                     reason: container.reason,
-                    exitCode: container.exitCode
+                    exitCode: container.exitCode,
+                    state: container.state.map { $0 == "running" ? $0 : "waiting" },
+                    memoryLimit: container.memoryLimit.flatMap(ResourceQuantity.value).map { Int($0) }
                 )
             }
             inputs.append(input(name, paste, logs: names))

@@ -1,5 +1,5 @@
-import Facts
 import Diagnosis
+import Facts
 package import Foundation
 import Nodes
 import RuleFormat

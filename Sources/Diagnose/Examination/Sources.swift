@@ -1,10 +1,10 @@
-import MachineAccess
 package import Capture
 package import ClusterModel
 package import ConfigFiles
 import Facts
 import Foundation
 package import Hosts
+import MachineAccess
 package import Nodes
 package import Pastes
 import Platform

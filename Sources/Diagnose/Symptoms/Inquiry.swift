@@ -202,7 +202,8 @@ package struct Inquiry {
             status: status,
             evidence: Array(support.evidence.prefix(Self.maxEvidence)),
             findings: support.findings,
-            summary: status == .confirmed && row != nil ? candidate.summary.map { fill($0.text(in: language), row) } : nil,
+            summary: status == .confirmed && row != nil
+                ? candidate.summary.map { fill($0.text(in: language), row) } : nil,
             check: fill(candidate.check.text(in: language), row),
             fix: support.findings.isEmpty ? candidate.fix.map { fill($0.text(in: language), row) } : nil,
             options: candidate.options.compactMap { complaint.library?.options[$0] }

@@ -20,7 +20,9 @@ enum SharePhrase: String, CaseIterable {
             guard let host = cell("client_host") else { return "" }
             let user = cell("user").flatMap { $0 == "default" ? nil : language.either("user \($0)", "用户 \($0)") }
             let basis = cell("basis") == "sampled" ? language.either("sampled", "抽样") : language.either("counted", "计数")
-            let details = [cell("pod"), cell("client_name"), cell("library"), user].compactMap(\.self).joined(separator: ", ")
+            let details = [cell("pod"), cell("client_name"), cell("library"), user].compactMap(\.self).joined(
+                separator: ", "
+            )
             let note = details.isEmpty ? basis : "\(details); \(basis)"
             return language.either(", from \(host) (\(note))", "，来自 \(host)（\(note)）")
         case .whichKeys:
@@ -32,10 +34,20 @@ enum SharePhrase: String, CaseIterable {
         case .more:
             var lines: [String] = []
             if row?["has_keys"]?.integer == 1, cell("keys") == nil {
-                lines.append(language.either("Add --include-user-data to see the names of keys and clients.", "加上 --include-user-data 可以看到键名和客户端名。"))
+                lines.append(
+                    language.either(
+                        "Add --include-user-data to see the names of keys and clients.",
+                        "加上 --include-user-data 可以看到键名和客户端名。"
+                    )
+                )
             }
             if row?.columns.contains("client_host") == true, cell("client_host") == nil, let node = cell("node") {
-                lines.append(language.either("The server does not show who it is. A capture does, run on its machine:", "服务器没有显示是谁。在它的机器上抓包可以看到："))
+                lines.append(
+                    language.either(
+                        "The server does not show who it is. A capture does, run on its machine:",
+                        "服务器没有显示是谁。在它的机器上抓包可以看到："
+                    )
+                )
                 lines.append("  rcdoctor scan \(node) --capture 10s --include-user-data")
             }
             return lines.joined(separator: "\n")

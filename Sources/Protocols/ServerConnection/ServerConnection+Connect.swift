@@ -23,7 +23,12 @@ extension ServerConnection {
         if case .unixSocket = address { options.tls = nil }
         let loop = group.next()
         let chosen = options
-        let dialer = Dialer(address: tunnel.map { .tcp($0) } ?? address, family: options.addressFamily, deadline: deadline, loop: loop)
+        let dialer = Dialer(
+            address: tunnel.map { .tcp($0) } ?? address,
+            family: options.addressFamily,
+            deadline: deadline,
+            loop: loop
+        )
         // On the loop from the first step, so that nothing happens on the channel between connecting and `prepare`.
         let connected = loop.flatSubmit {
             dialer.connect { install(on: $0, address: address, options: chosen) }

@@ -21,7 +21,7 @@ import Testing
             ("slowlog-keys-without-prompt", "clients/slow-commands", "keys"),
             ("client-list-monitor-backlog", "clients/monitor-attached", "10.77.0.9"),
             ("memory-stats-client-buffers", "memory/client-buffers-heavy", "client buffers"),
-            ("describe-pod-oomkilled", "host/pod-restarted", "14 times: OOMKilled"),
+            ("describe-pod-oomkilled", "host/killed-for-memory", "reached its limit of"),
             ("role-former-master-alone", "replication/two-masters", "cache-0"),
             ("log-saves-to-etc-crontab", "auth/save-path-hijacked", "execute"),
             ("log-threads-not-permitted", "host/server-ends-at-start", "thread"),
@@ -69,5 +69,19 @@ import Testing
         for part in [lines.prefix(lines.count / 2), lines.suffix(lines.count / 2), lines.suffix(5)] {
             #expect(try await scan([part.joined(separator: "\n")]).serious.isSubset(of: whole))
         }
+    }
+
+    @Test("three full syncs of which the last one succeeded are a warning that says so")
+    func lastSyncSucceeded() async throws {
+        let rounds = (10...12).map { minute in
+            """
+            1:M 04 Mar 2025 08:\(minute):00.000 # Connection with replica 10.0.0.2:6379 lost.
+            1:M 04 Mar 2025 08:\(minute):05.000 * Full resync requested by replica 10.0.0.2:6379
+            1:M 04 Mar 2025 08:\(minute):06.000 * Synchronization with replica 10.0.0.2:6379 succeeded
+
+            """
+        }
+        let first = try #require(try await scan([rounds.joined()]).findings.first)
+        #expect(first.severity == "warning" && first.message.hasSuffix("the last one succeeded"), "\(first)")
     }
 }

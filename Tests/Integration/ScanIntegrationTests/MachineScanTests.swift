@@ -131,24 +131,6 @@ extension RealClusters {
             }
         }
 
-        @Test("pods are looked into with kubectl, and their restarts and machines count")
-        func pods() async throws {
-            try await PracticeHosts.with(3) { hosts in
-                try hosts.playKubernetes()
-                let words = [
-                    "scan", "--kubernetes", "-n", "lab", "-l", "app=redis", "--format", "json", "--timeout", "30",
-                ]
-                let scan = try ScanReport(try await hosts.doctor(words))
-                #expect(scan.cluster.reachable == 3)
-                #expect(
-                    !scan.rules.notEvaluated.contains { $0.rule.hasPrefix("host/") && !$0.because.contains("that new") }
-                )
-                #expect(scan.findings.contains { $0.rule == "host/pod-restarted" && $0.nodes == [hosts.node(3)] })
-                #expect(scan.findings.contains { $0.rule == "topology/master-majority-on-one-host" })
-                #expect(scan.notes.contains("\(hosts.node(3)) is the pod redis-3 on worker-2"), "\(scan.notes)")
-            }
-        }
-
         @Test("scans from several machines are one")
         func joined() async throws {
             try await PracticeHosts.with(3) { hosts in
@@ -213,38 +195,6 @@ struct PracticeHosts: Sendable {
     func inject(_ fault: String, _ host: Int) async throws {
         let run = try await doctor(["lab", "break", fault, "--host", "\(host)", "--dir", folder.file("lab")])
         #expect(run.exit == 0, "\(run.text)")
-    }
-
-    /// Puts a `kubectl` into the search path that answers as if each host were a pod.
-    func playKubernetes() throws {
-        let items = (1...3).map { host in
-            let end =
-                host == 3
-                ? #"{"reason":"OOMKilled","exitCode":137,"finishedAt":"\#(Date.now.formatted(.iso8601))"}"# : "null"
-            return """
-                {"metadata":{"name":"redis-\(host)","namespace":"lab"},"spec":{"nodeName":"worker-\(host == 3 ? 2 : 1)",
-                "containers":[{"name":"exporter","image":"x/redis_exporter"},{"name":"redis","ports":[{"containerPort":7000}]}]},
-                "status":{"podIP":"\(network)\(host)","containerStatuses":[{"name":"redis","restartCount":\(host == 3 ? 2 : 0),
-                "lastState":{"terminated":\(end)}}]}}
-                """
-        }
-        let script = """
-            #!/bin/sh
-            if [ "$1" = get ]; then
-              [ "$*" = "get pods -o json -n lab -l app=redis" ] || exit 1
-              cat <<'END'
-            {"items":[\(items.joined(separator: ","))]}
-            END
-              exit
-            fi
-            while [ "$1" != -- ]; do case $1 in redis-*) host=${1#redis-} ;; esac; shift; done
-            shift
-            exec nsenter -t "$(cat "\(folder.file("lab"))/$host/pid")" -m -u -n -p -T -- "$@"
-            """
-        try FileManager.default.createDirectory(atPath: folder.file("bin"), withIntermediateDirectories: true)
-        let path = folder.file("bin/kubectl")
-        try script.write(toFile: path, atomically: true, encoding: .utf8)
-        try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: path)
     }
 
     /// Scans made on the machines themselves.

@@ -1,4 +1,3 @@
-import MachineAccess
 import ArgumentParser
 import ClusterModel
 import Diagnosis
@@ -6,6 +5,7 @@ import Examination
 import Facts
 import Foundation
 import Localization
+import MachineAccess
 import Nodes
 import RepairExecution
 import RepairPlanning
@@ -246,7 +246,9 @@ struct FixCommand: AsyncParsableCommand {
         var run = ApplyRun(examining: examining, flags: flags, confirmation: confirmation)
         if resume { return try await run.resume(try ResumeRun.journalToResume(targets.first)) }
         let saved = try plan.map(Self.saved)
-        let examination = try await examining.examine(saved.map { $0.targets.compactMap { Endpoint($0) } } ?? seeds(examining.access))
+        let examination = try await examining.examine(
+            saved.map { $0.targets.compactMap { Endpoint($0) } } ?? seeds(examining.access)
+        )
         let selection = saved?.plan.selection ?? only
         let fresh = try Self.plan(examination, only: selection, gone: saved?.plan.gone?.names ?? goneNodes)
         if let saved, let plan {
@@ -354,7 +356,8 @@ struct FixCommand: AsyncParsableCommand {
     /// Config files, if the targets or the last scan refer to them.
     private func fileTargets() throws -> FileTargets? {
         if let files = FileTargets(targets) { return files }
-        guard targets.isEmpty, !containerFlags.isGiven, try connection.endpoints([]).isEmpty, let last = try ScanStore.newest(), last.isOfFiles
+        guard targets.isEmpty, !containerFlags.isGiven, try connection.endpoints([]).isEmpty,
+            let last = try ScanStore.newest(), last.isOfFiles
         else {
             return nil
         }

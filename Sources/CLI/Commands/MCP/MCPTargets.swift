@@ -1,10 +1,10 @@
-import MachineAccess
 import ClusterModel
 import Examination
 import Facts
 import Foundation
 import Hosts
 import MCP
+import MachineAccess
 import Nodes
 import Reports
 import RuleLoading
@@ -30,18 +30,25 @@ final class MCPTargets: Sendable {
     init(_ arguments: [String], _ flags: any SourceFlags) async throws {
         var access = flags.containerFlags.isGiven ? try flags.connection.access() : ClusterAccess()
         let servers = try await flags.containerFlags.open(&access, named: [])
-        let platform = access.containers.map { [Target(name: $0.name ?? "containers", arguments: [], seeds: servers)] } ?? []
-        all = try platform + arguments.map { argument in
-            guard flags.isPath(argument) else {
-                _ = try flags.connection.access([argument])
-                let seeds = try flags.connection.endpoints([argument])
-                return Target(name: seeds.map(\.description).joined(separator: " "), arguments: [argument], seeds: seeds)
+        let platform =
+            access.containers.map { [Target(name: $0.name ?? "containers", arguments: [], seeds: servers)] } ?? []
+        all =
+            try platform
+            + arguments.map { argument in
+                guard flags.isPath(argument) else {
+                    _ = try flags.connection.access([argument])
+                    let seeds = try flags.connection.endpoints([argument])
+                    return Target(
+                        name: seeds.map(\.description).joined(separator: " "),
+                        arguments: [argument],
+                        seeds: seeds
+                    )
+                }
+                guard FileManager.default.isReadableFile(atPath: argument) else {
+                    throw Failure(.unreadableInput, "cannot read \(argument). Give the full path of a file or folder.")
+                }
+                return Target(name: argument, arguments: [argument], seeds: [])
             }
-            guard FileManager.default.isReadableFile(atPath: argument) else {
-                throw Failure(.unreadableInput, "cannot read \(argument). Give the full path of a file or folder.")
-            }
-            return Target(name: argument, arguments: [argument], seeds: [])
-        }
         self.flags = flags
     }
 

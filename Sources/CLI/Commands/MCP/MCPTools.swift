@@ -163,7 +163,9 @@ struct MCPTools: Sendable {
             var (access, names) = (ClusterAccess(), target.arguments)
             if !target.seeds.isEmpty {
                 access = try targets.flags.connection.access(target.arguments)
-                if names.isEmpty { names = try await targets.flags.containerFlags.open(&access, named: []).map(\.description) }
+                if names.isEmpty {
+                    names = try await targets.flags.containerFlags.open(&access, named: []).map(\.description)
+                }
                 options.sample = arguments["sample"]?.integer ?? Self.keySample
             }
             let report = try await KeysRun.report(names, access: access, options: options)

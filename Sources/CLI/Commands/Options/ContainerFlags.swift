@@ -18,7 +18,10 @@ struct ContainerFlags: ParsableArguments {
     @Option(
         defaultAsFlag: "",
         parsing: .next,
-        help: ArgumentHelp("Find and reach the servers with your docker; of one Compose project, if named.", valueName: "project")
+        help: ArgumentHelp(
+            "Find and reach the servers with your docker; of one Compose project, if named.",
+            valueName: "project"
+        )
     )
     var docker: String?
 
@@ -50,9 +53,20 @@ struct ContainerFlags: ParsableArguments {
         let set: ContainerSet
         do {
             if usesKubernetes {
-                set = try await .kubernetes(context: context, namespace: namespace, selector: selector, named: named, readsPasswords: readsPasswords)
+                set = try await .kubernetes(
+                    context: context,
+                    namespace: namespace,
+                    selector: selector,
+                    named: named,
+                    readsPasswords: readsPasswords
+                )
             } else {
-                set = try await .docker(context: context, project: project, named: named, readsPasswords: readsPasswords)
+                set = try await .docker(
+                    context: context,
+                    project: project,
+                    named: named,
+                    readsPasswords: readsPasswords
+                )
             }
         } catch {
             throw Failure(error.isUsage ? .usage : .unreachable, "\(error)")
@@ -60,7 +74,10 @@ struct ContainerFlags: ParsableArguments {
         for gap in set.gaps { Output.error("rcdoctor: \(gap)") }
         if !set.passwordOrigins.isEmpty {
             let origins = set.passwordOrigins.joined(separator: "; ")
-            Output.error("rcdoctor: " + Language.current.either("each server's password is taken from \(origins)", "各服务器的密码取自 \(origins)"))
+            Output.error(
+                "rcdoctor: "
+                    + Language.current.either("each server's password is taken from \(origins)", "各服务器的密码取自 \(origins)")
+            )
         }
         access.machines = MachineAccess(.containers(set))
         // A tunnel adds its own round trips, and a process for each connection in Docker.

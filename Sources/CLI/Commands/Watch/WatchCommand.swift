@@ -138,7 +138,9 @@ struct WatchCommand: AsyncParsableCommand {
     private func watched() async throws -> [WatchedCluster] {
         var access = try connection.access(targets)
         if let clusters {
-            guard targets.isEmpty, !containerFlags.isGiven else { throw Failure(.usage, "give --clusters or nodes, not both") }
+            guard targets.isEmpty, !containerFlags.isGiven else {
+                throw Failure(.usage, "give --clusters or nodes, not both")
+            }
             return try WatchedCluster.read(clusters, access)
         }
         let seeds = try await containerFlags.open(&access, named: try connection.endpoints(targets))
@@ -158,7 +160,9 @@ struct WatchCommand: AsyncParsableCommand {
         try machineFlags.open(&access)
         let every = Duration.milliseconds(Int(every.seconds * 1000))
         // A node that hangs must not hide what else happens until the next scan.
-        if connection.timeout == nil, access.containers == nil { access.timeout = min(access.timeout, max(.seconds(1), every)) }
+        if connection.timeout == nil, access.containers == nil {
+            access.timeout = min(access.timeout, max(.seconds(1), every))
+        }
         let run = ExaminationRun(access: access, book: book, examinesHost: !noHost)
         var plan = Watch.Plan(
             sources: { run.sources(cluster.seeds) },

@@ -35,7 +35,10 @@ struct WhyCommand: AsyncParsableCommand, SourceFlags {
     @OptionGroup(title: "Report") var flags: ReportFlags
     @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
 
-    @Option(name: .customLong("for"), help: ArgumentHelp("How long to measure the load. Default: 5s.", valueName: "time"))
+    @Option(
+        name: .customLong("for"),
+        help: ArgumentHelp("How long to measure the load. Default: 5s.", valueName: "time")
+    )
     var window: TimeSpan?
 
     @Argument(

@@ -23,16 +23,25 @@ actor ContainerPasswords {
         if let name = start.variable(of: "requirepass") { return try await variable(name, container) }
         if let text = start.literal(of: "requirepass") { return Found(password: Secret(text), origin: "its arguments") }
         if let path = start.configFile, let file = try? await file(path, container),
-            let line = file.password.reveal().split(whereSeparator: \.isNewline).last(where: { $0.lowercased().hasPrefix("requirepass ") }),
+            let line = file.password.reveal().split(whereSeparator: \.isNewline).last(where: {
+                $0.lowercased().hasPrefix("requirepass ")
+            }),
             let words = ArgumentSplitter.words(String(line)), words.count == 2
         {
             return Found(password: Secret(words[1]), origin: file.origin)
         }
         // A server that is started directly reads no variable.
         guard start.settingNames == nil else { return nil }
-        for name in (container.isSentinel ? ["REDIS_SENTINEL_PASSWORD", "VALKEY_SENTINEL_PASSWORD"] : []) + Self.usualVariables {
-            if case .text(let path) = start.variables[name + "_FILE"], let found = try await file(path.reveal(), container) {
-                return Found(password: Secret(found.password.reveal().trimmingCharacters(in: .newlines)), origin: found.origin)
+        for name in (container.isSentinel ? ["REDIS_SENTINEL_PASSWORD", "VALKEY_SENTINEL_PASSWORD"] : [])
+            + Self.usualVariables
+        {
+            if case .text(let path) = start.variables[name + "_FILE"],
+                let found = try await file(path.reveal(), container)
+            {
+                return Found(
+                    password: Secret(found.password.reveal().trimmingCharacters(in: .newlines)),
+                    origin: found.origin
+                )
             }
             if let found = try await variable(name, container) { return found }
         }
@@ -66,7 +75,9 @@ actor ContainerPasswords {
             do {
                 sources[source] = .success(try await kubernetes?.entries(of: source) ?? [:])
             } catch {
-                sources[source] = .failure(ContainerError("the password is in \(origin): \(error) Or set REDISCLI_AUTH."))
+                sources[source] = .failure(
+                    ContainerError("the password is in \(origin): \(error) Or set REDISCLI_AUTH.")
+                )
             }
         }
         return try sources[source]?.get()[key].map { Found(password: $0, origin: origin) }

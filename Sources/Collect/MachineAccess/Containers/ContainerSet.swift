@@ -72,7 +72,9 @@ package final class ContainerSet: Sendable {
         let docker = Docker(tool: ["docker"] + (context.map { ["--context", $0] } ?? []), project: project)
         let set = ContainerSet(.docker(docker), named, readsPasswords, false)
         let which = project.map { "no project or container \($0)" } ?? "no container"
-        try await set.open(ifEmpty: "Docker has \(which) that runs Redis or Valkey. Check docker ps --all, and --context.")
+        try await set.open(
+            ifEmpty: "Docker has \(which) that runs Redis or Valkey. Check docker ps --all, and --context."
+        )
         return set
     }
 
@@ -86,7 +88,9 @@ package final class ContainerSet: Sendable {
         guard !chosen.isEmpty else { throw ContainerError(ifEmpty) }
         // Sentinels are often deployed apart from their servers, and stopped containers are often left over.
         let servers = chosen.filter { !$0.isSentinel && $0.state != .exited }
-        let meant = servers.filter { server in named.contains { server.has($0) || $0.isOnlyLocal && $0.port == server.publishedPort } }
+        let meant = servers.filter { server in
+            named.contains { server.has($0) || $0.isOnlyLocal && $0.port == server.publishedPort }
+        }
         let sets = Dictionary(grouping: [meant, servers].first { !$0.isEmpty } ?? chosen, by: \.selection)
         if sets.count > 1, list.selected == nil, meant.isEmpty {
             let lines = sets.sorted { $0.key < $1.key }.map { selection, members in
@@ -127,14 +131,19 @@ package final class ContainerSet: Sendable {
         }
         let members = members
         // Opened beforehand, so that the time for it does not count against the servers.
-        async let opened = members.filter(\.hasAddress).map(\.endpoint).limitedMap(MachineAccess.parallel) { await self.way(to: $0) }
+        async let opened = members.filter(\.hasAddress).map(\.endpoint).limitedMap(MachineAccess.parallel) {
+            await self.way(to: $0)
+        }
         if readsPasswords { await findPasswords(of: members) }
         _ = await opened
         state.withLock { $0.listed = .now }
     }
 
     private func findPasswords(of containers: [ServerContainer]) async {
-        let finder = if case .kubernetes(let kubernetes) = source { ContainerPasswords(kubernetes) } else { ContainerPasswords(nil) }
+        let finder =
+            if case .kubernetes(let kubernetes) = source { ContainerPasswords(kubernetes) } else {
+                ContainerPasswords(nil)
+            }
         for container in containers where state.withLock({ $0.passwords[container.key] == nil }) {
             do {
                 let found = try await finder.find(container)
@@ -150,7 +159,9 @@ package final class ContainerSet: Sendable {
     /// The containers of the set.
     package var members: [ServerContainer] {
         state.withLock { state in
-            state.list.containers.filter { state.list.selected?.contains($0.name) ?? state.selections.contains($0.selection) }
+            state.list.containers.filter {
+                state.list.selected?.contains($0.name) ?? state.selections.contains($0.selection)
+            }
         }
         .sorted { ($0.name, $0.container) < ($1.name, $1.container) }
     }
@@ -170,7 +181,9 @@ package final class ContainerSet: Sendable {
     package var gaps: [String] { state.withLock { $0.list.gaps + $0.passwordGaps.sorted() } }
 
     /// Where the passwords were taken from.
-    package var passwordOrigins: [String] { state.withLock { Set($0.passwords.values.compactMap { $0?.origin }).sorted() } }
+    package var passwordOrigins: [String] {
+        state.withLock { Set($0.passwords.values.compactMap { $0?.origin }).sorted() }
+    }
 
     /// The container, of any set, that an address leads to.
     package func container(at address: Endpoint) -> ServerContainer? {
@@ -207,7 +220,9 @@ package final class ContainerSet: Sendable {
             return isOutOfReach(address.host) ? .vanished : .direct
         }
         guard container.state == .running || container.state == .paused else { return .refused }
-        if container.hasRoute || isInside { return address.hostIsAddress || isInside ? .direct : .tunnel(container.endpoint) }
+        if container.hasRoute || isInside {
+            return address.hostIsAddress || isInside ? .direct : .tunnel(container.endpoint)
+        }
         let tunnel = state.withLock { state in
             let tunnel = state.tunnels[container.key] ?? Tunnel(container)
             state.tunnels[container.key] = tunnel
@@ -217,17 +232,22 @@ package final class ContainerSet: Sendable {
         guard case .failed(let reason) = way else { return way }
         // An operator who names an address has a route to it.
         if !named.isEmpty { return .direct }
-        return container.publishedPort.map { .tunnel(Endpoint(host: "127.0.0.1", port: $0)) } ?? .failed("\(container.name): \(reason)")
+        return container.publishedPort.map { .tunnel(Endpoint(host: "127.0.0.1", port: $0)) }
+            ?? .failed("\(container.name): \(reason)")
     }
 
     /// The end of a container's log, with that of its previous run before it.
     ///
     /// - Returns: also the clock by which its lines are dated.
-    package static func log(of container: ServerContainer) async throws(ContainerError) -> (text: String, clock: MachineClock) {
+    package static func log(of container: ServerContainer) async throws(ContainerError) -> (
+        text: String, clock: MachineClock
+    ) {
         let command = container.logs + ["--timestamps", "--tail", "2000"]
         let last = try await ContainerTool.run(command, joinsErrors: true)
         var bytes = last.output
-        guard last.status == 0 else { throw ContainerError(ContainerTool.sentence(command[0], String(decoding: bytes, as: UTF8.self))) }
+        guard last.status == 0 else {
+            throw ContainerError(ContainerTool.sentence(command[0], String(decoding: bytes, as: UTF8.self)))
+        }
         // For a container that waits, the current log is that of the run which has ended.
         if container.platform == .kubernetes, container.state == .running, container.restarts > 0 {
             // The machine may have removed it already.
@@ -235,13 +255,19 @@ package final class ContainerSet: Sendable {
         }
         let lines = bytes.split(separator: UInt8(ascii: "\n"))
         let text = lines.map { $0.drop { $0 != UInt8(ascii: " ") }.dropFirst() }.joined(separator: [UInt8(ascii: "\n")])
-        let offset = lines.suffix(50).lazy.compactMap { zoneOffset(String(decoding: $0.prefix(100), as: UTF8.self)) }.last
-        return (String(decoding: Array(text), as: UTF8.self) + "\n", MachineClock(now: MachineClock.own.now, offset: offset ?? 0))
+        let offset = lines.suffix(50).lazy.compactMap { zoneOffset(String(decoding: $0.prefix(100), as: UTF8.self)) }
+            .last
+        return (
+            String(decoding: Array(text), as: UTF8.self) + "\n",
+            MachineClock(now: MachineClock.own.now, offset: offset ?? 0)
+        )
     }
 
     /// Seconds by which a server's local time is ahead of the platform's time stamp, which is in UTC.
     static func zoneOffset(_ line: String) -> Int? {
-        guard let match = line.prefixMatch(of: /\S+T(\d\d):(\d\d)\S+Z \d+:\w \d+ \w+ \d+ (\d\d):(\d\d)/) else { return nil }
+        guard let match = line.prefixMatch(of: /\S+T(\d\d):(\d\d)\S+Z \d+:\w \d+ \w+ \d+ (\d\d):(\d\d)/) else {
+            return nil
+        }
         let parts = [match.1, match.2, match.3, match.4].compactMap { Int($0) }
         guard parts.count == 4 else { return nil }
         let minutes = (parts[2] - parts[0]) * 60 + parts[3] - parts[1]

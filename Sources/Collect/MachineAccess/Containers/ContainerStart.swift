@@ -61,7 +61,8 @@ package struct ContainerStart: Sendable, Equatable {
 
     /// The words of the command, those of a script included.
     private var words: [String] {
-        arguments == nil ? command.flatMap { $0.reveal().split(whereSeparator: \.isWhitespace).map(String.init) }
+        arguments == nil
+            ? command.flatMap { $0.reveal().split(whereSeparator: \.isWhitespace).map(String.init) }
             : command.map { $0.reveal() }
     }
 
@@ -83,7 +84,9 @@ package struct ContainerStart: Sendable, Equatable {
 
     /// The variable from which a setting takes its whole value.
     package func variable(of name: String) -> String? {
-        guard let match = value(of: name)?.wholeMatch(of: /"?\$[({]?([A-Za-z_][A-Za-z0-9_]*)[)}]?"?/) else { return nil }
+        guard let match = value(of: name)?.wholeMatch(of: /"?\$[({]?([A-Za-z_][A-Za-z0-9_]*)[)}]?"?/) else {
+            return nil
+        }
         let variable = String(match.1)
         // Without a shell or a definition, it is the value itself.
         return arguments == nil || variables[variable] != nil || !variableSources.isEmpty ? variable : nil

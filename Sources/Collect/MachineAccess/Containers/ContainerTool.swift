@@ -60,7 +60,12 @@ enum ContainerTool {
         return "\(program): \(line.prefix(300).trimmingCharacters(in: ["."])).\(advice)"
     }
 
-    static func decode<Value: Decodable>(_ type: Value.Type, _ bytes: [UInt8], from program: String, with decoder: JSONDecoder = JSONDecoder()) throws(ContainerError) -> Value {
+    static func decode<Value: Decodable>(
+        _ type: Value.Type,
+        _ bytes: [UInt8],
+        from program: String,
+        with decoder: JSONDecoder = JSONDecoder()
+    ) throws(ContainerError) -> Value {
         do {
             return try decoder.decode(type, from: Data(bytes))
         } catch {

@@ -97,7 +97,9 @@ struct Docker: Sendable {
         }
         if list.containers.contains(where: { $0.restarts > 0 }) {
             let now = Int(Date.now.timeIntervalSince1970)
-            let options = ["--since", "\(now - 86_400)", "--until", "\(now)", "--filter", "event=oom", "--filter", "event=die"]
+            let options = [
+                "--since", "\(now - 86_400)", "--until", "\(now)", "--filter", "event=oom", "--filter", "event=die",
+            ]
             let format = #"{{.Actor.ID}} {{.Time}} {{.Action}} {{index .Actor.Attributes "exitCode"}}"#
             do {
                 let events = try await ContainerTool.output(of: tool + ["events"] + options + ["--format", format])
@@ -106,7 +108,9 @@ struct Docker: Sendable {
                 list.gaps.append("\(error)")
             }
         }
-        if let project { list.selected = Set(list.containers.filter { [$0.namespace, $0.name].contains(project) }.map(\.name)) }
+        if let project {
+            list.selected = Set(list.containers.filter { [$0.namespace, $0.name].contains(project) }.map(\.name))
+        }
         return list
     }
 
@@ -122,7 +126,9 @@ struct Docker: Sendable {
             let compose = { (key: String) in object.config.labels?["com.docker.compose." + key] }
             let start = Self.start(of: object)
             let image = object.config.image ?? ""
-            guard start.isServer(image: image, name: compose("service") ?? name), compose("oneoff") != "True" else { return nil }
+            guard start.isServer(image: image, name: compose("service") ?? name), compose("oneoff") != "True" else {
+                return nil
+            }
             var container = ServerContainer(
                 platform: .docker,
                 name: name,
@@ -132,7 +138,9 @@ struct Docker: Sendable {
                 start: start
             )
             container.selection = "--docker \(compose("project") ?? name)"
-            container.workload = compose("service").map { .init(kind: "service", name: $0, file: compose("project.config_files")) }
+            container.workload = compose("service").map {
+                .init(kind: "service", name: $0, file: compose("project.config_files"))
+            }
             container.isSentinel = start.isSentinel(names: [compose("service") ?? name, image])
             let declared = (object.config.exposedPorts ?? [:]).keys.compactMap { Int($0.prefix { $0 != "/" }) }.sorted()
             container.port = start.port(declared: declared, isSentinel: container.isSentinel)
@@ -143,7 +151,9 @@ struct Docker: Sendable {
             let limits = object.hostConfig
             container.memoryLimit = limits?.memory.flatMap { $0 > 0 ? $0 : nil }
             let period = limits?.cpuPeriod.flatMap { $0 > 0 ? $0 : nil } ?? 100_000
-            container.processorLimit = [(limits?.nanoCpus ?? 0) / 10_000_000, (limits?.cpuQuota ?? 0).times(100) / period].first { $0 > 0 }
+            container.processorLimit = [
+                (limits?.nanoCpus ?? 0) / 10_000_000, (limits?.cpuQuota ?? 0).times(100) / period,
+            ].first { $0 > 0 }
             return container
         }
     }
@@ -161,7 +171,11 @@ struct Docker: Sendable {
         start.mounts = (object.mounts ?? []).map { mount in
             // A server replaces its config file by renaming, which fails if the file itself is mounted.
             let isLasting = mount.rw == true && mount.type != "tmpfs" && !mount.destination.hasSuffix(".conf")
-            return .init(target: mount.destination, isLasting: isLasting, hostPath: mount.type == "bind" ? mount.source : nil)
+            return .init(
+                target: mount.destination,
+                isLasting: isLasting,
+                hostPath: mount.type == "bind" ? mount.source : nil
+            )
         }
         return start
     }
@@ -172,7 +186,11 @@ struct Docker: Sendable {
         if let time = ContainerTool.date(state.finishedAt) {
             // A start resets the code and the flag.
             let code = container.state == .running ? nil : state.exitCode
-            container.exit = .init(reason: state.oomKilled == true ? "OOMKilled" : code.map(reason), code: code, time: time)
+            container.exit = .init(
+                reason: state.oomKilled == true ? "OOMKilled" : code.map(reason),
+                code: code,
+                time: time
+            )
         }
         if let error = state.error, !error.isEmpty, container.state != .running {
             (container.waitingReason, container.waitingDetail) = ("StartError", error)
@@ -189,13 +207,16 @@ struct Docker: Sendable {
 
     private static func addNetworks(of object: Inspection, _ own: Set<Substring>, to container: inout ServerContainer) {
         let networks = (object.networkSettings?.networks ?? [:]).sorted { $0.key < $1.key }.map(\.value)
-        container.names = networks.flatMap { $0.aliases ?? [] } + [container.workload?.name, object.config.hostname].compactMap(\.self)
+        container.names =
+            networks.flatMap { $0.aliases ?? [] }
+            + [container.workload?.name, object.config.hostname].compactMap(\.self)
         guard [.running, .paused].contains(container.state) else { return }
         if object.hostConfig?.networkMode == "host" {
             (container.addresses, container.names, container.hasRoute) = (["127.0.0.1"], [], true)
             return
         }
-        container.addresses = (networks.map(\.ipAddress) + networks.map(\.globalIPv6Address)).compactMap(\.self).filter { !$0.isEmpty }
+        container.addresses = (networks.map(\.ipAddress) + networks.map(\.globalIPv6Address)).compactMap(\.self).filter
+        { !$0.isEmpty }
         container.hasRoute = networks.first?.gateway.map { own.contains($0[...]) } ?? false
         let bindings = object.networkSettings?.ports?["\(container.port)/tcp"] ?? nil
         container.publishedPort = bindings?.first?.hostPort.flatMap { Int($0) }
@@ -208,8 +229,11 @@ struct Docker: Sendable {
         let events = lines.map { $0.split(separator: " ") }.filter { $0.count > 2 }
         for index in containers.indices where containers[index].exit?.reason != "OOMKilled" {
             let own = events.filter { containers[index].instance.hasPrefix($0[0]) }
-            guard let end = own.last(where: { $0[2] == "die" }), let code = end.last.flatMap({ Int($0) }), let time = Int(end[1]) else { continue }
-            let isOutOfMemory = code == 137 && own.contains { $0[2] == "oom" && abs((Int($0[1]) ?? 0).minus(time)) <= 5 }
+            guard let end = own.last(where: { $0[2] == "die" }), let code = end.last.flatMap({ Int($0) }),
+                let time = Int(end[1])
+            else { continue }
+            let isOutOfMemory =
+                code == 137 && own.contains { $0[2] == "oom" && abs((Int($0[1]) ?? 0).minus(time)) <= 5 }
             let date = Date(timeIntervalSince1970: Double(time))
             containers[index].exit = .init(reason: isOutOfMemory ? "OOMKilled" : reason(code), code: code, time: date)
         }

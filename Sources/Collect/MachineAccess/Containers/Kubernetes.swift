@@ -1,6 +1,6 @@
-import Platform
 import ClusterModel
 import Foundation
+import Platform
 
 /// The servers in one namespace, asked with the operator's kubectl.
 struct Kubernetes: Sendable {
@@ -15,7 +15,9 @@ struct Kubernetes: Sendable {
 
     func list() async throws(ContainerError) -> ContainerList {
         let result = try await ContainerTool.run(tool + ["get", Self.kinds, "-o", "json"])
-        let objects = result.output.isEmpty ? [] : try ContainerTool.decode(KubernetesObject.List.self, result.output, from: "kubectl").items
+        let objects =
+            result.output.isEmpty
+            ? [] : try ContainerTool.decode(KubernetesObject.List.self, result.output, from: "kubectl").items
         let errors = result.errors.split(whereSeparator: \.isNewline).filter { $0.hasPrefix("Error") }
         if result.status != 0, !objects.contains(where: { $0.kind == "Pod" }) {
             guard let line = errors.first else { throw ContainerTool.error("kubectl", result) }
@@ -40,7 +42,9 @@ struct Kubernetes: Sendable {
         let events = Dictionary(grouping: kinds["Event"] ?? []) { $0.involvedObject?.uid ?? "" }
         let services = (kinds["Service"] ?? []).map { service in
             let selector = service.spec?.selector?.labels ?? [:]
-            let chosen = pods.filter { pod in !selector.isEmpty && selector.allSatisfy { pod.metadata.labels?[$0] == $1 } }
+            let chosen = pods.filter { pod in
+                !selector.isEmpty && selector.allSatisfy { pod.metadata.labels?[$0] == $1 }
+            }
             return (service: service, pods: chosen.map(\.metadata.name))
         }
         return pods.filter { $0.metadata.ownerReferences?.first?.kind != "Job" }.flatMap { pod in
@@ -57,10 +61,17 @@ struct Kubernetes: Sendable {
                     start: start
                 )
                 container.isSentinel = start.isSentinel(names: [spec.name, spec.image ?? ""])
-                container.port = start.port(declared: spec.ports?.map(\.containerPort) ?? [], isSentinel: container.isSentinel)
+                container.port = start.port(
+                    declared: spec.ports?.map(\.containerPort) ?? [],
+                    isSentinel: container.isSentinel
+                )
                 container.machine = pod.spec?.nodeName
-                container.memoryLimit = spec.resources?.limits?["memory"].flatMap(Self.quantity).map { Int($0) }
-                container.processorLimit = spec.resources?.limits?["cpu"].flatMap(Self.quantity).map { Int(($0 * 100).rounded()) }
+                container.memoryLimit = spec.resources?.limits?["memory"].flatMap(ResourceQuantity.value).map {
+                    Int($0)
+                }
+                container.processorLimit = spec.resources?.limits?["cpu"].flatMap(ResourceQuantity.value).map {
+                    Int(($0 * 100).rounded())
+                }
                 let own = services.filter { $0.pods == [pod.metadata.name] }.map(\.service)
                 container.serviceAddresses = own.compactMap(\.spec?.clusterIP).filter { $0 != "None" }
                 container.names = own.map(\.metadata.name) + [pod.spec?.hostname].compactMap(\.self)
@@ -78,17 +89,24 @@ struct Kubernetes: Sendable {
         struct Object: Decodable { let data: [String: String]? }
         let output = try await ContainerTool.output(of: tool + ["get", "\(source.kind)/\(source.name)", "-o", "json"])
         return try ContainerTool.decode(Object.self, output, from: "kubectl").data?.compactMapValues { text in
-            source.kind == "Secret" ? Data(base64Encoded: text).map { Secret(String(decoding: $0, as: UTF8.self)) } : Secret(text)
+            source.kind == "Secret"
+                ? Data(base64Encoded: text).map { Secret(String(decoding: $0, as: UTF8.self)) } : Secret(text)
         } ?? [:]
     }
 
-    private static func start(of spec: KubernetesObject.Container, _ volumes: [KubernetesObject.Volume]) -> ContainerStart {
-        func source(_ kind: String, _ name: String?) -> ContainerStart.Source? { name.map { .init(kind: kind, name: $0) } }
+    private static func start(of spec: KubernetesObject.Container, _ volumes: [KubernetesObject.Volume])
+        -> ContainerStart
+    {
+        func source(_ kind: String, _ name: String?) -> ContainerStart.Source? {
+            name.map { .init(kind: kind, name: $0) }
+        }
         var start = ContainerStart(command: ((spec.command ?? []) + (spec.args ?? [])).map { Secret($0) })
         start.argumentList = spec.args != nil ? "args" : spec.command != nil ? "command" : nil
         for variable in spec.env ?? [] {
             let (secret, map) = (variable.valueFrom?.secretKeyRef, variable.valueFrom?.configMapKeyRef)
-            if let source = source("Secret", secret?.name) ?? source("ConfigMap", map?.name), let key = (secret ?? map)?.key {
+            if let source = source("Secret", secret?.name) ?? source("ConfigMap", map?.name),
+                let key = (secret ?? map)?.key
+            {
                 start.variables[variable.name] = .entry(source, key: key)
             } else if let value = variable.value {
                 start.variables[variable.name] = .text(Secret(value))
@@ -99,7 +117,9 @@ struct Kubernetes: Sendable {
         }
         start.mounts = (spec.volumeMounts ?? []).map { entry in
             let volume = volumes.first { $0.name == entry.name }
-            var mount = ContainerStart.Mount(target: entry.mountPath.hasSuffix("/") ? String(entry.mountPath.dropLast()) : entry.mountPath)
+            var mount = ContainerStart.Mount(
+                target: entry.mountPath.hasSuffix("/") ? String(entry.mountPath.dropLast()) : entry.mountPath
+            )
             mount.isLasting = (volume?.persistentVolumeClaim ?? volume?.hostPath) != nil && entry.readOnly != true
             mount.source = source("Secret", volume?.secret?.secretName) ?? source("ConfigMap", volume?.configMap?.name)
             for item in (volume?.secret ?? volume?.configMap)?.items ?? [] { mount.keys[item.path] = item.key }
@@ -117,7 +137,9 @@ struct Kubernetes: Sendable {
         let labels = pod.metadata.labels ?? [:]
         let label = setLabels.first { labels[$0] != nil } ?? labels.keys.sorted().first
         container.selection = label.map { "-l \($0)=\(labels[$0] ?? "")" } ?? ""
-        guard let owner = pod.metadata.ownerReferences?.first, var kind = owner.kind, var name = owner.name else { return }
+        guard let owner = pod.metadata.ownerReferences?.first, var kind = owner.kind, var name = owner.name else {
+            return
+        }
         if kind == "ReplicaSet", let hash = labels["pod-template-hash"], name.hasSuffix("-" + hash) {
             (kind, name) = ("Deployment", String(name.dropLast(hash.count + 1)))
         }
@@ -156,18 +178,24 @@ struct Kubernetes: Sendable {
         let unscheduled = pod?.conditions?.first { $0.type == "PodScheduled" && $0.status == "False" }
         let waiting = status?.state?.waiting
         (container.waitingReason, container.waitingDetail) =
-            (pod?.reason ?? unscheduled?.reason ?? waiting?.reason, pod?.message ?? unscheduled?.message ?? waiting?.message)
+            (
+                pod?.reason ?? unscheduled?.reason ?? waiting?.reason,
+                pod?.message ?? unscheduled?.message ?? waiting?.message
+            )
         if let step = pod?.initContainerStatuses?.first(where: { $0.ready != true && $0.state?.running == nil }) {
             let code = (step.state?.terminated ?? step.lastState?.terminated)?.exitCode
             container.waitingReason = "Init:" + (code == nil ? step.state?.waiting?.reason ?? "Waiting" : "Error")
-            container.waitingDetail = "the init container \(step.name) " + (code.map { "exited with code \($0)" } ?? "has not run")
+            container.waitingDetail =
+                "the init container \(step.name) " + (code.map { "exited with code \($0)" } ?? "has not run")
         }
     }
 
     private static func addEvents(_ all: [KubernetesObject], to container: inout ServerContainer) {
         func time(_ event: KubernetesObject) -> String { event.lastTimestamp ?? event.eventTime ?? "" }
         let part = "{\(container.container)}"
-        let events = all.filter { $0.involvedObject?.fieldPath?.hasSuffix(part) != false }.sorted { time($0) < time($1) }
+        let events = all.filter { $0.involvedObject?.fieldPath?.hasSuffix(part) != false }.sorted {
+            time($0) < time($1)
+        }
         // A volume that can't be mounted shows only in events.
         if container.state == .waiting, container.waitingDetail == nil, container.exit == nil,
             let warning = events.last(where: { $0.type == "Warning" && $0.reason != "FailedScheduling" })
@@ -176,23 +204,17 @@ struct Kubernetes: Sendable {
         }
         let kills = events.filter { $0.reason == "Killing" && $0.message?.contains(" probe") == true }
         let fatal = kills.last?.message?.firstMatch(of: /failed (\w+) probe/).map { String($0.1) }
-        let failure = events.last { $0.reason == "Unhealthy" && $0.message?.lowercased().hasPrefix(fatal ?? "") == true }
-        guard let failure, let match = failure.message?.wholeMatch(of: /(?s)(\w+) probe \w+[^:]*: ?(.*)/) else { return }
+        let failure = events.last {
+            $0.reason == "Unhealthy" && $0.message?.lowercased().hasPrefix(fatal ?? "") == true
+        }
+        guard let failure, let match = failure.message?.wholeMatch(of: /(?s)(\w+) probe \w+[^:]*: ?(.*)/) else {
+            return
+        }
         container.probe = .init(
             kind: match.1.lowercased(),
             output: String(match.2),
             time: ContainerTool.date(time(failure)),
             kills: kills.reduce(0) { $0.plus($1.count ?? 1) }
         )
-    }
-
-    /// A resource quantity such as `128Mi` or `100m`.
-    static func quantity(_ text: String) -> Double? {
-        let digits = text.prefix { $0.isNumber || $0 == "." }
-        let factors: [Substring: Double] = [
-            "": 1, "m": 1e-3, "k": 1e3, "M": 1e6, "G": 1e9, "T": 1e12, "Ki": 0x1p10, "Mi": 0x1p20, "Gi": 0x1p30, "Ti": 0x1p40,
-        ]
-        guard let number = Double(digits), let factor = factors[text.dropFirst(digits.count)] else { return nil }
-        return number * factor < 1e16 ? number * factor : nil
     }
 }

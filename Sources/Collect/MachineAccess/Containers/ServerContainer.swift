@@ -98,7 +98,8 @@ package struct ServerContainer: Sendable, Equatable {
         if address.hostIsAddress {
             return address.port == port && (addresses + serviceAddresses).contains(address.host)
         }
-        return address.port == port && (address.host == name || names.contains { (address.host + ".").hasPrefix($0 + ".") })
+        return address.port == port
+            && (address.host == name || names.contains { (address.host + ".").hasPrefix($0 + ".") })
     }
 
     // MARK: - Commands
@@ -118,7 +119,10 @@ package struct ServerContainer: Sendable, Equatable {
             let plain = text?.replacing(/command ".*"/, with: "its command").split(whereSeparator: \.isWhitespace)
                 .joined(separator: " ")
             return plain.map { text in
-                String(secrets.filter { !$0.isEmpty }.reduce(text) { $0.replacing($1.reveal(), with: "<password>") }.prefix(300))
+                String(
+                    secrets.filter { !$0.isEmpty }.reduce(text) { $0.replacing($1.reveal(), with: "<password>") }
+                        .prefix(300)
+                )
             }
         }
         func age(_ time: Date?) -> Int? { time.map { max(0, Int(-$0.timeIntervalSinceNow)) } }

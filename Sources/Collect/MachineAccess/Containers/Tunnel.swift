@@ -97,7 +97,9 @@ actor Tunnel {
             try? await Task.sleep(for: .milliseconds(20))
         }
         program.stop()
-        throw ContainerError(said.isEmpty ? "kubectl port-forward gave no answer within 20 s." : ContainerTool.sentence("kubectl", said))
+        throw ContainerError(
+            said.isEmpty ? "kubectl port-forward gave no answer within 20 s." : ContainerTool.sentence("kubectl", said)
+        )
     }
 
     private func openRelay() async throws(ContainerError) -> ContainerSet.Way {
@@ -105,14 +107,19 @@ actor Tunnel {
         let command = container.exec() + ["sh", "-c", Self.relay, "sh"] + target
         // The server closes this connection, and a shell would end it at the end of its input.
         let script = #"{ printf 'QUIT\r\n'; sleep 0.2; } | sh -c "$0" sh "$@""#
-        let trial = try await ContainerTool.run(container.exec() + ["sh", "-c", script, Self.relay] + target, joinsErrors: true)
+        let trial = try await ContainerTool.run(
+            container.exec() + ["sh", "-c", script, Self.relay] + target,
+            joinsErrors: true
+        )
         let text = String(decoding: trial.output, as: UTF8.self)
         if text.contains("Connection refused") { return .refused }
         if text.contains("not found") {
             throw ContainerError("its image has no sh with bash or nc to pass connections on. Publish its port.")
         }
         // The relay ends its reader with SIGTERM.
-        guard trial.status == 0 || trial.status == 143 else { throw ContainerError(ContainerTool.sentence(command[0], text)) }
+        guard trial.status == 0 || trial.status == 143 else {
+            throw ContainerError(ContainerTool.sentence(command[0], text))
+        }
         do {
             let listener = try ProgramListener(command)
             self.listener = listener

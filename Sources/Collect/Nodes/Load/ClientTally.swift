@@ -20,7 +20,9 @@ struct ClientTally: Sendable {
 
         /// The client with at least this percentage of the total.
         func leader(with percent: Int) -> (client: Client, amount: Int)? {
-            guard let top = values.max(by: { $0.value < $1.value }), top.value.times(100) >= total.times(percent) else { return nil }
+            guard let top = values.max(by: { $0.value < $1.value }), top.value.times(100) >= total.times(percent) else {
+                return nil
+            }
             return (top.key, top.value)
         }
     }
@@ -55,8 +57,12 @@ struct ClientTally: Sendable {
             guard !isFirst else { continue }
             if earlier[id] == nil { opened.add(1, for: Client(host: client.host)) }
             sent.add((line.integer("tot-net-out") ?? 0).minus(earlier[id]?.integer("tot-net-out") ?? 0), for: client)
-            let isActive = line.integer("tot-cmds").map { $0 != earlier[id]?.integer("tot-cmds") } ?? (line.integer("idle") ?? 9 <= 1)
-            if isActive, let command = line["cmd"]?.lowercased() { sightings[command, default: Amounts()].add(1, for: client) }
+            let isActive =
+                line.integer("tot-cmds").map { $0 != earlier[id]?.integer("tot-cmds") }
+                ?? (line.integer("idle") ?? 9 <= 1)
+            if isActive, let command = line["cmd"]?.lowercased() {
+                sightings[command, default: Amounts()].add(1, for: client)
+            }
         }
         (earlier, isFirst) = (current, false)
     }
@@ -64,7 +70,9 @@ struct ClientTally: Sendable {
     /// Who was seen to write.
     var writers: Amounts {
         sightings.filter { ServerCommand.find($0.key.split(separator: "|").map(String.init))?.writes == true }
-            .values.reduce(into: Amounts()) { all, one in for (client, count) in one.values { all.add(count, for: client) } }
+            .values.reduce(into: Amounts()) { all, one in
+                for (client, count) in one.values { all.add(count, for: client) }
+            }
     }
 
     /// What a client was mostly seen to run.
@@ -76,6 +84,11 @@ struct ClientTally: Sendable {
 extension ClientTally.Client {
     fileprivate init(_ line: ClientLine) {
         func text(_ field: String) -> String? { line[field].flatMap { $0.isEmpty ? nil : $0 } }
-        self.init(host: line.endpoint?.host ?? line["addr"] ?? "", name: text("name"), library: text("lib-name"), user: text("user"))
+        self.init(
+            host: line.endpoint?.host ?? line["addr"] ?? "",
+            name: text("name"),
+            library: text("lib-name"),
+            user: text("user")
+        )
     }
 }

@@ -25,15 +25,23 @@ struct LoadAccount {
     /// The parts of the main thread's time, and how long it worked.
     func time() -> (shares: [LoadShareFact], busyMilliseconds: Int) {
         let commands = window.commands(pings: pings.count)
-        func sum(_ isContainer: Bool) -> Double { commands.filter { Self.containers.contains($0.name) == isContainer }.reduce(0) { $0 + $1.milliseconds } }
+        func sum(_ isContainer: Bool) -> Double {
+            commands.filter { Self.containers.contains($0.name) == isContainer }.reduce(0) { $0 + $1.milliseconds }
+        }
         let own = commands.reduce(0) { $0 + $1.own }
         // Before 6.2, only the whole process is counted.
         func seconds(_ field: String) -> Double { window.rise(field + "_main_thread") ?? window.rise(field) ?? 0 }
-        let (system, processor) = (seconds("used_cpu_sys") * 1000, (seconds("used_cpu_sys") + seconds("used_cpu_user")) * 1000 - own)
+        let (system, processor) = (
+            seconds("used_cpu_sys") * 1000, (seconds("used_cpu_sys") + seconds("used_cpu_user")) * 1000 - own
+        )
         let forks = window.rise("total_forks") ?? 0
         var parts: [(part: String, milliseconds: Double, count: Double?)] = [
             ("expiry", window.rise("expire_cycle_cpu_milliseconds") ?? 0, window.rise("expired_keys")),
-            ("fork", min(forks * Double(window.last.integer("latest_fork_usec") ?? 0) / 1000, Double(window.milliseconds)), forks),
+            (
+                "fork",
+                min(forks * Double(window.last.integer("latest_fork_usec") ?? 0) / 1000, Double(window.milliseconds)),
+                forks
+            ),
             ("fsync", (window.rise("eventloop_duration_aof_sum") ?? 0) / 1000, nil),
         ]
         var counted = parts.reduce(max(sum(true), sum(false))) { $0 + $1.milliseconds }
@@ -63,9 +71,11 @@ struct LoadAccount {
             (fact.command, fact.count) = (command.name.uppercased().replacing("|", with: " "), command.calls)
             let logged = window.slow.filter { $0.command == command.name }
             // A full log stands for more; a few entries may be ordinary calls that were interrupted.
-            if logged.count >= 100 || Double(logged.reduce(0) { $0.plus($1.amount) }) / 1000 >= command.milliseconds / 2 {
+            if logged.count >= 100 || Double(logged.reduce(0) { $0.plus($1.amount) }) / 1000 >= command.milliseconds / 2
+            {
                 name(from: logged, in: &fact)
-            } else if opened < 10, let seen = window.clients.sightings[command.name]?.leader(with: 95), seen.amount >= 3 {
+            } else if opened < 10, let seen = window.clients.sightings[command.name]?.leader(with: 95), seen.amount >= 3
+            {
                 name(seen.client, "sampled", in: &fact)
             }
             shares.append(fact)
@@ -75,7 +85,11 @@ struct LoadAccount {
 
     func traffic() -> [LoadShareFact] {
         let clients = window.clients
-        let bytes = max(0, (window.rise("total_net_output_bytes") ?? 0) - (window.rise("total_net_repl_output_bytes") ?? 0) - Double(window.ownBytes))
+        let bytes = max(
+            0,
+            (window.rise("total_net_output_bytes") ?? 0) - (window.rise("total_net_repl_output_bytes") ?? 0)
+                - Double(window.ownBytes)
+        )
         var output = share("output", "clients", bytes, of: bytes)
         if let top = clients.sent.leader(with: 60), Double(top.amount) >= bytes / 2 {
             output = share("output", "clients", Double(top.amount), of: bytes)
@@ -85,7 +99,8 @@ struct LoadAccount {
             name(top.client, "sampled", in: &output)
             output.command = clients.command(of: top.client)?.uppercased()
         }
-        if Double(window.largeReplies.reduce(0) { $0.plus($1.amount) }) >= bytes / 2 || window.largeReplies.count >= 100 {
+        if Double(window.largeReplies.reduce(0) { $0.plus($1.amount) }) >= bytes / 2 || window.largeReplies.count >= 100
+        {
             name(from: window.largeReplies, in: &output)
             output.command = window.largeReplies.first?.command.uppercased()
         }
@@ -109,15 +124,23 @@ struct LoadAccount {
             shares[0].command = window.clients.command(of: top.client)?.uppercased()
         }
         guard let keys, keys.all.bytes > 0 else { return shares }
-        let data = max(0, used - buffers - Double(window.last.integer("used_memory_startup") ?? 0) - Double(window.last.integer("repl_backlog_histlen") ?? 0))
+        let data = max(
+            0,
+            used - buffers - Double(window.last.integer("used_memory_startup") ?? 0)
+                - Double(window.last.integer("repl_backlog_histlen") ?? 0)
+        )
         let weight = max(1, Double(window.last.databases.values.reduce(0) { $0.plus($1) }) / Double(keys.all.keys))
         for (place, group) in keys.groups.enumerated() {
             // A sample misses a few huge keys, so it is scaled by the number of keys and not up to the memory.
             var fact = share("memory", "keys", min(data, Double(group.totals.bytes) * weight), of: used)
-            (fact.count, fact.expiringPercent) = (Int(Double(group.totals.keys) * weight), group.totals.expiring * 100 / group.totals.keys)
+            (fact.count, fact.expiringPercent) = (
+                Int(Double(group.totals.keys) * weight), group.totals.expiring * 100 / group.totals.keys
+            )
             (fact.hasKeys, fact.keys) = (true, includesUserData ? group.pattern : nil)
             // Nothing links a client to keys, so only a sole writer of growing data is named.
-            if place == 0, opened < 10, window.rise("used_memory") ?? 0 > used / 200, let writer = window.clients.writers.leader(with: 100) {
+            if place == 0, opened < 10, window.rise("used_memory") ?? 0 > used / 200,
+                let writer = window.clients.writers.leader(with: 100)
+            {
                 name(writer.client, "sampled", in: &fact)
             }
             shares.append(fact)
@@ -127,7 +150,13 @@ struct LoadAccount {
 
     private func share(_ resource: String, _ part: String, _ amount: Double, of total: Double) -> LoadShareFact {
         let percent = min(100, amount * 100 / max(1, total))
-        return LoadShareFact(node: node, resource: resource, part: part, amount: Int(min(amount, 1e18)), percent: Int(percent.rounded()))
+        return LoadShareFact(
+            node: node,
+            resource: resource,
+            part: part,
+            amount: Int(min(amount, 1e18)),
+            percent: Int(percent.rounded())
+        )
     }
 
     private func name(from entries: [LoadWindow.Logged], in fact: inout LoadShareFact) {
@@ -139,13 +168,18 @@ struct LoadAccount {
         if let top = amounts.leader(with: 60) { name(top.client, "counted", in: &fact) }
         let keys = entries.compactMap(\.key)
         guard let first = keys.first else { return }
-        let prefix = keys.reduce(first[...]) { prefix, key in prefix.prefix(zip(prefix, key).prefix { $0 == $1 }.count) }
+        let prefix = keys.reduce(first[...]) { prefix, key in prefix.prefix(zip(prefix, key).prefix { $0 == $1 }.count)
+        }
         guard !prefix.isEmpty else { return }
-        (fact.hasKeys, fact.keys) = (true, includesUserData ? prefix + (keys.allSatisfy { $0 == first } ? "" : "*") : nil)
+        (fact.hasKeys, fact.keys) = (
+            true, includesUserData ? prefix + (keys.allSatisfy { $0 == first } ? "" : "*") : nil
+        )
     }
 
     private func name(_ client: Client, _ basis: String, in fact: inout LoadShareFact) {
-        (fact.clientHost, fact.pod, fact.library, fact.user) = (client.host, hostNames[client.host], client.library, client.user)
+        (fact.clientHost, fact.pod, fact.library, fact.user) = (
+            client.host, hostNames[client.host], client.library, client.user
+        )
         (fact.clientName, fact.basis) = (includesUserData ? client.name : nil, basis)
     }
 }

@@ -1,7 +1,7 @@
-import Platform
-import MachineAccess
 import ClusterModel
 import Facts
+import MachineAccess
+import Platform
 import RESP
 import ServerConnection
 
@@ -50,7 +50,9 @@ package struct LoadProbe: Sendable {
 
     /// Never throws: a node that does not answer has no rows.
     func run(_ nodes: [NodeSample], _ access: ClusterAccess) async -> Sample {
-        let (masters, replicas) = (nodes.filter { $0.info?["role"] == "master" }, nodes.filter { $0.info?["role"] != "master" })
+        let (masters, replicas) = (
+            nodes.filter { $0.info?["role"] == "master" }, nodes.filter { $0.info?["role"] != "master" }
+        )
         let chosen = Array((masters + replicas).prefix(max(1, access.parallel / 2)))
         let watch = Task { await Self.ownStalls() }
         let readings = await chosen.limitedMap(chosen.count) { await read($0, access) }
@@ -59,7 +61,8 @@ package struct LoadProbe: Sendable {
         var sample = Sample()
         for reading in readings.sorted(by: { $0.node.name < $1.node.name }) {
             sample.queues += reading.queues
-            guard var pings = series(reading, without: ownStalls) else { continue }
+            let isRelayed = access.isTunnelled(reading.node.asked) || reading.node.details?.isForwarded == true
+            guard var pings = series(reading, without: ownStalls, isRelayed: isRelayed) else { continue }
             if let window = reading.window {
                 let account = LoadAccount(
                     node: reading.node.name,
@@ -69,7 +72,9 @@ package struct LoadProbe: Sendable {
                     includesUserData: access.includesUserData
                 )
                 let time = account.time()
-                (pings.busyMilliseconds, pings.commands, pings.windowMilliseconds) = (time.busyMilliseconds, account.commandCount, window.milliseconds)
+                (pings.busyMilliseconds, pings.commands, pings.windowMilliseconds) = (
+                    time.busyMilliseconds, account.commandCount, window.milliseconds
+                )
                 sample.shares += time.shares + account.traffic() + account.memory(reading.keys)
                 sample.growth += window.trends.growth(on: reading.node.name)
             }
@@ -81,15 +86,24 @@ package struct LoadProbe: Sendable {
     private func read(_ node: NodeSample, _ access: ClusterAccess) async -> Reading {
         let pool = ConnectionPool(access)
         let reading = await pool.with(node.endpoint, until: .now + access.timeout) { pinging in
-            guard subject != nil else { return Reading(node: node, waits: await Self.waits(on: pinging, until: .now + time, access.timeout)) }
-            return await pool.with(node.endpoint, until: .now + access.timeout) { await read(node, pinging, $0, access) } ?? Reading(node: node)
+            guard subject != nil else {
+                return Reading(node: node, waits: await Self.waits(on: pinging, until: .now + time, access.timeout))
+            }
+            return await pool.with(node.endpoint, until: .now + access.timeout) {
+                await read(node, pinging, $0, access)
+            } ?? Reading(node: node)
         }
         await pool.closeAll()
         return reading ?? Reading(node: node)
     }
 
     /// Keys are read outside the window, so that they are no part of the load.
-    private func read(_ node: NodeSample, _ pinging: ServerConnection, _ asking: ServerConnection, _ access: ClusterAccess) async -> Reading {
+    private func read(
+        _ node: NodeSample,
+        _ pinging: ServerConnection,
+        _ asking: ServerConnection,
+        _ access: ClusterAccess
+    ) async -> Reading {
         var reading = Reading(node: node)
         let isMaster = node.info?["role"] == "master"
         let id = try? await pinging.send([RESPCommand("CLIENT", "ID")], deadline: .now + access.timeout).first?.integer
@@ -97,23 +111,42 @@ package struct LoadProbe: Sendable {
             // Keeps the keys that are read from counting as used; without the permission they do.
             _ = try? await asking.send([RESPCommand("CLIENT", "NO-TOUCH", "ON")], deadline: .now + access.timeout)
         }
-        let search = subject == .queues && isMaster ? await QueueSearch(of: node, over: asking, until: .now + access.timeout) : nil
+        let search =
+            subject == .queues && isMaster
+            ? await QueueSearch(of: node, over: asking, until: .now + access.timeout) : nil
         let end = ContinuousClock.now + time
         async let waits = Self.waits(on: pinging, until: end, access.timeout)
-        reading.window = await LoadWindow.measure(node, over: asking, until: end, timeout: access.timeout, otherID: id.map { Int($0) })
+        reading.window = await LoadWindow.measure(
+            node,
+            over: asking,
+            until: end,
+            timeout: access.timeout,
+            otherID: id.map { Int($0) }
+        )
         reading.waits = await waits
-        reading.queues = await search?.facts(of: node.name, includesUserData: access.includesUserData, over: asking, until: .now + access.timeout) ?? []
-        if subject == .memory, isMaster { reading.keys = await KeyShares(of: node, over: asking, until: .now + access.timeout) }
+        reading.queues =
+            await search?.facts(
+                of: node.name,
+                includesUserData: access.includesUserData,
+                over: asking,
+                until: .now + access.timeout
+            ) ?? []
+        if subject == .memory, isMaster {
+            reading.keys = await KeyShares(of: node, over: asking, until: .now + access.timeout)
+        }
         return reading
     }
 
-    private func series(_ reading: Reading, without ownStalls: [Span]) -> PingSeriesFact? {
+    private func series(_ reading: Reading, without ownStalls: [Span], isRelayed: Bool) -> PingSeriesFact? {
         func length(_ span: Span) -> Double { (span.upperBound - span.lowerBound).milliseconds }
-        let times = reading.waits.map { wait in ownStalls.reduce(length(wait)) { $0 - length($1.clamped(to: wait)) } }.sorted()
+        let times = reading.waits.map { wait in ownStalls.reduce(length(wait)) { $0 - length($1.clamped(to: wait)) } }
+            .sorted()
         guard let worst = times.last else { return nil }
-        // Our own CLIENT LIST must not count; a server that is mostly stalled has no usual time in its median.
+        // A server that is always stalled shows the round trip only in its connect time, which a tunnel hides.
+        let roundTrip = isRelayed ? times[0] : min(times[0], reading.node.connectMilliseconds ?? .infinity)
+        // Our own CLIENT LIST must not count.
         let listing = Double(reading.node.info?.integer("connected_clients") ?? 0) * 0.005
-        let stalls = times.filter { $0 >= times[0] * 2 + max(Self.stall, min(listing, 50)) }
+        let stalls = times.filter { $0 >= roundTrip * 2 + max(Self.stall, min(listing, 50)) }
         return PingSeriesFact(
             node: reading.node.name,
             pings: times.count,
@@ -127,7 +160,9 @@ package struct LoadProbe: Sendable {
         )
     }
 
-    private static func waits(on connection: ServerConnection, until end: ContinuousClock.Instant, _ timeout: Duration) async -> [Span] {
+    private static func waits(on connection: ServerConnection, until end: ContinuousClock.Instant, _ timeout: Duration)
+        async -> [Span]
+    {
         var waits: [Span] = []
         while ContinuousClock.now < end, !Task.isCancelled {
             let sent = ContinuousClock.now

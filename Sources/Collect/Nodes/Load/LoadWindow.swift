@@ -49,13 +49,19 @@ struct LoadWindow: Sendable {
         let version = node.info.flatMap { ServerVersion(info: $0) }
         let hasCommandLog = version.map(DetailQuery.largeReplies.isKnown) ?? false
         // The section with the time for the AOF is not among "all".
-        let info = version?.number ?? 0 >= 70_200 ? RESPCommand("INFO", "default", "commandstats", "debug") : RESPCommand("INFO", "all")
+        let info =
+            version?.number ?? 0 >= 70_200
+            ? RESPCommand("INFO", "default", "commandstats", "debug") : RESPCommand("INFO", "all")
         func log(_ kind: String?, _ count: Int) async -> [[RESPValue]] {
-            let command = kind.map { RESPCommand("COMMANDLOG", "GET", .number(count), .text($0)) } ?? RESPCommand("SLOWLOG", "GET", .number(count))
+            let command =
+                kind.map { RESPCommand("COMMANDLOG", "GET", .number(count), .text($0)) }
+                ?? RESPCommand("SLOWLOG", "GET", .number(count))
             return kind != nil && !hasCommandLog ? [] : await ask(command)?.array?.compactMap(\.array) ?? []
         }
         let own = Set([await ask(RESPCommand("CLIENT", "ID"))?.integer.map { Int($0) }, otherID].compactMap(\.self))
-        let (lastSlow, lastLarge) = (await log(nil, 1).first?.first?.integer, await log("large-reply", 1).first?.first?.integer)
+        let (lastSlow, lastLarge) = (
+            await log(nil, 1).first?.first?.integer, await log("large-reply", 1).first?.first?.integer
+        )
         let start = ContinuousClock.now
         calls = [:]
         guard let first = await ask(info)?.string.map({ InfoText($0) }) else { return nil }
@@ -67,7 +73,9 @@ struct LoadWindow: Sendable {
                 clients.add(ClientLine.parse(list, maxCount: maxClients * 2), own: own)
             }
             // A line takes the server 2 to 3 µs, so this keeps the lists below 1 % of its time.
-            try? await Task.sleep(until: min(end, .now + max(.milliseconds(50), .microseconds(400) * min(count, maxClients))))
+            try? await Task.sleep(
+                until: min(end, .now + max(.milliseconds(50), .microseconds(400) * min(count, maxClients)))
+            )
             guard ContinuousClock.now >= min(nextInfo, end) || Task.isCancelled else { continue }
             guard let text = await ask(info)?.string else { break }
             (last, lastTime, nextInfo) = (InfoText(text), .now, .now + (end - start) / 8)
@@ -90,7 +98,9 @@ struct LoadWindow: Sendable {
 
     /// The increase of a field of INFO; nil if the server lacks it.
     func rise(_ field: String) -> Double? {
-        guard let before = first[field].flatMap(Double.init), let after = last[field].flatMap(Double.init) else { return nil }
+        guard let before = first[field].flatMap(Double.init), let after = last[field].flatMap(Double.init) else {
+            return nil
+        }
         return after - before < 1e15 ? max(0, after - before) : nil
     }
 
@@ -118,7 +128,9 @@ struct LoadWindow: Sendable {
 extension LoadWindow.Logged {
     /// From `[id, time, amount, [word…], address, name]`; nil for an entry from before the measurement.
     fileprivate init?(_ parts: [RESPValue], after last: Int64?) {
-        guard parts.count >= 4, let id = parts[0].integer, id > last ?? -1, let amount = parts[2].integer else { return nil }
+        guard parts.count >= 4, let id = parts[0].integer, id > last ?? -1, let amount = parts[2].integer else {
+            return nil
+        }
         let words = (parts[3].array ?? []).map { $0.string ?? "" }
         command = CommandTitle.of(words)
         self.amount = Int(amount)
@@ -128,7 +140,9 @@ extension LoadWindow.Logged {
             switch ServerCommand.find(words)?.firstKey {
             case .word(let index): index
             case .afterCount(let index): words.dropFirst(index).first == "0" ? nil : index + 1
-            default: command == "keys" ? 1 : command == "scan" ? words.firstIndex { $0.lowercased() == "match" }.map { $0 + 1 } : nil
+            default:
+                command == "keys"
+                    ? 1 : command == "scan" ? words.firstIndex { $0.lowercased() == "match" }.map { $0 + 1 } : nil
             }
         key = place.flatMap { words.dropFirst($0).first }
     }

@@ -34,14 +34,21 @@ struct QueueSearch: Sendable {
                 }
                 names = Array(names.prefix(Self.maxCandidates))
                 let lengths = try? await connection.send(names.map { Self.length(of: $0, kind) }, deadline: deadline)
-                queues += zip(names, lengths ?? []).map { Queue(database: database, name: $0, kind: kind, length: Int($1.integer ?? 0)) }
+                queues += zip(names, lengths ?? []).map {
+                    Queue(database: database, name: $0, kind: kind, length: Int($1.integer ?? 0))
+                }
             }
         }
         let longest = queues.filter { $0.length > 0 }.sorted { $0.length > $1.length }.prefix(Self.maxQueues)
         queues = await Self.read(Array(longest), connection, deadline)
     }
 
-    func facts(of node: String, includesUserData: Bool, over connection: ServerConnection, until deadline: ContinuousClock.Instant) async -> [QueueFact] {
+    func facts(
+        of node: String,
+        includesUserData: Bool,
+        over connection: ServerConnection,
+        until deadline: ContinuousClock.Instant
+    ) async -> [QueueFact] {
         zip(queues, await Self.read(queues, connection, deadline)).filter { $1.length > 0 }.map { before, now in
             let changed = zip(before.marks, now.marks).count { $0 != $1 }
             let isConsumed = now.length < before.length || changed >= (now.kind == "list" ? 2 : 1)
@@ -59,16 +66,25 @@ struct QueueSearch: Sendable {
     }
 
     /// As far as the node answers.
-    private static func read(_ queues: [Queue], _ connection: ServerConnection, _ deadline: ContinuousClock.Instant) async -> [Queue] {
+    private static func read(_ queues: [Queue], _ connection: ServerConnection, _ deadline: ContinuousClock.Instant)
+        async -> [Queue]
+    {
         var result: [Queue] = []
         for var queue in queues {
             let key = RESPCommand.Argument.bytes(queue.name)
-            let questions = queue.kind == "list" ? [RESPCommand("LINDEX", key, "0"), RESPCommand("LINDEX", key, "-1")] : [RESPCommand("XINFO", "GROUPS", key)]
+            let questions =
+                queue.kind == "list"
+                ? [RESPCommand("LINDEX", key, "0"), RESPCommand("LINDEX", key, "-1")]
+                : [RESPCommand("XINFO", "GROUPS", key)]
             guard await select(queue.database, connection, deadline),
-                let replies = try? await connection.send([length(of: queue.name, queue.kind)] + questions, deadline: deadline)
+                let replies = try? await connection.send(
+                    [length(of: queue.name, queue.kind)] + questions,
+                    deadline: deadline
+                )
             else { break }
             queue.length = Int(replies.first?.integer ?? 0)
-            queue.marks = queue.kind == "list"
+            queue.marks =
+                queue.kind == "list"
                 ? replies.dropFirst().compactMap { $0.bytes?.hashValue }
                 : replies.last?.array?.compactMap { $0["last-delivered-id"]?.string?.hashValue } ?? []
             result.append(queue)
@@ -76,9 +92,14 @@ struct QueueSearch: Sendable {
         return result
     }
 
-    private static func length(of name: [UInt8], _ kind: String) -> RESPCommand { RESPCommand(kind == "list" ? "LLEN" : "XLEN", .bytes(name)) }
+    private static func length(of name: [UInt8], _ kind: String) -> RESPCommand {
+        RESPCommand(kind == "list" ? "LLEN" : "XLEN", .bytes(name))
+    }
 
-    private static func select(_ database: Int, _ connection: ServerConnection, _ deadline: ContinuousClock.Instant) async -> Bool {
-        (try? await connection.send([RESPCommand("SELECT", .number(database))], deadline: deadline))?.first?.isOK == true
+    private static func select(_ database: Int, _ connection: ServerConnection, _ deadline: ContinuousClock.Instant)
+        async -> Bool
+    {
+        (try? await connection.send([RESPCommand("SELECT", .number(database))], deadline: deadline))?.first?.isOK
+            == true
     }
 }

@@ -28,8 +28,11 @@ struct Trend: Sendable {
             last.amount > peak.amount.plus(peak.amount / 10) || last.seconds - peak.seconds > Self.memory
         else { return nil }
         let marks = (0...3).map { readings[$0 * (readings.count - 1) / 3] }
-        let rates = zip(marks, marks.dropFirst()).map { Double($1.amount.minus($0.amount)) / max(0.001, $1.seconds - $0.seconds) }
-        guard let lowest = rates.min(), let highest = rates.max(), lowest > highest / 2, rates[2] > rates[0] * 0.75 else { return nil }
+        let rates = zip(marks, marks.dropFirst()).map {
+            Double($1.amount.minus($0.amount)) / max(0.001, $1.seconds - $0.seconds)
+        }
+        guard let lowest = rates.min(), let highest = rates.max(), lowest > highest / 2, rates[2] > rates[0] * 0.75
+        else { return nil }
         let seconds = max(0.001, last.seconds - first.seconds)
         let rate = Double(last.amount.minus(first.amount)) / seconds
         return GrowthFact(
@@ -62,14 +65,21 @@ package struct NodeTrends: Sendable {
         if info["run_id"] != run || info["loading"] == "1" { self = NodeTrends() }
         run = info["run_id"]
         // The buffers of replicas and of the AOF do not count against maxmemory.
-        if let used = info.integer("used_memory") { memory.add(used.minus(info.integer("mem_not_counted_for_evict") ?? 0), at: seconds) }
-        if let count = info.integer("connected_clients") { connections.add(count.plus(info.integer("cluster_connections") ?? 0), at: seconds) }
+        if let used = info.integer("used_memory") {
+            memory.add(used.minus(info.integer("mem_not_counted_for_evict") ?? 0), at: seconds)
+        }
+        if let count = info.integer("connected_clients") {
+            connections.add(count.plus(info.integer("cluster_connections") ?? 0), at: seconds)
+        }
         let clients = info.integer("maxclients") ?? config?["maxclients"]?.text.flatMap { Int($0) }
         limits = (info.integer("maxmemory").flatMap { $0 > 0 ? $0 : nil }, clients)
     }
 
     package func growth(on node: String) -> [GrowthFact] {
-        [memory.growth(of: "memory", on: node, maximum: limits.memory), connections.growth(of: "connections", on: node, maximum: limits.connections)]
-            .compactMap(\.self)
+        [
+            memory.growth(of: "memory", on: node, maximum: limits.memory),
+            connections.growth(of: "connections", on: node, maximum: limits.connections),
+        ]
+        .compactMap(\.self)
     }
 }

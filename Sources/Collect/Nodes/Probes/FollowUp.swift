@@ -61,7 +61,9 @@ struct FollowUp {
 
     /// Probes the bus ports of nodes whose client port is inaccessible, which tells whether the machine answers at all.
     private func busPorts(_ sample: LiveSample) async -> [ProbeFact] {
-        let lost = sample.nodes.filter { [.refused, .timedOut, .unreachable].contains($0.state) && !access.isTunnelled($0.endpoint) }
+        let lost = sample.nodes.filter {
+            [.refused, .timedOut, .unreachable].contains($0.state) && !access.isTunnelled($0.endpoint)
+        }
         guard !lost.isEmpty, let view = sample.nodes.lazy.compactMap(\.nodes).first else { return [] }
         return await withTaskGroup(of: ProbeFact.self) { group in
             for node in lost {

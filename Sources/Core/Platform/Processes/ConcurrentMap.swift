@@ -10,7 +10,9 @@ extension Array where Element: Sendable {
     }
 
     /// Maps the elements with work that mostly waits, at most `limit` at once, preserving order.
-    package func limitedMap<Result: Sendable>(_ limit: Int, _ work: @Sendable @escaping (Element) async -> Result) async -> [Result] {
+    package func limitedMap<Result: Sendable>(_ limit: Int, _ work: @Sendable @escaping (Element) async -> Result) async
+        -> [Result]
+    {
         await withTaskGroup(of: (Int, Result).self) { group in
             var results = [Result?](repeating: nil, count: count)
             for (index, element) in enumerated() {

@@ -20,7 +20,9 @@ package enum ConfigDifferenceDerivation: Derivation {
         ).compactMap(Subject.init)
         guard !nodes.isEmpty else { return [] }
         let settings = try settings(of: nodes, db)
-        return try nodes.enumerated().flatMap { try (differences($1, settings[$0]) + secrets($1, db)).filter($1.isFromFile) }
+        return try nodes.enumerated().flatMap {
+            try (differences($1, settings[$0]) + secrets($1, db)).filter($1.isFromFile)
+        }
     }
 
     /// A running node and its file.

@@ -30,6 +30,7 @@ package enum SequenceDerivation: Derivation {
             guard let peer, syncs.count >= least, var loop = SequenceFact("sync-loop", syncs) else { return nil }
             let reasons = Set(run.filter { $0.is(.linkLost) }.suffix(2).map(\.reason))
             loop.reason = reasons.count == 1 ? reasons.first ?? nil : nil
+            if loop.reason == nil, run.last?.is(.synced) == true { loop.reason = "synced" }
             if syncs[0].role == "master" { (loop.node, loop.peer) = (peer, loop.node) }
             return loop
         }

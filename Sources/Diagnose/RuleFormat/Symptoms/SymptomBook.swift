@@ -57,7 +57,8 @@ package struct SymptomBook: Sendable {
 
     private static func symptom(_ name: String, _ node: Node, _ context: YAMLContext) -> Symptom? {
         let known = [
-            "title", "kind", "error", "texts", "words", "tells", "candidates", "proves", "settings", "ping", "measure", "examples",
+            "title", "kind", "error", "texts", "words", "tells", "candidates", "proves", "settings", "ping", "measure",
+            "examples",
         ]
         guard let map = YAMLMapping(node, context, known: known) else { return nil }
         _ = map.required("candidates")

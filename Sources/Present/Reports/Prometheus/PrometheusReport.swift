@@ -1,5 +1,5 @@
-import Facts
 import Diagnosis
+import Facts
 import Foundation
 import RuleFormat
 import Rules
@@ -54,7 +54,11 @@ package struct PrometheusReport {
         )
         page.gauge("rcdoctor_finding", "Findings of a rule on a node.", findings)
         if !secondsLeft.isEmpty {
-            page.gauge("rcdoctor_seconds_left", "Time until steadily growing memory or connections reach their limit.", secondsLeft)
+            page.gauge(
+                "rcdoctor_seconds_left",
+                "Time until steadily growing memory or connections reach their limit.",
+                secondsLeft
+            )
         }
         page.gauge("rcdoctor_rules", "Rules by outcome.", rules)
         page.gauge(
@@ -67,8 +71,12 @@ package struct PrometheusReport {
     /// Of the findings that have such a column.
     private var secondsLeft: [MetricPage.Sample] {
         report.diagnosis.open.compactMap { finding in
-            guard let seconds = finding.row["seconds_left"]?.integer, let resource = finding.row["resource"]?.text else { return nil }
-            return ([("node", String((finding.nodes.first ?? "").prefix(Self.longestLabel))), ("resource", resource)], Double(seconds))
+            guard let seconds = finding.row["seconds_left"]?.integer, let resource = finding.row["resource"]?.text
+            else { return nil }
+            return (
+                [("node", String((finding.nodes.first ?? "").prefix(Self.longestLabel))), ("resource", resource)],
+                Double(seconds)
+            )
         }
     }
 

@@ -30,7 +30,8 @@ package struct AnswerReport {
     /// The measured cause, or that the servers are not to blame.
     private var summary: String {
         var sentence = answer.causes(.confirmed).first?.summary
-        if answer.causes(.confirmed).isEmpty, answer.complaint.symptom.measures == .load, let busiest = answer.load.first,
+        if answer.causes(.confirmed).isEmpty, answer.complaint.symptom.measures == .load,
+            let busiest = answer.load.first,
             answer.load.count == report?.diagnosis.cluster.nodes, answer.load.allSatisfy(\.isIdleAndQuick)
         {
             let worst = (answer.load.map(\.worstMilliseconds).max() ?? 0) + 1
@@ -39,7 +40,9 @@ package struct AnswerReport {
                 "这 \(busiest.seconds) 秒内服务器并不慢：繁忙程度最高 \(busiest.busyPercent)%，每个 PING 都在 \(worst) 毫秒内得到应答。"
             )
         }
-        return sentence.map { TerminalText.wrapped(clean($0), width: style.width).map(style.bold).joined(separator: "\n") + "\n\n" } ?? ""
+        return sentence.map {
+            TerminalText.wrapped(clean($0), width: style.width).map(style.bold).joined(separator: "\n") + "\n\n"
+        } ?? ""
     }
 
     private var load: String {
@@ -48,7 +51,9 @@ package struct AnswerReport {
             "expiry": "过期", "eviction": "淘汰", "network": "网络", "waiting": "等待", "rest": "其他",
         ]
         let lines = answer.load.prefix(verbose ? .max : 3).map { node in
-            let parts = node.parts.prefix(verbose ? .max : 4).map { "\(style.either($0.name, names[$0.name] ?? $0.name)) \($0.percent) %" }
+            let parts = node.parts.prefix(verbose ? .max : 4).map {
+                "\(style.either($0.name, names[$0.name] ?? $0.name)) \($0.percent) %"
+            }
             let rate = Formatter.grouped(Int64(node.commandsPerSecond))
             let figures = style.either(
                 "\(node.busyPercent) % busy, \(rate) commands/s, slowest PING \(node.worstMilliseconds) ms",
@@ -105,7 +110,11 @@ package struct AnswerReport {
             // It is among the consequences of a cause above.
             if !cause.findings.isEmpty, new.isEmpty { continue }
             // A measurement that names the cause leaves the vaguer candidates nothing to add.
-            if !verbose, cause.summary == nil, answer.causes.first?.summary != nil, cause.findings.allSatisfy({ $0.severity < .critical }) { continue }
+            if !verbose, cause.summary == nil, answer.causes.first?.summary != nil,
+                cause.findings.allSatisfy({ $0.severity < .critical })
+            {
+                continue
+            }
             let label = style.either("CONFIRMED", "已证实")
             let column = TextWidth.of(label) + 1
             let title = TerminalText.wrapped(clean(cause.title), width: style.width - column).map(style.bold)

@@ -30,7 +30,8 @@ struct ContainerAdvice {
         case ("rcdoctor", _): return line.replacing(" --ssh", with: "")
         case ("tail", _), ("journalctl", _), ("kubectl", "logs"):
             guard let subject else { return overview }
-            let isPrevious = subject.platform == .kubernetes && subject.state == .running && words.contains("--previous")
+            let isPrevious =
+                subject.platform == .kubernetes && subject.state == .running && words.contains("--previous")
             return shell(subject.logs + ["--tail", "30"] + (isPrevious ? ["--previous"] : []))
         case ("systemctl", _), ("redis-server", _):
             guard let subject, subject.platform == .docker else { return description }
@@ -40,7 +41,9 @@ struct ContainerAdvice {
         }
     }
 
-    private var overview: String { shell(any.tool + (any.platform == .docker ? ["ps", "--all"] : ["get", "pods", "-o", "wide"])) }
+    private var overview: String {
+        shell(any.tool + (any.platform == .docker ? ["ps", "--all"] : ["get", "pods", "-o", "wide"]))
+    }
 
     /// Kubernetes starts containers by itself; this says why it does not.
     private var description: String {

@@ -1,9 +1,9 @@
-import Hosts
 import ClusterModel
 import Derivations
 import Diagnosis
 package import Examination
 import Facts
+import Hosts
 import Localization
 import Nodes
 import RuleFormat
@@ -295,7 +295,9 @@ package struct RepairPlanner: Sendable {
                 let rewrite = steps.last(where: { $0.action == .rewriteConfig })
             else { continue }
             if !origin.isRewritable { plan.steps.removeAll { $0.node == node && $0.action == .rewriteConfig } }
-            let settings = steps.compactMap { if case .set(let name, let value) = $0.action { (name: name, value: value) } else { nil } }
+            let settings = steps.compactMap {
+                if case .set(let name, let value) = $0.action { (name: name, value: value) } else { nil }
+            }
             guard let text = origin.patch(settings), !plan.advice.contains(where: { $0.text == text }) else { continue }
             plan.advice.append(RepairPlan.Advice(rule: rewrite.rule, finding: rewrite.findings.first ?? "", text: text))
         }

@@ -33,7 +33,8 @@ struct SettingOrigin {
         let open = settings.filter { !isRewritable || given?.contains($0.name) != false }
         guard !open.isEmpty else { return nil }
         // A password belongs in a Secret, which only arguments can refer to.
-        let needsArguments = file == nil || open.contains { given?.contains($0.name) == true || variable(for: $0.value) != nil }
+        let needsArguments =
+            file == nil || open.contains { given?.contains($0.name) == true || variable(for: $0.value) != nil }
         let change = given == nil ? inScript(open) : needsArguments ? inArguments(open) : inFile(open)
         let names = open.map(\.name).joined(separator: ", ")
         var lines = [language.either("A restart undoes the change of \(names). ", "重启会撤销对 \(names) 的修改。") + change]
@@ -54,7 +55,11 @@ struct SettingOrigin {
     }
 
     private func shown(_ value: CommandWord) -> String {
-        if case .secret = value { language.either("<the value of requirepass>", "<requirepass 的值>") } else { value.shown }
+        if case .secret = value {
+            language.either("<the value of requirepass>", "<requirepass 的值>")
+        } else {
+            value.shown
+        }
     }
 
     private var owner: String {
@@ -63,7 +68,10 @@ struct SettingOrigin {
     }
 
     private func inScript(_ settings: [(name: String, value: CommandWord)]) -> String {
-        language.either("A script starts the server; give it these settings, in \(owner):", "服务器由脚本启动；请在 \(owner) 中为它加上这些设置：")
+        language.either(
+            "A script starts the server; give it these settings, in \(owner):",
+            "服务器由脚本启动；请在 \(owner) 中为它加上这些设置："
+        )
             + settings.map { "\n  # \($0.name) \(shown($0.value))" }.joined()
     }
 
@@ -72,11 +80,17 @@ struct SettingOrigin {
         if let mount, let source = mount.source {
             let edit = (container.tool + ["edit", source.kind.lowercased(), source.name]).joined(separator: " ")
             let key = mount.key(of: path)
-            return language.either("Set this in \(key) of the \(source.kind) \(source.name):", "请在 \(source.kind) \(source.name) 的 \(key) 中设置：")
+            return language.either(
+                "Set this in \(key) of the \(source.kind) \(source.name):",
+                "请在 \(source.kind) \(source.name) 的 \(key) 中设置："
+            )
                 + "\n  \(edit)" + lines
         }
         guard let mount, let hostPath = mount.hostPath else {
-            return language.either("Set this where the image or the pod gets its \(path):", "请在镜像或 Pod 的 \(path) 的来源处设置：") + lines
+            return language.either(
+                "Set this where the image or the pod gets its \(path):",
+                "请在镜像或 Pod 的 \(path) 的来源处设置："
+            ) + lines
         }
         let place = [hostPath, mount.key(of: path)].filter { !$0.isEmpty }.joined(separator: "/")
         return language.either("Set this in \(place) on the Docker host:", "请在 Docker 主机的 \(place) 中设置：") + lines
@@ -84,7 +98,11 @@ struct SettingOrigin {
 
     private func inArguments(_ settings: [(name: String, value: CommandWord)]) -> String {
         let words = settings.flatMap { name, value -> [String?] in
-            if case .text(let text) = value { ["--" + name, text] } else { ["--" + name, variable(for: value).map { "$(\($0))" }] }
+            if case .text(let text) = value {
+                ["--" + name, text]
+            } else {
+                ["--" + name, variable(for: value).map { "$(\($0))" }]
+            }
         }
         guard let workload = container.workload, let list = container.start.argumentList, !words.contains(nil) else {
             return language.either("Set these arguments of each server, in \(owner):", "请在 \(owner) 中为每个服务器设置这些参数：")
@@ -92,11 +110,14 @@ struct SettingOrigin {
         }
         // Of two arguments for one setting, the later one counts.
         let path = "/spec/template/spec/containers/\(container.position)/\(list)/-"
-        let operations = words.compactMap(\.self).map { #"{"op":"add","path":"\#(path)","value":\#($0.debugDescription)}"# }
+        let operations = words.compactMap(\.self).map {
+            #"{"op":"add","path":"\#(path)","value":\#($0.debugDescription)}"#
+        }
         let command = container.tool + ["patch", workload.kind.lowercased(), workload.name, "--type", "json", "-p"]
         return language.either(
             "Add it to the arguments in the \(owner) and in its manifest; this may restart the pods one by one:",
             "请把它加到 \(owner) 及其清单的参数中；这可能会逐个重启 Pod："
-        ) + "\n  " + (command + ["[" + operations.joined(separator: ",") + "]"]).map(ShellWord.quoted).joined(separator: " ")
+        ) + "\n  "
+            + (command + ["[" + operations.joined(separator: ",") + "]"]).map(ShellWord.quoted).joined(separator: " ")
     }
 }

@@ -10,6 +10,7 @@ extension RealClusters {
             "rcdoctor fix --resume": "journal", "rcdoctor fix --undo": "journal",
             "rcdoctor fix --gone NODE,NODE": "is not a member",
             "rcdoctor fix --restore COPY": "COPY can't be read", "rcdoctor history --diff 03:00..03:20": "history",
+            "rcdoctor scan --kubernetes -n cache": "kubectl", "rcdoctor scan --docker shop": "ocker",
             // It needs root, and traffic on that port.
             "sudo rcdoctor pcap --interface eth0 --duration 30s --filter 'port 7000'": "lo",
             "rcdoctor pcap --filter 'host 10.0.0.15' incident.pcap": "filter",
@@ -56,7 +57,8 @@ extension RealClusters {
                     ("kubectl logs shop-7d9", "echo NOAUTH"),
                     ("ssh node tcpdump -i any -U -w - 'port 7000'", "cat incident.pcap"), ("FILE", "incident.pcap"),
                     ("RULE", "masterauth-missing"), ("\"ERROR\"", "NOAUTH"), ("--apply", "--apply --yes"),
-                    ("--at 03:10", "--at 0s"), ("/usr/local/share/man/man1/", ""), ("sudo ", ""),
+                    ("--at 03:10", "--at 0s"), ("--for 30s", "--for 1s"), ("/usr/local/share/man/man1/", ""),
+                    ("sudo ", ""),
                     ("eth0 --duration 30s", "lo --duration 1s"),
                     ("lab up", "lab up --ports \(ports.map(String.init).joined(separator: ","))"),
                 ]

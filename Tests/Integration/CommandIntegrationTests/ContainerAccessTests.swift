@@ -1,0 +1,52 @@
+import Foundation
+import RESP
+import TestSupport
+import Testing
+
+/// Real servers behind a stand-in for kubectl; `make containers` has the real platforms.
+@Suite(.scheduled) struct ContainerAccessTests {
+    private func pods(_ ports: [Int]) -> String {
+        let items = ports.enumerated().map { number, port in
+            """
+            {"kind": "Pod",
+             "metadata": {"name": "redis-\(number)", "namespace": "cache", "labels": {"app": "redis"},
+               "ownerReferences": [{"kind": "StatefulSet", "name": "redis"}]},
+             "spec": {"containers": [{"name": "redis", "command": ["redis-server"],
+               "args": ["--port", "\(port)", "--requirepass", "$(PASSWORD)"],
+               "env": [{"name": "PASSWORD", "valueFrom": {"secretKeyRef": {"name": "redis", "key": "password"}}}]}]},
+             "status": {"podIP": "127.0.0.1", "containerStatuses": [{"name": "redis", "state": {"running": {}}}]}}
+            """
+        }
+        return #"{"items": [\#(items.joined(separator: ","))]}"#
+    }
+
+    @Test(
+        "a repair takes the password from the Secret, goes through port-forwards, prints the patch and leaves no process"
+    )
+    func repair() async throws {
+        try await DaemonGroup.with(["redis-server", "redis-server"]) { group in
+            try await group.lockOut(1)
+            try group.folder.write(pods(group.ports), to: "pods.json")
+            let support = try ProjectFolder.url().appending(path: "Tests/Support").path
+            let environment = [
+                "PATH": "\(support):\(group.folder.environment["PATH"] ?? "")", "PODS": group.folder.path,
+            ]
+            let run = try await group.folder.doctor(
+                ["fix", "--kubernetes", "-n", "cache", "--apply", "--yes"],
+                environment: environment
+            )
+            #expect(run.exit == 0 && run.errors.contains("the Secret redis, key password"), "\(run.text)")
+            #expect(try group.info(1, "master_link_status") == "up")
+            #expect(
+                run.output.contains("kubectl -n cache patch statefulset redis") && run.output.contains("$(PASSWORD)")
+            )
+            #expect(!run.text.contains(DaemonGroup.password) && !run.output.contains("CONFIG REWRITE"), "\(run.text)")
+            let forwarders = (group.folder.read("forwarders") ?? "").split(separator: "\n")
+            #expect(forwarders.count == 2)
+            try await group.wait("the end of the port-forwards") {
+                // A zombie has no command line.
+                forwarders.allSatisfy { FileManager.default.contents(atPath: "/proc/\($0)/cmdline")?.isEmpty != false }
+            }
+        }
+    }
+}

@@ -1,0 +1,32 @@
+import Foundation
+import RESP
+import TestSupport
+import Testing
+
+/// `make applications` has real libraries, and all kinds of load.
+@Suite(.scheduled) struct LoadMeasurementTests {
+    /// Runs `why` while a redis-cli repeats a command, and returns the first paragraph of its answer.
+    private func why(_ words: [String], beside command: [String], _ group: DaemonGroup) async throws -> String {
+        let options = ["redis-cli", "-p", "\(group.ports[0])", "-r", "-1", "-i", "0.02"]
+        let environment = group.folder.environment.merging(["REDISCLI_AUTH": DaemonGroup.password]) { $1 }
+        let client = try ProgramRun.start("/usr/bin/env", options + command, environment: environment)
+        defer { client.process.signal(SIGKILL) }
+        try await group.wait("the client's first command") { !client.output.isEmpty }
+        let run = try await group.folder.doctor(
+            ["why"] + words + group.names + ["--for", "2s", "--no-host"],
+            environment: environment
+        )
+        return (run.output.components(separatedBy: "\n\n").first ?? "").replacing("\n", with: " ")
+    }
+
+    @Test("a slow script is named with its client, and a list that nobody reads with its name, if that is asked for")
+    func causes() async throws {
+        try await DaemonGroup.with(["redis-server"]) { group in
+            let script = ["EVAL", "for i=1,3e7 do end", "1", "report:1"]
+            let slow = try await why(["slow"], beside: script, group)
+            #expect(slow.contains("EVAL, from 127.0.0.1 (counted)") && !slow.contains("report"), "\(slow)")
+            let stuck = try await why(["stuck jobs", "--include-user-data"], beside: ["RPUSH", "mails", "job"], group)
+            #expect(stuck.contains("list `mails` in database 0 that nobody consumes"), "\(stuck)")
+        }
+    }
+}
