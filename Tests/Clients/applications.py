@@ -101,7 +101,7 @@ def incident(name, version, settings, keys, workloads, complaint, cause, is_visi
     with Server(17400, version, settings) as server:
         if keys:
             server.client.execute_command("DEBUG", "POPULATE", *([keys] if keys > 0 else [-keys * 1000, "key", 1000]))
-        start = int(time.time()) + (7 if name == "expiry" else 4)
+        start = int(time.time()) + (15 if name == "expiry" else 4)
         server.load("innocent" + " publisher" * (name == "subscriber"), INNOCENT)
         server.load(workloads, GUILTY, START=str(start))
         end = threading.Event()

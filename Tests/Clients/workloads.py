@@ -77,8 +77,9 @@ def script():
 
 
 def expiry():
-    code = "for i=1,1500000 do redis.call('SET', 'session:'..i, 'x', 'PXAT', ARGV[1]) end"
-    client.eval(code, 0, int(os.environ["START"]) * 1000 + 3000)
+    code = "for i=1,50000 do redis.call('SET', 'session:'..ARGV[2]..':'..i, 'x', 'PXAT', ARGV[1]) end"
+    for part in range(30):
+        client.eval(code, 0, int(os.environ["START"]) * 1000 + 2000, part)
 
 
 def eviction():

@@ -12,7 +12,8 @@ sql: |
   JOIN node AS n ON n.node = c.node AND n.state = 'answered'
   JOIN config AS a ON a.node = n.node AND a.origin = 'live'
     AND a.name IN ('cluster-announce-ip', 'cluster-announce-port') AND a.value NOT IN ('', '0')
-  WHERE c.address <> c.node
+  -- If it announces where it was reached, the wrong address is one that the others remember.
+  WHERE c.address <> c.node AND a.value IS NOT IIF(a.name = 'cluster-announce-ip', n.host, CAST(n.port AS TEXT))
     AND (c.answers_id <> c.id OR (c.answers_id IS NULL AND c.result IN ('refused', 'timed_out', 'unreachable')))
 message: "{node:node} announces {claimed}, where it does not answer"
 impact: "clients are sent there by MOVED and fail, and replicas can't connect; cluster_state stays ok"

@@ -14,7 +14,7 @@ sql: |
   JOIN node AS g ON g.node = m.node AND g.state IN ('refused', 'timed_out', 'unreachable')
   WHERE n.known_nodes = 1 AND n.slots_owned = 0
     -- Where its pod proves it, this is topology/node-identity-lost.
-    AND NOT EXISTS (SELECT 1 FROM ghost_member AS o WHERE o.new_id = n.id)
+    AND COALESCE(n.id, '') NOT IN (SELECT COALESCE(o.new_id, o.id) FROM ghost_member AS o)
   GROUP BY n.node
 message: >-
   {gone:node} is gone, and {node:node} has started empty since then: it is probably the same server, without its

@@ -178,3 +178,11 @@ tests:
         - { node: "a:1", pod: a, namespace: n, container: c, restarts: 0, platform: docker, state: exited }
         - { node: "b:1", pod: b, namespace: n, container: c, restarts: 0, platform: docker, state: running }
     expect: [{ node: "a:1", case: no_container, pod_node: "c:1" }]
+  - name: a pasted pod shows nothing of the others, and an id without a successor is still missed
+    given:
+      broken_connection: [{ origin: rcdoctor, target: "a:1", purpose: client, layer: packets, result: unreachable }]
+      member: [{ id: "1", node: "a:1", role: replica, slot_count: 0, observers: 2, fail_votes: 2, pfail_votes: 0 }]
+      node: [{ node: "a:1", state: unreachable }]
+      ghost_member: [{ id: "1" }]
+      pod: [{ node: "b:1", pod: b, namespace: n, container: c, restarts: 0 }]
+    expect: [{ node: "a:1", case: null }]

@@ -17,6 +17,9 @@ package struct LogSample: Sendable {
     /// Nil for a log that is judged as of its last line, however old that is.
     private let clock: MachineClock?
 
+    /// Whether it is all that a container has printed, so that it begins with a start even if the server logged none.
+    private var isWholeOutput = false
+
     /// - Parameter limit: how many bytes at the end are read.
     package init(node: String, file: String, files: FileTree, limit: Int = LogSample.limit) {
         self.node = node
@@ -34,13 +37,14 @@ package struct LogSample: Sendable {
     }
 
     /// Server output from somewhere other than its log file.
-    package init(node: String, source: String, text: String, clock: MachineClock?) {
+    package init(node: String, source: String, text: String, clock: MachineClock?, isWhole: Bool = false) {
         self.node = node
+        isWholeOutput = isWhole
         file = source
         self.clock = clock
         size = text.utf8.count
         readBytes = size
-        summary = LogSummary(text, isTail: clock != nil)
+        summary = LogSummary(text, isTail: clock != nil && !isWhole)
     }
 
     /// The last process that wrote to it.
@@ -69,7 +73,7 @@ package struct LogSample: Sendable {
     package var events: [LogEventFact] {
         guard let summary else { return [] }
         let isWhole = readBytes == size
-        let start = summary[.started]?.line
+        let start = summary[.started]?.line ?? (isWholeOutput ? -1 : nil)
         return summary.events.map { event in
             LogEventFact(
                 node: node,

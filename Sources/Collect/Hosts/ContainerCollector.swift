@@ -47,7 +47,8 @@ struct ContainerCollector {
             let source = "\(container.tool[0]) logs \(container.name)"
             switch log {
             case .success(let (text, clock)):
-                sample.logs.append(LogSample(node: node, source: source, text: text, clock: clock))
+                let isWhole = text.utf8.count { $0 == UInt8(ascii: "\n") } < ContainerSet.logLines
+                sample.logs.append(LogSample(node: node, source: source, text: text, clock: clock, isWhole: isWhole))
             case .failure(let error):
                 sample.refusals.append(
                     CollectionFact(node: node, collector: .serverLog, status: .notAsked, detail: "\(error)")

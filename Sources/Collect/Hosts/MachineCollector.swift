@@ -192,7 +192,9 @@ package struct MachineSample: Sendable {
         host.pods = platform.pods
         // Many images have no shell, and many users may not start one; the servers are examined all the same.
         settled.collections += host.refusals.map { refusal in
-            let reason = ContainerError(ofShell: refusal.detail ?? "")
+            let reason = ContainerError(
+                ofShell: String((refusal.detail ?? "").trimmingPrefix("the machine of \(refusal.node): "))
+            )
             return CollectionFact(
                 node: refusal.node,
                 collector: .configFile,

@@ -41,7 +41,7 @@ package struct PodDescription: Sendable {
             case "State": containers[last].state = value?.lowercased()
             case "memory" where title == "Limits": containers[last].memoryLimit = value
             case "Exit Code": containers[last].exitCode = value.flatMap { Int($0) }
-            case "Restart Count": (containers[last].restarts, isInServer) = (value.flatMap { Int($0) } ?? 0, false)
+            case "Restart Count": containers[last].restarts = value.flatMap { Int($0) } ?? 0
             default: return false
             }
             return true

@@ -76,6 +76,7 @@ import Testing
         let rounds = (10...12).map { minute in
             """
             1:M 04 Mar 2025 08:\(minute):00.000 # Connection with replica 10.0.0.2:6379 lost.
+            1:M 04 Mar 2025 08:\(minute):05.000 * Replica 10.0.0.2:6379 asks for synchronization
             1:M 04 Mar 2025 08:\(minute):05.000 * Full resync requested by replica 10.0.0.2:6379
             1:M 04 Mar 2025 08:\(minute):06.000 * Synchronization with replica 10.0.0.2:6379 succeeded
 

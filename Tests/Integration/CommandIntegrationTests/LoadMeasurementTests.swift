@@ -21,7 +21,7 @@ import Testing
 
     @Test("a slow script is named with its client, and a list that nobody reads with its name, if that is asked for")
     func causes() async throws {
-        try await DaemonGroup.with(["redis-server"]) { group in
+        try await DaemonGroup.with(["redis-server"], settings: { _ in ["slowlog-log-slower-than 10000"] }) { group in
             let script = ["EVAL", "for i=1,3e7 do end", "1", "report:1"]
             let slow = try await why(["slow"], beside: script, group)
             #expect(slow.contains("EVAL, from 127.0.0.1 (counted)") && !slow.contains("report"), "\(slow)")

@@ -80,6 +80,8 @@ struct ContainerFlags: ParsableArguments {
             )
         }
         access.machines = MachineAccess(.containers(set))
+        // A shell shares the CPU limit of its container.
+        access.machines?.timeout = .seconds(10)
         // A tunnel adds its own round trips, and a process for each connection in Docker.
         if access.timeout == ClusterAccess().timeout, set.seeds.contains(where: set.isTunnelled) { access.timeout *= 2 }
         let options = [("-n", namespace), ("-l", selector), ("--context", context)]

@@ -40,7 +40,7 @@ struct MachineFlags: ParsableArguments {
             access.commandLine.ownOptions += words
         }
         // A longer node timeout also applies to machines.
-        if access.timeout > .seconds(5) { access.machines?.timeout = access.timeout }
+        if let usual = access.machines?.timeout { access.machines?.timeout = max(usual, access.timeout) }
     }
 
     /// The options as they were given, to be typed again.

@@ -36,6 +36,9 @@ package final class ContainerSet: Sendable {
         var passwordGaps: Set<String> = []
     }
 
+    /// How much of a log is read.
+    package static let logLines = 2000
+
     /// Nodes that the operator has named; they choose the set.
     private let named: [Endpoint]
     private let source: Source
@@ -242,7 +245,7 @@ package final class ContainerSet: Sendable {
     package static func log(of container: ServerContainer) async throws(ContainerError) -> (
         text: String, clock: MachineClock
     ) {
-        let command = container.logs + ["--timestamps", "--tail", "2000"]
+        let command = container.logs + ["--timestamps", "--tail", "\(logLines)"]
         let last = try await ContainerTool.run(command, joinsErrors: true)
         var bytes = last.output
         guard last.status == 0 else {

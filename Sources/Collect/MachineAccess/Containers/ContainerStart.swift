@@ -84,10 +84,10 @@ package struct ContainerStart: Sendable, Equatable {
 
     /// The variable from which a setting takes its whole value.
     package func variable(of name: String) -> String? {
-        guard let match = value(of: name)?.wholeMatch(of: /"?\$[({]?([A-Za-z_][A-Za-z0-9_]*)[)}]?"?/) else {
+        guard let match = value(of: name)?.wholeMatch(of: /"?\$(?:\((\w+)\)|\{(\w+)\}|(\w+))"?/) else {
             return nil
         }
-        let variable = String(match.1)
+        let variable = String(match.1 ?? match.2 ?? match.3 ?? "")
         // Without a shell or a definition, it is the value itself.
         return arguments == nil || variables[variable] != nil || !variableSources.isEmpty ? variable : nil
     }

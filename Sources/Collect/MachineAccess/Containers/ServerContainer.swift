@@ -32,7 +32,7 @@ package struct ServerContainer: Sendable, Equatable {
         var kills = 0
     }
 
-    /// What creates the container anew: a StatefulSet, a Deployment, or a service of a compose file.
+    /// What creates the container again: a StatefulSet, a Deployment, or a service of a compose file.
     package struct Workload: Sendable, Equatable {
         package var kind: String
         package var name: String

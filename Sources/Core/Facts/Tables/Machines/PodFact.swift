@@ -2,7 +2,7 @@
 package struct PodFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
-    /// Address of the node; the name and port of a container that has none, and is no known member.
+    /// Address of the node; the name and port of a container that has none, and is not a known member.
     package var node: String
     /// Name of the pod or the Docker container.
     package var pod: String
