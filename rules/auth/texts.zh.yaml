@@ -98,9 +98,6 @@ known-cve-version:
   message: "{nodes:number} 个节点运行 {flavour} {version}，例如 {node:node}：攻击者可能使服务器崩溃或控制服务器（\
     {cve}）"
   impact: "凡是能连接服务器的人，都有可能以服务器用户的身份运行程序"
-  words:
-    executable:
-      unknown: 未知的
   explain: "该发现列出的是最新的漏洞。Redis 的 CVE-2026-81934 是 TLS 连接处理中的释放后使用问题；Valkey 的 \
     CVE-2026-63639 位于流的加载过程，GHSA-fq2f-crmw-q97r 位于 Lua 调试器。更旧的版本漏洞更多，例如 CVE-2026-56684、\
     -23479、-25243、-23631、-21863 和 CVE-2025-49844。Redis 7.0 和 8.0 已不再发布新版本。发行版修复漏洞时不会更改版本\
@@ -108,8 +105,8 @@ known-cve-version:
     则不会报告。"
   fix:
     - |
-      升级到 {flavour} {fixed} 或更高版本，步骤见 rcdoctor upgrade。服务器程序是 {executable}。如果它来自发行版，
-      请更新软件包并重启服务器。检查软件包是否已修复：
+      升级到 {flavour} {fixed} 或更高版本，步骤见 rcdoctor upgrade。在容器中请更换镜像。如果它来自发行版，
+      请更新软件包并重启服务器。能看到软件包的扫描会检查它们：
       >
 password-differs-between-nodes:
   title: 某个节点的密码与其他节点不同

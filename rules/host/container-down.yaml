@@ -14,7 +14,7 @@ sql: |
   LEFT JOIN node AS n ON n.node = p.node AND n.state = 'answered'
   WHERE p.state <> 'running' AND n.node IS NULL
 message: "{pod} is stopped: it ended with exit code {exit_code}, and nothing starts it again"
-impact: "its clients get no answer, and its data has one copy fewer"
+impact: "its clients get no answer, and its copy of the data is out of use"
 explain: |
   Kubernetes and Docker know why a container does not run: it can't be scheduled, its image or a Secret is missing, a
   volume can't be mounted, or its server ends soon after each start. In the last case the reason is in the log of that
@@ -77,7 +77,7 @@ tests:
             waiting: CrashLoopBackOff, detail: back-off 40s }
         - { node: "c:6379", pod: c, namespace: n, container: c, restarts: 0, state: waiting, waiting: ErrImagePull,
             detail: not found }
-        - { node: "d:6379", pod: d, namespace: n, container: c, restarts: 0, state: waiting, waiting: ContainerCreating }
+        - { node: "d:6379", pod: d, namespace: n, container: c, restarts: 0, state: waiting }
         - { node: "e:6379", pod: e, namespace: n, container: c, restarts: 0, state: paused }
       node: [{ node: "b:6379", state: refused }, { node: "f:6379", state: answered }]
     expect:

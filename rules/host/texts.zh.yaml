@@ -490,7 +490,7 @@ system-refuses:
 container-down:
   title: 服务器的容器没有运行
   message: "{pod} 已停止：它以退出码 {exit_code} 结束，而且不会被再次启动"
-  impact: 它的客户端得不到应答，它的数据少了一个副本
+  impact: 它的客户端得不到应答，它的那份数据无法使用
   explain: "Kubernetes 和 Docker 知道容器为什么没有运行：无法调度、缺少镜像或 Secret、卷无法挂载，或者服务器每次启动后很快就退出。最后一种情况的原因写在那次运行的日志里，rcdoctor 也会读取它。"
   fix:
     - |
@@ -535,7 +535,7 @@ probe-fails:
       loading: 探针没有等服务器加载完数据
       password: 探针没有服务器的密码
       other: ""
-  explain: "存活探针或启动探针失败时，Kubernetes 会重启容器；就绪探针失败时，会把 Pod 从 Service 中移除。加载大量数据的服务器会连续几分钟应答 LOADING；只接受 PONG 的探针会在它就绪之前把它杀死。"
+  explain: "存活探针或启动探针失败时，Kubernetes 会重启容器；就绪探针失败时，会把 Pod 从 Service 中移除。加载大量数据的服务器会长时间应答 LOADING；只接受 PONG 的探针会杀死它。"
   fix:
     - |
       让存活探针接受 LOADING，或者添加一个足以等到加载完成的启动探针。通过 REDISCLI_AUTH 把密码交给探针。探针列在这里：

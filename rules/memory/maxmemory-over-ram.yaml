@@ -38,11 +38,13 @@ cases:
     harm: now
     key: [node]
     sql: |
-      SELECT p.node AS node, p.cgroup_limit_bytes AS limit_bytes, m.limit_bytes AS maxmemory_bytes
-      FROM host_process AS p
-      JOIN memory AS m ON m.node = p.node
+      SELECT m.node AS node, COALESCE(p.cgroup_limit_bytes, k.memory_limit) AS limit_bytes,
+        m.limit_bytes AS maxmemory_bytes
+      FROM memory AS m
+      LEFT JOIN pod AS k ON k.node = m.node
+      LEFT JOIN host_process AS p ON p.node = m.node
       -- Buffers, fragmentation and the copies of a save come on top of maxmemory.
-      WHERE p.cgroup_limit_bytes < m.limit_bytes * 1.1
+      WHERE COALESCE(p.cgroup_limit_bytes, k.memory_limit) < m.limit_bytes * 1.1
     message: "{node:node} may use {maxmemory_bytes:bytes} (maxmemory), but its cgroup limit is {limit_bytes:bytes}"
     impact: "the kernel kills the server before it evicts a single key or refuses a write"
     evidence: [{ node: node, config: maxmemory }, { source: memory limit of its cgroup, text: "{limit_bytes:bytes}" }]
@@ -75,3 +77,8 @@ tests:
         - { node: "h:9002", limit_bytes: 0 }
         - { node: "h:9003", limit_bytes: 1000 }
     expect: []
+  - name: the limit of a pod without a shell
+    given:
+      memory: [{ node: "a:1", limit_bytes: 1000 }, { node: "b:1", limit_bytes: 1000 }]
+      pod: [{ node: "a:1", pod: a, namespace: n, container: c, restarts: 0, memory_limit: 500 }]
+    expect: [{ node: "a:1", case: container, limit_bytes: 500 }]

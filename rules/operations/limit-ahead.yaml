@@ -49,7 +49,9 @@ tests:
     given:
       node: [{ node: "a:1", state: answered, role: master }, { node: "b:1", state: answered, role: replica }]
       memory: [{ node: "a:1", policy: volatile-lru }]
-      keyspace: [{ node: "a:1", database: 0, keys: 100, expires: 1 }, { node: "b:1", database: 0, keys: 900, expires: 900 }]
+      keyspace:
+        - { node: "a:1", database: 0, keys: 100, expires: 1 }
+        - { node: "b:1", database: 0, keys: 900, expires: 900 }
       client: [{ node: "b:1", host: app, kind: normal, flags: N }, { node: "a:1", host: x, kind: normal, flags: N }]
       growth:
         - { node: "a:1", resource: memory, amount: 1, per_minute: 1, seconds_left: 400, seconds: 90 }

@@ -23,7 +23,8 @@ sql: |
       OR f.state = 'truncated' AND c.value = 'no' AND r.node IS NULL)
   GROUP BY f.node, f.path
   UNION ALL
-  SELECT e.node, COALESCE(f.path, 'appendonly.aof'), 'not_loaded', e.text, e.file, COALESCE(f.path, 'FILE'), 'no_start', NULL
+  SELECT e.node, COALESCE(f.path, 'appendonly.aof'), 'not_loaded', e.text, e.file, COALESCE(f.path, 'FILE'),
+    'no_start', NULL
   FROM logged AS e
   JOIN (SELECT c.node AS node FROM config_file AS c UNION SELECT s.node FROM stopped_server AS s) AS k
     ON k.node = e.node

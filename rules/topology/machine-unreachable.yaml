@@ -108,7 +108,8 @@ cases:
     explains: [traffic/server-stall]
   no_container:
     title: No running container has the address of a member
-    message: "no running container has the address of {node:node} ({role}); {votes} of {observers:plural(node)} have lost it"
+    message: >-
+      no running container has the address of {node:node} ({role}); {votes} of {observers:plural(node)} have lost it
     fix:
       - advice: |
           Start its container again, with its volume: the others learn a new address by themselves.

@@ -8,12 +8,15 @@ subjects: []
 confirm: 2s
 sql: |
   WITH owner AS (
-    SELECT m.node AS node, COALESCE(n.state, 'timed_out') = 'refused' OR s.node IS NOT NULL AS dead,
-      m.answered = 0 AND s.node IS NULL AND COALESCE(n.state, 'timed_out') NOT IN ('refused', 'unresponsive')
+    SELECT m.node AS node, COALESCE(n.state, 'timed_out') = 'refused' OR COALESCE(s.node, g.id) IS NOT NULL AS dead,
+      m.answered = 0 AND COALESCE(s.node, g.id) IS NULL
+        AND COALESCE(n.state, 'timed_out') NOT IN ('refused', 'unresponsive')
         AND (m.fail_votes + m.pfail_votes) * 2 > m.observers AS silent
     FROM member AS m
     LEFT JOIN node AS n ON n.node = m.node
     LEFT JOIN stopped_server AS s ON s.node = m.node AND s.pid IS NOT NULL
+    -- Its pod has come back as another node.
+    LEFT JOIN ghost_member AS g ON g.id = m.id AND g.new_id IS NOT NULL AND n.state = 'unreachable'
     WHERE m.slot_count > 0
     ORDER BY m.node
   )
@@ -131,3 +134,24 @@ tests:
         - { node: "h:9002", state: answered }
         - { node: "h:9003", state: answered }
     expect: []
+  - name: the pods of two masters have come back empty
+    given:
+      member:
+        - { id: "1", node: "a:1", slot_count: 1, answered: 1, observers: 1, fail_votes: 0, pfail_votes: 0 }
+        - { id: "2", node: "b:1", slot_count: 1, answered: 0, observers: 1, fail_votes: 0, pfail_votes: 1 }
+        - { id: "3", node: "c:1", slot_count: 1, answered: 0, observers: 1, fail_votes: 0, pfail_votes: 1 }
+      node:
+        - { node: "a:1", state: answered }
+        - { node: "b:1", state: unreachable }
+        - { node: "c:1", state: unreachable }
+      ghost_member: [{ id: "2", new_id: "4" }, { id: "3", new_id: "5" }]
+    expect: []
+  - name: ids without an address, or whose address answers, may run on the other side
+    given:
+      member:
+        - { id: "1", node: "a:1", slot_count: 1, answered: 1, observers: 1, fail_votes: 0, pfail_votes: 0 }
+        - { id: "2", node: "b:1", slot_count: 1, answered: 0, observers: 1, fail_votes: 0, pfail_votes: 1 }
+        - { id: "3", node: "c:1", slot_count: 1, answered: 0, observers: 1, fail_votes: 0, pfail_votes: 1 }
+      node: [{ node: "b:1", state: unreachable }, { node: "c:1", state: answered }]
+      ghost_member: [{ id: "2" }, { id: "3", new_id: "5" }]
+    expect: [{ silent: 2 }]

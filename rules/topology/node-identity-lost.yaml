@@ -73,8 +73,8 @@ fix:
       Only if the old id owns no slots, make all nodes forget the old id, then add the node again; it syncs by itself:
         redis-cli --cluster call {living} CLUSTER FORGET {old_id}
         redis-cli --cluster add-node {address} {living} --cluster-slave
-      Its config file, {config_file}, should name an absolute dir, so that it finds its nodes.conf wherever it is
-      started from.
+      To keep its nodes.conf next time, dir in {config_file} must be an absolute path, and in a container on a volume
+      that outlives the pod: an emptyDir does not.
 cases:
   capture:
     subjects: [node]

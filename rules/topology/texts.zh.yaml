@@ -602,7 +602,7 @@ node-identity-lost:
       如果旧 ID {old_id} 拥有槽（{slot_count}）：停掉新的服务器，在它的目录中恢复 nodes.conf 和数据（可能是卷没有挂载，或 dir 不同），在配置文件中使用绝对路径的 dir，再启动它。
       否则让所有节点忘掉旧 ID，再加入该节点；它会自行同步：
       >
-      它的配置文件 {config_file} 应写明绝对路径的 dir，这样无论从哪里启动都能找到 nodes.conf。
+      要让它下次保住 nodes.conf，{config_file} 中的 dir 必须是绝对路径；在容器中还必须位于比 Pod 寿命更长的卷上，emptyDir 不行。
   cases:
     capture:
       message: "{node:node} 从 {at:time} 起以新的节点 ID 运行：它被重置或丢失了 nodes.conf，或者它的地址被另一个服务器占用；集群仍在等待旧的 ID"

@@ -1,6 +1,7 @@
 import Derivations
 package import Diagnosis
 package import Facts
+import Nodes
 package import RuleFormat
 package import Rules
 
@@ -25,8 +26,15 @@ package struct Examiner: Sendable {
         _ sources: Sources,
         note: @Sendable (String) -> Void = { _ in }
     ) async throws -> Examination {
-        let sources = await sources.refreshed()
+        var sources = await sources.refreshed()
         var scan = try await sources.scan(toolVersion, note)
+        // The tunnel to a pod that is removed during the scan looks like a frozen server.
+        if sources.access.containers != nil, scan.sample.nodes.contains(where: { $0.state != .answered }),
+            !Task.isCancelled
+        {
+            let later = await sources.refreshed()
+            if later.seeds != sources.seeds { (sources, scan) = (later, try await later.scan(toolVersion, note)) }
+        }
         var outcomes = try await judge(scan.store, sources)
         var diagnosis = try diagnose(outcomes, scan.store)
 

@@ -7,13 +7,15 @@ import Testing
 /// What must not stand in the sources, whoever adds to them.
 @Suite struct NoShellTests {
     /// Where a shell is meant: the practice cluster, whose servers are limited by a shell that then becomes the server; the
-    /// scripts that are sent to other machines, the same each time; and the operator's own command for `watch --on-change`.
+    /// scripts that are sent to other machines, the same each time, and the one that ends a background
+    /// program with us; and the operator's own command for `watch --on-change`.
     ///
     /// One file names shells only to recognize them in the scripts that it reads.
     private static let places = [
         "Lab/", "Collect/MachineAccess/MachineAccess.swift", "Repair/RepairExecution/Machines/ShellCommand.swift",
         "Core/Platform/Processes/ShellScript.swift", "Present/Watch/ChangeHook.swift",
-        "Collect/Deployments/Shell/ShellPrograms.swift",
+        "Collect/Deployments/Shell/ShellPrograms.swift", "Core/Platform/Processes/BackgroundProgram.swift",
+        "Collect/MachineAccess/Containers/Tunnel.swift",
     ]
 
     @Test("no shell, and no program by way of one, in anything that examines or repairs")

@@ -9,7 +9,8 @@ stalling-command:
         SELECT s.*, p.stalls AS stalls, p.stall_ms AS stall_ms, (p.window_ms + 500) / 1000 AS seconds
         FROM load_share AS s
         JOIN ping_series AS p ON p.node = s.node
-        WHERE s.part = 'command' AND s.amount >= s.count * 5 AND s.amount * 2 >= p.stalled_ms AND p.stalls > 0
+        WHERE s.part = 'command' AND (s.amount >= s.count * 5 OR s.longest_ms * 2 >= p.worst_ms)
+          AND s.amount * 2 >= p.stalled_ms AND p.stalls > 0
           AND (p.stalls >= 2 OR p.worst_ms >= COALESCE(:timeout_ms, 50))
         ORDER BY s.amount DESC
       source: "{node} INFO commandstats"
@@ -206,8 +207,8 @@ large-replies:
 
 costly-command:
   title:
-    en: A flood of one costly command takes the time
-    zh: 大量高开销的命令占用了时间
+    en: One costly command takes much of the time
+    zh: 一个高开销的命令占用了大量时间
   confirmed_by:
     - sql: |
         SELECT s.*, s.count * 1000 / p.window_ms AS rate, s.amount * 1000 / s.count AS microseconds
@@ -220,17 +221,16 @@ costly-command:
       text: "{command}: {count:plural(call)}, {amount} ms"
   summary:
     en: >-
-      {node} spends {percent} % of its busy time on {command}{which_keys}{who}: {rate:plural(call)} a second,
-      {microseconds:number} µs each.
-    zh: "{node} 把 {percent}% 的繁忙时间花在 {command}{which_keys} 上{who}：每秒 {rate:number} 次，每次 {microseconds:number} 微秒。"
+      {node} spends {percent} % of its busy time on {command}{which_keys}{who}: {rate:plural(call)} a second
+      in all, {microseconds:number} µs on average.
+    zh: "{node} 把 {percent}% 的繁忙时间花在 {command}{which_keys} 上{who}：每秒共 {rate:number} 次，平均 {microseconds:number} 微秒。"
   check: *again
   fix:
     en: |
-      Make that client send {command} less often, or on less data. Deleting by pattern reads all keys each time: keep
-      the names in a set, or put a version into them.
+      Make that client send {command} less often, or on less data.
       {more}
     zh: |
-      让该客户端少发送 {command}，或者减少涉及的数据。按模式删除每次都会遍历所有键：请把键名记在一个集合里，或者在键名中加入版本号。
+      让该客户端少发送 {command}，或者减少涉及的数据。
       {more}
 
 connection-flood:
@@ -326,6 +326,12 @@ keys-take-memory:
         ORDER BY m.used_bytes * 100 / MAX(m.limit_bytes, m.used_bytes) DESC, s.amount DESC
       source: "{node} SCAN, a sample"
       text: "about {count:plural(key)}, {amount:bytes}"
+  suggested_by:
+    - sql: |
+        SELECT s.* FROM load_share AS s
+        WHERE s.resource = 'memory' AND s.part = 'rest' AND s.percent >= 60 AND s.amount >= 16 << 20
+      source: "{node} SCAN, a sample"
+      text: "{percent} % of the memory is not in the sample, as with a few huge keys; rcdoctor keys finds them"
   summary:
     en: >-
       {node} has {percent} % of its memory in about {count:plural(key)} of one pattern{which_keys}{who};
@@ -342,6 +348,29 @@ keys-take-memory:
         rcdoctor keys {node}
       {more}
 
+connections-leak:
+  title:
+    en: One client keeps adding connections
+    zh: 某个客户端在不断增加连接
+  confirmed_by:
+    - sql: |
+        SELECT s.*, l.limit_clients AS maximum, g.seconds_left AS seconds_left, (p.window_ms + 500) / 1000 AS seconds
+        FROM load_share AS s
+        JOIN ping_series AS p ON p.node = s.node
+        JOIN client_load AS l ON l.node = s.node
+        LEFT JOIN growth AS g ON g.node = s.node AND g.resource = 'connections'
+        WHERE s.part = 'growth' AND (l.connected * 2 > l.limit_clients OR g.seconds_left < 3600)
+        ORDER BY s.amount DESC
+      source: "{node} CLIENT LIST"
+      text: "{count:number} connections, {amount:number} more than {seconds} s before"
+  summary:
+    en: "{node} gained {amount:number} connections in {seconds} s{who}, and allows {maximum:number} in all{time_left}."
+    zh: "{node} 在 {seconds} 秒内增加了 {amount:number} 个连接{who}，总共允许 {maximum:number} 个{time_left}。"
+  check: *again
+  fix:
+    en: Unless that client has just started, it leaks connections. Close them after use, and limit its pool.
+    zh: 除非该客户端刚刚启动，否则它在泄漏连接。用完后关闭连接，并限制连接池的大小。
+
 connections-held:
   title:
     en: One client holds most of the connections
@@ -352,7 +381,9 @@ connections-held:
         FROM load_share AS s
         JOIN client_load AS l ON l.node = s.node
         LEFT JOIN growth AS g ON g.node = s.node AND g.resource = 'connections'
-        WHERE s.resource = 'connections' AND s.percent >= 50 AND (s.amount * 2 > l.limit_clients OR g.seconds_left < 3600)
+        WHERE s.resource = 'connections' AND s.part = 'clients' AND s.percent >= 50
+          AND NOT EXISTS (SELECT 1 FROM load_share AS o WHERE o.node = s.node AND o.part = 'growth')
+          AND (s.amount * 2 > l.limit_clients OR g.seconds_left < 3600)
         ORDER BY s.amount DESC
       source: "{node} CLIENT LIST"
       text: "{amount:number} connections, {percent} % of all"
@@ -388,7 +419,8 @@ queue-unread:
     en: >-
       {node} has a {kind}{which_keys} in database {database} that nobody consumes: {length:number} entries,
       {growth:number} more in {seconds} s, and none taken.
-    zh: "{node} 的数据库 {database} 中有一个 {kind}{which_keys} 无人消费：{length:number} 项，{seconds} 秒内增加 {growth:number} 项，没有一项被取走。"
+    zh: "{node} 的数据库 {database} 中有一个 {kind}{which_keys} 无人消费：{length:number} 项，\
+      {seconds} 秒内增加 {growth:number} 项，没有一项被取走。"
   check: *again
   fix:
     en: |
@@ -410,11 +442,17 @@ queue-grows:
         ORDER BY q.growth DESC
       source: "{node}, database {database}"
       text: "a {kind} of {length:number} entries"
+  suggested_by:
+    - sql: |
+        SELECT q.*, 1 AS has_keys FROM queue AS q WHERE q.consumed IS NULL AND q.kind = 'list' ORDER BY q.growth DESC
+      source: "{node}, database {database}"
+      text: "a list{which_keys} of {length:number} entries grew by {growth:number}; it may or may not be consumed"
   summary:
     en: >-
       {node} has a {kind}{which_keys} in database {database} that grows although it is consumed: {length:number}
       entries, {growth:number} more in {seconds} s.
-    zh: "{node} 的数据库 {database} 中有一个 {kind}{which_keys} 虽然有人消费，却仍在增长：{length:number} 项，{seconds} 秒内增加 {growth:number} 项。"
+    zh: "{node} 的数据库 {database} 中有一个 {kind}{which_keys} 虽然有人消费，却仍在增长：{length:number} 项，\
+      {seconds} 秒内增加 {growth:number} 项。"
   check: *again
   fix:
     en: |

@@ -4,8 +4,8 @@ title:
 kind: server
 texts: [max number of clients]
 words: [maxclients, too many connections, 连接数]
-measure: load
-candidates: [connections-held, max-clients, sentinel-full, pool-exhausted, other-servers]
+measure: connections
+candidates: [connections-leak, connections-held, max-clients, sentinel-full, pool-exhausted, other-servers]
 settings: [maxclients, timeout]
 examples:
   - ERR max number of clients + cluster connections reached

@@ -152,7 +152,15 @@ struct ApplyRun {
     private func show(_ journal: Journal) {
         let state = try? JournalState(journal)
         // The roles before a recovery were those of nodes that are gone.
-        Output.result(StepText.journal(journal.path, isOpen: state?.isOpen == true, canUndo: state?.plan.gone == nil))
+        let words = examining.access.commandLine
+        Output.result(
+            StepText.journal(
+                journal.path,
+                isOpen: state?.isOpen == true,
+                canUndo: state?.plan.gone == nil,
+                options: words.options + words.ownOptions
+            )
+        )
     }
 
     /// What a person can do where a step has failed.

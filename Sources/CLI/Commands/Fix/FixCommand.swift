@@ -176,6 +176,9 @@ struct FixCommand: AsyncParsableCommand {
         for (option, isGiven) in given where isGiven && option != mode.rawValue && !mode.options.contains(option) {
             throw ValidationError("\(option) and \(mode.rawValue) can't be combined")
         }
+        if mode == .show, try flags.save != nil || !flags.files().isEmpty {
+            throw ValidationError("--save and --report are for the scan after --apply; for one now, use rcdoctor scan")
+        }
         if gone != nil, only != nil { throw ValidationError("--gone and --only can't be combined") }
         if goneNodes?.isEmpty == true {
             throw ValidationError("--gone needs addresses or node ids, separated by commas")
@@ -341,12 +344,14 @@ struct FixCommand: AsyncParsableCommand {
 
     private static func remindOfJournal(_ examination: Examination) {
         guard let journal = ResumeRun.unfinished(in: examination) else { return }
+        let line = examination.sample.commandLine
+        let words = ([journal.path] + line.options + line.ownOptions).joined(separator: " ")
         Output.error(
             Language.current.either(
-                "rcdoctor: an earlier repair of this cluster was interrupted. Resume it: rcdoctor fix --resume \(journal.path)"
-                    + "\n          or undo it: rcdoctor fix --undo \(journal.path)",
-                "rcdoctor: 此集群上一次修复被中断。继续：rcdoctor fix --resume \(journal.path)"
-                    + "\n          或撤回：rcdoctor fix --undo \(journal.path)"
+                "rcdoctor: an earlier repair of this cluster was interrupted. Resume it: rcdoctor fix --resume \(words)"
+                    + "\n          or undo it: rcdoctor fix --undo \(words)",
+                "rcdoctor: 此集群上一次修复被中断。继续：rcdoctor fix --resume \(words)"
+                    + "\n          或撤回：rcdoctor fix --undo \(words)"
             )
         )
     }

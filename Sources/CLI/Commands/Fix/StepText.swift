@@ -26,10 +26,12 @@ enum StepText {
     /// Where the journal is, and the commands that use it.
     ///
     /// - Parameter isOpen: steps are left.
-    static func journal(_ path: String, isOpen: Bool, canUndo: Bool = true) -> String {
-        "\n  \(language.either("journal", "日志   "))    \(path)\n"
-            + (isOpen ? "  \(language.either("resume", "继续  "))     rcdoctor fix --resume \(path)\n" : "")
-            + (canUndo ? "  \(language.either("undo", "撤回"))       rcdoctor fix --undo \(path)\n\n" : "\n")
+    /// - Parameter options: how the nodes are reached.
+    static func journal(_ path: String, isOpen: Bool, canUndo: Bool = true, options: [String] = []) -> String {
+        let words = ([path] + options).joined(separator: " ")
+        return "\n  \(language.either("journal", "日志   "))    \(path)\n"
+            + (isOpen ? "  \(language.either("resume", "继续  "))     rcdoctor fix --resume \(words)\n" : "")
+            + (canUndo ? "  \(language.either("undo", "撤回"))       rcdoctor fix --undo \(words)\n\n" : "\n")
     }
 
     /// - Parameter target: the words that make rcdoctor connect to this cluster.

@@ -22,7 +22,7 @@ actor ContainerPasswords {
         let start = container.start
         if let name = start.variable(of: "requirepass") { return try await variable(name, container) }
         if let text = start.literal(of: "requirepass") { return Found(password: Secret(text), origin: "its arguments") }
-        if let path = start.configFile, let file = try? await file(path, container),
+        if let path = start.configFile, let file = try await file(path, container),
             let line = file.password.reveal().split(whereSeparator: \.isNewline).last(where: {
                 $0.lowercased().hasPrefix("requirepass ")
             }),
@@ -65,7 +65,8 @@ actor ContainerPasswords {
             return try await entry(mount.key(of: path), of: source)
         }
         guard container.state == .running else { return nil }
-        let bytes = try await ContainerTool.output(of: container.exec() + ["cat", path])
+        // Without cat or the permission, the servers say whether they require a password.
+        guard let bytes = try? await ContainerTool.output(of: container.exec() + ["cat", path]) else { return nil }
         return Found(password: Secret(String(decoding: bytes, as: UTF8.self)), origin: "its file \(path)")
     }
 
@@ -76,7 +77,7 @@ actor ContainerPasswords {
                 sources[source] = .success(try await kubernetes?.entries(of: source) ?? [:])
             } catch {
                 sources[source] = .failure(
-                    ContainerError("the password is in \(origin): \(error) Or set REDISCLI_AUTH.")
+                    ContainerError("a password may be in \(origin): \(error) Or set REDISCLI_AUTH.")
                 )
             }
         }

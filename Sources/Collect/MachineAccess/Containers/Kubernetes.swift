@@ -27,7 +27,12 @@ struct Kubernetes: Sendable {
         for pod in objects where pod.status?.phase == "Running" && pod.spec?.hostNetwork != true {
             if let address = pod.status?.podIP { list.hostNames[address] = pod.metadata.name }
         }
-        list.gaps = errors.map { ContainerTool.sentence("kubectl", String($0)) }
+        let denied = errors.compactMap { $0.firstMatch(of: /cannot list resource "(\w+)"/)?.1 }
+        list.gaps =
+            denied.count < errors.count
+            ? errors.map { ContainerTool.sentence("kubectl", String($0)) }
+            : denied.isEmpty
+                ? [] : ["left out, as your Kubernetes user may not list them: \(denied.joined(separator: ", "))."]
         if let selector {
             let names = try await ContainerTool.output(of: tool + ["get", "pods", "-l", selector, "-o", "name"])
             let lines = String(decoding: names, as: UTF8.self).split(whereSeparator: \.isNewline)

@@ -40,7 +40,7 @@ struct ClientTally: Sendable {
     private(set) var opened = Amounts()
     private(set) var byAddress: [String: Client] = [:]
     private var earlier: [Int: ClientLine] = [:]
-    private var isFirst = true
+    private var firstConnections: Amounts?
 
     /// - Parameter own: the ids of our own connections.
     mutating func add(_ lines: [ClientLine], own: Set<Int>) {
@@ -54,7 +54,7 @@ struct ClientTally: Sendable {
             connections.add(1, for: client)
             buffers.add((line.integer("omem") ?? 0).plus(line.integer("qbuf") ?? 0), for: client)
             unsent.add(line.integer("omem") ?? 0, for: client)
-            guard !isFirst else { continue }
+            guard firstConnections != nil else { continue }
             if earlier[id] == nil { opened.add(1, for: Client(host: client.host)) }
             sent.add((line.integer("tot-net-out") ?? 0).minus(earlier[id]?.integer("tot-net-out") ?? 0), for: client)
             let isActive =
@@ -64,7 +64,14 @@ struct ClientTally: Sendable {
                 sightings[command, default: Amounts()].add(1, for: client)
             }
         }
-        (earlier, isFirst) = (current, false)
+        (earlier, firstConnections) = (current, firstConnections ?? connections)
+    }
+
+    /// Connections that clients have gained since the first list.
+    var gained: Amounts {
+        connections.values.reduce(into: Amounts()) {
+            $0.add($1.value - (firstConnections?.values[$1.key] ?? 0), for: $1.key)
+        }
     }
 
     /// Who was seen to write.

@@ -70,6 +70,7 @@ struct LoadAccount {
             var fact = share("time", "command", command.milliseconds, of: total)
             (fact.command, fact.count) = (command.name.uppercased().replacing("|", with: " "), command.calls)
             let logged = window.slow.filter { $0.command == command.name }
+            fact.longestMilliseconds = logged.map { $0.amount / 1000 }.max()
             // A full log stands for more; a few entries may be ordinary calls that were interrupted.
             if logged.count >= 100 || Double(logged.reduce(0) { $0.plus($1.amount) }) / 1000 >= command.milliseconds / 2
             {
@@ -111,6 +112,12 @@ struct LoadAccount {
             shares.append(share("connections", "clients", Double(top.amount), of: Double(clients.connections.total)))
             name(top.client, "counted", in: &shares[2])
         }
+        if let top = clients.gained.leader(with: 70), top.amount >= 10 {
+            var gain = share("connections", "growth", Double(top.amount), of: Double(clients.gained.total))
+            gain.count = clients.connections.values[top.client]
+            name(top.client, "counted", in: &gain)
+            shares.append(gain)
+        }
         return shares.filter { $0.amount > 0 }
     }
 
@@ -130,6 +137,7 @@ struct LoadAccount {
                 - Double(window.last.integer("repl_backlog_histlen") ?? 0)
         )
         let weight = max(1, Double(window.last.databases.values.reduce(0) { $0.plus($1) }) / Double(keys.all.keys))
+        shares.append(share("memory", "rest", max(0, data - Double(keys.all.bytes) * weight), of: used))
         for (place, group) in keys.groups.enumerated() {
             // A sample misses a few huge keys, so it is scaled by the number of keys and not up to the memory.
             var fact = share("memory", "keys", min(data, Double(group.totals.bytes) * weight), of: used)

@@ -10,7 +10,7 @@ package struct LoadProbe: Sendable {
     /// What is measured besides stalls.
     package enum Subject: String, Sendable, CaseIterable {
         /// Time, bytes and connections.
-        case load
+        case load, connections
         /// Also a sample of the keys.
         case memory
         /// Also lists and streams.
@@ -107,7 +107,9 @@ package struct LoadProbe: Sendable {
         var reading = Reading(node: node)
         let isMaster = node.info?["role"] == "master"
         let id = try? await pinging.send([RESPCommand("CLIENT", "ID")], deadline: .now + access.timeout).first?.integer
-        if subject != .load, node.info.flatMap({ ServerVersion(info: $0) })?.number ?? 0 >= 70_200 {
+        if subject == .memory || subject == .queues,
+            node.info.flatMap({ ServerVersion(info: $0) })?.number ?? 0 >= 70_200
+        {
             // Keeps the keys that are read from counting as used; without the permission they do.
             _ = try? await asking.send([RESPCommand("CLIENT", "NO-TOUCH", "ON")], deadline: .now + access.timeout)
         }
@@ -127,6 +129,7 @@ package struct LoadProbe: Sendable {
         reading.queues =
             await search?.facts(
                 of: node.name,
+                trims: reading.window?.commands(pings: 0).first { $0.name == "ltrim" }?.calls ?? 0,
                 includesUserData: access.includesUserData,
                 over: asking,
                 until: .now + access.timeout

@@ -43,8 +43,10 @@ struct QueueSearch: Sendable {
         queues = await Self.read(Array(longest), connection, deadline)
     }
 
+    /// - Parameter trims: calls of LTRIM meanwhile, on any list.
     func facts(
         of node: String,
+        trims: Int,
         includesUserData: Bool,
         over connection: ServerConnection,
         until deadline: ContinuousClock.Instant
@@ -52,14 +54,16 @@ struct QueueSearch: Sendable {
         zip(queues, await Self.read(queues, connection, deadline)).filter { $1.length > 0 }.map { before, now in
             let changed = zip(before.marks, now.marks).count { $0 != $1 }
             let isConsumed = now.length < before.length || changed >= (now.kind == "list" ? 2 : 1)
+            let growth = now.length.minus(before.length)
+            let isHidden = now.kind == "list" && !isConsumed && growth > 0 && (changed == 0 || trims * 2 >= growth)
             return QueueFact(
                 node: node,
                 database: now.database,
                 keys: includesUserData ? KeyName(now.name).description : nil,
                 kind: now.kind,
                 length: now.length,
-                growth: now.length.minus(before.length),
-                consumed: now.marks.isEmpty || before.marks.isEmpty ? nil : isConsumed,
+                growth: growth,
+                consumed: now.marks.isEmpty || before.marks.isEmpty || isHidden ? nil : isConsumed,
                 seconds: Int(((.now - started) / .seconds(1)).rounded())
             )
         }

@@ -12,15 +12,18 @@ package enum GhostMemberDerivation: Derivation {
                 SELECT subject_id AS id, group_concat(health) AS flags FROM (
                     SELECT DISTINCT subject_id, health FROM node_view WHERE health <> 'ok' ORDER BY 1, 2)
                 GROUP BY subject_id),
-            -- Each member has a running pod of its own, but for one; and one pod has started empty.
+            -- There are as many running pods as members, and as many empty ones as members without a pod.
+            homeless AS (
+                SELECT id, row_number() OVER (ORDER BY id) AS place FROM member
+                WHERE node NOT IN (SELECT node FROM pod) AND answered = 0 AND fail_votes + pfail_votes > 0),
+            empty AS (
+                SELECT id, row_number() OVER (ORDER BY id) AS place FROM node
+                WHERE node IN (SELECT node FROM pod) AND known_nodes = 1 AND slots_owned = 0 AND keys = 0),
             replaced AS (
-                SELECT min(m.id) AS id, min(e.id) AS new_id
-                FROM member AS m, node AS e
-                WHERE m.node NOT IN (SELECT node FROM pod) AND m.answered = 0 AND m.fail_votes + m.pfail_votes > 0
-                    AND e.node IN (SELECT node FROM pod) AND e.known_nodes = 1 AND e.slots_owned = 0 AND e.keys = 0
+                SELECT h.id AS id, e.id AS new_id FROM homeless AS h JOIN empty AS e ON e.place = h.place
+                WHERE (SELECT count(*) FROM homeless) = (SELECT count(*) FROM empty)
                     AND (SELECT max(known_nodes) FROM node) = (
-                        SELECT count(*) FROM pod HAVING min(state IS 'running' AND coalesce(spare_claims, 0) = 0))
-                HAVING count(*) = 1)
+                        SELECT count(*) FROM pod HAVING min(state IS 'running' AND coalesce(spare_claims, 0) = 0)))
             SELECT m.id, m.node, m.role, m.slot_count, max(m.observers, 1) AS observers, coalesce(o.id, r.new_id) AS new_id, f.flags
             FROM member AS m LEFT JOIN node AS o ON o.node = m.node AND o.state = 'answered' AND o.id <> m.id
             LEFT JOIN marked AS f ON f.id = m.id

@@ -18,7 +18,7 @@ package struct Symptom: Sendable {
     }
 
     package enum Measurement: String, CaseIterable, Sendable {
-        case load, memory, queues
+        case load, connections, memory, queues
     }
 
     package let name: String

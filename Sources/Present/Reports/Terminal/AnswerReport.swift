@@ -32,7 +32,8 @@ package struct AnswerReport {
         var sentence = answer.causes(.confirmed).first?.summary
         if answer.causes(.confirmed).isEmpty, answer.complaint.symptom.measures == .load,
             let busiest = answer.load.first,
-            answer.load.count == report?.diagnosis.cluster.nodes, answer.load.allSatisfy(\.isIdleAndQuick)
+            answer.load.count == report?.diagnosis.cluster.nodes, answer.load.allSatisfy(\.isIdleAndQuick),
+            busiest.seconds >= 2
         {
             let worst = (answer.load.map(\.worstMilliseconds).max() ?? 0) + 1
             sentence = style.either(
@@ -113,6 +114,9 @@ package struct AnswerReport {
             if !verbose, cause.summary == nil, answer.causes.first?.summary != nil,
                 cause.findings.allSatisfy({ $0.severity < .critical })
             {
+                continue
+            }
+            if cause.summary != nil, let line = cause.evidence.first, !shown.insert(line.source + line.text).inserted {
                 continue
             }
             let label = style.either("CONFIRMED", "已证实")

@@ -99,6 +99,8 @@ struct TerminalHead {
     private var summary: String {
         if let capture, report.isCapture { return capture.counts }
         if isAboutFiles || report.diagnosis.isOfPastedText { return "" }
+        // Nothing shows whether it is a cluster.
+        if report.hasMachines, cluster.reachable + cluster.masters + cluster.replicas == 0 { return "" }
         let state = style.language.tally(style.either("state", "状态"), [cluster.state])
         if cluster.topology == .replication {
             return (capture?.counts ?? "") + "\n" + folded("  \(servers)   \(state)")

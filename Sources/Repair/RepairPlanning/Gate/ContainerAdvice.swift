@@ -54,6 +54,11 @@ struct ContainerAdvice {
     /// Runs it in the container of its node, else in any that runs.
     private func client(_ line: String) -> String {
         let node = line.firstMatch(of: /-u redis:..(\S+)/).map { String($0.1) }
+        if line.hasSuffix("CONFIG REWRITE"), let origin = node.flatMap({ SettingOrigin(of: $0, examination) }),
+            !origin.isRewritable
+        {
+            return "# " + origin.reminder
+        }
         let container = node.flatMap { containers[$0] }.flatMap { $0.state == .running ? $0 : nil } ?? any
         let needsPassword = examination.sample.nodes.contains { $0.authRequired == true } && !line.contains("--askpass")
         let isValkey = examination.sample.nodes.contains { $0.info?["valkey_version"] != nil }

@@ -25,6 +25,12 @@ struct SettingOrigin {
     /// Whether CONFIG REWRITE works, and a new container finds what it has written.
     var isRewritable: Bool { mount?.isLasting == true }
 
+    /// In place of a CONFIG REWRITE that can't work.
+    var reminder: String {
+        let place = container.workload?.manager ?? mount?.source.map { "\($0.kind) \($0.name)" } ?? owner
+        return language.either("a restart undoes this: change it in \(place), too", "重启会撤销这项修改：请同时在 \(place) 中修改")
+    }
+
     /// What to change so that the settings survive a restart; nil if CONFIG REWRITE sees to all of them.
     ///
     /// It is the same text for all containers of a workload, and holds no password.

@@ -9,7 +9,7 @@ package struct LoadShareFact: Fact {
     /// time (of the main thread), memory, output (bytes sent), connections (open) or opened (new connections).
     package var resource: String
     /// Of time: command, expiry, eviction, fork, fsync, network, waiting or rest. Of memory: keys, buffers or rest.
-    /// Otherwise clients.
+    /// Of connections: clients (who holds most) or growth (who has gained them). Otherwise clients.
     package var part: String
     /// Name of the command, in capitals.
     package var command: String?
@@ -19,6 +19,8 @@ package struct LoadShareFact: Fact {
     package var percent: Int
     /// Calls of the command, or keys that expired, were evicted or were sampled.
     package var count: Int?
+    /// The longest of these calls in the slow log, milliseconds.
+    package var longestMilliseconds: Int?  // longest_ms
     /// Host of the client behind most of it; NULL if nothing tells it from the others.
     package var clientHost: String?
     /// Its pod or container.

@@ -14,7 +14,8 @@ package struct QueueFact: Fact {
     package var length: Int
     /// Increase during it.
     package var growth: Int
-    /// 1 if both ends of a list changed, it shrank, or a group of a stream read on; NULL for a stream without groups.
+    /// 1 if both ends of a list changed, it shrank, or a group of a stream read on; NULL where that can't be told:
+    /// for a stream without groups, a list of equal entries, and one that may be trimmed at a length that it has not reached.
     package var consumed: Bool?
     /// Length of the measurement, seconds.
     package var seconds: Int
