@@ -5,11 +5,14 @@ for: cluster
 key: [node, replica]
 subjects: [node, replica]
 confirm: 2s
+optional: [address_claim]
 sql: |
   SELECT a.node AS node, a.replica AS replica, a.state AS state
   FROM attached_replica AS a
   WHERE a.member = 0 AND a.state = 'online' AND a.port IS NOT 0
     AND EXISTS (SELECT 1 FROM member AS m WHERE m.observers > 0)
+    -- A member that we reach through a forwarded port goes by another address among the nodes.
+    AND a.replica NOT IN (SELECT c.address FROM address_claim AS c)
 message: "{replica} replicates all data of {node:node}, and is not a member of the cluster"
 impact: "somebody has a copy of this shard's data, intended or not; it also counts toward min-replicas-to-write"
 explain: |
@@ -41,6 +44,12 @@ tests:
     given:
       attached_replica: [{ node: "h:9001", replica: "h:9004", state: online, member: 1 }]
       member: [{ node: "h:9001", observers: 5 }]
+    expect: []
+  - name: a member behind a forwarded port
+    given:
+      attached_replica: [{ node: "h:9001", replica: "x:6379", state: online, member: 0 }]
+      member: [{ node: "h:9001", observers: 5 }]
+      address_claim: [{ id: aa, node: "h:9004", address: "x:6379" }]
     expect: []
   - name: no cluster
     given:

@@ -44,6 +44,15 @@ import Testing
         }
     }
 
+    @Test("so is that of each message of a job queue, a cache library or a proxy")
+    func applications() throws {
+        let lines = try ProjectFolder.text("fixtures/messages/applications.tsv").split(separator: "\n").dropFirst()
+        #expect(lines.count > 10)
+        for cells in lines.map({ $0.split(separator: "\t").map(String.init) }) {
+            #expect(try complaint(cells[1]).symptom.candidates.contains(cells[2]), "\(cells)")
+        }
+    }
+
     @Test("a wrapped stack trace gives the error inside, its library and its slot, and no masked address")
     func wrapped() throws {
         let found = try complaint(ProjectFolder.text("fixtures/messages/exception-wrapped.txt"))

@@ -387,6 +387,9 @@ recent-restart:
         WHERE uptime_seconds < 3600 AND uptime_seconds + 5 < (SELECT MAX(o.uptime_seconds) FROM node AS o)
       source: "{node} INFO server"
       text: "uptime_in_seconds:{uptime_seconds}, less than that of others"
+    - sql: SELECT node, uptime_seconds FROM node WHERE uptime_seconds < 300 AND (SELECT COUNT(*) FROM node) = 1
+      source: "{node} INFO server"
+      text: "uptime_in_seconds:{uptime_seconds}"
   ruled_out_by:
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes

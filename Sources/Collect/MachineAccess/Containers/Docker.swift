@@ -9,7 +9,9 @@ struct Docker: Sendable {
     /// A Compose project or a container; nil for all.
     let project: String?
 
-    /// The fields that are read of `docker inspect`. Source: Docker Engine API 1.41, ContainerInspect.
+    /// The fields that are read of `docker inspect`.
+    ///
+    /// Source: Docker Engine API 1.41, ContainerInspect.
     struct Inspection: Decodable {
         struct Status: Decodable {
             struct Check: Decodable {

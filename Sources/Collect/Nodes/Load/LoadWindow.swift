@@ -4,7 +4,7 @@ import Platform
 import RESP
 import ServerConnection
 
-/// What one node reports at the beginning of a measurement, during it, and at its end. It changes nothing there.
+/// What one node reports at the beginning of a measurement, during it, and at its end.
 struct LoadWindow: Sendable {
     /// An entry of the slow log or of a command log.
     struct Logged: Sendable {

@@ -8,6 +8,8 @@ package struct LoadShareFact: Fact {
     package var node: String
     /// time (of the main thread), memory, output (bytes sent), connections (open) or opened (new connections).
     package var resource: String
+    /// The part of that resource.
+    ///
     /// Of time: command, expiry, eviction, fork, fsync, network, waiting or rest. Of memory: keys, buffers or rest.
     /// Of connections: clients (who holds most) or growth (who has gained them). Otherwise clients.
     package var part: String
