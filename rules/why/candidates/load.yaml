@@ -22,10 +22,10 @@ stalling-command:
     zh: "{node} 在 {seconds} 秒内停顿 {stalls} 次，每次 {stall_ms} 毫秒：{command}{which_keys}{who}，占繁忙时间的 {percent}%。"
   check: &again
     en: |
-      Measure for longer, while it happens:
+      Measure for longer, while it happens, as a user who may run CLIENT LIST and SLOWLOG, and may read keys:
         rcdoctor why {symptom} {seed} --for 60s
     zh: |
-      在问题发生时测量更长的时间：
+      在问题发生时测量更长的时间；所用的用户需要能运行 CLIENT LIST、SLOWLOG 并读取键：
         rcdoctor why {symptom} {seed} --for 60s
   fix:
     en: |

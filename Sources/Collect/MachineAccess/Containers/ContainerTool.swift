@@ -57,7 +57,8 @@ enum ContainerTool {
             } else if line.contains("docker.sock") && line.contains("permission denied") {
                 " Run rcdoctor as a member of the group docker."
             } else { "" }
-        return "\(program): \(line.prefix(300).trimmingCharacters(in: ["."])).\(advice)"
+        let words = line.prefix(400)
+        return "\(program): \(words)\(words.hasSuffix(".") || words.hasSuffix("?") ? "" : ".")\(advice)"
     }
 
     static func decode<Value: Decodable>(

@@ -20,6 +20,8 @@ struct QueueSearch: Sendable {
     private var queues: [Queue] = []
     private let started = ContinuousClock.now
 
+    /// Larger entries would load the server, and a reply beyond our limit ends the connection.
+    private static let maxEntryBytes = 64 << 10
     private static let (maxPages, maxCandidates, maxQueues) = (50, 200, 10)
 
     init(of node: NodeSample, over connection: ServerConnection, until deadline: ContinuousClock.Instant) async {
@@ -76,11 +78,15 @@ struct QueueSearch: Sendable {
         var result: [Queue] = []
         for var queue in queues {
             let key = RESPCommand.Argument.bytes(queue.name)
-            let questions =
-                queue.kind == "list"
-                ? [RESPCommand("LINDEX", key, "0"), RESPCommand("LINDEX", key, "-1")]
-                : [RESPCommand("XINFO", "GROUPS", key)]
-            guard await select(queue.database, connection, deadline),
+            guard await select(queue.database, connection, deadline) else { break }
+            var questions = [RESPCommand("XINFO", "GROUPS", key)]
+            if queue.kind == "list" {
+                let size = try? await connection.send([RESPCommand("MEMORY", "USAGE", key)], deadline: deadline).first?
+                    .integer
+                let isSmall = size.map { Int($0) / max(1, queue.length) <= maxEntryBytes } ?? false
+                questions = isSmall ? [RESPCommand("LINDEX", key, "0"), RESPCommand("LINDEX", key, "-1")] : []
+            }
+            guard
                 let replies = try? await connection.send(
                     [length(of: queue.name, queue.kind)] + questions,
                     deadline: deadline

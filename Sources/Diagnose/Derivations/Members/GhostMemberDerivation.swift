@@ -15,7 +15,11 @@ package enum GhostMemberDerivation: Derivation {
             -- There are as many running pods as members, and as many empty ones as members without a pod.
             homeless AS (
                 SELECT id, row_number() OVER (ORDER BY id) AS place FROM member
-                WHERE node NOT IN (SELECT node FROM pod) AND answered = 0 AND fail_votes + pfail_votes > 0),
+                WHERE node NOT IN (SELECT node FROM pod) AND answered = 0 AND fail_votes + pfail_votes > 0
+                    -- A member outside the pods' network may be a machine that is only down.
+                    AND EXISTS (
+                        SELECT 1 FROM node AS n JOIN pod AS p ON p.node = n.node
+                        WHERE member.node LIKE rtrim(rtrim(rtrim(n.host, '0123456789'), '.'), '0123456789') || '%')),
             empty AS (
                 SELECT id, row_number() OVER (ORDER BY id) AS place FROM node
                 WHERE node IN (SELECT node FROM pod) AND known_nodes = 1 AND slots_owned = 0 AND keys = 0),

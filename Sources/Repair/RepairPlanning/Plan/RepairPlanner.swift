@@ -298,8 +298,15 @@ package struct RepairPlanner: Sendable {
             let settings = steps.compactMap {
                 if case .set(let name, let value) = $0.action { (name: name, value: value) } else { nil }
             }
-            guard let text = origin.patch(settings), !plan.advice.contains(where: { $0.text == text }) else { continue }
-            plan.advice.append(RepairPlan.Advice(rule: rewrite.rule, finding: rewrite.findings.first ?? "", text: text))
+            // Roles and users have no patch, and are lost at a restart all the same.
+            let hasOthers = settings.count + steps.count { $0.action == .rewriteConfig } < steps.count
+            let warning = !origin.isRewritable && (hasOthers || settings.isEmpty) ? origin.warning : nil
+            for text in [origin.patch(settings), warning].compactMap(\.self)
+            where !plan.advice.contains(where: { $0.text == text }) {
+                plan.advice.append(
+                    RepairPlan.Advice(rule: rewrite.rule, finding: rewrite.findings.first ?? "", text: text)
+                )
+            }
         }
     }
 

@@ -31,6 +31,14 @@ struct SettingOrigin {
         return language.either("a restart undoes this: change it in \(place), too", "重启会撤销这项修改：请同时在 \(place) 中修改")
     }
 
+    /// For a plan that changes more than settings.
+    var warning: String {
+        language.either(
+            "The servers of \(owner) can't save their config, so a restart brings back the master and the users that they were started with. Change these where they come from.",
+            "\(owner) 的服务器无法保存配置，重启后会恢复启动时的主节点和用户。请在它们的来源处修改。"
+        )
+    }
+
     /// What to change so that the settings survive a restart; nil if CONFIG REWRITE sees to all of them.
     ///
     /// It is the same text for all containers of a workload, and holds no password.
